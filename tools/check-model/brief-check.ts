@@ -4,12 +4,12 @@
  * result.
  */
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
-import type { ModelCheckAnswer } from './schema.ts';
+import type { ModelCheckResult } from './schema.ts';
 
-type Counterexample = NonNullable<ModelCheckAnswer['counterexample']>;
-type Sweep = NonNullable<ModelCheckAnswer['sweep']>;
+type Counterexample = NonNullable<ModelCheckResult['counterexample']>;
+type Sweep = NonNullable<ModelCheckResult['sweep']>;
 
-export function briefCheck(result: ModelCheckAnswer): BriefAnswer<ModelCheckAnswer> {
+export function briefCheck(result: ModelCheckResult): BriefAnswer<ModelCheckResult> {
   const { states, properties, counterexample, reductions = [], assumptions = [] } = result;
   return {
     names: result.names,

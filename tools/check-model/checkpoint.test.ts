@@ -66,7 +66,7 @@ test('rejects a checkpoint with a newer format', async () => {
   await expect(check({ continue: id })).rejects.toMatchObject({
     failure: {
       code: 'model/foreign_checkpoint',
-      message: 'the checkpoint was made by a newer version of quorate',
+      message: 'the checkpoint was written by a newer version of quorate',
       received: 'format 2',
     },
   });

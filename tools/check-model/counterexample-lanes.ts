@@ -6,7 +6,7 @@
 
 import type { Check } from '../../src/engines/model-checker/check.ts';
 import type { Finding } from '../../src/engines/model-checker/explore/explorer.ts';
-import { describedSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
+import { describeSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
 import { isRecord } from '../../src/engines/model-checker/expressions/values.ts';
 import type { StateDescription } from '../../src/engines/model-checker/transition-system.ts';
 import { US_PER_MS } from '../../src/engines/simulator/run/schedule.ts';
@@ -29,7 +29,7 @@ export function counterexampleLanes(check: Check, finding: Finding): DrawnSteps 
     const lane = lanes.findIndex((each) => each.name === name);
     return lane === -1 ? undefined : lane;
   };
-  const steps = describedSteps(system, path).map(({ text, process, from }) => ({
+  const steps = describeSteps(system, path).map(({ text, process, from }) => ({
     text,
     ...defined({ by: laneOf(process), from: laneOf(from) }),
   }));

@@ -2,7 +2,7 @@
 
 import type { Check } from '../../src/engines/model-checker/check.ts';
 import type { Finding } from '../../src/engines/model-checker/explore/explorer.ts';
-import { describedSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
+import { describeSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
 import { isRecord } from '../../src/engines/model-checker/expressions/values.ts';
 import type { ActionDescription, StateDescription } from '../../src/engines/model-checker/transition-system.ts';
 import { renderSequenceDiagram, type SequenceStep } from '../../src/render/diagrams/sequence-diagram.ts';
@@ -19,7 +19,7 @@ export function counterexampleFields(check: Check, finding: Finding): Fields {
   const { system } = check.subject;
   const path = pathOf(system, [...finding.actions, ...(finding.loop ?? [])], false);
   const states = path.map(({ words }) => system.describeState(words, 0));
-  const steps = describedSteps(system, path).map((described, index): DescribedStep => {
+  const steps = describeSteps(system, path).map((described, index): DescribedStep => {
     return { ...described, changes: stateChanges(states[index] ?? {}, states[index + 1] ?? {}) };
   });
   const stem = steps.slice(0, finding.actions.length - 1);

@@ -1,7 +1,7 @@
 /** Handles `check_model`: starts a new check, resumes one from a checkpoint, or runs a sweep of configurations. */
 
 import { Check } from '../../src/engines/model-checker/check.ts';
-import type { Measures } from '../../src/engines/model-checker/explore/explorer.ts';
+import type { SearchStatistics } from '../../src/engines/model-checker/explore/explorer.ts';
 import { failForeign } from '../../src/engines/model-checker/explore/saved-bytes.ts';
 import { type Budget, type Progress, reservingTime } from '../../src/kernel/budget.ts';
 import type { CheckpointStore, PartsRunner } from '../../src/kernel/call-services.ts';
@@ -58,7 +58,10 @@ function counterexamplePage(check: Check): string | undefined {
   return check.finding && renderStepsPage(counterexampleLanes(check, check.finding));
 }
 
-function progressOf({ request, measures }: Check, { progress, elapsedMs }: CheckContext): (measures: Measures) => void {
+function progressOf(
+  { request, measures }: Check,
+  { progress, elapsedMs }: CheckContext,
+): (measures: SearchStatistics) => void {
   const statesBefore = measures.unique;
   const startMs = elapsedMs();
   return ({ unique, depth, frontier, bytes }) => {
@@ -73,7 +76,7 @@ const KIND: CheckpointKind = { tool: 'check_model', name: 'check', format: 1 };
 
 /** Call this before reporting findings, because describing them adds entries to the system's interning tables. */
 async function saveCheck(check: Check, input: ModelCheckToolRequest, store: CheckpointStore): Promise<Saved> {
-  if (!check.canGoOn) return explainMissingCheckpoint(check);
+  if (!check.canResume) return explainMissingCheckpoint(check);
   return storeCheckpoint(store, KIND, { ...input, continue: undefined, sweep: undefined, include: undefined }, (into) =>
     check.save(into),
   );
@@ -121,9 +124,9 @@ function rejectOtherArguments(resumeInput: ModelCheckToolRequest, readRequest: R
   }
 }
 
-function explainMissingCheckpoint({ ending, lackedTime, request }: Check): Saved {
+function explainMissingCheckpoint({ ending, livenessTimedOut, request }: Check): Saved {
   const { order, usesSleepSets } = request.search;
-  if (lackedTime)
+  if (livenessTimedOut)
     return { note: 'Liveness checking did not finish within one call: reduce the bounds or raise time_limit_ms.' };
   if (ending !== undefined) return {};
   return {

@@ -35,7 +35,7 @@ function ignoredBySubject(input: ModelCheckToolRequest): IgnoredArgument[] {
   );
   return [
     ...ignoredIf(!hasTerms, ['bounds.max_term'], `${title} has no terms, views or ballots`),
-    ...ignoredIf(input.symmetry && !system.canonicalise, ['symmetry'], 'this configuration declares no symmetry'),
+    ...ignoredIf(input.symmetry && !system.canonicalize, ['symmetry'], 'this configuration declares no symmetry'),
     ...ignoredIf(!checksLiveness, ['fairness'], 'no liveness property was checked'),
   ];
 }

@@ -11,7 +11,7 @@ import type { ClusterRequest } from '../../src/engines/model-checker/cluster/clu
 import type { NodeCell } from '../../src/engines/model-checker/cluster/node-step.ts';
 import { protocolCluster } from '../../src/engines/model-checker/cluster/protocol-cluster.ts';
 import type { Finding } from '../../src/engines/model-checker/explore/explorer.ts';
-import { describedSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
+import { describeSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
 import type { AnyDefinition } from '../../src/engines/protocols/definition.ts';
 import type { Command } from '../../src/engines/protocols/protocol.ts';
 import { type SettingValues, standardSettings } from '../../src/engines/protocols/settings.ts';
@@ -33,7 +33,7 @@ export function replayOf(
   if (request.subject.kind !== 'protocol' || definition === undefined || actions.length > STEPS_MAX) return undefined;
   const path = pathOf(system, actions, finding.throughRepresentatives);
   const builder = new ScheduleBuilder(definition, config, request.subject.cluster);
-  const schedule = describedSteps(system, path).map(({ event }) => builder.follow(event as ClusterEvent));
+  const schedule = describeSteps(system, path).map(({ event }) => builder.follow(event as ClusterEvent));
   return requestOf(definition, request.subject.cluster, schedule);
 }
 

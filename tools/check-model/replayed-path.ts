@@ -3,7 +3,7 @@
 import type { Check } from '../../src/engines/model-checker/check.ts';
 import type { Finding } from '../../src/engines/model-checker/explore/explorer.ts';
 import { explainViolation } from '../../src/engines/simulator/explanation.ts';
-import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
+import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
 import { replayToken } from '../../src/engines/simulator/replay-token.ts';
 import { run } from '../../src/engines/simulator/run/run.ts';
 import { US_PER_MS } from '../../src/engines/simulator/run/schedule.ts';
@@ -13,7 +13,7 @@ import { renderRunSequence } from '../../src/render/diagrams/run-sequence.ts';
 import { replayOf } from './replay.ts';
 
 export interface ReplayedPath {
-  readonly prepared: Prepared;
+  readonly prepared: PreparedSimulation;
   readonly trace: Trace;
   /** For `run_simulation {"replay": …}`. */
   readonly token: string;
@@ -59,8 +59,8 @@ function isViolation(event: TraceEvent): event is ViolationEvent {
 }
 
 /** For a property without a monitor, places the violation at the last step, one tick before the end. */
-function violationAtEnd({ endUs }: Trace, { property, message: complaint }: Finding): ViolationEvent {
-  return { kind: 'violation', atUs: endUs - US_PER_MS, property, text: complaint };
+function violationAtEnd({ endUs }: Trace, { property, message }: Finding): ViolationEvent {
+  return { kind: 'violation', atUs: endUs - US_PER_MS, property, text: message };
 }
 
 function decisiveSteps(trace: Trace, violation: ViolationEvent): readonly string[] {

@@ -1,7 +1,7 @@
 /** Builds the report of a check: property statuses, search statistics and the first counterexample. */
 
 import type { Check, PropertyResult } from '../../src/engines/model-checker/check.ts';
-import type { Measures } from '../../src/engines/model-checker/explore/explorer.ts';
+import type { SearchStatistics } from '../../src/engines/model-checker/explore/explorer.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Saved } from './checkpoints.ts';
@@ -62,7 +62,7 @@ function resumeSteps(checkpoint: string | undefined): readonly string[] {
   return checkpoint === undefined ? [] : [`Continue from here: check_model {"continue":"${checkpoint}"}.`];
 }
 
-export function statesOf({ unique, generated, depth, frontier, bytes }: Measures): ModelCheckReport['states'] {
+export function statesOf({ unique, generated, depth, frontier, bytes }: SearchStatistics): ModelCheckReport['states'] {
   return { unique, generated, depth, frontier, bytes };
 }
 

@@ -56,7 +56,7 @@ function searchFrom(input: ModelCheckToolRequest): SearchRequest {
     statesMax: input.max_states ?? STATES_MAX_BY_DEFAULT,
     depthMax: input.bounds?.max_depth ?? DEPTH_MAX,
     bytesMax: BYTES_MAX,
-    goesOnAfterViolation: input.full_space,
+    continueAfterViolation: input.full_space,
     seed: input.seed,
     walks: input.walks,
   };
@@ -113,7 +113,7 @@ function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subjec
       faults: faultsFrom(input.faults),
       operations: operationsFrom(definition, config, input.operations),
       judgesHistory: definition.history(config) === 'linearizable',
-      takesIdleDeliveries: input.skip_idle_deliveries ? undefined : true,
+      exploresIdleDeliveries: input.skip_idle_deliveries ? undefined : true,
     }),
   };
 }

@@ -225,7 +225,7 @@ export const modelCheckReportSchema = z.object({
 const names = (description: string) => z.array(z.string()).optional().describe(description);
 
 /** Either a report or a listing of names. */
-export const modelCheckAnswerSchema = z.object({
+export const modelCheckResultSchema = z.object({
   ...modelCheckReportSchema.partial().shape,
   summary: summaryField,
   names: z
@@ -242,7 +242,7 @@ export const modelCheckAnswerSchema = z.object({
   reproduce: reproduceField,
 });
 
-export type ModelCheckAnswer = z.output<typeof modelCheckAnswerSchema>;
-export type ModelCheckNames = Pick<z.input<typeof modelCheckAnswerSchema>, 'summary' | 'names'>;
+export type ModelCheckResult = z.output<typeof modelCheckResultSchema>;
+export type ModelCheckNames = Pick<z.input<typeof modelCheckResultSchema>, 'summary' | 'names'>;
 export type ModelCheckToolRequest = z.output<typeof modelCheckRequestSchema>;
 export type ModelCheckReport = WithVerdict<Omit<z.input<typeof modelCheckReportSchema>, 'reproduce'>>;

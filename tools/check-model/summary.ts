@@ -76,7 +76,7 @@ export function describeBounds({ request, subject }: Check): readonly string[] {
 
 export function describeReductions({ request, subject }: Check): readonly string[] {
   const { search } = request;
-  const isSymmetric = search.usesSymmetry && subject.system.canonicalise !== undefined;
+  const isSymmetric = search.usesSymmetry && subject.system.canonicalize !== undefined;
   return [
     ...(isSymmetric
       ? ['Symmetry reduction: one state per orbit is explored; the reported path is a real execution.']

@@ -76,7 +76,7 @@ export function checkPart(part: unknown, budget: Budget): Result<ModelCheckRepor
     });
     check.run(budget);
     if (configuration !== undefined) return rowOf(check, budget, configuration);
-    return reportOf(check, budget, check.canGoOn ? NO_CHECKPOINT : {});
+    return reportOf(check, budget, check.canResume ? NO_CHECKPOINT : {});
   });
 }
 

@@ -3,7 +3,7 @@ import { briefCheck } from './brief-check.ts';
 import { handleCheckModel } from './handler.ts';
 import { ignoredByCheck } from './ignored.ts';
 import { modelCheckNames } from './names.ts';
-import { modelCheckAnswerSchema, modelCheckRequestSchema } from './schema.ts';
+import { modelCheckRequestSchema, modelCheckResultSchema } from './schema.ts';
 import { checkPart } from './sweep.ts';
 
 export const checkModel = defineTool({
@@ -14,7 +14,7 @@ export const checkModel = defineTool({
   useWhen: 'a claim must hold in every schedule',
   notFor: 'latency or availability (run_simulation)',
   input: modelCheckRequestSchema,
-  output: modelCheckAnswerSchema,
+  output: modelCheckResultSchema,
   takesLong: true,
   showsPage: true,
   examples: [

@@ -77,7 +77,7 @@ function argumentsOf(definition: AnyDefinition, check: PathSearch): Arguments {
     }),
     // No recorded search has an administrative command, whose nodes would have to be named.
     operations: check.operations?.map((commands) => commands.map((command) => ({ ...command, nodes: undefined }))),
-    first_steps: check.firstSteps && check.firstSteps.map(upgradeStepText),
+    first_steps: check.firstSteps?.map(upgradeStepText),
   });
 }
 

@@ -50,8 +50,8 @@ export function verdictOf(check: Check, budget: Budget): Verdict {
 }
 
 /** The limit that ended the search, if one did. */
-export function stopReasonOf({ ending, lackedTime }: Check, budget: Budget): string | undefined {
-  if (ending === undefined || lackedTime) return budget.exhausted;
+export function stopReasonOf({ ending, livenessTimedOut }: Check, budget: Budget): string | undefined {
+  if (ending === undefined || livenessTimedOut) return budget.exhausted;
   return ending.kind === 'stopped' ? ending.reason : undefined;
 }
 
@@ -61,7 +61,7 @@ function bugManifested(check: Check, budget: Budget): Requirement[] {
   const bug = seededBugOf(check);
   if (bug === undefined) return [];
   if (only === undefined) return [{ ...bug, isMet: false }];
-  const search = { ...request.search, goesOnAfterViolation: false };
+  const search = { ...request.search, continueAfterViolation: false };
   const control = new Check({ ...request, subject, search, properties: [] });
   control.run(budget);
   return [{ ...bug, isMet: control.finding !== undefined }];
@@ -103,10 +103,10 @@ function variantOf({ protocol, variant, faults }: ClusterRequest, { subject }: C
  * configuration from the correct one.
  */
 function modelBugOf(model: string, config: Readonly<Record<string, string>>): Shortfall | undefined {
-  for (const { config: shared, wrong, right = {} } of modelNamed(model).seededBugs ?? []) {
-    const selecting = Object.entries(wrong).filter(([name, value]) => right[name] !== value);
+  for (const { config: shared, buggy, correct = {} } of modelNamed(model).seededBugs ?? []) {
+    const selecting = Object.entries(buggy).filter(([name, value]) => correct[name] !== value);
     if (!selecting.every(([name, value]) => config[name] === value)) continue;
-    const call = JSON.stringify({ model, config: { ...shared, ...wrong } });
+    const call = JSON.stringify({ model, config: { ...shared, ...buggy } });
     return {
       missing: `The bug ${selecting.map(([, value]) => value).join(', ')} did not manifest in this configuration`,
       remedy: `use a configuration that triggers it, with check_model ${call}`,
@@ -134,7 +134,7 @@ function progressWasMade({ subject, explorer, request }: Check): Requirement {
       missing: 'No client operation was acknowledged in any explored state',
       remedy,
     };
-  if (guards.length === 0) return { isMet: explorer.measures.unique > 1, missing: 'No step was possible', remedy };
+  if (guards.length === 0) return { isMet: explorer.statistics.unique > 1, missing: 'No step was possible', remedy };
   return {
     isMet: guards.some((name) => explorer.reached.includes(name)),
     missing: `No explored state satisfies ${listed(guards.map(quoted), 'or')}`,

@@ -3,15 +3,15 @@
  * Diagrams, the timeline and the replay token are long, so they appear only in the concise result.
  */
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
-import type { SimulationAnswer, SimulationReport, SimulationToolRequest } from './schema.ts';
+import type { SimulationReport, SimulationResult, SimulationToolRequest } from './schema.ts';
 
 /** Maximum number of explanation steps, counted back from the violation. */
 const STEPS_MAX = 8;
 
 export function briefSimulation(
-  result: SimulationAnswer,
+  result: SimulationResult,
   { given_states: given = [] }: SimulationToolRequest,
-): BriefAnswer<SimulationAnswer> {
+): BriefAnswer<SimulationResult> {
   const { verdict, invariants = [], metrics, counterexample, assumptions = [] } = result;
   // With given states, the analysis of those states is the main result, and the runs matter only if they violate a
   // property.

@@ -3,14 +3,14 @@
 import type { Counterexample } from '../../src/engines/simulator/counterexample.ts';
 import { explainViolation } from '../../src/engines/simulator/explanation.ts';
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
-import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import { replayToken } from '../../src/engines/simulator/replay-token.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { SimulationReport } from './schema.ts';
 
 export function counterexampleFields(
   { request, broken, trace, before, after, isMinimal }: Counterexample,
-  { names }: Prepared,
+  { names }: PreparedSimulation,
 ): NonNullable<SimulationReport['counterexample']> {
   const sizes = ({ faults, operations }: Counterexample['before']): string =>
     `${plural(faults, 'fault')} and ${plural(operations, 'operation')}`;

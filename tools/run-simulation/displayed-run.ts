@@ -4,8 +4,12 @@
  */
 
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
-import { type Counterexample, SHOWN_EVENTS_MAX, single } from '../../src/engines/simulator/counterexample.ts';
-import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
+import {
+  type Counterexample,
+  DISPLAYED_EVENTS_MAX,
+  singleRunRequest,
+} from '../../src/engines/simulator/counterexample.ts';
+import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
 import { run } from '../../src/engines/simulator/run/run.ts';
 import type { RunSummary } from '../../src/engines/simulator/summary.ts';
 import type { Trace } from '../../src/engines/simulator/trace.ts';
@@ -22,7 +26,7 @@ export interface DisplayedRun {
 const TRACE_EVENTS_MAX = 100_000;
 
 export function displayedRun(
-  prepared: Prepared,
+  prepared: PreparedSimulation,
   runs: readonly RunSummary[],
   example: Counterexample | undefined,
 ): DisplayedRun {
@@ -35,13 +39,13 @@ export function displayedRun(
     undefined,
   );
   const seed = mostEventful?.seed ?? prepared.request.seed;
-  const options = prepared.optionsOf(seed, stepBudget(SHOWN_EVENTS_MAX), TRACE_EVENTS_MAX);
+  const options = prepared.optionsOf(seed, stepBudget(DISPLAYED_EVENTS_MAX), TRACE_EVENTS_MAX);
   const { trace, messages, operations } = run(options);
   const done = operations.filter(({ outcome }) => outcome === 'ok').length;
   return {
     seed,
     trace: trace ?? { names: prepared.names, events: [], endUs: 0, omitted: 0 },
-    faults: prepare(single(prepared.request, seed)).request.faults,
+    faults: prepare(singleRunRequest(prepared.request, seed)).request.faults,
     bytesPerOperation: done === 0 ? undefined : messages.bytes / done,
   };
 }

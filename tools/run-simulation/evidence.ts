@@ -4,9 +4,9 @@ import { plural } from '../../src/kernel/format.ts';
 import type { Evidence } from '../../src/runtime/schemas/answer.ts';
 import type { Findings } from './findings.ts';
 
-export function gatherSimulationEvidence({ prepared, runs, measures, invariants, example }: Findings): Evidence[] {
+export function gatherSimulationEvidence({ prepared, runs, metrics, invariants, example }: Findings): Evidence[] {
   const { request } = prepared;
-  const method = `${plural(runs.length, 'run')} of ${request.durationMs} ms with seeds ${request.seed} to ${request.seed + Math.max(0, runs.length - 1)}, ${measures.events} events, properties checked on every step`;
+  const method = `${plural(runs.length, 'run')} of ${request.durationMs} ms with seeds ${request.seed} to ${request.seed + Math.max(0, runs.length - 1)}, ${metrics.events} events, properties checked on every step`;
   const propertyEvidence = invariants
     .filter(({ kind }) => kind !== 'sometimes')
     .map(({ name, verdict, broken_in: violatedIn, first }): Evidence => {

@@ -1,14 +1,14 @@
 import type { Known } from '../../src/catalog/products/system.ts';
 import type { Counterexample } from '../../src/engines/simulator/counterexample.ts';
 import type { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
-import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { RunSummary } from '../../src/engines/simulator/summary.ts';
 import type { PropertyVerdict } from './invariants.ts';
 
 export interface Findings {
-  readonly prepared: Prepared;
+  readonly prepared: PreparedSimulation;
   readonly runs: readonly RunSummary[];
-  readonly measures: ReturnType<typeof aggregateMetrics>;
+  readonly metrics: ReturnType<typeof aggregateMetrics>;
   readonly invariants: readonly PropertyVerdict[];
   readonly example: Counterexample | undefined;
   /** The product selected by `system`, if any. */

@@ -6,7 +6,7 @@ import { describeGivenAcceptors } from '../../src/engines/protocols/paxos/given-
 import { analyseGivenStates, electableNodes } from '../../src/engines/protocols/raft/given-analysis.ts';
 import type { GivenNode } from '../../src/engines/protocols/raft/given-state.ts';
 import { givenCluster } from '../../src/engines/simulator/given-steps.ts';
-import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { GivenNodeState } from '../../src/engines/simulator/request.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { SimulationReport, SimulationToolRequest } from './schema.ts';
@@ -36,7 +36,7 @@ function leaderOf(term: number, logs: readonly (readonly number[])[]): number | 
 }
 
 /** Requires a prepared request, whose states are already validated. */
-export function describeGivenStates({ request, config }: Prepared): Findings | undefined {
+export function describeGivenStates({ request, config }: PreparedSimulation): Findings | undefined {
   if (request.given === undefined) return undefined;
   const cluster = givenCluster(request.protocol, config, request.given);
   if (cluster.protocol === 'paxos') {
@@ -51,7 +51,7 @@ export function describeGivenStates({ request, config }: Prepared): Findings | u
 const ENTRIES_SHOWN_MAX = 3;
 
 /** A one-sentence conclusion: the chosen value, or the electable nodes. */
-export function summarizeGivenStates({ request, config }: Prepared): string | undefined {
+export function summarizeGivenStates({ request, config }: PreparedSimulation): string | undefined {
   if (request.given === undefined) return undefined;
   const cluster = givenCluster(request.protocol, config, request.given);
   if (cluster.protocol === 'paxos') return describeGivenAcceptors(cluster.config, cluster.given).chosen.join(' ');

@@ -1,7 +1,7 @@
 /** Finds the `run_simulation` arguments that have no effect because of other arguments or the protocol. */
 
 import { LIST } from '../../src/engines/protocols/names.ts';
-import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
+import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
 import { type IgnoredArgument, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
 import { recordedSearch, simulationRequestFrom } from './request.ts';
 import type { SimulationToolRequest } from './schema.ts';
@@ -69,7 +69,7 @@ function ignoredInNetwork(network: SimulationToolRequest['network']): IgnoredArg
 }
 
 /** Probes the protocol's workload generator to find out which options it reads. */
-function ignoredInWorkload({ definition, config, request }: Prepared): IgnoredArgument[] {
+function ignoredInWorkload({ definition, config, request }: PreparedSimulation): IgnoredArgument[] {
   let usesKeys = false;
   const key = (): number => {
     usesKeys = true;

@@ -1,12 +1,12 @@
 /** Aggregates the verdict of each property over all runs. */
 import type { Property } from '../../src/engines/protocols/property.ts';
 import type { NodeState } from '../../src/engines/protocols/protocol.ts';
-import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import {
-  type BrokenProperty,
   LINEARIZABILITY,
   LIVENESS,
+  type PropertyViolation,
   type RunSummary,
 } from '../../src/engines/simulator/summary.ts';
 
@@ -21,7 +21,7 @@ export interface PropertyVerdict {
 }
 
 export function evaluateProperties(
-  { definition, config, request }: Prepared,
+  { definition, config, request }: PreparedSimulation,
   runs: readonly RunSummary[],
 ): PropertyVerdict[] {
   const own = definition.protocol.properties(config).map((property) => evaluateProperty(property, runs));
@@ -96,6 +96,6 @@ function summarizeViolations(
   };
 }
 
-function formatTime({ atMs }: BrokenProperty): string {
+function formatTime({ atMs }: PropertyViolation): string {
   return atMs === undefined ? '' : ` at ${Number(atMs.toFixed(3))} ms`;
 }

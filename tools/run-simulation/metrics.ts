@@ -6,26 +6,26 @@ import { defined } from '../../src/kernel/defined.ts';
 import type { DisplayedRun } from './displayed-run.ts';
 import type { SimulationReport } from './schema.ts';
 
-export function metricsFields(measures: Metrics, displayed: DisplayedRun): SimulationReport['metrics'] {
-  const { availability, messagesPerOperation } = measures;
+export function metricsFields(metrics: Metrics, displayed: DisplayedRun): SimulationReport['metrics'] {
+  const { availability, messagesPerOperation } = metrics;
   return {
     ...defined({
-      latency_ms: rounded(measures.latencyMs),
-      write_latency_ms: rounded(measures.writeLatencyMs),
-      failover_ms: rounded(measures.failoverMs),
+      latency_ms: rounded(metrics.latencyMs),
+      write_latency_ms: rounded(metrics.writeLatencyMs),
+      failover_ms: rounded(metrics.failoverMs),
       availability:
         availability === undefined ? undefined : { mean: digits(availability.mean), min: digits(availability.min) },
-      lost_writes: measures.lostWrites,
+      lost_writes: metrics.lostWrites,
       messages_per_op: messagesPerOperation === undefined ? undefined : digits(messagesPerOperation),
       bytes_per_op: displayed.bytesPerOperation === undefined ? undefined : digits(displayed.bytesPerOperation),
     }),
-    throughput: digits(measures.throughputPerSecond),
-    leaderless_fraction: digits(measures.leaderlessFraction),
-    elections_per_run: digits(measures.electionsPerRun),
-    operations: measures.operations,
-    messages_sent: measures.messagesSent,
-    messages_lost: measures.messagesLost,
-    events: measures.events,
+    throughput: digits(metrics.throughputPerSecond),
+    leaderless_fraction: digits(metrics.leaderlessFraction),
+    elections_per_run: digits(metrics.electionsPerRun),
+    operations: metrics.operations,
+    messages_sent: metrics.messagesSent,
+    messages_lost: metrics.messagesLost,
+    events: metrics.events,
   };
 }
 

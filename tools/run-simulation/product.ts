@@ -107,8 +107,7 @@ export function productSettingsHint({
     const simulated = system.simulation?.(settingsOf(system), nodes);
     if (simulated?.protocol !== protocol) continue;
     const differing = differences(simulated.settings, defaults, chosen);
-    if (differing !== '${system.title} uses ${differing}: set system=${system.id} to match.')
-      return `${system.title} runs it with ${differing}: give system=${system.id} for that.`;
+    if (differing !== '') return `${system.title} uses ${differing}: set system=${system.id} to match.`;
   }
   return '';
 }

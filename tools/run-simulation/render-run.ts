@@ -1,9 +1,9 @@
 /** Renders the displayed run as a timeline, diagrams and logs. */
 
-import { single } from '../../src/engines/simulator/counterexample.ts';
+import { singleRunRequest } from '../../src/engines/simulator/counterexample.ts';
 import { explainViolation } from '../../src/engines/simulator/explanation.ts';
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
-import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import { replayToken } from '../../src/engines/simulator/replay-token.ts';
 import { timelineOf } from '../../src/engines/simulator/timeline.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -29,7 +29,7 @@ const LIMITS = {
 
 export function renderRun(
   displayed: DisplayedRun,
-  prepared: Prepared,
+  prepared: PreparedSimulation,
   verdict: Verdict,
   { include, response_format: format }: Pick<SimulationToolRequest, 'include' | 'response_format'>,
 ): RenderedRun {
@@ -51,13 +51,13 @@ export function renderRun(
     ...defined({
       space_time_svg: ifIncluded('space_time_svg', () => renderSpaceTime(trace, { title })),
       page_html: ifIncluded('page_html', () => {
-        const { entries, omitted: leftOut } = timelineOf(trace);
+        const { entries, omitted } = timelineOf(trace);
         return renderSpaceTimePage({
           title,
           verdict,
           trace,
           timeline: entries,
-          timelineLeftOut: leftOut,
+          timelineLeftOut: omitted,
           ...defined({ explanation: explainViolation(trace) }),
           reproduce: replayCommand(prepared, seed),
         });
@@ -74,6 +74,6 @@ function truncateList(lines: readonly string[], linesMax: number): string[] {
   return [...lines.slice(0, linesMax), rest];
 }
 
-function replayCommand({ request }: Prepared, seed: number): string {
-  return `quorate simulate --replay ${replayToken(single(request, seed))}`;
+function replayCommand({ request }: PreparedSimulation, seed: number): string {
+  return `quorate simulate --replay ${replayToken(singleRunRequest(request, seed))}`;
 }

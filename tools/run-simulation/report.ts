@@ -6,7 +6,7 @@
 import { remarkOn, systemNamed } from '../../src/catalog/products/catalogue.ts';
 import { reduceRun } from '../../src/engines/simulator/counterexample.ts';
 import { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
-import { type Prepared, prepare } from '../../src/engines/simulator/prepare.ts';
+import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { simulate, simulateRequest } from '../../src/engines/simulator/simulate.ts';
 import type { RunSummary } from '../../src/engines/simulator/summary.ts';
@@ -49,9 +49,9 @@ export async function reportOnSimulation(
       ? undefined
       : reduceRun(request, firstFailure.seed, firstFailure.property, context.budget);
   const displayed = displayedRun(prepared, runs, example);
-  const measures = aggregateMetrics(runs);
+  const metrics = aggregateMetrics(runs);
   const product = input.system === undefined ? undefined : systemNamed(input.system, 'replication');
-  const findings: Findings = { prepared, runs, measures, invariants, example, product };
+  const findings: Findings = { prepared, runs, metrics, invariants, example, product };
   const summary = [simulationSummary(findings), remarkOn(input.system, input.settings, request.nodes)].join(' ').trim();
   const verdict = withNotes(simulationVerdict(findings, summary), [note]);
   return {
@@ -61,7 +61,7 @@ export async function reportOnSimulation(
     runs_done: countFinished(runs),
     runs_broken: runs.filter(({ broken }) => broken.length > 0).length,
     invariants: invariants.map((each) => ({ ...defined({ ...each }) })),
-    metrics: metricsFields(measures, displayed),
+    metrics: metricsFields(metrics, displayed),
     ...renderRun(displayed, prepared, verdict, input),
     ...defined({
       counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
@@ -77,7 +77,7 @@ export async function reportOnSimulation(
 }
 
 interface Search {
-  readonly prepared: Prepared;
+  readonly prepared: PreparedSimulation;
   readonly runs: readonly RunSummary[];
   readonly note: string;
 }
@@ -111,7 +111,7 @@ export function simulatePart(part: unknown, budget: Budget): readonly RunSummary
 }
 
 async function runAll(
-  prepared: Prepared,
+  prepared: PreparedSimulation,
   { budget, progress, inParts }: SimulationContext,
 ): Promise<readonly RunSummary[]> {
   const { request } = prepared;
@@ -134,7 +134,7 @@ function firstViolation(runs: readonly RunSummary[]): { readonly seed: number; r
   return run === undefined || property === undefined ? undefined : { seed: run.seed, property };
 }
 
-function messagesExpected({ definition, config }: Prepared): string | undefined {
+function messagesExpected({ definition, config }: PreparedSimulation): string | undefined {
   const form = definition.messagesPerOperation?.(config);
   return form === undefined ? undefined : `${form.formula} = ${form.count} per operation without faults`;
 }

@@ -12,9 +12,9 @@ import { MISTAKE_SEARCHES } from '../../src/engines/simulator/mistake-search.ts'
 import { prepare } from '../../src/engines/simulator/prepare.ts';
 import { readReplayToken } from '../../src/engines/simulator/replay-token.ts';
 import {
+  DEFAULT_RETRY,
   type SimulationRequest,
   STANDARD_NETWORK,
-  STANDARD_RETRY,
   STANDARD_WORKLOAD,
 } from '../../src/engines/simulator/request.ts';
 import { camelCased } from '../../src/kernel/camel-cased.ts';
@@ -110,7 +110,7 @@ function nodeNames(
 function workloadFrom(raw: SimulationToolRequest['workload']): WorkloadRequest {
   if (raw === undefined) return STANDARD_WORKLOAD;
   const { timeout_ms: timeoutMs, attempts, ...workload } = raw;
-  return { ...camelCased(workload), retry: { ...STANDARD_RETRY, timeoutMs, attempts } };
+  return { ...camelCased(workload), retry: { ...DEFAULT_RETRY, timeoutMs, attempts } };
 }
 
 /** The maximum may be omitted, in which case it equals the minimum. */

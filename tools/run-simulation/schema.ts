@@ -344,7 +344,7 @@ export const simulationReportSchema = z.object({
 const names = (description: string) => z.array(z.string()).optional().describe(description);
 
 /** Either a report or a listing of names. */
-export const simulationAnswerSchema = z.object({
+export const simulationResultSchema = z.object({
   ...simulationReportSchema.partial().shape,
   summary: summaryField,
   names: z
@@ -359,7 +359,7 @@ export const simulationAnswerSchema = z.object({
   reproduce: reproduceField,
 });
 
-export type SimulationAnswer = z.output<typeof simulationAnswerSchema>;
-export type SimulationNames = Pick<z.input<typeof simulationAnswerSchema>, 'summary' | 'names'>;
+export type SimulationResult = z.output<typeof simulationResultSchema>;
+export type SimulationNames = Pick<z.input<typeof simulationResultSchema>, 'summary' | 'names'>;
 export type SimulationToolRequest = z.output<typeof simulationRequestSchema>;
 export type SimulationReport = WithVerdict<Omit<z.input<typeof simulationReportSchema>, 'reproduce'>>;

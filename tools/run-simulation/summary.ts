@@ -2,7 +2,7 @@
 
 import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
 import { protocolCards } from '../../src/catalog/knowledge/protocol-cards.ts';
-import type { Prepared } from '../../src/engines/simulator/prepare.ts';
+import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { roundFigure } from '../../src/kernel/figures.ts';
 import { formatPercent, plural } from '../../src/kernel/format.ts';
@@ -14,17 +14,17 @@ import { productSettingsHint } from './product.ts';
 
 const PERCENT_DIGITS = 3;
 
-export function simulationSummary({ prepared, runs, measures, invariants, example, product }: Findings): string {
+export function simulationSummary({ prepared, runs, metrics, invariants, example, product }: Findings): string {
   const { definition, request } = prepared;
   const variant = request.variant === undefined ? '' : ` with the bug ${request.variant}`;
   const title = product === undefined ? definition.title : `${product.title}, run as ${definition.title}`;
-  const header = `${title}${variant}, ${plural(request.nodes, 'node')}, ${plural(countFinished(runs), 'run')} (${measures.events} events)`;
+  const header = `${title}${variant}, ${plural(request.nodes, 'node')}, ${plural(countFinished(runs), 'run')} (${metrics.events} events)`;
   return [
     summarizeGivenStates(prepared) ?? '',
-    example === undefined ? describeLowAvailability(measures) : '',
+    example === undefined ? describeLowAvailability(metrics) : '',
     `${header}: ${describeOutcome(invariants)}${describeIncompleteRuns(request, runs)}.`,
-    describeLostWrites(measures, runs.length),
-    example === undefined ? describeMetrics(measures) : describeCounterexample(example),
+    describeLostWrites(metrics, runs.length),
+    example === undefined ? describeMetrics(metrics) : describeCounterexample(example),
     product === undefined ? productSettingsHint(request) : '',
   ]
     .filter((sentence) => sentence !== '')
@@ -34,7 +34,7 @@ export function simulationSummary({ prepared, runs, measures, invariants, exampl
 /** Below this availability, the summary leads with the unavailability instead of the property verdicts. */
 const AVAILABILITY_EXPECTED = 0.5;
 
-function describeLowAvailability({ availability }: Findings['measures']): string {
+function describeLowAvailability({ availability }: Findings['metrics']): string {
   if (availability === undefined || availability.mean >= AVAILABILITY_EXPECTED) return '';
   return `Writes were available only ${formatPercent(roundFigure(availability.mean))} of the time.`;
 }
@@ -47,7 +47,7 @@ function describeOutcome(invariants: Findings['invariants']): string {
 }
 
 /** Also reports a count of zero. */
-function describeLostWrites({ lostWrites }: Findings['measures'], runs: number): string {
+function describeLostWrites({ lostWrites }: Findings['metrics'], runs: number): string {
   if (lostWrites === undefined) return '';
   const { count, runs: affectedRuns } = lostWrites;
   return count === 0
@@ -74,7 +74,7 @@ function describeCounterexample({ request, broken: violated, after }: NonNullabl
   return `Shrunk to ${plural(after.faults, 'fault')} and ${plural(after.operations, 'operation')}: ${violated.text}.`;
 }
 
-function describeMetrics({ writeLatencyMs, availability, failoverMs }: Findings['measures']): string {
+function describeMetrics({ writeLatencyMs, availability, failoverMs }: Findings['metrics']): string {
   const digits = (value: number): string => String(Number(value.toPrecision(PERCENT_DIGITS)));
   const parts = [
     ...(writeLatencyMs === undefined
@@ -122,7 +122,7 @@ function describeSettings(settings: SimulationRequest['settings']): string {
   return assignments.length === 0 ? 'the default settings' : assignments.join(', ');
 }
 
-export function simulationReferences({ definition, config }: Prepared): Reference[] {
+export function simulationReferences({ definition, config }: PreparedSimulation): Reference[] {
   const card = protocolCards().find(({ id }) => id === definition.card);
   const sources = definition.protocol
     .properties(config)

@@ -4,7 +4,7 @@ import { briefSimulation } from './brief-simulation.ts';
 import { ignoredBySimulation } from './ignored.ts';
 import { simulationNames } from './names.ts';
 import { reportOnSimulation, simulatePart } from './report.ts';
-import { simulationAnswerSchema, simulationRequestSchema } from './schema.ts';
+import { simulationRequestSchema, simulationResultSchema } from './schema.ts';
 
 export const runSimulation = defineTool({
   name: 'run_simulation',
@@ -15,7 +15,7 @@ export const runSimulation = defineTool({
   useWhen: 'asking how a protocol behaves under partitions, crashes or clock skew',
   notFor: 'proof over all schedules (check_model)',
   input: simulationRequestSchema,
-  output: simulationAnswerSchema,
+  output: simulationResultSchema,
   takesLong: true,
   showsPage: true,
   drawn: DRAWN_PAGE,

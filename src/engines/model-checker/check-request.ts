@@ -35,7 +35,7 @@ export interface SearchRequest {
   readonly depthMax: number;
   readonly bytesMax: number;
   /** Continue after a violation, so that the whole state space is counted. */
-  readonly goesOnAfterViolation: boolean;
+  readonly continueAfterViolation: boolean;
   /** The seed and the number of random walks. */
   readonly seed: number;
   readonly walks: number;
@@ -49,7 +49,7 @@ export const STANDARD_SEARCH: SearchRequest = {
   statesMax: 1_000_000,
   depthMax: 1_000_000,
   bytesMax: 2 * 1024 ** 3,
-  goesOnAfterViolation: false,
+  continueAfterViolation: false,
   seed: 1,
   walks: 1000,
 };

@@ -12,14 +12,14 @@ import { fail, renderReceived } from '../../kernel/failure.ts';
 import { unreachable } from '../../kernel/invariant.ts';
 import type { CheckRequest, SearchRequest } from './check-request.ts';
 import { Exploration } from './explore/exploration.ts';
-import type { Ending, Explorer, Finding, Measures } from './explore/explorer.ts';
+import type { Explorer, Finding, SearchStatistics, Termination } from './explore/explorer.ts';
 import { IterativeDeepening } from './explore/iterative-deepening.ts';
 import { pathOf } from './explore/path.ts';
 import { RandomWalk } from './explore/random-walk.ts';
 import type { ByteReader, ByteWriter } from './explore/saved-bytes.ts';
 import { shortenPath } from './explore/shorten-path.ts';
-import { type NodewiseSystem, SleepSetSearch } from './explore/sleep-set-search.ts';
-import { judgeLiveness, type Lasso, type LivenessProperty, type LivenessResult } from './liveness/check-liveness.ts';
+import { SleepSetSearch, type SystemWithNodes } from './explore/sleep-set-search.ts';
+import { checkLiveness, type Lasso, type LivenessProperty, type LivenessResult } from './liveness/check-liveness.ts';
 import { type PreparedSubject, prepareSubject } from './subject.ts';
 import type { SystemProperty, TransitionSystem } from './transition-system.ts';
 
@@ -59,39 +59,39 @@ export class Check {
   /** Whether the frontier was non-empty when this check was created. */
   private readonly hadFrontier: boolean;
   /** Whether the budget ran out during liveness checking. */
-  lackedTime = false;
+  livenessTimedOut = false;
 
   /** `saved` must come from a check of the same request, though its limits may differ. */
   constructor(request: CheckRequest, saved?: ByteReader) {
     this.request = request;
     this.subject = prepareSubject(request);
-    if (saved !== undefined) this.subject.system.restoreNumbers?.(saved);
+    if (saved !== undefined) this.subject.system.restoreTables?.(saved);
     this.explorer = explorerOf(this.subject.system, request.search, saved);
-    this.hadFrontier = this.explorer.measures.frontier > 0;
+    this.hadFrontier = this.explorer.statistics.frontier > 0;
   }
 
   /** Whether work remains that a new check could resume from a checkpoint. */
-  get canGoOn(): boolean {
+  get canResume(): boolean {
     const { explorer, ending, measures } = this;
     if (explorer.save === undefined) return false;
     if (ending === undefined) return true;
     // If this call already spent its whole budget on liveness, resuming with the same budget would fail again.
-    if (this.lackedTime) return this.hadFrontier;
+    if (this.livenessTimedOut) return this.hadFrontier;
     return ending.kind === 'stopped' && measures.frontier > 0 && measures.unique >= this.request.search.statesMax;
   }
 
   /** Writes a checkpoint. Requires `canResume`, and must be called before the findings are read. */
   save(into: ByteWriter): void {
-    this.subject.system.saveNumbers?.(into);
+    this.subject.system.saveTables?.(into);
     this.explorer.save?.(into);
   }
 
-  get ending(): Ending | undefined {
-    return this.explorer.ending;
+  get ending(): Termination | undefined {
+    return this.explorer.termination;
   }
 
-  get measures(): Measures {
-    return this.explorer.measures;
+  get measures(): SearchStatistics {
+    return this.explorer.statistics;
   }
 
   /** The first violation found. */
@@ -119,11 +119,11 @@ export class Check {
     };
   }
 
-  run(budget: Budget, onProgress?: (measures: Measures) => void): boolean {
+  run(budget: Budget, onProgress?: (measures: SearchStatistics) => void): boolean {
     if (!this.explorer.run(budget, onProgress)) return false;
     if (!this.isExhaustive || this.liveness !== undefined) return true;
     this.liveness = this.checkLiveness(budget);
-    this.lackedTime =
+    this.livenessTimedOut =
       budget.exhausted !== undefined &&
       this.liveness.some((each) => each.status === 'unknown' && each.reason === 'too_large');
     return true;
@@ -135,7 +135,7 @@ export class Check {
       .filter(isLivenessProperty)
       .filter((each) => this.isRequested(each.name));
     const limits = { statesMax: Math.min(search.statesMax, GRAPH_STATES_MAX), bytesMax: search.bytesMax };
-    return judgeLiveness(this.subject.system, properties, fairness, limits, budget);
+    return checkLiveness(this.subject.system, properties, fairness, limits, budget);
   }
 
   /**
@@ -194,7 +194,7 @@ export class Check {
       case 'unknown':
         return {
           status: 'unknown',
-          text: this.lackedTime ? 'no time was left for liveness checking' : UNKNOWN_REASONS[result.reason],
+          text: this.livenessTimedOut ? 'no time was left for liveness checking' : UNKNOWN_REASONS[result.reason],
         };
       case 'violated':
         return { status: 'violated', text: describeLasso(result.lasso), steps: result.lasso.stem.length - 1 };
@@ -252,7 +252,7 @@ const VALID_CALL = 'check_model {"search":"depth_first","symmetry":false,"sleep_
  * Rejects options that are incompatible with sleep sets, which require depth-first search, concrete states rather than
  * orbits, and a system that maps each step to a node.
  */
-function requireSleepSets(system: TransitionSystem, { order, usesSymmetry }: SearchRequest): NodewiseSystem {
+function requireSleepSets(system: TransitionSystem, { order, usesSymmetry }: SearchRequest): SystemWithNodes {
   if (order !== 'depth_first')
     return fail('input/conflict', {
       message: 'sleep sets require depth-first search',
@@ -261,14 +261,14 @@ function requireSleepSets(system: TransitionSystem, { order, usesSymmetry }: Sea
       expected: 'search depth_first',
       nextStep: `Call ${VALID_CALL}, or omit sleep_sets.`,
     });
-  if (usesSymmetry && system.canonicalise !== undefined)
+  if (usesSymmetry && system.canonicalize !== undefined)
     return fail('input/conflict', {
       message: 'sleep sets cannot be combined with symmetry reduction',
       path: 'sleep_sets',
       expected: 'one of sleep_sets and symmetry',
       nextStep: `Call ${VALID_CALL}, or omit sleep_sets: symmetry reduction is often more effective.`,
     });
-  if (system.nodeOf !== undefined) return system as NodewiseSystem;
+  if (system.nodeOf !== undefined) return system as SystemWithNodes;
   return fail('input/conflict', {
     message: 'sleep sets require each step to belong to a node, and this model does not provide that mapping',
     path: 'sleep_sets',

@@ -49,7 +49,7 @@ function runInSlices(request: CheckRequest, steps: number): { readonly check: Ch
   let check = new Check(request);
   let slices = 1;
   while (!check.run(stepBudget(steps))) {
-    expect(check.canGoOn).toBe(true);
+    expect(check.canResume).toBe(true);
     check = new Check(request, new ByteReader(saveCheckpoint(check)));
     slices += 1;
   }
@@ -70,7 +70,7 @@ const SUBJECTS: readonly (readonly [string, CheckRequest, number])[] = [
     'a buggy model with symmetry, continuing after the violation',
     requestOf(model('increment_lock', { threads: '4', lock: 'false' }), {
       order: 'depth_first',
-      goesOnAfterViolation: true,
+      continueAfterViolation: true,
     }),
     100,
   ],
@@ -124,12 +124,12 @@ it('a check that stopped at the state limit resumes with a higher limit', () => 
   const request = requestOf(model('two_phase_commit', { rms: '4' }), { statesMax: 500 });
   const check = new Check(request);
   expect(check.run(stepBudget(1e9))).toBe(true);
-  expect(check.canGoOn).toBe(true);
+  expect(check.canResume).toBe(true);
   const more = { ...request, search: { ...request.search, statesMax: 10_000 } };
   const next = new Check(more, new ByteReader(saveCheckpoint(check)));
   next.run(stepBudget(1e9));
   expect(next.measures).toMatchObject({ unique: 1568, generated: 8258, depth: 14 });
-  expect(next.canGoOn).toBe(false);
+  expect(next.canResume).toBe(false);
 });
 
 it('a resumed check completes liveness checking that ran out of time', () => {
@@ -142,23 +142,23 @@ it('a resumed check completes liveness checking that ran out of time', () => {
   expect(check.run(stepBudget(uninterrupted.measures.generated + 10))).toBe(true);
   const timedOut = { status: 'unknown', text: 'no time was left for liveness checking' };
   expect(check.properties.at(-1)).toMatchObject(timedOut);
-  expect(check.canGoOn).toBe(true);
+  expect(check.canResume).toBe(true);
   const next = new Check(livenessRequest, new ByteReader(saveCheckpoint(check)));
   next.run(stepBudget(1e9));
   expect(next.properties).toEqual(uninterrupted.properties);
-  expect(next.canGoOn).toBe(false);
+  expect(next.canResume).toBe(false);
   // A check that spent its whole budget on liveness would fail the same way on every resume.
   const again = new Check(livenessRequest, new ByteReader(saveCheckpoint(check)));
   again.run(stepBudget(10));
   expect(again.properties.at(-1)).toMatchObject(timedOut);
-  expect(again.canGoOn).toBe(false);
+  expect(again.canResume).toBe(false);
 });
 
 it('random walks and iterative deepening cannot be resumed', () => {
   for (const order of ['random_walk', 'iterative_deepening'] as const) {
     const check = new Check(requestOf(model('two_phase_commit', { rms: '5' }), { order }));
     expect(check.run(stepBudget(1000))).toBe(false);
-    expect(check.canGoOn).toBe(false);
+    expect(check.canResume).toBe(false);
   }
 });
 

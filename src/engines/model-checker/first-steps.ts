@@ -18,7 +18,7 @@ const LISTED_STEPS_MAX = 20;
 
 export function afterSteps(system: TransitionSystem, texts: readonly string[]): TransitionSystem {
   const path = resolveSteps(system, texts);
-  const { width, canonicalise } = system;
+  const { width, canonicalize } = system;
   const results = new Successors(width);
   const append = (taken: number, only: number | undefined, into: Successors): void => {
     for (let index = 0; index < results.count; index++) {
@@ -44,9 +44,9 @@ export function afterSteps(system: TransitionSystem, texts: readonly string[]): 
       append(Math.min(taken + 1, path.length), path[taken], into);
     },
     // The prefix runs through concrete states, so symmetry reduction starts after it.
-    ...(canonicalise === undefined
+    ...(canonicalize === undefined
       ? {}
-      : { canonicalise: (words, at) => (words[at + width] === path.length ? canonicalise(words, at) : undefined) }),
+      : { canonicalize: (words, at) => (words[at + width] === path.length ? canonicalize(words, at) : undefined) }),
   });
 }
 
@@ -61,7 +61,7 @@ function resolveSteps(system: TransitionSystem, texts: readonly string[]): reado
     system.expand(state, 0, successors);
     const enabled = textsOf(system, state, successors);
     const matchIndex = enabled.indexOf(upgradeStepText(texts[next] as string));
-    const isForced = matchIndex === -1 && system.isUnderWay?.(state, 0) === true && path.length < STEPS_MAX;
+    const isForced = matchIndex === -1 && system.hasForcedStep?.(state, 0) === true && path.length < STEPS_MAX;
     if (matchIndex === -1 && !isForced) failStep(texts, next, enabled);
     const index = Math.max(matchIndex, 0);
     path.push(successors.actions[index] as number);

@@ -6,11 +6,11 @@ import { protocolNamed } from '../protocols/catalogue.ts';
 import type { AnyDefinition } from '../protocols/definition.ts';
 import { readSettings } from '../protocols/settings.ts';
 import { actorSystem } from './actors/actor-system.ts';
-import { PromptSystem } from './actors/delay-bounded-system.ts';
+import { DelayBoundedSystem } from './actors/delay-bounded-system.ts';
 import type { CheckRequest, Subject } from './check-request.ts';
 import { CLIENT_GUARD, clientGuard } from './cluster/client-guard.ts';
 import { protocolCluster } from './cluster/protocol-cluster.ts';
-import { writtenProperty } from './expressions/compile-invariant.ts';
+import { userDefinedProperty } from './expressions/compile-invariant.ts';
 import { afterSteps } from './first-steps.ts';
 import { modelNamed } from './models/catalogue.ts';
 import { Successors } from './successors.ts';
@@ -42,7 +42,7 @@ export function prepareSubject(request: CheckRequest): PreparedSubject {
   const { system } = prepared;
   const names = Object.keys(initialState(system));
   const userDefined = request.properties.map((text, index) =>
-    writtenProperty(system, text, `properties[${index}]`, names),
+    userDefinedProperty(system, text, `properties[${index}]`, names),
   );
   const builtIn = system.properties.filter(({ name }) => name !== CLIENT_GUARD);
   const selected = request.only === undefined ? builtIn : selectProperties(builtIn, request.only);
@@ -78,7 +78,9 @@ function prepareCluster({ cluster }: Subject & { readonly kind: 'protocol' }): P
   const all = definition.protocol.properties(config).map(({ name }) => name);
   return {
     system:
-      cluster.bounds.lateStepsMax === undefined ? unbounded : new PromptSystem(unbounded, cluster.bounds.lateStepsMax),
+      cluster.bounds.lateStepsMax === undefined
+        ? unbounded
+        : new DelayBoundedSystem(unbounded, cluster.bounds.lateStepsMax),
     title: definition.title,
     definition,
     config,
@@ -86,7 +88,7 @@ function prepareCluster({ cluster }: Subject & { readonly kind: 'protocol' }): P
     abstractions: [
       cluster.bounds.lateStepsMax === undefined ? NO_CLOCK : DELAY_BOUNDED,
       ...ABSTRACTIONS,
-      ...(cluster.takesIdleDeliveries === true ? [] : [IDLE_DELIVERIES]),
+      ...(cluster.exploresIdleDeliveries === true ? [] : [IDLE_DELIVERIES]),
     ],
   };
 }

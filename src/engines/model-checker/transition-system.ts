@@ -21,7 +21,7 @@ export interface TransitionSystem {
    * Symmetry reduction: rewrites a state in place to the representative of its orbit. Properties must have the same
    * value in all states of an orbit.
    */
-  readonly canonicalise?: (words: Int32Array, at: number) => void;
+  readonly canonicalize?: (words: Int32Array, at: number) => void;
   /**
    * The state constraint (TLC's CONSTRAINT). States outside it count as generated, but are not stored, checked or
    * explored.
@@ -31,7 +31,7 @@ export interface TransitionSystem {
    * Whether an earlier state looked the same to all `always` and `sometimes` properties, except those marked
    * `readsFullState`. Called once per new state.
    */
-  readonly isSettled?: (words: Int32Array, at: number) => boolean;
+  readonly isAlreadyChecked?: (words: Int32Array, at: number) => boolean;
   /**
    * The fairness class of an action. An action that can be starved needs its own class. Under weak fairness, a
    * continuously enabled class is eventually taken; under strong fairness, so is a class that is enabled infinitely
@@ -47,13 +47,13 @@ export interface TransitionSystem {
   /** A second node whose actions do not commute with this action, or a negative number if there is none. */
   readonly secondNodeOf?: (words: Int32Array, at: number, action: number) => number;
   /** Whether the next step is forced: a consequence of the previous step must happen before anything else. */
-  readonly isUnderWay?: (words: Int32Array, at: number) => boolean;
+  readonly hasForcedStep?: (words: Int32Array, at: number) => boolean;
   /**
    * Saves and restores the interning tables of a system that assigns ids in discovery order. Restoring requires a fresh
    * system that has computed at most its initial states.
    */
-  readonly saveNumbers?: (into: ByteWriter) => void;
-  readonly restoreNumbers?: (from: ByteReader) => void;
+  readonly saveTables?: (into: ByteWriter) => void;
+  readonly restoreTables?: (from: ByteReader) => void;
   /** Memory used by the interning tables, if any. Grows as states are discovered. */
   readonly tableBytes?: () => number;
   /** The state as plain JSON with conventional variable names, for traces and user-written properties. */
@@ -78,50 +78,50 @@ export interface ActionDescription {
   readonly event?: unknown;
 }
 
-interface PropertyText {
+interface PropertyInfo {
   readonly name: string;
   /** One sentence that states the property. */
   readonly statement: string;
   readonly source?: string;
   /** Check the property even in states for which `isAlreadyChecked` is true. */
-  readonly looksAtEverything?: boolean;
+  readonly readsFullState?: boolean;
 }
 
 export type SystemProperty =
   /** An invariant: true in every state. `describeViolation` reports the offending values. */
-  | (PropertyText & {
+  | (PropertyInfo & {
       readonly kind: 'always';
       holds(words: Int32Array, at: number): boolean;
       describeViolation?(words: Int32Array, at: number): string;
     })
   /** An action property: true for every transition. */
-  | (PropertyText & {
+  | (PropertyInfo & {
       readonly kind: 'always_step';
       holds(words: Int32Array, at: number, action: number, next: Int32Array, nextAt: number): boolean;
       describeViolation?(words: Int32Array, at: number, action: number, next: Int32Array, nextAt: number): string;
     })
   /** True in at least one state: guards against vacuous models. */
-  | (PropertyText & { readonly kind: 'sometimes'; reached(words: Int32Array, at: number): boolean })
+  | (PropertyInfo & { readonly kind: 'sometimes'; reached(words: Int32Array, at: number): boolean })
   /** Liveness: eventually true on every fair path. */
-  | (PropertyText & { readonly kind: 'eventually'; readonly holds: (words: Int32Array, at: number) => boolean })
+  | (PropertyInfo & { readonly kind: 'eventually'; readonly holds: (words: Int32Array, at: number) => boolean })
   /** Liveness: on every fair path, whenever `from` is true, `to` is true then or later. */
-  | (PropertyText & {
+  | (PropertyInfo & {
       readonly kind: 'leads_to';
       readonly from: (words: Int32Array, at: number) => boolean;
       readonly to: (words: Int32Array, at: number) => boolean;
     })
   /** Every state has a successor or is a valid terminal state. */
-  | (PropertyText & { readonly kind: 'deadlock_free'; mayEnd(words: Int32Array, at: number): boolean });
+  | (PropertyInfo & { readonly kind: 'deadlock_free'; mayTerminate(words: Int32Array, at: number): boolean });
 
 /**
  * Builds the fields of an invariant from a function that returns a violation message, or undefined if the state is
  * valid.
  */
-export function alwaysFree(findViolation: (words: Int32Array, at: number) => string | undefined) {
+export function invariantFrom(findViolation: (words: Int32Array, at: number) => string | undefined) {
   return {
     kind: 'always',
     holds: (words: Int32Array, at: number) => findViolation(words, at) === undefined,
-    complaint: (words: Int32Array, at: number) => findViolation(words, at) ?? '',
+    describeViolation: (words: Int32Array, at: number) => findViolation(words, at) ?? '',
   } as const;
 }
 

@@ -27,7 +27,7 @@ const check = (operations: readonly Operation[], steps = 1e6) =>
 describe('the client history check', () => {
   it('reports the clients and the time of a stale read', () => {
     expect(check([write(1, 7, [0, 1000]), write(1, 8, [2000, 3000]), read(2, 7, [4000, 5500])])).toEqual({
-      broken: [
+      violations: [
         {
           text: 'client 2 read 7 (at 5.5 ms), but when that completed, k0 could only be 8 (left so by client 1)',
           atUs: 5500,
@@ -41,21 +41,23 @@ describe('the client history check', () => {
   it('reports the first violated key and the number of stale reads', () => {
     const inKeyZero = [write(1, 1, [0, 1]), read(1, null, [4, 5])];
     const inKeyOne = [write(2, 1, [0, 1], 1), read(2, null, [2, 3], 1)];
-    const { broken, staleReads } = check([...inKeyZero, ...inKeyOne]);
-    expect(broken).toMatchObject([{ atUs: 3, text: expect.stringMatching(/k1 .*; 2 reads in the run are stale$/) }]);
+    const { violations, staleReads } = check([...inKeyZero, ...inKeyOne]);
+    expect(violations).toMatchObject([
+      { atUs: 3, text: expect.stringMatching(/k1 .*; 2 reads in the run are stale$/) },
+    ]);
     expect(staleReads).toBe(2);
   });
 
   it('treats operations that share an endpoint as concurrent', () => {
-    expect(check([write(1, 1, [0, 5]), read(2, null, [5, 6])]).broken).toEqual([]);
-    expect(check([write(1, 1, [0, 4]), read(2, null, [5, 6])]).broken).toHaveLength(1);
+    expect(check([write(1, 1, [0, 5]), read(2, null, [5, 6])]).violations).toEqual([]);
+    expect(check([write(1, 1, [0, 4]), read(2, null, [5, 6])]).violations).toHaveLength(1);
   });
 
   it('is undecided when the budget runs out', () => {
     // Repeated values force a full search, and this search outlasts its first time slice.
     const repeated = Array.from({ length: 3000 }, (_, at) => write(1, at % 2, [2 * at, 2 * at + 1]));
     const result = check(repeated, 5);
-    expect(result).toMatchObject({ broken: [], undecided: expect.stringContaining('step limit of 5 reached') });
+    expect(result).toMatchObject({ violations: [], undecided: expect.stringContaining('step limit of 5 reached') });
   });
 });
 
@@ -122,10 +124,10 @@ describe('compared with the brute-force oracle', () => {
     let stale = 0;
     fc.assert(
       fc.property(fc.array(any, { maxLength: 7 }), (history) => {
-        const { broken, staleReads } = check(history);
-        expect(broken.length === 0).toBe(hasOrder(history));
+        const { violations, staleReads } = check(history);
+        expect(violations.length === 0).toBe(hasOrder(history));
         expect(staleReads).toBe(staleReadsOf(history));
-        violated += broken.length;
+        violated += violations.length;
         stale += staleReads;
       }),
       { seed: 42, numRuns: 1000 },

@@ -14,7 +14,7 @@ import { countStaleReads } from './stale-reads.ts';
 
 export interface HistoryFindings {
   /** The violation, or an empty list if there is none. */
-  readonly broken: readonly { readonly text: string; readonly atUs: number }[];
+  readonly violations: readonly { readonly text: string; readonly atUs: number }[];
   /** The number of reads that returned a definitely overwritten value. */
   readonly staleReads: number;
   /** The reason why the check was inconclusive. */
@@ -37,9 +37,9 @@ export function checkHistory({ operations }: Pick<RunResult, 'operations'>, budg
     const atUs = endUs(keyOperations[violation.culprit.id]);
     if (first === undefined || atUs < first.atUs) first = { text: violation.sentence, atUs };
   }
-  if (first === undefined) return { broken: [], staleReads, undecided };
+  if (first === undefined) return { violations: [], staleReads, undecided };
   const stale = staleReads > 1 ? `; ${staleReads} reads in the run are stale` : '';
-  return { broken: [{ ...first, text: `${first.text}${stale}` }], staleReads, undecided: undefined };
+  return { violations: [{ ...first, text: `${first.text}${stale}` }], staleReads, undecided: undefined };
 }
 
 function namingOf(operations: readonly Operation[]): Naming {

@@ -16,13 +16,13 @@ import { faultsOfRun, prepare } from './prepare.ts';
 import type { SimulationRequest } from './request.ts';
 import { run } from './run/run.ts';
 import { US_PER_MS } from './run/schedule.ts';
-import { type BrokenProperty, LIVENESS, summarizeRun } from './summary.ts';
+import { LIVENESS, type PropertyViolation, summarizeRun } from './summary.ts';
 import type { Trace } from './trace.ts';
 
 export interface Counterexample {
   /** A single run with an explicit fault list that reproduces the violation. */
   readonly request: SimulationRequest;
-  readonly broken: BrokenProperty;
+  readonly broken: PropertyViolation;
   readonly trace: Trace;
   readonly before: { readonly faults: number; readonly operations: number };
   readonly after: { readonly faults: number; readonly operations: number };
@@ -33,16 +33,16 @@ export interface Counterexample {
 
 const TRACE_EVENTS_MAX = 100_000;
 /** Event limit for the displayed run; about one second of CPU time. */
-export const SHOWN_EVENTS_MAX = 300_000;
+export const DISPLAYED_EVENTS_MAX = 300_000;
 
 /** Shrinks the run with this `seed`, which violates `property`. */
 export function reduceRun(original: SimulationRequest, seed: Seed, property: string, budget: Budget): Counterexample {
-  const shrinker = new Shrinker(single(original, seed), property, budget);
+  const shrinker = new Shrinker(singleRunRequest(original, seed), property, budget);
   return shrinker.shrink();
 }
 
 /** The request for a single run, with its faults as an explicit list. */
-export function single(request: SimulationRequest, seed: Seed): SimulationRequest {
+export function singleRunRequest(request: SimulationRequest, seed: Seed): SimulationRequest {
   const faults = faultsOfRun(prepare(request), seed);
   return { ...request, seed, runs: 1, scenario: 'none', faults, stopAtViolation: true };
 }
@@ -67,7 +67,7 @@ class Shrinker {
     else this.isMinimal = false;
     const prepared = prepare(this.request);
     // Use a fresh budget, so that the counterexample is reported even if shrinking ran out.
-    const options = prepared.optionsOf(this.request.seed, stepBudget(SHOWN_EVENTS_MAX), TRACE_EVENTS_MAX);
+    const options = prepared.optionsOf(this.request.seed, stepBudget(DISPLAYED_EVENTS_MAX), TRACE_EVENTS_MAX);
     const result = run(options);
     const broken = summarizeRun(options, result).broken.find(({ property }) => property === this.property);
     return {
@@ -195,7 +195,7 @@ class Shrinker {
   }
 
   private size(): { readonly faults: number; readonly operations: number } {
-    const options = prepare(this.request).optionsOf(this.request.seed, stepBudget(SHOWN_EVENTS_MAX));
+    const options = prepare(this.request).optionsOf(this.request.seed, stepBudget(DISPLAYED_EVENTS_MAX));
     return { faults: this.request.faults.length, operations: run(options).operations.length };
   }
 }

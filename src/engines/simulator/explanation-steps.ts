@@ -3,15 +3,15 @@ import { listed } from '../../kernel/format.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { CausalState, Causes } from './causes.ts';
 import {
-  counted,
   describeLeadershipChange,
-  differenceWords,
   type FaultEvent,
-  faultWords,
+  formatCount,
+  formatFaultEvent,
+  formatRole,
+  formatStateChange,
   type MessageEvent,
   nodeName,
-  roleWords,
-  shortened,
+  truncate,
 } from './format-event.ts';
 import type { Trace } from './trace.ts';
 
@@ -74,13 +74,13 @@ function stateSteps(state: CausalState, causes: Causes): WeightedStep[] {
   ];
   // The first start of a node explains nothing.
   if (previous === undefined) return [];
-  if (event.before === undefined) return step(WEIGHTS.restart, `${name} restarts: ${shortened(event.state)}`);
-  const cause = shortened(event.cause, 80);
+  if (event.before === undefined) return step(WEIGHTS.restart, `${name} restarts: ${truncate(event.state)}`);
+  const cause = truncate(event.cause, 80);
   if (previous.leads !== leads) {
     return step(WEIGHTS.leadership, describeLeadershipChange(name, event));
   }
-  if (previous.role !== role) return step(WEIGHTS.role, `${name} becomes ${roleWords(event)} (${cause})`);
-  const difference = differenceWords(event);
+  if (previous.role !== role) return step(WEIGHTS.role, `${name} becomes ${formatRole(event)} (${cause})`);
+  const difference = formatStateChange(event);
   if (difference === undefined && depth > 0) return [];
   return step(
     previous.term === term ? WEIGHTS.change : WEIGHTS.term,
@@ -108,13 +108,13 @@ function missedMessageSteps(state: CausalState, { events, names }: Trace, causes
   const reasons = [...new Set(lost.map(({ lostBecause }) => LOSS_REASONS[lostBecause ?? 'loss']))];
   const verb = lost.length === 1 ? 'does' : 'do';
   const from = listed(senders.map((sender) => nodeName(sender, names)));
-  const text = `${counted(lost.length, 'message')} from ${from} ${verb} not reach ${nodeName(event.node, names)} (${listed(reasons)}): ${kindsOf(lost)}`;
+  const text = `${formatCount(lost.length, 'message')} from ${from} ${verb} not reach ${nodeName(event.node, names)} (${listed(reasons)}): ${kindsOf(lost)}`;
   const weight = WEIGHTS.missedMessages - depth * PENALTY_PER_DEPTH;
   return [{ atUs: first.atUs, node: event.node, text, weight, index: events.indexOf(first), isViolating: false }];
 }
 
 function kindsOf(messages: readonly MessageEvent[]): string {
-  const kinds = [...new Set(messages.map(({ text }) => shortened(/^\S*/.exec(text.trim())?.[0] ?? '', 30)))];
+  const kinds = [...new Set(messages.map(({ text }) => truncate(/^\S*/.exec(text.trim())?.[0] ?? '', 30)))];
   return kinds.length <= 3 ? listed(kinds) : `${kinds.slice(0, 3).join(', ')} and others`;
 }
 
@@ -127,9 +127,9 @@ function faultSteps({ events, names }: Trace, involved: ReadonlySet<NodeIndex>, 
   return faults.toReversed().map(({ event, at }, back) => ({
     atUs: event.atUs,
     ...(event.nodes.length === 1 && event.nodes[0] !== undefined ? { node: event.nodes[0] } : {}),
-    text: faultWords(event, names),
+    text: formatFaultEvent(event, names),
     weight: (DELAYS.has(event.fault) ? WEIGHTS.delay : WEIGHTS.fault) - back * PENALTY_PER_LATER_FAULT,
     index: at,
-    isBreaking: false,
+    isViolating: false,
   }));
 }

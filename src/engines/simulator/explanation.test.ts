@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { randomTrace } from '../../render/diagrams/testdata/random-trace.ts';
-import { explainViolation, explanationText } from './explanation.ts';
+import { explainViolation, formatExplanation } from './explanation.ts';
 import { VOTE_AMNESIA } from './testdata/vote-amnesia-trace.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 test('the explanation matches the snapshot', async () => {
   const explanation = explainViolation(VOTE_AMNESIA);
   if (explanation === undefined) throw new Error('the trace holds a violation');
-  await expect(`${explanationText(explanation)}\n`).toMatchFileSnapshot('testdata/vote-amnesia.explanation.txt');
+  await expect(`${formatExplanation(explanation)}\n`).toMatchFileSnapshot('testdata/vote-amnesia.explanation.txt');
 });
 
 test('a trace without a violation has nothing to explain', () => {
@@ -130,7 +130,7 @@ test('explains any violation deterministically in at most 10 preceding steps', (
       if (explanation === undefined) return;
       expect(explanation.steps.length).toBeLessThanOrEqual(10);
       expect(explanation.steps.every(({ atUs }) => atUs <= explanation.atUs)).toBe(true);
-      expect(explanationText(explanation).split('\n')).toHaveLength(1 + explanation.steps.length);
+      expect(formatExplanation(explanation).split('\n')).toHaveLength(1 + explanation.steps.length);
       expect(explainViolation(trace)).toEqual(explanation);
     }),
     { seed: 42, numRuns: 200 },

@@ -10,7 +10,7 @@ import { timeText } from '../../kernel/time-text.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import { type CausalState, Causes, type IndexedState } from './causes.ts';
 import { candidateSteps, type WeightedStep } from './explanation-steps.ts';
-import { nodeName, shortened } from './format-event.ts';
+import { nodeName, truncate } from './format-event.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 export interface Explanation {
@@ -61,7 +61,7 @@ export function explainViolation(trace: Trace, violation?: Violation): Explanati
     values: text,
     atUs,
     ...(node === undefined ? {} : { node }),
-    summary: shortened(`${property} is violated at ${timeText(atUs)}${by}: ${text}`, SUMMARY_LENGTH_MAX),
+    summary: truncate(`${property} is violated at ${timeText(atUs)}${by}: ${text}`, SUMMARY_LENGTH_MAX),
     steps: inOrder(steps).map(({ atUs: stepUs, node: stepNode, text: stepText }) => ({
       atUs: stepUs,
       ...(stepNode === undefined ? {} : { node: stepNode }),
@@ -71,7 +71,7 @@ export function explainViolation(trace: Trace, violation?: Violation): Explanati
 }
 
 /** Formats the summary and the numbered steps, one per line. */
-export function explanationText({ summary, steps }: Explanation): string {
+export function formatExplanation({ summary, steps }: Explanation): string {
   return [summary, ...steps.map(({ atUs, text }, index) => `${index + 1}. ${timeText(atUs)}: ${text}`)].join('\n');
 }
 
@@ -119,7 +119,7 @@ function lastChangeOfRole(causes: Causes, node: NodeIndex, index: number): Index
 /** The highest-weighted steps, excluding the violating step, which always comes last. */
 function heaviest(candidates: readonly WeightedStep[], count: number): WeightedStep[] {
   return candidates
-    .filter(({ isViolating: isBreaking }) => !isBreaking)
+    .filter(({ isViolating }) => !isViolating)
     .sort((a, b) => b.weight - a.weight || b.atUs - a.atUs || b.index - a.index)
     .slice(0, count);
 }
@@ -131,7 +131,7 @@ function lastStep(
   violation: Violation,
   index: number,
 ): WeightedStep | undefined {
-  const violating = candidates.find(({ isViolating: isBreaking }) => isBreaking);
+  const violating = candidates.find(({ isViolating }) => isViolating);
   const completion = events.findLast(
     (event, at): event is TraceEvent & { readonly kind: 'complete' } =>
       at < index && at > (violating?.index ?? -1) && isResponseAt(event, violation),

@@ -14,43 +14,43 @@ export function nodeName(node: NodeIndex, names: readonly string[]): string {
   return names[node] ?? `node ${node + 1}`;
 }
 
-export function faultWords({ fault, nodes, text }: FaultEvent, names: readonly string[]): string {
-  if (text !== '') return shortened(text);
+export function formatFaultEvent({ fault, nodes, text }: FaultEvent, names: readonly string[]): string {
+  if (text !== '') return truncate(text);
   const affected = nodes.map((node) => nodeName(node, names));
-  return shortened(affected.length === 0 ? `${fault} fault` : `${fault} fault at ${listed(affected)}`);
+  return truncate(affected.length === 0 ? `${fault} fault` : `${fault} fault at ${listed(affected)}`);
 }
 
 /** `leader in term 3`, `prepared`. */
-export function roleWords({ role, term }: StateEvent): string {
-  return shortened(term === undefined ? role : `${role} in term ${term}`);
+export function formatRole({ role, term }: StateEvent): string {
+  return truncate(term === undefined ? role : `${role} in term ${term}`);
 }
 
 /**
  * Only the changed parts: `term 1, voted for n3 (was term 0, voted for nobody)`. Undefined if the description did not
  * change.
  */
-export function differenceWords({ before, state }: StateEvent): string | undefined {
-  if (before === undefined) return shortened(state);
+export function formatStateChange({ before, state }: StateEvent): string | undefined {
+  if (before === undefined) return truncate(state);
   const oldParts = before.split(', ');
   const newParts = state.split(', ');
   const removed = oldParts.filter((part) => !newParts.includes(part));
   const added = newParts.filter((part) => !oldParts.includes(part));
   if (removed.length === 0 && added.length === 0) return undefined;
-  const was = removed.length === 0 ? '' : ` (was ${shortened(removed.join(', '), 80)})`;
-  return `${shortened(added.length === 0 ? state : added.join(', '), 100)}${was}`;
+  const was = removed.length === 0 ? '' : ` (was ${truncate(removed.join(', '), 80)})`;
+  return `${truncate(added.length === 0 ? state : added.join(', '), 100)}${was}`;
 }
 
 /** Collapses whitespace and truncates, without splitting a surrogate pair. */
-export function shortened(text: string, lengthMax = TEXT_LENGTH_MAX): string {
+export function truncate(text: string, lengthMax = TEXT_LENGTH_MAX): string {
   const line = text.replaceAll(/\s+/g, ' ').trim();
   return line.length <= lengthMax ? line : `${line.slice(0, lengthMax - 1).replace(/[\ud800-\udbff]$/, '')}…`;
 }
 
-export function counted(count: number, noun: string): string {
+export function formatCount(count: number, noun: string): string {
   return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** `n1 becomes leader in term 3 (election timer)`, for a state change in which a node gains or loses leadership. */
 export function describeLeadershipChange(name: string, event: StateEvent): string {
-  return `${name} ${event.leads ? 'becomes' : 'steps down to'} ${roleWords(event)} (${shortened(event.cause, 80)})`;
+  return `${name} ${event.leads ? 'becomes' : 'steps down to'} ${formatRole(event)} (${truncate(event.cause, 80)})`;
 }

@@ -14,7 +14,7 @@ export type GivenCluster =
   | { readonly protocol: 'paxos'; readonly config: PaxosConfig; readonly given: readonly GivenAcceptor[] };
 
 /** The initial step of each node. `config` is the result of the protocol's `configure`. */
-export function givenSteps(
+export function initialStepsFrom(
   protocol: string,
   config: unknown,
   given: readonly GivenNodeState[],

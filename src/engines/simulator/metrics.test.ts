@@ -38,8 +38,8 @@ test('percentiles are over all operations of all runs, not means of percentiles'
 });
 
 test('rates are weighted by run length, and messages are counted per successful operation', () => {
-  const measures = aggregateMetrics([run([1, 1, 1]), run([1], { durationMs: 3000, leaderlessMs: 900, elections: 1 })]);
-  expect(measures).toMatchObject({
+  const metrics = aggregateMetrics([run([1, 1, 1]), run([1], { durationMs: 3000, leaderlessMs: 900, elections: 1 })]);
+  expect(metrics).toMatchObject({
     throughputPerSecond: 1,
     leaderlessFraction: 0.25,
     electionsPerRun: 1.5,

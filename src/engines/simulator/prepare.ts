@@ -12,13 +12,13 @@ import { readSettings, type SettingValues } from '../protocols/settings.ts';
 import { checkFaults } from './faults/check-faults.ts';
 import { scenarioFaults } from './faults/scenarios.ts';
 import { swarmFaults } from './faults/swarm-faults.ts';
-import { givenSteps } from './given-steps.ts';
+import { initialStepsFrom } from './given-steps.ts';
 import { clientDelayOf, delayOf } from './network-delays.ts';
 import type { SimulationRequest } from './request.ts';
 import type { RunOptions } from './run/options.ts';
 import { streamOf } from './run/streams.ts';
 
-export interface Prepared {
+export interface PreparedSimulation {
   readonly request: SimulationRequest;
   readonly definition: AnyDefinition;
   readonly config: unknown;
@@ -31,7 +31,7 @@ export interface Prepared {
 const TIME_SCALE_MS = 300;
 
 /** Fails if the request has unknown names or invalid values. */
-export function prepare(request: SimulationRequest): Prepared {
+export function prepare(request: SimulationRequest): PreparedSimulation {
   const definition = protocolNamed(request.protocol);
   const settings = readSettings(request.protocol, definition.settings, request.settings);
   const config = definition.configure(setupOf(request, settings));
@@ -40,7 +40,7 @@ export function prepare(request: SimulationRequest): Prepared {
   checkFaults(request.faults, names.length, request.durationMs);
   const named = request.scenario === 'swarm' ? [] : scenarioOf(request, timeScaleMs);
   const delay = delayOf(request.network, names.length);
-  const given = request.given === undefined ? undefined : givenSteps(request.protocol, config, request.given);
+  const given = request.given === undefined ? undefined : initialStepsFrom(request.protocol, config, request.given);
   const clientDelay = clientDelayOf(request.network, names.length, request.workload.clients);
   return {
     request,
@@ -69,7 +69,7 @@ export function prepare(request: SimulationRequest): Prepared {
 }
 
 /** The explicit fault list of one run, including scenario and random faults. */
-export function faultsOfRun({ request, timeScaleMs }: Prepared, seed: Seed): readonly Fault[] {
+export function faultsOfRun({ request, timeScaleMs }: PreparedSimulation, seed: Seed): readonly Fault[] {
   return [...request.faults, ...scenarioOf(request, timeScaleMs), ...swarmOf(request, seed, timeScaleMs)];
 }
 

@@ -3,7 +3,7 @@ import { canonicalJson, fingerprint } from '../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
 import type { SimulationRequest } from './request.ts';
-import { findInvalidPath, hasRequestShape } from './request-shape.ts';
+import { findInvalidPath, hasRequestShape } from './request-schema.ts';
 
 /** Increment when the same request would produce a different run, but not when requests gain fields. */
 const FORMAT = 1;

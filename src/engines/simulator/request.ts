@@ -55,7 +55,7 @@ export const STANDARD_NETWORK: NetworkRequest = {
 };
 
 /** Five attempts with exponential backoff from 50 ms to 5 s and 20% jitter. */
-export const STANDARD_RETRY: RetryOptions = {
+export const DEFAULT_RETRY: RetryOptions = {
   timeoutMs: 1000,
   attempts: 5,
   initialDelayMs: 50,
@@ -70,7 +70,7 @@ export const STANDARD_WORKLOAD: WorkloadRequest = {
   readFraction: 0.5,
   keys: 3,
   zipf: 0,
-  retry: STANDARD_RETRY,
+  retry: DEFAULT_RETRY,
 };
 
 export const STANDARD_REQUEST: Omit<SimulationRequest, 'protocol' | 'nodes'> = {

@@ -4,7 +4,7 @@
  */
 import type { Budget, Progress } from '../../kernel/budget.ts';
 import type { Milliseconds } from '../../kernel/units.ts';
-import { type Prepared, prepare } from './prepare.ts';
+import { type PreparedSimulation, prepare } from './prepare.ts';
 import type { SimulationRequest } from './request.ts';
 import { run } from './run/run.ts';
 import { withTimeProgress } from './run-progress.ts';
@@ -15,7 +15,7 @@ const LONG_RUN_MS = 60_000;
 
 /** Executes `count` runs, starting at the zero-based index `first`. Returns the runs so far if the budget runs out. */
 export function simulate(
-  prepared: Prepared,
+  prepared: PreparedSimulation,
   budget: Budget,
   { first = 0, count = prepared.request.runs, progress }: SimulateOptions = {},
 ): RunSummary[] {

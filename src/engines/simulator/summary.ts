@@ -7,7 +7,7 @@ import type { RunOptions } from './run/options.ts';
 import type { RunResult } from './run/run-result.ts';
 import { US_PER_MS } from './run/schedule.ts';
 
-export interface BrokenProperty {
+export interface PropertyViolation {
   readonly property: string;
   /** The violation message. */
   readonly text: string;
@@ -17,7 +17,7 @@ export interface BrokenProperty {
 
 export interface RunSummary {
   readonly seed: Seed;
-  readonly broken: readonly BrokenProperty[];
+  readonly broken: readonly PropertyViolation[];
   readonly reached: readonly string[];
   readonly acknowledgedWrites: number;
   readonly effectiveFaults: RunResult['effectiveFaults'];
@@ -59,7 +59,7 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
     seed: options.seed,
     broken: [
       ...result.violations.map(({ property, text, atUs }) => ({ property, text, atMs: atUs / US_PER_MS })),
-      ...history.broken.map(({ text, atUs }) => ({ property: LINEARIZABILITY, text, atMs: atUs / US_PER_MS })),
+      ...history.violations.map(({ text, atUs }) => ({ property: LINEARIZABILITY, text, atMs: atUs / US_PER_MS })),
       ...livenessOf(options, result),
     ],
     reached: result.reached,
@@ -85,7 +85,7 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
   };
 }
 
-const NO_HISTORY: HistoryFindings = { broken: [], staleReads: 0, undecided: undefined };
+const NO_HISTORY: HistoryFindings = { violations: [], staleReads: 0, undecided: undefined };
 
 function latencyMs({ invokedUs, completedUs }: Operation): Milliseconds {
   return ((completedUs ?? invokedUs) - invokedUs) / US_PER_MS;
@@ -95,7 +95,7 @@ function latencyMs({ invokedUs, completedUs }: Operation): Milliseconds {
  * Liveness after the fault phase: the `eventually` properties hold, and some write invoked afterward completes. Checked
  * only if all nodes are up again; the availability metric covers permanent failures.
  */
-function livenessOf(options: RunOptions, result: RunResult): BrokenProperty[] {
+function livenessOf(options: RunOptions, result: RunResult): PropertyViolation[] {
   if (result.pending === undefined || result.permanentlyDown > 0) return [];
   const pending = result.pending.map(({ property, text }) => ({ property, text }));
   const after = result.operations.filter(({ isWrite, invokedUs }) => isWrite && invokedUs >= result.healUs);

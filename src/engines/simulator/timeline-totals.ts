@@ -3,7 +3,7 @@
  * requests, and lost messages by cause.
  */
 import { timeText } from '../../kernel/time-text.ts';
-import { counted, shortened } from './format-event.ts';
+import { formatCount, truncate } from './format-event.ts';
 import type { TimelineEntry } from './timeline-entry.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
@@ -35,7 +35,7 @@ export function progressEntries(trace: Trace): TimelineEntry[] {
           {
             atUs: last.atUs,
             kind: 'progress' as const,
-            text: `the last of ${counted(successes.length, 'successful request')}`,
+            text: `the last of ${formatCount(successes.length, 'successful request')}`,
           },
         ];
   return [...ends, ...gaps(successes, trace), ...failures(completions)];
@@ -50,7 +50,7 @@ export function lossEntries({ events }: Trace): TimelineEntry[] {
     if (first === undefined || last === undefined) return [];
     const until = first === last ? '' : `, until ${timeText(last.atUs)}`;
     const are = lost.length === 1 ? 'is' : 'are';
-    const text = `${counted(lost.length, 'message')} ${are} lost ${LOSSES[cause]}${until}`;
+    const text = `${formatCount(lost.length, 'message')} ${are} lost ${LOSSES[cause]}${until}`;
     return [{ atUs: first.atUs, untilUs: last.atUs, kind: 'loss' as const, text }];
   });
 }
@@ -82,7 +82,7 @@ function failures(completions: readonly Completion[]): TimelineEntry[] {
   return mostFrequent.map(([reason, failed]) => {
     const atUs = failed[0]?.atUs ?? 0;
     const untilUs = failed.at(-1)?.atUs ?? 0;
-    const text = `${counted(failed.length, 'request')} fail: ${shortened(reason, 80)}`;
+    const text = `${formatCount(failed.length, 'request')} fail: ${truncate(reason, 80)}`;
     return {
       atUs,
       untilUs,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { randomTrace } from '../../render/diagrams/testdata/random-trace.ts';
 import { VOTE_AMNESIA } from './testdata/vote-amnesia-trace.ts';
-import { timelineOf, timelineText } from './timeline.ts';
+import { formatTimeline, timelineOf } from './timeline.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 function traceOf(events: readonly TraceEvent[], endUs: number): Trace {
@@ -32,7 +32,9 @@ function texts(trace: Trace, entriesMax?: number): string[] {
 }
 
 test('the timeline matches the snapshot', async () => {
-  await expect(`${timelineText(timelineOf(VOTE_AMNESIA))}\n`).toMatchFileSnapshot('testdata/vote-amnesia.timeline.txt');
+  await expect(`${formatTimeline(timelineOf(VOTE_AMNESIA))}\n`).toMatchFileSnapshot(
+    'testdata/vote-amnesia.timeline.txt',
+  );
 });
 
 test('folds failed elections into one entry with their count and terms', () => {
@@ -98,23 +100,23 @@ describe('above the limit', () => {
   const trace = traceOf([...faults.slice(0, 21), violation, ...faults.slice(21)], 30_000);
 
   test('keeps violations and the nearest entries, and counts the rest', () => {
-    const { entries, omitted: leftOut } = timelineOf(trace, 4);
+    const { entries, omitted } = timelineOf(trace, 4);
     expect(entries.map(({ text }) => text)).toEqual([
       'pause 19',
       'pause 20',
       'agreement is violated: 1 and 2',
       'pause 21',
     ]);
-    expect(leftOut).toBe(27);
-    expect(timelineText(timelineOf(trace, 4)).endsWith('\n27 minor events omitted')).toBe(true);
+    expect(omitted).toBe(27);
+    expect(formatTimeline(timelineOf(trace, 4)).endsWith('\n27 minor events omitted')).toBe(true);
   });
 
   test('entries are ordered and unique for any limit', () => {
     fc.assert(
       fc.property(fc.nat(40), (limit) => {
-        const { entries, omitted: leftOut } = timelineOf(trace, limit);
+        const { entries, omitted } = timelineOf(trace, limit);
         expect(entries.length).toBe(Math.min(limit, 31));
-        expect(entries.length + leftOut).toBe(31);
+        expect(entries.length + omitted).toBe(31);
         expect(entries.map(({ atUs }) => atUs)).toEqual(entries.map(({ atUs }) => atUs).sort((a, b) => a - b));
         expect(new Set(entries.map(({ text }) => text)).size).toBe(entries.length);
       }),
@@ -133,8 +135,8 @@ test('the timeline of any trace is bounded, ordered and includes its violations'
       );
       const violations = trace.events.filter(({ kind }) => kind === 'violation').length;
       expect(timeline.entries.filter(({ kind }) => kind === 'violation')).toHaveLength(Math.min(10, violations));
-      expect(timelineText(timeline).split('\n').length).toBeLessThanOrEqual(12);
-      expect(timelineText(timeline)).not.toMatch(/NaN|Infinity|undefined/);
+      expect(formatTimeline(timeline).split('\n').length).toBeLessThanOrEqual(12);
+      expect(formatTimeline(timeline)).not.toMatch(/NaN|Infinity|undefined/);
     }),
     { seed: 42, numRuns: 200 },
   );

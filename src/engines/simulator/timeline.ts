@@ -11,14 +11,14 @@ import { invariant } from '../../kernel/invariant.ts';
 import { timeText } from '../../kernel/time-text.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import {
-  counted,
   describeLeadershipChange,
   type FaultEvent,
-  faultWords,
+  formatCount,
+  formatFaultEvent,
+  formatRole,
   nodeName,
-  roleWords,
   type StateEvent,
-  shortened,
+  truncate,
 } from './format-event.ts';
 import type { TimelineEntry } from './timeline-entry.ts';
 import { lossEntries, progressEntries } from './timeline-totals.ts';
@@ -70,14 +70,14 @@ export function timelineOf(trace: Trace, entriesMax = ENTRIES_MAX): Timeline {
 }
 
 /** One line per entry, prefixed with its time. */
-export function timelineText({ entries, omitted: leftOut, notRecorded }: Timeline): string {
+export function formatTimeline({ entries, omitted, notRecorded }: Timeline): string {
   const times = entries.map(({ atUs }) => timeText(atUs));
   const width = Math.max(0, ...times.map((time) => time.length));
   const lines = entries.map(({ text }, index) => `${(times[index] ?? '').padStart(width)}  ${text}`);
   return [
     ...lines,
-    ...(leftOut > 0 ? [`${counted(leftOut, 'minor event')} omitted`] : []),
-    ...(notRecorded > 0 ? [`${counted(notRecorded, 'event')} not recorded`] : []),
+    ...(omitted > 0 ? [`${formatCount(omitted, 'minor event')} omitted`] : []),
+    ...(notRecorded > 0 ? [`${formatCount(notRecorded, 'event')} not recorded`] : []),
   ].join('\n');
 }
 
@@ -120,7 +120,7 @@ function withFaultEnds({ events, names, endUs }: Trace): (TraceEvent | FaultEnd)
     if (event.kind !== 'fault' || event.fault === 'crash' || event.untilUs === undefined) return [];
     return event.untilUs > endUs
       ? []
-      : [{ kind: 'fault-end', atUs: event.untilUs, text: `fault ends: ${faultWords(event, names)}` }];
+      : [{ kind: 'fault-end', atUs: event.untilUs, text: `fault ends: ${formatFaultEvent(event, names)}` }];
   });
   return ends.length === 0 ? [...events] : [...ends, ...events].sort((a, b) => a.atUs - b.atUs);
 }
@@ -134,14 +134,14 @@ function keyEventOf(
   switch (event.kind) {
     case 'violation': {
       const at = event.node === undefined ? {} : { node: event.node };
-      return { atUs, kind: 'violation', ...at, text: shortened(`${event.property} is violated: ${event.text}`) };
+      return { atUs, kind: 'violation', ...at, text: truncate(`${event.property} is violated: ${event.text}`) };
     }
     case 'fault':
-      return { atUs, kind: 'fault', text: faultWords(event, names) };
+      return { atUs, kind: 'fault', text: formatFaultEvent(event, names) };
     case 'fault-end':
       return { atUs, kind: 'fault-end', text: event.text };
     case 'down': {
-      const role = previous?.leads === true ? `, ${roleWords(previous)},` : '';
+      const role = previous?.leads === true ? `, ${formatRole(previous)},` : '';
       return { atUs, kind: 'fault', node: event.node, text: `${nodeName(event.node, names)}${role} goes down` };
     }
     case 'state':
@@ -159,7 +159,7 @@ function stateEntry(
   const { atUs, node } = event;
   const name = nodeName(node, names);
   if (event.before === undefined && previous !== undefined) {
-    return { atUs, kind: 'restart', node, text: `${name} restarts as ${roleWords(event)}` };
+    return { atUs, kind: 'restart', node, text: `${name} restarts as ${formatRole(event)}` };
   }
   if (event.leads === (previous?.leads ?? false)) return undefined;
   return { atUs, kind: 'leader', node, text: describeLeadershipChange(name, event) };
@@ -191,12 +191,12 @@ function roleEntry(changes: readonly StateEvent[], names: readonly string[]): Ti
   const become = nodes.length === 1 ? 'becomes' : 'become';
   const prefix = `${listed(nodes.map((node) => nodeName(node, names)))} ${become}`;
   const at = { atUs: first.atUs, kind: 'role' as const, ...(nodes.length === 1 ? { node: first.node } : {}) };
-  if (changes.length === 1) return { ...at, text: `${prefix} ${roleWords(first)} (${shortened(first.cause, 80)})` };
+  if (changes.length === 1) return { ...at, text: `${prefix} ${formatRole(first)} (${truncate(first.cause, 80)})` };
   const terms = first.term === undefined || first.term === last.term ? '' : `, terms ${first.term} to ${last.term}`;
-  const times = counted(changes.length, 'time');
+  const times = formatCount(changes.length, 'time');
   return {
     ...at,
     untilUs: last.atUs,
-    text: `${prefix} ${shortened(first.role)} ${times}${terms}, until ${timeText(last.atUs)}`,
+    text: `${prefix} ${truncate(first.role)} ${times}${terms}, until ${timeText(last.atUs)}`,
   };
 }

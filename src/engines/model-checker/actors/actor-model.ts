@@ -35,7 +35,7 @@ export interface ActorModel<State, Message, Environment, Observation, Action> {
   /** Any message may be lost, at any time. */
   readonly isLossy: boolean;
   /** On an unordered network, skip deliveries that change nothing and send nothing. The message stays in flight. */
-  readonly dropsIdleDeliveries: boolean;
+  readonly skipsIdleDeliveries: boolean;
   /**
    * Maximum number of in-flight messages from one actor to another; further messages are dropped. Unbounded by default.
    */
@@ -97,7 +97,7 @@ export interface ActorView<State, Message, Environment> {
   inFlight(): readonly (Envelope<Message> & { readonly from: ActorIndex })[];
 }
 
-interface PropertyText {
+interface PropertyInfo {
   readonly name: string;
   /** One sentence that states the property. */
   readonly statement: string;
@@ -106,19 +106,19 @@ interface PropertyText {
    * The part of the state that the property reads; results are cached per distinct value of that part. The default is
    * the actors and the environment, excluding in-flight messages.
    */
-  readonly looksAt?: 'environment' | 'network';
+  readonly dependsOn?: 'environment' | 'network';
 }
 
 export type ActorProperty<State, Message, Environment> =
   /** `holds` returns a violation message, or undefined if the invariant holds. */
-  | (PropertyText & {
+  | (PropertyInfo & {
       readonly kind: 'always';
       holds(view: ActorView<State, Message, Environment>): string | undefined;
     })
   /** Checked on each transition of an actor's state. */
-  | (PropertyText & {
+  | (PropertyInfo & {
       readonly kind: 'always_step';
       holds(actor: ActorIndex, before: State, after: State): string | undefined;
     })
-  | (PropertyText & { readonly kind: 'sometimes'; reached(view: ActorView<State, Message, Environment>): boolean })
-  | (PropertyText & { readonly kind: 'eventually'; holds(view: ActorView<State, Message, Environment>): boolean });
+  | (PropertyInfo & { readonly kind: 'sometimes'; reached(view: ActorView<State, Message, Environment>): boolean })
+  | (PropertyInfo & { readonly kind: 'eventually'; holds(view: ActorView<State, Message, Environment>): boolean });

@@ -7,7 +7,7 @@ import { afterSteps } from '../first-steps.ts';
 import { exploreFully } from '../models/testdata/explore-fully.ts';
 import type { ActorModel, ActorSymmetry } from './actor-model.ts';
 import { type ActorSystem, actorSystem } from './actor-system.ts';
-import { PromptSystem } from './delay-bounded-system.ts';
+import { DelayBoundedSystem } from './delay-bounded-system.ts';
 
 type Counters = ActorModel<number, string, number, string, string>;
 
@@ -19,7 +19,7 @@ function counters(changes: Partial<Counters> = {}): ActorSystem {
     names: ['a', 'b'],
     network: 'ordered',
     isLossy: false,
-    dropsIdleDeliveries: false,
+    skipsIdleDeliveries: false,
     environment: 0,
     start: () => ({ state: 0, sends: [] }),
     receive: () => undefined,
@@ -62,7 +62,7 @@ test('has no initial state if the environment rejects the start, with or without
     observe: () => undefined,
   });
   expect(successorsOf(system, undefined).count).toBe(0);
-  expect(successorsOf(new PromptSystem(system, 1), undefined).count).toBe(0);
+  expect(successorsOf(new DelayBoundedSystem(system, 1), undefined).count).toBe(0);
 });
 
 test('an exploration stops at the first violation by default', () => {

@@ -13,7 +13,7 @@ import type { ActionDescription, StateDescription, SystemProperty, TransitionSys
 import type { ActorIndex, ActorModel, ActorProperty, ActorView, Envelope } from './actor-model.ts';
 import { Environments } from './environments.ts';
 import { Inboxes } from './inboxes.ts';
-import { Questions } from './memo-table.ts';
+import { MemoLog } from './memo-table.ts';
 import { Orbits } from './orbits.ts';
 import { PairLists } from './pair-table.ts';
 import { type Cell, type Input, type Outcome, StepTable } from './step-table.ts';
@@ -45,8 +45,8 @@ export class ActorSystem implements TransitionSystem {
   readonly inboxes: Inboxes;
   readonly environments: Environments;
   readonly isWithinBoundary?: (words: Int32Array, at: number) => boolean;
-  readonly canonicalise?: (words: Int32Array, at: number) => void;
-  readonly isSettled: (words: Int32Array, at: number) => boolean;
+  readonly canonicalize?: (words: Int32Array, at: number) => void;
+  readonly isAlreadyChecked: (words: Int32Array, at: number) => boolean;
 
   /** Enabled deliveries, by cell and inbox. */
   private readonly deliveries = new PairLists((cell, inbox, actor) => this.findDeliveries(cell, inbox, actor));
@@ -54,7 +54,7 @@ export class ActorSystem implements TransitionSystem {
   private readonly spontaneousSteps = new PairLists((cell, environment, actor) =>
     this.findSpontaneousSteps(cell, environment, actor),
   );
-  private readonly questions = new Questions();
+  private readonly memoLog = new MemoLog();
   private readonly actors: number;
   private readonly hasPartitions: boolean;
 
@@ -63,20 +63,20 @@ export class ActorSystem implements TransitionSystem {
     this.actors = model.names.length;
     this.width = 2 * this.actors + 1;
     this.hasPartitions = model.isLinked !== undefined;
-    const { questions } = this;
-    this.steps = new StepTable(model, questions);
+    const { memoLog } = this;
+    this.steps = new StepTable(model, memoLog);
     const perSenderMax = model.messagesPerLinkMax ?? Number.POSITIVE_INFINITY;
-    this.inboxes = new Inboxes(model.network, perSenderMax, (input) => this.steps.senderOf(input), questions);
-    this.environments = new Environments(model, this.steps.observationLists, questions);
+    this.inboxes = new Inboxes(model.network, perSenderMax, (input) => this.steps.senderOf(input), memoLog);
+    this.environments = new Environments(model, this.steps.observationLists, memoLog);
     this.properties = model.properties.map((property) => this.systemProperty(property));
     if (model.isWithinBoundary !== undefined) this.isWithinBoundary = (words, at) => this.areCellsWithin(words, at);
     if (model.symmetry !== undefined) {
-      const orbits = new Orbits(model.symmetry, this.actors, this, questions);
-      this.canonicalise = (words, at) => orbits.canonicalise(words, at);
+      const orbits = new Orbits(model.symmetry, this.actors, this, memoLog);
+      this.canonicalize = (words, at) => orbits.canonicalize(words, at);
     }
     // By default, properties read only the cells and the environment, which many states share.
     const checkedViews = new ExactSet(this.actors + 1);
-    this.isSettled = (words, at) => checkedViews.insert(words, at) === -1;
+    this.isAlreadyChecked = (words, at) => checkedViews.insert(words, at) === -1;
   }
 
   initial(into: Successors): void {
@@ -192,13 +192,13 @@ export class ActorSystem implements TransitionSystem {
     return { text: choices === undefined ? text : `${text}, choosing ${choices.join(', ')}`, process, isFault, event };
   }
 
-  saveNumbers(into: ByteWriter): void {
-    this.questions.save(into, this.fingerprint());
+  saveTables(into: ByteWriter): void {
+    this.memoLog.save(into, this.fingerprint());
   }
 
-  restoreNumbers(from: ByteReader): void {
+  restoreTables(from: ByteReader): void {
     this.initial(new Successors(this.width));
-    this.questions.replay(from, () => this.fingerprint());
+    this.memoLog.replay(from, () => this.fingerprint());
   }
 
   /** A fingerprint of the interning tables. */
@@ -264,7 +264,7 @@ export class ActorSystem implements TransitionSystem {
   private findDeliveries(cell: number, inbox: number, actor: ActorIndex): readonly number[] {
     const { steps, inboxes, model } = this;
     // On an ordered network an ignored message must still be removed, or it would block its queue forever.
-    const includesIdle = model.network === 'ordered' || !model.dropsIdleDeliveries;
+    const includesIdle = model.network === 'ordered' || !model.skipsIdleDeliveries;
     return inboxes.deliverableOf(inbox).flatMap((input) => {
       const idle = includesIdle ? [this.lossCode('idle', input, actor)] : [];
       const codes = steps.outcomesOf(cell, input)?.map((number) => 2 * number) ?? idle;
@@ -344,7 +344,7 @@ export class ActorSystem implements TransitionSystem {
       name,
       statement,
       ...(property.source === undefined ? {} : { source: property.source }),
-      looksAtEverything: property.looksAt !== undefined,
+      readsFullState: property.dependsOn !== undefined,
     };
     switch (property.kind) {
       case 'always':
@@ -371,7 +371,8 @@ export class ActorSystem implements TransitionSystem {
   private compileInvariant(
     property: Property & { readonly kind: 'always' },
   ): (words: Int32Array, at: number) => boolean {
-    if (property.looksAt !== 'environment') return (words, at) => property.holds(this.viewOf(words, at)) === undefined;
+    if (property.dependsOn !== 'environment')
+      return (words, at) => property.holds(this.viewOf(words, at)) === undefined;
     const cache: boolean[] = [];
     return (words, at) => {
       const environment = words[at + this.actors] as number;
@@ -383,8 +384,8 @@ export class ActorSystem implements TransitionSystem {
 
   private stepViolationMessage(name: string, action: number): string | undefined {
     if ((action & 1) === 1) return undefined;
-    const { breaches } = this.outcome(action);
-    return breaches.length === 0 ? undefined : breaches.find(({ property }) => property === name)?.message;
+    const { violations } = this.outcome(action);
+    return violations.length === 0 ? undefined : violations.find(({ property }) => property === name)?.message;
   }
 
   private describeDelivery(

@@ -22,7 +22,7 @@ type DeliveryQueue = readonly number[];
 
 const EMPTY: DeliveryQueue = [];
 
-export class PromptSystem implements TransitionSystem {
+export class DelayBoundedSystem implements TransitionSystem {
   readonly width: number;
   readonly properties: readonly SystemProperty[];
   readonly isWithinBoundary?: (words: Int32Array, at: number) => boolean;
@@ -40,7 +40,7 @@ export class PromptSystem implements TransitionSystem {
     this.results = new Successors(base.width);
     this.properties = base.properties.map(overBaseActions);
     if (base.isWithinBoundary !== undefined) this.isWithinBoundary = base.isWithinBoundary;
-    this.queues.numberOf(EMPTY);
+    this.queues.intern(EMPTY);
   }
 
   initial(into: Successors): void {
@@ -67,12 +67,12 @@ export class PromptSystem implements TransitionSystem {
   }
 
   /** Whether an immediate delivery is pending. */
-  isUnderWay(words: Int32Array, at: number): boolean {
+  hasForcedStep(words: Int32Array, at: number): boolean {
     return words[at + this.base.width] !== 0;
   }
 
-  isSettled(words: Int32Array, at: number): boolean {
-    return this.base.isSettled(words, at);
+  isAlreadyChecked(words: Int32Array, at: number): boolean {
+    return this.base.isAlreadyChecked(words, at);
   }
 
   fairnessClass(words: Int32Array, at: number, action: number): number {
@@ -83,14 +83,14 @@ export class PromptSystem implements TransitionSystem {
     return this.base.tableBytes() + this.queues.bytes;
   }
 
-  saveNumbers(into: ByteWriter): void {
-    this.base.saveNumbers(into);
+  saveTables(into: ByteWriter): void {
+    this.base.saveTables(into);
     into.json(this.queues.values);
   }
 
-  restoreNumbers(from: ByteReader): void {
-    this.base.restoreNumbers(from);
-    for (const queue of from.json() as readonly DeliveryQueue[]) this.queues.numberOf(queue);
+  restoreTables(from: ByteReader): void {
+    this.base.restoreTables(from);
+    for (const queue of from.json() as readonly DeliveryQueue[]) this.queues.intern(queue);
   }
 
   describeState(words: Int32Array, at: number): StateDescription {
@@ -127,7 +127,7 @@ export class PromptSystem implements TransitionSystem {
     const { width } = results;
     const next = into.count * this.width;
     for (let word = 0; word < width; word++) into.words[next + word] = results.words[index * width + word] as number;
-    into.words[next + width] = this.queues.numberOf(this.skipUndeliverable(queue, into.words, next));
+    into.words[next + width] = this.queues.intern(this.skipUndeliverable(queue, into.words, next));
     into.words[next + width + 1] = late;
     into.keep(action);
   }

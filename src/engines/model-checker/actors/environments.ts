@@ -1,7 +1,7 @@
 /** Interns environments and memoizes their transitions. */
 import type { ActorIndex, ActorModel } from './actor-model.ts';
 import { Interner } from './interner.ts';
-import { Question, type Questions } from './memo-table.ts';
+import { type MemoLog, MemoTable } from './memo-table.ts';
 import { ABSENT, PairTable } from './pair-table.ts';
 
 type Model = ActorModel<unknown, unknown, unknown, unknown, unknown>;
@@ -14,21 +14,21 @@ export class Environments extends Interner<unknown> {
   /** Link state per environment, indexed by `sender * actors + receiver`. */
   private readonly links: (Uint8Array | undefined)[] = [];
   private readonly model: Model;
-  private readonly afterLists: Question;
-  private readonly afterLosses: Question;
+  private readonly afterLists: MemoTable;
+  private readonly afterLosses: MemoTable;
 
   /** The initial environment gets id 0. */
-  constructor(model: Model, observationLists: Interner<readonly unknown[]>, questions: Questions) {
+  constructor(model: Model, observationLists: Interner<readonly unknown[]>, memoLog: MemoLog) {
     super();
     this.model = model;
-    this.afterLists = new Question(questions, 'environment_after', (environment, observations) =>
+    this.afterLists = new MemoTable(memoLog, 'environment_after', (environment, observations) =>
       this.applyObservations(environment, observationLists.values[observations] ?? []),
     );
-    this.afterLosses = new Question(questions, 'environment_after_loss', (environment) => {
+    this.afterLosses = new MemoTable(memoLog, 'environment_after_loss', (environment) => {
       const value = model.lose?.(this.values[environment]);
-      return value === undefined ? FORBIDDEN : this.numberOf(value);
+      return value === undefined ? FORBIDDEN : this.intern(value);
     });
-    this.numberOf(model.environment);
+    this.intern(model.environment);
   }
 
   /** The environment after a list of observations, or -1 if the model rejects one of them. */
@@ -64,7 +64,7 @@ export class Environments extends Interner<unknown> {
       value = this.model.observe === undefined ? value : this.model.observe(value, observation);
       if (value === undefined) return FORBIDDEN;
     }
-    return this.numberOf(value);
+    return this.intern(value);
   }
 
   private findLinks(environment: number): Uint8Array {

@@ -8,32 +8,32 @@
  */
 import type { NetworkKind } from './actor-model.ts';
 import { Interner } from './interner.ts';
-import { Question, type Questions } from './memo-table.ts';
+import { type MemoLog, MemoTable } from './memo-table.ts';
 
 export class Inboxes extends Interner<readonly number[]> {
   /** The distinct deliverable inputs of each inbox. */
   private readonly deliverable: (readonly number[])[] = [];
   private readonly kind: NetworkKind;
   private readonly senderOf: (input: number) => number;
-  private readonly added: Question;
-  private readonly removed: Question;
+  private readonly added: MemoTable;
+  private readonly removed: MemoTable;
 
-  constructor(kind: NetworkKind, perSenderMax: number, senderOf: (input: number) => number, questions: Questions) {
+  constructor(kind: NetworkKind, perSenderMax: number, senderOf: (input: number) => number, memoLog: MemoLog) {
     super((inputs) => inputs.join());
     this.kind = kind;
     this.senderOf = senderOf;
-    this.added = new Question(questions, 'inbox_with', (inbox, input) => {
+    this.added = new MemoTable(memoLog, 'inbox_with', (inbox, input) => {
       const inputs = this.inputsOf(inbox);
       const sender = senderOf(input);
       const isFull = inputs.filter((each) => senderOf(each) === sender).length >= perSenderMax;
       const isDuplicate = kind === 'unordered_duplicating' && inputs.includes(input);
-      return isFull || isDuplicate ? inbox : this.numberOf([...inputs, input]);
+      return isFull || isDuplicate ? inbox : this.intern([...inputs, input]);
     });
-    this.removed = new Question(questions, 'inbox_without', (inbox, input) => {
+    this.removed = new MemoTable(memoLog, 'inbox_without', (inbox, input) => {
       const inputs = this.inputsOf(inbox);
-      return this.numberOf(inputs.toSpliced(inputs.indexOf(input), 1));
+      return this.intern(inputs.toSpliced(inputs.indexOf(input), 1));
     });
-    this.numberOf([]);
+    this.intern([]);
   }
 
   /** All in-flight inputs, including duplicates. */
@@ -61,8 +61,8 @@ export class Inboxes extends Interner<readonly number[]> {
   }
 
   /** Interns an inbox after sorting its inputs into canonical order. */
-  override numberOf(inputs: readonly number[]): number {
-    const number = super.numberOf(this.canonical(inputs));
+  override intern(inputs: readonly number[]): number {
+    const number = super.intern(this.canonical(inputs));
     if (number === this.deliverable.length) this.deliverable.push(this.firstOfEach(this.inputsOf(number)));
     return number;
   }

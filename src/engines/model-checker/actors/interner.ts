@@ -29,7 +29,7 @@ export class Interner<Value> {
     return this.runningFingerprint;
   }
 
-  numberOf(value: Value): number {
+  intern(value: Value): number {
     const text = this.serialize(value);
     const existing = this.ids.get(text);
     if (existing !== undefined) return existing;

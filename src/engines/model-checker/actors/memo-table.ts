@@ -22,15 +22,15 @@ const TABLE_NAMES = [
 
 type TableName = (typeof TABLE_NAMES)[number];
 
-export class Questions {
+export class MemoLog {
   private readonly words = new GrowingWords();
-  private readonly tables = new Map<TableName, Question>();
+  private readonly tables = new Map<TableName, MemoTable>();
 
   get count(): number {
     return this.words.length / 3;
   }
 
-  add(name: TableName, table: Question): void {
+  add(name: TableName, table: MemoTable): void {
     this.tables.set(name, table);
   }
 
@@ -70,23 +70,23 @@ export class Questions {
 type Table = Pick<PairTable, 'get' | 'set'>;
 
 /** A memoized function from two integers to an integer. */
-export class Question {
-  private readonly log: Questions;
+export class MemoTable {
+  private readonly log: MemoLog;
   private readonly name: TableName;
   private readonly compute: (first: number, second: number) => number;
   private readonly cache: Table;
 
   constructor(
-    questions: Questions,
+    memoLog: MemoLog,
     name: TableName,
     compute: (first: number, second: number) => number,
     cache: Table = new PairTable(),
   ) {
-    this.log = questions;
+    this.log = memoLog;
     this.name = name;
     this.compute = compute;
     this.cache = cache;
-    questions.add(name, this);
+    memoLog.add(name, this);
   }
 
   get(first: number, second: number): number {

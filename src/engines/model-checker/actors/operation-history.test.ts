@@ -4,7 +4,12 @@ import { stepBudget } from '../../../kernel/budget.ts';
 import type { Operation as NumberedOperation } from '../../histories/history.ts';
 import { checkLinearizability } from '../../histories/linearizability/linearizability.ts';
 import type { OperationEvent, OperationHistory, RegisterOperation, RegisterValue } from './operation-history.ts';
-import { emptyHistory, isLinearizable, linearizabilityComplaint, recordOperation } from './operation-history.ts';
+import {
+  describeLinearizabilityViolation,
+  emptyHistory,
+  isLinearizable,
+  recordOperation,
+} from './operation-history.ts';
 
 const write = (client: number, value: RegisterValue, key = 0): OperationEvent => ({
   kind: 'invoke',
@@ -88,7 +93,7 @@ describe('linearizability', () => {
 
   it("lists each client's operations on the non-linearizable key", () => {
     const history = historyOf(write(0, 'A'), ok(0), write(1, 'B'), read(2), ok(2, null));
-    expect(linearizabilityComplaint(history, (client) => `client ${client + 1}`)).toBe(
+    expect(describeLinearizabilityViolation(history, (client) => `client ${client + 1}`)).toBe(
       'the history of key 0 is not linearizable: client 1 wrote A; client 2 may have written B; client 3 read null',
     );
   });

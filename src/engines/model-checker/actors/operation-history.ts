@@ -80,7 +80,7 @@ export function isLinearizable(history: OperationHistory): boolean {
  * Returns a message that lists the operations on the first non-linearizable key, or undefined if the history is
  * linearizable.
  */
-export function linearizabilityComplaint(
+export function describeLinearizabilityViolation(
   history: OperationHistory,
   nameOf: (client: number) => string,
 ): string | undefined {

@@ -9,7 +9,7 @@
 import type { ActorSymmetry } from './actor-model.ts';
 import type { Environments } from './environments.ts';
 import type { Inboxes } from './inboxes.ts';
-import { Question, type Questions } from './memo-table.ts';
+import { type MemoLog, MemoTable } from './memo-table.ts';
 import { ABSENT } from './pair-table.ts';
 import type { Cell, Input, StepTable } from './step-table.ts';
 
@@ -23,16 +23,16 @@ export class Orbits {
   /** The inverse of each permutation: maps an actor's new index to its old index. */
   private readonly inverses: readonly (readonly number[])[];
   private readonly actors: number;
-  private readonly cells: Question;
-  private readonly inboxes: Question;
-  private readonly environments: Question;
+  private readonly cells: MemoTable;
+  private readonly inboxes: MemoTable;
+  private readonly environments: MemoTable;
   private readonly best: Int32Array;
 
   constructor(
     symmetry: ActorSymmetry<unknown, unknown, unknown>,
     actors: number,
     { steps, inboxes, environments }: Tables,
-    questions: Questions,
+    memoLog: MemoLog,
   ) {
     const { permutations } = symmetry;
     this.actors = actors;
@@ -41,28 +41,28 @@ export class Orbits {
     const renaming = (
       topic: 'renamed_cell' | 'renamed_inbox' | 'renamed_environment',
       rename: (number: number, names: readonly number[]) => number,
-    ): Question => {
+    ): MemoTable => {
       const renamed = (number: number, permutation: number): number =>
         rename(number, permutations[permutation] as readonly number[]);
-      return new Question(questions, topic, renamed, new RenamedIds(permutations.length));
+      return new MemoTable(memoLog, topic, renamed, new RenamedIds(permutations.length));
     };
     this.cells = renaming('renamed_cell', (cell, names) => {
       const { actor, state } = steps.cells.values[cell] as Cell;
-      return steps.cells.numberOf({ actor: names[actor] as number, state: symmetry.state(state, names) });
+      return steps.cells.intern({ actor: names[actor] as number, state: symmetry.state(state, names) });
     });
     this.inboxes = renaming('renamed_inbox', (inbox, names) => {
       const inputs = inboxes.inputsOf(inbox).map((number) => {
         const input = steps.inputs.values[number] as Input & { readonly kind: 'message' };
         return steps.messageInput(names[input.from] as number, symmetry.message(input.message, names));
       });
-      return inboxes.numberOf(inputs);
+      return inboxes.intern(inputs);
     });
     this.environments = renaming('renamed_environment', (environment, names) =>
-      environments.numberOf(symmetry.environment(environments.values[environment], names)),
+      environments.intern(symmetry.environment(environments.values[environment], names)),
     );
   }
 
-  canonicalise(words: Int32Array, at: number): void {
+  canonicalize(words: Int32Array, at: number): void {
     const { best, inverses } = this;
     const width = best.length;
     let isChanged = false;

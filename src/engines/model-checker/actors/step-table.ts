@@ -6,7 +6,7 @@
 import { invariant } from '../../../kernel/invariant.ts';
 import type { ActorIndex, ActorModel, ActorStep } from './actor-model.ts';
 import { Interner } from './interner.ts';
-import { Question, type Questions } from './memo-table.ts';
+import { type MemoLog, MemoTable } from './memo-table.ts';
 
 export interface Cell {
   readonly actor: ActorIndex;
@@ -28,10 +28,10 @@ export interface Outcome {
   readonly observations: number;
   readonly choices?: readonly number[];
   /** Violations of `always_step` properties by this outcome. */
-  readonly breaches: readonly StepBreach[];
+  readonly violations: readonly StepViolation[];
 }
 
-export interface StepBreach {
+export interface StepViolation {
   readonly property: string;
   readonly message: string;
 }
@@ -42,7 +42,7 @@ const BYTES_PER_PAIR = 400;
 type Model = ActorModel<unknown, unknown, unknown, unknown, unknown>;
 type Step = ActorStep<unknown, unknown, unknown>;
 
-const NO_BREACHES: readonly StepBreach[] = [];
+const NO_VIOLATIONS: readonly StepViolation[] = [];
 const NO_ACTIONS: readonly number[] = [];
 
 export class StepTable {
@@ -52,22 +52,22 @@ export class StepTable {
   readonly outcomes: Outcome[] = [];
   private readonly model: Model;
   /** Maps (cell, input) to the id of an outcome list, or to -1 if the actor ignores the message. */
-  private readonly outcomeListIds: Question;
+  private readonly outcomeListIds: MemoTable;
   private readonly lists: (readonly number[])[] = [];
   /** Maps a cell to the id of its list of spontaneous actions. */
-  private readonly actions: Question;
+  private readonly actions: MemoTable;
   private readonly actionLists: (readonly number[])[] = [];
   private readonly senders: number[] = [];
   private readonly within: number[] = [];
 
-  constructor(model: Model, questions: Questions) {
+  constructor(model: Model, memoLog: MemoLog) {
     this.model = model;
-    this.outcomeListIds = new Question(questions, 'outcomes', (cell, input) => this.computeOutcomes(cell, input));
-    this.actions = new Question(questions, 'actions', (cell) => this.actionLists.push(this.findActions(cell)) - 1);
+    this.outcomeListIds = new MemoTable(memoLog, 'outcomes', (cell, input) => this.computeOutcomes(cell, input));
+    this.actions = new MemoTable(memoLog, 'actions', (cell) => this.actionLists.push(this.findActions(cell)) - 1);
     this.cells = new Interner(
       ({ actor, state }) => `${actor} ${model.serializeState?.(state) ?? JSON.stringify(state)}`,
     );
-    this.observationLists.numberOf([]);
+    this.observationLists.intern([]);
   }
 
   get bytes(): number {
@@ -75,7 +75,7 @@ export class StepTable {
   }
 
   messageInput(from: ActorIndex, message: unknown): number {
-    const input = this.inputs.numberOf({ kind: 'message', from, message });
+    const input = this.inputs.intern({ kind: 'message', from, message });
     this.senders[input] = from;
     return input;
   }
@@ -107,9 +107,7 @@ export class StepTable {
   private findActions(cell: number): readonly number[] {
     const { actor, state } = this.cells.values[cell] as Cell;
     const actions = this.model.actions?.(actor, state) ?? [];
-    return actions.length === 0
-      ? NO_ACTIONS
-      : actions.map((action) => this.inputs.numberOf({ kind: 'action', action }));
+    return actions.length === 0 ? NO_ACTIONS : actions.map((action) => this.inputs.intern({ kind: 'action', action }));
   }
 
   private checkBoundary(cell: number): number {
@@ -137,24 +135,25 @@ export class StepTable {
   private outcomeOf(cellBefore: number, input: number, actor: ActorIndex, step: Step): Outcome {
     const { state, sends, observations = [], choices } = step;
     for (const { to } of sends) invariant(to in this.model.names, 'a message must be addressed to an existing actor');
-    const cell = this.cells.numberOf({ actor, state });
+    const cell = this.cells.intern({ actor, state });
     return {
       cellBefore,
       input,
       cell,
       to: sends.map(({ to }) => to),
       sent: sends.map(({ message }) => this.messageInput(actor, message)),
-      observations: this.observationLists.numberOf(observations),
+      observations: this.observationLists.intern(observations),
       ...(choices === undefined ? {} : { choices }),
-      breaches: cellBefore === -1 ? NO_BREACHES : this.breachesOf(actor, this.cells.values[cellBefore]?.state, state),
+      violations:
+        cellBefore === -1 ? NO_VIOLATIONS : this.violationsOf(actor, this.cells.values[cellBefore]?.state, state),
     };
   }
 
-  private breachesOf(actor: ActorIndex, before: unknown, after: unknown): readonly StepBreach[] {
-    const breaches = this.model.properties.flatMap((property) => {
+  private violationsOf(actor: ActorIndex, before: unknown, after: unknown): readonly StepViolation[] {
+    const violations = this.model.properties.flatMap((property) => {
       const message = property.kind === 'always_step' ? property.holds(actor, before, after) : undefined;
-      return message === undefined ? [] : [{ property: property.name, complaint: message }];
+      return message === undefined ? [] : [{ property: property.name, message }];
     });
-    return breaches.length === 0 ? NO_BREACHES : breaches;
+    return violations.length === 0 ? NO_VIOLATIONS : violations;
   }
 }

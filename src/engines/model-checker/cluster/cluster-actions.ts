@@ -3,8 +3,8 @@ import type { NodeIndex } from '../../../kernel/units.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
 import type { Command } from '../../protocols/protocol.ts';
 import {
-  type AskingRules,
   afterObservation,
+  type ClientRules,
   type ClusterEnvironment,
   type ClusterObservation,
 } from './cluster-environment.ts';
@@ -21,7 +21,7 @@ export type ClusterAction =
   | { readonly kind: 'cut'; readonly nodes: readonly NodeIndex[] };
 
 export function actionsOf(
-  { definition, config, request }: Bed,
+  { definition, config, request }: ClusterSetup,
   partitions: readonly (readonly NodeIndex[])[],
   node: NodeIndex,
   cell: NodeCell,
@@ -42,7 +42,7 @@ export function actionsOf(
   return [...timers, ...requests, ...faults, ...global];
 }
 
-export function isPossible(rules: AskingRules, environment: ClusterEnvironment, action: ClusterAction): boolean {
+export function isPossible(rules: ClientRules, environment: ClusterEnvironment, action: ClusterAction): boolean {
   const isAllowed = (observation: ClusterObservation): boolean =>
     afterObservation(rules, environment, observation) !== undefined;
   switch (action.kind) {
@@ -69,21 +69,21 @@ export function isLinked({ cutOff }: ClusterEnvironment, from: NodeIndex, to: No
 }
 
 /** Every two-way partition, identified by the side without node 0. The empty side means a healed network. */
-export function cutsOf(nodes: number): readonly (readonly NodeIndex[])[] {
+export function partitionsOf(nodes: number): readonly (readonly NodeIndex[])[] {
   return Array.from({ length: 2 ** (nodes - 1) }, (_, bits) =>
     Array.from({ length: nodes - 1 }, (_each, index) => index + 1).filter((node) => (bits >> (node - 1)) % 2 === 1),
   );
 }
 
 /** A protocol with its configuration and the cluster request. */
-export interface Bed {
+export interface ClusterSetup {
   readonly definition: AnyDefinition;
   readonly config: unknown;
   readonly request: ClusterRequest;
 }
 
 export function act(
-  { definition: { protocol }, config, request }: Bed,
+  { definition: { protocol }, config, request }: ClusterSetup,
   node: NodeIndex,
   cell: NodeCell,
   action: ClusterAction,
@@ -117,7 +117,7 @@ export function act(
   }
 }
 
-export function actionText(
+export function describeClusterAction(
   request: ClusterRequest,
   names: readonly string[],
   node: NodeIndex,

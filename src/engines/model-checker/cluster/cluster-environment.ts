@@ -19,14 +19,14 @@ import type { ClusterRequest } from './cluster-request.ts';
 
 export interface ClusterEnvironment {
   readonly clients: readonly ClientProgress[];
-  readonly left: Readonly<Record<Spending, number>>;
+  readonly left: Readonly<Record<Resource, number>>;
   /** The nodes on one side of the partition; empty if there is none. */
   readonly cutOff: readonly NodeIndex[];
   /** The operation history, if linearizability is checked. */
   readonly history: OperationHistory | null;
 }
 
-export type Spending = 'crashes' | 'disk_losses' | 'losses' | 'partitions' | 'timeouts';
+export type Resource = 'crashes' | 'disk_losses' | 'losses' | 'partitions' | 'timeouts';
 
 export interface ClientProgress {
   /** The number of times each request has reached a node. */
@@ -34,22 +34,22 @@ export interface ClientProgress {
   /** Whether the client is waiting for a response to its last request. */
   readonly isOpen: boolean;
   /** The responses received while waiting, in order. */
-  readonly answers: readonly ClientAnswer[];
+  readonly answers: readonly ClientResponse[];
 }
 
-export interface ClientAnswer {
+export interface ClientResponse {
   readonly number: number;
   readonly response: Response;
   readonly node: NodeIndex;
 }
 
 export type ClusterObservation =
-  | { readonly kind: 'spent'; readonly what: Spending }
+  | { readonly kind: 'spent'; readonly what: Resource }
   | { readonly kind: 'asked'; readonly client: number; readonly number: number }
-  | ({ readonly kind: 'answered'; readonly client: number } & ClientAnswer)
+  | ({ readonly kind: 'answered'; readonly client: number } & ClientResponse)
   | { readonly kind: 'cut'; readonly nodes: readonly NodeIndex[] };
 
-export function firstEnvironment(request: ClusterRequest): ClusterEnvironment {
+export function initialEnvironment(request: ClusterRequest): ClusterEnvironment {
   const { operations, bounds, faults } = request;
   return {
     clients: operations.map(() => ({ sent: [], isOpen: false, answers: [] })),
@@ -84,15 +84,15 @@ const UNLIMITED = -1;
  * Client behavior: the operations, the maximum attempts per request, and the number of matching responses required from
  * distinct nodes.
  */
-export interface AskingRules {
+export interface ClientRules {
   readonly operations: readonly (readonly Command[])[];
   readonly attemptsMax: number;
-  readonly answersNeeded: number;
+  readonly responsesNeeded: number;
 }
 
 /** Returns the next environment, or undefined if the observation is not allowed now. */
 export function afterObservation(
-  rules: AskingRules,
+  rules: ClientRules,
   environment: ClusterEnvironment,
   observation: ClusterObservation,
 ): ClusterEnvironment | undefined {
@@ -115,7 +115,7 @@ export function afterObservation(
 
 /** Appends an invocation or completion to the history if the client started or stopped waiting. */
 function updateHistory(
-  { operations }: AskingRules,
+  { operations }: ClientRules,
   before: ClusterEnvironment,
   after: ClusterEnvironment | undefined,
   observation: ClusterObservation & { readonly kind: 'asked' | 'answered' },
@@ -140,7 +140,7 @@ function completionEvent(
   return { kind: 'return', client, result: kind === 'read' && typeof value === 'number' ? value : null };
 }
 
-function afterSpending(environment: ClusterEnvironment, resource: Spending): ClusterEnvironment | undefined {
+function afterSpending(environment: ClusterEnvironment, resource: Resource): ClusterEnvironment | undefined {
   const left = environment.left[resource];
   if (left === UNLIMITED) return environment;
   return left === 0 ? undefined : { ...environment, left: { ...environment.left, [resource]: left - 1 } };
@@ -159,7 +159,7 @@ function withClient(
 
 /** An idle client can send its next request. An earlier request can also be retried, and may arrive late. */
 function afterRequest(
-  { attemptsMax }: AskingRules,
+  { attemptsMax }: ClientRules,
   { sent, isOpen, answers }: ClientProgress,
   { number }: { readonly number: number },
 ): ClientProgress | undefined {
@@ -169,13 +169,17 @@ function afterRequest(
   return { sent: sent.with(number - 1, times + 1), isOpen, answers };
 }
 
-function afterResponse({ answersNeeded }: AskingRules, client: ClientProgress, answer: ClientAnswer): ClientProgress {
+function afterResponse(
+  { responsesNeeded }: ClientRules,
+  client: ClientProgress,
+  answer: ClientResponse,
+): ClientProgress {
   const { sent, isOpen, answers } = client;
   const { number, response } = answer;
   if (!isOpen || number !== sent.length) return client;
   if (response.status === 'redirect') return afterRedirect(client);
   const responses = [...answers, answer];
-  return { sent, isOpen: !hasEnoughResponses(answersNeeded, responses, answer), answers: responses };
+  return { sent, isOpen: !hasEnoughResponses(responsesNeeded, responses, answer), answers: responses };
 }
 
 /** A redirect does not count as an attempt. */
@@ -189,8 +193,8 @@ function afterRedirect({ sent, answers }: ClientProgress): ClientProgress {
 /** Whether enough distinct nodes have returned matching responses. */
 function hasEnoughResponses(
   needed: number,
-  answers: readonly ClientAnswer[],
-  { number, response }: ClientAnswer,
+  answers: readonly ClientResponse[],
+  { number, response }: ClientResponse,
 ): boolean {
   if (needed === 1) return true;
   const text = JSON.stringify(response);

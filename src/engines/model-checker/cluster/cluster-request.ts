@@ -19,7 +19,7 @@ export interface ClusterRequest {
   /** Whether to check the client history, for protocols that guarantee linearizability. */
   readonly judgesHistory: boolean;
   /** Treat a delivery that changes nothing and sends nothing as a step that removes the message. */
-  readonly takesIdleDeliveries?: boolean;
+  readonly exploresIdleDeliveries?: boolean;
 }
 
 export const NO_FAULTS: FaultBudget = { crashes: 0, diskLosses: 0, losses: 0, partitions: 0 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cutsOf } from './cluster-actions.ts';
+import { partitionsOf } from './cluster-actions.ts';
 import { judgesHistory } from './cluster-environment.ts';
 import type { ClusterRequest } from './cluster-request.ts';
 
@@ -9,7 +9,7 @@ test.each([
   [4, ['', '1', '12', '123', '13', '2', '23', '3']],
 ])('the partitions of %i nodes are the subsets without node 0, each once', (nodes, sides) => {
   expect(
-    cutsOf(nodes)
+    partitionsOf(nodes)
       .map((side) => side.join(''))
       .sort(),
   ).toEqual(sides);

@@ -143,7 +143,7 @@ export function received(node: NodeIndex, before: NodeCell, steps: readonly Node
 function isSameCell(after: NodeCell, before: NodeCell): boolean {
   const { state, timers, disk } = before;
   const isUntouched = after.state === state && after.timers === timers && after.disk === disk;
-  return isUntouched || textOfCell(after) === textOfCell(before);
+  return isUntouched || serializeCell(after) === serializeCell(before);
 }
 
 export function onlyOutcome(steps: readonly CellStep[]): CellStep {
@@ -152,7 +152,7 @@ export function onlyOutcome(steps: readonly CellStep[]): CellStep {
 }
 
 /** Omits the config, which all states share. */
-export function textOfCell({ isUp, incarnation, timers, state, disk }: NodeCell): string {
+export function serializeCell({ isUp, incarnation, timers, state, disk }: NodeCell): string {
   const text = serializeFields({ ...state, config: undefined });
   return `${isUp ? 'up' : 'down'} ${incarnation} ${timers.join()} ${text} ${serializeFields(disk)}`;
 }

@@ -31,7 +31,7 @@ function raft(nodes: number, overrides: Partial<ClusterRequest>): ClusterRequest
 function explore(cluster: ClusterRequest, search: Partial<SearchRequest>): Check {
   const check = new Check({
     subject: { kind: 'protocol', cluster },
-    search: { ...STANDARD_SEARCH, goesOnAfterViolation: true, ...search },
+    search: { ...STANDARD_SEARCH, continueAfterViolation: true, ...search },
     properties: [],
     fairness: 'weak',
   });

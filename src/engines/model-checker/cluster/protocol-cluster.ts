@@ -10,29 +10,29 @@ import type { AnyDefinition } from '../../protocols/definition.ts';
 import type { AlwaysProperty, ClusterView, Property } from '../../protocols/property.ts';
 import type { NodeState } from '../../protocols/protocol.ts';
 import type { ActorModel, ActorProperty, ActorView } from '../actors/actor-model.ts';
-import { linearizabilityComplaint } from '../actors/operation-history.ts';
+import { describeLinearizabilityViolation } from '../actors/operation-history.ts';
 import {
   act,
   actionsOf,
-  actionText,
-  type Bed,
   type ClusterAction,
-  cutsOf,
+  type ClusterSetup,
+  describeClusterAction,
   isLinked,
   isPossible,
+  partitionsOf,
 } from './cluster-actions.ts';
 import {
-  type AskingRules,
   afterObservation,
   answeredOf,
+  type ClientRules,
   type ClusterEnvironment,
   type ClusterObservation,
-  firstEnvironment,
+  initialEnvironment,
   judgesHistory,
 } from './cluster-environment.ts';
 import type { ClusterRequest } from './cluster-request.ts';
 import { symmetryOf } from './node-renaming.ts';
-import { cellStep, type NodeCell, onlyOutcome, received, startNode, stepIfUp, textOfCell } from './node-step.ts';
+import { cellStep, type NodeCell, onlyOutcome, received, serializeCell, startNode, stepIfUp } from './node-step.ts';
 
 type Model = ActorModel<NodeCell, unknown, ClusterEnvironment, ClusterObservation, ClusterAction>;
 
@@ -41,16 +41,16 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
   const names = definition.nodeNames(config);
   const { bounds } = request;
   const rules = clientRules(definition, config, request);
-  const setup: Bed = { definition, config, request };
-  const partitions = request.faults.partitions > 0 ? cutsOf(names.length) : [];
+  const setup: ClusterSetup = { definition, config, request };
+  const partitions = request.faults.partitions > 0 ? partitionsOf(names.length) : [];
   return {
     names,
     network: request.network,
     isLossy: request.faults.losses > 0,
-    dropsIdleDeliveries: request.takesIdleDeliveries !== true,
+    skipsIdleDeliveries: request.exploresIdleDeliveries !== true,
     ...(bounds.messagesPerLinkMax === undefined ? {} : { messagesPerLinkMax: bounds.messagesPerLinkMax }),
-    serializeState: textOfCell,
-    environment: firstEnvironment(request),
+    serializeState: serializeCell,
+    environment: initialEnvironment(request),
     start: (node) => onlyOutcome(startNode(protocol, config, node, {}, 0).map((step) => cellStep(node, step, []))),
     receive: (node, cell, from, message) =>
       received(node, cell, stepIfUp(protocol, cell, { kind: 'message', from, message })),
@@ -70,15 +70,15 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
       state: (node, cell) => describeCell(definition, names[node] ?? '', cell),
       environment: (environment) => environment,
       message: (message) => protocol.describe.message(message),
-      action: (node, action) => actionText(request, names, node, action),
+      action: (node, action) => describeClusterAction(request, names, node, action),
       isFault: ({ kind }) => kind !== 'timer' && kind !== 'request',
     },
   };
 }
 
-function clientRules({ clients }: AnyDefinition, config: unknown, request: ClusterRequest): AskingRules {
+function clientRules({ clients }: AnyDefinition, config: unknown, request: ClusterRequest): ClientRules {
   const { operations, bounds } = request;
-  return { operations, attemptsMax: bounds.attemptsMax, answersNeeded: clients.answersNeeded?.(config) ?? 1 };
+  return { operations, attemptsMax: bounds.attemptsMax, responsesNeeded: clients.answersNeeded?.(config) ?? 1 };
 }
 
 function boundary({ protocol }: AnyDefinition, termMax: number | undefined): Pick<Model, 'isWithinBoundary'> {
@@ -131,9 +131,9 @@ const LINEARIZABLE: ActorProperty<NodeCell, unknown, ClusterEnvironment> = {
   name: 'linearizability',
   statement: 'Every client operation appears to take effect atomically between its invocation and its return.',
   source: 'herlihy1990',
-  looksAt: 'environment',
+  dependsOn: 'environment',
   holds: ({ environment: { history } }) =>
-    history === null ? undefined : linearizabilityComplaint(history, (client) => `client ${client}`),
+    history === null ? undefined : describeLinearizabilityViolation(history, (client) => `client ${client}`),
 };
 
 function clusterView(

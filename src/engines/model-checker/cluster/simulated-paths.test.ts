@@ -13,10 +13,10 @@ import type { Command, Input, NodeState, Output } from '../../protocols/protocol
 import { readSettings } from '../../protocols/settings.ts';
 import { prepare } from '../../simulator/prepare.ts';
 import {
+  DEFAULT_RETRY,
   type SimulationRequest,
   STANDARD_NETWORK,
   STANDARD_REQUEST,
-  STANDARD_RETRY,
   STANDARD_WORKLOAD,
 } from '../../simulator/request.ts';
 import { run } from '../../simulator/run/run.ts';
@@ -331,7 +331,7 @@ const arbitraryRequest = (
           ...STANDARD_WORKLOAD,
           clients: 2,
           operationsMax: 5,
-          retry: { ...STANDARD_RETRY, timeoutMs: 60, attempts: 1000, maxDelayMs: 100 },
+          retry: { ...DEFAULT_RETRY, timeoutMs: 60, attempts: 1000, maxDelayMs: 100 },
         },
         scenario: 'none',
         faults,

@@ -17,14 +17,14 @@ export interface ExplorationOptions extends StoredSearchOptions, Pick<SearchRequ
   readonly order: 'breadth_first' | 'depth_first';
 }
 
-export const STANDARD_EXPLORATION: ExplorationOptions = {
+export const DEFAULT_EXPLORATION: ExplorationOptions = {
   order: 'breadth_first',
   isExact: false,
   usesSymmetry: true,
   statesMax: 100_000_000,
   depthMax: Number.MAX_SAFE_INTEGER,
   bytesMax: 4 * 1024 ** 3,
-  goesOnAfterViolation: false,
+  continueAfterViolation: false,
 };
 
 /** The checkpoint's JSON header. The field names are part of the stored format. */
@@ -61,10 +61,10 @@ export class Exploration extends StoredSearch {
   private successorDepth = 1;
 
   /** `saved` must come from an exploration of the same system with the same options, though its limits may differ. */
-  constructor(system: TransitionSystem, options: ExplorationOptions = STANDARD_EXPLORATION, saved?: ByteReader) {
+  constructor(system: TransitionSystem, options: ExplorationOptions = DEFAULT_EXPLORATION, saved?: ByteReader) {
     super(system, options, false);
     this.options = options;
-    this.isSymmetric = options.usesSymmetry && system.canonicalise !== undefined;
+    this.isSymmetric = options.usesSymmetry && system.canonicalize !== undefined;
     if (saved === undefined) this.begin();
     else this.restore(saved);
   }
@@ -173,22 +173,22 @@ export class Exploration extends StoredSearch {
 
   /** Inserts the successors of a state, checks the new states and adds them to the frontier. */
   private addSuccessors(from: number, words: Int32Array | undefined, at: number): void {
-    const { system, successors, set, isSymmetric, checker: judge } = this;
+    const { system, successors, set, isSymmetric, checker } = this;
     const { count, width } = successors;
-    const checksSteps = words !== undefined && judge.checksSteps;
+    const checksSteps = words !== undefined && checker.checksSteps;
     const exceedsDepth = this.successorDepth > this.options.depthMax;
     this.generated += count;
     for (let index = 0; index < count; index++) {
       const next = index * width;
       if (system.isWithinBoundary !== undefined && !system.isWithinBoundary(successors.words, next)) continue;
       const action = successors.actions[index] as number;
-      if (checksSteps) judge.checkStep(words, at, action, successors.words, next, from);
+      if (checksSteps) checker.checkStep(words, at, action, successors.words, next, from);
       if (exceedsDepth) {
         this.hitDepthLimit = true;
         continue;
       }
       if (words !== undefined && successors.isCopyOf(words, at, next)) continue;
-      if (isSymmetric) system.canonicalise?.(successors.words, next);
+      if (isSymmetric) system.canonicalize?.(successors.words, next);
       const state = set.insert(successors.words, next);
       if (state === -1) continue;
       this.parents.push(from);
@@ -198,7 +198,7 @@ export class Exploration extends StoredSearch {
         this.stackedStates.push(state);
         this.stackedDepths.push(this.successorDepth);
       }
-      judge.checkState(successors.words, next, state);
+      checker.checkState(successors.words, next, state);
     }
     if (this.isDone) this.end();
   }
@@ -224,7 +224,7 @@ function replayVisitedPath(
     for (let index = 0; index < successors.count; index++) {
       const next = index * successors.width;
       if (system.isWithinBoundary?.(successors.words, next) === false) continue;
-      if (isSymmetric) system.canonicalise?.(successors.words, next);
+      if (isSymmetric) system.canonicalize?.(successors.words, next);
       if (set.insert(successors.words, next) !== -1) return undefined;
       if (successors.actions[index] === action) words ??= successors.rowOf(index);
     }

@@ -6,17 +6,17 @@ import type { Budget } from '../../../kernel/budget.ts';
 import type { SearchRequest } from '../check-request.ts';
 import { Successors } from '../successors.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { Judge } from './property-checker.ts';
+import { PropertyChecker } from './property-checker.ts';
 import type { ByteWriter } from './saved-bytes.ts';
 
-export type Ending =
+export type Termination =
   /** Every state within the bounds was explored. */
   | { readonly kind: 'exhausted' }
   | { readonly kind: 'violated' }
   /** Unexplored states may remain; `reason` names the limit that was reached. */
   | { readonly kind: 'stopped'; readonly reason: string };
 
-export interface Measures {
+export interface SearchStatistics {
   readonly unique: number;
   /** The initial states plus every successor of every explored state, as in TLC. */
   readonly generated: number;
@@ -45,22 +45,22 @@ export interface Finding {
 /** `Location` identifies a state so that the path to it can be reconstructed. */
 export abstract class Explorer<Location = unknown> {
   /** Undefined until the search terminates. */
-  ending: Ending | undefined;
+  termination: Termination | undefined;
   protected readonly system: TransitionSystem;
   protected readonly successors: Successors;
-  protected readonly checker: Judge<Location>;
+  protected readonly checker: PropertyChecker<Location>;
   protected generated = 0;
   protected depth = 0;
-  private readonly goesOnAfterViolation: boolean;
+  private readonly continueAfterViolation: boolean;
 
-  constructor(system: TransitionSystem, options: Pick<SearchRequest, 'goesOnAfterViolation'>) {
+  constructor(system: TransitionSystem, options: Pick<SearchRequest, 'continueAfterViolation'>) {
     this.system = system;
     this.successors = new Successors(system.width);
-    this.checker = new Judge(system);
-    this.goesOnAfterViolation = options.goesOnAfterViolation;
+    this.checker = new PropertyChecker(system);
+    this.continueAfterViolation = options.continueAfterViolation;
   }
 
-  abstract get measures(): Measures;
+  abstract get statistics(): SearchStatistics;
 
   /** Writes a checkpoint, if the strategy supports resuming. */
   save?(into: ByteWriter): void;
@@ -78,7 +78,7 @@ export abstract class Explorer<Location = unknown> {
   get findings(): readonly Finding[] {
     return this.checker.violations.map(({ property, message, location, lastAction }) => {
       const actions = [...this.actionsTo(location), ...(lastAction === undefined ? [] : [lastAction])];
-      return { property, complaint: message, actions, ...this.pathKind };
+      return { property, message, actions, ...this.pathKind };
     });
   }
 
@@ -88,29 +88,29 @@ export abstract class Explorer<Location = unknown> {
   }
 
   /** Explores until the search terminates (true) or the budget runs out (false). Each successor costs one step. */
-  run(budget: Budget, onProgress?: (measures: Measures) => void): boolean {
-    while (this.ending === undefined) {
+  run(budget: Budget, onProgress?: (measures: SearchStatistics) => void): boolean {
+    while (this.termination === undefined) {
       const before = this.generated;
       this.advance();
-      onProgress?.(this.measures);
-      if (this.ending === undefined && !budget.spend(this.generated - before + 1)) return false;
+      onProgress?.(this.statistics);
+      if (this.termination === undefined && !budget.spend(this.generated - before + 1)) return false;
     }
     return true;
   }
 
   protected get isDone(): boolean {
-    return this.checker.violations.length > 0 && !this.goesOnAfterViolation;
+    return this.checker.violations.length > 0 && !this.continueAfterViolation;
   }
 
   /** Terminates the search. `depthLimit` is set if deeper states were left unexplored. */
   protected end(depthLimit?: number): void {
-    if (this.checker.violations.length > 0) this.ending = { kind: 'violated' };
-    else if (depthLimit === undefined) this.ending = { kind: 'exhausted' };
+    if (this.checker.violations.length > 0) this.termination = { kind: 'violated' };
+    else if (depthLimit === undefined) this.termination = { kind: 'exhausted' };
     else this.stopAt(`depth ${depthLimit}`);
   }
 
   protected stopAt(limit: string): void {
-    this.ending = { kind: 'stopped', reason: `the limit of ${limit} was reached` };
+    this.termination = { kind: 'stopped', reason: `the limit of ${limit} was reached` };
   }
 }
 

@@ -8,7 +8,7 @@ import { stepBudget } from '../../../kernel/budget.ts';
 import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
 import { modelNamed } from '../models/catalogue.ts';
 import type { SystemProperty, TransitionSystem } from '../transition-system.ts';
-import { Exploration, type ExplorationOptions, STANDARD_EXPLORATION } from './exploration.ts';
+import { DEFAULT_EXPLORATION, Exploration, type ExplorationOptions } from './exploration.ts';
 import type { Explorer } from './explorer.ts';
 import { IterativeDeepening } from './iterative-deepening.ts';
 import { pathOf, successorsOf } from './path.ts';
@@ -22,7 +22,7 @@ interface Graph {
   readonly outside: readonly number[];
   readonly bad: readonly number[];
   readonly badStep: readonly [number, number];
-  readonly mayEnd: readonly number[];
+  readonly mayTerminate: readonly number[];
   readonly goal: number;
 }
 
@@ -35,12 +35,12 @@ const arbitraryGraph: fc.Arbitrary<Graph> = fc.integer({ min: 1, max: 30 }).chai
     outside: stateList(2),
     bad: stateList(2),
     badStep: fc.tuple(state, state),
-    mayEnd: stateList(states),
+    mayTerminate: stateList(states),
     goal: state,
   });
 });
 
-function systemOf({ initial, edges, outside, bad, badStep, mayEnd, goal }: Graph): TransitionSystem {
+function systemOf({ initial, edges, outside, bad, badStep, mayTerminate, goal }: Graph): TransitionSystem {
   const put = (words: Int32Array, at: number, state: number): void => words.set([state, 7 * state, -state], at);
   const text = { statement: 'generated' };
   const properties: readonly SystemProperty[] = [
@@ -51,7 +51,12 @@ function systemOf({ initial, edges, outside, bad, badStep, mayEnd, goal }: Graph
       name: 'good step',
       holds: (words, at, _, next, nextAt) => words[at] !== badStep[0] || next[nextAt] !== badStep[1],
     },
-    { ...text, kind: 'deadlock_free', name: 'no deadlock', mayEnd: (words, at) => mayEnd.includes(words[at]!) },
+    {
+      ...text,
+      kind: 'deadlock_free',
+      name: 'no deadlock',
+      mayTerminate: (words, at) => mayTerminate.includes(words[at]!),
+    },
     { ...text, kind: 'sometimes', name: 'goal', reached: (words, at) => words[at] === goal },
   ];
   return {
@@ -87,7 +92,7 @@ interface Expected {
 }
 
 function searchGraph(graph: Graph): Expected {
-  const { initial, edges, outside, bad, badStep, mayEnd, goal } = graph;
+  const { initial, edges, outside, bad, badStep, mayTerminate, goal } = graph;
   const levels = new Map(initial.filter((state) => !outside.includes(state)).map((state) => [state, 0]));
   const violations: Record<string, number> = {};
   const recordViolation = (name: string, steps: number): void => {
@@ -96,7 +101,7 @@ function searchGraph(graph: Graph): Expected {
   let generated = initial.length;
   for (const [state, level] of levels) {
     if (bad.includes(state)) recordViolation('good', level);
-    if (edges[state]!.length === 0 && !mayEnd.includes(state)) recordViolation('no deadlock', level);
+    if (edges[state]!.length === 0 && !mayTerminate.includes(state)) recordViolation('no deadlock', level);
     generated += edges[state]!.length;
     for (const next of edges[state]!.filter((each) => !outside.includes(each))) {
       if (state === badStep[0] && next === badStep[1]) recordViolation('good step', level + 1);
@@ -109,7 +114,7 @@ function searchGraph(graph: Graph): Expected {
 }
 
 function explore(system: TransitionSystem, options: Partial<ExplorationOptions> | 'deepening'): Explorer {
-  const all = { ...STANDARD_EXPLORATION, goesOnAfterViolation: true };
+  const all = { ...DEFAULT_EXPLORATION, continueAfterViolation: true };
   const explorer =
     options === 'deepening' ? new IterativeDeepening(system, all) : new Exploration(system, { ...all, ...options });
   expect(explorer.run(stepBudget(GENERATED_MAX))).toBe(true);
@@ -126,17 +131,17 @@ describe('breadth-first, depth-first and iterative deepening', () => {
       fc.property(arbitraryGraph, fc.boolean(), (graph, isExact) => {
         const { unique, generated, depth, violations, reached } = searchGraph(graph);
         const breadth = explore(systemOf(graph), { isExact });
-        expect(breadth.measures).toMatchObject({ unique, generated, depth, frontier: 0 });
+        expect(breadth.statistics).toMatchObject({ unique, generated, depth, frontier: 0 });
         expect(stepsOf(breadth)).toEqual(violations);
         const deep = explore(systemOf(graph), { order: 'depth_first', isExact });
-        expect(deep.measures).toMatchObject({ unique, generated, frontier: 0 });
+        expect(deep.statistics).toMatchObject({ unique, generated, frontier: 0 });
         const deepening = explore(systemOf(graph), 'deepening');
-        expect(deepening.measures).toMatchObject({ unique, depth: unique === 0 ? 0 : depth });
+        expect(deepening.statistics).toMatchObject({ unique, depth: unique === 0 ? 0 : depth });
         expect(stepsOf(deepening)).toEqual(violations);
         for (const explorer of [breadth, deep, deepening]) {
           expect(Object.keys(stepsOf(explorer)).toSorted()).toEqual(Object.keys(violations).toSorted());
           expect(explorer.reached).toEqual(reached);
-          expect(explorer.ending?.kind).toBe(Object.keys(violations).length > 0 ? 'violated' : 'exhausted');
+          expect(explorer.termination?.kind).toBe(Object.keys(violations).length > 0 ? 'violated' : 'exhausted');
         }
       }),
       { seed: 42, numRuns: 500 },
@@ -161,14 +166,14 @@ describe('breadth-first, depth-first and iterative deepening', () => {
     fc.assert(
       fc.property(arbitraryGraph, (graph) => {
         const { violations } = searchGraph(graph);
-        const options = { ...STANDARD_EXPLORATION, goesOnAfterViolation: false };
+        const options = { ...DEFAULT_EXPLORATION, continueAfterViolation: false };
         for (const explorer of [
           new Exploration(systemOf(graph), options),
           new IterativeDeepening(systemOf(graph), options),
         ]) {
           explorer.run(stepBudget(GENERATED_MAX));
           const [finding] = explorer.findings;
-          expect(explorer.ending?.kind).toBe(finding === undefined ? 'exhausted' : 'violated');
+          expect(explorer.termination?.kind).toBe(finding === undefined ? 'exhausted' : 'violated');
           if (finding === undefined) expect(violations).toEqual({});
           else expect(finding.actions.length - 1).toBe(violations[finding.property]);
         }
@@ -178,11 +183,15 @@ describe('breadth-first, depth-first and iterative deepening', () => {
   });
 });
 
-function endsInViolation({ bad, badStep, edges, mayEnd }: Graph, property: string, states: readonly number[]): boolean {
+function endsInViolation(
+  { bad, badStep, edges, mayTerminate }: Graph,
+  property: string,
+  states: readonly number[],
+): boolean {
   const last = states.at(-1)!;
   if (property === 'good') return bad.includes(last);
   if (property === 'good step') return states.at(-2) === badStep[0] && last === badStep[1];
-  return edges[last]!.length === 0 && !mayEnd.includes(last);
+  return edges[last]!.length === 0 && !mayTerminate.includes(last);
 }
 
 describe('reference models', () => {
@@ -203,16 +212,16 @@ describe('reference models', () => {
         return model.build({ ...standardSettings(model.settings), ...settings });
       };
       const breadth = explore(build(), {});
-      const { unique, generated, depth } = breadth.measures;
+      const { unique, generated, depth } = breadth.statistics;
       for (const isExact of [false, true])
         for (const order of ['breadth_first', 'depth_first'] as const) {
           const other = explore(build(), { order, isExact });
-          expect(other.measures).toMatchObject({ unique, generated, frontier: 0 });
+          expect(other.statistics).toMatchObject({ unique, generated, frontier: 0 });
           expect(Object.keys(stepsOf(other)).toSorted()).toEqual(Object.keys(stepsOf(breadth)).toSorted());
           if (order === 'breadth_first') expect(stepsOf(other)).toEqual(stepsOf(breadth));
         }
       const deepening = explore(build(), 'deepening');
-      expect(deepening.measures).toMatchObject({ unique, depth });
+      expect(deepening.statistics).toMatchObject({ unique, depth });
       expect(stepsOf(deepening)).toEqual(stepsOf(breadth));
     },
   );
@@ -224,49 +233,49 @@ describe('limits', () => {
     return model.build({ ...standardSettings(model.settings), rms: 6 });
   };
 
-  it.each(['stop the search and report the limit and the remaining frontier (%s)', 'depth_first'] as const)(
-    'end the search and say so, with what is left (%s)',
+  it.each(['breadth_first', 'depth_first'] as const)(
+    'stop the search and report the limit and the remaining frontier (%s)',
     (order) => {
       const states = explore(build(), { order, statesMax: 2000 });
-      expect(states.ending).toEqual({ kind: 'stopped', reason: 'the limit of 2000 states was reached' });
-      expect(states.measures.frontier).toBeGreaterThan(0);
-      expect(states.measures.unique).toBeGreaterThanOrEqual(2000);
+      expect(states.termination).toEqual({ kind: 'stopped', reason: 'the limit of 2000 states was reached' });
+      expect(states.statistics.frontier).toBeGreaterThan(0);
+      expect(states.statistics.unique).toBeGreaterThanOrEqual(2000);
       const bytes = explore(build(), { order, bytesMax: 500_000 });
-      expect(bytes.ending).toEqual({ kind: 'stopped', reason: 'the limit of 500000 bytes was reached' });
+      expect(bytes.termination).toEqual({ kind: 'stopped', reason: 'the limit of 500000 bytes was reached' });
       const depth = explore(build(), { order, depthMax: 5 });
-      expect(depth.ending).toEqual({ kind: 'stopped', reason: 'the limit of depth 5 was reached' });
-      expect(depth.measures.depth).toBe(5);
+      expect(depth.termination).toEqual({ kind: 'stopped', reason: 'the limit of depth 5 was reached' });
+      expect(depth.statistics.depth).toBe(5);
     },
   );
 
   it('a depth limit equal to the diameter keeps all states in breadth-first search', () => {
     // 2PC with 6 resource managers has depth 20, so a limit of 20 excludes no state.
     const full = explore(build(), {});
-    const { depth } = full.measures;
-    expect(explore(build(), { depthMax: depth }).measures.unique).toBe(full.measures.unique);
-    expect(explore(build(), { depthMax: depth - 1 }).measures.unique).toBeLessThan(full.measures.unique);
+    const { depth } = full.statistics;
+    expect(explore(build(), { depthMax: depth }).statistics.unique).toBe(full.statistics.unique);
+    expect(explore(build(), { depthMax: depth - 1 }).statistics.unique).toBeLessThan(full.statistics.unique);
   });
 
   it('also stop iterative deepening', () => {
     const system = build();
-    const options = { ...STANDARD_EXPLORATION, statesMax: 500 };
+    const options = { ...DEFAULT_EXPLORATION, statesMax: 500 };
     const states = new IterativeDeepening(system, options);
     states.run(stepBudget(GENERATED_MAX));
-    expect(states.ending).toEqual({ kind: 'stopped', reason: 'the limit of 500 states was reached' });
-    const bytes = new IterativeDeepening(system, { ...STANDARD_EXPLORATION, bytesMax: 100_000 });
+    expect(states.termination).toEqual({ kind: 'stopped', reason: 'the limit of 500 states was reached' });
+    const bytes = new IterativeDeepening(system, { ...DEFAULT_EXPLORATION, bytesMax: 100_000 });
     bytes.run(stepBudget(GENERATED_MAX));
-    expect(bytes.ending).toEqual({ kind: 'stopped', reason: 'the limit of 100000 bytes was reached' });
-    const depth = new IterativeDeepening(system, { ...STANDARD_EXPLORATION, depthMax: 5 });
+    expect(bytes.termination).toEqual({ kind: 'stopped', reason: 'the limit of 100000 bytes was reached' });
+    const depth = new IterativeDeepening(system, { ...DEFAULT_EXPLORATION, depthMax: 5 });
     depth.run(stepBudget(GENERATED_MAX));
-    expect(depth.ending).toEqual({ kind: 'stopped', reason: 'the limit of depth 5 was reached' });
-    expect(depth.measures.unique).toBe(explore(build(), { depthMax: 5 }).measures.unique);
+    expect(depth.termination).toEqual({ kind: 'stopped', reason: 'the limit of depth 5 was reached' });
+    expect(depth.statistics.unique).toBe(explore(build(), { depthMax: 5 }).statistics.unique);
   });
 
   it('an exhausted budget pauses the search, and resuming gives the same result', () => {
     for (const make of [
-      () => new Exploration(build(), STANDARD_EXPLORATION),
-      () => new Exploration(build(), { ...STANDARD_EXPLORATION, order: 'depth_first' }),
-      () => new IterativeDeepening(build(), { ...STANDARD_EXPLORATION, depthMax: 8 }),
+      () => new Exploration(build(), DEFAULT_EXPLORATION),
+      () => new Exploration(build(), { ...DEFAULT_EXPLORATION, order: 'depth_first' }),
+      () => new IterativeDeepening(build(), { ...DEFAULT_EXPLORATION, depthMax: 8 }),
     ]) {
       const paused = make();
       const uninterrupted = make();
@@ -274,8 +283,8 @@ describe('limits', () => {
       while (!paused.run(stepBudget(5000))) runs += 1;
       uninterrupted.run(stepBudget(GENERATED_MAX));
       expect(runs).toBeGreaterThan(2);
-      expect(paused.measures).toEqual(uninterrupted.measures);
-      expect(paused.ending).toEqual(uninterrupted.ending);
+      expect(paused.statistics).toEqual(uninterrupted.statistics);
+      expect(paused.termination).toEqual(uninterrupted.termination);
     }
   });
 });
@@ -313,7 +322,7 @@ function symmetricProcesses(rules: Rules): TransitionSystem {
         }
       }
     },
-    canonicalise: (words, at) => {
+    canonicalize: (words, at) => {
       locals(words, at).sort();
     },
     properties: [
@@ -332,7 +341,7 @@ function symmetricProcesses(rules: Rules): TransitionSystem {
           return words[at + process] !== 2 || next[nextAt + process] !== 0;
         },
       },
-      { ...text, kind: 'deadlock_free', name: 'no deadlock', mayEnd: (words, at) => words[at + PROCESSES] !== 1 },
+      { ...text, kind: 'deadlock_free', name: 'no deadlock', mayTerminate: (words, at) => words[at + PROCESSES] !== 1 },
       {
         ...text,
         kind: 'sometimes',
@@ -356,7 +365,7 @@ describe('symmetry', () => {
         expect(stepsOf(orbits)).toEqual(stepsOf(all));
         expect(orbits.reached).toEqual(all.reached);
         expect(stepsOf(explore(system, 'deepening'))).toEqual(stepsOf(all));
-        merged += all.measures.unique - orbits.measures.unique;
+        merged += all.statistics.unique - orbits.statistics.unique;
         for (const { property, actions } of orbits.findings) {
           const path = pathOf(system, actions, true);
           for (const [at, { action, words }] of path.entries()) {
@@ -378,5 +387,7 @@ function isViolatedBy(system: TransitionSystem, name: string, path: ReturnType<t
   const { action, words } = path.at(-1)!;
   if (property.kind === 'always') return !property.holds(words, 0);
   if (property.kind === 'always_step') return !property.holds(path.at(-2)!.words, 0, action, words, 0);
-  return property.kind === 'deadlock_free' && successorsOf(system, words).count === 0 && !property.mayEnd(words, 0);
+  return (
+    property.kind === 'deadlock_free' && successorsOf(system, words).count === 0 && !property.mayTerminate(words, 0)
+  );
 }

@@ -6,34 +6,31 @@ import { GrowingWords } from './growing-words.ts';
 const WIDTH = 2;
 
 describe('the frontier', () => {
-  it.each(['returns the %s row like an array, across many chunks', 'last'] as const)(
-    'gives what came %s, as an array does, over many chunks',
-    (end) => {
-      const frontier = new Frontier(WIDTH);
-      const rows: number[] = [];
-      let mismatches = 0;
-      const rng = createPrng(42);
-      let next = 1;
-      let peak = 0;
-      for (let phase = 0; phase < 30; phase++) {
-        const pushes = rng.nextInt(6000);
-        for (let push = 0; push < pushes; push++) {
-          frontier.push(new Int32Array([0, next, -next]), 1);
-          rows.push(next++);
-        }
-        peak = Math.max(peak, rows.length);
-        for (let takes = rng.nextInt(Math.min(4500, rows.length + 1)); takes > 0; takes--) {
-          const row = (end === 'first' ? rows.shift() : rows.pop()) as number;
-          if (end === 'first') frontier.takeFirst();
-          else frontier.takeLast();
-          const isExpected = frontier.words[frontier.at] === row && frontier.words[frontier.at + 1] === -row;
-          if (!isExpected || frontier.count !== rows.length) mismatches += 1;
-        }
+  it.each(['first', 'last'] as const)('returns the %s row like an array, across many chunks', (end) => {
+    const frontier = new Frontier(WIDTH);
+    const rows: number[] = [];
+    let mismatches = 0;
+    const rng = createPrng(42);
+    let next = 1;
+    let peak = 0;
+    for (let phase = 0; phase < 30; phase++) {
+      const pushes = rng.nextInt(6000);
+      for (let push = 0; push < pushes; push++) {
+        frontier.push(new Int32Array([0, next, -next]), 1);
+        rows.push(next++);
       }
-      expect(mismatches).toBe(0);
-      expect(peak).toBeGreaterThan(3 * 4096);
-    },
-  );
+      peak = Math.max(peak, rows.length);
+      for (let takes = rng.nextInt(Math.min(4500, rows.length + 1)); takes > 0; takes--) {
+        const row = (end === 'first' ? rows.shift() : rows.pop()) as number;
+        if (end === 'first') frontier.takeFirst();
+        else frontier.takeLast();
+        const isExpected = frontier.words[frontier.at] === row && frontier.words[frontier.at + 1] === -row;
+        if (!isExpected || frontier.count !== rows.length) mismatches += 1;
+      }
+    }
+    expect(mismatches).toBe(0);
+    expect(peak).toBeGreaterThan(3 * 4096);
+  });
 
   it('keeps the popped row valid after a push reuses its slot', () => {
     const frontier = new Frontier(1);

@@ -6,12 +6,12 @@
  */
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { Explorer, expectedCollisions, type Measures } from './explorer.ts';
+import { Explorer, expectedCollisions, type SearchStatistics } from './explorer.ts';
 import { hashWords } from './hash-words.ts';
 
 type DeepeningOptions = Pick<
   SearchRequest,
-  'usesSymmetry' | 'statesMax' | 'depthMax' | 'bytesMax' | 'goesOnAfterViolation'
+  'usesSymmetry' | 'statesMax' | 'depthMax' | 'bytesMax' | 'continueAfterViolation'
 >;
 
 /** A state on the current path, with its remaining successors. */
@@ -45,7 +45,7 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
     this.options = options;
   }
 
-  get measures(): Measures {
+  get statistics(): SearchStatistics {
     const { unique, generated, limit, stack, statesAtLimit } = this;
     const bytes = this.depths.size * BYTES_PER_ENTRY + (this.system.tableBytes?.() ?? 0);
     const frontier = stack.length + statesAtLimit;
@@ -70,8 +70,8 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
 
   protected advance(): void {
     const { bytesMax } = this.options;
-    for (let index = 0; index < FRAMES_PER_BATCH && this.ending === undefined; index++) this.step();
-    if (this.ending === undefined && this.measures.bytes >= bytesMax) this.stopAt(`${bytesMax} bytes`);
+    for (let index = 0; index < FRAMES_PER_BATCH && this.termination === undefined; index++) this.step();
+    if (this.termination === undefined && this.statistics.bytes >= bytesMax) this.stopAt(`${bytesMax} bytes`);
   }
 
   private step(): void {
@@ -90,7 +90,7 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
     if (this.statesAtLimit === 0) this.end();
     else if (this.limit >= depthMax) this.stopAt(`depth ${depthMax}`);
     else if (this.unique >= statesMax) this.stopAt(`${statesMax} states`);
-    if (this.ending !== undefined) return;
+    if (this.termination !== undefined) return;
     this.limit += 1;
     this.statesAtLimit = 0;
     this.depths = new Map();
@@ -106,7 +106,7 @@ export class IterativeDeepening extends Explorer<readonly number[]> {
     if (this.system.isWithinBoundary?.(words, 0) === false) return;
     if (this.checker.checksSteps && frame.words.length > 0)
       this.checker.checkStep(frame.words, 0, action, words, 0, [...this.path]);
-    if (this.options.usesSymmetry) this.system.canonicalise?.(words, 0);
+    if (this.options.usesSymmetry) this.system.canonicalize?.(words, 0);
     if (!this.recordVisit(words)) return;
     this.path.push(action);
     this.checker.checkState(words, 0, [...this.path]);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { Exploration, STANDARD_EXPLORATION } from './exploration.ts';
+import { DEFAULT_EXPLORATION, Exploration } from './exploration.ts';
 import { IterativeDeepening } from './iterative-deepening.ts';
 import { ByteReader, ByteWriter } from './saved-bytes.ts';
 import { ExactSet } from './state-set.ts';
@@ -47,13 +47,13 @@ describe.each([
   { order: 'depth_first', isExact: false },
   { order: 'depth_first', isExact: true },
 ] as const)('%o', (kind) => {
-  const options = { ...STANDARD_EXPLORATION, ...kind };
+  const options = { ...DEFAULT_EXPLORATION, ...kind };
 
   test('reports the allocated memory, except for small scratch buffers', () => {
     const search = new Exploration(tree(17), options);
     for (const steps of [1000, 100_000]) {
       search.run(stepBudget(steps));
-      const unaccounted = allocatedBytes(search) - search.measures.bytes;
+      const unaccounted = allocatedBytes(search) - search.statistics.bytes;
       expect(unaccounted).toBeGreaterThanOrEqual(0);
       expect(unaccounted).toBeLessThan(10_000);
     }
@@ -68,22 +68,22 @@ describe.each([
       search = new Exploration(tree(15), options, new ByteReader(writer.written));
     }
     expect(checkpoints).toBeGreaterThan(2);
-    expect(search.ending).toEqual({ kind: 'exhausted' });
-    expect(search.measures).toMatchObject({ unique: 2 ** 15 - 1, generated: 2 ** 16 - 2, depth: 15, frontier: 0 });
+    expect(search.termination).toEqual({ kind: 'exhausted' });
+    expect(search.statistics).toMatchObject({ unique: 2 ** 15 - 1, generated: 2 ** 16 - 2, depth: 15, frontier: 0 });
   });
 
   test.each([{ statesMax: 1000 }, { bytesMax: 1000 }, { depthMax: 5 }])('%o stops the search', (limit) => {
     const search = new Exploration(tree(13), { ...options, ...limit });
     search.run(stepBudget(1e6));
-    expect(search.ending?.kind).toBe('stopped');
+    expect(search.termination?.kind).toBe('stopped');
   });
 });
 
 test('iterative deepening reports the states at its depth limit as unexplored', () => {
-  const search = new IterativeDeepening(tree(13), { ...STANDARD_EXPLORATION, depthMax: 5 });
+  const search = new IterativeDeepening(tree(13), { ...DEFAULT_EXPLORATION, depthMax: 5 });
   search.run(stepBudget(1e6));
-  expect(search.ending?.kind).toBe('stopped');
-  expect(search.measures).toMatchObject({ unique: 31, frontier: 16, depth: 5 });
+  expect(search.termination?.kind).toBe('stopped');
+  expect(search.statistics).toMatchObject({ unique: 31, frontier: 16, depth: 5 });
 });
 
 test('an exact set finds the id of each state after resizing', () => {

@@ -17,7 +17,7 @@ export interface PathStep {
 /** The states along the recorded actions. The first action is the index of an initial state. */
 export function pathOf(system: TransitionSystem, actions: readonly number[], usesSymmetry: boolean): PathStep[] {
   const canonical = canonicalPath(system, actions, usesSymmetry);
-  if (!usesSymmetry || system.canonicalise === undefined) return canonical;
+  if (!usesSymmetry || system.canonicalize === undefined) return canonical;
   const path: PathStep[] = [];
   for (const { words } of canonical) path.push(concreteStep(system, path.at(-1), words));
   return path;
@@ -30,7 +30,7 @@ function canonicalPath(system: TransitionSystem, actions: readonly number[], use
     const index = successors.actions.subarray(0, successors.count).indexOf(action);
     invariant(index !== -1, `the recorded action ${action} is enabled`);
     const words = successors.rowOf(index);
-    if (usesSymmetry) system.canonicalise?.(words, 0);
+    if (usesSymmetry) system.canonicalize?.(words, 0);
     path.push({ action, words });
   }
   return path;
@@ -41,7 +41,7 @@ function concreteStep(system: TransitionSystem, before: PathStep | undefined, re
   for (let index = 0; index < successors.count; index++) {
     const words = successors.rowOf(index);
     const copy = words.slice();
-    system.canonicalise?.(copy, 0);
+    system.canonicalize?.(copy, 0);
     if (copy.every((word, at) => word === representative[at]))
       return { action: successors.actions[index] as number, words };
   }
@@ -49,7 +49,7 @@ function concreteStep(system: TransitionSystem, before: PathStep | undefined, re
 }
 
 /** Describes each step of a path. */
-export function describedSteps(system: TransitionSystem, path: readonly PathStep[]): ActionDescription[] {
+export function describeSteps(system: TransitionSystem, path: readonly PathStep[]): ActionDescription[] {
   return path.slice(1).map(({ action }, index) => {
     return system.describeAction(path[index]?.words as Int32Array, 0, action);
   });

@@ -4,7 +4,7 @@ import { stepBudget } from '../../../kernel/budget.ts';
 import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
 import { modelNamed } from '../models/catalogue.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { Exploration, STANDARD_EXPLORATION } from './exploration.ts';
+import { DEFAULT_EXPLORATION, Exploration } from './exploration.ts';
 import type { Finding } from './explorer.ts';
 import { pathOf } from './path.ts';
 import { RandomWalk, type RandomWalkOptions } from './random-walk.ts';
@@ -18,7 +18,7 @@ function build(name: string, settings: Readonly<Record<string, SettingValue>>): 
 }
 
 function runWalks(system: TransitionSystem, options: Partial<RandomWalkOptions>): RandomWalk {
-  const defaults = { seed: 1, walks: 200, depthMax: 100, bytesMax: 1e9, goesOnAfterViolation: false };
+  const defaults = { seed: 1, walks: 200, depthMax: 100, bytesMax: 1e9, continueAfterViolation: false };
   const walk = new RandomWalk(system, { ...defaults, ...options });
   expect(walk.run(stepBudget(STEPS_MAX))).toBe(true);
   return walk;
@@ -40,16 +40,16 @@ describe('random walks', () => {
 
   it('are deterministic for a seed and differ between seeds', () => {
     const [one, same, other] = [7, 7, 8].map((seed) =>
-      runWalks(system(), { seed, walks: 20, goesOnAfterViolation: true }),
+      runWalks(system(), { seed, walks: 20, continueAfterViolation: true }),
     );
-    expect(same!.measures).toEqual(one!.measures);
+    expect(same!.statistics).toEqual(one!.statistics);
     expect(same!.findings).toEqual(one!.findings);
-    expect(other!.measures).not.toEqual(one!.measures);
+    expect(other!.statistics).not.toEqual(one!.statistics);
   });
 
   it('find a violation along a real path', () => {
     const walk = runWalks(system(), {});
-    expect(walk.ending).toEqual({ kind: 'violated' });
+    expect(walk.termination).toEqual({ kind: 'violated' });
     const [finding] = walk.findings;
     expect(finding).toMatchObject({ property: 'TCConsistent', isShortest: false });
     expect(endsInViolation(system(), finding!)).toBe(true);
@@ -57,16 +57,16 @@ describe('random walks', () => {
 
   it('report that unexplored paths remain', () => {
     const walk = runWalks(build('two_phase_commit', { rms: 3 }), { walks: 50 });
-    expect(walk.ending).toEqual({
+    expect(walk.termination).toEqual({
       kind: 'stopped',
       reason: 'stopped after 50 random walks, which do not cover all paths',
     });
     expect(walk.findings).toEqual([]);
-    expect(walk.measures.unique).toBeLessThanOrEqual(288);
+    expect(walk.statistics.unique).toBeLessThanOrEqual(288);
   });
 
   it('respect the depth limit', () => {
-    expect(runWalks(build('ping_pong', {}), { walks: 5, depthMax: 12 }).measures.depth).toBeLessThanOrEqual(12);
+    expect(runWalks(build('ping_pong', {}), { walks: 5, depthMax: 12 }).statistics.depth).toBeLessThanOrEqual(12);
   });
 });
 
@@ -79,7 +79,7 @@ describe('a non-shortest counterexample', () => {
 
   it.each(CASES)('shrinks until no step can be removed: $name', ({ name, settings }) => {
     const system = build(name, settings);
-    const options = { ...STANDARD_EXPLORATION, order: 'depth_first', usesSymmetry: false } as const;
+    const options = { ...DEFAULT_EXPLORATION, order: 'depth_first', usesSymmetry: false } as const;
     const search = new Exploration(system, options);
     search.run(stepBudget(STEPS_MAX));
     const [long] = search.findings;
@@ -87,7 +87,7 @@ describe('a non-shortest counterexample', () => {
     expect(endsInViolation(system, short)).toBe(true);
     expect(short.actions.length).toBeLessThanOrEqual(long!.actions.length);
     expect(shortenPath(system, short)).toEqual(short);
-    const breadth = new Exploration(system, { ...STANDARD_EXPLORATION, usesSymmetry: false });
+    const breadth = new Exploration(system, { ...DEFAULT_EXPLORATION, usesSymmetry: false });
     breadth.run(stepBudget(STEPS_MAX));
     const shortest = breadth.findings[0]!;
     expect(short.actions.length).toBeGreaterThanOrEqual(shortest.actions.length);

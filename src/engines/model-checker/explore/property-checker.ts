@@ -5,7 +5,7 @@
 import type { PropertyOf, SystemProperty, TransitionSystem } from '../transition-system.ts';
 
 /** A violation in the state at `location`, or by an action taken from that state. */
-export interface Breach<Location> {
+export interface Violation<Location> {
   readonly property: string;
   readonly location: Location;
   readonly message: string;
@@ -13,8 +13,8 @@ export interface Breach<Location> {
   readonly lastAction?: number;
 }
 
-export class Judge<Location> {
-  readonly violations: Breach<Location>[] = [];
+export class PropertyChecker<Location> {
+  readonly violations: Violation<Location>[] = [];
   /** The first example of each reached `sometimes` property, by name. */
   readonly reached = new Map<string, Location>();
   private readonly system: TransitionSystem;
@@ -31,9 +31,7 @@ export class Judge<Location> {
     this.alwaysStep = propertiesOf(system, 'always_step');
     this.sometimes = propertiesOf(system, 'sometimes');
     this.deadlockFree = propertiesOf(system, 'deadlock_free');
-    this.canSkipChecked = [...this.always, ...this.sometimes].some(
-      ({ looksAtEverything }) => looksAtEverything !== true,
-    );
+    this.canSkipChecked = [...this.always, ...this.sometimes].some(({ readsFullState }) => readsFullState !== true);
   }
 
   get checksSteps(): boolean {
@@ -42,14 +40,14 @@ export class Judge<Location> {
 
   /** Checks a newly discovered state. */
   checkState(words: Int32Array, at: number, location: Location): void {
-    const isSettled = this.canSkipChecked && this.system.isSettled?.(words, at) === true;
+    const isAlreadyChecked = this.canSkipChecked && this.system.isAlreadyChecked?.(words, at) === true;
     for (const property of this.always) {
-      if ((isSettled && property.looksAtEverything !== true) || property.holds(words, at)) continue;
+      if ((isAlreadyChecked && property.readsFullState !== true) || property.holds(words, at)) continue;
       const message = property.describeViolation?.(words, at) ?? property.statement;
       this.addViolation({ property: property.name, location, message });
     }
     for (const property of this.sometimes) {
-      if ((isSettled && property.looksAtEverything !== true) || !property.reached(words, at)) continue;
+      if ((isAlreadyChecked && property.readsFullState !== true) || !property.reached(words, at)) continue;
       this.reached.set(property.name, location);
       this.sometimes = this.sometimes.filter((each) => each !== property);
     }
@@ -67,13 +65,13 @@ export class Judge<Location> {
   /** Checks a state without successors. */
   checkDeadlock(words: Int32Array, at: number, location: Location): void {
     for (const property of this.deadlockFree) {
-      if (property.mayEnd(words, at)) continue;
+      if (property.mayTerminate(words, at)) continue;
       this.addViolation({ property: property.name, location, message: 'no action is enabled' });
     }
   }
 
   /** Restores the results saved in a checkpoint. */
-  restore(violations: readonly Breach<Location>[], reached: readonly (readonly [string, Location])[]): void {
+  restore(violations: readonly Violation<Location>[], reached: readonly (readonly [string, Location])[]): void {
     for (const violation of violations) this.addViolation(violation);
     for (const [name, location] of reached) {
       this.reached.set(name, location);
@@ -81,7 +79,7 @@ export class Judge<Location> {
     }
   }
 
-  private addViolation(violation: Breach<Location>): void {
+  private addViolation(violation: Violation<Location>): void {
     this.violations.push(violation);
     // Report each property once: later violations usually follow from the first.
     const isOther = ({ name }: SystemProperty): boolean => name !== violation.property;

@@ -6,12 +6,12 @@
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { Explorer, expectedCollisions, type Measures } from './explorer.ts';
+import { Explorer, expectedCollisions, type SearchStatistics } from './explorer.ts';
 import { FingerprintSet } from './state-set.ts';
 
 export type RandomWalkOptions = Pick<
   SearchRequest,
-  'seed' | 'walks' | 'depthMax' | 'bytesMax' | 'goesOnAfterViolation'
+  'seed' | 'walks' | 'depthMax' | 'bytesMax' | 'continueAfterViolation'
 >;
 
 /** A location is the list of actions from the initial state. */
@@ -31,7 +31,7 @@ export class RandomWalk extends Explorer<readonly number[]> {
     this.state = new Int32Array(system.width);
   }
 
-  get measures(): Measures {
+  get statistics(): SearchStatistics {
     const { visited, generated, depth } = this;
     const bytes = visited.bytes + (this.system.tableBytes?.() ?? 0);
     return {
@@ -63,28 +63,29 @@ export class RandomWalk extends Explorer<readonly number[]> {
     const isLast = this.walksDone >= options.walks;
     if (this.isDone || (isLast && this.checker.violations.length > 0)) this.end();
     else if (isLast) this.stopAfter(`${options.walks} random walks`);
-    else if (this.measures.bytes >= options.bytesMax) this.stopAfter(`reaching the limit of ${options.bytesMax} bytes`);
+    else if (this.statistics.bytes >= options.bytesMax)
+      this.stopAfter(`reaching the limit of ${options.bytesMax} bytes`);
   }
 
   private stopAfter(limit: string): void {
     const reason = `stopped after ${limit}, which do not cover all paths`;
-    this.ending = { kind: 'stopped', reason };
+    this.termination = { kind: 'stopped', reason };
   }
 
   /** Moves to a random successor. Returns false if none is found within the boundary. */
   private take(): boolean {
-    const { successors, state, checker: judge, path } = this;
+    const { successors, state, checker, path } = this;
     const { count, width, words } = successors;
     this.generated += count;
     const from = count === 0 ? -1 : this.sampleSuccessor();
     if (from === -1) return false;
     const at = from * width;
     const action = successors.actions[from] as number;
-    if (judge.checksSteps && path.length > 0) judge.checkStep(state, 0, action, words, at, [...path]);
+    if (checker.checksSteps && path.length > 0) checker.checkStep(state, 0, action, words, at, [...path]);
     state.set(words.subarray(at, at + width));
     path.push(action);
     if (path.length > this.depth) this.depth = path.length;
-    if (this.visited.insert(state, 0) !== -1) judge.checkState(state, 0, [...path]);
+    if (this.visited.insert(state, 0) !== -1) checker.checkState(state, 0, [...path]);
     return true;
   }
 

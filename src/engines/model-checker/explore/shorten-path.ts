@@ -94,7 +94,7 @@ function isViolated(
     case 'always_step':
       return before !== undefined && !property.holds(before, 0, action, words, 0);
     case 'deadlock_free':
-      return successorsOf(system, words).count === 0 && !property.mayEnd(words, 0);
+      return successorsOf(system, words).count === 0 && !property.mayTerminate(words, 0);
     default:
       return false;
   }

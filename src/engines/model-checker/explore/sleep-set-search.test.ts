@@ -13,7 +13,7 @@ import { actorSystem } from '../actors/actor-system.ts';
 import { Check } from '../check.ts';
 import { type CheckRequest, type SearchRequest, STANDARD_SEARCH } from '../check-request.ts';
 import { type ClusterRequest, NO_FAULTS } from '../cluster/cluster-request.ts';
-import { Exploration, STANDARD_EXPLORATION } from './exploration.ts';
+import { DEFAULT_EXPLORATION, Exploration } from './exploration.ts';
 import type { Finding } from './explorer.ts';
 import { pathOf } from './path.ts';
 import { SleepSetSearch } from './sleep-set-search.ts';
@@ -51,7 +51,7 @@ function cluster(
 
 function explore(subject: CheckRequest['subject'], search: Partial<SearchRequest>): Check {
   const request = { subject, properties: [], fairness: 'weak' } as const;
-  const full = { ...STANDARD_SEARCH, order: 'depth_first', usesSymmetry: false, goesOnAfterViolation: true } as const;
+  const full = { ...STANDARD_SEARCH, order: 'depth_first', usesSymmetry: false, continueAfterViolation: true } as const;
   const check = new Check({ ...request, search: { ...full, ...search } });
   expect(check.run(stepBudget(GENERATED_MAX))).toBe(true);
   return check;
@@ -190,15 +190,20 @@ describe('sleep sets', () => {
     fc.assert(
       fc.property(arbitraryModel(), fc.boolean(), (actors, isExact) => {
         // `isAlreadyChecked` is stateful, so each search needs its own system.
-        const options = { ...STANDARD_EXPLORATION, order: 'depth_first', isExact, goesOnAfterViolation: true } as const;
+        const options = {
+          ...DEFAULT_EXPLORATION,
+          order: 'depth_first',
+          isExact,
+          continueAfterViolation: true,
+        } as const;
         const full = new Exploration(actorSystem(actors), options);
         const reduced = new SleepSetSearch(actorSystem(actors), options);
         for (const search of [full, reduced]) expect(search.run(stepBudget(GENERATED_MAX))).toBe(true);
-        expect(reduced.measures.unique).toBe(full.measures.unique);
-        expect(reduced.measures.generated).toBeLessThanOrEqual(full.measures.generated);
+        expect(reduced.statistics.unique).toBe(full.statistics.unique);
+        expect(reduced.statistics.generated).toBeLessThanOrEqual(full.statistics.generated);
         expect(namesOf(reduced.findings)).toEqual(namesOf(full.findings));
         expect(reduced.reached).toEqual(full.reached);
-        saved += full.measures.generated - reduced.measures.generated;
+        saved += full.statistics.generated - reduced.statistics.generated;
       }),
       { seed: 42, numRuns: 150 },
     );
@@ -208,7 +213,7 @@ describe('sleep sets', () => {
   it('find a violation along a real path', () => {
     const check = explore(model('two_phase_commit', { rms: '3', mistake: 'commit_on_majority' }), {
       usesSleepSets: true,
-      goesOnAfterViolation: false,
+      continueAfterViolation: false,
     });
     const finding = check.finding!;
     const last = pathOf(check.subject.system, finding.actions, false).at(-1)!;
@@ -269,7 +274,7 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
   const rule: fc.Arbitrary<Rule> = fc.record({
     state: fc.nat({ max: STATES - 1 }),
     sends: fc.array(send, { maxLength: 1 }),
-    told: fc.constantFrom([], [], [], [1]),
+    observations: fc.constantFrom([], [], [], [1]),
   });
   const table = (rules: number) =>
     fc.array(fc.option(rule, { nil: undefined, freq: 2 }), { minLength: rules, maxLength: rules });
@@ -277,7 +282,7 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
     .record({
       network: fc.constantFrom<NetworkKind>('unordered_non_duplicating', 'unordered_duplicating', 'ordered'),
       isLossy: fc.boolean(),
-      dropsIdleDeliveries: fc.boolean(),
+      skipsIdleDeliveries: fc.boolean(),
       messagesPerLinkMax: fc.constantFrom(1, 1, 2),
       starts: fc.array(fc.array(send, { maxLength: 2 }), { minLength: ACTORS, maxLength: ACTORS }),
       receives: table(ACTORS * STATES * MESSAGES),
@@ -315,7 +320,7 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
           kind: 'sometimes',
           name: 'many in flight',
           statement: 'Four messages are in flight at once.',
-          looksAt: 'network',
+          dependsOn: 'network',
           reached: (view) => view.inFlight().length > 3,
         },
       ],

@@ -15,7 +15,7 @@ import type { TransitionSystem } from '../transition-system.ts';
 import { NO_STATE, StoredSearch, type StoredSearchOptions } from './stored-search.ts';
 
 /** A system that provides the independence relation through `nodeOf`. */
-export type NodewiseSystem = TransitionSystem & Required<Pick<TransitionSystem, 'nodeOf'>>;
+export type SystemWithNodes = TransitionSystem & Required<Pick<TransitionSystem, 'nodeOf'>>;
 
 /** Action codes. */
 type Actions = readonly number[];
@@ -32,14 +32,14 @@ interface Visit {
 const NONE: Actions = [];
 
 export class SleepSetSearch extends StoredSearch {
-  declare protected readonly system: NodewiseSystem;
+  declare protected readonly system: SystemWithNodes;
   private readonly depthMax: number;
   /** The sleep set of each state, intersected over all visits. */
   private readonly sleepSets: Actions[] = [];
   private readonly visits: Visit[] = [];
   private sleepingCount = 0;
 
-  constructor(system: NodewiseSystem, options: StoredSearchOptions) {
+  constructor(system: SystemWithNodes, options: StoredSearchOptions) {
     super(system, options, true);
     this.depthMax = options.depthMax;
     this.depth = 1;
@@ -62,13 +62,13 @@ export class SleepSetSearch extends StoredSearch {
   }
 
   private expand(visit: Visit): void {
-    const { system, successors, frontier, checker: judge } = this;
+    const { system, successors, frontier, checker } = this;
     const { state, depth, asleep, woken } = visit;
     if (depth > this.depth) this.depth = depth;
     const { words, at } = frontier;
     successors.clear();
     system.expand(words, at, successors);
-    if (woken === undefined && successors.count === 0) judge.checkDeadlock(words, at, state);
+    if (woken === undefined && successors.count === 0) checker.checkDeadlock(words, at, state);
     const isAtDepthLimit = depth >= this.depthMax;
     const sleeping = [...asleep];
     for (let index = 0; index < successors.count; index++) {
@@ -76,8 +76,8 @@ export class SleepSetSearch extends StoredSearch {
       const isTaken = woken === undefined ? !asleep.includes(action) : woken.includes(action);
       if (isTaken) this.generated += 1;
       if (!this.isWithin(index)) continue;
-      if (woken === undefined && judge.checksSteps)
-        judge.checkStep(words, at, action, successors.words, index * system.width, state);
+      if (woken === undefined && checker.checksSteps)
+        checker.checkStep(words, at, action, successors.words, index * system.width, state);
       if (!isTaken) continue;
       if (isAtDepthLimit) this.hitDepthLimit = true;
       // Skip self-loops: no shortest path contains one, so they need not wake dependent steps.

@@ -4,14 +4,14 @@
  */
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { Explorer, expectedCollisions, type Measures } from './explorer.ts';
+import { Explorer, expectedCollisions, type SearchStatistics } from './explorer.ts';
 import { Frontier } from './frontier.ts';
 import { GrowingWords } from './growing-words.ts';
 import { ExactSet, FingerprintSet } from './state-set.ts';
 
 export type StoredSearchOptions = Pick<
   SearchRequest,
-  'isExact' | 'statesMax' | 'depthMax' | 'bytesMax' | 'goesOnAfterViolation'
+  'isExact' | 'statesMax' | 'depthMax' | 'bytesMax' | 'continueAfterViolation'
 >;
 
 export const NO_STATE = -1;
@@ -39,7 +39,7 @@ export abstract class StoredSearch extends Explorer<number> {
   /** Memory used in addition to the states and their paths. */
   protected abstract get otherBytes(): number;
 
-  get measures(): Measures {
+  get statistics(): SearchStatistics {
     const { set, generated, depth, frontier, parents, actions } = this;
     const bytes = set.bytes + parents.bytes + actions.bytes + frontier.bytes + this.otherBytes;
     const collisions = this.limits.isExact ? 0 : expectedCollisions(set.count);
@@ -55,12 +55,12 @@ export abstract class StoredSearch extends Explorer<number> {
 
   protected advance(): void {
     const { statesMax, bytesMax, depthMax } = this.limits;
-    for (let index = 0; index < STATES_PER_BATCH && this.ending === undefined; index++) {
+    for (let index = 0; index < STATES_PER_BATCH && this.termination === undefined; index++) {
       if (this.frontier.count === 0) this.end(this.hitDepthLimit ? depthMax : undefined);
       else this.exploreNext();
     }
-    if (this.ending !== undefined || this.frontier.count === 0) return;
-    const { unique, bytes } = this.measures;
+    if (this.termination !== undefined || this.frontier.count === 0) return;
+    const { unique, bytes } = this.statistics;
     if (unique >= statesMax) this.stopAt(`${statesMax} states`);
     else if (bytes >= bytesMax) this.stopAt(`${bytesMax} bytes`);
   }

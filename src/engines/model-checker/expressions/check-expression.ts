@@ -43,8 +43,8 @@ function staticKindOf(context: Context, expression: Expression): StaticKind {
   }
 }
 
-/** Fails if the static type is known and not in `kinds`. `rule` describes the typing rule for the error message. */
-export function demandKind(context: Context, expression: Expression, kinds: readonly ValueKind[], rule: string): void {
+/** Fails if the static type is staticInfo and not in `kinds`. `rule` describes the typing rule for the error message. */
+export function requireKind(context: Context, expression: Expression, kinds: readonly ValueKind[], rule: string): void {
   const kind = context.staticInfo === undefined ? 'any' : staticKindOf(context, expression);
   if (kind === 'any' || kinds.includes(kind)) return;
   failAt(context.source, expression.at, {
@@ -54,7 +54,7 @@ export function demandKind(context: Context, expression: Expression, kinds: read
 }
 
 /** Rejects a comparison between different static types. Any value can be compared with null. */
-export function refuseForeign(context: Context, { left, right, at }: Binary): void {
+export function requireComparable(context: Context, { left, right, at }: Binary): void {
   if (context.staticInfo === undefined) return;
   const a = staticKindOf(context, left);
   const b = staticKindOf(context, right);
@@ -65,9 +65,9 @@ export function refuseForeign(context: Context, { left, right, at }: Binary): vo
   });
 }
 
-export function demandVariable({ source, scope, staticInfo: known }: Context, { name, at }: Part<'name'>): void {
-  if (known === undefined || known.names.includes(name)) return;
-  const all = [...scope.toReversed(), ...known.names];
+export function requireVariable({ source, scope, staticInfo }: Context, { name, at }: Part<'name'>): void {
+  if (staticInfo === undefined || staticInfo.names.includes(name)) return;
+  const all = [...scope.toReversed(), ...staticInfo.names];
   const closest = closestName(name, all);
   failAt(source, at, {
     problem: `unknown name ${JSON.stringify(name)}`,
@@ -83,18 +83,22 @@ export function bindValue(context: Context, { name, at, value }: Part<'let'>): C
 
 /** Returns a context with `name` bound to the next slot. `quantified` is 1 for a quantified variable. */
 export function bind(context: Context, name: string, at: number, kind: StaticKind, quantified: 0 | 1): Context {
-  const { source, staticInfo: known } = context;
+  const { source, staticInfo } = context;
   const scope = [...context.scope, name];
-  if (known === undefined) return { ...context, scope };
-  const taken = [...context.scope.toReversed(), ...known.names];
+  if (staticInfo === undefined) return { ...context, scope };
+  const taken = [...context.scope.toReversed(), ...staticInfo.names];
   if (taken.includes(name)) {
     const problem = `the name ${JSON.stringify(name)} is already defined`;
     failAt(source, at, { problem, expected: `a name other than ${listNames(taken)}` });
   }
-  const count = known.quantified + quantified;
+  const count = staticInfo.quantified + quantified;
   if (count > QUANTIFIED_NAMES_MAX) {
     const limit = `at most ${QUANTIFIED_NAMES_MAX} nested quantified variables`;
     failOnLimit(source, `${count} variables`, limit, 'Split it into several properties.');
   }
-  return { ...context, scope, staticInfo: { names: known.names, kinds: [...known.kinds, kind], quantified: count } };
+  return {
+    ...context,
+    scope,
+    staticInfo: { names: staticInfo.names, kinds: [...staticInfo.kinds, kind], quantified: count },
+  };
 }

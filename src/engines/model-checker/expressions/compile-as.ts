@@ -1,4 +1,4 @@
-import { demandKind } from './check-expression.ts';
+import { requireKind } from './check-expression.ts';
 import { type Context, type Frame, failOn } from './evaluation.ts';
 import type { Expression } from './expression.ts';
 import { describeKinds, isRecord, kindOf, type ValueKind, type Values } from './values.ts';
@@ -15,7 +15,7 @@ export function compileAs<Kind extends ValueKind>(
   rule: string = problem,
 ): (frame: Frame) => Values[Kind] {
   const evaluate = context.compile(context, expression);
-  demandKind(context, expression, kinds, rule);
+  requireKind(context, expression, kinds, rule);
   const [firstKind] = kinds;
   return (frame) => {
     const value = evaluate(frame);

@@ -5,7 +5,7 @@
  */
 
 import { closestName } from '../../../kernel/closest-name.ts';
-import { bindValue, demandKind, demandVariable } from './check-expression.ts';
+import { bindValue, requireKind, requireVariable } from './check-expression.ts';
 import { compileAs } from './compile-as.ts';
 import { compileBinary } from './compile-operators.ts';
 import { compileQuantified, reduceNumbers } from './compile-quantified.ts';
@@ -14,13 +14,13 @@ import type { Expression, Part } from './expression.ts';
 import { listNames } from './expression-source.ts';
 import {
   describeKinds,
+  fieldNames,
+  fieldOf,
+  fieldReader,
   isEqual,
   isList,
   isRecord,
   kindOf,
-  memberNames,
-  memberOf,
-  memberReader,
   type ValueKind,
   type Values,
 } from './values.ts';
@@ -37,7 +37,7 @@ export function compileExpression(context: Context, expression: Expression): Eva
       const items = expression.items.map((item) => compileExpression(context, item));
       return (frame) => items.map((item) => item(frame));
     }
-    case 'member':
+    case 'field':
       return compileField(context, expression);
     case 'item':
       return compileItem(context, expression);
@@ -75,14 +75,14 @@ function compileName(context: Context, expression: Part<'name'>): Evaluate {
   const { name } = expression;
   const slot = context.scope.indexOf(name);
   if (slot >= 0) return ({ slots }) => slots[slot];
-  demandVariable(context, expression);
-  const read = memberReader(name);
+  requireVariable(context, expression);
+  const read = fieldReader(name);
   return (frame) => {
     const value = read(frame.state);
     if (value !== undefined) return value;
     return failOn(context, frame, expression, undefined, {
       problem: `the state has no ${JSON.stringify(name)}`,
-      expected: `one of ${listNames(memberNames(frame.state))}`,
+      expected: `one of ${listNames(fieldNames(frame.state))}`,
     });
   };
 }
@@ -98,16 +98,11 @@ function compileUnary(context: Context, { operator, operand }: Part<'unary'>): E
 }
 
 /** Compiles a field access. Only own fields are visible, never inherited properties. */
-function compileField(context: Context, expression: Part<'member'>): Evaluate {
+function compileField(context: Context, expression: Part<'field'>): Evaluate {
   const { of, name, isSafe } = expression;
   const evaluate = compileExpression(context, of);
-  demandKind(
-    context,
-    of,
-    ['only a record has fields, such as .${name}'],
-    `only a record has members, such as .${name}`,
-  );
-  const read = memberReader(name);
+  requireKind(context, of, ['record'], `only a record has fields, such as .${name}`);
+  const read = fieldReader(name);
   return (frame) => {
     const record = evaluate(frame);
     if (isRecord(record)) {
@@ -129,10 +124,10 @@ function compileField(context: Context, expression: Part<'member'>): Evaluate {
 function failOnField(
   context: Context,
   frame: Frame,
-  { of, name }: Part<'member'>,
+  { of, name }: Part<'field'>,
   record: Readonly<Record<string, unknown>>,
 ): never {
-  const fields = memberNames(record);
+  const fields = fieldNames(record);
   const closest = closestName(name, fields);
   return failOn(context, frame, of, record, {
     problem: `unknown field ${JSON.stringify(name)}`,
@@ -145,9 +140,9 @@ function failOnField(
 function compileItem(context: Context, expression: Part<'item'>): Evaluate {
   const { of, index, isSafe } = expression;
   const evaluateList = compileExpression(context, of);
-  demandKind(context, of, ['list', 'record'], 'only a list or a record can be indexed');
+  requireKind(context, of, ['list', 'record'], 'only a list or a record can be indexed');
   const evaluateIndex = compileExpression(context, index);
-  demandKind(context, index, ['number', 'string'], 'an index must be a number or a field name');
+  requireKind(context, index, ['number', 'string'], 'an index must be a number or a field name');
   return (frame) => {
     const list = evaluateList(frame);
     const key = evaluateIndex(frame);
@@ -164,7 +159,7 @@ function compileItem(context: Context, expression: Part<'item'>): Evaluate {
 
 function itemAt(list: unknown, key: unknown): unknown {
   if (isList(list)) return typeof key === 'number' ? list[key] : undefined;
-  return isRecord(list) && typeof key === 'string' ? memberOf(list, key) : undefined;
+  return isRecord(list) && typeof key === 'string' ? fieldOf(list, key) : undefined;
 }
 
 function failOnItem(context: Context, frame: Frame, { of, index }: Part<'item'>, list: unknown, key: unknown): never {
@@ -177,7 +172,7 @@ function failOnItem(context: Context, frame: Frame, { of, index }: Part<'item'>,
     });
   }
   if (isRecord(list)) {
-    const expected = `one of ${listNames(memberNames(list))}`;
+    const expected = `one of ${listNames(fieldNames(list))}`;
     return failOn(context, frame, index, key, { problem: 'the record has no field with that name', expected });
   }
   return failOn(context, frame, of, list, { problem: 'this value cannot be indexed', expected: 'a list or a record' });
@@ -215,7 +210,7 @@ function compileCall(context: Context, call: Part<'call'>): Evaluate {
       const value = compileArgument('list', 'record', 'string');
       return (frame) => {
         const collection = value(frame);
-        return isRecord(collection) ? memberNames(collection).length : collection.length;
+        return isRecord(collection) ? fieldNames(collection).length : collection.length;
       };
     }
     case 'last': {
@@ -242,7 +237,7 @@ function compileCall(context: Context, call: Part<'call'>): Evaluate {
       const record = compileArgument('record');
       return (frame) => {
         const collection = record(frame);
-        const names = memberNames(collection);
+        const names = fieldNames(collection);
         spend(frame, names.length, context);
         return name === 'keys' ? names : names.map((each) => collection[each]);
       };

@@ -63,13 +63,8 @@ export function compileProperty(text: string, options: InvariantOptions): Compil
 
 function compileBody(expression: Expression, text: string, { path, names }: InvariantOptions): Invariant {
   const context: Context = { source: { text, path }, scope: [], compile: compileExpression };
-  const known = { names, kinds: [], quantified: 0 };
-  const holds = compileAs(
-    { ...context, staticInfo: known },
-    expression,
-    ['boolean'],
-    'a property must be true or false',
-  );
+  const staticInfo = { names, kinds: [], quantified: 0 };
+  const holds = compileAs({ ...context, staticInfo }, expression, ['boolean'], 'a property must be true or false');
   const explain = (state: StateDescription): string => explainExpression(context, expression, state);
   return {
     text: renderExpression(expression),
@@ -83,7 +78,7 @@ function compileBody(expression: Expression, text: string, { path, names }: Inva
  * Compiles a user-written property into a system property that is evaluated on `describeState`. Fails if the expression
  * is invalid for this system's state variables.
  */
-export function writtenProperty(
+export function userDefinedProperty(
   system: TransitionSystem,
   text: string,
   path: string,
@@ -95,7 +90,7 @@ export function writtenProperty(
   const base = {
     name: compiled.text,
     statement: `User-defined: ${text.trim()}`,
-    looksAtEverything: /\bmessages\b/.test(text),
+    readsFullState: /\bmessages\b/.test(text),
   };
   if (compiled.kind === 'leads_to') {
     const { from, to } = compiled;

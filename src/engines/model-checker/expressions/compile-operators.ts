@@ -1,7 +1,7 @@
 /** Compiles binary operators: short-circuit logic, structural equality, ordering and arithmetic. */
-import { demandKind, refuseForeign } from './check-expression.ts';
+import { requireComparable, requireKind } from './check-expression.ts';
 import { compileAs } from './compile-as.ts';
-import { type Context, demandLength, type Evaluate, type Frame, failOn, spend } from './evaluation.ts';
+import { type Context, type Evaluate, type Frame, failOn, requireLength, spend } from './evaluation.ts';
 import type { ArithmeticOperator, Binary } from './expression.ts';
 import { isEqual, kindOf } from './values.ts';
 
@@ -57,7 +57,7 @@ function compileLogical(context: Context, { operator, left, right }: Binary): Ev
 function compileEquality(context: Context, expression: Binary): (frame: Frame) => boolean {
   const a = context.compile(context, expression.left);
   const b = context.compile(context, expression.right);
-  refuseForeign(context, expression);
+  requireComparable(context, expression);
   return (frame) => {
     const x = a(frame);
     const y = b(frame);
@@ -88,10 +88,10 @@ function compileOrder(context: Context, expression: Binary, isInOrder: (a: Order
   const problem = `"${expression.operator}" compares two numbers or two strings`;
   const [a, b] = [expression.left, expression.right].map((side) => {
     const evaluate = context.compile(context, side);
-    demandKind(context, side, ['number', 'string'], problem);
+    requireKind(context, side, ['number', 'string'], problem);
     return evaluate;
   }) as [Evaluate, Evaluate];
-  refuseForeign(context, expression);
+  requireComparable(context, expression);
   return (frame) => {
     const x = a(frame);
     const y = b(frame);
@@ -146,7 +146,7 @@ function compileRange(context: Context, expression: Binary): Evaluate {
           expected: 'an integer',
         });
     const length = Math.max(0, to - from + 1);
-    demandLength(length, context);
+    requireLength(length, context);
     spend(frame, length, context);
     return Array.from({ length }, (_, index) => from + index);
   };

@@ -5,7 +5,7 @@
 
 import { bind } from './check-expression.ts';
 import { compileAs } from './compile-as.ts';
-import { type Context, demandLength, type Evaluate, type Frame, failOn, spend } from './evaluation.ts';
+import { type Context, type Evaluate, type Frame, failOn, requireLength, spend } from './evaluation.ts';
 import type { Expression, Quantified } from './expression.ts';
 import { failAt } from './expression-source.ts';
 
@@ -112,7 +112,7 @@ function collect(frame: Frame, each: Visit, context: Context, produce: () => unk
   each(frame, () => {
     const item = produce();
     if (item !== undefined) items.push(item);
-    demandLength(items.length, context);
+    requireLength(items.length, context);
     return true;
   });
   return items;

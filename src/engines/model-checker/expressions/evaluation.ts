@@ -21,7 +21,7 @@ export interface Frame {
   stepsLeft: number;
 }
 
-export interface Known {
+export interface StaticInfo {
   /** The state variables. */
   readonly names: readonly string[];
   /** The static types of the bound variables, by slot. */
@@ -35,7 +35,7 @@ export interface Context {
   readonly source: Source;
   readonly scope: readonly string[];
   /** Absent when an already checked subexpression is recompiled, which skips the static checks. */
-  readonly staticInfo?: Known;
+  readonly staticInfo?: StaticInfo;
   /** Compiles a subexpression. Passed in so that operators and quantifiers need not import the compiler. */
   readonly compile: (context: Context, expression: Expression) => Evaluate;
 }
@@ -57,7 +57,7 @@ export function spend(frame: Frame, steps: number, { source }: Context): void {
   );
 }
 
-export function demandLength(length: number, { source }: Context): void {
+export function requireLength(length: number, { source }: Context): void {
   if (length <= LIST_ITEMS_MAX) return;
   failOnLimit(
     source,
@@ -76,7 +76,7 @@ export function failOn(
   error: ExpressionError,
 ): never {
   const bound = context.scope
-    .slice(-BOUND_SHOWN_MAX)
+    .slice(-LISTED_BINDINGS_MAX)
     .map((name) => `${name} = ${labelOf(frame.slots[context.scope.indexOf(name)])}`);
   const where = bound.length === 0 ? '' : `, where ${bound.join(', ')}`;
   const text = renderExpression(part);
@@ -85,9 +85,9 @@ export function failOn(
   return failOnValue(context.source, part.at, `${equation}${where}`, error);
 }
 
-const BOUND_SHOWN_MAX = 6;
-const PART_SHOWN_MAX = 60;
+const LISTED_BINDINGS_MAX = 6;
+const SUBEXPRESSION_LENGTH_MAX = 60;
 
 function truncate(text: string): string {
-  return text.length <= PART_SHOWN_MAX ? text : `${text.slice(0, PART_SHOWN_MAX)}…`;
+  return text.length <= SUBEXPRESSION_LENGTH_MAX ? text : `${text.slice(0, SUBEXPRESSION_LENGTH_MAX)}…`;
 }

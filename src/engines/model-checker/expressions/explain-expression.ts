@@ -15,7 +15,7 @@ import { renderExpression } from './render-expression.ts';
 import { identityOf, isList, labelOf, renderValue } from './values.ts';
 
 const EXAMPLES_MAX = 4;
-const PART_SHOWN_MAX = 80;
+const SUBEXPRESSION_LENGTH_MAX = 80;
 
 export function explainExpression(context: Context, expression: Expression, state: StateDescription): string {
   const frame = frameOf(state);
@@ -150,7 +150,7 @@ function formatValue(value: unknown): string {
 }
 
 function truncate(text: string): string {
-  return text.length <= PART_SHOWN_MAX ? text : `${text.slice(0, PART_SHOWN_MAX)}…`;
+  return text.length <= SUBEXPRESSION_LENGTH_MAX ? text : `${text.slice(0, SUBEXPRESSION_LENGTH_MAX)}…`;
 }
 
 function distinct(facts: readonly string[]): string[] {

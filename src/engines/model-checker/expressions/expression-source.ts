@@ -7,7 +7,7 @@ export const EXPRESSION_TOKENS_MAX = 1_000;
 /** Maximum nesting depth of parentheses, prefix operators and similar constructs. */
 export const EXPRESSION_DEPTH_MAX = 60;
 const EXCERPT_CHARACTERS = 72;
-const NAMES_SHOWN_MAX = 24;
+const LISTED_NAMES_MAX = 24;
 
 export interface Source {
   readonly text: string;
@@ -58,7 +58,7 @@ export function failOnLimit(source: Source, received: string, limit: string, nex
 /** `"a", "b", …`. */
 export function listNames(names: readonly string[]): string {
   if (names.length === 0) return '(none)';
-  const listed = names.slice(0, NAMES_SHOWN_MAX);
+  const listed = names.slice(0, LISTED_NAMES_MAX);
   return `${listed.join(', ')}${names.length > listed.length ? ', …' : ''}`;
 }
 

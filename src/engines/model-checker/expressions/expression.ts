@@ -1,17 +1,17 @@
 /** The AST of state expressions. `at` is a node's source offset, used only for error messages. */
-export type Expression = Part<keyof Parts>;
+export type Expression = Part<keyof NodeFields>;
 
-export type Part<Kind extends keyof Parts> = {
-  [Each in Kind]: Readonly<Parts[Each]> & { readonly kind: Each; readonly at: number };
+export type Part<Kind extends keyof NodeFields> = {
+  [Each in Kind]: Readonly<NodeFields[Each]> & { readonly kind: Each; readonly at: number };
 }[Kind];
 
-interface Parts {
+interface NodeFields {
   literal: { value: null | boolean | number | string };
   /** A state variable or a bound variable. */
   name: { name: string };
   list: { items: readonly Expression[] };
   /** Field access. The safe form `a.b?` returns null if the field is missing. */
-  member: { of: Expression; name: string; isSafe: boolean };
+  field: { of: Expression; name: string; isSafe: boolean };
   item: { of: Expression; index: Expression; isSafe: boolean };
   /** The items from `from` (inclusive, default 0) to `to` (exclusive, default the length). */
   slice: { of: Expression; from: Expression | undefined; to: Expression | undefined };

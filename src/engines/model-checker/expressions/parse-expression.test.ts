@@ -20,7 +20,7 @@ function bracketed(text: string): string {
         return `(if ${show(part.condition)} then ${show(part.then)} else ${show(part.else)})`;
       case 'let':
         return `(let ${part.name} = ${show(part.value)} in ${show(part.body)})`;
-      case 'member':
+      case 'field':
         return `${show(part.of)}.${part.name}`;
       default:
         return renderExpression(part);

@@ -30,16 +30,16 @@ import {
   COMPARISON_PRECEDENCE,
   chains,
   isPrefixed,
+  LOWEST_PRECEDENCE,
   NEGATION_PRECEDENCE,
   NOT_PRECEDENCE,
   operandPrecedence,
   RANGE_PRECEDENCE,
-  WEAKEST,
 } from './precedence.ts';
 import {
-  demand,
-  demandName,
   enclosed,
+  expectName,
+  expectToken,
   nested,
   peek,
   readTokens,
@@ -55,7 +55,7 @@ const EXPECTED_VALUE = 'a value: a name, a number, a string, "(", "all", "some",
 /** Parses `text`. `path` is its path in the tool input, for error messages. */
 export function parseExpression(text: string, path: string): Expression {
   const reader = readTokens({ text, path });
-  const expression = parseBinary(reader, WEAKEST);
+  const expression = parseBinary(reader, LOWEST_PRECEDENCE);
   expectEnd(reader);
   return expression;
 }
@@ -144,7 +144,7 @@ function parsePrefix(reader: TokenReader, minPrecedence: number): Expression {
 
 /** Parses a full expression at the next nesting level. */
 function parseSubexpression(reader: TokenReader): Expression {
-  return parseNested(reader, WEAKEST);
+  return parseNested(reader, LOWEST_PRECEDENCE);
 }
 
 function parseNested(reader: TokenReader, minPrecedence: number): Expression {
@@ -169,17 +169,17 @@ function parseBang(reader: TokenReader): Expression {
 function parseQuantified(reader: TokenReader, quantifier: 'all' | 'some'): Expression {
   const { at } = take(reader);
   const bindings = parseBindings(reader);
-  demand(reader, ':', `and a condition, as in ${quantifier} n in nodes: n.term <= 3`);
+  expectToken(reader, ':', `and a condition, as in ${quantifier} n in nodes: n.term <= 3`);
   return { kind: 'quantified', at, quantifier, bindings, body: parseSubexpression(reader) };
 }
 
 function parseBindings(reader: TokenReader): Binding[] {
   const bindings: Binding[] = [];
   do {
-    const first = demandName(reader, 'a name to bind, as in all n in nodes: …');
+    const first = expectName(reader, 'a name to bind, as in all n in nodes: …');
     const names = [first.text];
-    while (takeIf(reader, ',')) names.push(demandName(reader, 'another name to bind').text);
-    demand(reader, 'in', 'and a list, as in all n in nodes: …');
+    while (takeIf(reader, ',')) names.push(expectName(reader, 'another name to bind').text);
+    expectToken(reader, 'in', 'and a list, as in all n in nodes: …');
     const domain = enclosed(reader, () => parseNested(reader, RANGE_PRECEDENCE));
     bindings.push({ names, at: first.at, domain });
   } while (takeIf(reader, ','));
@@ -189,22 +189,22 @@ function parseBindings(reader: TokenReader): Binding[] {
 function parseIf(reader: TokenReader): Expression {
   const { at } = take(reader);
   const condition = parseSubexpression(reader);
-  demand(reader, 'then', 'after the condition of "if"');
+  expectToken(reader, 'then', 'after the condition of "if"');
   const then = parseSubexpression(reader);
-  demand(reader, 'else', 'after "if … then …"');
+  expectToken(reader, 'else', 'after "if … then …"');
   return { kind: 'if', at, condition, then, else: parseSubexpression(reader) };
 }
 
 function parseLet(reader: TokenReader): Expression {
   const { at } = take(reader);
-  const name = demandName(reader, 'a name, as in let top = max(n in nodes: n.term) in …').text;
-  demand(reader, '=', 'and a value, as in let top = 3 in …');
+  const name = expectName(reader, 'a name, as in let top = max(n in nodes: n.term) in …').text;
+  expectToken(reader, '=', 'and a value, as in let top = 3 in …');
   const value = enclosed(reader, () => parseSubexpression(reader), true);
   if (takeIf(reader, ',')) {
     reader.position -= 1;
     return { kind: 'let', at, name, value, body: nested(reader, () => parseLet(reader)) };
   }
-  demand(reader, 'in', 'and a body, as in let top = 3 in top > 2');
+  expectToken(reader, 'in', 'and a body, as in let top = 3 in top > 2');
   return { kind: 'let', at, name, value, body: parseSubexpression(reader) };
 }
 
@@ -224,7 +224,7 @@ function parsePostfix(reader: TokenReader): Expression {
       const token = peek(reader);
       if (token.kind !== 'word' || token.text.startsWith('\\')) unexpected(reader, 'a field name, as in n.term');
       take(reader);
-      of = { kind: 'member', at, of, name: token.text, isSafe: takeIf(reader, '?') };
+      of = { kind: 'field', at, of, name: token.text, isSafe: takeIf(reader, '?') };
     } else if (takeIf(reader, '[')) {
       of = nested(reader, () => enclosed(reader, () => parseBracket(reader, of, at)));
     } else {
@@ -235,13 +235,13 @@ function parsePostfix(reader: TokenReader): Expression {
 
 /** After `[`: an index or a slice. */
 function parseBracket(reader: TokenReader, of: Expression, at: number): Expression {
-  const first = peek(reader).is === ':' ? undefined : parseBinary(reader, WEAKEST);
+  const first = peek(reader).is === ':' ? undefined : parseBinary(reader, LOWEST_PRECEDENCE);
   if (takeIf(reader, ':')) {
-    const to = peek(reader).is === ']' ? undefined : parseBinary(reader, WEAKEST);
-    demand(reader, ']', 'after a slice');
+    const to = peek(reader).is === ']' ? undefined : parseBinary(reader, LOWEST_PRECEDENCE);
+    expectToken(reader, ']', 'after a slice');
     return { kind: 'slice', at, of, from: first, to };
   }
-  demand(reader, ']', 'after an index, or ":" as in log[1:3]');
+  expectToken(reader, ']', 'after an index, or ":" as in log[1:3]');
   return { kind: 'item', at, of, index: first as Expression, isSafe: takeIf(reader, '?') };
 }
 
@@ -258,7 +258,7 @@ function parseAtom(reader: TokenReader): Expression {
   if (is === '(') {
     take(reader);
     const inner = enclosed(reader, () => parseSubexpression(reader));
-    demand(reader, ')', 'to close "("');
+    expectToken(reader, ')', 'to close "("');
     return inner;
   }
   if (is === '[' || is === '{') return parseList(reader, is === '[' ? ']' : '}');
@@ -271,7 +271,7 @@ function parseAtom(reader: TokenReader): Expression {
 function parseList(reader: TokenReader, close: string): Expression {
   const { at } = take(reader);
   const items = peek(reader).is === close ? [] : parseItems(reader);
-  demand(reader, close, 'to close the list, or ","');
+  expectToken(reader, close, 'to close the list, or ","');
   return { kind: 'list', at, items };
 }
 
@@ -319,9 +319,9 @@ function looksLikeBindings(reader: TokenReader): boolean {
 function parseAggregate(reader: TokenReader, quantifier: Exclude<Quantifier, 'all' | 'some'>, at: number): Quantified {
   return enclosed(reader, () => {
     const bindings = parseBindings(reader);
-    demand(reader, ':', `and an expression, as in ${AGGREGATE_EXAMPLES[quantifier]}`);
+    expectToken(reader, ':', `and an expression, as in ${AGGREGATE_EXAMPLES[quantifier]}`);
     const body = parseSubexpression(reader);
-    demand(reader, ')', `to close "${quantifier}("`);
+    expectToken(reader, ')', `to close "${quantifier}("`);
     return { kind: 'quantified', at, quantifier, bindings, body };
   });
 }
@@ -337,7 +337,7 @@ const AGGREGATE_EXAMPLES: Readonly<Record<Exclude<Quantifier, 'all' | 'some'>, s
 
 function parseArguments(reader: TokenReader, name: FunctionName, at: number): Expression {
   const items = peek(reader).is === ')' ? [] : parseItems(reader);
-  demand(reader, ')', `to close "${name}(", or ","`);
+  expectToken(reader, ')', `to close "${name}(", or ","`);
   const { isVariadic } = FUNCTIONS[name];
   if (items.length === 0 || (items.length > 1 && isVariadic !== true)) {
     const expected = isVariadic === true ? 'at least 1' : '1';
@@ -354,7 +354,7 @@ function parseArguments(reader: TokenReader, name: FunctionName, at: number): Ex
 export function parseFormula(text: string, path: string): Formula {
   const reader = readTokens({ text, path });
   const kind = takeTemporal(reader);
-  const body = parseBinary(reader, WEAKEST);
+  const body = parseBinary(reader, LOWEST_PRECEDENCE);
   const target = takeLeadsTo(reader, kind);
   expectEnd(reader);
   if (target !== undefined) return { kind: 'leads_to', from: body, to: target };
@@ -383,5 +383,5 @@ function takeLeadsTo(reader: TokenReader, kind: string | undefined): Expression 
     reader.position -= 1;
     unexpected(reader, '"to", as in E leads to F');
   }
-  return parseBinary(reader, WEAKEST);
+  return parseBinary(reader, LOWEST_PRECEDENCE);
 }

@@ -7,7 +7,7 @@
  */
 import type { BinaryOperator, Expression } from './expression.ts';
 
-export const WEAKEST = 0;
+export const LOWEST_PRECEDENCE = 0;
 export const NOT_PRECEDENCE = 5;
 export const COMPARISON_PRECEDENCE = 6;
 export const RANGE_PRECEDENCE = 7;
@@ -58,10 +58,10 @@ export function precedenceOf(expression: Expression): number {
     case 'unary':
       return expression.operator === 'not' ? NOT_PRECEDENCE : NEGATION_PRECEDENCE;
     case 'quantified':
-      return isPrefixed(expression.quantifier) ? WEAKEST : POSTFIX_PRECEDENCE;
+      return isPrefixed(expression.quantifier) ? LOWEST_PRECEDENCE : POSTFIX_PRECEDENCE;
     case 'if':
     case 'let':
-      return WEAKEST;
+      return LOWEST_PRECEDENCE;
     default:
       return POSTFIX_PRECEDENCE;
   }

@@ -2,13 +2,13 @@
 import type { Expression } from './expression.ts';
 import {
   isPrefixed,
+  LOWEST_PRECEDENCE,
   NEGATION_PRECEDENCE,
   NOT_PRECEDENCE,
   operandPrecedence,
   POSTFIX_PRECEDENCE,
   precedenceOf,
   RANGE_PRECEDENCE,
-  WEAKEST,
 } from './precedence.ts';
 
 export function renderExpression(expression: Expression): string {
@@ -19,7 +19,7 @@ export function renderExpression(expression: Expression): string {
       return expression.name;
     case 'list':
       return `[${renderAll(expression.items)}]`;
-    case 'member':
+    case 'field':
       return `${renderOperand(expression.of, POSTFIX_PRECEDENCE)}.${expression.name}${expression.isSafe ? '?' : ''}`;
     case 'item': {
       const index = renderExpression(expression.index);
@@ -64,5 +64,5 @@ function renderAll(expressions: readonly Expression[]): string {
 /** Adds parentheses if the expression's precedence is below `minPrecedence`. */
 function renderOperand(expression: Expression, minPrecedence: number): string {
   const text = renderExpression(expression);
-  return minPrecedence > WEAKEST && precedenceOf(expression) < minPrecedence ? `(${text})` : text;
+  return minPrecedence > LOWEST_PRECEDENCE && precedenceOf(expression) < minPrecedence ? `(${text})` : text;
 }

@@ -56,13 +56,13 @@ export function takeIf(reader: TokenReader, symbol: string): boolean {
   return true;
 }
 
-export function demand(reader: TokenReader, symbol: string, purpose: string): Token {
+export function expectToken(reader: TokenReader, symbol: string, purpose: string): Token {
   if (peek(reader).is !== symbol) unexpected(reader, `${JSON.stringify(symbol)} ${purpose}`);
   return take(reader);
 }
 
 /** Consumes an identifier that is not a keyword. */
-export function demandName(reader: TokenReader, purpose: string): Token {
+export function expectName(reader: TokenReader, purpose: string): Token {
   const token = peek(reader);
   if (token.kind !== 'word' || token.is !== undefined) unexpected(reader, purpose);
   return take(reader);
@@ -104,8 +104,8 @@ export function enclosed<T>(reader: TokenReader, read: () => T, stopsAtIn = fals
   return result;
 }
 
-const TOKEN_SHOWN_MAX = 30;
+const TOKEN_LENGTH_MAX = 30;
 
 function quoted(text: string): string {
-  return JSON.stringify(text.length > TOKEN_SHOWN_MAX ? `${text.slice(0, TOKEN_SHOWN_MAX)}…` : text);
+  return JSON.stringify(text.length > TOKEN_LENGTH_MAX ? `${text.slice(0, TOKEN_LENGTH_MAX)}…` : text);
 }

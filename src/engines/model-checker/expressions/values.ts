@@ -42,7 +42,7 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
 }
 
 /** The value of an own field, or undefined. Inherited properties are not fields. */
-export function memberOf(record: Readonly<Record<string, unknown>>, name: string): unknown {
+export function fieldOf(record: Readonly<Record<string, unknown>>, name: string): unknown {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
@@ -50,13 +50,13 @@ export function memberOf(record: Readonly<Record<string, unknown>>, name: string
  * A faster `fieldOf` for a fixed name. JSON inherits only from `Object.prototype`, so other names need no ownership
  * check.
  */
-export function memberReader(name: string): (record: Readonly<Record<string, unknown>>) => unknown {
-  if (name in Object.prototype) return (record) => memberOf(record, name);
+export function fieldReader(name: string): (record: Readonly<Record<string, unknown>>) => unknown {
+  if (name in Object.prototype) return (record) => fieldOf(record, name);
   return (record) => record[name];
 }
 
 /** The names of the defined fields. */
-export function memberNames(record: Readonly<Record<string, unknown>>): string[] {
+export function fieldNames(record: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(record).filter((name) => record[name] !== undefined);
 }
 
@@ -66,10 +66,10 @@ export function isEqual(a: unknown, b: unknown, spend: () => void): boolean {
   if (a === b) return true;
   if (isList(a)) return isList(b) && a.length === b.length && a.every((item, index) => isEqual(item, b[index], spend));
   if (!isRecord(a) || !isRecord(b)) return false;
-  const names = memberNames(a);
+  const names = fieldNames(a);
   return (
-    names.length === memberNames(b).length &&
-    names.every((name) => memberOf(b, name) !== undefined && isEqual(a[name], b[name], spend))
+    names.length === fieldNames(b).length &&
+    names.every((name) => fieldOf(b, name) !== undefined && isEqual(a[name], b[name], spend))
   );
 }
 
@@ -88,7 +88,7 @@ function renderPrefix(value: unknown, room: number): string {
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (!isRecord(value)) return 'null';
   const field = (name: string, left: number): string => `${name}: ${renderPrefix(value[name], left)}`;
-  return renderCollection('{', memberNames(value), field, '}', room);
+  return renderCollection('{', fieldNames(value), field, '}', room);
 }
 
 function renderCollection<T>(
@@ -112,7 +112,7 @@ const IDENTITY_FIELDS = ['name', 'self', 'id'];
 /** Returns `n2` for the record of node n2, or undefined if the value has no identifying field. */
 export function identityOf(value: unknown): string | undefined {
   if (!isRecord(value)) return undefined;
-  const identity = IDENTITY_FIELDS.map((name) => memberOf(value, name)).find((each) => typeof each === 'string');
+  const identity = IDENTITY_FIELDS.map((name) => fieldOf(value, name)).find((each) => typeof each === 'string');
   return typeof identity === 'string' ? identity : undefined;
 }
 

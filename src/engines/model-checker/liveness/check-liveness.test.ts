@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { Fairness } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
-import { judgeLiveness, type LivenessProperty, type LivenessResult } from './check-liveness.ts';
+import { checkLiveness, type LivenessProperty, type LivenessResult } from './check-liveness.ts';
 
 interface Edge {
   readonly from: number;
@@ -45,7 +45,7 @@ function eventually(...states: number[]): LivenessProperty {
 }
 
 function check(edges: readonly Edge[], property: LivenessProperty, fairness: Fairness): LivenessResult {
-  return judgeLiveness(graphSystem(edges), [property], fairness, LIMITS, stepBudget(1e6))[0] as LivenessResult;
+  return checkLiveness(graphSystem(edges), [property], fairness, LIMITS, stepBudget(1e6))[0] as LivenessResult;
 }
 
 const edge = (from: number, to: number, by = 0): Edge => ({ from, to, by });
@@ -83,19 +83,19 @@ describe('bounds', () => {
     isWithinBoundary: (words, at) => (words[at] as number) <= limit,
   });
   const checkWithin = (edges: readonly Edge[], limit: number, fairness: Fairness): LivenessResult =>
-    judgeLiveness(within(edges, limit), [eventually(9)], fairness, LIMITS, stepBudget(1e6))[0] as LivenessResult;
+    checkLiveness(within(edges, limit), [eventually(9)], fairness, LIMITS, stepBudget(1e6))[0] as LivenessResult;
 
   test('reports unknown if the goal may be reached outside the bounds', () => {
     expect(checkWithin([edge(0, 1), edge(1, 9)], 1, 'weak')).toMatchObject({
       status: 'unknown',
-      because: 'leaves_bounds',
+      reason: 'leaves_bounds',
     });
     expect(checkWithin([edge(0, 1), edge(1, 9)], 9, 'weak').status).toBe('holds');
   });
 
   test('a loop is unfair if fairness forces an exit that leaves the bounds', () => {
     const edges = [edge(0, 0, 0), edge(0, 5, 1)];
-    expect(checkWithin(edges, 1, 'weak')).toMatchObject({ status: 'unknown', because: 'leaves_bounds' });
+    expect(checkWithin(edges, 1, 'weak')).toMatchObject({ status: 'unknown', reason: 'leaves_bounds' });
     expect(checkWithin(edges, 1, 'none').status).toBe('violated');
   });
 });

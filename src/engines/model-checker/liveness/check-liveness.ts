@@ -26,7 +26,7 @@ export type LivenessResult =
   | { readonly property: string; readonly status: 'violated'; readonly lasso: Lasso }
   | { readonly property: string; readonly status: 'unknown'; readonly reason: 'too_large' | 'leaves_bounds' };
 
-export function judgeLiveness(
+export function checkLiveness(
   system: TransitionSystem,
   properties: readonly LivenessProperty[],
   fairness: Fairness,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { actorSystem } from '../actors/actor-system.ts';
-import { searchActorsPlainly } from '../actors/testdata/plain-actor-search.ts';
+import { referenceActorSearch } from '../actors/testdata/reference-actor-search.ts';
 import { type AbdMessage, type AbdServerState, abdRegister } from './abd-register.ts';
 import type { RegisterActorState, RegisterScope } from './register-clients.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
@@ -30,7 +30,7 @@ describe('the ABD register', () => {
       { unique: 620, generated: 883, depth: 25 },
     ],
   ])("matches Stateright's state counts for %j, and is linearizable", (setup, expected) => {
-    expect(searchActorsPlainly(abdRegister(setup))).toEqual({
+    expect(referenceActorSearch(abdRegister(setup))).toEqual({
       ...expected,
       properties: [
         { name: 'linearizable', holds: true },
@@ -42,7 +42,7 @@ describe('the ABD register', () => {
 
   it('agrees with the reference search on a duplicating network', () => {
     const model = abdRegister({ clients: 1, servers: 2, network: 'unordered_duplicating' });
-    const { unique, generated, depth } = searchActorsPlainly(model);
+    const { unique, generated, depth } = referenceActorSearch(model);
     expect(exploreFully(actorSystem(model))).toMatchObject({ unique, generated, depth, violations: {} });
   });
 

@@ -78,11 +78,11 @@ function withCapacity(count: number, width: number): Successors {
 
 /** Canonicalization is idempotent, and a state and its representative have the same successor orbits. */
 function expectOneRepresentative(system: TransitionSystem, words: Int32Array): void {
-  if (system.canonicalise === undefined) return;
+  if (system.canonicalize === undefined) return;
   const once = words.slice();
-  system.canonicalise(once, 0);
+  system.canonicalize(once, 0);
   const twice = once.slice();
-  system.canonicalise(twice, 0);
+  system.canonicalize(twice, 0);
   expect(twice).toEqual(once);
   expect(representativesAfter(system, once)).toEqual(representativesAfter(system, words));
 }
@@ -91,7 +91,7 @@ function representativesAfter(system: TransitionSystem, words: Int32Array): read
   const into = new Successors(system.width);
   system.expand(words, 0, into);
   const rows = rowsOf(into).map(({ words: row }) => {
-    system.canonicalise?.(row, 0);
+    system.canonicalize?.(row, 0);
     return row.join(' ');
   });
   return rows.toSorted();

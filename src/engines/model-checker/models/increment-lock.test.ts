@@ -3,7 +3,7 @@ import { type SettingValue, standardSettings } from '../../protocols/settings.ts
 import type { TransitionSystem } from '../transition-system.ts';
 import { incrementLockModel } from './increment-lock.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
-import { searchPlainly, stateAfter } from './testdata/plain-search.ts';
+import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
   return incrementLockModel.build({ ...standardSettings(incrementLockModel.settings), ...settings });
@@ -13,18 +13,18 @@ describe('increments of a shared counter', () => {
   it("matches Stateright's 17 states with a lock, and satisfies its properties", () => {
     // Stateright 0.31.0, examples/increment_lock.rs with 2 threads: 17 unique, 17 generated.
     const findings = { unique: 17, generated: 17, violations: {} };
-    expect(searchPlainly(build({}))).toMatchObject(findings);
+    expect(referenceSearch(build({}))).toMatchObject(findings);
     expect(exploreFully(build({}))).toMatchObject(findings);
   });
 
   it('matches the 13 states and 8 orbits that Stateright documents without a lock', () => {
     // The documentation in examples/increment.rs lists them all.
-    expect(searchPlainly(build({ lock: false })).unique).toBe(13);
-    expect(searchPlainly(build({ lock: false, symmetry: 'orbits' })).unique).toBe(8);
+    expect(referenceSearch(build({ lock: false })).unique).toBe(13);
+    expect(referenceSearch(build({ lock: false, symmetry: 'orbits' })).unique).toBe(8);
   });
 
   it('loses an update without a lock, in 4 steps', () => {
-    expect(searchPlainly(build({ lock: false })).violations).toEqual({ fin: 4 });
+    expect(referenceSearch(build({ lock: false })).violations).toEqual({ fin: 4 });
     const system = build({ lock: false });
     const words = stateAfter(system, [
       'thread 2 reads the counter',
@@ -40,14 +40,14 @@ describe('increments of a shared counter', () => {
 
   it('has one representative for all states that differ in the order of threads', () => {
     for (const lock of [true, false]) {
-      const sorted = searchPlainly(build({ threads: 4, lock }), {
+      const sorted = referenceSearch(build({ threads: 4, lock }), {
         keyOf: ({ counter, locked, threads }) => [
           counter,
           locked,
           (threads as unknown[]).map((each) => JSON.stringify(each)).sort(),
         ],
       });
-      const { unique, generated, depth } = searchPlainly(build({ threads: 4, lock, symmetry: 'orbits' }));
+      const { unique, generated, depth } = referenceSearch(build({ threads: 4, lock, symmetry: 'orbits' }));
       expect({ unique, generated, depth }).toEqual({
         unique: sorted.unique,
         generated: sorted.generated,

@@ -49,7 +49,7 @@ function build({ threads, hasLock, symmetry }: DeclaredValues<typeof SETTINGS>):
     describeAction: (words, at, action) => describeAction(words, at, action),
   };
   if (symmetry === 'none') return system;
-  return { ...system, canonicalise: (words, at) => void words.subarray(at + 1, at + 1 + threads).sort() };
+  return { ...system, canonicalize: (words, at) => void words.subarray(at + 1, at + 1 + threads).sort() };
 }
 
 function expand(threads: number, hasLock: boolean, words: Int32Array, at: number, into: Successors): void {

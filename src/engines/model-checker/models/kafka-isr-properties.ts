@@ -2,7 +2,7 @@
  * The specification's invariants on the in-sync replicas (ISR): StrongIsr for the true ISR, and WeakIsr for each
  * leader's local view of it.
  */
-import { alwaysFree, type SystemProperty } from '../transition-system.ts';
+import { invariantFrom, type SystemProperty } from '../transition-system.ts';
 import { type KafkaView, logOf, presumesLeadership, replicaStateOf } from './kafka-isr-rules.ts';
 import { endOffsetOf, hwOf, isrOf, quorumIndex, recordAt, replicaName } from './kafka-isr-state.ts';
 
@@ -40,7 +40,7 @@ export function kafkaProperties(viewOf: ViewOf, checksWeakIsr: boolean): readonl
 }
 
 function isrInvariant(viewOf: ViewOf, isrFor: (view: KafkaView, leader: number) => number) {
-  const fields = alwaysFree((words, at) => {
+  const fields = invariantFrom((words, at) => {
     const view = viewOf(words, at);
     for (let leader = 0; leader < view.replicas; leader++) {
       if (!presumesLeadership(view, leader)) continue;

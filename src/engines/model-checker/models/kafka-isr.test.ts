@@ -3,7 +3,7 @@ import { type SettingValue, standardSettings } from '../../protocols/settings.ts
 import type { TransitionSystem } from '../transition-system.ts';
 import { kafkaIsrModel } from './kafka-isr.ts';
 import { exploreFully, exploreToViolation } from './testdata/explore-fully.ts';
-import { searchPlainly, stateAfter } from './testdata/plain-search.ts';
+import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
   return kafkaIsrModel.build({ ...standardSettings(kafkaIsrModel.settings), ...settings });
@@ -29,7 +29,7 @@ describe('Kafka in-sync replicas', () => {
     'matches the reference search (%s)',
     (variant) => {
       const settings = { variant, replicas: 2, log_size: 1, max_records: 2 };
-      const plain = searchPlainly(build(settings));
+      const plain = referenceSearch(build(settings));
       expect(exploreFully(build(settings))).toEqual(plain);
     },
   );

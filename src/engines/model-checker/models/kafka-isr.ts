@@ -86,9 +86,9 @@ export const kafkaIsrModel = defineModel({
       ['kip320_first_try', '3', 12],
     ] as const
   ).map(([variant, replicas, steps]) => ({
-    wrong: { variant, replicas },
-    right: { variant: 'kip320', replicas },
-    breaks: 'StrongIsr',
+    buggy: { variant, replicas },
+    correct: { variant: 'kip320', replicas },
+    violates: 'StrongIsr',
     steps,
     published: 'TLC on hachikuji/kafka-specification',
     isLarge: replicas === '3',

@@ -3,7 +3,7 @@ import { type SettingValue, standardSettings } from '../../protocols/settings.ts
 import type { StateDescription, TransitionSystem } from '../transition-system.ts';
 import { loglessReconfigModel } from './logless-reconfig.ts';
 import { exploreFully, exploreToViolation } from './testdata/explore-fully.ts';
-import { searchPlainly, stateAfter } from './testdata/plain-search.ts';
+import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
   return loglessReconfigModel.build({ ...standardSettings(loglessReconfigModel.settings), ...settings });
@@ -12,7 +12,7 @@ function build(settings: Record<string, SettingValue>): TransitionSystem {
 describe('logless reconfiguration of Raft', () => {
   it('has at most one primary per term, and matches the reference search', () => {
     const settings = { max_term: 2, max_config_version: 2 };
-    const plain = searchPlainly(build(settings));
+    const plain = referenceSearch(build(settings));
     expect(plain.violations).toEqual({});
     expect(plain.reached).toEqual(new Set(['a reconfiguration reaches another server']));
     expect(exploreFully(build(settings))).toEqual(plain);
@@ -20,8 +20,8 @@ describe('logless reconfiguration of Raft', () => {
 
   it('has one representative for all states that differ in the names of servers', () => {
     const settings = { max_term: 2, max_config_version: 2 };
-    const renamed = searchPlainly(build({ ...settings, symmetry: 'none' }), { keyOf: leastRenaming });
-    const { unique, generated, depth } = searchPlainly(build(settings));
+    const renamed = referenceSearch(build({ ...settings, symmetry: 'none' }), { keyOf: leastRenaming });
+    const { unique, generated, depth } = referenceSearch(build(settings));
     expect({ unique, generated, depth }).toEqual({
       unique: renamed.unique,
       generated: renamed.generated,

@@ -15,11 +15,11 @@ import type { Successors } from '../successors.ts';
 import type { ActionDescription, SystemProperty, TransitionSystem } from '../transition-system.ts';
 import { defineModel, symmetrySetting } from './model-definition.ts';
 import { codeOf, decodeAction, onePrimaryPerTerm, serverName } from './raft-servers.ts';
-import { canonicaliserOf, has, majoritiesOf, namesOf } from './server-sets.ts';
+import { canonicalizerOf, has, majoritiesOf, namesOf } from './server-sets.ts';
 
 const QUORUM_CHECKS = ['separate', 'joint'] as const;
-const MISTAKES = ['none', 'no_config_quorum_check', 'no_term_quorum_check', 'no_quorum_overlap'] as const;
-type Mistake = (typeof MISTAKES)[number];
+const SEEDED_BUGS = ['none', 'no_config_quorum_check', 'no_term_quorum_check', 'no_quorum_overlap'] as const;
+type SeededBug = (typeof SEEDED_BUGS)[number];
 
 const SETTINGS = {
   servers: integer('servers', 3, [1, 5])('is the number of servers'),
@@ -39,7 +39,7 @@ const SETTINGS = {
   symmetry: symmetrySetting('orbits', 'names of the servers'),
   mistake: choice(
     'mistake',
-    MISTAKES,
+    SEEDED_BUGS,
     'none',
   )(
     'seeds a bug by dropping one reconfiguration condition: a quorum has the configuration, a quorum is in the term, or old and new quorums overlap',
@@ -54,14 +54,14 @@ export const loglessReconfigModel = defineModel({
   seededBugs: [
     {
       config: { servers: '4', max_term: '2', max_config_version: '2' },
-      wrong: { mistake: 'no_quorum_overlap' },
+      buggy: { mistake: 'no_quorum_overlap' },
       steps: 4,
     },
-    { wrong: { mistake: 'no_config_quorum_check' }, steps: 5 },
-    { wrong: { mistake: 'no_term_quorum_check' }, steps: 6 },
+    { buggy: { mistake: 'no_config_quorum_check' }, steps: 5 },
+    { buggy: { mistake: 'no_term_quorum_check' }, steps: 6 },
   ].map((each) => ({
     ...each,
-    breaks: 'OnePrimaryPerTerm',
+    violates: 'OnePrimaryPerTerm',
     published: 'TLC on MongoLoglessDynamicRaft of will62794/logless-reconfig, with the rule removed',
   })),
   build,
@@ -119,7 +119,7 @@ interface Model {
   readonly maxTerm: number;
   readonly maxVersion: number;
   readonly areChecksJoint: boolean;
-  readonly mistake: Mistake;
+  readonly mistake: SeededBug;
   /** The majorities of each server set. */
   readonly quorums: readonly (readonly number[])[];
 }
@@ -153,7 +153,7 @@ function build(settings: DeclaredValues<typeof SETTINGS>): TransitionSystem {
     describeAction: (words, at, action) => describeAction(words, at, action),
   };
   if (symmetry === 'none') return system;
-  return { ...system, canonicalise: canonicaliserOf(servers, CONFIG_MASK) };
+  return { ...system, canonicalize: canonicalizerOf(servers, CONFIG_MASK) };
 }
 
 /** All servers start with the same configuration, which can be any non-empty set. */

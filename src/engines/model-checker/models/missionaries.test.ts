@@ -3,7 +3,7 @@ import { type SettingValue, standardSettings } from '../../protocols/settings.ts
 import type { TransitionSystem } from '../transition-system.ts';
 import { missionariesModel } from './missionaries.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
-import { searchPlainly, stateAfter } from './testdata/plain-search.ts';
+import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
   return missionariesModel.build({ ...standardSettings(missionariesModel.settings), ...settings });
@@ -14,12 +14,12 @@ describe('missionaries and cannibals', () => {
     // TLC on MissionariesAndCannibals.tla (tlaplus/Examples 32a32c7) without the invariant Solution: 64 distinct, 283
     // generated, depth 13.
     const findings = { unique: 64, generated: 283, depth: 13, violations: { 'not solved': 11 } };
-    expect(searchPlainly(build({}))).toMatchObject(findings);
+    expect(referenceSearch(build({}))).toMatchObject(findings);
     expect(exploreFully(build({}))).toMatchObject(findings);
   });
 
   it('is unsolvable for four of each with two seats, but solvable with three seats', () => {
-    // Known since Alcuin: two seats serve up to three couples, three seats up to five.
+    // StaticInfo since Alcuin: two seats serve up to three couples, three seats up to five.
     expect(exploreFully(build({ missionaries: 4, cannibals: 4 })).violations).toEqual({});
     expect(exploreFully(build({ missionaries: 4, cannibals: 4, boat: 3 })).violations).toEqual({ 'not solved': 9 });
   });

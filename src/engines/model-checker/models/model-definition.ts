@@ -17,7 +17,7 @@ export interface ModelDefinition {
   /** One sentence: the modeled system and its source paper or specification. */
   readonly description: string;
   readonly settings: readonly Setting[];
-  readonly seededBugs?: readonly ModelMistake[];
+  readonly seededBugs?: readonly ModelBug[];
   /** Builds the system. Fails if the settings conflict. */
   build(settings: SettingValues): TransitionSystem;
 }
@@ -45,12 +45,12 @@ export const symmetrySetting = (defaultValue: 'none' | 'orbits', difference: str
   )(`with orbits, enables symmetry reduction: states that differ only in the ${difference} are explored once`);
 
 /** A bug that the model has under certain settings, with the length of its shortest counterexample. */
-export interface ModelMistake {
+export interface ModelBug {
   /** Settings shared by the buggy and the correct version. */
   readonly config?: Texts;
-  readonly wrong: Texts;
-  readonly right?: Texts;
-  readonly breaks: string;
+  readonly buggy: Texts;
+  readonly correct?: Texts;
+  readonly violates: string;
   /** Length of the shortest counterexample, in steps. */
   readonly steps: number;
   /** The published search that found the same length. */

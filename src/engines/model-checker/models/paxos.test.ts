@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { actorSystem } from '../actors/actor-system.ts';
-import { searchActorsPlainly } from '../actors/testdata/plain-actor-search.ts';
+import { referenceActorSearch } from '../actors/testdata/reference-actor-search.ts';
 import { type PaxosMessage, type PaxosServerState, paxos } from './paxos.ts';
 import type { RegisterActorState, RegisterMessage } from './register-clients.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
@@ -15,7 +15,7 @@ describe('single-decree Paxos', () => {
     // Measured with Stateright v0.31.0, examples/paxos.rs.
     const expected = { unique: 265, generated: 482, depth: 14 };
     const model = setup(1, 'unordered_non_duplicating');
-    expect(searchActorsPlainly(model)).toEqual({
+    expect(referenceActorSearch(model)).toEqual({
       ...expected,
       properties: [
         { name: 'linearizable', holds: true },
@@ -49,7 +49,7 @@ describe('single-decree Paxos', () => {
   it('agrees with the reference search on the other networks', () => {
     for (const network of ['unordered_duplicating', 'ordered'] as const) {
       const model = setup(1, network);
-      const { unique, generated, depth, properties } = searchActorsPlainly(model);
+      const { unique, generated, depth, properties } = referenceActorSearch(model);
       expect(properties.map(({ holds }) => holds)).toEqual([true, true]);
       expect(exploreFully(actorSystem(model))).toMatchObject({ unique, generated, depth, violations: {} });
     }

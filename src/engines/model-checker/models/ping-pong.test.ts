@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { actorSystem } from '../actors/actor-system.ts';
-import { type PlainSearch, searchActorsPlainly } from '../actors/testdata/plain-actor-search.ts';
+import { type ReferenceResult, referenceActorSearch } from '../actors/testdata/reference-actor-search.ts';
 import { type PingPongSetup, pingPong } from './ping-pong.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
 
 const perfect: PingPongSetup = { max: 5, isLossy: false, network: 'unordered_non_duplicating' };
 const worst: PingPongSetup = { max: 5, isLossy: true, network: 'unordered_duplicating' };
 
-const onPerfect = searchActorsPlainly(pingPong(perfect));
-const onWorst = searchActorsPlainly(pingPong(worst));
+const onPerfect = referenceActorSearch(pingPong(perfect));
+const onWorst = referenceActorSearch(pingPong(worst));
 
-function verdictOf({ properties }: PlainSearch, name: string) {
+function verdictOf({ properties }: ReferenceResult, name: string) {
   return properties.find((property) => property.name === name);
 }
 
@@ -22,7 +22,7 @@ describe('ping-pong', () => {
     [perfect, 11],
     [{ ...perfect, network: 'unordered_duplicating' }, 11],
   ])("matches Stateright's state count for %j", (setup, unique) => {
-    const reference = searchActorsPlainly(pingPong(setup));
+    const reference = referenceActorSearch(pingPong(setup));
     expect(reference.unique).toBe(unique);
     const explored = exploreFully(actorSystem(pingPong(setup)));
     expect(explored).toMatchObject({ unique, generated: reference.generated, depth: reference.depth, violations: {} });
@@ -42,7 +42,7 @@ describe('ping-pong', () => {
 
   it('must reach the maximum on a lossless network', () => {
     for (const network of ['unordered_non_duplicating', 'unordered_duplicating', 'ordered'] as const)
-      expect(verdictOf(searchActorsPlainly(pingPong({ ...perfect, network })), 'must reach max')?.holds).toBe(true);
+      expect(verdictOf(referenceActorSearch(pingPong({ ...perfect, network })), 'must reach max')?.holds).toBe(true);
   });
 
   it('can stop forever if the first message is lost', () => {

@@ -58,7 +58,7 @@ export function pingPong({ max, isLossy, network }: PingPongSetup): PingPongActo
     names: ['ping', 'pong'],
     network,
     isLossy,
-    dropsIdleDeliveries: network !== 'ordered',
+    skipsIdleDeliveries: network !== 'ordered',
     environment: { lastDelivery: null },
     start: (actor) => ({
       state: 0,

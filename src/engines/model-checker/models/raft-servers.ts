@@ -1,5 +1,5 @@
 /** Code shared by the two MongoDB Raft models: server names, action codes and the OnePrimaryPerTerm invariant. */
-import { alwaysFree, type SystemProperty } from '../transition-system.ts';
+import { invariantFrom, type SystemProperty } from '../transition-system.ts';
 
 export function serverName(server: number): string {
   return `n${server + 1}`;
@@ -43,6 +43,6 @@ export function onePrimaryPerTerm(
     name: 'OnePrimaryPerTerm',
     statement: 'No two primaries are in the same term.',
     source,
-    ...alwaysFree(twoPrimaries),
+    ...invariantFrom(twoPrimaries),
   };
 }

@@ -8,8 +8,8 @@
  */
 import type { ActorIndex, ActorModel, ActorStep, ActorView, Envelope, NetworkKind } from '../actors/actor-model.ts';
 import {
+  describeLinearizabilityViolation,
   emptyHistory,
-  linearizabilityComplaint,
   type OperationEvent,
   type OperationHistory,
   recordOperation,
@@ -93,7 +93,7 @@ export function registerActors<State, Internal extends { readonly kind: string }
     names: [...numbered('server', servers), ...numbered('client', clients)],
     network,
     isLossy: false,
-    dropsIdleDeliveries: network !== 'ordered',
+    skipsIdleDeliveries: network !== 'ordered',
     environment: { history: emptyHistory(clients), lastDelivery: null },
     start: (actor) =>
       actor < servers
@@ -120,14 +120,15 @@ export function registerActors<State, Internal extends { readonly kind: string }
         name: 'linearizable',
         statement: 'Every client operation appears to take effect atomically between its invocation and its return.',
         source: 'Herlihy, Wing, TOPLAS 12(3), 1990',
-        looksAt: 'environment',
-        holds: ({ environment }) => linearizabilityComplaint(environment.history, (client) => `client ${client + 1}`),
+        dependsOn: 'environment',
+        holds: ({ environment }) =>
+          describeLinearizabilityViolation(environment.history, (client) => `client ${client + 1}`),
       },
       {
         kind: 'sometimes',
         name: 'value chosen',
         statement: 'A get returns a value that was put.',
-        looksAt: 'network',
+        dependsOn: 'network',
         reached: isValueRead,
       },
     ],

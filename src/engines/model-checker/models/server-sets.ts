@@ -44,7 +44,7 @@ interface Permutation {
  * only the permutations that sort the servers by a name-independent key, and picks the smallest resulting row. Usually
  * only one or two of the n! permutations remain.
  */
-export function canonicaliserOf(servers: number, setMask: number): (words: Int32Array, at: number) => void {
+export function canonicalizerOf(servers: number, setMask: number): (words: Int32Array, at: number) => void {
   const permutations = serverPermutations(servers);
   const keys = new Int32Array(servers);
   const best = new Int32Array(servers);

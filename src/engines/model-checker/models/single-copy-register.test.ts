@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { actorSystem } from '../actors/actor-system.ts';
-import { searchActorsPlainly } from '../actors/testdata/plain-actor-search.ts';
+import { referenceActorSearch } from '../actors/testdata/reference-actor-search.ts';
 import type { SingleCopySetup } from './single-copy-register.ts';
 import { singleCopyRegister } from './single-copy-register.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
@@ -18,7 +18,7 @@ describe('the single-copy register', () => {
       { name: 'linearizable', holds: true },
       { name: 'value chosen', holds: true, states: 4 },
     ];
-    expect(searchActorsPlainly(setup(2, 1))).toEqual({ ...expected, properties: verdicts });
+    expect(referenceActorSearch(setup(2, 1))).toEqual({ ...expected, properties: verdicts });
     expect(exploreFully(actorSystem(setup(2, 1)))).toMatchObject({ ...expected, violations: {} });
   });
 
@@ -39,7 +39,7 @@ describe('the single-copy register', () => {
 
   it('violates linearizability in four deliveries with two servers', () => {
     // Stateright's counterexample: Put, PutOk, Get, GetOk(null). Stateright stops there; the full space has 62 states.
-    const { unique, properties } = searchActorsPlainly(setup(2, 2));
+    const { unique, properties } = referenceActorSearch(setup(2, 2));
     expect(unique).toBe(62);
     expect(properties).toEqual([
       { name: 'linearizable', holds: false, states: 5 },
@@ -50,7 +50,7 @@ describe('the single-copy register', () => {
 
   it('is not linearizable when a put can be delivered twice', () => {
     const model = setup(2, 1, { network: 'unordered_duplicating' });
-    const { unique, properties } = searchActorsPlainly(model);
+    const { unique, properties } = referenceActorSearch(model);
     expect(properties[0]).toEqual({ name: 'linearizable', holds: false, states: 10 });
     expect(exploreFully(actorSystem(model))).toMatchObject({ unique, violations: { linearizable: 9 } });
   });
@@ -59,7 +59,7 @@ describe('the single-copy register', () => {
     for (const network of ['unordered_non_duplicating', 'ordered'] as const)
       for (const putCount of [1, 2]) {
         const model = setup(2, 1, { network, putCount });
-        const { unique, generated, depth, properties } = searchActorsPlainly(model);
+        const { unique, generated, depth, properties } = referenceActorSearch(model);
         const explored = exploreFully(actorSystem(model));
         expect(explored).toMatchObject({ unique, generated, depth, violations: {} });
         expect(explored.reached.has('value chosen')).toBe(properties[1]?.holds);

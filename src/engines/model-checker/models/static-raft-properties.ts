@@ -2,7 +2,7 @@
  * Raft's safety properties, named as in the specification. All but the first also appear under these names in Figure 3
  * of the Raft paper.
  */
-import { alwaysFree, type SystemProperty } from '../transition-system.ts';
+import { invariantFrom, type SystemProperty } from '../transition-system.ts';
 import { onePrimaryPerTerm, serverName } from './raft-servers.ts';
 import {
   committedEntries,
@@ -25,19 +25,19 @@ export function staticRaftProperties(config: StaticRaftConfig): readonly SystemP
       name: 'LogMatching',
       statement: 'If two logs have an entry with the same index and term, they are identical up to that entry.',
       source: SOURCE,
-      ...alwaysFree((words, at) => mismatch(config, words, at)),
+      ...invariantFrom((words, at) => mismatch(config, words, at)),
     },
     {
       name: 'LeaderCompleteness',
       statement: 'A primary has every entry that was committed in an earlier term than its own.',
       source: SOURCE,
-      ...alwaysFree((words, at) => missingEntry(config, words, at)),
+      ...invariantFrom((words, at) => missingEntry(config, words, at)),
     },
     {
       name: 'StateMachineSafety',
       statement: 'No two entries are committed at the same index.',
       source: SOURCE,
-      ...alwaysFree((words, at) => conflict(config, words, at)),
+      ...invariantFrom((words, at) => conflict(config, words, at)),
     },
     {
       kind: 'always_step',

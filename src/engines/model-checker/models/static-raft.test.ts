@@ -3,7 +3,7 @@ import { type SettingValue, standardSettings } from '../../protocols/settings.ts
 import type { TransitionSystem } from '../transition-system.ts';
 import { staticRaftModel } from './static-raft.ts';
 import { exploreFully, exploreToViolation } from './testdata/explore-fully.ts';
-import { searchPlainly, stateAfter } from './testdata/plain-search.ts';
+import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
   return staticRaftModel.build({ ...standardSettings(staticRaftModel.settings), ...settings });
@@ -26,13 +26,13 @@ describe('abstract Raft', () => {
 
   it('matches the reference search', () => {
     const settings = { max_term: 2, max_log: 2 };
-    const reference = searchPlainly(build(settings));
+    const reference = referenceSearch(build(settings));
     expect(exploreFully(build(settings))).toEqual(reference);
   });
 
   it('has one representative for all states that differ in the order of servers', () => {
     const settings = { max_term: 2, max_log: 1 };
-    const sorted = searchPlainly(build({ ...settings, symmetry: 'none' }), {
+    const sorted = referenceSearch(build({ ...settings, symmetry: 'none' }), {
       keyOf: ({ servers, config, committed }) => [
         (servers as { name: string }[])
           .map(({ name, ...state }) => JSON.stringify([state, (config as string[]).includes(name)]))
@@ -40,7 +40,7 @@ describe('abstract Raft', () => {
         committed,
       ],
     });
-    const { unique, generated, depth } = searchPlainly(build(settings));
+    const { unique, generated, depth } = referenceSearch(build(settings));
     // Like TLC, both searches count the initial states before symmetry merges them.
     expect({ unique, generated, depth }).toEqual({
       unique: sorted.unique,
@@ -65,7 +65,7 @@ describe('abstract Raft', () => {
     { mistake: 'log_not_durable', property: 'LeaderCompleteness', steps: 5 },
   ])('violates $property in $steps steps with the seeded bug $mistake', ({ mistake, property, steps }) => {
     const settings = { max_term: 2, mistake };
-    const { violations } = searchPlainly(build(settings), { stopsAtViolation: true });
+    const { violations } = referenceSearch(build(settings), { stopsAtViolation: true });
     expect(violations).toEqual({ [property]: steps });
     expect(exploreFully(build(settings)).violations).toMatchObject(violations);
   });

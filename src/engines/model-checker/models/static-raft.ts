@@ -36,7 +36,7 @@ import {
   withEntry,
 } from './static-raft-state.ts';
 
-const MISTAKES = [
+const SEEDED_BUGS = [
   'none',
   'commit_earlier_terms',
   'vote_without_log_check',
@@ -44,7 +44,7 @@ const MISTAKES = [
   'vote_not_durable',
   'log_not_durable',
 ] as const;
-type Mistake = (typeof MISTAKES)[number];
+type SeededBug = (typeof SEEDED_BUGS)[number];
 
 const SETTINGS = {
   servers: integer('servers', 3, [1, 5])('is the number of servers'),
@@ -53,7 +53,7 @@ const SETTINGS = {
   symmetry: symmetrySetting('orbits', 'order of the servers'),
   mistake: choice(
     'mistake',
-    MISTAKES,
+    SEEDED_BUGS,
     'none',
   )(
     'seeds a bug: entries from earlier terms are committed by counting replicas (Figure 8 of the Raft paper), voting or replication skips the log check, or a restart loses the term and vote or the log',
@@ -68,8 +68,8 @@ export const staticRaftModel = defineModel({
   settings: SETTINGS,
   seededBugs: [
     {
-      wrong: { mistake: 'commit_earlier_terms' },
-      breaks: 'LeaderCompleteness',
+      buggy: { mistake: 'commit_earlier_terms' },
+      violates: 'LeaderCompleteness',
       steps: 9,
       published: 'TLC on MongoStaticRaft of will62794/logless-reconfig, with the rule removed',
     },
@@ -86,7 +86,7 @@ const UPDATE_TERMS = 5;
 const RESTART = 6;
 
 interface Model extends StaticRaftConfig {
-  readonly mistake: Mistake;
+  readonly mistake: SeededBug;
   /** The majorities of each configuration, indexed by its bit set. */
   readonly quorums: readonly (readonly number[])[];
 }
@@ -105,7 +105,7 @@ function build({ servers, maxTerm, maxLog, mistake, symmetry }: DeclaredValues<t
     describeAction: (words, at, action) => describeAction(model, words, at, action),
   };
   if (symmetry === 'none') return system;
-  return { ...system, canonicalise: (words, at) => sortServers(model, words, at) };
+  return { ...system, canonicalize: (words, at) => sortServers(model, words, at) };
 }
 
 /** One initial state per possible configuration. */

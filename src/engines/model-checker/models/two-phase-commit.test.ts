@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
 import type { StateDescription, TransitionSystem } from '../transition-system.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
-import { searchPlainly, stateAfter } from './testdata/plain-search.ts';
+import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 import { twoPhaseCommitModel } from './two-phase-commit.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
@@ -16,7 +16,7 @@ describe('two-phase commit', () => {
     { rms: 3, unique: 288, generated: 1146, depth: 11 },
     { rms: 5, unique: 8832, generated: 58_146, depth: 17 },
   ])('matches the state counts of TLC and Stateright with $rms resource managers', ({ rms, ...counts }) => {
-    expect(searchPlainly(build({ rms }))).toMatchObject({
+    expect(referenceSearch(build({ rms }))).toMatchObject({
       ...counts,
       violations: {},
       reached: new Set(['abort agreement', 'commit agreement']),
@@ -30,7 +30,7 @@ describe('two-phase commit', () => {
     { rms: 7, unique: 920, generated: 8410, depth: 23 },
     { rms: 10, unique: 3300, generated: 43_298, depth: 32 },
   ])("matches TLC's orbit counts with $rms resource managers", ({ rms, ...counts }) => {
-    expect(searchPlainly(build({ rms, symmetry: 'orbits' }))).toMatchObject({ ...counts, violations: {} });
+    expect(referenceSearch(build({ rms, symmetry: 'orbits' }))).toMatchObject({ ...counts, violations: {} });
   });
 
   // Too many permutations for TLC. With 16 or more managers, a state takes four words.
@@ -46,8 +46,8 @@ describe('two-phase commit', () => {
   )(
     'has one representative for all states that differ in the order of resource managers (seeded bug: %s)',
     (mistake) => {
-      const sorted = searchPlainly(build({ rms: 4, mistake }), { keyOf: sortedByManager });
-      const { unique, generated, depth } = searchPlainly(build({ rms: 4, mistake, symmetry: 'orbits' }));
+      const sorted = referenceSearch(build({ rms: 4, mistake }), { keyOf: sortedByManager });
+      const { unique, generated, depth } = referenceSearch(build({ rms: 4, mistake, symmetry: 'orbits' }));
       expect({ unique, depth }).toEqual({ unique: sorted.unique, depth: sorted.depth });
       expect(generated).toBe(sorted.generated);
     },
@@ -58,7 +58,7 @@ describe('two-phase commit', () => {
     { mistake: 'abort_after_prepared', rms: 2, steps: 7 },
     { mistake: 'decision_not_logged', rms: 2, steps: 9 },
   ])('violates atomicity in $steps steps with the seeded bug $mistake', ({ mistake, rms, steps }) => {
-    expect(searchPlainly(build({ rms, mistake })).violations).toEqual({ TCConsistent: steps });
+    expect(referenceSearch(build({ rms, mistake })).violations).toEqual({ TCConsistent: steps });
   });
 
   it('describes steps and states', () => {

@@ -21,8 +21,8 @@ import type { ActionDescription, StateDescription, SystemProperty, TransitionSys
 import { defineModel, symmetrySetting } from './model-definition.ts';
 import { firstOf, has, sizeOf } from './server-sets.ts';
 
-const MISTAKES = ['none', 'commit_on_majority', 'abort_after_prepared', 'decision_not_logged'] as const;
-type Mistake = (typeof MISTAKES)[number];
+const SEEDED_BUGS = ['none', 'commit_on_majority', 'abort_after_prepared', 'decision_not_logged'] as const;
+type SeededBug = (typeof SEEDED_BUGS)[number];
 
 const SETTINGS = {
   rms: integer(
@@ -33,7 +33,7 @@ const SETTINGS = {
   symmetry: symmetrySetting('none', 'order of the resource managers'),
   mistake: choice(
     'mistake',
-    MISTAKES,
+    SEEDED_BUGS,
     'none',
   )(
     'seeds a bug: the transaction manager commits on a majority of votes, a resource manager aborts after voting, or the transaction manager loses its decision on restart',
@@ -134,10 +134,10 @@ function build({ rms, mistake, symmetry }: DeclaredValues<typeof SETTINGS>): Tra
     describeAction: (_words, _at, action) => describeAction(action),
   };
   if (symmetry === 'none') return system;
-  return { ...system, canonicalise: (words, at) => canonicalise(layout, words, at) };
+  return { ...system, canonicalize: (words, at) => canonicalize(layout, words, at) };
 }
 
-function expandManager(layout: Layout, mistake: Mistake, words: Int32Array, at: number, into: Successors): void {
+function expandManager(layout: Layout, mistake: SeededBug, words: Int32Array, at: number, into: Successors): void {
   const { rms, all, secondWord, secondShift, lastWord } = layout;
   const state = tmStateIn(words, at);
   if (state === TM_INIT) {
@@ -168,7 +168,7 @@ function expandManager(layout: Layout, mistake: Mistake, words: Int32Array, at: 
 
 function expandResourceManagers(
   layout: Layout,
-  mistake: Mistake,
+  mistake: SeededBug,
   words: Int32Array,
   at: number,
   into: Successors,
@@ -203,7 +203,7 @@ function expandResourceManagers(
 }
 
 /** Sorts the RMs by vote (not voted, vote in flight, vote counted), then by outcome (active, aborted, committed). */
-function canonicalise(layout: Layout, words: Int32Array, at: number): void {
+function canonicalize(layout: Layout, words: Int32Array, at: number): void {
   const { all, width, secondWord, secondShift, endedWord } = layout;
   const voted = votedIn(layout, words, at);
   const counted = countedIn(layout, words, at);

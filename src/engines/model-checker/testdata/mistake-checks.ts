@@ -9,7 +9,7 @@ import { readSettings } from '../../protocols/settings.ts';
 import { type CheckRequest, STANDARD_SEARCH, type Subject } from '../check-request.ts';
 import { NO_FAULTS } from '../cluster/cluster-request.ts';
 import { MODELS } from '../models/catalogue.ts';
-import type { ModelDefinition, ModelMistake } from '../models/model-definition.ts';
+import type { ModelDefinition, ModelBug } from '../models/model-definition.ts';
 
 export interface MistakeCheck {
   /** `raft/forgets-vote`, `static_raft/commit_earlier_terms` */
@@ -45,11 +45,11 @@ export const NOT_CHECKED: readonly { readonly name: string; readonly reason: str
     ),
 );
 
-function checkOfModel({ name: model }: ModelDefinition, bug: ModelMistake): MistakeCheck {
-  const { config = {}, wrong, right = {}, ...rest } = bug;
+function checkOfModel({ name: model }: ModelDefinition, bug: ModelBug): MistakeCheck {
+  const { config = {}, buggy, correct = {}, violates, ...rest } = bug;
   const subject = (overrides: Texts): Subject => ({ kind: 'model', model, config: { ...config, ...overrides } });
-  const name = `${model}/${Object.values(wrong).join('-')}`;
-  return { name, request: requestOf(subject(wrong)), fixed: requestOf(subject(right)), ...rest };
+  const name = `${model}/${Object.values(buggy).join('-')}`;
+  return { name, request: requestOf(subject(buggy)), fixed: requestOf(subject(correct)), breaks: violates, ...rest };
 }
 
 function checkOf(definition: AnyDefinition, variant: string, check: PathSearch, breaks: string): MistakeCheck {

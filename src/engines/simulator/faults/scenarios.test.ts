@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { attempt } from '../../../kernel/failure.ts';
 import { checkFaults } from './check-faults.ts';
 import { describeFault } from './describe-fault.ts';
-import { SCENARIOS, type ScenarioSetting, scenarioFaults } from './scenarios.ts';
+import { SCENARIOS, type ScenarioOptions, scenarioFaults } from './scenarios.ts';
 
-const setting: ScenarioSetting = { nodeCount: 5, durationMs: 10_000, timeScaleMs: 300 };
+const setting: ScenarioOptions = { nodeCount: 5, durationMs: 10_000, timeScaleMs: 300 };
 const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const describeScenario = (name: string): string[] =>
   scenarioFaults(name, setting).map((fault) => describeFault(fault, names));
@@ -71,16 +71,13 @@ test('a rolling restart restarts every node once, one at a time', () => {
   }
 });
 
-test.each(['%s leaves time for a new leader between faults', 'coordinator-crash'])(
-  '%s leaves time for the next before it strikes again',
-  (name) => {
-    const faults = scenarioFaults(name, setting);
-    expect(faults.length).toBe(5);
-    for (const [index, { atMs }] of faults.entries()) {
-      if (index > 0) expect(atMs - (faults[index - 1]?.untilMs ?? 0)).toBeGreaterThan(setting.timeScaleMs);
-    }
-  },
-);
+test.each(['leader-flapping', 'coordinator-crash'])('%s leaves time for a new leader between faults', (name) => {
+  const faults = scenarioFaults(name, setting);
+  expect(faults.length).toBe(5);
+  for (const [index, { atMs }] of faults.entries()) {
+    if (index > 0) expect(atMs - (faults[index - 1]?.untilMs ?? 0)).toBeGreaterThan(setting.timeScaleMs);
+  }
+});
 
 test('rejects an unknown name and lists the valid names', () => {
   const result = attempt(() => scenarioFaults('split-brian', setting));

@@ -6,7 +6,7 @@ import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Milliseconds } from '../../../kernel/units.ts';
 import type { Fault, NodeSelector } from '../../protocols/kit/fault.ts';
 
-export interface ScenarioSetting {
+export interface ScenarioOptions {
   readonly nodeCount: number;
   readonly durationMs: Milliseconds;
   readonly timeScaleMs: Milliseconds;
@@ -16,7 +16,7 @@ export interface Scenario {
   readonly name: string;
   /** One sentence. */
   readonly description: string;
-  readonly faults: (setting: ScenarioSetting) => readonly Fault[];
+  readonly faults: (setting: ScenarioOptions) => readonly Fault[];
 }
 
 export const SCENARIOS: readonly Scenario[] = [
@@ -170,7 +170,7 @@ export const SCENARIOS: readonly Scenario[] = [
 ];
 
 /** The faults of a scenario. An unknown name fails with the list of valid names. */
-export function scenarioFaults(name: string, setting: ScenarioSetting): readonly Fault[] {
+export function scenarioFaults(name: string, setting: ScenarioOptions): readonly Fault[] {
   const scenario = SCENARIOS.find((each) => each.name === name);
   if (scenario !== undefined) return scenario.faults(setting);
   return fail('input/invalid', {
@@ -183,7 +183,7 @@ export function scenarioFaults(name: string, setting: ScenarioSetting): readonly
 }
 
 /** From 20% to 50% of the run. */
-function middle({ durationMs }: ScenarioSetting) {
+function middle({ durationMs }: ScenarioOptions) {
   return { atMs: durationMs * 0.2, untilMs: durationMs * 0.5 };
 }
 
@@ -193,7 +193,7 @@ interface CrashOptions {
   readonly isPermanent?: boolean;
 }
 
-function crash(setting: ScenarioSetting, nodes: readonly NodeSelector[], options: CrashOptions = {}): Fault {
+function crash(setting: ScenarioOptions, nodes: readonly NodeSelector[], options: CrashOptions = {}): Fault {
   const { losesDisk = false, tornWrite = false, isPermanent = false } = options;
   const { atMs, untilMs } = middle(setting);
   return { kind: 'crash', atMs, ...(isPermanent ? {} : { untilMs }), nodes, losesDisk, tornWrite };
@@ -202,7 +202,7 @@ function crash(setting: ScenarioSetting, nodes: readonly NodeSelector[], options
 type Partition = Fault & { readonly kind: 'partition' };
 
 function partition(
-  setting: ScenarioSetting,
+  setting: ScenarioOptions,
   nodes: readonly NodeSelector[],
   options: Partial<Partition> = {},
 ): Partition {
@@ -211,7 +211,7 @@ function partition(
 
 type Link = Fault & { readonly kind: 'link' };
 
-function link(setting: ScenarioSetting, options: Partial<Link>): Link {
+function link(setting: ScenarioOptions, options: Partial<Link>): Link {
   const noEffects = { lossProbability: 0, duplicationProbability: 0, reorderingProbability: 0, delayMs: 0 };
   return { kind: 'link', ...middle(setting), ...noEffects, ...options };
 }
@@ -221,13 +221,13 @@ function firstNodes(count: number): number[] {
 }
 
 /** Repeats a fault as often as fits, with enough time in between for a new election. */
-function repeated({ durationMs, timeScaleMs }: ScenarioSetting, each: (atMs: number, index: number) => Fault): Fault[] {
+function repeated({ durationMs, timeScaleMs }: ScenarioOptions, each: (atMs: number, index: number) => Fault): Fault[] {
   const gapMs = timeScaleMs * 4;
   const count = Math.max(1, Math.min(40, Math.floor((durationMs * 0.6) / gapMs)));
   return Array.from({ length: count }, (_, index) => each(durationMs * 0.2 + index * gapMs, index));
 }
 
-function leaderFlapping(setting: ScenarioSetting): Fault[] {
+function leaderFlapping(setting: ScenarioOptions): Fault[] {
   return repeated(setting, (atMs) => ({
     ...partition(setting, ['leader']),
     atMs,
@@ -235,7 +235,7 @@ function leaderFlapping(setting: ScenarioSetting): Fault[] {
   }));
 }
 
-function coordinatorCrashes(setting: ScenarioSetting): Fault[] {
+function coordinatorCrashes(setting: ScenarioOptions): Fault[] {
   return repeated(setting, (atMs) => ({
     ...crash(setting, ['leader']),
     atMs,
@@ -243,7 +243,7 @@ function coordinatorCrashes(setting: ScenarioSetting): Fault[] {
   }));
 }
 
-function rollingRestart(setting: ScenarioSetting): Fault[] {
+function rollingRestart(setting: ScenarioOptions): Fault[] {
   const spanMs = (setting.durationMs * 0.6) / setting.nodeCount;
   return firstNodes(setting.nodeCount).map((node) => {
     const atMs = setting.durationMs * 0.2 + node * spanMs;
@@ -251,7 +251,7 @@ function rollingRestart(setting: ScenarioSetting): Fault[] {
   });
 }
 
-function crashDuringRecovery(setting: ScenarioSetting): Fault[] {
+function crashDuringRecovery(setting: ScenarioOptions): Fault[] {
   const { durationMs, timeScaleMs } = setting;
   const restartMs = durationMs * 0.35;
   const secondCrashMs = restartMs + Math.min(durationMs * 0.05, Math.max(1, timeScaleMs * 0.05));

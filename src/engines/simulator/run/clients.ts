@@ -87,20 +87,20 @@ export class Clients {
     };
     this.arrivals = streamOf(seed, 'client', -1);
     this.clients = Array.from({ length: options.count }, (_, client) => ({
-      draw: streamOf(seed, 'client', client),
+      rng: streamOf(seed, 'client', client),
       number: 0,
       process: client,
       contact: this.contacts[client % this.contacts.length] ?? 0,
       operation: undefined,
       request: undefined,
       redirects: 0,
-      backsOff: false,
+      isBackingOff: false,
       token: 0,
-      patienceUs: 0,
-      patienceOrder: 0,
-      patienceToken: 0,
-      lookToken: 0,
-      answers: [],
+      deadlineUs: 0,
+      deadlineOrder: 0,
+      deadlineToken: 0,
+      checkToken: 0,
+      responses: [],
       backlog: [],
     }));
   }

@@ -131,12 +131,12 @@ export class Monitors {
   /** Groups only adjacent monitors with the same filter, so that properties are still checked in order. */
   private group(): void {
     const filters: ChangeFilter[] = [];
-    const groups: { readonly filter: number; readonly watched: MonitoredProperty[] }[] = [];
+    const groups: { readonly filter: number; readonly monitored: MonitoredProperty[] }[] = [];
     for (const each of this.monitored) {
       const filter = bitOf(each.monitor.concerns, filters);
       const last = groups.at(-1);
-      if (last !== undefined && last.filter === filter) last.watched.push(each);
-      else groups.push({ filter, watched: [each] });
+      if (last !== undefined && last.filter === filter) last.monitored.push(each);
+      else groups.push({ filter, monitored: [each] });
     }
     this.filters = filters;
     this.groups = groups;

@@ -52,7 +52,7 @@ function eventsOf<Kind extends TraceEvent['kind']>(trace: Trace, kind: Kind): (T
 
 /** n2 forgets a ring that it confirmed, which violates the invariant at 545 ms. */
 const EARLY_ACK: Partial<RunOptions> = {
-  config: { nodes: 3, intervalMs: 100, hasty: true },
+  config: { nodes: 3, intervalMs: 100, acksEarly: true },
   disk: { writeMinMs: 50, writeMaxMs: 50 },
   faults: [{ kind: 'crash', nodes: [1], atMs: 540, untilMs: 545, losesDisk: false, tornWrite: false }],
 };

@@ -159,7 +159,7 @@ describe('disks', () => {
   test('a crash cannot invalidate replies that wait for the disk, but can invalidate early replies', () => {
     const faults = [crash({ atMs: 540, untilMs: 545 })];
     expect(watch({ disk, faults }).result.violations).toEqual([]);
-    const { result } = watch({ disk, faults, config: { nodes: 3, intervalMs: 100, hasty: true } });
+    const { result } = watch({ disk, faults, config: { nodes: 3, intervalMs: 100, acksEarly: true } });
     expect(result.violations.map(({ property, text }) => `${property}: ${text}`)).toEqual([
       'confirmed rings are durable: n2 forgot a ring',
     ]);

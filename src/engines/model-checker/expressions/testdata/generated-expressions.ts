@@ -62,8 +62,8 @@ function compoundExpressions(kind: Kind, scope: readonly string[], depth: number
         return { kind: 'quantified', at, quantifier, bindings, body: inner };
       });
     });
-  const member = (names: readonly string[]): fc.Arbitrary<Expression> =>
-    fc.tuple(of('node'), fc.constantFrom(...names), fc.boolean()).map(([node, called, isSafe]) => ({ kind: 'member', at, of: node, name: called, isSafe }));
+  const field = (names: readonly string[]): fc.Arbitrary<Expression> =>
+    fc.tuple(of('node'), fc.constantFrom(...names), fc.boolean()).map(([node, called, isSafe]) => ({ kind: 'field', at, of: node, name: called, isSafe }));
   const item: Lazy = () => fc.tuple(of('list'), of('number'), fc.boolean()).map(([list, index, isSafe]) => ({ kind: 'item', at, of: list, index, isSafe }));
   const conditional: Lazy = () => fc.tuple(of('boolean'), of(kind), of(kind)).map(([condition, then, other]) => ({ kind: 'if', at, condition, then, else: other }));
   const bound = `x${scope.length}`;
@@ -80,15 +80,15 @@ function compoundExpressions(kind: Kind, scope: readonly string[], depth: number
     case 'number':
       return [
         ...common, () => binary(['+', '-', '*', '/', '%'], 'number'), () => call(['len', 'sum', 'min', 'max'], 'list'), () => call(['abs'], 'number'), () => call(['len'], 'node'),
-        () => member(['term', 'commitIndex', 'trem']), () => quantified(['count'], 'boolean'), () => quantified(['sum', 'min', 'max'], 'number'),
+        () => field(['term', 'commitIndex', 'trem']), () => quantified(['count'], 'boolean'), () => quantified(['sum', 'min', 'max'], 'number'),
         () => of('number').map((operand) => ({ kind: 'unary', at, operator: '-', operand })),
         () => fc.tuple(fc.constantFrom('sum' as const, 'min' as const, 'max' as const), of('number'), of('number')).map(([called, a, b]) => ({ kind: 'call', at, function: called, arguments: [a, b] })),
       ];
     case 'string':
-      return [...common, () => member(['name', 'role', 'votedFor'])];
+      return [...common, () => field(['name', 'role', 'votedFor'])];
     case 'list':
       return [
-        ...common, () => member(['log']), () => call(['distinct'], 'list'), () => call(['keys', 'values'], 'node'), () => binary(['..'], 'number'), () => quantified(['filter'], 'boolean'),
+        ...common, () => field(['log']), () => call(['distinct'], 'list'), () => call(['keys', 'values'], 'node'), () => binary(['..'], 'number'), () => quantified(['filter'], 'boolean'),
         () => quantified(['map'], 'number'), () => fc.array(of('number'), { maxLength: 3 }).map((items) => ({ kind: 'list', at, items })),
         () => fc.tuple(of('list'), fc.option(of('number'), { nil: undefined }), fc.option(of('number'), { nil: undefined })).map(([list, from, to]) => ({ kind: 'slice', at, of: list, from, to })),
       ];

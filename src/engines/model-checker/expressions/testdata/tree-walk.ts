@@ -16,7 +16,7 @@ export function walk(expression: Expression, bound: Bindings): unknown {
       return present(bound[expression.name]);
     case 'list':
       return expression.items.map(value);
-    case 'member': {
+    case 'field': {
       const record = value(expression.of);
       if (expression.isSafe && record === null) return null;
       const found = asRecord(record)[expression.name];

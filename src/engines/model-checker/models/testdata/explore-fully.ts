@@ -4,25 +4,25 @@
  */
 import { stepBudget } from '../../../../kernel/budget.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
-import { Exploration, STANDARD_EXPLORATION } from '../../explore/exploration.ts';
+import { Exploration, DEFAULT_EXPLORATION } from '../../explore/exploration.ts';
 import type { TransitionSystem } from '../../transition-system.ts';
-import type { PlainFindings } from './plain-search.ts';
+import type { ReferenceFindings } from './reference-search.ts';
 
 const GENERATED_MAX = 100_000_000;
 
-export function exploreFully(system: TransitionSystem): PlainFindings {
+export function exploreFully(system: TransitionSystem): ReferenceFindings {
   return explore(system, true);
 }
 
 /** Stops at the first violation, if there is one. */
-export function exploreToViolation(system: TransitionSystem): PlainFindings {
+export function exploreToViolation(system: TransitionSystem): ReferenceFindings {
   return explore(system, false);
 }
 
-function explore(system: TransitionSystem, goesOnAfterViolation: boolean): PlainFindings {
-  const exploration = new Exploration(system, { ...STANDARD_EXPLORATION, goesOnAfterViolation });
+function explore(system: TransitionSystem, continueAfterViolation: boolean): ReferenceFindings {
+  const exploration = new Exploration(system, { ...DEFAULT_EXPLORATION, continueAfterViolation });
   invariant(exploration.run(stepBudget(GENERATED_MAX)), 'the state space must fit the test budget');
-  const { unique, generated, depth } = exploration.measures;
+  const { unique, generated, depth } = exploration.statistics;
   const violations = exploration.findings.map(({ property, actions }) => [property, actions.length - 1]);
   return {
     unique,

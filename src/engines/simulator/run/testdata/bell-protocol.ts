@@ -10,7 +10,7 @@ export interface BellConfig {
   readonly intervalMs: number;
   readonly wall?: boolean;
   /** Seeded bug: acknowledge a ring before it is durable. */
-  readonly hasty?: boolean;
+  readonly acksEarly?: boolean;
 }
 
 export interface BellState extends NodeState<BellConfig> {
@@ -50,7 +50,7 @@ const bell: Protocol<BellConfig, BellState, Message, number> = {
     const ack = { kind: 'send' as const, to: input.from, message: { kind: 'heard' as const, count } };
     if (count <= state.heard) return { state, outputs: [ack] };
     const persist = { kind: 'persist' as const, durable: count };
-    return { state: { ...state, self, heard: count }, outputs: config.hasty === true ? [ack, persist] : [persist, ack] };
+    return { state: { ...state, self, heard: count }, outputs: config.acksEarly === true ? [ack, persist] : [persist, ack] };
   },
   tear: (before, after, kept) => Math.floor((before ?? 0) + kept * (after - (before ?? 0))),
   properties: ({ nodes }) => [

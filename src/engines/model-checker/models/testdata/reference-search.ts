@@ -6,7 +6,7 @@ import { invariant } from '../../../../kernel/invariant.ts';
 import { Successors } from '../../successors.ts';
 import type { StateDescription, SystemProperty, TransitionSystem } from '../../transition-system.ts';
 
-export interface PlainFindings {
+export interface ReferenceFindings {
   readonly unique: number;
   readonly generated: number;
   /** Number of states on the longest shortest path, including the initial state. */
@@ -16,13 +16,13 @@ export interface PlainFindings {
   readonly reached: ReadonlySet<string>;
 }
 
-export interface PlainOptions {
+export interface ReferenceOptions {
   /** States with the same key are merged. Defaults to the full description. */
   readonly keyOf?: (state: StateDescription) => unknown;
   readonly stopsAtViolation?: boolean;
 }
 
-export function searchPlainly(system: TransitionSystem, options: PlainOptions = {}): PlainFindings {
+export function referenceSearch(system: TransitionSystem, options: ReferenceOptions = {}): ReferenceFindings {
   const { keyOf = (state) => state, stopsAtViolation = false } = options;
   const seen = new Set<string>();
   const violations: Record<string, number> = {};
@@ -35,7 +35,7 @@ export function searchPlainly(system: TransitionSystem, options: PlainOptions = 
     const newStates: Int32Array[] = [];
     for (const words of level) {
       if (system.isWithinBoundary?.(words, 0) === false) continue;
-      system.canonicalise?.(words, 0);
+      system.canonicalize?.(words, 0);
       const key = JSON.stringify(keyOf(system.describeState(words, 0)));
       if (seen.has(key)) continue;
       seen.add(key);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { exploreFully } from '../models/testdata/explore-fully.ts';
 import type { ActorModel, ActorStep, NetworkKind } from './actor-model.ts';
 import { actorSystem } from './actor-system.ts';
-import { searchActorsPlainly } from './testdata/plain-actor-search.ts';
+import { referenceActorSearch } from './testdata/reference-actor-search.ts';
 
 const NETWORKS: readonly NetworkKind[] = ['unordered_non_duplicating', 'unordered_duplicating', 'ordered'];
 
@@ -17,14 +17,16 @@ function sender(network: NetworkKind, sent: readonly string[], isLossy: boolean)
     names: ['sender', 'receiver'],
     network,
     isLossy,
-    dropsIdleDeliveries: true,
+    skipsIdleDeliveries: true,
     environment: null,
     start: (actor) => ({
       state: { received: [] },
       sends: actor === 0 ? sent.map((message) => ({ to: 1, message })) : [],
     }),
-    receive: (_, { received: got }, __, message) =>
-      message === 'ignored' || got.length > 2 ? undefined : { state: { received: [...got, message] }, sends: [] },
+    receive: (_, { received }, __, message) =>
+      message === 'ignored' || received.length > 2
+        ? undefined
+        : { state: { received: [...received, message] }, sends: [] },
     properties: [],
     describe: { state: (_, state) => state, message: (message) => message },
   };
@@ -36,24 +38,24 @@ describe('the reference search', () => {
     // Stateright v0.31.0, src/actor/model.rs, test no_op_depends_on_network: 2, 2 and 3 states. That test also ignores
     // redeliveries.
     const uniqueOn = (network: NetworkKind) =>
-      searchActorsPlainly(sender(network, ['ignored', 'interesting'], false)).unique;
+      referenceActorSearch(sender(network, ['ignored', 'interesting'], false)).unique;
     expect(uniqueOn('unordered_non_duplicating')).toBe(2);
     expect(uniqueOn('ordered')).toBe(3);
   });
 
   it('delivers in any order, or in FIFO order on an ordered network', () => {
     // Stateright v0.31.0, src/actor/model.rs, test handles_ordered_network_flag: 5 states of the receiver, and 3.
-    expect(searchActorsPlainly(sender('unordered_non_duplicating', ['2', '1'], false)).unique).toBe(5);
-    expect(searchActorsPlainly(sender('ordered', ['2', '1'], false)).unique).toBe(3);
+    expect(referenceActorSearch(sender('unordered_non_duplicating', ['2', '1'], false)).unique).toBe(5);
+    expect(referenceActorSearch(sender('ordered', ['2', '1'], false)).unique).toBe(3);
   });
 
   it('keeps duplicate messages in a multiset but merges them in a set', () => {
-    expect(searchActorsPlainly(sender('unordered_non_duplicating', ['1', '1'], true))).toMatchObject({
+    expect(referenceActorSearch(sender('unordered_non_duplicating', ['1', '1'], true))).toMatchObject({
       unique: 6,
       generated: 7,
       depth: 3,
     });
-    expect(searchActorsPlainly(sender('unordered_duplicating', ['1', '1'], true))).toMatchObject({
+    expect(referenceActorSearch(sender('unordered_duplicating', ['1', '1'], true))).toMatchObject({
       unique: 8,
       generated: 8,
       depth: 5,
@@ -65,7 +67,7 @@ describe('a model as a transition system', () => {
   it('matches the states, transitions and verdicts of the reference search on random models', () => {
     fc.assert(
       fc.property(arbitraryModel(), (model) => {
-        const reference = searchActorsPlainly(model);
+        const reference = referenceActorSearch(model);
         const explored = exploreFully(actorSystem(model));
         expect(explored).toMatchObject({
           unique: reference.unique,
@@ -111,7 +113,7 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
   const rule: fc.Arbitrary<Rule> = fc.record({
     state: fc.nat({ max: STATES - 1 }),
     sends,
-    told: fc.array(fc.constant(1), { maxLength: 1 }),
+    observations: fc.array(fc.constant(1), { maxLength: 1 }),
   });
   const table = (rules: number) =>
     fc.array(fc.option(rule, { nil: undefined, freq: 2 }), { minLength: rules, maxLength: rules });
@@ -119,7 +121,7 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
     .record({
       network: fc.constantFrom(...NETWORKS),
       isLossy: fc.boolean(),
-      dropsIdleDeliveries: fc.boolean(),
+      skipsIdleDeliveries: fc.boolean(),
       messagesPerLinkMax: fc.constantFrom(1, 2),
       starts: fc.array(sends, { minLength: ACTORS, maxLength: ACTORS }),
       receives: table(ACTORS * STATES * MESSAGES),
@@ -157,14 +159,14 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
           kind: 'always',
           name: 'counter below 3',
           statement: 'The counter stays below 3.',
-          looksAt: 'environment',
+          dependsOn: 'environment',
           holds: ({ environment }) => (environment < 3 ? undefined : `counter ${environment}`),
         },
         {
           kind: 'sometimes',
           name: 'some reach 2',
           statement: 'Some actor is in state 2 while a message is in flight.',
-          looksAt: 'network',
+          dependsOn: 'network',
           reached: (view) => view.states.includes(2) && view.inFlight().length > 0,
         },
       ],

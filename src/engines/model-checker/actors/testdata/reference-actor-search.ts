@@ -8,15 +8,15 @@
  */
 import type { ActorIndex, ActorModel, ActorProperty, ActorStep, ActorView, NetworkKind } from '../actor-model.ts';
 
-export interface PlainSearch {
+export interface ReferenceResult {
   readonly unique: number;
   readonly generated: number;
   /** Number of states on the longest shortest path. */
   readonly depth: number;
-  readonly properties: readonly PlainVerdict[];
+  readonly properties: readonly ReferenceVerdict[];
 }
 
-export interface PlainVerdict {
+export interface ReferenceVerdict {
   readonly name: string;
   /** Whether no violation was found; for `sometimes`, whether the property was reached. */
   readonly holds: boolean;
@@ -51,7 +51,7 @@ interface Visit {
   readonly states: number;
 }
 
-export function searchActorsPlainly<S, M, E, O, A>(typed: ActorModel<S, M, E, O, A>): PlainSearch {
+export function referenceActorSearch<S, M, E, O, A>(typed: ActorModel<S, M, E, O, A>): ReferenceResult {
   const model = typed as unknown as Model;
   const initial = initialState(model);
   const seen = new Map<string, Visit>([[stateKey(model, initial), { state: initial, states: 1 }]]);
@@ -102,7 +102,7 @@ function verdictOf(
   property: ActorProperty<unknown, unknown, unknown>,
   initial: State,
   decided: ReadonlyMap<string, number>,
-): PlainVerdict {
+): ReferenceVerdict {
   const { name, kind } = property;
   const states =
     kind === 'eventually' ? shortestEndWithout(model, (view) => property.holds(view), initial) : decided.get(name);
@@ -161,7 +161,7 @@ function deliveriesOf(model: Model, state: State, message: Message): readonly Su
   const { from, to } = message;
   if (model.isLinked?.(state.environment, from, to) === false) return [];
   const step = model.receive(to, state.states[to], from, message.message);
-  if (step === undefined && model.network !== 'ordered' && model.dropsIdleDeliveries) return [];
+  if (step === undefined && model.network !== 'ordered' && model.skipsIdleDeliveries) return [];
   const taken = model.network === 'unordered_duplicating' ? state : withoutMessage(state, message);
   const after = step === undefined ? taken : afterStep(model, taken, to, step);
   return after === undefined ? [] : [{ state: after, actor: to }];
