@@ -1,6 +1,4 @@
-/**
- * All protocols that can be run.
- */
+/** The catalog of runnable protocols. */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { abdRegisterDefinition } from './abd-register/abd-register-definition.ts';
 import { caspaxosDefinition } from './caspaxos/caspaxos-definition.ts';
@@ -47,7 +45,7 @@ export function protocolNamed(name: string): AnyDefinition {
   return PROTOCOLS.find((each) => each.name === name) ?? failUnknown(name);
 }
 
-/** The protocol that a card of the knowledge base describes, where it can be run. */
+/** Returns the runnable protocol for a knowledge base card, if there is one. */
 export function protocolOfCard(card: string): AnyDefinition | undefined {
   return PROTOCOLS.find((each) => each.card === card);
 }

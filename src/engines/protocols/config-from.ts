@@ -1,5 +1,5 @@
 /**
- * The config of a protocol from what a person writes: settings as text, those that are left out being standard.
+ * Builds a protocol config from user input. Settings are given as strings, and omitted settings take their defaults.
  */
 import type { Setup } from './definition.ts';
 import { readSettings, type Setting } from './settings.ts';
@@ -10,16 +10,16 @@ interface Configurable<Config> {
   configure(setup: Setup): Config;
 }
 
-export interface WrittenSetup {
+export interface SetupInput {
   readonly nodes: number;
   readonly settings?: Readonly<Record<string, string>>;
   readonly variant?: string | undefined;
 }
 
-/** Fails where a setting does not exist or is out of range, and where they cannot go together. */
+/** Fails if a setting is unknown, is out of range or conflicts with another setting. */
 export function configFrom<Config>(
   definition: Configurable<Config>,
-  { nodes, settings = {}, variant }: WrittenSetup,
+  { nodes, settings = {}, variant }: SetupInput,
 ): Config {
   const values = readSettings(definition.name, definition.settings, settings);
   return definition.configure({ nodes, settings: values, ...(variant === undefined ? {} : { variant }) });

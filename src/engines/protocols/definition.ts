@@ -1,5 +1,5 @@
 /**
- * How a protocol presents itself to those who run it: sizes, settings, known-bad variants, workload, closed forms.
+ * The metadata that drivers need to run a protocol: cluster sizes, settings, seeded bugs, workload and message counts.
  */
 import type { Prng } from '../../kernel/prng.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
@@ -13,129 +13,130 @@ export interface ProtocolDefinition<Config, State extends NodeState<Config>, Mes
   /** kebab-case: `raft`, `two-phase-commit`. */
   readonly name: string;
   readonly title: string;
-  /** One sentence: what it is, and the paper. */
+  /** A one-sentence summary that cites the paper. */
   readonly description: string;
-  /** Id of its card in the knowledge base. */
+  /** ID of the protocol's card in the knowledge base. */
   readonly card?: string;
   readonly nodes: { readonly min: number; readonly max: number; readonly standard: number };
   readonly settings: readonly Setting[];
-  /** Known mistakes: each is a variant that tools and tests can ask for. */
+  /** Seeded bugs that tools and tests can select as variants. */
   readonly variants: readonly Mistake<Config>[];
-  /** How far a check of every schedule goes unless the caller sets the bounds; absent where a few seconds need none. */
-  readonly firstBounds?: FirstBounds;
-  /** Bounds within which every schedule of an ordinary day can be explored, in about a second. */
+  /** Default model checking bounds. Absent if the check takes only a few seconds without them. */
+  readonly firstBounds?: DefaultBounds;
+  /** Bounds under which all schedules of normal operation can be explored in about a second. */
   readonly smallCluster?: SmallCluster;
-  /** Absent where the protocol does not keep copies of data by itself. */
+  /** Absent if the protocol does not replicate data itself. */
   readonly design?: ReplicaDesign;
   readonly protocol: Protocol<Config, State, Message, Durable>;
-  /** Builds the config, or fails where `nodes` and the settings cannot go together. */
+  /** Builds the config. Fails if `nodes` and the settings conflict. */
   configure(setup: Setup): Config;
-  /**
-   * Names of all nodes, in order of their index; may be more than `setup.nodes` where there are coordinators or stores.
-   */
+  /** Node names in index order. Coordinators and stores can make the list longer than `setup.nodes`. */
   nodeNames(config: Config): readonly string[];
-  /** The nodes that clients ask. */
+  /** Rules for routing client requests to nodes. */
   readonly clients: ClientRules<Config>;
   readonly workload: Workload<Config>;
   /** The model that the client history is checked against under this config. */
-  history(config: Config): HistoryPromise;
+  history(config: Config): HistoryModel;
   /**
-   * Where all nodes are interchangeable under this config: which members of states, messages and durable states name
-   * nodes.
+   * Lists the fields of states, messages and durable states that hold node indices, for symmetry reduction. Undefined
+   * unless all nodes are interchangeable under this config.
    */
   nodeMembers?(config: Config): NodeMembers | undefined;
-  /**
-   * Messages per operation in the failure-free case, self-messages and requests not counted; with the formula in words.
-   */
+  /** Messages per operation in the failure-free case, excluding self-messages and client requests. */
   messagesPerOperation?(config: Config): ClosedForm;
 }
 
-/** Measured: with them a check of three nodes and one write explores at most some 25,000 states. */
-interface FirstBounds {
+/** Chosen by measurement so that a check of three nodes and one write explores at most about 25,000 states. */
+interface DefaultBounds {
   readonly timeouts: number;
-  /** Absent: any message may be late. */
+  /** If absent, any message may be delayed. */
   readonly lateSteps?: number;
 }
 
-/** Few nodes, few operations, a crash and some timeouts: most mistakes show up in clusters that small. */
+/** A few nodes and operations, a crash and some timeouts. Most bugs show up in clusters this small. */
 export interface SmallCluster {
   readonly nodes: number;
   readonly bounds: Omit<ClusterBounds, 'messagesPerLinkMax' | 'attemptsMax'> & { readonly timeoutsMax: number };
   readonly crashes: number;
-  /** By client. */
+  /** Indexed by client. */
   readonly operations: readonly (readonly Command[])[];
 }
 
-/** Members by what they hold, wherever they stand in a protocol's data. */
+/** Names of fields that hold node indices, at any depth of a protocol's data. */
 export interface NodeMembers {
-  /** A node, or null. */
+  /** Fields that hold a node index or null. */
   readonly node: readonly string[];
-  /** A set of nodes as a sorted list. */
+  /** Fields that hold a set of nodes as a sorted list. */
   readonly nodes: readonly string[];
-  /** A list with one item for each node. */
+  /** Fields that hold a list indexed by node. */
   readonly byNode: readonly string[];
 }
 
 export interface Setup {
   readonly nodes: number;
   readonly settings: SettingValues;
-  /** Name of a known-bad variant; undefined for the correct protocol. */
+  /** Name of a seeded bug; undefined for the correct protocol. */
   readonly variant?: string;
 }
 
 export interface ClientRules<Config> {
-  /** Nodes that take requests. */
+  /** Nodes that accept client requests. */
   contacts(config: Config): readonly NodeIndex[];
   /**
-   * `leader`: stay with whoever answered, follow redirects. `any`: a contact drawn for each operation. `own`: client i
-   * asks contact i mod n.
+   * `leader`: keep using the node that last responded, and follow redirects. `any`: pick a random contact for each
+   * operation. `own`: client i always uses contact i mod n.
    */
   readonly choice: 'leader' | 'any' | 'own';
-  /** Equal answers from distinct nodes that the client waits for; 1 where absent. */
+  /** Number of matching responses from distinct nodes that the client waits for. Defaults to 1. */
   answersNeeded?(config: Config): number;
   /** The client sends every request to all contacts (BFT-SMaRt). */
   readonly asksAll?: boolean;
-  /** The client sends a repeated request to all contacts (PBFT). */
+  /** The client sends retries to all contacts (PBFT). */
   readonly repeatsToAll?: boolean;
 }
 
 interface WorkloadOptions {
   readonly keys: number;
-  /** Part of the operations that read, in [0, 1]. */
+  /** Fraction of operations that are reads, in [0, 1]. */
   readonly readFraction: number;
   /** Zipf exponent of the keys; 0 is uniform. */
   readonly zipf: number;
 }
 
 export interface Workload<Config> {
-  /** The command of operation `sequence` (from 1, unique in the run: values that equal it are unique). */
-  command(draw: Draw, sequence: number, options: WorkloadOptions, config: Config): Command;
-  /** Whether the command changes something: availability counts these. */
+  /**
+   * Generates the command for operation `sequence`, which starts at 1 and is unique in the run, so it can serve as a
+   * unique value.
+   */
+  command(rng: Draw, sequence: number, options: WorkloadOptions, config: Config): Command;
+  /** Whether the command modifies state. Availability is measured on these commands. */
   isWrite(command: Command): boolean;
 }
 
-/** Random draws for a workload. `key` follows the key distribution. */
+/** The random source of a workload. `key` samples the key distribution. */
 export interface Draw extends Pick<Prng, 'nextInt' | 'nextFloat'> {
   key(): number;
 }
 
-/** `linearizable`: reads and writes of each key as one register. `none`: the protocol's own properties say all. */
-type HistoryPromise = 'linearizable' | 'none';
+/**
+ * `linearizable`: each key behaves as a linearizable register. `none`: only the protocol's own properties are checked.
+ */
+type HistoryModel = 'linearizable' | 'none';
 
 export interface ClosedForm {
   readonly count: number;
-  /** `2(n - 1)`. */
+  /** For example `2(n - 1)`. */
   readonly formula: string;
 }
 
-/** A definition whose types nobody needs to know. */
+/** A definition with its type parameters erased. */
 export type AnyDefinition = ProtocolDefinition<unknown, NodeState<unknown>, unknown, unknown>;
 
-/** Reads and writes of keys with unique values: what every register-like store is asked. */
+/** The workload of register-like stores: reads, and writes of unique values. */
 export const registerWorkload: Workload<unknown> = {
-  command: (draw, sequence, { readFraction }) => {
-    const isRead = draw.nextFloat() < readFraction;
-    return isRead ? { kind: 'read', key: draw.key() } : { kind: 'write', key: draw.key(), value: sequence };
+  command: (rng, sequence, { readFraction }) => {
+    const isRead = rng.nextFloat() < readFraction;
+    return isRead ? { kind: 'read', key: rng.key() } : { kind: 'write', key: rng.key(), value: sequence };
   },
   isWrite: ({ kind }) => kind !== 'read',
 };

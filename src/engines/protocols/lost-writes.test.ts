@@ -12,8 +12,7 @@ const acknowledged = [1, 2, 3].map(
 );
 
 /**
- * Of three acknowledged writes, how many are lost in a moment; states are as they start but for what is given of the
- * first nodes.
+ * Counts how many of the three acknowledged writes are lost. `changes` overrides the initial states of the first nodes.
  */
 function countLost(protocol: string, changes: readonly object[]): number | undefined {
   const definition = protocolNamed(protocol);
@@ -26,24 +25,24 @@ function countLost(protocol: string, changes: readonly object[]): number | undef
     return { ...state, ...changes[node] };
   });
   const view = { states, up: states.map(() => true), answered: acknowledged };
-  const counting = definition.protocol.properties(config).filter((each) => each.kind === 'always' && each.countLost);
-  expect(counting.map(({ name }) => name)).toEqual([expect.stringMatching(/^no acknowledged (write|record) is lost$/)]);
-  return counting.map((each) => (each.kind === 'always' ? each.countLost?.(view) : undefined))[0];
+  const counters = definition.protocol.properties(config).filter((each) => each.kind === 'always' && each.countLost);
+  expect(counters.map(({ name }) => name)).toEqual([expect.stringMatching(/^no acknowledged (write|record) is lost$/)]);
+  return counters.map((each) => (each.kind === 'always' ? each.countLost?.(view) : undefined))[0];
 }
 
-const kept = (...numbers: number[]) => numbers.map((number) => ({ client: 0, number, epoch: 1, value: number }));
+const entries = (...numbers: number[]) => numbers.map((number) => ({ client: 0, number, epoch: 1, value: number }));
 
 test.each(['primary-backup', 'isr-log'])(
-  '%s has lost what its leader lacks, or, without one, what nobody has',
+  '%s counts writes missing from the leader, or from all nodes if there is no leader',
   (name) => {
-    const follower = { lead: null, log: kept(1, 2) };
-    expect(countLost(name, [follower, { lead: {}, epoch: 2, joined: 2, log: kept(1) }])).toBe(2);
-    expect(countLost(name, [follower, { lead: {}, epoch: 2, joined: 2, log: kept(1, 2, 3) }])).toBe(0);
-    expect(countLost(name, [follower, { log: kept(1) }])).toBe(1);
+    const follower = { lead: null, log: entries(1, 2) };
+    expect(countLost(name, [follower, { lead: {}, epoch: 2, joined: 2, log: entries(1) }])).toBe(2);
+    expect(countLost(name, [follower, { lead: {}, epoch: 2, joined: 2, log: entries(1, 2, 3) }])).toBe(0);
+    expect(countLost(name, [follower, { log: entries(1) }])).toBe(1);
   },
 );
 
-test('Raft has lost what its latest leader has neither in its log nor in its snapshot', () => {
+test('Raft counts writes missing from both the log and the snapshot of the latest leader', () => {
   const request = (number: number) => ({ client: 0, number, command: { kind: 'write', key: 0, value: number } });
   const logOf = (sessions: object[], ...numbers: number[]) => ({
     snapshotIndex: 0,
@@ -57,6 +56,8 @@ test('Raft has lost what its latest leader has neither in its log nor in its sna
   expect(countLost('raft', [follower, { role: 'leader', term: 1, log: logOf([], 1) }])).toBe(1);
 });
 
-test('a chain has lost what one of its servers lacks', () => {
-  expect(countLost('chain-replication', [{ hist: kept(1, 2, 3) }, { hist: kept(1, 2) }, { hist: kept(1, 2) }])).toBe(1);
+test('chain replication counts writes missing from any server', () => {
+  expect(
+    countLost('chain-replication', [{ hist: entries(1, 2, 3) }, { hist: entries(1, 2) }, { hist: entries(1, 2) }]),
+  ).toBe(1);
 });

@@ -1,19 +1,17 @@
-/**
- * How many acknowledged writes a cluster has lost: whoever is to have them all does not. O(writes).
- */
+/** Counts acknowledged writes that are missing from a log that should contain all of them. O(writes). */
 import type { Answered } from './property.ts';
 
-/** A request as logs keep it. */
-interface Kept {
+/** Identifies a request in a log. */
+interface RequestId {
   readonly client: number;
   readonly number: number;
 }
 
-export function countMissing(acknowledged: readonly Answered[], kept: readonly Kept[]): number {
-  const held = new Set(kept.map(nameOf));
-  return acknowledged.filter(({ request }) => !held.has(nameOf(request))).length;
+export function countMissing(acknowledged: readonly Answered[], log: readonly RequestId[]): number {
+  const logged = new Set(log.map(keyOf));
+  return acknowledged.filter(({ request }) => !logged.has(keyOf(request))).length;
 }
 
-function nameOf({ client, number }: Kept): string {
+function keyOf({ client, number }: RequestId): string {
   return `${client}/${number}`;
 }

@@ -1,24 +1,23 @@
 /**
- * Properties state themselves twice: without memory, for whoever looks at single moments and steps, and as monitors of
- * whole runs. The two are compared here for all protocols and all their known mistakes, and those without memory are
- * shown what they must complain about.
+ * Properties have two forms: stateless checks of a single state or step, and monitors of a whole run. These tests
+ * compare the two forms for all protocols and seeded bugs, and feed the stateless checks states that must violate them.
  */
 import { describe, expect, test } from 'vitest';
 import { PROTOCOLS, protocolNamed } from './catalogue.ts';
 import type { AnyDefinition } from './definition.ts';
-import type { AlwaysProperty, Answered, Complaint } from './property.ts';
+import type { AlwaysProperty, Answered, ViolationMessage } from './property.ts';
 import type { NodeState } from './protocol.ts';
 import { standardSettings } from './settings.ts';
 import { runRandomSchedule } from './testdata/random-schedule.ts';
 
-/** What cannot be stated without remembering the run, and why. */
-const REMEMBERED: Readonly<Record<string, string>> = {
-  'raft: stable leader': 'speaks of who heard whom when a leader was deposed',
-  'paxos: validity': 'a proposer that restarts forgets what it was asked to propose',
+/** Properties that depend on the history of the run, with the reason. */
+const MONITOR_ONLY: Readonly<Record<string, string>> = {
+  'raft: stable leader': 'depends on which nodes could reach the leader when it was deposed',
+  'paxos: validity': 'a proposer forgets its proposal when it restarts',
   'fab-paxos: validity': 'as in Paxos',
-  'dynamo: quorum reads see acknowledged writes': 'speaks of what was acknowledged before a read began',
-  'dynamo: monotonic reads': 'speaks of what was read before a read began',
-  'lease-lock: tokens grow': 'speaks of what was accepted before a lease was asked for',
+  'dynamo: quorum reads see acknowledged writes': 'depends on the writes acknowledged before a read began',
+  'dynamo: monotonic reads': 'depends on the values read before a read began',
+  'lease-lock: tokens grow': 'depends on the tokens accepted before a lease was requested',
 };
 
 type State = NodeState<unknown>;
@@ -33,18 +32,18 @@ function alwaysOf(definition: AnyDefinition, config: unknown): readonly Always[]
   return definition.protocol.properties(config).filter((each): each is Always => each.kind === 'always');
 }
 
-test('every property can be judged without memory, save those that are listed', () => {
-  const remembered = PROTOCOLS.flatMap((definition) => {
+test('every property has a stateless check, except the listed ones', () => {
+  const monitorOnly = PROTOCOLS.flatMap((definition) => {
     const variants = [undefined, ...definition.variants.map(({ name }) => name)];
     return variants
       .flatMap((variant) => alwaysOf(definition, configOf(definition, variant)))
       .filter((each) => each.holds === undefined && each.step === undefined)
       .map(({ name }) => `${definition.name}: ${name}`);
   });
-  expect([...new Set(remembered)].sort()).toEqual(Object.keys(REMEMBERED).sort());
+  expect([...new Set(monitorOnly)].sort()).toEqual(Object.keys(MONITOR_ONLY).sort());
 });
 
-describe('what is found without memory, a monitor finds too', () => {
+describe('monitors find every violation that the stateless checks find', () => {
   const cases = PROTOCOLS.flatMap((definition) =>
     definition.variants.map(({ name }) => ({ protocol: definition.name, definition, variant: name })),
   );
@@ -67,7 +66,7 @@ describe('what is found without memory, a monitor finds too', () => {
     ['paxos', 'disjoint-quorums', 'at most one value chosen', 0],
     ['multi-paxos', 'disjoint-quorums', 'at most one value chosen per slot', 0],
     ['multi-paxos', 'paxos-stale-promise-counted', 'at most one value chosen per slot', 43],
-  ])('and the mistakes are found: %s with %s', (protocol, variant, property, seed) => {
+  ])('both forms find the seeded bug: %s with %s', (protocol, variant, property, seed) => {
     const definition = protocolNamed(protocol);
     const config = configOf(definition, variant);
     const { byHolds, byMonitors } = runRandomSchedule({ definition, config, seed, steps: 300 });
@@ -76,7 +75,7 @@ describe('what is found without memory, a monitor finds too', () => {
   });
 });
 
-/** A protocol's states, as they start but for what is changed. */
+/** Returns the initial states of a protocol with `changes` applied. */
 function statesOf(protocol: string, changes: readonly object[], setup: { readonly [name: string]: boolean } = {}) {
   const definition = protocolNamed(protocol);
   const { nodes, settings } = definition;
@@ -88,33 +87,33 @@ function statesOf(protocol: string, changes: readonly object[], setup: { readonl
     const { state } = definition.protocol.initial(config, node, undefined, 0);
     return { ...state, ...changes[node] };
   });
-  const propertyNamed = (name: string): Always =>
+  const getProperty = (name: string): Always =>
     alwaysOf(definition, config).find((each) => each.name === name) as Always;
-  return { states, propertyNamed };
+  return { states, getProperty };
 }
 
-function judgeMoment(
+function checkState(
   protocol: string,
   property: string,
   changes: readonly object[],
   answered: readonly Answered[] = [],
-): Complaint {
-  const { states, propertyNamed } = statesOf(protocol, changes);
-  return propertyNamed(property).holds?.({ states, up: states.map(() => true), answered });
+): ViolationMessage {
+  const { states, getProperty } = statesOf(protocol, changes);
+  return getProperty(property).holds?.({ states, up: states.map(() => true), answered });
 }
 
-/** The step of node 0, or of `node`, from one state to another; in words by both `step` and the monitor. */
-function judgeStep(
+/** Runs the property's `step` check on a transition of `node` (default 0). */
+function checkStep(
   protocol: string,
   property: string,
   [before, after]: readonly [object, object],
   { node = 0, ...setup }: { readonly node?: number; readonly [name: string]: boolean | number | undefined } = {},
-): Complaint {
-  const at = (change: object): object[] => Array.from({ length: node + 1 }, () => change);
+): ViolationMessage {
+  const repeat = (change: object): object[] => Array.from({ length: node + 1 }, () => change);
   const flags = setup as { readonly [name: string]: boolean };
-  const { states: from, propertyNamed } = statesOf(protocol, at(before), flags);
-  const { states: to } = statesOf(protocol, at(after), flags);
-  return propertyNamed(property).step?.(node, from[node] as State, to[node] as State);
+  const { states: from, getProperty } = statesOf(protocol, repeat(before), flags);
+  const { states: to } = statesOf(protocol, repeat(after), flags);
+  return getProperty(property).step?.(node, from[node] as State, to[node] as State);
 }
 
 describe('Raft', () => {
@@ -152,53 +151,58 @@ describe('Raft', () => {
       'n1, leader of term 2, replaced its entry 1',
     ],
     ['compacts', { term: 2, log: log(entry(1, 1)) }, { term: 2, log: compacted() }, undefined],
-    ['leads another term', { term: 2, log: log(entry(1, 1)) }, { term: 3, log: log() }, undefined],
-  ])('a leader that %s', (_, before, after, complaint) => {
+    ['moves to another term', { term: 2, log: log(entry(1, 1)) }, { term: 3, log: log() }, undefined],
+  ])('leader append-only, when the leader %s', (_, before, after, violation) => {
     const leaders = [
       { role: 'leader', ...before },
       { role: 'leader', ...after },
     ] as const;
-    expect(judgeStep('raft', 'leader append-only', leaders)).toBe(complaint);
+    expect(checkStep('raft', 'leader append-only', leaders)).toBe(violation);
   });
 
   test.each<[string, object, object, string | undefined]>([
     [
-      'lacks an entry',
+      'lacks the entry',
       { term: 1, commitIndex: 1, log: log(entry(1, 1)) },
       { term: 2, log: log() },
-      'n2 leads term 2 with nothing at 1, where n1 had committed an entry of term 1 in term 1',
+      'n2 leads term 2 with nothing at index 1, but n1 had committed an entry of term 1 in term 1',
     ],
     [
-      'has another',
+      'has a different entry',
       { term: 1, commitIndex: 1, log: log(entry(1, 1)) },
       { term: 2, log: log(entry(2, 2)) },
-      'n2 leads term 2 with an entry of term 2 at 1, where n1 had committed an entry of term 1 in term 1',
+      'n2 leads term 2 with an entry of term 2 at index 1, but n1 had committed an entry of term 1 in term 1',
     ],
-    ['has it', { term: 1, commitIndex: 1, log: log(entry(1, 1)) }, { term: 2, log: log(entry(1, 1)) }, undefined],
     [
-      'has it in a snapshot',
+      'has the entry',
+      { term: 1, commitIndex: 1, log: log(entry(1, 1)) },
+      { term: 2, log: log(entry(1, 1)) },
+      undefined,
+    ],
+    [
+      'has the entry in a snapshot',
       { term: 1, commitIndex: 1, log: log(entry(1, 1)) },
       { term: 2, log: compacted() },
       undefined,
     ],
     [
-      'may be older than the commitment',
+      'may have been elected before the commit',
       { term: 2, commitIndex: 1, log: log(entry(1, 1)) },
       { term: 2, log: log() },
       undefined,
     ],
-  ])('a leader that %s where another server has committed', (_, server, leader, complaint) => {
-    expect(judgeMoment('raft', 'leader completeness', [server, { role: 'leader', ...leader }])).toBe(complaint);
+  ])('leader completeness for a committed entry, when the leader %s', (_, server, leader, violation) => {
+    expect(checkState('raft', 'leader completeness', [server, { role: 'leader', ...leader }])).toBe(violation);
   });
 
   test.each<[string, object, object, boolean]>([
-    ['lacks it', { term: 2 }, { log: log() }, true],
-    ['has it', { term: 2 }, { log: log(entry(1, 1)) }, false],
-    ['has it in a snapshot', { term: 2 }, { log: compacted({ number: 1, response: { status: 'ok' } }) }, false],
-    ['is not the latest', { term: 3 }, { log: log() }, false],
-  ])('a leader that %s where a write was acknowledged', (_, server, leader, isLost) => {
+    ['lacks the write', { term: 2 }, { log: log() }, true],
+    ['has the write', { term: 2 }, { log: log(entry(1, 1)) }, false],
+    ['has the write in a snapshot', { term: 2 }, { log: compacted({ number: 1, response: { status: 'ok' } }) }, false],
+    ['is stale', { term: 3 }, { log: log() }, false],
+  ])('durability of an acknowledged write, when the leader %s', (_, server, leader, isLost) => {
     const changes = [server, { role: 'leader', term: 2, ...leader }];
-    expect(judgeMoment('raft', 'no acknowledged write is lost', changes, [write]) !== undefined).toBe(isLost);
+    expect(checkState('raft', 'no acknowledged write is lost', changes, [write]) !== undefined).toBe(isLost);
   });
 });
 
@@ -206,36 +210,44 @@ describe('Paxos', () => {
   const accepted = (value: number, ballot: number) => ({ accepted: value, acceptedBallot: ballot });
 
   test.each<[string, object[], boolean]>([
-    ['nothing', [], false],
-    ['one value by a quorum, and an older one by a node', [accepted(1, 1), accepted(2, 5), accepted(2, 5)], false],
-    ['one value learned, another by a node', [{ learned: 1 }, accepted(2, 5)], false],
-    ['one value learned, another by a quorum', [{ learned: 1 }, accepted(2, 5), accepted(2, 5)], true],
-    ['one value learned, another by as many in two ballots', [{ learned: 1 }, accepted(2, 5), accepted(2, 6)], false],
-  ])('%s', (_, states, isBroken) => {
-    expect(judgeMoment('paxos', 'at most one value chosen', states) !== undefined).toBe(isBroken);
+    ['no value accepted', [], false],
+    [
+      'one value accepted by a quorum and an older one by a single node',
+      [accepted(1, 1), accepted(2, 5), accepted(2, 5)],
+      false,
+    ],
+    ['one value learned and another accepted by a single node', [{ learned: 1 }, accepted(2, 5)], false],
+    ['one value learned and another accepted by a quorum', [{ learned: 1 }, accepted(2, 5), accepted(2, 5)], true],
+    [
+      'one value learned and another accepted by a majority across two ballots',
+      [{ learned: 1 }, accepted(2, 5), accepted(2, 6)],
+      false,
+    ],
+  ])('%s', (_, states, isViolated) => {
+    expect(checkState('paxos', 'at most one value chosen', states) !== undefined).toBe(isViolated);
   });
 
   test.each<[string, object[], boolean]>(
     [
-      ['one value applied, another by a node', [1, 2], false],
-      ['one value applied, another by a quorum', [1, 2, 2], true],
-      ['one value applied, the same by a quorum', [1, 1, 1], false],
-    ].map(([what, numbers, isBroken]) => [
-      what as string,
+      ['one value applied and another accepted by a single node', [1, 2], false],
+      ['one value applied and another accepted by a quorum', [1, 2, 2], true],
+      ['one value applied and also accepted by a quorum', [1, 1, 1], false],
+    ].map(([title, numbers, isViolated]) => [
+      title as string,
       (numbers as number[]).map((number, node) => ({
         log: [{ ballot: number, client: 0, number, command: { kind: 'write', key: 0, value: number } }],
         commit: node === 0 ? 1 : 0,
       })),
-      isBroken as boolean,
+      isViolated as boolean,
     ]),
-  )('of a slot: %s', (_, states, isBroken) => {
-    expect(judgeMoment('multi-paxos', 'at most one value chosen per slot', states) !== undefined).toBe(isBroken);
+  )('in one slot: %s', (_, states, isViolated) => {
+    expect(checkState('multi-paxos', 'at most one value chosen per slot', states) !== undefined).toBe(isViolated);
   });
 
-  test.each(['paxos', 'multi-paxos'])('a promise of %s that shrinks', (protocol) => {
+  test.each(['paxos', 'multi-paxos'])('%s reports a promised ballot that decreases', (protocol) => {
     const step = [{ promised: 6 }, { promised: 5 }] as const;
-    expect(judgeStep(protocol, 'promises are kept', step)).toContain('n1 had promised');
-    expect(judgeStep(protocol, 'promises are kept', [step[1], step[0]])).toBeUndefined();
+    expect(checkStep(protocol, 'promises are kept', step)).toContain('n1 had promised');
+    expect(checkStep(protocol, 'promises are kept', [step[1], step[0]])).toBeUndefined();
   });
 });
 
@@ -243,100 +255,105 @@ describe('Viewstamped Replication', () => {
   const operation = (number: number) => ({ client: 0, number, command: { kind: 'write', key: 0, value: number } });
 
   test.each<[string, object, object, boolean]>([
-    ['lacks it as primary of a later view', { view: 0, commit: 1, log: [operation(1)] }, { view: 1, log: [] }, true],
+    ['the primary of a later view lacks it', { view: 0, commit: 1, log: [operation(1)] }, { view: 1, log: [] }, true],
     [
-      'has another as primary of a later view',
+      'the primary of a later view has a different operation',
       { view: 0, commit: 1, log: [operation(1)] },
       { view: 1, log: [operation(2)] },
       true,
     ],
     [
-      'has it as primary of a later view',
+      'the primary of a later view has it',
       { view: 0, commit: 1, log: [operation(1)] },
       { view: 1, log: [operation(1)] },
       false,
     ],
-    ['lacks it in the same view', { view: 1, commit: 1, log: [operation(1)] }, { view: 1, log: [] }, false],
-    ['commits another', { view: 1, commit: 1, log: [operation(1)] }, { view: 1, commit: 1, log: [operation(2)] }, true],
-  ])('a replica that %s where another has committed', (_, committed, other, isBroken) => {
+    ['a replica in the same view lacks it', { view: 1, commit: 1, log: [operation(1)] }, { view: 1, log: [] }, false],
+    [
+      'another replica commits a different operation',
+      { view: 1, commit: 1, log: [operation(1)] },
+      { view: 1, commit: 1, log: [operation(2)] },
+      true,
+    ],
+  ])('an operation is committed and %s', (_, committed, other, isViolated) => {
     const changes = [
       { status: 'normal', ...committed },
       { status: 'normal', ...other },
     ];
-    expect(judgeMoment('viewstamped-replication', 'committed operations survive', changes) !== undefined).toBe(
-      isBroken,
+    expect(checkState('viewstamped-replication', 'committed operations survive', changes) !== undefined).toBe(
+      isViolated,
     );
   });
 
-  test('numbers that shrink', () => {
-    const judge = (before: object, after: object) =>
-      judgeStep('viewstamped-replication', 'numbers only grow', [before, after]);
-    expect(judge({ view: 2 }, { view: 1 })).toBe('n1 went from view 2 back to 1');
-    expect(judge({ view: 2, commit: 0 }, { view: 3, commit: 1, log: [operation(1)] })).toBeUndefined();
+  test('reports a view number that decreases', () => {
+    const check = (before: object, after: object) =>
+      checkStep('viewstamped-replication', 'numbers only grow', [before, after]);
+    expect(check({ view: 2 }, { view: 1 })).toBe('n1 went from view 2 back to 1');
+    expect(check({ view: 2, commit: 0 }, { view: 3, commit: 1, log: [operation(1)] })).toBeUndefined();
   });
 });
 
-test('a server of ABD whose tag shrinks', () => {
+test('ABD reports a server whose tag decreases', () => {
   const registers = (time: number) => ({ registers: [{ time, client: 0, number: 1, value: time }] });
-  expect(judgeStep('abd-register', 'tags never decrease', [registers(2), registers(1)])).toContain(
+  expect(checkStep('abd-register', 'tags never decrease', [registers(2), registers(1)])).toContain(
     'n1 held key 0 as 2',
   );
-  expect(judgeStep('abd-register', 'tags never decrease', [registers(1), registers(2)])).toBeUndefined();
+  expect(checkStep('abd-register', 'tags never decrease', [registers(1), registers(2)])).toBeUndefined();
 });
 
-test('a replica of Dynamo that holds again what its tombstone had replaced', () => {
+test('Dynamo reports a replica that resurrects a deleted value', () => {
   const version = (number: number, value: number | null) => ({
     store: [[{ client: 0, number, value, context: number > 1 ? [number - 1] : [], stampMs: number, node: 0 }]],
   });
-  const judge = (before: object, after: object) => judgeStep('dynamo', 'a deleted key stays deleted', [before, after]);
-  expect(judge(version(2, null), version(1, 7))).toContain('n1 deleted key 0 and holds');
-  expect(judge(version(2, null), version(3, 7))).toBeUndefined();
-  expect(judge(version(1, 7), version(2, null))).toBeUndefined();
+  const check = (before: object, after: object) => checkStep('dynamo', 'a deleted key stays deleted', [before, after]);
+  expect(check(version(2, null), version(1, 7))).toContain('n1 deleted key 0 and holds');
+  expect(check(version(2, null), version(3, 7))).toBeUndefined();
+  expect(check(version(1, 7), version(2, null))).toBeUndefined();
 });
 
-test('a process that reverses its decision', () => {
+test('two-phase commit reports a process that reverses its decision', () => {
   const decided = (phase: string) => ({
     role: 'participant',
     transactions: [{ id: { client: 0, number: 1, epoch: 0 }, noVoter: 0, phase, rounds: 0 }],
   });
-  const judge = (before: string, after: string) =>
-    judgeStep('two-phase-commit', 'AC2 no reversal', [decided(before), decided(after)]);
-  expect(judge('committed', 'aborted')).toContain('has aborted T0.1, which it had committed');
-  expect(judge('prepared', 'aborted')).toBeUndefined();
-  expect(judge('committed', 'committed')).toBeUndefined();
+  const check = (before: string, after: string) =>
+    checkStep('two-phase-commit', 'AC2 no reversal', [decided(before), decided(after)]);
+  expect(check('committed', 'aborted')).toContain('has aborted T0.1, which it had committed');
+  expect(check('prepared', 'aborted')).toBeUndefined();
+  expect(check('committed', 'committed')).toBeUndefined();
 });
 
-describe('the resource of a lock', () => {
+describe('the resource protected by a lock', () => {
   const node = statesOf('lease-lock', []).states.findIndex(
     (state) => protocolNamed('lease-lock').protocol.describe.role(state) === 'resource',
   );
   const last = (worker: number, attempt: number, token: number) => ({
     last: { lease: { worker, incarnation: 0, attempt }, token, value: token },
   });
-  const judge = (before: object, after: object, fenced: boolean) =>
-    judgeStep('lease-lock', 'mutual exclusion at the resource', [before, after], { node, fencing: fenced });
+  const check = (before: object, after: object, fenced: boolean) =>
+    checkStep('lease-lock', 'mutual exclusion at the resource', [before, after], { node, fencing: fenced });
 
-  test('accepts a smaller token', () => {
-    expect(judge(last(node + 1, 1, 5), last(node + 2, 1, 3), true)).toContain('the resource accepts 3 of');
-    expect(judge(last(node + 1, 1, 3), last(node + 2, 1, 5), true)).toBeUndefined();
+  test('must not accept a smaller token', () => {
+    expect(check(last(node + 1, 1, 5), last(node + 2, 1, 3), true)).toContain('the resource accepts 3 from');
+    expect(check(last(node + 1, 1, 3), last(node + 2, 1, 5), true)).toBeUndefined();
   });
 
-  test('accepts an older lease of the same worker, where there are no tokens', () => {
-    expect(judge(last(node + 1, 2, 0), last(node + 1, 1, 0), false)).toContain('who got the lock later');
-    expect(judge(last(node + 1, 2, 0), last(node + 2, 1, 0), false)).toBeUndefined();
+  test('must not accept an older lease of the same worker when fencing is off', () => {
+    expect(check(last(node + 1, 2, 0), last(node + 1, 1, 0), false)).toContain('acquired the lock later');
+    expect(check(last(node + 1, 2, 0), last(node + 2, 1, 0), false)).toBeUndefined();
   });
 
-  test('has not accepted what a client was told', () => {
-    const answer: Answered = {
+  test('must have accepted every acknowledged write', () => {
+    const exchange: Answered = {
       request: { client: 0, number: 2, command: { kind: 'lock_and_write' } },
       response: { status: 'ok' },
       node: node + 1,
     };
-    const judgeDone = (number: number) => {
+    const checkDone = (number: number) => {
       const changes = [...Array.from({ length: node }, () => ({})), { done: [{ client: 0, number }] }];
-      return judgeMoment('lease-lock', 'acknowledged writes took effect', changes, [answer]);
+      return checkState('lease-lock', 'acknowledged writes took effect', changes, [exchange]);
     };
-    expect(judgeDone(1)).toBe('client 0 was told that request 2 is done, which the resource has not accepted');
-    expect(judgeDone(2)).toBeUndefined();
+    expect(checkDone(1)).toBe('request 2 of client 0 was acknowledged, but the resource has not accepted it');
+    expect(checkDone(2)).toBeUndefined();
   });
 });

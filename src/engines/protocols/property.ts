@@ -1,142 +1,145 @@
 /**
- * Properties: what must always be true, what must come true, and what must be possible.
+ * Properties of a protocol: safety (`always`), liveness (`eventually`) and reachability (`sometimes`).
  *
- * `always` is judged on every step. A property states itself twice where that pays: `holds` looks at one moment alone,
- * or `step` at one change of one node, and can be used by any driver; `monitor` watches the changes as they come,
- * remembers, and may therefore see more (a leader of a term that is gone) and costs less. A complaint of `holds` or
- * `step` is a violation whatever happened before; a test compares them with the monitor.
+ * `always` is checked after every step, and can have two forms. The stateless form works with any driver: `holds`
+ * checks one cluster state, and `step` checks one transition of one node. A `monitor` observes changes incrementally
+ * and keeps history, so it is cheaper and can detect more (such as a second leader of a past term). A violation of
+ * `holds` or `step` is valid regardless of history; a test compares both forms.
  *
- * `sometimes` guards against vacuous runs: a property over leaders proves nothing where no leader was ever elected.
- * `eventually` is judged when the faults are over, the network is whole and the cluster was given time to settle.
+ * `sometimes` guards against vacuous runs: a property about leaders proves nothing if no leader was ever elected.
+ * `eventually` is checked after the faults have ended, the network has healed and the cluster has had time to settle.
  */
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { Request, Response } from './request.ts';
 
-/** One moment of a cluster. */
+/** A snapshot of the cluster. */
 export interface ClusterView<State> {
-  /** States by node; a node that is down keeps the one it had. */
+  /** States indexed by node. A crashed node keeps its last state. */
   readonly states: readonly State[];
-  /** Whether the node runs. */
+  /** Whether each node is running. */
   readonly up: readonly boolean[];
-  /** What clients were told, in order; `redirect`s are not kept. */
+  /** Completed client requests in response order, excluding redirects. */
   readonly answered: readonly Answered[];
 }
 
 export interface Answered {
   readonly request: Request;
   readonly response: Response;
-  /** The node that answered. */
+  /** The node that responded. */
   readonly node: NodeIndex;
 }
 
-interface PropertyText {
-  /** The paper's name: `election safety`. */
+interface PropertyInfo {
+  /** The name used in the paper, e.g. `election safety`. */
   readonly name: string;
-  /** One sentence that says what it demands. */
+  /** The requirement, in one sentence. */
   readonly statement: string;
-  /** Id of its paper in the bibliography, where there is one. */
+  /** ID of the source paper in the bibliography, if any. */
   readonly source?: string;
 }
 
-/** A check tells undefined when all is well, else in words which values broke the property. */
-export type Complaint = string | undefined;
+/** The result of a check: undefined if the property holds, otherwise a message that names the offending values. */
+export type ViolationMessage = string | undefined;
 
 export interface Monitor<State> {
   /**
-   * Which changes of a running node it looks at: all, unless it says so. Monitors with the same function are asked
-   * once.
+   * Filters the state changes of a running node that reach `changed`; by default all do. A filter shared by several
+   * monitors is evaluated once.
    */
   concerns?(this: void, before: State, after: State): boolean;
-  /** A node's state changed. `before` is undefined when the node has just (re)started. */
-  changed?(node: NodeIndex, before: State | undefined, after: State, view: ClusterView<State>): Complaint;
-  /** A node answered a client. */
-  answered?(answer: Answered, view: ClusterView<State>): Complaint;
+  /** Called when a node's state changes. `before` is undefined if the node has just started or restarted. */
+  changed?(node: NodeIndex, before: State | undefined, after: State, view: ClusterView<State>): ViolationMessage;
+  /** Called when a node responds to a client. */
+  answered?(completed: Answered, view: ClusterView<State>): ViolationMessage;
 }
 
-/** Judges a change of one node's state while it runs, by the two states alone; a start is no change. */
-type StepCheck<State> = (node: NodeIndex, before: State, after: State) => Complaint;
+/** Checks one transition of a running node, using only the two states. Not called when a node starts. */
+type StepCheck<State> = (node: NodeIndex, before: State, after: State) => ViolationMessage;
 
-export interface AlwaysProperty<State> extends PropertyText {
+export interface AlwaysProperty<State> extends PropertyInfo {
   readonly kind: 'always';
-  holds?(view: ClusterView<State>): Complaint;
-  /** For what a single moment does not show, and yet needs no memory. */
-  step?(node: NodeIndex, before: State, after: State): Complaint;
-  /** A fresh monitor for one run. */
+  holds?(view: ClusterView<State>): ViolationMessage;
+  /** For properties of a single transition, which need two states but no history. */
+  step?(node: NodeIndex, before: State, after: State): ViolationMessage;
+  /** Creates a monitor for one run. */
   monitor?(): Monitor<State>;
-  /** Of a property about acknowledged writes: how many of them are lost at this moment. */
+  /** For durability properties: the number of acknowledged writes that are lost in this state. */
   countLost?(this: void, view: ClusterView<State>): number;
 }
 
-interface SometimesProperty<State> extends PropertyText {
+interface SometimesProperty<State> extends PropertyInfo {
   readonly kind: 'sometimes';
-  /** Whether the moment is an example. */
+  /** Whether this cluster state is a witness for the property. */
   reached(view: ClusterView<State>): boolean;
 }
 
-export interface EventuallyProperty<State> extends PropertyText {
+export interface EventuallyProperty<State> extends PropertyInfo {
   readonly kind: 'eventually';
-  /** Whether more has failed than the protocol is made for: then nothing need come true any more, progress included. */
+  /** Whether the failures exceed the protocol's fault tolerance. If so, no liveness is required, not even progress. */
   excuses?(view: ClusterView<State>): boolean;
-  /** Undefined once it has come true. */
-  holds(view: ClusterView<State>): Complaint;
+  /** Returns undefined once the property is satisfied. */
+  holds(view: ClusterView<State>): ViolationMessage;
 }
 
 export type Property<State> = AlwaysProperty<State> | SometimesProperty<State> | EventuallyProperty<State>;
 
-/** A property that is judged on single steps, for drivers that watch changes and for those that look at steps. */
-export function judgedOnSteps<State>(
+/** Builds both the `step` check and the monitor of a property from one transition check. */
+export function checkedOnSteps<State>(
   step: StepCheck<State>,
-  concerns?: Monitor<State>['concerns'],
+  isRelevant?: Monitor<State>['concerns'],
 ): Pick<AlwaysProperty<State>, 'step' | 'monitor'> {
   const monitor: Monitor<State> = {
-    ...(concerns === undefined ? {} : { concerns }),
+    ...(isRelevant === undefined ? {} : { concerns: isRelevant }),
     changed: (node, before, after) => (before === undefined ? undefined : step(node, before, after)),
   };
   return { step, monitor: () => monitor };
 }
 
-type Judged<State> = Pick<AlwaysProperty<State>, 'holds' | 'monitor'>;
+type Checks<State> = Pick<AlwaysProperty<State>, 'holds' | 'monitor'>;
 
 /**
- * A property that is stated once, for changes as they come. It judges a single moment too: as if all nodes had just
- * started, one after the other. The node with most of what `most` counts comes first, so that complaints set the others
- * against it.
+ * Builds both the monitor and the `holds` check of a property from one state change handler. `holds` replays a cluster
+ * state as if the nodes had started one by one. The node with the highest `rank` goes first, so that violation messages
+ * compare the other nodes with it.
  */
-export function judgedOnChanges<State extends { readonly self: NodeIndex }>(
-  begin: () => NonNullable<Monitor<State>['changed']>,
-  most?: (state: State) => number,
-): Judged<State> {
+export function checkedOnChanges<State extends { readonly self: NodeIndex }>(
+  createHandler: () => NonNullable<Monitor<State>['changed']>,
+  rank?: (state: State) => number,
+): Checks<State> {
   return {
     holds: (view) => {
-      const changed = begin();
-      const states = most === undefined ? view.states : withMostFirst(view.states, most);
-      return firstComplaint(states, (state) => changed(state.self, undefined, state, view));
+      const changed = createHandler();
+      const states = rank === undefined ? view.states : withHighestFirst(view.states, rank);
+      return firstViolation(states, (state) => changed(state.self, undefined, state, view));
     },
-    monitor: () => ({ changed: begin() }),
+    monitor: () => ({ changed: createHandler() }),
   };
 }
 
-function withMostFirst<State>(states: readonly State[], most: (state: State) => number): readonly State[] {
-  const first = states.reduce((best, state) => (most(state) > most(best) ? state : best));
+function withHighestFirst<State>(states: readonly State[], rank: (state: State) => number): readonly State[] {
+  const first = states.reduce((best, state) => (rank(state) > rank(best) ? state : best));
   return [first, ...states.filter((state) => state !== first)];
 }
 
-/** A property that is stated once, for answers as they are given; it judges all those of a moment in their order. */
-export function judgedOnAnswers<State>(begin: () => NonNullable<Monitor<State>['answered']>): Judged<State> {
+/**
+ * Builds both the monitor and the `holds` check of a property from one response handler. `holds` replays all responses
+ * in order.
+ */
+export function checkedOnResponses<State>(createHandler: () => NonNullable<Monitor<State>['answered']>): Checks<State> {
   return {
     holds: (view) => {
-      const answered = begin();
-      return firstComplaint(view.answered, (answer) => answered(answer, view));
+      const onResponse = createHandler();
+      return firstViolation(view.answered, (completed) => onResponse(completed, view));
     },
-    monitor: () => ({ answered: begin() }),
+    monitor: () => ({ answered: createHandler() }),
   };
 }
 
-/** `epochLed`: the term, view or epoch that a node leads; undefined where it leads none. */
+/** `epochLed` returns the term, view or epoch that a node leads, or undefined if the node is not a leader. */
 export function oneLeaderPerEpoch<State extends { readonly self: NodeIndex }>(
   epochLed: (state: State) => number | undefined,
-): Judged<State> {
-  return judgedOnChanges(() => {
+): Checks<State> {
+  return checkedOnChanges(() => {
     const leaders = new Map<number, NodeIndex>();
     return (node, before, after) => {
       const epoch = epochLed(after);
@@ -148,10 +151,10 @@ export function oneLeaderPerEpoch<State extends { readonly self: NodeIndex }>(
   });
 }
 
-export function firstComplaint<Item>(items: Iterable<Item>, judge: (item: Item) => Complaint): Complaint {
+export function firstViolation<Item>(items: Iterable<Item>, check: (item: Item) => ViolationMessage): ViolationMessage {
   for (const item of items) {
-    const complaint = judge(item);
-    if (complaint !== undefined) return complaint;
+    const violation = check(item);
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }

@@ -1,18 +1,18 @@
 /**
- * The contract of a protocol: a pure step function over plain data, driven by the simulator (one schedule, by seed and
- * virtual time) and by the model checker (every schedule within bounds). Neither knows what is inside a state.
+ * The protocol interface: a pure step function over plain data. Two drivers run it: the simulator (one schedule,
+ * determined by a seed and virtual time) and the model checker (every schedule within bounds). States are opaque to
+ * both.
  *
- * A protocol sees no clock, no randomness, no network and no disk. Time reaches it as timers that fire, and as the
- * local clock reading that comes with a request; randomness as a timer's range, or as the answer to a `choose`.
+ * A protocol has no access to a clock, randomness, the network or the disk. It observes time through timers and through
+ * the local clock reading attached to a request, and randomness through timer ranges and `choose` outputs.
  *
- * What a driver promises, in the order of a step's outputs:
- * - A node's outputs leave in order. What stands behind a `persist` leaves when that write has reached the disk, so a
- *   reply placed behind it is never seen before what it rests on is durable. What stands before it leaves at once.
- * - A message to the node itself never touches the network: it is handed over as the next input once it may leave. That
- *   is how a node waits for its own disk: it sends to all others, persists, then sends to itself.
- * - Setting a timer that is armed arms it anew. A crash forgets the state, the timers and the outputs that have not
- *   left.
- * - Requests reach a node at least once; a client repeats a request under the same number.
+ * A driver guarantees the following:
+ * - A node's outputs take effect in order. Outputs before a `persist` take effect immediately. Outputs after it wait
+ * for the disk write, so a reply is never visible before the state that it depends on is durable.
+ * - A self-message bypasses the network and becomes the node's next input once it is released. A node uses this to wait
+ * for its own disk: it sends to its peers, persists, then sends to itself.
+ * - Setting an armed timer resets it. A crash discards the state, the timers and all pending outputs.
+ * - Requests are delivered at least once. A client retries a request with the same number.
  */
 
 import type { Milliseconds, NodeIndex } from '../../kernel/units.ts';
@@ -24,15 +24,16 @@ export type { Command, Request, Response, ResponseValue } from './request.ts';
 export type Input<Message> =
   | { readonly kind: 'message'; readonly from: NodeIndex; readonly message: Message }
   | { readonly kind: 'timer'; readonly timer: string }
-  /** `clockMs` is the node's own clock on arrival: what stamps last-writer-wins values and lease grants. */
+  /** `clockMs` is the node's local clock on arrival, used to timestamp last-writer-wins values and lease grants. */
   | { readonly kind: 'request'; readonly request: Request; readonly clockMs: Milliseconds }
-  /** The answer to an output `choose` of the same name: 0 to options - 1. */
+  /** The result of the `choose` output with the same name, from 0 to options - 1. */
   | { readonly kind: 'choice'; readonly name: string; readonly chosen: number };
 
 export type Output<Message, Durable> =
   | { readonly kind: 'send'; readonly to: NodeIndex; readonly message: Message }
   /**
-   * The driver draws the duration from the range, by the node's own clock rate. A `wall` timer also feels clock jumps.
+   * The driver samples the duration from the range and scales it by the node's clock rate. Clock jumps affect only
+   * `wall` timers.
    */
   | {
       readonly kind: 'set_timer';
@@ -42,7 +43,7 @@ export type Output<Message, Durable> =
       readonly wall?: boolean;
     }
   | { readonly kind: 'cancel_timer'; readonly timer: string }
-  /** The whole durable state; it replaces the one before. */
+  /** Replaces the entire durable state. */
   | { readonly kind: 'persist'; readonly durable: Durable }
   | { readonly kind: 'respond'; readonly client: number; readonly number: number; readonly response: Response }
   | { readonly kind: 'choose'; readonly name: string; readonly options: number };
@@ -52,20 +53,20 @@ export interface Step<State, Message, Durable> {
   readonly outputs: readonly Output<Message, Durable>[];
 }
 
-/** For steps without outputs, so that none allocates its own. */
+/** Shared by all steps without outputs, to avoid allocations. */
 export const NO_OUTPUTS: readonly never[] = [];
 
 /**
- * A protocol. States, messages and durable states are plain readonly JSON data: no Map, Set, Date or function, members
- * always written in the same order, absent members left out, or null where they come and go. A state holds its `config`
- * by reference; no other part of it repeats what the config says.
+ * A protocol. States, messages and durable states are plain readonly JSON data (no Map, Set, Date or function). Fields
+ * are always written in the same order. An unused field is omitted, or null if it is only sometimes set. A state holds
+ * its `config` by reference and does not duplicate config values.
  */
 export interface Protocol<Config, State extends NodeState<Config>, Message, Durable> {
   /** Names of all timers that a node may arm. */
   readonly timers: readonly string[];
   /**
-   * A node starts or restarts. `durable` is what its disk holds: undefined at the first start, and after the disk was
-   * lost. `incarnation` counts the starts of this node from 0.
+   * Starts or restarts a node. `durable` is the disk content, which is undefined on the first start and after disk
+   * loss. `incarnation` counts the node's starts from 0.
    */
   initial(
     config: Config,
@@ -73,11 +74,11 @@ export interface Protocol<Config, State extends NodeState<Config>, Message, Dura
     durable: Durable | undefined,
     incarnation: number,
   ): Step<State, Message, Durable>;
-  /** One input, to the end. The same state object without outputs means that nothing happened. */
+  /** Handles one input to completion. Returning the same state object and no outputs means a no-op. */
   step(state: State, input: Input<Message>): Step<State, Message, Durable>;
   /**
-   * What the disk holds when a crash tears the write of `after` over `before`; `kept` in [0, 1) is the part that
-   * arrived. Without it a torn write is as if not begun.
+   * Returns the disk content after a crash tears the write of `after` over `before`. `kept` in [0, 1) is the fraction
+   * that was persisted. Without this method, a torn write is lost entirely.
    */
   tear?(before: Durable | undefined, after: Durable, kept: number): Durable | undefined;
   /** The properties that the protocol claims under this config. */
@@ -85,23 +86,21 @@ export interface Protocol<Config, State extends NodeState<Config>, Message, Dura
   readonly describe: Descriptions<State, Message>;
 }
 
-/** What every state holds. */
+/** The fields common to all node states. */
 export interface NodeState<Config> {
   readonly config: Config;
   readonly self: NodeIndex;
 }
 
-/** How people see states and messages; never used to decide anything inside the protocol. */
+/** Human-readable descriptions of states and messages. Protocol logic never depends on them. */
 export interface Descriptions<State, Message> {
-  /** One word: `leader`, `follower`, `primary`, `prepared`. Lanes in diagrams are coloured by it. */
+  /** One word, such as `leader`, `follower`, `primary` or `prepared`. Determines the lane color in diagrams. */
   role(state: State): string;
-  /** Term, view, ballot or epoch, where there is one. */
+  /** The term, view, ballot or epoch, if the protocol has one. */
   term?(state: State): number;
-  /** What bounds on terms count, where terms themselves do not count from 1: the round of a ballot. */
+  /** The value that term bounds apply to if terms are not consecutive from 1, such as the round of a ballot. */
   round?(state: State): number;
-  /**
-   * Whether this node takes writes now, in protocols that have such a node: failover and leaderless time rest on it.
-   */
+  /** Whether this node currently accepts writes as the leader. Used to measure failover time and leaderless time. */
   leads?(state: State): boolean;
   /** One line: `term 3, voted for n1, log 1:1 2:3, committed 1`. */
   state(state: State): string;
@@ -111,5 +110,5 @@ export interface Descriptions<State, Message> {
   messageBytes?(message: Message, payloadBytes: number): number;
 }
 
-/** A protocol whose types nobody needs to know: what drivers and catalogues hold. */
+/** A protocol with its type parameters erased, as stored by drivers and catalogs. */
 export type AnyProtocol = Protocol<unknown, NodeState<unknown>, unknown, unknown>;

@@ -1,7 +1,7 @@
 /**
- * A cluster in which nothing happens by itself: whoever holds it says which message arrives, which timer fires, who
- * crashes. Disks are instant. It is what golden transcripts, unit tests and the analysis of given states run a protocol
- * in; the order of messages is that of their sending, and each link can be cut.
+ * A manually driven cluster: the caller decides which message is delivered, which timer fires and which node crashes.
+ * Disk writes are instantaneous, messages are queued in send order, and the network can be partitioned. Used by golden
+ * transcripts, unit tests and the analysis of user-supplied states.
  */
 import { invariant } from '../../kernel/invariant.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
@@ -14,7 +14,7 @@ export interface InFlight<Message> {
   readonly message: Message;
 }
 
-/** Told of everything that happens, in order. */
+/** The events reported to `onEvent`, in order of occurrence. */
 export type ScriptedEvent<State, Message> =
   | { readonly kind: 'started'; readonly node: NodeIndex; readonly state: State; readonly incarnation: number }
   | { readonly kind: 'input'; readonly node: NodeIndex; readonly input: Input<Message> }
@@ -26,10 +26,10 @@ interface ScriptedClusterOptions<Config, State extends NodeState<Config>, Messag
   readonly protocol: Protocol<Config, State, Message, Durable>;
   readonly config: Config;
   readonly nodeCount: number;
-  /** States to begin with instead of first starts. */
+  /** Initial steps that replace `protocol.initial` on each node's first start. */
   readonly given?: readonly Step<State, Message, Durable>[];
   readonly onEvent?: (event: ScriptedEvent<State, Message>) => void;
-  /** Answers a `choose`; 0 unless given. */
+  /** Resolves a `choose` output. Defaults to option 0. */
   readonly choose?: (name: string, options: number) => number;
 }
 
@@ -47,8 +47,8 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
   private readonly options: ScriptedClusterOptions<Config, State, Message, Durable>;
   private readonly disks: (Durable | undefined)[] = [];
   private readonly incarnations: number[];
-  /** What a node gives itself: messages to itself and answers to what it chooses. */
-  private readonly own: Input<Message>[] = [];
+  /** Inputs that a node generated for itself: self-messages and results of `choose`. */
+  private readonly selfInputs: Input<Message>[] = [];
   private readonly requests = new Map<string, Command>();
   private groups: readonly (readonly NodeIndex[])[] = [];
   private clockMs = 0;
@@ -62,32 +62,34 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
     for (const node of nodes) this.start(node);
   }
 
-  /** Delivers the oldest message from `from` to `to`; `skip` passes over that many. False when there is none. */
+  /**
+   * Delivers the oldest message from `from` to `to`, after skipping `skip` messages. Returns false if there is none.
+   */
   deliver(from: NodeIndex, to: NodeIndex, skip = 0): boolean {
     const taken = this.take(from, to, skip);
-    if (taken !== undefined) this.give(to, { kind: 'message', from, message: taken.message });
+    if (taken !== undefined) this.handleInput(to, { kind: 'message', from, message: taken.message });
     return taken !== undefined;
   }
 
-  /** A message arrives that is taken from nowhere: a duplicate, or one that whoever holds the cluster kept. */
+  /** Delivers a message that is not in flight, such as a duplicate or a message that the caller held back. */
   hand(from: NodeIndex, to: NodeIndex, message: Message): void {
-    this.give(to, { kind: 'message', from, message });
+    this.handleInput(to, { kind: 'message', from, message });
   }
 
-  /** Takes the oldest message off the link without delivering it. */
+  /** Drops the oldest message on the link. */
   drop(from: NodeIndex, to: NodeIndex, skip = 0): boolean {
     const taken = this.take(from, to, skip);
-    if (taken !== undefined) this.tell({ kind: 'dropped', ...taken });
+    if (taken !== undefined) this.emit({ kind: 'dropped', ...taken });
     return taken !== undefined;
   }
 
-  /** Delivers oldest first until nothing is in flight, at most `limit` messages; returns how many. */
+  /** Delivers up to `limit` messages, oldest first, until none is in flight. Returns the number delivered. */
   settle(limit = SETTLE_LIMIT): number {
     let delivered = 0;
     while (delivered < limit) {
       const next = this.inFlight.shift();
       if (next === undefined) break;
-      this.give(next.to, { kind: 'message', from: next.from, message: next.message });
+      this.handleInput(next.to, { kind: 'message', from: next.from, message: next.message });
       delivered += 1;
     }
     return delivered;
@@ -96,15 +98,15 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
   fire(node: NodeIndex, timer: string): void {
     invariant(this.timers[node]?.has(timer) === true, `the timer ${timer} of node ${node} is armed`);
     this.timers[node]?.delete(timer);
-    this.give(node, { kind: 'timer', timer });
+    this.handleInput(node, { kind: 'timer', timer });
   }
 
   request(node: NodeIndex, client: number, number: number, command: Command): void {
     this.requests.set(`${client}/${number}`, command);
-    this.give(node, { kind: 'request', request: { client, number, command }, clockMs: this.clockMs });
+    this.handleInput(node, { kind: 'request', request: { client, number, command }, clockMs: this.clockMs });
   }
 
-  /** `clockMs` of later requests. */
+  /** Sets the `clockMs` of subsequent requests. */
   setClock(clockMs: number): void {
     this.clockMs = clockMs;
   }
@@ -120,8 +122,7 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
   }
 
   /**
-   * Cuts both directions between nodes of different groups; nodes in no group keep their links. What is sent there is
-   * dropped.
+   * Drops messages sent between nodes of different groups, in both directions. Nodes in no group keep all their links.
    */
   partition(...groups: readonly (readonly NodeIndex[])[]): void {
     this.groups = groups;
@@ -132,47 +133,47 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
   }
 
   private start(node: NodeIndex): void {
-    const { protocol, config, given } = this.options;
+    const { protocol, config, given: initialSteps } = this.options;
     const incarnation = (this.incarnations[node] ?? -1) + 1;
     this.incarnations[node] = incarnation;
-    const first = incarnation === 0 ? given?.[node] : undefined;
+    const first = incarnation === 0 ? initialSteps?.[node] : undefined;
     const { state, outputs } = first ?? protocol.initial(config, node, this.disks[node], incarnation);
     this.up[node] = true;
     this.states[node] = state;
     this.timers[node]?.clear();
-    this.tell({ kind: 'started', node, state, incarnation });
-    this.carryOut(node, outputs);
-    this.giveOwn(node);
+    this.emit({ kind: 'started', node, state, incarnation });
+    this.applyOutputs(node, outputs);
+    this.drainSelfInputs(node);
   }
 
-  private give(node: NodeIndex, input: Input<Message>): void {
+  private handleInput(node: NodeIndex, input: Input<Message>): void {
     this.step(node, input);
-    this.giveOwn(node);
+    this.drainSelfInputs(node);
   }
 
-  /** A node handles what it sends itself before anything else that may reach it, in order. */
-  private giveOwn(node: NodeIndex): void {
-    for (let next = this.own.shift(); next !== undefined; next = this.own.shift()) this.step(node, next);
+  /** A node handles its own inputs in order, before any external input. */
+  private drainSelfInputs(node: NodeIndex): void {
+    for (let next = this.selfInputs.shift(); next !== undefined; next = this.selfInputs.shift()) this.step(node, next);
   }
 
   private step(node: NodeIndex, input: Input<Message>): void {
     const before = this.states[node];
     if (before === undefined || this.up[node] !== true) return;
-    this.tell({ kind: 'input', node, input });
+    this.emit({ kind: 'input', node, input });
     const { state: after, outputs } = this.options.protocol.step(before, input);
     this.states[node] = after;
-    if (after !== before) this.tell({ kind: 'state', node, before, after });
-    this.carryOut(node, outputs);
+    if (after !== before) this.emit({ kind: 'state', node, before, after });
+    this.applyOutputs(node, outputs);
   }
 
-  private carryOut(node: NodeIndex, outputs: readonly Output<Message, Durable>[]): void {
-    for (const output of outputs) this.carryOutOne(node, output);
+  private applyOutputs(node: NodeIndex, outputs: readonly Output<Message, Durable>[]): void {
+    for (const output of outputs) this.applyOutput(node, output);
   }
 
-  private carryOutOne(node: NodeIndex, output: Output<Message, Durable>): void {
+  private applyOutput(node: NodeIndex, output: Output<Message, Durable>): void {
     switch (output.kind) {
       case 'send':
-        if (output.to === node) this.own.push({ kind: 'message', from: node, message: output.message });
+        if (output.to === node) this.selfInputs.push({ kind: 'message', from: node, message: output.message });
         else this.send(node, output.to, output.message);
         break;
       case 'set_timer':
@@ -185,7 +186,7 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
         this.disks[node] = output.durable;
         break;
       case 'choose':
-        this.own.push({ kind: 'choice', name: output.name, chosen: this.choose(output) });
+        this.selfInputs.push({ kind: 'choice', name: output.name, chosen: this.choose(output) });
         break;
       case 'respond':
         this.respond(node, output);
@@ -197,31 +198,31 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
   }
 
   private send(from: NodeIndex, to: NodeIndex, message: Message): void {
-    const kind = this.isCut(from, to) ? 'dropped' : 'sent';
+    const kind = this.isPartitioned(from, to) ? 'dropped' : 'sent';
     if (kind === 'sent') this.inFlight.push({ from, to, message });
-    this.tell({ kind, from, to, message });
+    this.emit({ kind, from, to, message });
   }
 
   private respond(node: NodeIndex, output: Output<Message, Durable> & { readonly kind: 'respond' }): void {
     const { client, number, response } = output;
     const command = this.requests.get(`${client}/${number}`) ?? { kind: 'unknown' };
-    const answer = { request: { client, number, command }, response, node };
-    if (response.status !== 'redirect') this.answered.push(answer);
-    this.tell({ kind: 'answered', ...answer });
+    const completed = { request: { client, number, command }, response, node };
+    if (response.status !== 'redirect') this.answered.push(completed);
+    this.emit({ kind: 'answered', ...completed });
   }
 
-  private isCut(from: NodeIndex, to: NodeIndex): boolean {
+  private isPartitioned(from: NodeIndex, to: NodeIndex): boolean {
     const groupOf = (node: NodeIndex): number => this.groups.findIndex((group) => group.includes(node));
     return groupOf(from) !== groupOf(to) && groupOf(from) !== -1 && groupOf(to) !== -1;
   }
 
   private take(from: NodeIndex, to: NodeIndex, skip: number): InFlight<Message> | undefined {
-    let left = skip;
-    const index = this.inFlight.findIndex((each) => each.from === from && each.to === to && left-- === 0);
+    let remaining = skip;
+    const index = this.inFlight.findIndex((each) => each.from === from && each.to === to && remaining-- === 0);
     return index === -1 ? undefined : this.inFlight.splice(index, 1)[0];
   }
 
-  private tell(event: ScriptedEvent<State, Message>): void {
+  private emit(event: ScriptedEvent<State, Message>): void {
     this.options.onEvent?.(event);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Vector clocks: for each of those who count, how much of it is known (Parker et al., 1983; Mattern, 1989). Absent
- * entries are zero.
+ * Vector clocks: the number of events seen from each participant (Parker et al., 1983; Mattern, 1989). Missing entries
+ * are zero.
  */
 import { withItem } from './kit/lists.ts';
 
@@ -8,7 +8,7 @@ export type Clock = readonly number[];
 
 export const NO_CLOCK: Clock = [];
 
-/** The larger entry of each; `mine` itself when it holds all of `theirs`. */
+/** Returns the entrywise maximum, or `mine` itself if it already dominates `theirs`. */
 export function joinClocks(mine: Clock, theirs: Clock): Clock {
   if (holdsClock(mine, theirs)) return mine;
   return Array.from({ length: Math.max(mine.length, theirs.length) }, (_, index) =>
@@ -16,13 +16,13 @@ export function joinClocks(mine: Clock, theirs: Clock): Clock {
   );
 }
 
-/** Whether each entry of `theirs` is in `mine`, or a larger one. */
+/** Whether every entry of `mine` is at least the corresponding entry of `theirs`. */
 export function holdsClock(mine: Clock, theirs: Clock): boolean {
   for (let index = 0; index < theirs.length; index++) if ((theirs[index] ?? 0) > (mine[index] ?? 0)) return false;
   return true;
 }
 
-/** The clock with one entry set. */
+/** Returns a copy of the clock with one entry replaced. */
 export function withEntry(clock: Clock, index: number, count: number): Clock {
   return withItem(clock, index, count, 0);
 }

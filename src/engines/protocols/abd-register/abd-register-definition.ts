@@ -1,22 +1,22 @@
 /**
- * ABD as others run it: sizes, settings, known mistakes.
+ * The ABD protocol definition: cluster sizes, settings and seeded bugs.
  */
 import { registerWorkload } from '../definition.ts';
-import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
+import { defineProtocol, nodeRange, numberedNames } from '../kit/define-protocol.ts';
 import { valuesOf } from '../settings.ts';
 import { abdRegister } from './abd-register.ts';
 import { type AbdConfig, type AbdDurable, type AbdMessage, type AbdState, SETTINGS } from './abd-register-state.ts';
-import { abdRegisterMistakes } from './mistakes.ts';
+import { abdRegisterBugs } from './seeded-bugs.ts';
 
 export const abdRegisterDefinition = defineProtocol<AbdConfig, AbdState, AbdMessage, AbdDurable>({
   name: 'abd-register',
   title: 'ABD atomic register',
   description:
-    'Linearizable reads and writes by two majority phases, without consensus (Attiya, Bar-Noy, Dolev, JACM 1995; multi-writer: Lynch, Shvartsman, FTCS 1997).',
+    'Linearizable reads and writes in two majority phases, without consensus (Attiya, Bar-Noy, Dolev, JACM 1995; multi-writer: Lynch, Shvartsman, FTCS 1997).',
   card: 'abd-register',
   nodes: { min: 1, max: 25, standard: 3 },
   settings: Object.values(SETTINGS),
-  variants: abdRegisterMistakes,
+  variants: abdRegisterBugs,
   protocol: abdRegister,
   configure: ({ nodes, settings }) => ({
     servers: nodes,
@@ -24,9 +24,9 @@ export const abdRegisterDefinition = defineProtocol<AbdConfig, AbdState, AbdMess
     writesBack: true,
     ...valuesOf(SETTINGS, settings),
   }),
-  nodeNames: ({ servers, gateways }) => [...numbered(servers), ...numbered(gateways, 'g')],
+  nodeNames: ({ servers, gateways }) => [...numberedNames(servers), ...numberedNames(gateways, 'g')],
   clients: {
-    contacts: ({ servers, gateways }) => firstNodes(gateways, servers),
+    contacts: ({ servers, gateways }) => nodeRange(gateways, servers),
     choice: 'own',
   },
   workload: registerWorkload,

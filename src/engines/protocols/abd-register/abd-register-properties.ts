@@ -1,9 +1,9 @@
 /**
- * What ABD claims, over tags. That the registers are atomic is judged by the client history (linearizability); these
- * properties are the steps of its proof, and break earlier and nearer to the cause.
+ * Properties of ABD tags. Atomicity itself is checked on the client history (linearizability). These properties are the
+ * lemmas of its proof, so they fail earlier and closer to the cause.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { type Complaint, firstComplaint, judgedOnChanges, judgedOnSteps, type Property } from '../property.ts';
+import { checkedOnChanges, checkedOnSteps, firstViolation, type Property, type ViolationMessage } from '../property.ts';
 import {
   type AbdConfig,
   type AbdState,
@@ -22,39 +22,39 @@ export function abdProperties(config: AbdConfig): readonly Property<AbdState>[] 
     {
       kind: 'always',
       name: 'unique tags',
-      statement: 'No two servers hold different values under one tag of a key.',
+      statement: 'No two servers store different values with the same tag for a key.',
       source: SOURCE,
       holds: ({ states }) =>
-        firstComplaint(states, (state) => tagShared(state.self, NONE, registersOf(state), states, state.self)),
+        firstViolation(states, (state) => checkUniqueTags(state.self, NONE, registersOf(state), states, state.self)),
       monitor: () => ({
         changed: (node, before, after, { states }) =>
           after.role === 'server'
-            ? tagShared(node, registersOf(before), after.registers, states, config.servers)
+            ? checkUniqueTags(node, registersOf(before), after.registers, states, config.servers)
             : undefined,
       }),
     },
     {
       kind: 'always',
       name: 'tags never decrease',
-      statement: 'While a server runs, its tag of a key never becomes smaller.',
+      statement: "A running server's tag for a key never decreases.",
       source: SOURCE,
-      ...judgedOnSteps((node, before, after) => tagShrunk(node, registersOf(before), registersOf(after))),
+      ...checkedOnSteps((node, before, after) => checkMonotonicTags(node, registersOf(before), registersOf(after))),
     },
     {
       kind: 'always',
       name: 'stored by a quorum',
-      statement: 'Every value that a client was given is held by a majority, or one with a larger tag is.',
+      statement: 'Every value returned to a client, or a value with a larger tag, is stored on a majority.',
       source: SOURCE,
-      ...judgedOnChanges(
+      ...checkedOnChanges(
         () =>
           (_, before, after, { states }) =>
-            notStored(config, sessionsOf(after), sessionsOf(before), states),
+            checkStoredByQuorum(config, sessionsOf(after), sessionsOf(before), states),
       ),
     },
     {
       kind: 'sometimes',
       name: 'a value is read',
-      statement: 'A read finds a value that was written.',
+      statement: 'A read returns a written value.',
       reached: ({ states }) =>
         states.some((state) =>
           sessionsOf(state).some(({ phase, value, cell }) => phase === 'done' && value === null && cell !== null),
@@ -63,56 +63,56 @@ export function abdProperties(config: AbdConfig): readonly Property<AbdState>[] 
     {
       kind: 'eventually',
       name: 'operations end',
-      statement: 'No gateway waits for a quorum any more.',
-      holds: ({ states, up }) => stillOpen(states, up),
+      statement: 'No gateway is still waiting for a quorum.',
+      holds: ({ states, up }) => checkNoPendingRequests(states, up),
     },
   ];
 }
 
-/** Looks at the keys of `node` that changed, in the servers below `end`. */
-function tagShared(
+/** Compares the changed keys of `node` with the servers below index `end`. */
+function checkUniqueTags(
   node: NodeIndex,
   before: Registers,
   after: Registers,
   states: readonly AbdState[],
   end: number,
-): Complaint {
+): ViolationMessage {
   for (let key = 0; key < after.length; key++) {
     const cell = after[key] ?? null;
     if (cell === null || cell === before[key]) continue;
     for (let other = 0; other < end; other++) {
-      const held = registersOf(states[other])[key] ?? null;
-      if (held !== null && held.value !== cell.value && compareTags(held, cell) === 0)
-        return `n${other + 1} and n${node + 1} hold key ${key} as ${describeCell(held)} and as ${describeCell(cell)}`;
+      const otherCell = registersOf(states[other])[key] ?? null;
+      if (otherCell !== null && otherCell.value !== cell.value && compareTags(otherCell, cell) === 0)
+        return `n${other + 1} and n${node + 1} store key ${key} as ${describeCell(otherCell)} and ${describeCell(cell)}, respectively`;
     }
   }
   return undefined;
 }
 
-function tagShrunk(node: NodeIndex, before: Registers, after: Registers): Complaint {
+function checkMonotonicTags(node: NodeIndex, before: Registers, after: Registers): ViolationMessage {
   for (let key = 0; key < before.length; key++) {
-    const was = before[key] ?? null;
-    const is = after[key] ?? null;
-    if (is !== was && compareTags(is, was) < 0)
-      return `n${node + 1} held key ${key} as ${describeCell(was)} and now as ${describeCell(is)}`;
+    const previous = before[key] ?? null;
+    const current = after[key] ?? null;
+    if (current !== previous && compareTags(current, previous) < 0)
+      return `n${node + 1} held key ${key} as ${describeCell(previous)} and now holds it as ${describeCell(current)}`;
   }
   return undefined;
 }
 
-/** Looks at the sessions that are done now and were not in `before`. Reads that store nothing claim nothing. */
-function notStored(
+/** Checks the sessions that completed since `before`. Reads without write-back are exempt. */
+function checkStoredByQuorum(
   config: AbdConfig,
   sessions: readonly Session[],
   before: readonly Session[],
   states: readonly AbdState[],
-): Complaint {
+): ViolationMessage {
   for (const session of sessions) {
     if (session.phase !== 'done' || before.includes(session)) continue;
     if (session.value === null && !config.writesBack) continue;
     const holders = countHolders(config, session.key, session.cell, states);
     const majority = Math.floor(config.servers / 2) + 1;
     if (holders < majority)
-      return `client ${session.client} was told of key ${session.key} as ${describeCell(session.cell)}, which ${holders} of ${config.servers} servers hold`;
+      return `the request of client ${session.client} completed with key ${session.key} = ${describeCell(session.cell)}, but only ${holders} of ${config.servers} servers store that value`;
   }
   return undefined;
 }
@@ -124,11 +124,11 @@ function countHolders(config: AbdConfig, key: number, cell: Cell | null, states:
   return count;
 }
 
-function stillOpen(states: readonly AbdState[], up: readonly boolean[]): Complaint {
+function checkNoPendingRequests(states: readonly AbdState[], up: readonly boolean[]): ViolationMessage {
   for (const state of states) {
     const open = sessionsOf(state).find(({ phase }) => phase !== 'done');
     if (open !== undefined && up[state.self] === true)
-      return `g${state.self - state.config.servers + 1} still works on request ${open.number} of client ${open.client}, with ${open.heard.length} answers of ${state.config.quorum}`;
+      return `g${state.self - state.config.servers + 1} has not completed request ${open.number} of client ${open.client}: ${open.heard.length} of ${state.config.quorum} required replies received`;
   }
   return undefined;
 }

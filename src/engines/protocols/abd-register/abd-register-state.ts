@@ -11,22 +11,22 @@ export const SETTINGS = {
     'gateways',
     2,
     [1, 8],
-  )('is the number of coordinators beside the servers; a client always asks the same one'),
+  )('is the number of coordinators in addition to the servers; each client always uses the same one'),
   retryMs: integer('retry_ms', 300, [1, MINUTE_MS])(
-    'is the shortest time a gateway waits before it asks silent servers again; the longest is twice that',
+    'is the minimum time before a gateway resends to servers that have not replied; the maximum is twice that',
   ),
 };
 
 export interface AbdConfig extends DeclaredValues<typeof SETTINGS> {
-  /** Servers are the nodes below this, gateways those from it on. */
+  /** Servers have indices below this count; the remaining nodes are gateways. */
   readonly servers: number;
-  /** Answers that end a phase; a majority, unless a variant says less. */
+  /** Replies needed to complete a phase: a majority, except in a seeded bug. */
   readonly quorum: number;
-  /** Readers store what they found before they answer; a variant does not. */
+  /** Whether a read writes its value back before responding. False in a seeded bug. */
   readonly writesBack: boolean;
 }
 
-/** A value under its tag. Tags are ordered by time, then client, then number. */
+/** A value and its tag. Tags are ordered by time, then client, then number. */
 export interface Cell {
   readonly time: number;
   readonly client: number;
@@ -34,30 +34,30 @@ export interface Cell {
   readonly value: number;
 }
 
-/** What is stored by key; null where nothing was written. */
+/** Indexed by key; null for keys that were never written. */
 export type Registers = readonly (Cell | null)[];
 
 export type AbdMessage = MessagesOf<{
   query: { client: number; number: number; key: number };
   query_reply: { client: number; number: number; cell: Cell | null };
   update: { client: number; number: number; key: number; cell: Cell | null };
-  /** Names the tag that is stored: an answer to an update from before a restart does not count for another one. */
+  /** Echoes the tag, so that a reply to an update from before a restart does not count toward a different update. */
   update_reply: { client: number; number: number; cell: Cell | null };
 }>;
 
-/** What a gateway does for one client: its latest request. */
+/** A gateway's state for the latest request of one client. */
 export interface Session {
   readonly client: number;
   readonly number: number;
   readonly key: number;
-  /** What a write writes; null for a read. */
+  /** The value to write; null for a read. */
   readonly value: number | null;
   readonly phase: 'query' | 'update' | 'done';
-  /** The largest found so far, later what is stored and answered. */
+  /** In the query phase, the cell with the largest tag so far. Afterwards, the cell to store and return. */
   readonly cell: Cell | null;
-  /** Servers that answered in this phase. */
+  /** Servers that have replied in this phase. */
   readonly heard: readonly NodeIndex[];
-  /** Whether a retry timer fired since the phase began: the next one sends again. */
+  /** Whether the retry timer has fired during this phase. If so, the next firing resends. */
   readonly isOverdue: boolean;
 }
 
@@ -69,7 +69,7 @@ export interface AbdServer extends NodeState<AbdConfig> {
 export interface AbdGateway extends NodeState<AbdConfig> {
   readonly role: 'gateway';
   readonly sessions: readonly Session[];
-  /** Each client's latest write under its tag, as on disk. */
+  /** Each client's latest write and its tag, as persisted. */
   readonly chosen: readonly Cell[];
 }
 
@@ -80,13 +80,13 @@ export interface AbdDurable {
   readonly chosen: readonly Cell[];
 }
 
-/** Compares by tag; nothing written comes first. */
-export function compareTags(one: Cell | null, other: Cell | null): number {
-  if (one === null || other === null) return (one === null ? 0 : 1) - (other === null ? 0 : 1);
-  return one.time - other.time || one.client - other.client || one.number - other.number;
+/** Compares by tag. Null sorts first. */
+export function compareTags(a: Cell | null, b: Cell | null): number {
+  if (a === null || b === null) return (a === null ? 0 : 1) - (b === null ? 0 : 1);
+  return a.time - b.time || a.client - b.client || a.number - b.number;
 }
 
-/** `7 under 2.0.1`: the value and its tag, time first. */
+/** Formats a value and its tag (time.client.number), e.g. `7 under 2.0.1`. */
 export function describeCell(cell: Cell | null): string {
   return cell === null ? 'nothing' : `${cell.value} under ${cell.time}.${cell.client}.${cell.number}`;
 }

@@ -37,7 +37,7 @@ function clusterOf(options: Parameters<typeof configOf>[0] = {}) {
   });
 }
 
-const answersOf = (cluster: ReturnType<typeof clusterOf>) =>
+const responsesOf = (cluster: ReturnType<typeof clusterOf>) =>
   cluster.answered.map(({ request, response }) => [
     request.client,
     request.number,
@@ -45,14 +45,14 @@ const answersOf = (cluster: ReturnType<typeof clusterOf>) =>
   ]);
 
 describe('an operation', () => {
-  test('costs 2n messages a phase, 4n in all, and reads what was written', () => {
+  test('takes 2n messages per phase and 4n in total, and reads the written value', () => {
     for (const nodes of [1, 3, 5]) {
       const cluster = clusterOf({ nodes });
       cluster.request(nodes, 0, 1, { kind: 'write', key: 4, value: 7 });
       const written = cluster.settle();
       cluster.request(nodes + 1, 1, 1, { kind: 'read', key: 4 });
       expect([written, cluster.settle()]).toEqual([4 * nodes, 4 * nodes]);
-      expect(answersOf(cluster)).toEqual([
+      expect(responsesOf(cluster)).toEqual([
         [0, 1, 'ok'],
         [1, 1, 7],
       ]);
@@ -60,14 +60,14 @@ describe('an operation', () => {
     }
   });
 
-  test('reads null where nothing was written', () => {
+  test('reads null from an unwritten key', () => {
     const cluster = clusterOf();
     cluster.request(3, 0, 1, { kind: 'read', key: 0 });
     cluster.settle();
-    expect(answersOf(cluster)).toEqual([[0, 1, null]]);
+    expect(responsesOf(cluster)).toEqual([[0, 1, null]]);
   });
 
-  test('goes on when a minority is down, and waits when a majority is', () => {
+  test('completes when a minority is down, and blocks when a majority is down', () => {
     const cluster = clusterOf();
     cluster.crash(0);
     cluster.request(3, 0, 1, { kind: 'write', key: 0, value: 1 });
@@ -75,30 +75,30 @@ describe('an operation', () => {
     cluster.crash(1);
     cluster.request(3, 0, 2, { kind: 'write', key: 0, value: 2 });
     cluster.settle();
-    expect(answersOf(cluster)).toEqual([[0, 1, 'ok']]);
+    expect(responsesOf(cluster)).toEqual([[0, 1, 'ok']]);
     cluster.restart(1);
     cluster.fire(3, 'retry');
     cluster.fire(3, 'retry');
     cluster.settle();
-    expect(answersOf(cluster)).toEqual([
+    expect(responsesOf(cluster)).toEqual([
       [0, 1, 'ok'],
       [0, 2, 'ok'],
     ]);
   });
 
-  test('that is repeated is answered again without being done again', () => {
+  test('gets the cached response on retry and is not executed again', () => {
     const cluster = clusterOf();
     cluster.request(3, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.settle();
     cluster.request(3, 0, 1, { kind: 'write', key: 0, value: 1 });
     expect(cluster.settle()).toBe(0);
-    expect(answersOf(cluster)).toEqual([
+    expect(responsesOf(cluster)).toEqual([
       [0, 1, 'ok'],
       [0, 1, 'ok'],
     ]);
   });
 
-  test('that a restarted gateway repeats keeps its tag, so that it cannot come after later writes', () => {
+  test('keeps its tag across a gateway restart, so that it cannot overwrite later writes', () => {
     const cluster = clusterOf();
     cluster.request(3, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.settle(9);
@@ -110,19 +110,19 @@ describe('an operation', () => {
     cluster.settle();
     cluster.request(4, 1, 2, { kind: 'read', key: 0 });
     cluster.settle();
-    expect(answersOf(cluster)).toEqual([
+    expect(responsesOf(cluster)).toEqual([
       [1, 1, 'ok'],
       [0, 1, 'ok'],
       [1, 2, 2],
     ]);
   });
 
-  test('does not count what servers said of another tag before the gateway restarted', () => {
+  test('ignores replies for another tag from before the gateway restarted', () => {
     const cluster = clusterOf();
     cluster.request(3, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.settle();
     cluster.request(4, 1, 1, { kind: 'read', key: 0 });
-    // Queries, answers, updates; what the servers say to these stays on its way.
+    // Deliver the queries, their replies and the updates. The update replies stay in flight.
     for (const server of [0, 1, 2]) cluster.deliver(4, server);
     for (const server of [0, 1, 2]) cluster.deliver(server, 4);
     for (const server of [0, 1, 2]) cluster.deliver(4, server);
@@ -143,13 +143,13 @@ describe('an operation', () => {
     expect(cluster.states[4]).toMatchObject({ sessions: [{ phase: 'update', cell: { value: 2 }, heard: [] }] });
   });
 
-  test('of another kind is refused', () => {
+  test('is rejected if its kind is unsupported', () => {
     const cluster = clusterOf();
     cluster.request(3, 0, 1, { kind: 'increment', key: 0 });
     expect(cluster.answered[0]?.response).toMatchObject({ status: 'failed' });
   });
 
-  test('counts no server twice', () => {
+  test('ignores duplicate replies from a server', () => {
     const cluster = clusterOf();
     cluster.request(3, 0, 1, { kind: 'read', key: 0 });
     cluster.deliver(3, 0);
@@ -160,7 +160,7 @@ describe('an operation', () => {
   });
 });
 
-/** A write has reached n1 alone; a reader that hears n1 and n2 ends; a later one hears n2 and n3. */
+/** A write has reached only n1. One read uses n1 and n2, and a later read uses n2 and n3. */
 const INVERSION = `request g1 0 1 write 0 1
 settle
 request g1 0 2 write 0 2
@@ -172,19 +172,19 @@ drop g1 n3
 deliver g1 n1
 drop g1 n2
 drop g1 n3
-# The write of 2 is at n1 alone. Client 1 reads from n1 and n2.
+# The write of 2 has reached only n1. Client 1 reads from n1 and n2.
 request g2 1 1 read 0
 deliver g2 n1
 deliver g2 n2
 drop g2 n3
 deliver n1 g2
 deliver n2 g2
-# A phase more: the reader stores what it found. Without it, it has answered already.
+# Write-back phase: the reader stores the value it found. Without write-back, it has already responded.
 deliver g2 n2
 deliver n2 g2
 deliver g2 n3
 deliver n3 g2
-# Client 1 reads once more, now from n2 and n3.
+# Client 1 reads again, this time from n2 and n3.
 request g2 1 2 read 0
 deliver g2 n2
 deliver g2 n3
@@ -194,47 +194,47 @@ deliver n3 g2
 settle
 `;
 
-describe('the read inversion', () => {
-  test('does not happen when readers store what they found', async () => {
+describe('read inversion', () => {
+  test('is prevented by write-back', async () => {
     const text = runTranscript({ definition, config: configOf(), script: INVERSION });
     expect(text).not.toContain('"value":1');
     await expect(
-      `# ABD, section 3: a value that one reader has seen is seen by all later ones, although its write has reached one server only.\n${text}`,
+      `# ABD, section 3: once a read returns a value, all later reads see it, even if the write reached only one server.\n${text}`,
     ).toMatchFileSnapshot('testdata/read-inversion-prevented.txt');
   });
 
-  test('happens when they do not: 2, then 1', async () => {
+  test('occurs without write-back: the client reads 2, then 1', async () => {
     const text = runTranscript({
       definition,
       config: configOf({ variant: 'quorum-no-read-repair' }),
       script: INVERSION,
     });
-    const told = text.split('\n').filter((line) => line.includes('tells client 1'));
-    expect(told).toEqual([
-      '  g2 tells client 1: {"status":"ok","value":2}',
-      '  g2 tells client 1: {"status":"ok","value":1}',
+    const responses = text.split('\n').filter((line) => line.includes('responds to client 1'));
+    expect(responses).toEqual([
+      '  g2 responds to client 1: {"status":"ok","value":2}',
+      '  g2 responds to client 1: {"status":"ok","value":1}',
     ]);
     await expect(
-      `# The variant quorum-no-read-repair: client 1 reads 2 and then 1, which no order of the operations explains.\n${text}`,
+      `# The variant quorum-no-read-repair: client 1 reads 2 and then 1, which is not linearizable.\n${text}`,
     ).toMatchFileSnapshot('testdata/read-inversion.txt');
   });
 });
 
 describe('random schedules', () => {
-  test('keep all properties, and settle', () => {
+  test('satisfy all safety and liveness properties', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(2, 3, 5), (seed, nodes) => {
         const outcome = runRandomSchedule({ definition, config: configOf({ nodes }), seed, steps: 400 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 100 },
     );
     expect([...reached]).toEqual(['a value is read']);
   });
 
-  test('break `stored by a quorum` when quorums do not meet, for check and monitor alike', () => {
+  test('violate `stored by a quorum` in both the stateless check and the monitor when quorums do not intersect', () => {
     const config = configOf({ variant: 'quorums-do-not-meet' });
     const outcomes = Array.from({ length: 20 }, (_, seed) =>
       runRandomSchedule({ definition, config, seed, steps: 200 }),
@@ -245,7 +245,7 @@ describe('random schedules', () => {
 });
 
 describe('a setup', () => {
-  test('with no server, or an unknown variant, is refused', () => {
+  test('is rejected if the node count is out of range or the variant is unknown', () => {
     for (const options of [{ nodes: 0 }, { nodes: 26 }, { variant: 'no-such' }])
       expect(attempt(() => configOf(options))).toMatchObject({ ok: false, failure: { code: 'input/invalid' } });
   });

@@ -1,29 +1,27 @@
 /**
- * ABD: an atomic register over servers that crash, without consensus (Attiya, Bar-Noy and Dolev, JACM 42(1), 1995), in
- * the form for many writers and readers (Lynch and Shvartsman, FTCS 1997).
+ * ABD: an atomic register over crash-prone servers, without consensus (Attiya, Bar-Noy and Dolev, JACM 42(1), 1995), in
+ * its multi-writer form (Lynch and Shvartsman, FTCS 1997).
  *
- * Every value carries a tag, and tags are totally ordered. An operation takes two phases, each of which asks all
- * servers and waits for a majority:
- * - query: learn the largest tag;
- * - update: store a value under a tag. A write stores its own value under a larger tag. A read stores what it found
- *   under the tag that it found it with, and only then answers: two majorities meet, so no later read finds less. A
- *   server keeps, for each key, the value of the largest tag it was told, and has it on disk before it says so.
+ * Every value has a tag, and tags are totally ordered. An operation has two phases, each of which contacts all servers
+ * and waits for a majority:
+ * - query: find the largest tag;
+ * - update: store a tagged value. A write stores its own value with a larger tag. A read writes back the value and tag
+ * that it found before responding. Majorities intersect, so no later read returns an older value. For each key, a
+ * server keeps the value with the largest tag and persists it before acknowledging.
  *
- * In the paper the clients run the phases. Here gateways do it for them; a client asks its own gateway. Two things
- * follow. Tags are made unique by the request (client and number), since a gateway writes for many clients. And a write
- * that the client repeats must not take effect twice: the gateway has the tag on disk before the first server sees it,
- * and after a restart goes on with the same one.
+ * In the paper, clients run the phases. Here each client has a gateway that runs them, which has two consequences. Tags
+ * are made unique by the request ID (client and number), because a gateway writes for many clients. A retried write
+ * must not take effect twice, so the gateway persists the tag before sending it and reuses it after a restart.
  *
- * A phase costs 2n messages, an operation 4n. A timer sends lost messages again, to the servers that have not answered.
- * Not decided here: who the servers are (no reconfiguration), and what happens when a majority is gone for good
- * (operations wait).
+ * A phase takes 2n messages and an operation 4n. A timer resends to servers that have not replied. Reconfiguration is
+ * not modeled, and operations block if a majority is permanently lost.
  */
 
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { refuse } from '../kit/answers.ts';
 import { withClient, withItem } from '../kit/lists.ts';
 import { byKind } from '../kit/messages.ts';
-import { cancelTimer, respond, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { rejectRequest } from '../kit/responses.ts';
+import { cancelTimer, createStep, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import type { Output, Protocol, Request, Response, Step } from '../protocol.ts';
 import { abdProperties } from './abd-register-properties.ts';
 import {
@@ -46,9 +44,9 @@ type AbdStep = Step<AbdState, AbdMessage, AbdDurable>;
 
 const RETRY = 'retry';
 
-const stepServer = stepBy<AbdServer, AbdMessage, AbdStep>({ messages: { query: onQuery, update: onUpdate } });
+const stepServer = createStep<AbdServer, AbdMessage, AbdStep>({ messages: { query: onQuery, update: onUpdate } });
 
-const stepGateway = stepBy<AbdGateway, AbdMessage, AbdStep>({
+const stepGateway = createStep<AbdGateway, AbdMessage, AbdStep>({
   messages: { query_reply: onQueryReply, update_reply: onUpdateReply },
   timers: { [RETRY]: onRetry },
   request: onRequest,
@@ -85,7 +83,10 @@ function onQuery(state: AbdServer, from: NodeIndex, message: MessageOf<'query'>)
   return { state, outputs: [send(from, { kind: 'query_reply', client, number, cell })] };
 }
 
-/** Stores what is newer. What is older is answered too: the server has had that tag, or a larger one in its place. */
+/**
+ * Stores the cell if its tag is newer. Older updates are acknowledged too, because the server has an equal or larger
+ * tag.
+ */
 function onUpdate(state: AbdServer, from: NodeIndex, message: MessageOf<'update'>): AbdStep {
   const { client, number, key, cell } = message;
   const reply: AbdOutput = send(from, { kind: 'update_reply', client, number, cell });
@@ -96,20 +97,23 @@ function onUpdate(state: AbdServer, from: NodeIndex, message: MessageOf<'update'
 
 // Gateways
 
-/** A request of the past is none; a repeated one is answered again when it is done, and under way otherwise. */
+/**
+ * Ignores stale requests. A retry gets the cached response if the request is done, and is ignored while it is in
+ * progress.
+ */
 function onRequest(state: AbdGateway, request: Request): AbdStep {
   const { client, number, command } = request;
   const session = state.sessions.find((each) => each.client === client);
   if (session !== undefined && session.number >= number) {
-    const isAnswerable = session.number === number && session.phase === 'done';
-    return isAnswerable ? { state, outputs: [answer(session)] } : unchanged(state);
+    const isCompleted = session.number === number && session.phase === 'done';
+    return isCompleted ? { state, outputs: [responseOf(session)] } : unchanged(state);
   }
   if (command.kind !== 'read' && command.kind !== 'write')
-    return refuse(state, request, `a register takes read and write, not ${command.kind}`);
+    return rejectRequest(state, request, `a register supports read and write, not ${command.kind}`);
   const chosen = state.chosen.find((each) => each.client === client);
   if (chosen !== undefined && chosen.number > number) return unchanged(state);
   const isResumed = chosen?.number === number;
-  const begun: Session = {
+  const newSession: Session = {
     client,
     number,
     key: command.key ?? 0,
@@ -119,9 +123,9 @@ function onRequest(state: AbdGateway, request: Request): AbdStep {
     heard: [],
     isOverdue: false,
   };
-  const outputs = askServers(state.config, begun);
-  if (!state.sessions.some(isOpen)) outputs.push(armed(state.config));
-  return { state: withSession(state, begun), outputs };
+  const outputs = sendToServers(state.config, newSession);
+  if (!state.sessions.some(isOpen)) outputs.push(retryTimer(state.config));
+  return { state: withSession(state, newSession), outputs };
 }
 
 function onQueryReply(state: AbdGateway, from: NodeIndex, message: MessageOf<'query_reply'>): AbdStep {
@@ -138,7 +142,7 @@ function onQueryReply(state: AbdGateway, from: NodeIndex, message: MessageOf<'qu
 function endReadQuery(state: AbdGateway, session: Session): AbdStep {
   if (!state.config.writesBack) return finish(state, session);
   const next: Session = { ...session, phase: 'update', heard: [], isOverdue: false };
-  return { state: withSession(state, next), outputs: askServers(state.config, next) };
+  return { state: withSession(state, next), outputs: sendToServers(state.config, next) };
 }
 
 function endWriteQuery(state: AbdGateway, session: Session, value: number): AbdStep {
@@ -148,7 +152,7 @@ function endWriteQuery(state: AbdGateway, session: Session, value: number): AbdS
   const chosen = [...state.chosen.filter((each) => each.client !== client), cell];
   return {
     state: { ...withSession(state, next), chosen },
-    outputs: [{ kind: 'persist', durable: { registers: [], chosen } }, ...askServers(state.config, next)],
+    outputs: [{ kind: 'persist', durable: { registers: [], chosen } }, ...sendToServers(state.config, next)],
   };
 }
 
@@ -164,25 +168,25 @@ function onUpdateReply(state: AbdGateway, from: NodeIndex, message: MessageOf<'u
 function finish(state: AbdGateway, session: Session): AbdStep {
   const done: Session = { ...session, phase: 'done', isOverdue: false };
   const next = withSession(state, done);
-  const outputs: AbdOutput[] = [answer(done)];
+  const outputs: AbdOutput[] = [responseOf(done)];
   if (!next.sessions.some(isOpen)) outputs.push(cancelTimer(RETRY));
   return { state: next, outputs };
 }
 
-/** Phases that were under way at the last firing already send again; younger ones get their time. */
+/** Resends for phases that were already in progress at the previous firing. Newer phases get one more interval. */
 function onRetry(state: AbdGateway): AbdStep {
   if (!state.sessions.some(isOpen)) return unchanged(state);
   const outputs: AbdOutput[] = [];
   for (const session of state.sessions)
-    if (isOpen(session) && session.isOverdue) outputs.push(...askServers(state.config, session));
-  outputs.push(armed(state.config));
+    if (isOpen(session) && session.isOverdue) outputs.push(...sendToServers(state.config, session));
+  outputs.push(retryTimer(state.config));
   const sessions = state.sessions.map((each) =>
     isOpen(each) && !each.isOverdue ? { ...each, isOverdue: true } : each,
   );
   return { state: { ...state, sessions }, outputs };
 }
 
-function askServers(config: AbdConfig, session: Session): AbdOutput[] {
+function sendToServers(config: AbdConfig, session: Session): AbdOutput[] {
   const { client, number, key, cell, heard } = session;
   const message: AbdMessage =
     session.phase === 'update' ? { kind: 'update', client, number, key, cell } : { kind: 'query', client, number, key };
@@ -191,12 +195,12 @@ function askServers(config: AbdConfig, session: Session): AbdOutput[] {
   return outputs;
 }
 
-function answer({ client, number, value, cell }: Session): AbdOutput {
+function responseOf({ client, number, value, cell }: Session): AbdOutput {
   const response: Response = value === null ? { status: 'ok', value: cell?.value ?? null } : { status: 'ok' };
   return respond({ client, number }, response);
 }
 
-function armed({ retryMs }: AbdConfig): AbdOutput {
+function retryTimer({ retryMs }: AbdConfig): AbdOutput {
   return setTimer(RETRY, retryMs);
 }
 
@@ -208,7 +212,7 @@ function withSession(state: AbdGateway, session: Session): AbdGateway {
   return { ...state, sessions: withClient(state.sessions, session) };
 }
 
-// In words
+// Descriptions
 
 function describeRegisters(registers: Registers): string {
   const written = registers.map((cell, key) => (cell === null ? '' : `key ${key}: ${describeCell(cell)}`));
@@ -217,8 +221,8 @@ function describeRegisters(registers: Registers): string {
 
 function describeSessions(sessions: readonly Session[]): string {
   const open = sessions.filter(isOpen).map(({ client, number, phase, cell, value, heard }) => {
-    const what = value === null ? 'reads' : `writes ${value}`;
-    return `client ${client}/${number} ${what}, ${phase}, ${heard.length} heard, has ${describeCell(cell)}`;
+    const action = value === null ? 'reads' : `writes ${value}`;
+    return `client ${client}/${number} ${action}, ${phase}, ${heard.length} heard, has ${describeCell(cell)}`;
   });
   return open.join('; ') || 'idle';
 }

@@ -1,8 +1,8 @@
 /**
- * CASPaxos: what a node holds and what it sends. Every node proposes and accepts.
+ * CASPaxos: settings, node state and messages. Every node is both a proposer and an acceptor.
  */
 import type { MessagesOf } from '../kit/messages.ts';
-import type { OpenStore, Sessions, Store } from '../kit/register-store.ts';
+import type { MutableStore, Sessions, Store } from '../kit/register-store.ts';
 import type { Ballot } from '../paxos/ballot.ts';
 import type { NodeBits } from '../paxos/phase-quorums.ts';
 import type { NodeState, Output, Request, Step } from '../protocol.ts';
@@ -10,19 +10,19 @@ import { type DeclaredValues, integer, MINUTE_MS } from '../settings.ts';
 
 export const SETTINGS = {
   retryMs: integer('retry_ms', 50, [1, MINUTE_MS])(
-    'is the shortest time after which a change that has not ended begins again; doubles with each, and the longest is twice that',
+    'is the minimum time before an incomplete change is retried; it doubles with each retry, and the maximum is twice the minimum',
   ),
 };
 
 export interface CasConfig extends DeclaredValues<typeof SETTINGS> {
   readonly nodes: number;
-  /** Does a request to a register, once however often it comes. */
-  apply(cell: OpenStore, request: Request): void;
-  /** Whether requests are done once a majority has told the state: none is before the change is accepted. */
+  /** Applies a request to a register, ignoring duplicates. */
+  apply(cell: MutableStore, request: Request): void;
+  /** Whether the requests may complete after phase 1. Always false in the correct protocol. */
   isDecided(requests: readonly Request[]): boolean;
 }
 
-/** A value, and whose requests made it. */
+/** A register's value and its client table. */
 interface Cell {
   readonly store: Store;
   readonly sessions: Sessions;
@@ -35,43 +35,43 @@ export interface Register {
   readonly cell: Cell;
 }
 
-/** A change of one key that this node has under way. */
+/** A change to one key that this node is proposing. */
 export interface Change {
   readonly key: number;
   readonly ballot: Ballot;
-  /** Who has answered in this phase. */
+  /** Nodes that have replied in this phase. */
   readonly heard: NodeBits;
   /** The highest ballot reported. */
   readonly best: Ballot;
-  /** The state reported; in phase 2 the state proposed. */
+  /** The reported state in phase 1; the proposed state in phase 2. */
   readonly cell: Cell;
-  /** Empty in phase 1; then what the proposed state has done. */
+  /** Empty in phase 1. In phase 2, the requests applied to the proposed state. */
   readonly requests: readonly Request[];
 }
 
 export interface CasDurable {
-  /** By key. */
+  /** Indexed by key. */
   readonly registers: readonly (Register | null)[];
 }
 
 export interface CasState extends NodeState<CasConfig>, CasDurable {
   readonly changes: readonly Change[];
   readonly waiting: readonly Request[];
-  /** Times in a row that changes came to nothing: they back off. */
+  /** Consecutive failed attempts, for exponential backoff. */
   readonly attempts: number;
 }
 
-interface Ballots {
+interface KeyedBallot {
   readonly key: number;
   readonly ballot: Ballot;
 }
 
 export type CasMessage = MessagesOf<{
-  prepare: Ballots;
-  accepted: Ballots;
-  promise: Ballots & { accepted: Ballot; cell: Cell };
-  accept: Ballots & { cell: Cell };
-  rejected: Ballots & { promised: Ballot };
+  prepare: KeyedBallot;
+  accepted: KeyedBallot;
+  promise: KeyedBallot & { accepted: Ballot; cell: Cell };
+  accept: KeyedBallot & { cell: Cell };
+  rejected: KeyedBallot & { promised: Ballot };
 }>;
 
 export type CasOutput = Output<CasMessage, CasDurable>;

@@ -1,19 +1,19 @@
 /**
- * CASPaxos: registers that a majority keeps, without a leader and without a log (D. Rystsov, CASPaxos: Replicated State
- * Machines without logs, arXiv:1802.07000, 2018).
+ * CASPaxos: majority-replicated registers without a leader or a log (D. Rystsov, CASPaxos: Replicated State Machines
+ * without logs, arXiv:1802.07000, 2018).
  *
- * Each key is an instance of Paxos that never ends. Whoever is asked prepares a ballot, takes the state of the highest
- * ballot that a majority reports, applies a change to it, and has a majority accept the result: a read is a change that
- * changes nothing. Requests for a key that come to the same node meanwhile go with the next change. The state holds the
- * client table beside the value, so that a request that comes twice is done once. Two nodes that change a key at the
- * same time may outbid each other; random, growing pauses end that.
+ * Each key is a long-lived Paxos instance. The node that receives a request prepares a ballot, takes the state with the
+ * highest ballot reported by a majority, applies the change, and has a majority accept the result. A read is an
+ * identity change. Requests for the key that arrive in the meantime are batched into the next change. The state
+ * includes the client table, which deduplicates requests. Concurrent proposers may preempt each other; randomized
+ * exponential backoff resolves this.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { refuse } from '../kit/answers.ts';
 import { withItem } from '../kit/lists.ts';
-import { answerTo, openStore } from '../kit/register-store.ts';
-import { send, sendToOthers, setTimer, stepBy, unchanged } from '../kit/steps.ts';
-import { type Ballot, ballotAbove, ballotText, NO_BALLOT, roundOf } from '../paxos/ballot.ts';
+import { cachedResponse, mutableCopy } from '../kit/register-store.ts';
+import { rejectRequest } from '../kit/responses.ts';
+import { createStep, send, sendToOthers, setTimer, unchanged } from '../kit/steps.ts';
+import { type Ballot, ballotAbove, formatBallot, NO_BALLOT, roundOf } from '../paxos/ballot.ts';
 import { countBits } from '../paxos/phase-quorums.ts';
 import type { Protocol, Request } from '../protocol.ts';
 import { caspaxosProperties } from './caspaxos-properties.ts';
@@ -31,7 +31,7 @@ import type {
 const RETRY = 'retry';
 const BACKOFF_DOUBLINGS_MAX = 4;
 
-type Of<Kind extends CasMessage['kind']> = CasMessage & { readonly kind: Kind };
+type MessageOf<Kind extends CasMessage['kind']> = CasMessage & { readonly kind: Kind };
 
 const NEW_REGISTER: Register = { promised: NO_BALLOT, accepted: NO_BALLOT, cell: { store: [], sessions: [] } };
 
@@ -41,7 +41,7 @@ export const caspaxos: Protocol<CasConfig, CasState, CasMessage, CasDurable> = {
     const { registers } = durable ?? { registers: [] };
     return unchanged({ config, self, registers, changes: [], waiting: [], attempts: 0 });
   },
-  step: stepBy<CasState, CasMessage, CasStep>({
+  step: createStep<CasState, CasMessage, CasStep>({
     messages: {
       prepare: onPrepare,
       promise: onPromise,
@@ -60,31 +60,31 @@ export const caspaxos: Protocol<CasConfig, CasState, CasMessage, CasDurable> = {
     state: ({ registers }) =>
       registers.map((register, key) => `key ${key}: ${describeRegister(register ?? NEW_REGISTER)}`).join(', ') ||
       'empty',
-    message: ({ kind, key, ballot }) => `${kind} key ${key} ${ballotText(ballot)}`,
+    message: ({ kind, key, ballot }) => `${kind} key ${key} ${formatBallot(ballot)}`,
     messageBytes: (message, payloadBytes) => ('cell' in message ? 32 + payloadBytes : 32),
   },
 };
 
 function describeRegister({ promised, accepted, cell }: Register): string {
-  return `${cell.store[0] ?? 'nothing'} accepted in ${ballotText(accepted)}, promised ${ballotText(promised)}`;
+  return `${cell.store[0] ?? 'nothing'} accepted in ${formatBallot(accepted)}, promised ${formatBallot(promised)}`;
 }
 
 // The proposer
 
 function onRequest(state: CasState, request: Request): CasStep {
   const { client, command } = request;
-  if (command.kind !== 'read' && command.kind !== 'write') return refuse(state, request, 'not a read or write');
+  if (command.kind !== 'read' && command.kind !== 'write') return rejectRequest(state, request, 'not a read or write');
   const others = state.waiting.filter((each) => each.client !== client);
-  return begin({ ...state, waiting: [...others, request] }, command.key ?? 0, []);
+  return startChange({ ...state, waiting: [...others, request] }, command.key ?? 0, []);
 }
 
-/** Prepares a change to a key that somebody waits for, unless one is under way. */
-function begin(state: CasState, key: number, before: readonly CasOutput[]): CasStep {
-  const isWanted = state.waiting.some(({ command }) => command.key === key);
-  if (!isWanted || state.changes.some((change) => change.key === key)) return { state, outputs: before };
+/** Starts phase 1 for a key that has waiting requests, unless a change is already in progress. */
+function startChange(state: CasState, key: number, priorOutputs: readonly CasOutput[]): CasStep {
+  const hasWaiting = state.waiting.some(({ command }) => command.key === key);
+  if (!hasWaiting || state.changes.some((change) => change.key === key)) return { state, outputs: priorOutputs };
   const register = state.registers[key] ?? NEW_REGISTER;
   const ballot = ballotAbove(register.promised, state.self);
-  // The own promise is durable before the first prepare leaves, so that a ballot is never used twice.
+  // Persist this node's promise before sending any prepare, so that a ballot is never reused.
   const next = withRegister(state, key, { ...register, promised: ballot });
   const change: Change = {
     key,
@@ -94,13 +94,13 @@ function begin(state: CasState, key: number, before: readonly CasOutput[]): CasS
     cell: register.cell,
     requests: [],
   };
-  const outputs: CasOutput[] = [...before, persist(next)];
+  const outputs: CasOutput[] = [...priorOutputs, persist(next)];
   sendToOthers(next, { kind: 'prepare', key, ballot }, outputs);
   outputs.push(armRetry(next));
   return propose({ ...next, changes: [...state.changes, change] }, change, outputs);
 }
 
-function onPromise(state: CasState, from: NodeIndex, { key, ballot, accepted, cell }: Of<'promise'>): CasStep {
+function onPromise(state: CasState, from: NodeIndex, { key, ballot, accepted, cell }: MessageOf<'promise'>): CasStep {
   const change = state.changes.find((each) => each.key === key && each.ballot === ballot);
   if (change === undefined || change.requests.length > 0) return unchanged(state);
   const heard = change.heard | (1 << from);
@@ -108,13 +108,13 @@ function onPromise(state: CasState, from: NodeIndex, { key, ballot, accepted, ce
   return propose(withChange(state, next), next, []);
 }
 
-/** A majority has promised: the latest state, changed by all who wait for it, is to be accepted. */
+/** Once a majority has promised, applies all waiting requests to the latest state and proposes the result. */
 function propose(state: CasState, change: Change, outputs: CasOutput[]): CasStep {
   if (!isMajority(state.config, change.heard)) return { state, outputs };
   const { key, ballot } = change;
   const requests = state.waiting.filter(({ command }) => command.key === key);
-  const cell = openStore(change.cell);
-  // A register has one key.
+  const cell = mutableCopy(change.cell);
+  // Each register stores its value under key 0.
   for (const request of requests) state.config.apply(cell, { ...request, command: { ...request.command, key: 0 } });
   const next = { ...change, heard: 0, cell, requests };
   const message: CasMessage = { kind: 'accept', key, ballot, cell };
@@ -124,42 +124,42 @@ function propose(state: CasState, change: Change, outputs: CasOutput[]): CasStep
   return { state: withChange(state, next), outputs };
 }
 
-function onAccepted(state: CasState, from: NodeIndex, { key, ballot }: Of<'accepted'>): CasStep {
+function onAccepted(state: CasState, from: NodeIndex, { key, ballot }: MessageOf<'accepted'>): CasStep {
   const change = state.changes.find((each) => each.key === key && each.ballot === ballot);
   if (change === undefined || change.requests.length === 0) return unchanged(state);
   const next = { ...change, heard: change.heard | (1 << from) };
   return isMajority(state.config, next.heard) ? finish(state, next, []) : unchanged(withChange(state, next));
 }
 
-/** Answers those whose requests are done, and goes on with those that came meanwhile. */
-function finish(state: CasState, { key, cell, requests }: Change, before: readonly CasOutput[]): CasStep {
-  const answers = requests.flatMap((request) => answerTo(cell.sessions, request));
+/** Responds to the completed requests, then starts a change for any that arrived in the meantime. */
+function finish(state: CasState, { key, cell, requests }: Change, priorOutputs: readonly CasOutput[]): CasStep {
+  const responses = requests.flatMap((request) => cachedResponse(cell.sessions, request));
   const next: CasState = {
     ...state,
     changes: state.changes.filter((change) => change.key !== key),
     waiting: state.waiting.filter((request) => !requests.includes(request)),
     attempts: 0,
   };
-  return begin(next, key, [...before, ...answers]);
+  return startChange(next, key, [...priorOutputs, ...responses]);
 }
 
-/** The promise of a higher ballot is remembered, so that the next own one lies above it. */
-function onRejected(state: CasState, _from: NodeIndex, { key, promised }: Of<'rejected'>): CasStep {
+/** Records the higher promised ballot so that this node's next ballot exceeds it. */
+function onRejected(state: CasState, _from: NodeIndex, { key, promised }: MessageOf<'rejected'>): CasStep {
   const register = state.registers[key] ?? NEW_REGISTER;
   return unchanged(promised > register.promised ? withRegister(state, key, { ...register, promised }) : state);
 }
 
-/** What has not come to an end begins again with a higher ballot. */
+/** Restarts every incomplete change with a higher ballot. */
 function onRetry(state: CasState): CasStep {
   let next: CasState = { ...state, changes: [], attempts: state.attempts + 1 };
   let outputs: readonly CasOutput[] = [];
-  for (const { key } of state.changes) ({ state: next, outputs } = begin(next, key, outputs));
+  for (const { key } of state.changes) ({ state: next, outputs } = startChange(next, key, outputs));
   return { state: next, outputs };
 }
 
 // The acceptor
 
-function onPrepare(state: CasState, from: NodeIndex, { key, ballot }: Of<'prepare'>): CasStep {
+function onPrepare(state: CasState, from: NodeIndex, { key, ballot }: MessageOf<'prepare'>): CasStep {
   const register = state.registers[key] ?? NEW_REGISTER;
   if (ballot < register.promised) return reject(state, from, key, ballot, register);
   const { accepted, cell } = register;
@@ -167,7 +167,7 @@ function onPrepare(state: CasState, from: NodeIndex, { key, ballot }: Of<'prepar
   return { state: next, outputs: [persist(next), send(from, { kind: 'promise', key, ballot, accepted, cell })] };
 }
 
-function onAccept(state: CasState, from: NodeIndex, { key, ballot, cell }: Of<'accept'>): CasStep {
+function onAccept(state: CasState, from: NodeIndex, { key, ballot, cell }: MessageOf<'accept'>): CasStep {
   const register = state.registers[key] ?? NEW_REGISTER;
   if (ballot < register.promised) return reject(state, from, key, ballot, register);
   const next = withRegister(state, key, { promised: ballot, accepted: ballot, cell });
@@ -178,10 +178,10 @@ function reject(state: CasState, to: NodeIndex, key: number, ballot: Ballot, { p
   return { state, outputs: [send(to, { kind: 'rejected', key, ballot, promised })] };
 }
 
-// What they share
+// Helpers
 
-function isMajority({ nodes }: CasConfig, heard: number): boolean {
-  return 2 * countBits(heard) > nodes;
+function isMajority({ nodes }: CasConfig, replied: number): boolean {
+  return 2 * countBits(replied) > nodes;
 }
 
 function withRegister(state: CasState, key: number, register: Register): CasState {

@@ -1,33 +1,31 @@
-/**
- * Chain replication as others run it: sizes, settings, known mistake, closed form.
- */
+/** The chain replication protocol definition: cluster sizes, settings, seeded bug and message count. */
 import { registerWorkload } from '../definition.ts';
 import { checkRenewal } from '../kit/checks.ts';
-import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
+import { defineProtocol, nodeRange, numberedNames } from '../kit/define-protocol.ts';
 import { AUTHORITY, LEADER_LOG } from '../kit/replica-design.ts';
 import { valuesOf } from '../settings.ts';
 import { chainReplication } from './chain-replication.ts';
 import type { ChainConfig, ChainDurable, ChainMessage, ChainState } from './chain-state.ts';
 import { SERVERS_MAX, SETTINGS } from './chain-state.ts';
-import { chainReplicationMistakes } from './mistakes.ts';
+import { chainReplicationBugs } from './seeded-bugs.ts';
 
 export const chainReplicationDefinition = defineProtocol<ChainConfig, ChainState, ChainMessage, ChainDurable>({
   name: 'chain-replication',
   title: 'Chain replication',
   description:
-    'Updates travel from the head of a chain to its tail, which alone answers; a master repairs the chain (van Renesse and Schneider, OSDI 2004).',
+    'Updates flow from the head of a chain to its tail, which responds to clients; a master repairs the chain (van Renesse and Schneider, OSDI 2004).',
   card: 'chain-replication',
   nodes: { min: 2, max: SERVERS_MAX, standard: 3 },
   firstBounds: { timeouts: 1 },
   design: { ...LEADER_LOG, serves: ['copies'], copiesPerFailure: 1, needs: AUTHORITY },
   settings: Object.values(SETTINGS),
-  variants: chainReplicationMistakes,
+  variants: chainReplicationBugs,
   protocol: chainReplication,
   configure: ({ nodes, settings }) => ({ servers: nodes, keepsSent: true, ...valuesOf(SETTINGS, settings) }),
   check: ({ leaseMs, heartbeatMs }) => checkRenewal('lease', leaseMs, heartbeatMs),
-  nodeNames: ({ servers }) => [...numbered(servers), 'master'],
+  nodeNames: ({ servers }) => [...numberedNames(servers), 'master'],
   clients: {
-    contacts: ({ servers }) => firstNodes(servers),
+    contacts: ({ servers }) => nodeRange(servers),
     choice: 'leader',
   },
   workload: registerWorkload,

@@ -1,9 +1,7 @@
-/**
- * The two invariants of the paper, and what they are for.
- */
+/** Properties of chain replication: the paper's two invariants and the guarantees that follow from them. */
 import { countMissing } from '../lost-writes.ts';
-import type { AlwaysProperty, Answered, ClusterView, Complaint, Property } from '../property.ts';
-import { firstComplaint, judgedOnChanges } from '../property.ts';
+import type { AlwaysProperty, Answered, ClusterView, Property, ViolationMessage } from '../property.ts';
+import { checkedOnChanges, firstViolation } from '../property.ts';
 import type { ChainConfig, ChainState, Server, Update, View } from './chain-state.ts';
 import { predecessorOf, successorOf } from './chain-state.ts';
 
@@ -14,19 +12,19 @@ const SOURCE = 'vanrenesse2004';
 export function chainProperties({ servers }: ChainConfig): readonly Property<State>[] {
   return [
     updatePropagation,
-    nothingLost(servers),
+    noLostWrites(servers),
     {
       kind: 'sometimes',
       name: 'an update is acknowledged',
-      statement: 'The tail answers an update.',
+      statement: 'The tail acknowledges an update.',
       reached: ({ answered }) => answered.some(isAcknowledgedWrite),
     },
     {
       kind: 'eventually',
       name: 'updates in flight reach the tail',
-      statement: 'What any server of the chain has in its history, the tail has too, and all servers know the view.',
+      statement: 'The tail has every update that any server in the chain has, and all servers are in the current view.',
       source: SOURCE,
-      holds: (view) => inFlight(view, servers),
+      holds: (view) => checkUpdatesReachTail(view, servers),
     },
   ];
 }
@@ -36,42 +34,42 @@ const updatePropagation: AlwaysProperty<State> = {
   name: 'update propagation',
   statement: 'The history of a server is a prefix of the history of its predecessor.',
   source: SOURCE,
-  /** Histories grow at the end: what was compared before needs no second look while the neighbours stay. */
-  ...judgedOnChanges(() => (_, before, after, { states }) => {
+  /** Histories are append-only, so a prefix that was already compared can be skipped while the view is unchanged. */
+  ...checkedOnChanges(() => (_, before, after, { states }) => {
     if (after.role !== 'server') return undefined;
     const isSameView = before?.role === 'server' && before.view === after.view;
-    const known = isSameView ? before.hist.length : 0;
+    const checkedLength = isSameView ? before.hist.length : 0;
     if (isSameView && before.hist === after.hist) return undefined;
-    const successor = known === 0 ? successorOf(after) : null;
+    const successor = checkedLength === 0 ? successorOf(after) : null;
     const next = successor === null ? undefined : states[successor];
     return (
-      againstPredecessor(after, states, known) ??
-      (next?.role === 'server' ? againstPredecessor(next, states, 0) : undefined)
+      checkPredecessor(after, states, checkedLength) ??
+      (next?.role === 'server' ? checkPredecessor(next, states, 0) : undefined)
     );
   }),
 };
 
-/** Compares a server with its predecessor, where both are in the same view. */
-function againstPredecessor(state: Server, states: readonly State[], known: number): Complaint {
-  const place = predecessorOf(state);
-  const predecessor = place === null ? undefined : states[place];
+/** Compares a server's history with its predecessor's, if both are in the same view. */
+function checkPredecessor(state: Server, states: readonly State[], checkedLength: number): ViolationMessage {
+  const node = predecessorOf(state);
+  const predecessor = node === null ? undefined : states[node];
   if (predecessor?.role !== 'server' || predecessor.view.view !== state.view.view) return undefined;
-  for (let index = known; index < state.hist.length; index++) {
+  for (let index = checkedLength; index < state.hist.length; index++) {
     const own = state.hist[index];
     const theirs = predecessor.hist[index];
     if (isSame(own, theirs)) continue;
-    const there = theirs === undefined ? 'nothing' : String(theirs.value);
-    return `${nameOf(state)} has ${own?.value} as update ${index + 1}, where its predecessor ${nameOf(predecessor)} has ${there}`;
+    const theirValue = theirs === undefined ? 'nothing' : String(theirs.value);
+    return `${nameOf(state)} has ${own?.value} as update ${index + 1}, but its predecessor ${nameOf(predecessor)} has ${theirValue}`;
   }
   return undefined;
 }
 
-function isSame(one: Update | undefined, other: Update | undefined): boolean {
-  return one?.client === other?.client && one?.number === other?.number;
+function isSame(a: Update | undefined, b: Update | undefined): boolean {
+  return a?.client === b?.client && a?.number === b?.number;
 }
 
-/** Judged at every server that the master's chain counts on, whenever it changes. */
-function nothingLost(servers: number): AlwaysProperty<State> {
+/** Checks every server in the master's chain, on each acknowledgment and each view change. */
+function noLostWrites(servers: number): AlwaysProperty<State> {
   return {
     kind: 'always',
     name: 'no acknowledged write is lost',
@@ -79,18 +77,18 @@ function nothingLost(servers: number): AlwaysProperty<State> {
     source: SOURCE,
     holds: (view) => {
       const acknowledged = view.answered.filter(isAcknowledgedWrite);
-      return firstComplaint(membersOf(view, servers), (server) => lossesAt(server, acknowledged));
+      return firstViolation(membersOf(view, servers), (server) => checkLostWrites(server, acknowledged));
     },
     monitor: () => ({
       changed: (_, before, after, view) => {
         const isNewView = after.role === 'master' && before?.role === 'master' && before.view !== after.view;
         if (!isNewView) return undefined;
         const acknowledged = view.answered.filter(isAcknowledgedWrite);
-        return firstComplaint(membersOf(view, servers, after.view), (server) => lossesAt(server, acknowledged));
+        return firstViolation(membersOf(view, servers, after.view), (server) => checkLostWrites(server, acknowledged));
       },
-      answered: (answer, view) =>
-        isAcknowledgedWrite(answer)
-          ? firstComplaint(membersOf(view, servers), (server) => lossesAt(server, [answer]))
+      answered: (completed, view) =>
+        isAcknowledgedWrite(completed)
+          ? firstViolation(membersOf(view, servers), (server) => checkLostWrites(server, [completed]))
           : undefined,
     }),
     countLost: (view) => {
@@ -103,13 +101,13 @@ function nothingLost(servers: number): AlwaysProperty<State> {
 
 function membersOf({ states }: Pick<ClusterView<State>, 'states'>, servers: number, view?: View): Server[] {
   const chain = view?.chain ?? states[servers]?.view.chain ?? [];
-  return chain.flatMap((place) => {
-    const state = states[place];
+  return chain.flatMap((node) => {
+    const state = states[node];
     return state?.role === 'server' ? [state] : [];
   });
 }
 
-function lossesAt({ self, hist, seen }: Server, acknowledged: readonly Answered[]): Complaint {
+function checkLostWrites({ self, hist, seen }: Server, acknowledged: readonly Answered[]): ViolationMessage {
   const lost = acknowledged.filter(({ request: { client, number } }) => {
     const last = seen.find((each) => each.client === client);
     if (last === undefined || last.number < number) return true;
@@ -118,20 +116,20 @@ function lossesAt({ self, hist, seen }: Server, acknowledged: readonly Answered[
   const [first] = lost;
   return first === undefined
     ? undefined
-    : `n${self + 1}, a server of the chain, lacks ${lost.length} acknowledged: ${lost
+    : `chain server n${self + 1} is missing acknowledged writes (${lost.length}): ${lost
         .slice(0, 5)
         .map(({ request }) => `${request.command.value} for key ${request.command.key ?? 0}`)
         .join(', ')}`;
 }
 
-function inFlight(view: ClusterView<State>, servers: number): Complaint {
+function checkUpdatesReachTail(view: ClusterView<State>, servers: number): ViolationMessage {
   const master = view.states[servers];
   const members = membersOf(view, servers);
   const tail = members.at(-1);
   if (master === undefined || tail === undefined) return 'the chain is empty';
   const stale = members.find((server) => server.view.view !== master.view.view);
   if (stale !== undefined)
-    return `${nameOf(stale)} is in view ${stale.view.view}, when the master is in ${master.view.view}`;
+    return `${nameOf(stale)} is in view ${stale.view.view}, but the master is in view ${master.view.view}`;
   const ahead = members.find((server) => server.acked < server.hist.length && server.stuckAt === server.acked);
   return ahead === undefined
     ? undefined

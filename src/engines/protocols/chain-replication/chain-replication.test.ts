@@ -20,7 +20,7 @@ const VARIANT = 'chain-middle-failure-drops-inflight';
 
 const MIDDLE_FAILS = `settle
 request n1 1 1 write 0 1
-# n2 has the update, and fails before it forwards it
+# n2 crashes before it can forward the update
 drop n1 n2
 crash n2
 fire master silence-n2
@@ -33,7 +33,7 @@ function clusterOf(config: ChainConfig) {
   return createScriptedCluster({ protocol: chainReplication, config, nodeCount: config.servers + 1 });
 }
 
-/** What `holds` complains of after the middle of three failed with an update in its hands. */
+/** Returns the violations after the middle server of three crashes with an update in flight. */
 function afterMiddleFailure(variant?: string): (string | undefined)[] {
   const config = configOf(3, variant);
   const cluster = clusterOf(config);
@@ -52,7 +52,7 @@ function afterMiddleFailure(variant?: string): (string | undefined)[] {
 }
 
 describe('chain replication', () => {
-  test.each([2, 3, 5])('takes 2(n - 1) messages for an update of %i servers', (nodes) => {
+  test.each([2, 3, 5])('takes 2(n - 1) messages per update with %i servers', (nodes) => {
     const config = configOf(nodes);
     const cluster = clusterOf(config);
     cluster.settle();
@@ -61,7 +61,7 @@ describe('chain replication', () => {
     expect(cluster.answered).toMatchObject([{ node: nodes - 1, response: { status: 'ok' } }]);
   });
 
-  test('reads at the tail what has been acknowledged', () => {
+  test('serves only acknowledged values at the tail', () => {
     const cluster = clusterOf(configOf());
     cluster.settle();
     cluster.request(0, 1, 1, { kind: 'write', key: 0, value: 1 });
@@ -74,19 +74,19 @@ describe('chain replication', () => {
     ]);
   });
 
-  test('sends what is in flight to the new successor when a middle server fails', async () => {
+  test('resends in-flight updates to the new successor when a middle server fails', async () => {
     expect(afterMiddleFailure()).toEqual([]);
     const text = runTranscript({ definition, config: configOf(), script: MIDDLE_FAILS });
     await expect(
-      `# Section 3.3 of the paper, failure of a middle server: n1 sends its list Sent to n3, its new successor.\n${text}`,
+      `# Section 3.3 of the paper, failure of a middle server: n1 sends its Sent list to n3, its new successor.\n${text}`,
     ).toMatchFileSnapshot('testdata/middle-server-fails.txt');
   });
 
-  test('forgets them in the variant, so that the tail has a history of its own', () => {
-    expect(afterMiddleFailure(VARIANT)).toContain('n3 has 2 as update 1, where its predecessor n1 has 1');
+  test('loses in-flight updates with the seeded bug, so the tail diverges', () => {
+    expect(afterMiddleFailure(VARIANT)).toContain('n3 has 2 as update 1, but its predecessor n1 has 1');
   });
 
-  test('makes the predecessor the tail when the tail fails, done with all it has', () => {
+  test('promotes the predecessor of a failed tail, which then acknowledges its whole history', () => {
     const cluster = clusterOf(configOf());
     cluster.settle();
     cluster.request(0, 1, 1, { kind: 'write', key: 0, value: 1 });
@@ -98,7 +98,7 @@ describe('chain replication', () => {
     expect(cluster.states[0]).toMatchObject({ acked: 1 });
   });
 
-  test('knows what is acknowledged when the tail has restarted', () => {
+  test('keeps the acknowledged prefix across a restart of the tail', () => {
     const cluster = clusterOf(configOf());
     cluster.settle();
     cluster.request(0, 1, 1, { kind: 'write', key: 0, value: 1 });
@@ -110,7 +110,7 @@ describe('chain replication', () => {
     expect(cluster.answered.at(-1)).toMatchObject({ node: 2, response: { status: 'ok', value: 1 } });
   });
 
-  test('lets a server that returns in at the tail, with a copy of the history', () => {
+  test('adds a recovered server at the tail, with a copy of the history', () => {
     const cluster = clusterOf(configOf());
     cluster.settle();
     cluster.crash(0);
@@ -128,24 +128,24 @@ describe('chain replication', () => {
 });
 
 describe('random schedules', () => {
-  test('keep all properties', () => {
+  test('satisfy all properties', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(2, 3, 4), (seed, nodes) => {
         const outcome = runRandomSchedule({ definition, config: configOf(nodes), seed, steps: 500 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 120 },
     );
     expect([...reached]).toEqual(['an update is acknowledged']);
   });
 
-  test('break update propagation in the variant, by holds and by monitor', () => {
+  test('violate update propagation with the seeded bug, in both the stateless check and the monitor', () => {
     const outcomes = Array.from({ length: 30 }, (_, seed) =>
       runRandomSchedule({ definition, config: configOf(3, VARIANT), seed, steps: 500 }),
     );
-    for (const by of ['byHolds', 'byMonitors'] as const)
-      expect(outcomes.some((outcome) => outcome[by]?.startsWith('update propagation') === true)).toBe(true);
+    for (const check of ['byHolds', 'byMonitors'] as const)
+      expect(outcomes.some((outcome) => outcome[check]?.startsWith('update propagation') === true)).toBe(true);
   });
 });

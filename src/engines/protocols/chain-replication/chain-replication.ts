@@ -1,19 +1,20 @@
 /**
- * Chain replication (van Renesse and Schneider, OSDI 2004): servers in a line; updates enter at the head, are answered
- * by the tail, and reads are answered by the tail alone. Strong consistency with n - 1 messages down the chain per
- * update, and any n - 1 failures survived as long as the master sees them one after the other.
+ * Chain replication (van Renesse and Schneider, OSDI 2004). Servers form a chain: updates enter at the head, and the
+ * tail acknowledges updates and serves all reads. It provides strong consistency with n - 1 forwarding messages per
+ * update, and tolerates n - 1 failures as long as the master detects them one at a time.
  *
- * Two invariants carry it. Update propagation: the history of a server is a prefix of that of its predecessor.
- * In-process requests: what a server has more than its successor is in its list Sent. When a middle server fails, its
- * predecessor sends Sent to the new successor; when the tail fails, its predecessor is the tail and is done with all it
- * has; when the head fails, the next is the head, and updates that only the old one had are as if they never came.
+ * Correctness rests on two invariants. Update propagation: a server's history is a prefix of its predecessor's.
+ * In-process requests: every update that a server has and its successor lacks is in the server's Sent list. When a
+ * middle server fails, its predecessor resends Sent to the new successor. When the tail fails, its predecessor becomes
+ * the tail and acknowledges its whole history. When the head fails, its successor becomes the head, and updates that
+ * only the old head had are discarded.
  *
- * Not decided here: how the master is replicated, and how objects are spread over several chains.
+ * Not modeled: replication of the master, and partitioning objects across several chains.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect, refuse, tell } from '../kit/answers.ts';
 import { withApplied } from '../kit/lists.ts';
-import { respond, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { redirect, rejectRequest, replyWith } from '../kit/responses.ts';
+import { createStep, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Protocol, type Request } from '../protocol.ts';
 import { chainProperties } from './chain-replication-properties.ts';
 import type {
@@ -23,27 +24,27 @@ import type {
   ChainOutput,
   ChainState,
   ChainStep,
+  LatestRequest,
   Master,
-  Seen,
   Server,
   Update,
   View,
 } from './chain-state.ts';
 import { durableOf, isHead, isTail, predecessorOf, SERVERS_MAX, successorOf } from './chain-state.ts';
 
-/** Bytes of a header, and of an update without its payload. */
+/** Wire sizes of a header and of an update without its payload. */
 const HEADER_BYTES = 32;
 const UPDATE_BYTES = 16;
 
 const SILENCE_TIMERS: readonly string[] = Array.from({ length: SERVERS_MAX }, (_, server) => `silence-n${server + 1}`);
 
-const stepMaster = stepBy<Master, ChainMessage, ChainStep>({
+const stepMaster = createStep<Master, ChainMessage, ChainStep>({
   messages: { ping: onPing, caught_up: onCaughtUp },
   timers: onSilence,
   request: (state, request) => redirect(state, request, null),
 });
 
-const stepServer = stepBy<Server, ChainMessage, ChainStep>({
+const stepServer = createStep<Server, ChainMessage, ChainStep>({
   messages: {
     update: onUpdate,
     ack: (state, from, { view, length }) => onAck(state, from, view, length),
@@ -82,16 +83,16 @@ const NO_VIEW: View = { view: 0, chain: [], joiner: null };
 function initialServer(
   config: ChainConfig,
   self: NodeIndex,
-  kept: Pick<Server, 'view' | 'hist' | 'acked'> | undefined,
+  stored: Pick<Server, 'view' | 'hist' | 'acked'> | undefined,
   incarnation: number,
 ): ChainStep {
-  const hist = kept?.hist ?? [];
-  const acked = kept?.acked ?? 0;
+  const hist = stored?.hist ?? [];
+  const acked = stored?.acked ?? 0;
   const state: Server = {
     config,
     self,
     role: 'server',
-    view: kept?.view ?? (incarnation === 0 ? firstView(config) : NO_VIEW),
+    view: stored?.view ?? (incarnation === 0 ? firstView(config) : NO_VIEW),
     hist,
     acked,
     table: withApplied([], hist, 0, acked),
@@ -104,14 +105,14 @@ function initialServer(
   return { state: retried, outputs: [...outputs, ...heartbeat(state)] };
 }
 
-// A server of the chain. Updates enter at the head and travel to the tail; when the tail has one, it answers the
-// client, and the acknowledgement travels back. Queries are answered by the tail from what has been acknowledged.
+// Chain servers. Updates enter at the head and flow to the tail, which responds to the client and sends an
+// acknowledgment back up the chain. The tail serves reads from the acknowledged prefix.
 //
-// The paper assumes servers that fail by halting, and links that lose nothing. Here updates carry their place in the
-// history, so that losses and doubles are noticed; messages carry the view, so that a server that was taken out of the
-// chain is not listened to; and a tail reads only under a lease that ends before the master takes it out.
+// The paper assumes fail-stop servers and reliable links. Here updates carry their history index, to detect loss and
+// duplication. Messages carry the view, so that a removed server is ignored. The tail serves reads only under a lease,
+// which expires before the master can remove it.
 
-/** Updates in one message. */
+/** Maximum number of updates per message. */
 const BATCH_MAX = 64;
 
 function onRequest(state: Server, request: Request): ChainStep {
@@ -119,9 +120,9 @@ function onRequest(state: Server, request: Request): ChainStep {
   const isRead = command.kind === 'read';
   const target = isRead ? state.view.chain.at(-1) : state.view.chain[0];
   if (target !== state.self || state.tick >= state.leaseEnd) return redirect(state, request, target ?? null);
-  if (isRead) return tell(state, request, { status: 'ok', value: state.table[command.key ?? 0] ?? null });
+  if (isRead) return replyWith(state, request, { status: 'ok', value: state.table[command.key ?? 0] ?? null });
   if (command.kind === 'write') return onWrite(state, request);
-  return refuse(state, request, `a server does not know ${command.kind}`);
+  return rejectRequest(state, request, `unsupported command: ${command.kind}`);
 }
 
 function onWrite(state: Server, { client, number, command }: Request): ChainStep {
@@ -134,7 +135,7 @@ function onWrite(state: Server, { client, number, command }: Request): ChainStep
   return append(state, [{ client, number, key: command.key ?? 0, value: command.value ?? 0 }]);
 }
 
-/** Puts updates at the end of the history; on disk first, then on to the successor, or done at the tail. */
+/** Appends and persists updates, then forwards them to the successor. The last server acknowledges them instead. */
 function append(state: Server, updates: readonly Update[]): ChainStep {
   const from = state.hist.length;
   const after: Server = { ...state, hist: [...state.hist, ...updates], seen: withSeen(state.seen, updates, from) };
@@ -148,20 +149,20 @@ function update({ view, hist }: Server, to: NodeIndex, from: number): ChainOutpu
   return send(to, { kind: 'update', view: view.view, from, total: hist.length, updates });
 }
 
-function withSeen(seen: readonly Seen[], updates: readonly Update[], from: number): Seen[] {
-  const now = seen.slice();
-  for (let place = 0; place < updates.length; place++) {
-    const { client, number } = updates[place] ?? { client: 0, number: 0 };
+function withSeen(seen: readonly LatestRequest[], updates: readonly Update[], from: number): LatestRequest[] {
+  const next = seen.slice();
+  for (let offset = 0; offset < updates.length; offset++) {
+    const { client, number } = updates[offset] ?? { client: 0, number: 0 };
     let at = 0;
-    while (at < now.length && now[at]?.client !== client) at += 1;
-    now[at] = { client, number, index: from + place };
+    while (at < next.length && next[at]?.client !== client) at += 1;
+    next[at] = { client, number, index: from + offset };
   }
-  return now;
+  return next;
 }
 
 /**
- * The tail has the first `length`: applies them, tells the predecessor, and at the tail the clients. The tail answers
- * reads by what is acknowledged, so it must still know that after a restart.
+ * Marks the first `length` updates as acknowledged: applies them and notifies the predecessor and, at the tail, the
+ * clients. The tail persists the acknowledged length because it serves reads from that prefix, even after a restart.
  */
 function acknowledge(state: Server, length: number): ChainStep {
   if (length <= state.acked) return unchanged(state);
@@ -189,12 +190,12 @@ function onUpdate(state: Server, from: NodeIndex, message: ChainMessage & { kind
     ? append(state, message.updates.slice(hist.length - message.from))
     : unchanged(state);
   if (after.role !== 'server') return unchanged(state);
-  if (after.hist.length < message.total) return { state: after, outputs: [...outputs, send(from, need(after))] };
+  if (after.hist.length < message.total) return { state: after, outputs: [...outputs, send(from, needMessage(after))] };
   if (view.joiner === state.self) return { state: after, outputs: [...outputs, ...caughtUp(after, from)] };
   return isNew ? { state: after, outputs } : { state, outputs: ackAgain(state, from) };
 }
 
-/** The variant trusts its link: what comes is next. */
+/** Seeded bug: assumes a reliable FIFO link and appends updates without checking their index. */
 function onUnchecked(state: Server, { updates }: ChainMessage & { kind: 'update' }): ChainStep {
   const fresh = updates.filter(
     ({ client, number }) => !state.seen.some((each) => each.client === client && each.number >= number),
@@ -202,11 +203,11 @@ function onUnchecked(state: Server, { updates }: ChainMessage & { kind: 'update'
   return fresh.length === 0 ? unchanged(state) : append(state, fresh);
 }
 
-function need({ view, hist }: Server): ChainMessage {
+function needMessage({ view, hist }: Server): ChainMessage {
   return { kind: 'need', view: view.view, length: hist.length };
 }
 
-/** Something came twice: the acknowledgement may have been lost. */
+/** Repeats the acknowledgment after a duplicate update, because the first one may have been lost. */
 function ackAgain({ view, acked }: Server, to: NodeIndex): ChainOutput[] {
   return acked === 0 ? [] : [send(to, { kind: 'ack', view: view.view, length: acked })];
 }
@@ -225,11 +226,13 @@ function onAck(state: Server, from: NodeIndex, view: number, length: number): Ch
 }
 
 function onNeed(state: Server, from: NodeIndex, view: number, length: number): ChainStep {
-  const isMine = view === state.view.view && from === successorOf(state) && length < state.hist.length;
-  return { state, outputs: isMine ? [update(state, from, length)] : NO_OUTPUTS };
+  const isValid = view === state.view.view && from === successorOf(state) && length < state.hist.length;
+  return { state, outputs: isValid ? [update(state, from, length)] : NO_OUTPUTS };
 }
 
-/** Sends Sent again when it has not moved since the last time. A tail keeps asking the joiner how far it is. */
+/**
+ * Resends the Sent list if nothing was acknowledged since the last retry. A tail also keeps polling the joining server.
+ */
 function onRetry(state: Server): ChainStep {
   const { config, acked, hist, stuckAt } = state;
   const timer: ChainOutput = setTimer('retry', config.retryMs);
@@ -243,26 +246,26 @@ function onRetry(state: Server): ChainStep {
 }
 
 /**
- * A new view. Whoever has a new successor sends it what is not acknowledged; a new tail is done with all it has; a
- * server that comes back as the joiner drops what it had, for the chain may have gone on without it.
+ * Installs a new view. A server resends unacknowledged updates to its successor, and a new tail acknowledges its whole
+ * history. A rejoining server discards its history, because the chain may have diverged from it.
  */
 function onView(state: Server, view: View): ChainStep {
   if (view.view <= state.view.view) return unchanged(state);
   const startsOver = view.joiner === state.self && state.view.joiner !== state.self;
-  const kept: Server = startsOver ? { ...state, hist: [], acked: 0, table: [], seen: [] } : state;
-  const after: Server = { ...kept, view: { view: view.view, chain: view.chain, joiner: view.joiner } };
+  const stored: Server = startsOver ? { ...state, hist: [], acked: 0, table: [], seen: [] } : state;
+  const after: Server = { ...stored, view: { view: view.view, chain: view.chain, joiner: view.joiner } };
   const outputs: ChainOutput[] = [durableOf(after)];
   const successor = successorOf(after);
   if (isTail(after) && (successor === null || successor === view.joiner)) {
-    const { state: done, outputs: told } = acknowledge(after, after.hist.length);
+    const { state: done, outputs: ackOutputs } = acknowledge(after, after.hist.length);
     const feed = successor === null ? NO_OUTPUTS : [update(after, successor, after.hist.length)];
-    return { state: done, outputs: [...outputs, ...told, ...feed] };
+    return { state: done, outputs: [...outputs, ...ackOutputs, ...feed] };
   }
   if (successor !== null && after.config.keepsSent) outputs.push(update(after, successor, after.acked));
   return { state: after, outputs };
 }
 
-/** Renews the lease, and hears of new views. */
+/** Pings the master to renew the lease and to learn of new views. */
 function onHeartbeat(state: Server): ChainStep {
   const tick = state.tick + 1;
   return { state: { ...state, tick }, outputs: heartbeat({ ...state, tick }) };
@@ -275,22 +278,22 @@ function heartbeat({ config, view, tick }: Server): ChainOutput[] {
 function onPong(state: Server, view: number, tick: number): ChainStep {
   const { leaseMs, heartbeatMs } = state.config;
   const leaseEnd = tick + Math.max(1, Math.floor(leaseMs / heartbeatMs));
-  const isNews = view === state.view.view && leaseEnd > state.leaseEnd && (isHead(state) || isTail(state));
-  return unchanged(isNews ? { ...state, leaseEnd } : state);
+  const extendsLease = view === state.view.view && leaseEnd > state.leaseEnd && (isHead(state) || isTail(state));
+  return unchanged(extendsLease ? { ...state, leaseEnd } : state);
 }
 
-// The master: takes servers that fell silent out of the chain, and lets those that return in at its tail, one at a
-// time. It is one node that stands for a replicated service (the paper runs Paxos there).
+// The master removes unresponsive servers from the chain and adds recovered servers at the tail, one at a time. A
+// single node models a replicated service (the paper uses Paxos).
 //
-// A joiner first copies the history of the tail. From the moment the tail knows of it, the tail waits for its
-// acknowledgements, so when it has caught up nothing is acknowledged that it lacks, and the next view makes it the
-// tail.
+// A joining server first copies the tail's history. Once the tail is aware of the joiner, it waits for the joiner's
+// acknowledgments. A joiner that has caught up therefore has every acknowledged update, and becomes the tail in the
+// next view.
 
-/** The master waits longer than a tail relies on its lease: their clocks may run ten per cent apart each. */
+/** The master waits longer than the tail's lease, because each clock may drift by 10%. */
 const CLOCK_MARGIN = 1.25;
 
-function initialMaster(config: ChainConfig, self: NodeIndex, kept: View | undefined): ChainStep {
-  const view = kept ?? firstView(config);
+function initialMaster(config: ChainConfig, self: NodeIndex, stored: View | undefined): ChainStep {
+  const view = stored ?? firstView(config);
   const outputs = Array.from({ length: config.servers }, (_, server) => silenceTimer(config, server));
   return { state: { config, self, role: 'master', view }, outputs };
 }
@@ -306,16 +309,19 @@ function onCaughtUp(state: Master, from: NodeIndex, message: ChainMessage & { ki
     : unchanged(state);
 }
 
-/** A member without a view has lost its disk: it counts as silent until it is out, and then joins like any other. */
+/**
+ * A member that reports no view has lost its disk. Its pings are ignored until it is removed, and then it rejoins
+ * normally.
+ */
 function onPing(state: Master, from: NodeIndex, message: ChainMessage & { kind: 'ping' }): ChainStep {
   const { config, view } = state;
-  const { view: known, tick } = message;
+  const { view: senderView, tick } = message;
   const isMember = view.chain.includes(from);
-  if (isMember && known === 0) return unchanged(state);
+  if (isMember && senderView === 0) return unchanged(state);
   if (!isMember && view.joiner === null)
     return install(state, { view: view.view + 1, chain: view.chain, joiner: from }, [silenceTimer(config, from)]);
   const pong: ChainOutput =
-    known < view.view ? send(from, viewMessage(view)) : send(from, { kind: 'pong', view: view.view, tick });
+    senderView < view.view ? send(from, viewMessage(view)) : send(from, { kind: 'pong', view: view.view, tick });
   return { state, outputs: [pong, silenceTimer(config, from)] };
 }
 
@@ -345,7 +351,7 @@ function silenceTimer({ leaseMs }: ChainConfig, server: NodeIndex): ChainOutput 
   return setTimer(SILENCE_TIMERS[server] ?? '', ms);
 }
 
-// Chains in words.
+// Descriptions
 
 function roleOf(state: Server): string {
   if (isHead(state)) return 'head';

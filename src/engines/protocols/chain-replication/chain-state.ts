@@ -1,6 +1,4 @@
-/**
- * What servers and the master of a chain know and tell each other.
- */
+/** Chain replication: settings, messages, and the state of the servers and the master. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
@@ -8,20 +6,22 @@ import { type DeclaredValues, HOUR_MS, integer } from '../settings.ts';
 
 export const SETTINGS = {
   leaseMs: integer('lease_ms', 1000, [10, HOUR_MS])(
-    'is how long a server may serve after the master last heard it; the master removes it a quarter later',
+    'is how long a server may serve after the master last heard from it; the master removes it after 1.25 times this',
   ),
-  heartbeatMs: integer('heartbeat_ms', 100, [1, HOUR_MS])('is the time between two messages of a server to the master'),
-  retryMs: integer('retry_ms', 500, [1, HOUR_MS])('is the time before unacknowledged updates are sent again'),
+  heartbeatMs: integer('heartbeat_ms', 100, [1, HOUR_MS])(
+    "is the interval between a server's heartbeats to the master",
+  ),
+  retryMs: integer('retry_ms', 500, [1, HOUR_MS])('is the time before unacknowledged updates are resent'),
 };
 
 export interface ChainConfig extends DeclaredValues<typeof SETTINGS> {
-  /** Servers are the nodes below this; the master is the node of this index. */
+  /** Servers have indices below this count; the master has this index. */
   readonly servers: number;
-  /** Whether a server keeps what it forwarded until it is acknowledged; a variant forgets it. */
+  /** Whether a server keeps forwarded updates until they are acknowledged. False in the seeded bug. */
   readonly keepsSent: boolean;
 }
 
-/** One update; its place in the history is its number. */
+/** An update. Its index in the history is its sequence number. */
 export interface Update {
   readonly client: number;
   readonly number: number;
@@ -29,7 +29,7 @@ export interface Update {
   readonly value: number;
 }
 
-/** The chain from head to tail, and the server that is copying the tail in order to be the next tail. */
+/** The chain from head to tail, and the joining server that is catching up to become the next tail. */
 export interface View {
   readonly view: number;
   readonly chain: readonly NodeIndex[];
@@ -37,21 +37,21 @@ export interface View {
 }
 
 export type ChainMessage = MessagesOf<{
-  /** To the successor: `updates` stand behind the first `from`; the sender has `total`. */
+  /** To the successor: `updates` start at history index `from`, and the sender's history has `total` entries. */
   update: { view: number; from: number; total: number; updates: readonly Update[] };
-  /** To the predecessor: send what stands behind the first `length`. */
+  /** To the predecessor: requests the updates from index `length` on. */
   need: { view: number; length: number };
-  /** To the predecessor: the tail has processed the first `length`. */
+  /** To the predecessor: the tail has processed the first `length` updates. */
   ack: { view: number; length: number };
   ping: { view: number; tick: number };
   pong: { view: number; tick: number };
   view: View;
-  /** To the master: the joiner has everything that the tail had when it began. */
+  /** To the master: the joiner has every update that the tail had when the join began. */
   caught_up: { view: number };
 }>;
 
-/** The last request of a client in the history, and its place. */
-export interface Seen {
+/** A client's latest request in the history, and its index. */
+export interface LatestRequest {
   readonly client: number;
   readonly number: number;
   readonly index: number;
@@ -60,14 +60,14 @@ export interface Seen {
 export interface Server extends NodeState<ChainConfig> {
   readonly role: 'server';
   readonly view: View;
-  /** Hist of the paper: all updates that the server has seen, in order. */
+  /** The paper's Hist: all updates that the server has received, in order. */
   readonly hist: readonly Update[];
-  /** Length of the prefix that the tail has processed; what stands behind it is Sent of the paper. */
+  /** Length of the prefix that the tail has processed. The rest of the history is the paper's Sent list. */
   readonly acked: number;
   /** Values by key after the acknowledged prefix. */
   readonly table: readonly (number | null)[];
-  readonly seen: readonly Seen[];
-  /** `acked` at the last retry: what has not moved since is sent again. */
+  readonly seen: readonly LatestRequest[];
+  /** The value of `acked` at the last retry. If it has not advanced by the next retry, the server resends. */
   readonly stuckAt: number;
   readonly tick: number;
   readonly leaseEnd: number;
@@ -83,7 +83,7 @@ export type ChainDurable = Pick<Server, 'role' | 'view' | 'hist' | 'acked'> | Pi
 export type ChainOutput = Output<ChainMessage, ChainDurable>;
 export type ChainStep = Step<ChainState, ChainMessage, ChainDurable>;
 
-/** Most servers in a chain; the master has a timer for each. */
+/** Maximum chain length. The master has one timer per server. */
 export const SERVERS_MAX = 9;
 
 export function durableOf({ view, hist, acked }: Server): ChainOutput {
@@ -98,15 +98,15 @@ export function isTail({ view, self }: Server): boolean {
   return view.chain[view.chain.length - 1] === self;
 }
 
-/** The server that this one forwards to: the next in the chain, and the joiner behind the tail. */
+/** The next server in the chain, or the joiner if this server is the tail. */
 export function successorOf({ view, self }: Server): NodeIndex | null {
-  const place = view.chain.indexOf(self);
-  if (place === -1) return null;
-  return view.chain[place + 1] ?? view.joiner;
+  const index = view.chain.indexOf(self);
+  if (index === -1) return null;
+  return view.chain[index + 1] ?? view.joiner;
 }
 
 export function predecessorOf({ view, self }: Server): NodeIndex | null {
   if (view.joiner === self) return view.chain[view.chain.length - 1] ?? null;
-  const place = view.chain.indexOf(self);
-  return place <= 0 ? null : (view.chain[place - 1] ?? null);
+  const index = view.chain.indexOf(self);
+  return index <= 0 ? null : (view.chain[index - 1] ?? null);
 }

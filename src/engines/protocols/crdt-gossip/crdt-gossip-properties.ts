@@ -1,9 +1,12 @@
-/**
- * What replicated data types claim: same updates, same value; in the end all updates everywhere; and no increment
- * counted twice or lost.
- */
+/** Properties of CRDTs: strong eventual consistency, convergence, and no lost or double-counted increments. */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { type ClusterView, type Complaint, firstComplaint, judgedOnChanges, type Property } from '../property.ts';
+import {
+  type ClusterView,
+  checkedOnChanges,
+  firstViolation,
+  type Property,
+  type ViolationMessage,
+} from '../property.ts';
 import { type Clock, holdsClock, NO_CLOCK } from '../vector-clock.ts';
 import { type CrdtConfig, type CrdtState, describeValue, valueAt } from './crdt-gossip-state.ts';
 import { areSameValues, type Payload } from './data-types.ts';
@@ -18,15 +21,15 @@ export function crdtProperties({ dataType }: CrdtConfig): readonly Property<Crdt
       name: 'strong eventual consistency',
       statement: 'Two replicas that have delivered the same updates have the same values.',
       source: SOURCE,
-      ...judgedOnChanges(
+      ...checkedOnChanges(
         () =>
           (_, before, after, { states }) =>
             before?.payloads === after.payloads && before.clock === after.clock && before.pending === after.pending
               ? undefined
-              : differsFromSome(after, states),
+              : checkSameUpdatesSameValues(after, states),
       ),
     },
-    ...(isCounter ? [countedOnce, increasesCounted] : []),
+    ...(isCounter ? [countedOnce, incrementsCounted] : []),
     {
       kind: 'sometimes',
       name: 'replicas differ',
@@ -41,82 +44,81 @@ export function crdtProperties({ dataType }: CrdtConfig): readonly Property<Crdt
       name: 'replicas converge',
       statement: 'All replicas have delivered all updates of all replicas, and have the same values.',
       source: SOURCE,
-      holds: hasNotConverged,
+      holds: checkConvergence,
     },
   ];
 }
 
-/** Nothing is compared while something waits, for it may be applied or not. */
-function differsFromSome(state: CrdtState, states: readonly CrdtState[]): Complaint {
+/** Skips replicas with pending operations, because those may or may not have been applied. */
+function checkSameUpdatesSameValues(state: CrdtState, states: readonly CrdtState[]): ViolationMessage {
   if (state.pending.length > 0) return undefined;
-  return firstComplaint(states, (other) => {
+  return firstViolation(states, (other) => {
     if (other === state || other.pending.length > 0) return undefined;
     if (!holdsClock(state.clock, other.clock) || !holdsClock(other.clock, state.clock)) return undefined;
-    const complaint = differs(state, other);
-    return complaint && `with the same updates, ${complaint}`;
+    const violation = describeDifference(state, other);
+    return violation && `with the same updates, ${violation}`;
   });
 }
 
-/** The lower node is named first. */
-function differs(one: CrdtState, other: CrdtState): Complaint {
-  if (one.self > other.self) return differs(other, one);
-  const keys = Math.max(one.payloads.length, other.payloads.length);
+/** The message names the lower-numbered node first. */
+function describeDifference(a: CrdtState, b: CrdtState): ViolationMessage {
+  if (a.self > b.self) return describeDifference(b, a);
+  const keys = Math.max(a.payloads.length, b.payloads.length);
   for (let key = 0; key < keys; key++) {
-    if (one.payloads[key] === other.payloads[key]) continue;
-    const mine = valueAt(one, key);
-    const theirs = valueAt(other, key);
+    if (a.payloads[key] === b.payloads[key]) continue;
+    const mine = valueAt(a, key);
+    const theirs = valueAt(b, key);
     if (!areSameValues(mine, theirs))
-      return `n${one.self + 1} has key ${key} as ${describeValue(mine)}, n${other.self + 1} as ${describeValue(theirs)}`;
+      return `key ${key} is ${describeValue(mine)} on n${a.self + 1} but ${describeValue(theirs)} on n${b.self + 1}`;
   }
   return undefined;
 }
 
-/** What a replica counts of another's updates is never more than that one made. */
 const countedOnce: Property<CrdtState> = {
   kind: 'always',
   name: 'increments are counted once',
-  statement: 'No replica counts more of what a replica added or took away than that replica does itself.',
+  statement: 'No replica counts more increments or decrements from another replica than that replica made.',
   source: SOURCE,
-  ...judgedOnChanges(
+  ...checkedOnChanges(
     () =>
       (_, before, after, { states }) =>
-        before?.payloads === after.payloads ? undefined : countsTooMuch(after, states),
+        before?.payloads === after.payloads ? undefined : checkOvercount(after, states),
   ),
 };
 
-function countsTooMuch(state: CrdtState, states: readonly CrdtState[]): Complaint {
+function checkOvercount(state: CrdtState, states: readonly CrdtState[]): ViolationMessage {
   for (let key = 0; key < state.payloads.length; key++)
     for (const origin of states) {
       const counted = countsOf(state.payloads[key]);
-      const made = countsOf(origin.payloads[key]);
-      for (const side of ['up', 'down'] as const)
-        if ((counted[side][origin.self] ?? 0) > (made[side][origin.self] ?? 0))
-          return `n${state.self + 1} counts ${counted[side][origin.self]} ${side} by n${origin.self + 1} at key ${key}, which made ${made[side][origin.self] ?? 0}`;
+      const actual = countsOf(origin.payloads[key]);
+      for (const direction of ['up', 'down'] as const)
+        if ((counted[direction][origin.self] ?? 0) > (actual[direction][origin.self] ?? 0))
+          return `n${state.self + 1} counts ${counted[direction][origin.self]} ${direction} from n${origin.self + 1} for key ${key}, but n${origin.self + 1} made only ${actual[direction][origin.self] ?? 0}`;
     }
   return undefined;
 }
 
-const increasesCounted: Property<CrdtState> = {
+const incrementsCounted: Property<CrdtState> = {
   kind: 'eventually',
   name: 'acknowledged increments are counted',
-  statement: 'Every replica counts at least all acknowledged additions and subtractions.',
+  statement: 'Every replica counts at least all acknowledged increments and decrements.',
   source: SOURCE,
   holds: ({ states, up, answered }) => {
-    const least = acknowledged(answered);
-    return firstComplaint(states, (state) => (up[state.self] === true ? countsTooLittle(state, least) : undefined));
+    const minimums = sumAcknowledged(answered);
+    return firstViolation(states, (state) => (up[state.self] === true ? checkUndercount(state, minimums) : undefined));
   },
 };
 
-interface Acknowledged {
+interface AcknowledgedSum {
   readonly key: number;
   readonly node: NodeIndex;
-  readonly side: 'up' | 'down';
+  readonly direction: 'up' | 'down';
   sum: number;
 }
 
-/** By key, node and direction; a request counts once however often it was answered. */
-function acknowledged(answered: ClusterView<CrdtState>['answered']): Acknowledged[] {
-  const sums: Acknowledged[] = [];
+/** Sums acknowledged updates by key, node and direction. A request counts once, even if it got several responses. */
+function sumAcknowledged(answered: ClusterView<CrdtState>['answered']): AcknowledgedSum[] {
+  const sums: AcknowledgedSum[] = [];
   const seen = new Set<string>();
   for (const { request, response, node } of answered) {
     const { client, number, command } = request;
@@ -124,19 +126,19 @@ function acknowledged(answered: ClusterView<CrdtState>['answered']): Acknowledge
     if (!isUpdate || response.status !== 'ok' || seen.has(`${client}/${number}`)) continue;
     seen.add(`${client}/${number}`);
     const key = command.key ?? 0;
-    const side = command.kind === 'increment' ? 'up' : 'down';
-    const sum = sums.find((each) => each.key === key && each.node === node && each.side === side);
-    if (sum === undefined) sums.push({ key, node, side, sum: command.value ?? 1 });
+    const direction = command.kind === 'increment' ? 'up' : 'down';
+    const sum = sums.find((each) => each.key === key && each.node === node && each.direction === direction);
+    if (sum === undefined) sums.push({ key, node, direction, sum: command.value ?? 1 });
     else sum.sum += command.value ?? 1;
   }
   return sums;
 }
 
-function countsTooLittle({ self, payloads }: CrdtState, least: readonly Acknowledged[]): Complaint {
-  for (const { key, node, side, sum } of least) {
-    const counted = countsOf(payloads[key])[side][node] ?? 0;
+function checkUndercount({ self, payloads }: CrdtState, minimums: readonly AcknowledgedSum[]): ViolationMessage {
+  for (const { key, node, direction, sum } of minimums) {
+    const counted = countsOf(payloads[key])[direction][node] ?? 0;
     if (counted < sum)
-      return `n${self + 1} counts ${counted} ${side} by n${node + 1} at key ${key}, where clients were told of ${sum}`;
+      return `n${self + 1} counts ${counted} ${direction} from n${node + 1} for key ${key}, but ${sum} were acknowledged`;
   }
   return undefined;
 }
@@ -147,17 +149,17 @@ function countsOf(payload: Payload | undefined): { readonly up: Clock; readonly 
   return payload?.kind === 'counter' ? payload : NO_COUNTS;
 }
 
-function hasNotConverged({ states, up }: ClusterView<CrdtState>): Complaint {
+function checkConvergence({ states, up }: ClusterView<CrdtState>): ViolationMessage {
   const running = states.filter(({ self }) => up[self] === true);
   const first = running[0];
   for (const state of running) {
     for (const { self, clock } of states) {
-      const has = state.clock[self] ?? 0;
-      const made = clock[self] ?? 0;
-      if (has < made) return `n${state.self + 1} has ${has} of the ${made} updates of n${self + 1}`;
+      const delivered = state.clock[self] ?? 0;
+      const issued = clock[self] ?? 0;
+      if (delivered < issued) return `n${state.self + 1} has ${delivered} of the ${issued} updates of n${self + 1}`;
     }
-    const complaint = first === undefined ? undefined : differs(first, state);
-    if (complaint !== undefined) return complaint;
+    const violation = first === undefined ? undefined : describeDifference(first, state);
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }

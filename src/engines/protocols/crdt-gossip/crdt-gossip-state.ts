@@ -9,18 +9,16 @@ import type { Clock } from '../vector-clock.ts';
 import { DATA_TYPES, emptyPayload, type Operation, type Payload, readPayload } from './data-types.ts';
 
 export const SETTINGS = {
-  dataType: choice('data_type', DATA_TYPES, 'g_counter')('is what the keys hold'),
+  dataType: choice('data_type', DATA_TYPES, 'g_counter')('is the CRDT stored under each key'),
   replication: choice('replication', ['state_based', 'operation_based'])(
-    'sends whole states, which merge, or single operations, delivered once and in causal order',
+    'selects whether replicas exchange and merge full states, or send operations for exactly-once causal delivery',
   ),
-  gossipMs: integer('gossip_interval_ms', 100, [1, HOUR_MS])('is how often a replica turns to a peer drawn at random'),
+  gossipMs: integer('gossip_interval_ms', 100, [1, HOUR_MS])('is how often a replica gossips with a random peer'),
 };
 
 export interface CrdtConfig extends DeclaredValues<typeof SETTINGS> {
   readonly nodes: number;
-  /**
-   * Known mistakes: operations applied as often as they arrive; in the order they arrive; counters merged by adding.
-   */
+  /** Seeded bugs: apply duplicate operations, apply operations in arrival order, and merge counters by addition. */
   readonly appliesDuplicates: boolean;
   readonly appliesOnArrival: boolean;
   readonly mergesByAdding: boolean;
@@ -32,30 +30,30 @@ export type CrdtMessage = MessagesOf<{
   operations: { operations: readonly Operation[] };
 }>;
 
-/** The last update of a client. */
-interface Answered {
+/** The ID of a client's latest update. */
+interface LatestUpdate {
   readonly client: number;
   readonly number: number;
 }
 
 export interface CrdtDurable {
-  /** By node: how many of its updates are in the payloads. */
+  /** The number of updates from each node that the payloads include. */
   readonly clock: Clock;
-  /** By key. */
+  /** Indexed by key. */
   readonly payloads: readonly Payload[];
-  /** Operations that wait for earlier ones. */
+  /** Operations that are waiting for their causal predecessors. */
   readonly pending: readonly Operation[];
   /** Operations that some peer may lack. */
   readonly log: readonly Operation[];
-  readonly clients: readonly Answered[];
+  readonly clients: readonly LatestUpdate[];
 }
 
 export interface CrdtState extends CrdtDurable, NodeState<CrdtConfig> {
-  /** By node: what it is known to have. */
+  /** The latest known clock of each peer. */
   readonly seen: readonly Clock[];
 }
 
-/** What a reader of the key is told. */
+/** The value that a read of the key returns. */
 export function valueAt(state: CrdtState, key: number): ReturnType<typeof readPayload> {
   return readPayload(payloadAt(state, key));
 }

@@ -36,7 +36,7 @@ const valuesOf = (cluster: ReturnType<typeof clusterOf>) => cluster.states.map((
 const OPERATIONS = { replication: 'operation_based' };
 
 describe('updates', () => {
-  test('are answered by one replica alone, and reach the others by gossip of states', () => {
+  test('are acknowledged by one replica and reach the others through state gossip', () => {
     const cluster = clusterOf({ nodes: 2 });
     cluster.request(0, 0, 1, { kind: 'increment', key: 0, value: 3 });
     expect([cluster.answered.length, valuesOf(cluster)]).toEqual([1, [3, 0]]);
@@ -45,7 +45,7 @@ describe('updates', () => {
     expect(valuesOf(cluster)).toEqual([3, 3]);
   });
 
-  test('count once although the client repeats them and the replica restarts', () => {
+  test('count once despite a client retry and a replica restart', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'increment', key: 0, value: 3 });
     cluster.crash(0);
@@ -54,7 +54,7 @@ describe('updates', () => {
     expect([cluster.answered.length, valuesOf(cluster)[0]]).toEqual([2, 3]);
   });
 
-  test('of another kind than the data type has are refused', () => {
+  test('are rejected if the data type does not support them', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'decrement', key: 0, value: 3 });
     expect(cluster.answered[0]?.response.status).toBe('failed');
@@ -62,7 +62,7 @@ describe('updates', () => {
 });
 
 describe('operations', () => {
-  test('that were lost are sent again from the log, which forgets them when all have them', () => {
+  test('are resent from the log if lost, and pruned once all replicas have them', () => {
     const cluster = clusterOf({ nodes: 2, settings: OPERATIONS });
     cluster.request(0, 0, 1, { kind: 'increment', key: 0, value: 3 });
     cluster.drop(0, 1);
@@ -73,7 +73,7 @@ describe('operations', () => {
     expect([valuesOf(cluster), cluster.states[0]?.log]).toEqual([[3, 3], []]);
   });
 
-  test('wait for what their maker knew', () => {
+  test('wait for their causal predecessors', () => {
     const cluster = clusterOf({ settings: { ...OPERATIONS, data_type: 'or_set' } });
     cluster.request(0, 0, 1, { kind: 'add', key: 0, value: 7 });
     cluster.deliver(0, 1);
@@ -85,7 +85,7 @@ describe('operations', () => {
   });
 });
 
-/** n2 has seen the addition and removes it; its removal overtakes the addition on the way to n3. */
+/** n2 removes an element that n1 added, and the removal reaches n3 before the addition. */
 const OVERTAKING = `request n1 0 1 add 0 7
 deliver n1 n2
 request n2 1 1 remove 0 7
@@ -94,7 +94,7 @@ settle
 state
 `;
 
-/** The increment reaches n2, but n1 does not know it: n2's question was older. */
+/** n2 sends its digest before the increment arrives, so n1 resends the increment. */
 const REPEATED = `request n1 0 1 increment 0 3
 fire n2 gossip
 deliver n1 n2
@@ -102,44 +102,44 @@ settle
 state
 `;
 
-describe('known mistakes', () => {
-  test('applied in the order of arrival, a removal before its addition leaves replicas apart', async () => {
+describe('seeded bugs', () => {
+  test('replicas diverge if a removal is applied before its addition', async () => {
     const config = configOf({ variant: 'crdt-needs-causal-delivery' });
     const text = runTranscript({ definition, config, script: OVERTAKING });
     expect(text).toContain('n3 replica: key 0: {7}');
     await expect(
-      `# The variant crdt-needs-causal-delivery: n3 is told of the removal first, and keeps what all others have removed.\n${text}`,
+      `# The variant crdt-needs-causal-delivery: n3 receives the removal first, so it keeps an element that the others removed.\n${text}`,
     ).toMatchFileSnapshot('testdata/without-causal-delivery.txt');
     const correct = configOf({ settings: { ...OPERATIONS, data_type: 'or_set' } });
     expect(runTranscript({ definition, config: correct, script: OVERTAKING })).toContain('n3 replica: key 0: {};');
   });
 
-  test('an increment that arrives twice is counted twice, unless its number is looked at', async () => {
+  test('a duplicate increment is counted twice without deduplication', async () => {
     const config = configOf({ nodes: 2, variant: 'crdt-op-counter-duplicate' });
     const text = runTranscript({ definition, config, script: REPEATED });
     expect(text).toContain('n2 replica: key 0: 6');
     await expect(
-      `# The variant crdt-op-counter-duplicate: n1 sends its increment of 3 again, since n2 asked before it arrived.\n${text}`,
+      `# The variant crdt-op-counter-duplicate: n1 resends its increment of 3 because n2 sent its digest before the increment arrived.\n${text}`,
     ).toMatchFileSnapshot('testdata/duplicate-increment.txt');
     const correct = configOf({ nodes: 2, settings: OPERATIONS });
     expect(runTranscript({ definition, config: correct, script: REPEATED })).toContain('n2 replica: key 0: 3;');
   });
 
-  test.each(crdtGossipDefinition.variants.map(({ name, breaks }) => [name, breaks]))(
-    '%s breaks `%s` in random schedules',
-    (variant, breaks) => {
+  test.each(crdtGossipDefinition.variants.map((bug) => [bug.name, bug.breaks]))(
+    '%s violates `%s` in random schedules',
+    (variant, property) => {
       const config = configOf({ variant });
-      const complaints = Array.from({ length: 30 }, (_, seed) => {
+      const violations = Array.from({ length: 30 }, (_, seed) => {
         const { byHolds, byMonitors } = runRandomSchedule({ definition, config, seed, steps: 400 });
         if (byHolds !== undefined) expect(byMonitors).toBeDefined();
         return byMonitors ?? '';
       });
-      expect(complaints.some((complaint) => complaint.startsWith(`${breaks}: `))).toBe(true);
+      expect(violations.some((violation) => violation.startsWith(`${property}: `))).toBe(true);
     },
   );
 });
 
-test('random schedules keep all properties, for every data type and both forms of replication', () => {
+test('random schedules satisfy all properties, for every data type and both replication modes', () => {
   const reached = new Set<string>();
   fc.assert(
     fc.property(
@@ -151,7 +151,7 @@ test('random schedules keep all properties, for every data type and both forms o
         const config = configOf({ nodes, settings: { data_type: dataType, replication } });
         const outcome = runRandomSchedule({ definition, config, seed, steps: 400 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       },
     ),
     { seed: 42, numRuns: 150 },
@@ -159,7 +159,7 @@ test('random schedules keep all properties, for every data type and both forms o
   expect([...reached]).toEqual(['replicas differ']);
 });
 
-test('a setup with one node, or an unknown variant, is refused', () => {
+test('rejects a setup with one node or an unknown variant', () => {
   for (const options of [{ nodes: 1 }, { variant: 'no-such' }])
     expect(attempt(() => configOf(options))).toMatchObject({ ok: false, failure: { code: 'input/invalid' } });
 });

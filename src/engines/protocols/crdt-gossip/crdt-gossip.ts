@@ -1,22 +1,23 @@
 /**
- * Replicated data types by gossip: every replica takes updates by itself, and all come to the same value without
- * agreeing on anything (Shapiro et al., SSS 2011: strong eventual consistency).
+ * CRDTs replicated by gossip: every replica accepts updates locally, and all replicas converge without consensus
+ * (Shapiro et al., SSS 2011: strong eventual consistency).
  *
- * State-based: now and then a replica sends all it has to a peer drawn at random, which merges. Merging is a join, so
- * loss, duplication and reordering do no harm. Operation-based: an update goes to all others at once, and each applies
- * it once, after all that its maker knew (causal delivery by vector clocks, with a buffer for what arrives early). What
- * is lost is found by gossip: a replica tells a peer what it has, and the peer sends what is missing from its log; what
- * all are known to have leaves the log.
+ * State-based: a replica periodically sends its full state to a random peer, which merges it. Merging is a join, so
+ * loss, duplication and reordering are harmless. Operation-based: an update is broadcast immediately, and each replica
+ * applies it exactly once, in causal order (using vector clocks and a buffer for early arrivals). Gossip repairs
+ * losses: a replica sends its clock to a peer, which replies with the missing operations from its log. Operations known
+ * to be on all replicas are pruned from the log.
  *
- * Updates are answered when they are on the disk of one replica. A client asks its own replica always, which remembers
- * the client's last update there too: a repeated increment counts once. The data types are in `data-types.ts`.
+ * An update is acknowledged once one replica has persisted it. A client always uses the same replica, which also
+ * persists the ID of the client's last update, so a retried increment counts once. The data types are in
+ * `data-types.ts`.
  */
 
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
-import { refuse, tell } from '../kit/answers.ts';
 import { withItem } from '../kit/lists.ts';
 import { byKind } from '../kit/messages.ts';
-import { respond, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { rejectRequest, replyWith } from '../kit/responses.ts';
+import { createStep, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Output, type Protocol, type Request, type Step } from '../protocol.ts';
 import { type Clock, holdsClock, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts';
 import { crdtProperties } from './crdt-gossip-properties.ts';
@@ -41,11 +42,11 @@ const PEER = 'peer';
 export const crdtGossip: Protocol<CrdtConfig, CrdtState, CrdtMessage, CrdtDurable> = {
   timers: [GOSSIP],
   initial: (config, self, durable) => {
-    const { clock, payloads, pending, log, clients } = durable ?? NOTHING;
+    const { clock, payloads, pending, log, clients } = durable ?? EMPTY_DURABLE;
     const state: CrdtState = { config, self, clock, payloads, pending, log, clients, seen: [] };
     return { state, outputs: [gossipTimer(config)] };
   },
-  step: stepBy<CrdtState, CrdtMessage, CrdtStep>({
+  step: createStep<CrdtState, CrdtMessage, CrdtStep>({
     messages: {
       state: (state, _from, { clock, payloads }) => onState(state, clock, payloads),
       digest: (state, from, { clock }) => onDigest(state, from, clock),
@@ -71,7 +72,7 @@ export const crdtGossip: Protocol<CrdtConfig, CrdtState, CrdtMessage, CrdtDurabl
   },
 };
 
-const NOTHING: CrdtDurable = { clock: NO_CLOCK, payloads: [], pending: [], log: [], clients: [] };
+const EMPTY_DURABLE: CrdtDurable = { clock: NO_CLOCK, payloads: [], pending: [], log: [], clients: [] };
 
 // Requests
 
@@ -79,40 +80,44 @@ function onRequest(state: CrdtState, request: Request, clockMs: Milliseconds): C
   const { client, number, command } = request;
   const { dataType } = state.config;
   const key = command.key ?? 0;
-  if (command.kind === 'read') return tell(state, request, { status: 'ok', value: valueAt(state, key) });
+  if (command.kind === 'read') return replyWith(state, request, { status: 'ok', value: valueAt(state, key) });
   if (!UPDATES[dataType].includes(command.kind))
-    return refuse(state, request, `a ${dataType} takes read, ${UPDATES[dataType].join(', ')}, not ${command.kind}`);
+    return rejectRequest(
+      state,
+      request,
+      `a ${dataType} supports read, ${UPDATES[dataType].join(', ')}, not ${command.kind}`,
+    );
   const last = state.clients.find((each) => each.client === client)?.number ?? 0;
   const outputs = [respond(request, { status: 'ok' })];
   if (last >= number) return { state, outputs: last === number ? outputs : NO_OUTPUTS };
   return update(state, request, key, clockMs, outputs);
 }
 
-/** The answer, and what the others are told, stand behind the write to disk. */
+/** Persists the update before responding or broadcasting it. */
 function update(
   state: CrdtState,
   { client, number, command }: Request,
   key: number,
   clockMs: Milliseconds,
-  answers: CrdtOutput[],
+  responses: CrdtOutput[],
 ): CrdtStep {
   const { self, config, clock } = state;
   const clients = [...state.clients.filter((each) => each.client !== client), { client, number }];
   const effect = prepare(payloadAt(state, key), command, clockMs);
   if (effect === undefined) {
     const next = { ...state, clients };
-    return { state: next, outputs: [persisted(next), ...answers] };
+    return { state: next, outputs: [persist(next), ...responses] };
   }
   const operation: Operation = { node: self, count: (clock[self] ?? 0) + 1, context: clock, key, effect };
   const next = withOperation({ ...state, clients }, operation);
-  const outputs: CrdtOutput[] = [persisted(next), ...answers];
+  const outputs: CrdtOutput[] = [persist(next), ...responses];
   if (config.replication === 'operation_based')
     for (let to = 0; to < config.nodes; to++)
       if (to !== self) outputs.push(send(to, { kind: 'operations', operations: [operation] }));
   return { state: next, outputs };
 }
 
-/** The operation counts as delivered: in the payload, the clock and, where peers may ask for it, the log. */
+/** Delivers an operation: updates the payload, the clock and, in operation-based mode, the log. */
 function withOperation(state: CrdtState, operation: Operation): CrdtState {
   const { node, count } = operation;
   const log = state.config.replication === 'operation_based' ? [...state.log, operation] : state.log;
@@ -127,7 +132,7 @@ function withEffect(state: CrdtState, operation: Operation): CrdtState {
 
 // Gossip
 
-/** The peers are all others, in order. */
+/** `chosen` is an index into the other nodes, in order. */
 function onPeer(state: CrdtState, chosen: number): CrdtStep {
   const { config, self, clock, payloads } = state;
   const to = chosen < self ? chosen : chosen + 1;
@@ -145,13 +150,13 @@ function onState(state: CrdtState, theirClock: Clock, theirs: readonly Payload[]
     const other = theirs[key] ?? emptyPayload(config.dataType);
     return config.mergesByAdding ? addPayloads(mine, other) : mergePayloads(mine, other, state.clock, theirClock);
   });
-  const isNews = payloads.some((payload, key) => payload !== state.payloads[key]);
-  if (!isNews && clock === state.clock) return unchanged(state);
+  const hasChanged = payloads.some((payload, key) => payload !== state.payloads[key]);
+  if (!hasChanged && clock === state.clock) return unchanged(state);
   const next = { ...state, clock, payloads };
-  return { state: next, outputs: [persisted(next)] };
+  return { state: next, outputs: [persist(next)] };
 }
 
-/** The mistake: a sum is not idempotent. Bounded, for it doubles with every gossip. */
+/** Seeded bug: addition is not idempotent. The sum is capped because it doubles with every gossip round. */
 function addPayloads(mine: Payload, theirs: Payload): Payload {
   if (mine.kind !== 'counter' || theirs.kind !== 'counter') return mine;
   const add = (one: Clock, other: Clock): Clock =>
@@ -161,11 +166,11 @@ function addPayloads(mine: Payload, theirs: Payload): Payload {
   return { kind: 'counter', up: add(mine.up, theirs.up), down: add(mine.down, theirs.down) };
 }
 
-/** Sends what the peer lacks, and forgets what nobody lacks. */
+/** Sends the operations that the peer lacks, and prunes operations that every peer has. */
 function onDigest(state: CrdtState, from: NodeIndex, theirs: Clock): CrdtStep {
   const missing = state.log.filter(({ node, count }) => count > (theirs[node] ?? 0));
   const next = withSeen(state, from, theirs);
-  const outputs: CrdtOutput[] = next.log === state.log ? [] : [persisted(next)];
+  const outputs: CrdtOutput[] = next.log === state.log ? [] : [persist(next)];
   if (missing.length > 0) outputs.push(send(from, { kind: 'operations', operations: missing }));
   return { state: next, outputs };
 }
@@ -178,19 +183,19 @@ function withSeen(state: CrdtState, from: NodeIndex, theirs: Clock): CrdtState {
   const seen = Array.from({ length: config.nodes }, (_, node) =>
     node === from ? clock : (state.seen[node] ?? NO_CLOCK),
   );
-  const isLacked = ({ node, count }: Operation): boolean =>
-    seen.some((known, peer) => peer !== self && (known[node] ?? 0) < count);
-  const log = state.log.filter(isLacked);
+  const isStillNeeded = ({ node, count }: Operation): boolean =>
+    seen.some((peerClock, peer) => peer !== self && (peerClock[node] ?? 0) < count);
+  const log = state.log.filter(isStillNeeded);
   return { ...state, seen, log: log.length === state.log.length ? state.log : log };
 }
 
 function onOperations(state: CrdtState, operations: readonly Operation[]): CrdtStep {
   let next = state;
   for (const operation of operations) next = receive(next, operation);
-  return next === state ? unchanged(state) : { state: next, outputs: [persisted(next)] };
+  return next === state ? unchanged(state) : { state: next, outputs: [persist(next)] };
 }
 
-/** Each once, and each after all that its maker knew. */
+/** Delivers each operation exactly once, in causal order. */
 function receive(state: CrdtState, operation: Operation): CrdtState {
   const { config, clock, pending } = state;
   const { node, count } = operation;
@@ -212,7 +217,7 @@ function deliverReady(state: CrdtState): CrdtState {
   return deliverReady(config.appliesOnArrival ? { ...delivered, payloads: state.payloads } : delivered);
 }
 
-function persisted({ clock, payloads, pending, log, clients }: CrdtState): CrdtOutput {
+function persist({ clock, payloads, pending, log, clients }: CrdtState): CrdtOutput {
   return { kind: 'persist', durable: { clock, payloads, pending, log, clients } };
 }
 
@@ -220,7 +225,7 @@ function gossipTimer({ gossipMs }: CrdtConfig): CrdtOutput {
   return setTimer(GOSSIP, gossipMs * 0.9, gossipMs * 1.1);
 }
 
-// In words
+// Descriptions
 
 function describeState(state: CrdtState): string {
   const values = state.payloads.map((_, key) => `key ${key}: ${describeValue(valueAt(state, key))}`);
@@ -242,7 +247,7 @@ function describeOperation({ node, count, key, effect }: Operation): string {
   }
 }
 
-/** 8 bytes an entry of a clock, 24 a register, an addition or the head of an operation. */
+/** Estimates 8 bytes per clock entry, and 24 per register, set addition or operation header. */
 function messageBytes(message: CrdtMessage): number {
   switch (message.kind) {
     case 'digest':

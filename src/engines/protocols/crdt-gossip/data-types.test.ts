@@ -21,20 +21,20 @@ interface Replica {
   readonly clock: Clock;
 }
 
-/** Three replicas after random updates and merges, and all their operations. */
+/** Returns three replicas after random updates and merges, and all generated operations. */
 function randomReplicas(dataType: DataType, seed: number): { replicas: Replica[]; operations: Operation[] } {
-  const prng = createPrng(seed);
+  const rng = createPrng(seed);
   const replicas: Replica[] = [0, 1, 2].map(() => ({ payload: emptyPayload(dataType), clock: NO_CLOCK }));
   const operations: Operation[] = [];
   for (let step = 0; step < 25; step++) {
-    const node = prng.nextInt(3);
+    const node = rng.nextInt(3);
     const mine = replicas[node]!;
-    if (prng.nextInt(3) === 0) {
-      replicas[node] = merged(mine, replicas[prng.nextInt(3)]!);
+    if (rng.nextInt(3) === 0) {
+      replicas[node] = merged(mine, replicas[rng.nextInt(3)]!);
       continue;
     }
-    const kind = UPDATES[dataType][prng.nextInt(UPDATES[dataType].length)]!;
-    const effect = prepare(mine.payload, { kind, value: 1 + prng.nextInt(3) }, prng.nextInt(50));
+    const kind = UPDATES[dataType][rng.nextInt(UPDATES[dataType].length)]!;
+    const effect = prepare(mine.payload, { kind, value: 1 + rng.nextInt(3) }, rng.nextInt(50));
     if (effect === undefined) continue;
     const operation: Operation = { node, count: (mine.clock[node] ?? 0) + 1, context: mine.clock, key: 0, effect };
     operations.push(operation);
@@ -68,7 +68,7 @@ describe.each(DATA_TYPES)('%s', (dataType) => {
     );
   });
 
-  test('comes to the same by its operations in causal order as by its states', () => {
+  test('reaches the same value by causal delivery of operations as by merging states', () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         const { replicas, operations } = randomReplicas(dataType, seed);
@@ -81,19 +81,19 @@ describe.each(DATA_TYPES)('%s', (dataType) => {
   });
 });
 
-test('an addition that a removal has not seen stays: additions win (Specification 15)', () => {
+test('an addition wins over a concurrent removal (Specification 15)', () => {
   const empty = emptyPayload('or_set');
   const add = (node: number, count: number, seen: Payload): Payload =>
     applyOperation(seen, { node, count, context: [], key: 0, effect: prepare(seen, { kind: 'add', value: 7 }, 0)! });
   const first = add(0, 1, empty);
   const removal = prepare(first, { kind: 'remove', value: 7 }, 0)!;
   const removed = applyOperation(first, { node: 1, count: 1, context: [1], key: 0, effect: removal });
-  const again = add(2, 1, empty);
+  const concurrentAdd = add(2, 1, empty);
   expect(readPayload(removed)).toEqual([]);
-  expect(readPayload(mergePayloads(removed, again, [1, 1], [0, 0, 1]))).toEqual([7]);
+  expect(readPayload(mergePayloads(removed, concurrentAdd, [1, 1], [0, 0, 1]))).toEqual([7]);
 });
 
-test('what was removed from a two-phase set never comes back (Specification 12)', () => {
+test('an element removed from a two-phase set cannot be added again (Specification 12)', () => {
   let payload = emptyPayload('two_phase_set');
   for (const [index, kind] of ['add', 'remove', 'add'].entries()) {
     const effect = prepare(payload, { kind, value: 7 }, 0);

@@ -1,19 +1,19 @@
 /**
- * Five conflict-free replicated data types (Shapiro, Preguiça, Baquero, Zawirski: SSS 2011, and the specifications of
- * INRIA RR-7506), each in both forms: operations whose effects commute when they are concurrent, and states that form a
- * join semilattice.
+ * Five conflict-free replicated data types (Shapiro, Preguiça, Baquero, Zawirski: SSS 2011, and the specifications in
+ * INRIA RR-7506). Each has an operation-based form, in which concurrent operations commute, and a state-based form, in
+ * which states are a join semilattice.
  *
- * - g_counter, pn_counter (Specifications 6 and 7): what each replica added and took away, by replica. The
- *   operation-based form would do with one number; it keeps them apart too, so that one can see whose increments are
- *   missing or counted twice.
- * - or_set (Specification 15): an element is there as long as one of its additions is that no removal has seen;
- *   additions win. The state-based form needs no tombstones (Bieniusa et al., RR-8083, 2012): an addition that the
- *   other side knows and does not hold was removed.
- * - two_phase_set (Specification 12): an element that was removed never comes back.
- * - lww_register (Specification 9): the largest stamp wins, then the larger replica.
+ * - g_counter, pn_counter (Specifications 6 and 7): per-replica totals of increments and decrements. The
+ * operation-based form needs only one number, but keeps per-replica totals too, to show whose increments are missing or
+ * counted twice.
+ * - or_set (Specification 15): an element is present while at least one of its additions has not been observed by a
+ * removal, so additions win. The state-based form needs no tombstones (Bieniusa et al., RR-8083, 2012): if a peer's
+ * clock covers an addition that the peer does not store, the addition was removed.
+ * - two_phase_set (Specification 12): a removed element can never be added again.
+ * - lww_register (Specification 9): the largest timestamp wins, and ties go to the higher replica index.
  *
- * Merging costs time linear in the payloads, except that of an or_set, which is quadratic in its additions: those are
- * few, since an addition takes the place of those it has seen.
+ * Merging is linear in the payload size, except for or_set, which is quadratic in the number of additions. That number
+ * stays small because an addition replaces the additions that it has observed.
  */
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
 import type { Command, ResponseValue } from '../protocol.ts';
@@ -22,7 +22,7 @@ import { type Clock, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts'
 export const DATA_TYPES = ['g_counter', 'pn_counter', 'or_set', 'two_phase_set', 'lww_register'] as const;
 export type DataType = (typeof DATA_TYPES)[number];
 
-/** One addition, named by the operation that made it. */
+/** An addition, identified by the operation that made it. */
 interface Addition {
   readonly element: number;
   readonly node: NodeIndex;
@@ -40,10 +40,10 @@ export type Payload =
       readonly node: NodeIndex;
     };
 
-/** What an operation does wherever it arrives. */
+/** The effect of an operation on each replica. */
 export type Effect =
   | { readonly kind: 'count'; readonly up: number; readonly down: number }
-  /** `seen` are the additions of the element that were there: they go. */
+  /** `seen` lists the observed additions of the element, which this operation removes. */
   | {
       readonly kind: 'or_set';
       readonly element: number;
@@ -53,7 +53,7 @@ export type Effect =
   | { readonly kind: 'two_phase_set'; readonly element: number; readonly isAdded: boolean }
   | { readonly kind: 'assign'; readonly value: number; readonly stampMs: Milliseconds };
 
-/** An update: the `count`-th of its node, made in knowledge of `context`. */
+/** The `count`-th update from `node`. `context` is the node's clock at the time of the update. */
 export interface Operation {
   readonly node: NodeIndex;
   readonly count: number;
@@ -74,7 +74,7 @@ export function emptyPayload(dataType: DataType): Payload {
   return EMPTY[dataType];
 }
 
-/** Commands that change something, by data type. */
+/** The update commands of each data type. */
 export const UPDATES: Readonly<Record<DataType, readonly string[]>> = {
   g_counter: ['increment'],
   pn_counter: ['increment', 'decrement'],
@@ -83,7 +83,7 @@ export const UPDATES: Readonly<Record<DataType, readonly string[]>> = {
   lww_register: ['write'],
 };
 
-/** The effect of a command at the replica that was asked; undefined where there is none. */
+/** Computes a command's effect at the origin replica. Returns undefined for a no-op. */
 export function prepare(payload: Payload, command: Command, clockMs: Milliseconds): Effect | undefined {
   const { kind, value = 1 } = command;
   switch (payload.kind) {
@@ -96,8 +96,8 @@ export function prepare(payload: Payload, command: Command, clockMs: Millisecond
     }
     case 'two_phase_set': {
       const isAdded = kind === 'add';
-      const already = isAdded ? payload.added : payload.removed;
-      const hasEffect = !already.includes(value) && (isAdded || payload.added.includes(value));
+      const existing = isAdded ? payload.added : payload.removed;
+      const hasEffect = !existing.includes(value) && (isAdded || payload.added.includes(value));
       return hasEffect ? { kind: 'two_phase_set', element: value, isAdded } : undefined;
     }
     case 'register':
@@ -105,7 +105,6 @@ export function prepare(payload: Payload, command: Command, clockMs: Millisecond
   }
 }
 
-/** The payload after one more operation. */
 export function applyOperation(payload: Payload, { node, count, effect }: Operation): Payload {
   if (effect.kind === 'count' && payload.kind === 'counter') {
     const { up, down } = payload;
@@ -117,8 +116,8 @@ export function applyOperation(payload: Payload, { node, count, effect }: Operat
   }
   if (effect.kind === 'or_set' && payload.kind === 'or_set') {
     const { element, isAdded, seen } = effect;
-    const left = payload.additions.filter((each) => !holds(seen, each));
-    return { kind: 'or_set', additions: isAdded ? sorted([...left, { element, node, count }]) : left };
+    const remaining = payload.additions.filter((each) => !contains(seen, each));
+    return { kind: 'or_set', additions: isAdded ? sorted([...remaining, { element, node, count }]) : remaining };
   }
   if (effect.kind === 'two_phase_set' && payload.kind === 'two_phase_set') {
     const { added, removed } = payload;
@@ -130,9 +129,7 @@ export function applyOperation(payload: Payload, { node, count, effect }: Operat
   return payload;
 }
 
-/**
- * The join of two payloads, each with the clock of the updates that its side knows; `mine` itself when nothing is new.
- */
+/** Joins two payloads, given the clock of each replica. Returns `mine` itself if nothing changes. */
 export function mergePayloads(mine: Payload, theirs: Payload, myClock: Clock, theirClock: Clock): Payload {
   if (mine === theirs) return mine;
   if (mine.kind === 'counter' && theirs.kind === 'counter') {
@@ -141,10 +138,10 @@ export function mergePayloads(mine: Payload, theirs: Payload, myClock: Clock, th
     return up === mine.up && down === mine.down ? mine : { kind: 'counter', up, down };
   }
   if (mine.kind === 'or_set' && theirs.kind === 'or_set') {
-    const kept = mine.additions.filter((each) => !isKnown(each, theirClock) || holds(theirs.additions, each));
-    const news = theirs.additions.filter((each) => !isKnown(each, myClock));
-    if (news.length === 0 && kept.length === mine.additions.length) return mine;
-    return { kind: 'or_set', additions: sorted([...kept, ...news]) };
+    const kept = mine.additions.filter((each) => !isCovered(each, theirClock) || contains(theirs.additions, each));
+    const unseen = theirs.additions.filter((each) => !isCovered(each, myClock));
+    if (unseen.length === 0 && kept.length === mine.additions.length) return mine;
+    return { kind: 'or_set', additions: sorted([...kept, ...unseen]) };
   }
   if (mine.kind === 'two_phase_set' && theirs.kind === 'two_phase_set') {
     const added = union(mine.added, theirs.added);
@@ -160,7 +157,7 @@ function later(mine: Register, theirs: Register): Register {
   return (theirs.stampMs - mine.stampMs || theirs.node - mine.node) > 0 ? theirs : mine;
 }
 
-/** What a reader is told. */
+/** The value that a read returns. */
 export function readPayload(payload: Payload): ResponseValue {
   switch (payload.kind) {
     case 'counter':
@@ -176,29 +173,27 @@ export function readPayload(payload: Payload): ResponseValue {
   }
 }
 
-export function areSameValues(one: ResponseValue, other: ResponseValue): boolean {
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return one === other;
-  return one.length === other.length && one.every((element, index) => element === other[index]);
+export function areSameValues(a: ResponseValue, b: ResponseValue): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
+  return a.length === b.length && a.every((element, index) => element === b[index]);
 }
 
-function isKnown({ node, count }: Addition, clock: Clock): boolean {
+function isCovered({ node, count }: Addition, clock: Clock): boolean {
   return (clock[node] ?? 0) >= count;
 }
 
-function holds(additions: readonly Addition[], { node, count }: Addition): boolean {
+function contains(additions: readonly Addition[], { node, count }: Addition): boolean {
   return additions.some((each) => each.node === node && each.count === count);
 }
 
 function sorted(additions: readonly Addition[]): Addition[] {
-  return additions.toSorted(
-    (one, other) => one.element - other.element || one.node - other.node || one.count - other.count,
-  );
+  return additions.toSorted((a, b) => a.element - b.element || a.node - b.node || a.count - b.count);
 }
 
-/** Sorted; `mine` itself when it holds all of `theirs`. */
+/** Returns the sorted union, or `mine` itself if it already contains `theirs`. */
 function union(mine: readonly number[], theirs: readonly number[]): readonly number[] {
-  const news = theirs.filter((element) => !mine.includes(element));
-  return news.length === 0 ? mine : [...mine, ...news].sort((one, other) => one - other);
+  const unseen = theirs.filter((element) => !mine.includes(element));
+  return unseen.length === 0 ? mine : [...mine, ...unseen].sort((a, b) => a - b);
 }
 
 function sumOf(clock: Clock): number {

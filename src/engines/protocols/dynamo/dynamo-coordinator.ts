@@ -1,17 +1,17 @@
 /**
- * Dynamo's nodes as coordinators: whichever node a client asks serves it (section 4.5).
+ * Dynamo's coordinator role: any node coordinates the requests that it receives (section 4.5).
  *
- * A write goes to the N replicas and is acknowledged after W; a read asks the N and answers with what R of them hold,
- * merged. A node that does not answer within a retry interval is asked again, and under a sloppy quorum the next nodes
- * on the ring stand in, even when the write is acknowledged by then: N nodes are to have it. The context that the
- * paper's client carries from its reads to its writes is kept for it by the coordinator.
+ * A write is sent to the N replicas and acknowledged after W replies. A read queries the N replicas and returns the
+ * merged versions of R of them. A replica that does not reply within a retry interval is contacted again. With a sloppy
+ * quorum, the next nodes on the ring serve as fallbacks, even if the write is already acknowledged, so that N nodes
+ * store it. The coordinator keeps the causal context that the paper's client passes from reads to writes.
  *
- * Read repair: `async` tells replicas afterwards what they lack; `blocking` has N - R + 1 of them hold the answer
- * before it is given, so that every later read meets one.
+ * Read repair: `async` updates stale replicas after responding. `blocking` responds only once N - R + 1 replicas store
+ * the result, so that every later read quorum includes one of them.
  */
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
-import { refuse } from '../kit/answers.ts';
 import { withClient } from '../kit/lists.ts';
+import { rejectRequest } from '../kit/responses.ts';
 import { cancelTimer, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Request } from '../protocol.ts';
 import { type Clock, joinClocks, NO_CLOCK } from '../vector-clock.ts';
@@ -25,23 +25,26 @@ import type {
   Session,
 } from './dynamo-state.ts';
 import { nodeAt, TIMERS } from './dynamo-state.ts';
-import { clockOf, knowledgeOf, mergeSiblings, NO_SIBLINGS, type Siblings, type Version } from './versions.ts';
+import { clockOf, contextOf, mergeSiblings, NO_SIBLINGS, type Siblings, type Version } from './versions.ts';
 
 const RETRY_CANCELLED: DynamoOutput = cancelTimer(TIMERS.retry);
 const KINDS = ['read', 'write', 'delete'];
 
-/** A request of the past is none; a repeated one is answered again when it is done, and under way otherwise. */
+/**
+ * Ignores stale requests. A retry gets the cached response if the request is done, and is ignored while it is in
+ * progress.
+ */
 export function onRequest(state: DynamoState, request: Request, clockMs: Milliseconds): DynamoStep {
   const { client, number, command } = request;
   const session = state.sessions.find((each) => each.client === client);
   if (session !== undefined && session.number >= number) {
-    const isAnswerable = session.number === number && session.phase === 'done';
-    return { state, outputs: isAnswerable ? [answer(session)] : NO_OUTPUTS };
+    const isCompleted = session.number === number && session.phase === 'done';
+    return { state, outputs: isCompleted ? [responseOf(session)] : NO_OUTPUTS };
   }
   if (!KINDS.includes(command.kind))
-    return refuse(state, request, `Dynamo takes ${KINDS.join(', ')}, not ${command.kind}`);
+    return rejectRequest(state, request, `Dynamo supports ${KINDS.join(', ')}, not ${command.kind}`);
   const isRead = command.kind === 'read';
-  const begun: Session = {
+  const newSession: Session = {
     client,
     number,
     key: command.key ?? 0,
@@ -52,15 +55,15 @@ export function onRequest(state: DynamoState, request: Request, clockMs: Millise
     replies: [],
     isOverdue: false,
   };
-  const outputs = askReplicas(state, begun);
+  const outputs = sendToReplicas(state, newSession);
   if (isIdle(state)) outputs.push(retryTimer(state.config));
-  return { state: withSession(state, begun), outputs };
+  return { state: withSession(state, newSession), outputs };
 }
 
 function newVersion({ self, contexts, config }: DynamoState, request: Request, clockMs: Milliseconds): Version {
   const { client, number, command } = request;
-  const known = contexts.find((each) => each.client === client && each.key === (command.key ?? 0));
-  const context = config.versioning === 'vector_clock' ? (known?.clock ?? NO_CLOCK) : NO_CLOCK;
+  const clientContext = contexts.find((each) => each.client === client && each.key === (command.key ?? 0));
+  const context = config.versioning === 'vector_clock' ? (clientContext?.clock ?? NO_CLOCK) : NO_CLOCK;
   const value = command.kind === 'delete' ? null : (command.value ?? 0);
   return { client, number, value, context, stampMs: clockMs, node: self };
 }
@@ -87,19 +90,19 @@ function endGet(state: DynamoState, session: Session): DynamoStep {
   const holders = session.heard.filter((_, index) => !isStale(config, session.replies[index], session.siblings));
   const repairing: Session = { ...session, phase: 'repair', heard: holders, replies: [], isOverdue: false };
   if (isRepaired(config, repairing)) return finish(state, session, repairs(state, session));
-  return { state: withSession(state, repairing), outputs: askReplicas(state, repairing) };
+  return { state: withSession(state, repairing), outputs: sendToReplicas(state, repairing) };
 }
 
-/** So many that any R replicas have one of them. */
+/** Whether enough replicas store the result that every read quorum includes one of them. */
 function isRepaired({ replicas, readQuorum }: DynamoConfig, { siblings, heard }: Session): boolean {
   return siblings.length === 0 || heard.length >= replicas - readQuorum + 1;
 }
 
-function isStale({ versioning }: DynamoConfig, held: Siblings | undefined, siblings: Siblings): boolean {
-  return held !== undefined && mergeSiblings(versioning, held, siblings) !== held;
+function isStale({ versioning }: DynamoConfig, stored: Siblings | undefined, siblings: Siblings): boolean {
+  return stored !== undefined && mergeSiblings(versioning, stored, siblings) !== stored;
 }
 
-/** To those replicas that answered with less than what is known now. */
+/** Builds repair writes for the replicas that returned stale versions. */
 function repairs(state: DynamoState, session: Session): DynamoOutput[] {
   const { config } = state;
   const message = putOf(state, session, null);
@@ -112,16 +115,16 @@ function repairs(state: DynamoState, session: Session): DynamoOutput[] {
   return outputs;
 }
 
-/** The read is answered; what comes late still takes part in its repair. */
-function onLateReply(state: DynamoState, session: Session, from: NodeIndex, held: Siblings): DynamoStep {
+/** A reply that arrives after the read has completed still takes part in read repair. */
+function onLateReply(state: DynamoState, session: Session, from: NodeIndex, stored: Siblings): DynamoStep {
   const { readRepair, versioning } = state.config;
   if (readRepair === 'none' || session.replies.length === 0) return unchanged(state);
-  const siblings = mergeSiblings(versioning, session.siblings, held);
-  const isNews = siblings !== session.siblings;
-  if (!isNews && !isStale(state.config, held, siblings)) return unchanged(state);
-  const late: Session = { ...session, heard: [...session.heard, from], replies: [...session.replies, held] };
-  const told: Session = isNews ? { ...late, siblings } : { ...late, heard: [from], replies: [held] };
-  return { state: withSession(state, late), outputs: repairs(state, told) };
+  const siblings = mergeSiblings(versioning, session.siblings, stored);
+  const hasNewVersions = siblings !== session.siblings;
+  if (!hasNewVersions && !isStale(state.config, stored, siblings)) return unchanged(state);
+  const late: Session = { ...session, heard: [...session.heard, from], replies: [...session.replies, stored] };
+  const toRepair: Session = hasNewVersions ? { ...late, siblings } : { ...late, heard: [from], replies: [stored] };
+  return { state: withSession(state, late), outputs: repairs(state, toRepair) };
 }
 
 export function onPutReply(state: DynamoState, from: NodeIndex, message: MessageOf<'put_reply'>): DynamoStep {
@@ -133,7 +136,7 @@ export function onPutReply(state: DynamoState, from: NodeIndex, message: Message
   return isEnough ? finish(state, next, []) : unchanged(withSession(state, next));
 }
 
-/** One more replica has a write that is answered; none of those is silent when N have it. */
+/** Records a late reply to an acknowledged write. Once N nodes have replied, no fallback is needed. */
 function onLateAck(
   state: DynamoState,
   from: NodeIndex,
@@ -152,40 +155,46 @@ function onLateAck(
 
 function finish(state: DynamoState, session: Session, repaired: readonly DynamoOutput[]): DynamoStep {
   const done: Session = { ...session, phase: 'done', isOverdue: false };
-  const next = withSettling(withKnowledge(withSession(state, done), done), done);
-  const outputs: DynamoOutput[] = [answer(done), ...repaired];
+  const next = withSettling(withContext(withSession(state, done), done), done);
+  const outputs: DynamoOutput[] = [responseOf(done), ...repaired];
   if (isIdle(next)) outputs.push(RETRY_CANCELLED);
   return { state: next, outputs };
 }
 
-/** A write that is answered still goes to N nodes: stand-ins will get a hint for the replicas that stay silent. */
+/**
+ * Keeps tracking an acknowledged write until N nodes have it, so that fallback nodes get hints for unresponsive
+ * replicas.
+ */
 function withSettling(state: DynamoState, session: Session): DynamoState {
   const { isSloppy, replicas, nodes } = state.config;
   if (session.isRead || !isSloppy || nodes === replicas || session.heard.length >= replicas) return state;
   return { ...state, settling: [...state.settling, session] };
 }
 
-/** The client knows now what it read, or what it wrote. */
-function withKnowledge(state: DynamoState, { client, number, key, isRead, siblings }: Session): DynamoState {
+/** Adds the versions that the client read or wrote to its causal context. */
+function withContext(state: DynamoState, { client, number, key, isRead, siblings }: Session): DynamoState {
   if (state.config.versioning !== 'vector_clock') return state;
   const index = state.contexts.findIndex((each) => each.client === client && each.key === key);
   const before = state.contexts[index]?.clock ?? NO_CLOCK;
-  const told: Clock = isRead ? knowledgeOf(siblings) : clockOf(client, number);
-  const clock = joinClocks(before, told);
+  const observed: Clock = isRead ? contextOf(siblings) : clockOf(client, number);
+  const clock = joinClocks(before, observed);
   if (clock === before) return state;
-  const known = { client, key, clock };
-  return { ...state, contexts: index === -1 ? [...state.contexts, known] : state.contexts.with(index, known) };
+  const clientContext = { client, key, clock };
+  return {
+    ...state,
+    contexts: index === -1 ? [...state.contexts, clientContext] : state.contexts.with(index, clientContext),
+  };
 }
 
 /**
- * Requests already in flight at the last firing are repeated, or handed to stand-ins; what is younger gets its
- * time.
+ * Resends requests that were already in flight at the previous firing, or sends them to fallback nodes. Newer requests
+ * get one more interval.
  */
 export function onRetry(state: DynamoState): DynamoStep {
   if (isIdle(state)) return unchanged(state);
   const outputs: DynamoOutput[] = [];
-  for (const session of state.sessions) if (session.isOverdue) outputs.push(...askReplicas(state, session));
-  for (const session of state.settling) if (session.isOverdue) outputs.push(...askStandIns(state, session));
+  for (const session of state.sessions) if (session.isOverdue) outputs.push(...sendToReplicas(state, session));
+  for (const session of state.settling) if (session.isOverdue) outputs.push(...sendToFallbacks(state, session));
   const sessions = state.sessions.map((each) =>
     isOpen(each) && !each.isOverdue ? { ...each, isOverdue: true } : each,
   );
@@ -195,20 +204,20 @@ export function onRetry(state: DynamoState): DynamoStep {
   return { state: next, outputs };
 }
 
-/** The silent ones of the preference list; when that is a repetition and quorums are sloppy, their stand-ins too. */
-function askReplicas(state: DynamoState, session: Session): DynamoOutput[] {
+/** Sends to the replicas that have not replied. On a retry with sloppy quorums, also sends to their fallback nodes. */
+function sendToReplicas(state: DynamoState, session: Session): DynamoOutput[] {
   const { config } = state;
   const outputs: DynamoOutput[] = [];
   for (let position = 0; position < config.replicas; position++) {
     const to = nodeAt(config, session.key, position);
-    if (!session.heard.includes(to)) outputs.push(send(to, questionOf(state, session, null)));
+    if (!session.heard.includes(to)) outputs.push(send(to, requestMessage(state, session, null)));
   }
-  if (session.isOverdue && config.isSloppy) outputs.push(...askStandIns(state, session));
+  if (session.isOverdue && config.isSloppy) outputs.push(...sendToFallbacks(state, session));
   return outputs;
 }
 
-/** For each silent replica the next node beyond the preference list, as far as there are any. */
-function askStandIns(state: DynamoState, session: Session): DynamoOutput[] {
+/** For each unresponsive replica, sends to the next node after the preference list, while such nodes remain. */
+function sendToFallbacks(state: DynamoState, session: Session): DynamoOutput[] {
   const { config } = state;
   const { key, heard } = session;
   const outputs: DynamoOutput[] = [];
@@ -218,12 +227,12 @@ function askStandIns(state: DynamoState, session: Session): DynamoOutput[] {
     if (heard.includes(node)) continue;
     const to = nodeAt(config, key, next);
     next += 1;
-    if (!heard.includes(to)) outputs.push(send(to, questionOf(state, session, node)));
+    if (!heard.includes(to)) outputs.push(send(to, requestMessage(state, session, node)));
   }
   return outputs;
 }
 
-function questionOf(state: DynamoState, session: Session, hintFor: NodeIndex | null): DynamoMessage {
+function requestMessage(state: DynamoState, session: Session, hintFor: NodeIndex | null): DynamoMessage {
   const { client, number, key, phase } = session;
   if (phase === 'get') return { kind: 'get', client, number, incarnation: state.incarnation, key };
   return putOf(state, session, hintFor);
@@ -234,10 +243,10 @@ function putOf({ incarnation }: DynamoState, session: Session, hintFor: NodeInde
   return { kind: 'put', client, number, incarnation, key, siblings, hintFor };
 }
 
-/** Null where nothing is, the value, or all values where there are siblings. */
-function answer({ client, number, isRead, siblings }: Session): DynamoOutput {
+/** A read returns null for a missing key, a single value, or a list of values if there are siblings. */
+function responseOf({ client, number, isRead, siblings }: Session): DynamoOutput {
   if (!isRead) return respond({ client, number }, { status: 'ok' });
-  const values = siblings.flatMap(({ value }) => (value === null ? [] : [value])).sort((one, other) => one - other);
+  const values = siblings.flatMap(({ value }) => (value === null ? [] : [value])).sort((a, b) => a - b);
   const value = values.length > 1 ? values : (values[0] ?? null);
   return respond({ client, number }, { status: 'ok', value });
 }

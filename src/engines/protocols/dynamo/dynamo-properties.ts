@@ -1,10 +1,17 @@
 /**
- * What Dynamo claims, depending on how it is set: what becomes of acknowledged writes, when replicas agree, what a
- * quorum read sees.
+ * Properties of Dynamo, which depend on its settings: durability of acknowledged writes, convergence of replicas, and
+ * freshness of quorum reads.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import type { AlwaysProperty, ClusterView, Complaint, EventuallyProperty, Monitor, Property } from '../property.ts';
-import { firstComplaint, judgedOnChanges } from '../property.ts';
+import type {
+  AlwaysProperty,
+  ClusterView,
+  EventuallyProperty,
+  Monitor,
+  Property,
+  ViolationMessage,
+} from '../property.ts';
+import { checkedOnChanges, firstViolation } from '../property.ts';
 import { type Clock, joinClocks, NO_CLOCK } from '../vector-clock.ts';
 import { type DynamoConfig, type DynamoState, isReplica, nodeAt, type Session } from './dynamo-state.ts';
 import type { Siblings, Version } from './versions.ts';
@@ -12,8 +19,8 @@ import {
   areSameVersions,
   clockOf,
   compareStamps,
+  contextOf,
   describeSiblings,
-  knowledgeOf,
   mergeSiblings,
   NO_SIBLINGS,
 } from './versions.ts';
@@ -22,20 +29,20 @@ const SOURCE = 'decandia2007';
 
 export function dynamoProperties(config: DynamoConfig): readonly Property<DynamoState>[] {
   const { replicas, readQuorum, writeQuorum, isSloppy, versioning, antiEntropyMs, gcGraceMs } = config;
-  const meets = !isSloppy && readQuorum + writeQuorum > replicas && gcGraceMs === 0;
+  const quorumsIntersect = !isSloppy && readQuorum + writeQuorum > replicas && gcGraceMs === 0;
   return [
     siblingsAreConcurrent(versioning),
     deletedStaysDeleted(versioning),
-    ...(meets ? [quorumReads(versioning)] : []),
+    ...(quorumsIntersect ? [quorumReads(versioning)] : []),
     ...(config.claimsMonotonicReads ? [monotonicReads(versioning)] : []),
-    ...(versioning === 'vector_clock' && antiEntropyMs > 0 && gcGraceMs === 0 ? [nothingDropped] : []),
+    ...(versioning === 'vector_clock' && antiEntropyMs > 0 && gcGraceMs === 0 ? [noDroppedWrites] : []),
     ...(antiEntropyMs > 0 ? [replicasConverge] : []),
     ...(isSloppy ? [hintsHandedOver] : []),
     operationsEnd,
     {
       kind: 'sometimes',
       name: 'a value is read',
-      statement: 'A read finds a value that was written.',
+      statement: 'A read returns a written value.',
       reached: ({ states }) =>
         states.some(({ sessions }) =>
           sessions.some((each) => each.isRead && each.phase === 'done' && each.siblings.length > 0),
@@ -45,31 +52,32 @@ export function dynamoProperties(config: DynamoConfig): readonly Property<Dynamo
 }
 
 function siblingsAreConcurrent(versioning: DynamoConfig['versioning']): Property<DynamoState> {
-  const complaintOf = (node: NodeIndex, key: number, siblings: Siblings): Complaint =>
+  const checkSiblings = (node: NodeIndex, key: number, siblings: Siblings): ViolationMessage =>
     siblings.length < 2 || mergeSiblings(versioning, NO_SIBLINGS, siblings).length === siblings.length
       ? undefined
-      : `n${node + 1} holds key ${key} as ${describeSiblings(siblings)}, of which one replaces another`;
+      : `n${node + 1} holds key ${key} as ${describeSiblings(siblings)}, but one of these versions supersedes another`;
   return {
     kind: 'always',
     name: 'siblings are concurrent',
-    statement: 'No version that a replica keeps replaces another that it keeps.',
+    statement: 'No version on a replica supersedes another version on the same replica.',
     source: SOURCE,
-    ...judgedOnChanges(
-      () => (node, before, after) => forChangedKeys(before, after, (key, siblings) => complaintOf(node, key, siblings)),
+    ...checkedOnChanges(
+      () => (node, before, after) =>
+        forChangedKeys(before, after, (key, siblings) => checkSiblings(node, key, siblings)),
     ),
   };
 }
 
-/** Looks at the keys that `after` holds otherwise than `before`. */
+/** Runs `check` on each key whose versions differ between the two states. */
 function forChangedKeys(
   before: DynamoState | undefined,
   { store }: DynamoState,
-  look: (key: number, siblings: Siblings, was: Siblings) => Complaint,
-): Complaint {
+  check: (key: number, siblings: Siblings, previous: Siblings) => ViolationMessage,
+): ViolationMessage {
   if (store === before?.store) return undefined;
-  return firstComplaint(store.entries(), ([key, siblings]) => {
-    const was = before?.store[key] ?? NO_SIBLINGS;
-    return siblings === was ? undefined : look(key, siblings, was);
+  return firstViolation(store.entries(), ([key, siblings]) => {
+    const previous = before?.store[key] ?? NO_SIBLINGS;
+    return siblings === previous ? undefined : check(key, siblings, previous);
   });
 }
 
@@ -77,25 +85,27 @@ function deletedStaysDeleted(versioning: DynamoConfig['versioning']): AlwaysProp
   return {
     kind: 'always',
     name: 'a deleted key stays deleted',
-    statement: 'A replica that deleted versions of a key holds none of them ever again.',
+    statement: 'A version that a replica has deleted never reappears on that replica.',
     source: SOURCE,
-    // The tombstones that the node still had.
+    // Without history, only the tombstones in the previous state are available.
     step: (node, before, after) =>
-      forChangedKeys(before, after, (key, siblings, was) =>
-        cameBack(node, key, siblings, was.reduce(withDeletion, NOTHING_DELETED), versioning),
+      forChangedKeys(before, after, (key, siblings, previous) =>
+        checkResurrection(node, key, siblings, previous.reduce(withDeletion, NOTHING_DELETED), versioning),
       ),
     monitor: () => deletionMonitor(versioning),
   };
 }
 
-/** What was deleted at a node, by key: everything in the clock, or everything with a smaller stamp. */
-interface Deleted {
+/**
+ * The versions of a key that a node has deleted: those covered by `clock`, or those with a timestamp before `latest`.
+ */
+interface DeletedVersions {
   readonly clock: Clock;
   readonly latest: Version | undefined;
 }
 
 function deletionMonitor(versioning: DynamoConfig['versioning']): Monitor<DynamoState> {
-  const byNode: Deleted[][] = [];
+  const byNode: DeletedVersions[][] = [];
   return {
     changed: (node, before, after) => {
       const byKey = before === undefined ? [] : (byNode[node] ?? []);
@@ -103,31 +113,38 @@ function deletionMonitor(versioning: DynamoConfig['versioning']): Monitor<Dynamo
       return forChangedKeys(before, after, (key, siblings) => {
         const deleted = byKey[key] ?? NOTHING_DELETED;
         byKey[key] = siblings.reduce(withDeletion, deleted);
-        return cameBack(node, key, siblings, deleted, versioning);
+        return checkResurrection(node, key, siblings, deleted, versioning);
       });
     },
   };
 }
 
-const NOTHING_DELETED: Deleted = { clock: NO_CLOCK, latest: undefined };
+const NOTHING_DELETED: DeletedVersions = { clock: NO_CLOCK, latest: undefined };
 
-function cameBack(
+function checkResurrection(
   node: NodeIndex,
   key: number,
   siblings: Siblings,
-  deleted: Deleted,
+  deleted: DeletedVersions,
   versioning: DynamoConfig['versioning'],
-): Complaint {
-  const back = siblings.find((version) => version.value !== null && isDeleted(version, deleted, versioning));
-  return back && `n${node + 1} deleted key ${key} and holds ${describeSiblings([back])} again`;
+): ViolationMessage {
+  const resurrected = siblings.find((version) => version.value !== null && isDeleted(version, deleted, versioning));
+  return (
+    resurrected &&
+    `n${node + 1} deleted key ${key} and holds the deleted version ${describeSiblings([resurrected])} again`
+  );
 }
 
-function isDeleted(version: Version, { clock, latest }: Deleted, versioning: DynamoConfig['versioning']): boolean {
+function isDeleted(
+  version: Version,
+  { clock, latest }: DeletedVersions,
+  versioning: DynamoConfig['versioning'],
+): boolean {
   if (versioning === 'vector_clock') return (clock[version.client] ?? 0) >= version.number;
   return latest !== undefined && compareStamps(version, latest) < 0;
 }
 
-function withDeletion(deleted: Deleted, version: Version): Deleted {
+function withDeletion(deleted: DeletedVersions, version: Version): DeletedVersions {
   if (version.value !== null) return deleted;
   const { client, number, context } = version;
   const isLatest = deleted.latest === undefined || compareStamps(version, deleted.latest) > 0;
@@ -141,7 +158,7 @@ function quorumReads(versioning: DynamoConfig['versioning']): AlwaysProperty<Dyn
   return {
     kind: 'always',
     name: 'quorum reads see acknowledged writes',
-    statement: 'A read that begins after a write was acknowledged finds that write, or what replaced it.',
+    statement: 'A read that begins after a write was acknowledged returns that write or a version that supersedes it.',
     source: SOURCE,
     monitor: () => readMonitor(versioning, false),
   };
@@ -151,19 +168,19 @@ function monotonicReads(versioning: DynamoConfig['versioning']): AlwaysProperty<
   return {
     kind: 'always',
     name: 'monotonic reads',
-    statement: 'A read finds all that any read found which ended before it began, or what replaced it.',
+    statement: 'A read returns every version that an earlier completed read returned, or a version that supersedes it.',
     source: SOURCE,
     monitor: () => readMonitor(versioning, true),
   };
 }
 
-/** What every read that begins now must find of a key. */
+/** The oldest versions of a key that a read starting now may return. */
 interface Floor {
   readonly clock: Clock;
   readonly siblings: Siblings;
 }
 
-interface Begun {
+interface TrackedRequest {
   readonly number: number;
   readonly floor: Floor;
   isDone: boolean;
@@ -171,31 +188,31 @@ interface Begun {
 
 function readMonitor(versioning: DynamoConfig['versioning'], countsReads: boolean): Monitor<DynamoState> {
   const floors: Floor[] = [];
-  const byNode: Begun[][] = [];
+  const byNode: TrackedRequest[][] = [];
   const floorOf = (key: number): Floor => floors[key] ?? { clock: NO_CLOCK, siblings: NO_SIBLINGS };
 
-  const follow = (node: NodeIndex, session: Session): Complaint => {
+  const track = (node: NodeIndex, session: Session): ViolationMessage => {
     const byClient = byNode[node] ?? [];
     byNode[node] = byClient;
-    let begun = byClient[session.client];
-    if (begun?.number !== session.number) {
-      begun = { number: session.number, floor: floorOf(session.key), isDone: false };
-      byClient[session.client] = begun;
+    let tracked = byClient[session.client];
+    if (tracked?.number !== session.number) {
+      tracked = { number: session.number, floor: floorOf(session.key), isDone: false };
+      byClient[session.client] = tracked;
     }
-    if (session.phase !== 'done' || begun.isDone) return undefined;
-    begun.isDone = true;
-    const complaint = session.isRead ? belowFloor(node, session, begun.floor, versioning) : undefined;
+    if (session.phase !== 'done' || tracked.isDone) return undefined;
+    tracked.isDone = true;
+    const violation = session.isRead ? checkFloor(node, session, tracked.floor, versioning) : undefined;
     if (!session.isRead || countsReads) {
       const { clock, siblings } = floorOf(session.key);
       floors[session.key] = {
         clock: joinClocks(
           clock,
-          session.isRead ? knowledgeOf(session.siblings) : clockOf(session.client, session.number),
+          session.isRead ? contextOf(session.siblings) : clockOf(session.client, session.number),
         ),
         siblings: mergeSiblings(versioning, siblings, session.siblings),
       };
     }
-    return complaint;
+    return violation;
   };
 
   return {
@@ -203,45 +220,45 @@ function readMonitor(versioning: DynamoConfig['versioning'], countsReads: boolea
       if (before === undefined) byNode[node] = [];
       if (sessions === before?.sessions) return undefined;
       for (const session of sessions) {
-        const complaint = before?.sessions.includes(session) === true ? undefined : follow(node, session);
-        if (complaint !== undefined) return complaint;
+        const violation = before?.sessions.includes(session) === true ? undefined : track(node, session);
+        if (violation !== undefined) return violation;
       }
       return undefined;
     },
   };
 }
 
-function belowFloor(
+function checkFloor(
   node: NodeIndex,
   session: Session,
   floor: Floor,
   versioning: DynamoConfig['versioning'],
-): Complaint {
+): ViolationMessage {
   const { client, key, siblings } = session;
-  const known = knowledgeOf(siblings);
-  const isFound =
+  const observed = contextOf(siblings);
+  const isFresh =
     versioning === 'vector_clock'
-      ? joinClocks(known, floor.clock) === known
+      ? joinClocks(observed, floor.clock) === observed
       : mergeSiblings(versioning, siblings, floor.siblings) === siblings;
-  if (isFound) return undefined;
-  return `n${node + 1} answered client ${client} with key ${key} as ${describeSiblings(siblings)}, when ${describeSiblings(floor.siblings)} had been seen before it asked`;
+  if (isFresh) return undefined;
+  return `n${node + 1} returned ${describeSiblings(siblings)} for key ${key} to client ${client}, but ${describeSiblings(floor.siblings)} was visible before the read began`;
 }
 
-/** Each acknowledged write is among the siblings of each replica, or known to one of them. */
-const nothingDropped: EventuallyProperty<DynamoState> = {
+/** On every replica, each acknowledged write is a sibling or is in the causal context of one. */
+const noDroppedWrites: EventuallyProperty<DynamoState> = {
   kind: 'eventually',
   name: 'no acknowledged write is silently dropped',
-  statement: 'Every acknowledged write is among the siblings, or was known to the writer of one that replaced it.',
+  statement: 'Every acknowledged write is a sibling, or is in the causal context of a version that superseded it.',
   source: SOURCE,
   holds: (view) => {
-    const known = view.states.map(({ store }) => store.map(knowledgeOf));
+    const observed = view.states.map(({ store }) => store.map(contextOf));
     for (const { request, response } of view.answered) {
       const { client, number, command } = request;
       if (response.status !== 'ok' || command.kind === 'read') continue;
       const key = command.key ?? 0;
       for (const node of replicasOf(view, key))
-        if ((known[node]?.[key]?.[client] ?? 0) < number)
-          return `n${node + 1} knows nothing of request ${number} of client ${client}, which wrote ${command.value ?? 'a tombstone'} to key ${key}`;
+        if ((observed[node]?.[key]?.[client] ?? 0) < number)
+          return `n${node + 1} has no record of request ${number} of client ${client}, which wrote ${command.value ?? 'a tombstone'} to key ${key}`;
     }
     return undefined;
   },
@@ -256,19 +273,19 @@ const replicasConverge: EventuallyProperty<DynamoState> = {
     const keys = Math.max(0, ...view.states.map(({ store }) => store.length));
     for (let key = 0; key < keys; key++) {
       const [first = 0, ...others] = replicasOf(view, key);
-      const held = comparedOf(view.states[first], key);
+      const expected = comparableVersions(view.states[first], key);
       for (const node of others) {
-        const other = comparedOf(view.states[node], key);
-        if (!areSameVersions(held, other))
-          return `n${first + 1} holds key ${key} as ${describeSiblings(held)}, n${node + 1} as ${describeSiblings(other)}`;
+        const other = comparableVersions(view.states[node], key);
+        if (!areSameVersions(expected, other))
+          return `key ${key} is ${describeSiblings(expected)} on n${first + 1} but ${describeSiblings(other)} on n${node + 1}`;
       }
     }
     return undefined;
   },
 };
 
-/** Tombstones that are collected go at a time of each replica's own. */
-function comparedOf(state: DynamoState | undefined, key: number): Siblings {
+/** Ignores tombstones if garbage collection is on, because each replica collects them at a different time. */
+function comparableVersions(state: DynamoState | undefined, key: number): Siblings {
   const held = state?.store[key] ?? NO_SIBLINGS;
   return state?.config.gcGraceMs === 0 ? held : held.filter(({ value }) => value !== null);
 }
@@ -276,13 +293,13 @@ function comparedOf(state: DynamoState | undefined, key: number): Siblings {
 const hintsHandedOver: EventuallyProperty<DynamoState> = {
   kind: 'eventually',
   name: 'hints are handed over',
-  statement: 'No node keeps a hint any more.',
+  statement: 'No node still stores a hint.',
   source: SOURCE,
   holds: ({ states, up }) => {
     for (const { self, hints } of states) {
       const hint = hints.find(({ node }) => up[node] === true);
       if (hint !== undefined && up[self] === true)
-        return `n${self + 1} still keeps key ${hint.key} for n${hint.node + 1}`;
+        return `n${self + 1} still has a hint with key ${hint.key} for n${hint.node + 1}`;
     }
     return undefined;
   },
@@ -291,18 +308,18 @@ const hintsHandedOver: EventuallyProperty<DynamoState> = {
 const operationsEnd: EventuallyProperty<DynamoState> = {
   kind: 'eventually',
   name: 'operations end',
-  statement: 'No coordinator waits for a quorum any more.',
+  statement: 'No coordinator is still waiting for a quorum.',
   holds: ({ states, up }) => {
     for (const { self, sessions } of states) {
       const open = sessions.find(({ phase }) => phase !== 'done');
       if (open !== undefined && up[self] === true)
-        return `n${self + 1} still works on request ${open.number} of client ${open.client}, with ${open.heard.length} answers`;
+        return `n${self + 1} has not completed request ${open.number} of client ${open.client}: ${open.heard.length} replies received`;
     }
     return undefined;
   },
 };
 
-/** Replicas of the key that run, in the order of its preference list. */
+/** The running replicas of the key, in preference list order. */
 function replicasOf({ states, up }: ClusterView<DynamoState>, key: number): NodeIndex[] {
   const config = states[0]?.config;
   if (config === undefined) return [];

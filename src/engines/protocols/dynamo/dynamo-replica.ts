@@ -1,10 +1,10 @@
 /**
- * Dynamo's nodes as replicas: what they store, hand over, compare and forget (sections 4.6 and 4.7).
+ * Dynamo's replica role: storage, hinted handoff, anti-entropy and tombstone collection (sections 4.6 and 4.7).
  *
- * A node stores before it says so. A stand-in keeps what it took as a hint, apart from its own keys, and hands it over
- * until the owner has it. Anti-entropy goes around the ring, one peer after the other, so that any two nodes meet;
- * Merkle trees would save bytes and change nothing else, and are left out. Tombstones are collected at the second
- * collection that sees them.
+ * A node persists a write before acknowledging it. A fallback node stores the write as a hint, separately from its own
+ * keys, and retries the handoff until the owner acknowledges it. Anti-entropy visits the peers in ring order, so every
+ * pair of nodes eventually syncs. Merkle trees are omitted because they would only save bytes. A tombstone is removed
+ * by the second garbage collection that sees it.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { withItem } from '../kit/lists.ts';
@@ -13,7 +13,7 @@ import type { DynamoMessage, DynamoOutput, DynamoState, DynamoStep, Hint, Messag
 import { isReplica, TIMERS } from './dynamo-state.ts';
 import { mergeSiblings, NO_SIBLINGS, type Siblings } from './versions.ts';
 
-/** A stand-in answers with what it keeps for others, too. */
+/** The reply includes versions that this node stores as hints for other nodes. */
 export function onGet(state: DynamoState, from: NodeIndex, message: MessageOf<'get'>): DynamoStep {
   const { client, number, incarnation, key } = message;
   let siblings = state.store[key] ?? NO_SIBLINGS;
@@ -26,29 +26,29 @@ export function onGet(state: DynamoState, from: NodeIndex, message: MessageOf<'g
 export function onPut(state: DynamoState, from: NodeIndex, message: MessageOf<'put'>): DynamoStep {
   const { client, number, incarnation, key, siblings, hintFor } = message;
   const reply: DynamoOutput = send(from, { kind: 'put_reply', client, number, incarnation });
-  const next = hintFor === null ? stored(state, key, siblings) : hinted(state, hintFor, key, siblings);
+  const next = hintFor === null ? withStored(state, key, siblings) : withHint(state, hintFor, key, siblings);
   if (next === state) return { state, outputs: [reply] };
-  const outputs: DynamoOutput[] = [persisted(next), reply];
+  const outputs: DynamoOutput[] = [persist(next), reply];
   if (state.hints.length === 0 && next.hints.length > 0) outputs.push(handoffTimer(state));
   return { state: next, outputs };
 }
 
-function stored(state: DynamoState, key: number, siblings: Siblings): DynamoState {
+function withStored(state: DynamoState, key: number, siblings: Siblings): DynamoState {
   const mine = state.store[key] ?? NO_SIBLINGS;
   const merged = mergeSiblings(state.config.versioning, mine, siblings);
   return merged === mine ? state : { ...state, store: withItem(state.store, key, merged, NO_SIBLINGS) };
 }
 
-function hinted(state: DynamoState, node: NodeIndex, key: number, siblings: Siblings): DynamoState {
+function withHint(state: DynamoState, node: NodeIndex, key: number, siblings: Siblings): DynamoState {
   const index = state.hints.findIndex((hint) => hint.node === node && hint.key === key);
-  const kept = state.hints[index]?.siblings ?? NO_SIBLINGS;
-  const merged = mergeSiblings(state.config.versioning, kept, siblings);
-  if (merged === kept) return state;
+  const existing = state.hints[index]?.siblings ?? NO_SIBLINGS;
+  const merged = mergeSiblings(state.config.versioning, existing, siblings);
+  if (merged === existing) return state;
   const hint: Hint = { node, key, siblings: merged };
   return { ...state, hints: index === -1 ? [...state.hints, hint] : state.hints.with(index, hint) };
 }
 
-function persisted({ store, hints }: DynamoState): DynamoOutput {
+function persist({ store, hints }: DynamoState): DynamoOutput {
   return { kind: 'persist', durable: { store, hints } };
 }
 
@@ -70,12 +70,12 @@ export function onHandoff(
   message: MessageOf<'handoff' | 'handoff_reply'>,
 ): DynamoStep {
   const { key, siblings } = message;
-  const next = stored(state, key, siblings);
+  const next = withStored(state, key, siblings);
   const reply: DynamoOutput = send(from, { kind: 'handoff_reply', key, siblings });
-  return { state: next, outputs: next === state ? [reply] : [persisted(next), reply] };
+  return { state: next, outputs: next === state ? [reply] : [persist(next), reply] };
 }
 
-/** The owner has it: the hint goes, unless it grew meanwhile. */
+/** Removes the hint once the owner has stored it, unless the hint has gained versions in the meantime. */
 export function onHandoffReply(
   state: DynamoState,
   from: NodeIndex,
@@ -87,7 +87,7 @@ export function onHandoffReply(
   const hints = state.hints.filter((hint) => !isHandedOver(hint));
   if (hints.length === state.hints.length) return unchanged(state);
   const next = { ...state, hints };
-  const outputs = [persisted(next)];
+  const outputs = [persist(next)];
   if (hints.length === 0) outputs.push(cancelTimer(TIMERS.handoff));
   return { state: next, outputs };
 }
@@ -104,22 +104,24 @@ export function onAntiEntropy(state: DynamoState): DynamoStep {
   return { state: next, outputs: [send(to, message), antiEntropyTimer(state)] };
 }
 
-/** Takes over what is new of the keys that both hold, and tells the other what it lacks. */
+/**
+ * Merges the sender's versions of the keys that this node replicates, and replies if the sender is missing versions.
+ */
 export function onSync(state: DynamoState, from: NodeIndex, message: MessageOf<'sync'>): DynamoStep {
   const { config, self } = state;
   let next = state;
   for (let key = 0; key < message.store.length; key++)
-    if (isReplica(config, key, self)) next = stored(next, key, message.store[key] ?? NO_SIBLINGS);
-  const outputs: DynamoOutput[] = next === state ? [] : [persisted(next)];
-  if (!message.isReply && lacksSome(next, from, message.store))
+    if (isReplica(config, key, self)) next = withStored(next, key, message.store[key] ?? NO_SIBLINGS);
+  const outputs: DynamoOutput[] = next === state ? [] : [persist(next)];
+  if (!message.isReply && isMissingVersions(next, from, message.store))
     outputs.push(send(from, { kind: 'sync', store: next.store, isReply: true }));
   return { state: next, outputs };
 }
 
-function lacksSome({ config, store }: DynamoState, node: NodeIndex, theirs: Store): boolean {
+function isMissingVersions({ config, store }: DynamoState, node: NodeIndex, theirs: Store): boolean {
   return store.some((siblings, key) => {
-    const held = theirs[key] ?? NO_SIBLINGS;
-    return isReplica(config, key, node) && mergeSiblings(config.versioning, held, siblings) !== held;
+    const theirSiblings = theirs[key] ?? NO_SIBLINGS;
+    return isReplica(config, key, node) && mergeSiblings(config.versioning, theirSiblings, siblings) !== theirSiblings;
   });
 }
 
@@ -140,5 +142,5 @@ export function onTombstoneGc(state: DynamoState): DynamoStep {
   );
   const isSame = store.every((siblings, key) => siblings.length === state.store[key]?.length);
   const next = { ...state, store: isSame ? state.store : store, doomed };
-  return { state: next, outputs: isSame ? [gcTimer(state)] : [persisted(next), gcTimer(state)] };
+  return { state: next, outputs: isSame ? [gcTimer(state)] : [persist(next), gcTimer(state)] };
 }

@@ -1,6 +1,4 @@
-/**
- * What the nodes of a Dynamo cluster know and tell each other, and where a key lives.
- */
+/** Dynamo: settings, node state, messages and key placement. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
@@ -15,92 +13,93 @@ export const SETTINGS = {
   isSloppy: flag(
     'sloppy_quorum',
     true,
-  )('lets nodes beyond the N stand in for silent ones and hand over to them later (hinted handoff)'),
+  )(
+    'lets nodes outside the preference list take writes for unresponsive replicas and deliver them later (hinted handoff)',
+  ),
   versioning: choice('versioning', ['vector_clock', 'last_writer_wins'])(
-    'keeps concurrent versions as siblings, or the one with the largest clock reading of its coordinator',
+    'keeps concurrent versions as siblings, or only the version with the latest coordinator timestamp',
   ),
   readRepair: choice(
     'read_repair',
     ['none', 'async', 'blocking'],
     'async',
-  )('tells stale replicas what a read found: not at all, after the answer, or before it'),
+  )('selects when a read updates stale replicas: never, after responding, or before responding'),
   retryMs: integer('retry_ms', 200, [1, MINUTE_MS])(
-    'is the shortest time a coordinator waits before it asks silent replicas again, or stand-ins; the longest is twice that',
+    'is the minimum time before a coordinator resends to unresponsive replicas or uses fallback nodes; the maximum is twice that',
   ),
-  handoffMs: integer('handoff_interval_ms', 500, [1, TEN_MINUTES_MS])(
-    'is how often a node tries to hand over the hints that it keeps',
-  ),
+  handoffMs: integer('handoff_interval_ms', 500, [1, TEN_MINUTES_MS])('is how often a node tries to deliver its hints'),
   antiEntropyMs: integer(
     'anti_entropy_interval_ms',
     500,
     [0, 86_400_000],
-  )('is how often a node compares its keys with the next peer; 0 is never'),
+  )('is how often a node syncs its keys with the next peer; 0 disables anti-entropy'),
   gcGraceMs: integer(
     'gc_grace_ms',
     0,
     [0, 864_000_000],
   )(
-    'is the age at which tombstones are collected (Cassandra: 864000000, ten days); 0 is never, the only safe value without a bound on outages',
+    'is the age at which tombstones are collected (Cassandra: 864000000, ten days); 0 disables collection, the only safe value if outages are unbounded',
   ),
 };
 
 export interface DynamoConfig extends DeclaredValues<typeof SETTINGS> {
   readonly nodes: number;
-  /** Whether reads are claimed to be monotonic: a variant claims it and does not repair. */
+  /** Whether the `monotonic reads` property is checked. A seeded bug claims it without read repair. */
   readonly claimsMonotonicReads: boolean;
 }
 
 /**
- * Coordination of one request: by client, number and the start of the coordinator, so that answers to an earlier life
- * do not count.
+ * Identifies a request. The coordinator's incarnation is included so that replies from before a restart are ignored.
  */
-interface Coordinated {
+interface RequestId {
   readonly client: number;
   readonly number: number;
   readonly incarnation: number;
 }
 
 export type DynamoMessage = MessagesOf<{
-  get: Coordinated & { key: number };
-  get_reply: Coordinated & { siblings: Siblings };
-  /** `hintFor`: the receiver stands in for that node. */
-  put: Coordinated & { key: number; siblings: Siblings; hintFor: NodeIndex | null };
-  put_reply: Coordinated;
+  get: RequestId & { key: number };
+  get_reply: RequestId & { siblings: Siblings };
+  /** If `hintFor` is set, the receiver is a fallback for that node. */
+  put: RequestId & { key: number; siblings: Siblings; hintFor: NodeIndex | null };
+  put_reply: RequestId;
   handoff: { key: number; siblings: Siblings };
   handoff_reply: { key: number; siblings: Siblings };
-  /** Anti-entropy: all that the sender holds; the answer to one tells what its sender lacks. */
+  /**
+   * Anti-entropy: the sender's whole store. The receiver replies with its own store if the sender is missing versions.
+   */
   sync: { store: Store; isReply: boolean };
 }>;
 
 /** Siblings by key. */
 export type Store = readonly Siblings[];
 
-/** Kept for a node that did not answer. */
+/** Versions stored on behalf of an unresponsive node. */
 export interface Hint {
   readonly node: NodeIndex;
   readonly key: number;
   readonly siblings: Siblings;
 }
 
-/** What a coordinator does for one client: its latest request. */
+/** A coordinator's state for the latest request of one client. */
 export interface Session {
   readonly client: number;
   readonly number: number;
   readonly key: number;
   readonly isRead: boolean;
-  /** `repair` is the end of a read that stores what it found before it answers. */
+  /** `repair` is the write-back phase of a read with blocking read repair. */
   readonly phase: 'get' | 'put' | 'repair' | 'done';
-  /** What was found, or is to be stored. */
+  /** The versions read so far, or the version to write. */
   readonly siblings: Siblings;
-  /** Nodes that answered in this phase, and in a read what each holds. */
+  /** Nodes that have replied in this phase. For a read, `replies` has the versions that each one returned. */
   readonly heard: readonly NodeIndex[];
   readonly replies: readonly Siblings[];
-  /** Whether a retry timer fired since the phase began: the next one asks again. */
+  /** Whether the retry timer has fired during this phase. If so, the next firing resends. */
   readonly isOverdue: boolean;
 }
 
-/** What a client was told of a key through this coordinator: the context of its next write. */
-interface KnownContext {
+/** The versions of a key that a client has observed through this coordinator, used as the context of its next write. */
+interface ClientContext {
   readonly client: number;
   readonly key: number;
   readonly clock: Clock;
@@ -111,12 +110,12 @@ export interface DynamoState extends NodeState<DynamoConfig> {
   readonly store: Store;
   readonly hints: readonly Hint[];
   readonly sessions: readonly Session[];
-  /** Writes that are answered, but not by N replicas yet. */
+  /** Acknowledged writes that have not yet reached N nodes. */
   readonly settling: readonly Session[];
-  readonly contexts: readonly KnownContext[];
-  /** The peer of the next anti-entropy, as a distance on the ring. */
+  readonly contexts: readonly ClientContext[];
+  /** The next anti-entropy peer, as a distance on the ring. */
   readonly distance: number;
-  /** Tombstones that the last collection saw, as `key/client/number`: the next one takes them. */
+  /** Tombstones seen by the last garbage collection, as `key/client/number`. The next collection removes them. */
   readonly doomed: readonly string[];
 }
 
@@ -128,7 +127,7 @@ export type DynamoStep = Step<DynamoState, DynamoMessage, DynamoDurable>;
 
 export const TIMERS = { retry: 'retry', handoff: 'handoff', antiEntropy: 'anti-entropy', gc: 'tombstone-gc' } as const;
 
-/** The node at a position of the key's walk around the ring; positions below N are its preference list. */
+/** The node at `position` on the ring, counted from the key. Positions below N form the preference list. */
 export function nodeAt({ nodes }: DynamoConfig, key: number, position: number): NodeIndex {
   return (key + position) % nodes;
 }

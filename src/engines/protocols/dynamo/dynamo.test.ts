@@ -30,13 +30,13 @@ function clusterOf(options: Options = {}) {
   return createScriptedCluster({ protocol: dynamo, config, nodeCount: config.nodes });
 }
 
-const toldLast = ({ answered }: ReturnType<typeof clusterOf>) => {
+const lastResult = ({ answered }: ReturnType<typeof clusterOf>) => {
   const response = answered.at(-1)?.response;
   return response?.status === 'ok' ? response.value : response?.status;
 };
 
 describe('a request', () => {
-  test('costs 2(N - 1) messages at a replica and 2N elsewhere; on average the closed form', () => {
+  test('takes 2(N - 1) messages at a replica and 2N elsewhere, and the mean matches the formula', () => {
     const counts = [0, 1, 2, 3, 4].map((node) => {
       const cluster = clusterOf();
       cluster.request(node, 0, 1, { kind: 'write', key: 0, value: 7 });
@@ -57,10 +57,10 @@ describe('a request', () => {
     cluster.settle();
     cluster.request(4, 1, 1, { kind: 'read', key: 0 });
     cluster.settle();
-    expect(toldLast(cluster)).toBe(7);
+    expect(lastResult(cluster)).toBe(7);
   });
 
-  test('that is repeated at the same coordinator is answered again', () => {
+  test('gets the cached response when retried at the same coordinator', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 7 });
     cluster.settle();
@@ -69,39 +69,39 @@ describe('a request', () => {
     expect(cluster.answered).toHaveLength(2);
   });
 
-  test('that is repeated at another coordinator writes the same version', () => {
+  test('writes the same version when retried at another coordinator', () => {
     const cluster = clusterOf();
     for (const node of [0, 3]) cluster.request(node, 0, 1, { kind: 'write', key: 0, value: 7 });
     cluster.settle();
     cluster.request(1, 1, 1, { kind: 'read', key: 0 });
     cluster.settle();
-    expect(toldLast(cluster)).toBe(7);
+    expect(lastResult(cluster)).toBe(7);
   });
 
-  test('of another kind is refused', () => {
+  test('is rejected if its kind is unsupported', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'increment', key: 0 });
-    expect(toldLast(cluster)).toBe('failed');
+    expect(lastResult(cluster)).toBe('failed');
   });
 });
 
 describe('versions', () => {
-  test('of clients who did not read are siblings; who reads both replaces both', () => {
+  test('from concurrent writes are siblings until a client reads and overwrites both', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.request(1, 1, 1, { kind: 'write', key: 0, value: 2 });
     cluster.settle();
     cluster.request(4, 2, 1, { kind: 'read', key: 0 });
     cluster.settle();
-    expect(toldLast(cluster)).toEqual([1, 2]);
+    expect(lastResult(cluster)).toEqual([1, 2]);
     cluster.request(4, 2, 2, { kind: 'write', key: 0, value: 3 });
     cluster.settle();
     cluster.request(3, 0, 2, { kind: 'read', key: 0 });
     cluster.settle();
-    expect(toldLast(cluster)).toBe(3);
+    expect(lastResult(cluster)).toBe(3);
   });
 
-  test('under last-writer-wins with a slow clock: a later write is acknowledged and lost', () => {
+  test('from a slow clock are acknowledged but lost under last-writer-wins', () => {
     const cluster = clusterOf({ settings: { versioning: 'last_writer_wins' } });
     cluster.setClock(1000);
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
@@ -112,12 +112,12 @@ describe('versions', () => {
     expect(cluster.answered).toMatchObject([{ response: { status: 'ok' } }, { response: { status: 'ok' } }]);
     cluster.request(4, 2, 1, { kind: 'read', key: 0 });
     cluster.settle();
-    expect(toldLast(cluster)).toBe(1);
+    expect(lastResult(cluster)).toBe(1);
   });
 });
 
 describe('read repair', () => {
-  /** A write of key 0 has reached n1 alone; a reader hears n1 and n2 first. */
+  /** A write of key 0 has reached only n1. A read then gets its first replies from n1 and n2. */
   function readAfterPartialWrite(readRepair: string) {
     const cluster = clusterOf({ settings: { read_repair: readRepair, sloppy_quorum: 'false' } });
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
@@ -130,36 +130,36 @@ describe('read repair', () => {
     return cluster;
   }
 
-  const heldBy = (cluster: ReturnType<typeof clusterOf>) =>
+  const storedValues = (cluster: ReturnType<typeof clusterOf>) =>
     cluster.states.map(({ store }) => store[0]?.map(({ value }) => value) ?? []).slice(0, 3);
 
-  test('`none` leaves the stale replica as it is', () => {
+  test('`none` leaves stale replicas unchanged', () => {
     const cluster = readAfterPartialWrite('none');
     cluster.settle();
-    expect([toldLast(cluster), heldBy(cluster)]).toEqual([1, [[1], [], []]]);
+    expect([lastResult(cluster), storedValues(cluster)]).toEqual([1, [[1], [], []]]);
   });
 
-  test('`async` tells those that answered with less, those that answer late too', () => {
+  test('`async` repairs stale replicas, including those that reply late', () => {
     const cluster = readAfterPartialWrite('async');
-    expect(toldLast(cluster)).toBe(1);
+    expect(lastResult(cluster)).toBe(1);
     cluster.settle();
-    expect(heldBy(cluster)).toEqual([[1], [1], [1]]);
+    expect(storedValues(cluster)).toEqual([[1], [1], [1]]);
   });
 
-  test('`blocking` answers when N - R + 1 replicas hold what it found', () => {
+  test('`blocking` responds once N - R + 1 replicas store the result', () => {
     const cluster = readAfterPartialWrite('blocking');
     expect(cluster.answered).toEqual([]);
     cluster.deliver(4, 1);
     cluster.deliver(1, 4);
-    expect(toldLast(cluster)).toBe(1);
+    expect(lastResult(cluster)).toBe(1);
   });
 });
 
-/** Key 0 lives on n1, n2, n3. */
+/** The replicas of key 0 are n1, n2 and n3. */
 const HANDOFF = `crash n3
 request n1 0 1 write 0 7
 settle
-# W = 2 is reached. n3 stays silent for two retry intervals: n4 stands in, so that N nodes have the value.
+# W = 2 is reached. After two retry intervals without a reply from n3, n4 takes a hint, so that N nodes have the value.
 fire n1 retry
 fire n1 retry
 settle
@@ -173,15 +173,15 @@ state n3 n4
 `;
 
 describe('hinted handoff', () => {
-  test('gives a node that was down what it missed', async () => {
+  test('delivers missed writes to a recovered node', async () => {
     const text = runTranscript({ definition, config: configOf(), script: HANDOFF });
     await expect(
-      `# Section 4.6: a replica of key 0 is down, the next node on the ring keeps the value for it and hands it over.\n${text}`,
+      `# Section 4.6: a replica of key 0 is down, so the next node on the ring stores a hint and hands it off later.\n${text}`,
     ).toMatchFileSnapshot('testdata/hinted-handoff.txt');
   });
 
-  test('lets a write through when W replicas are not there, which strict quorums do not', () => {
-    const answers = ['true', 'false'].map((sloppy) => {
+  test('accepts a write with fewer than W replicas available, unlike strict quorums', () => {
+    const responseCounts = ['true', 'false'].map((sloppy) => {
       const cluster = clusterOf({ settings: { sloppy_quorum: sloppy } });
       for (const node of [1, 2]) cluster.crash(node);
       cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 7 });
@@ -192,10 +192,10 @@ describe('hinted handoff', () => {
       cluster.settle();
       return cluster.answered.length;
     });
-    expect(answers).toEqual([1, 0]);
+    expect(responseCounts).toEqual([1, 0]);
   });
 
-  test('survives a restart of the one that stands in', () => {
+  test('survives a restart of the fallback node', () => {
     const cluster = clusterOf();
     cluster.crash(2);
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 7 });
@@ -212,7 +212,7 @@ describe('hinted handoff', () => {
   });
 });
 
-test('anti-entropy meets every peer in n - 1 rounds, and gives and takes', () => {
+test('anti-entropy syncs with every peer in n - 1 rounds', () => {
   const cluster = clusterOf();
   cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 7 });
   for (const node of [1, 2]) cluster.drop(0, node);
@@ -223,13 +223,13 @@ test('anti-entropy meets every peer in n - 1 rounds, and gives and takes', () =>
   expect(cluster.states.map(({ store }) => store[0]?.[0]?.value)).toEqual([7, 7, 7, undefined, undefined]);
 });
 
-/** The delete reaches n1 and n2 while n3 is down; both collections pass; n3 comes back. */
+/** The delete reaches n1 and n2 while n3 is down. n3 recovers after two garbage collections. */
 const RESURRECTION = `request n1 0 1 write 0 7
 settle
 crash n3
 request n1 0 2 delete 0
 settle
-# The grace passes, twice: a tombstone goes at the second collection that sees it.
+# The grace period passes twice: a tombstone is removed by the second collection that sees it.
 fire n1 tombstone-gc
 fire n2 tombstone-gc
 fire n1 tombstone-gc
@@ -244,16 +244,16 @@ state n1 n2 n3
 `;
 
 describe('a delete', () => {
-  test('is undone by a replica that missed it, when tombstones are collected before', async () => {
+  test('is undone by a replica that missed it, if the tombstones were already collected', async () => {
     const config = configOf({ variant: 'tombstone-gc-resurrection' });
     const text = runTranscript({ definition, config, script: RESURRECTION });
     expect(text).toContain('n1 replica: key 0: 7 (0/1)');
     await expect(
-      `# The variant tombstone-gc-resurrection: n1 and n2 forget the delete, n3 has never heard of it, and the value is back.\n${text}`,
+      `# The variant tombstone-gc-resurrection: n1 and n2 collect the tombstone, n3 never received it, and the value reappears.\n${text}`,
     ).toMatchFileSnapshot('testdata/tombstone-gc-resurrection.txt');
   });
 
-  test('stays when they are kept', () => {
+  test('persists if tombstones are kept', () => {
     const script = RESURRECTION.replace(/^fire n\d tombstone-gc\n/gm, '');
     const text = runTranscript({ definition, config: configOf(), script });
     expect(text).toContain('n1 replica: key 0: deleted (0/2)');
@@ -279,13 +279,13 @@ describe('random schedules', () => {
     { settings: { sloppy_quorum: 'false', read_repair: 'none', read_quorum: '1', write_quorum: '1' } },
   ];
 
-  test('keep all that is claimed, and settle', () => {
+  test('satisfy all safety and liveness properties', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(...CORRECT), (seed, options) => {
         const outcome = runRandomSchedule({ definition, config: configOf(options), seed, steps: 400 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 120 },
     );
@@ -295,20 +295,20 @@ describe('random schedules', () => {
   test.each([
     ['quorum-no-read-repair', 'monotonic reads'],
     ['tombstone-gc-resurrection', 'a deleted key stays deleted'],
-  ])('find that %s breaks `%s`', (variant, property) => {
+  ])('show that %s violates `%s`', (variant, property) => {
     const config = configOf({ variant });
-    const complaints = Array.from(
+    const violations = Array.from(
       { length: 60 },
       (_, seed) => runRandomSchedule({ definition, config, seed, steps: 500 }).byMonitors,
-    ).filter((complaint) => complaint !== undefined);
-    expect(complaints).not.toEqual([]);
-    for (const complaint of complaints) expect(complaint).toContain(`${property}: `);
+    ).filter((violation) => violation !== undefined);
+    expect(violations).not.toEqual([]);
+    for (const violation of violations) expect(violation).toContain(`${property}: `);
     expect(dynamoDefinition.variants.find(({ name }) => name === variant)?.breaks).toBe(property);
   });
 });
 
 describe('a setup', () => {
-  test('whose quorums do not fit is refused', () => {
+  test('is rejected if the quorum sizes conflict', () => {
     const conflicts: Options[] = [
       { nodes: 3, settings: { n_replicas: '5' } },
       { settings: { read_quorum: '4' } },
@@ -319,12 +319,12 @@ describe('a setup', () => {
       expect(attempt(() => configOf(options))).toMatchObject({ ok: false, failure: { code: 'input/conflict' } });
   });
 
-  test('with too few nodes, or an unknown variant, is refused', () => {
+  test('is rejected if it has too few nodes or an unknown variant', () => {
     for (const options of [{ nodes: 2 }, { variant: 'no-such' }])
       expect(attempt(() => configOf(options))).toMatchObject({ ok: false, failure: { code: 'input/invalid' } });
   });
 
-  test('claims monotonic reads only with strict quorums that meet, and blocking repair', () => {
+  test('claims monotonic reads only with strict, intersecting quorums and blocking repair', () => {
     const claims = (settings: Record<string, string>) =>
       dynamo.properties(configOf({ settings })).some(({ name }) => name === 'monotonic reads');
     expect(claims({ sloppy_quorum: 'false', read_repair: 'blocking' })).toBe(true);

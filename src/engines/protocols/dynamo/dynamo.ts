@@ -1,21 +1,21 @@
 /**
- * Dynamo: a key-value store that always takes writes, and sorts versions out afterwards (DeCandia et al., SOSP 2007).
+ * Dynamo: an always-writable key-value store that reconciles conflicting versions later (DeCandia et al., SOSP 2007).
  *
- * All nodes are equal. A key lives on N of them, its preference list: here key k on the nodes k, k+1, ... of the ring,
- * without virtual nodes (placement is another matter). Any node coordinates any request. R and W decide how many
- * replicas a read and a write wait for; with R + W > N and strict quorums each read meets each write that was
- * acknowledged before. That is a regular register at best, never a linearizable one: even with blocking read repair the
- * order of writes is the one of their clocks.
+ * All nodes are peers. Each key is stored on the N nodes of its preference list, here nodes k, k+1, ... for key k
+ * (virtual nodes are not modeled). Any node can coordinate any request. R and W are the numbers of replicas that a read
+ * and a write wait for. With R + W > N and strict quorums, every read quorum intersects the quorum of every previously
+ * acknowledged write. This gives at best a regular register, never a linearizable one: even with blocking read repair,
+ * writes are ordered by their clocks.
  *
  * - `versions.ts`: vector clocks, last-writer-wins, merging;
  * - `dynamo-coordinator.ts`: reads, writes, sloppy quorums, read repair;
  * - `dynamo-replica.ts`: storage, hinted handoff, anti-entropy, tombstones;
- * - `dynamo-state.ts`: the data of all these.
+ * - `dynamo-state.ts`: settings, state and messages.
  *
- * There is no failure detector but silence, and membership is fixed.
+ * Failures are detected only by timeouts, and membership is fixed.
  */
 import { byKind } from '../kit/messages.ts';
-import { stepBy } from '../kit/steps.ts';
+import { createStep } from '../kit/steps.ts';
 import type { Protocol } from '../protocol.ts';
 import { isOpen, onGetReply, onPutReply, onRequest, onRetry } from './dynamo-coordinator.ts';
 import { dynamoProperties } from './dynamo-properties.ts';
@@ -65,7 +65,7 @@ export const dynamo: Protocol<DynamoConfig, DynamoState, DynamoMessage, DynamoDu
     if (config.gcGraceMs > 0) outputs.push(gcTimer(state));
     return { state, outputs };
   },
-  step: stepBy<DynamoState, DynamoMessage, DynamoStep>({
+  step: createStep<DynamoState, DynamoMessage, DynamoStep>({
     messages: {
       get: onGet,
       get_reply: onGetReply,
@@ -104,20 +104,20 @@ export const dynamo: Protocol<DynamoConfig, DynamoState, DynamoMessage, DynamoDu
 };
 
 function describeState({ store, hints, sessions }: DynamoState): string {
-  const held = store.flatMap((siblings, key) =>
+  const stored = store.flatMap((siblings, key) =>
     siblings.length === 0 ? [] : [`key ${key}: ${describeSiblings(siblings)}`],
   );
-  const kept = hints.map(
+  const hinted = hints.map(
     ({ node, key, siblings }) => `hint for n${node + 1}, key ${key}: ${describeSiblings(siblings)}`,
   );
   const open = sessions.filter(isOpen).map(({ client, number, phase, key, siblings, heard }) => {
-    const names = heard.map((node) => `n${node + 1}`).join(' ') || 'nobody';
+    const names = heard.map((node) => `n${node + 1}`).join(' ') || 'no node';
     return `${phase} for ${client}/${number} of key ${key}: ${describeSiblings(siblings)}, heard ${names}`;
   });
-  return [...held, ...kept, ...open].join('; ') || 'empty';
+  return [...stored, ...hinted, ...open].join('; ') || 'empty';
 }
 
-/** 24 bytes of header, 8 an entry of a clock, 24 and the payload a version. */
+/** Estimates 24 bytes per header, 8 per clock entry, and 24 plus the payload per version. */
 function messageBytes(message: DynamoMessage, payloadBytes: number): number {
   const bytesOf = (siblings: Siblings): number =>
     siblings.reduce((sum, { context }) => sum + 24 + payloadBytes + 8 * context.length, 0);

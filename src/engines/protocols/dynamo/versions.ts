@@ -1,16 +1,16 @@
 /**
- * Versions of a value and what replaces what (DeCandia et al., SOSP 2007, section 4.4).
+ * Versions of a value and the rules for merging them (DeCandia et al., SOSP 2007, section 4.4).
  *
- * Under vector clocks a version names its request (client and number) and carries a context: for each client, the
- * number of the last of its requests that the writer knew of. A version is replaced by one whose context holds it, and
- * by a later one of the same client; any two others are siblings and are both kept. The entries count requests of
- * clients, as in Parker et al. (1983): counters of coordinators, the paper's choice, let a write hide another that
- * passed the same coordinator unseen (Preguiça et al. 2012), and would not know a repeated request again. Under
- * last-writer-wins the largest stamp stays, whatever it knew.
+ * With vector clocks, a version is identified by its request (client and number) and carries a context: the latest
+ * request of each client that the writer had observed. A version is superseded by any version whose context covers it,
+ * and by a later version from the same client. Any other two versions are siblings, and both are kept. Clock entries
+ * are per client, as in Parker et al. (1983). The paper's per-coordinator entries let a write overwrite a concurrent
+ * write through the same coordinator (Preguiça et al. 2012), and cannot detect retried requests. With last-writer-wins,
+ * the latest timestamp wins regardless of context.
  *
- * Merging is commutative, associative and idempotent. A version keeps the context of those it replaces, so nothing
- * comes back when a request is carried out twice under different contexts. The cost is quadratic in the siblings, which
- * are few.
+ * Merging is commutative, associative and idempotent. A version inherits the contexts of the versions that it
+ * supersedes, so executing a request twice with different contexts cannot resurrect anything. Merging is quadratic in
+ * the number of siblings, which is small.
  */
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
 import { type Clock, holdsClock, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts';
@@ -22,19 +22,22 @@ export interface Version {
   readonly number: number;
   /** Null is a tombstone: the key was deleted. */
   readonly value: number | null;
-  /** By client: the number of its last request that the writer knew of. */
+  /** For each client, the number of its latest request that the writer had observed. */
   readonly context: Clock;
-  /** The coordinator's clock, which decides under last-writer-wins; then the coordinator, the client, the number. */
+  /**
+   * The coordinator's timestamp, which orders versions under last-writer-wins. Ties go by coordinator, client and
+   * number.
+   */
   readonly stampMs: Milliseconds;
   readonly node: NodeIndex;
 }
 
-/** Versions of one key, none replaced by another, in order of client and number. */
+/** The concurrent versions of one key, sorted by client and number. */
 export type Siblings = readonly Version[];
 
 export const NO_SIBLINGS: Siblings = [];
 
-/** All of both that nothing replaces; `mine` itself when it holds all of `theirs`. */
+/** Returns the versions in either list that are not superseded, or `mine` itself if `theirs` adds nothing. */
 export function mergeSiblings(versioning: Versioning, mine: Siblings, theirs: Siblings): Siblings {
   if (mine === theirs || theirs.length === 0) return mine;
   let merged = mine;
@@ -47,32 +50,32 @@ export function mergeSiblings(versioning: Versioning, mine: Siblings, theirs: Si
 
 function withVersion(siblings: Siblings, version: Version): Siblings {
   if (siblings.includes(version)) return siblings;
-  let twin: Version | undefined;
+  let duplicate: Version | undefined;
   for (const each of siblings) {
-    const isTwinOfIt = isTwin(each, version);
-    if ((isTwinOfIt || replaces(each, version)) && holdsClock(each.context, version.context)) return siblings;
-    if (isTwinOfIt) twin = each;
+    const isDuplicate = isSameRequest(each, version);
+    if ((isDuplicate || supersedes(each, version)) && holdsClock(each.context, version.context)) return siblings;
+    if (isDuplicate) duplicate = each;
   }
-  const joined = twin === undefined ? version : withContext(twin, version.context);
-  return withoutReplaced([...siblings.filter((each) => each !== twin), joined]);
+  const joined = duplicate === undefined ? version : withContext(duplicate, version.context);
+  return withoutReplaced([...siblings.filter((each) => each !== duplicate), joined]);
 }
 
-/** Until no version replaces another: a context that grew may hold more than before. */
+/** Repeats until no version supersedes another, because an inherited context may cover more versions. */
 function withoutReplaced(siblings: Siblings): Siblings {
   for (const loser of siblings) {
-    if (!siblings.some((each) => replaces(each, loser))) continue;
+    if (!siblings.some((each) => supersedes(each, loser))) continue;
     const rest = siblings.filter((each) => each !== loser);
-    return withoutReplaced(rest.map((each) => (replaces(each, loser) ? withContext(each, loser.context) : each)));
+    return withoutReplaced(rest.map((each) => (supersedes(each, loser) ? withContext(each, loser.context) : each)));
   }
-  return siblings.toSorted((one, other) => one.client - other.client || one.number - other.number);
+  return siblings.toSorted((a, b) => a.client - b.client || a.number - b.number);
 }
 
-function isTwin(one: Version, other: Version): boolean {
-  return one.client === other.client && one.number === other.number;
+function isSameRequest(a: Version, b: Version): boolean {
+  return a.client === b.client && a.number === b.number;
 }
 
-/** Whether `later` was written in knowledge of `earlier`; a client knows its own writes. */
-function replaces(later: Version, earlier: Version): boolean {
+/** Whether `later` supersedes `earlier`. A client has always observed its own writes. */
+function supersedes(later: Version, earlier: Version): boolean {
   if (later.client === earlier.client) return later.number > earlier.number;
   return (later.context[earlier.client] ?? 0) >= earlier.number;
 }
@@ -82,39 +85,39 @@ function withContext(version: Version, more: Clock): Version {
   return context === version.context ? version : { ...version, context };
 }
 
-/** Orders by stamp, then by coordinator, client and number: total over all versions. */
-export function compareStamps(one: Version, other: Version): number {
-  return one.stampMs - other.stampMs || one.node - other.node || one.client - other.client || one.number - other.number;
+/** A total order on versions: by timestamp, then by coordinator, client and number. */
+export function compareStamps(a: Version, b: Version): number {
+  return a.stampMs - b.stampMs || a.node - b.node || a.client - b.client || a.number - b.number;
 }
 
-/** The clock of one request. */
+/** The clock that covers only the given client's requests up to `number`. */
 export function clockOf(client: number, number: number): Clock {
   return withEntry(NO_CLOCK, client, number);
 }
 
-/** All that the siblings and those before them knew: the context of whoever read them. */
-export function knowledgeOf(siblings: Siblings): Clock {
-  const known: number[] = [];
+/** The join of the siblings and their contexts, which is the context of a client that has read them. */
+export function contextOf(siblings: Siblings): Clock {
+  const joined: number[] = [];
   for (const { client, number, context } of siblings) {
-    while (known.length < Math.max(client + 1, context.length)) known.push(0);
+    while (joined.length < Math.max(client + 1, context.length)) joined.push(0);
     for (let index = 0; index < context.length; index++)
-      known[index] = Math.max(known[index] ?? 0, context[index] ?? 0);
-    known[client] = Math.max(known[client] ?? 0, number);
+      joined[index] = Math.max(joined[index] ?? 0, context[index] ?? 0);
+    joined[client] = Math.max(joined[client] ?? 0, number);
   }
-  return known;
+  return joined;
 }
 
-/** Whether both are the same versions, whatever their contexts. */
-export function areSameVersions(one: Siblings, other: Siblings): boolean {
-  if (one === other) return true;
-  if (one.length !== other.length) return false;
-  return one.every((version, index) => {
-    const twin = other[index];
-    return twin !== undefined && isTwin(version, twin);
+/** Whether both lists have the same versions, ignoring contexts. */
+export function areSameVersions(a: Siblings, b: Siblings): boolean {
+  if (a === b) return true;
+  if (a.length !== b.length) return false;
+  return a.every((version, index) => {
+    const duplicate = b[index];
+    return duplicate !== undefined && isSameRequest(version, duplicate);
   });
 }
 
-/** `3 (2/1), deleted (4/7)`: values with their requests. */
+/** Formats values with their request IDs, e.g. `3 (2/1), deleted (4/7)`. */
 export function describeSiblings(siblings: Siblings): string {
   if (siblings.length === 0) return 'nothing';
   return siblings.map(({ client, number, value }) => `${value ?? 'deleted'} (${client}/${number})`).join(', ');

@@ -1,12 +1,13 @@
 /**
- * What a Byzantine node does. Inside it runs the honest protocol, and corrupts what leaves it:
- * - equivocate: as leader it proposes one value to the nodes whose index has not its own parity, and another to the
- *   rest; as acceptor it tells each node that it has accepted what that one has, but reports to the next leader the
- *   value that fewer were given, before it is asked.
- * - lie: as acceptor and in reports it names another value than it accepted, as leader it proposes another than it may,
- *   and answers clients and learners wrongly.
- * - withhold: it leaves the nodes with an odd index out of all that it sends, and answers no client.
- * All of them hide their commit proofs. None forges: what they send about others is what they were sent.
+ * Byzantine behaviors. A Byzantine node runs the correct protocol internally and corrupts its outputs:
+ * - equivocate: as leader, it proposes one value to nodes whose index parity differs from its own, and another value to
+ * the rest. As acceptor, it echoes each node's acceptance back to that node, and sends the next leader an early report
+ * of the minority value.
+ * - lie: it misreports the value that it accepted, proposes a value that is not allowed, and sends wrong results to
+ * clients and learners.
+ * - withhold: it sends nothing to odd-indexed nodes or to clients.
+ *
+ * Every behavior hides its commit proofs. None forges signatures: statements about other nodes are relayed unchanged.
  */
 import { send } from '../kit/steps.ts';
 import type { Input } from '../protocol.ts';
@@ -19,8 +20,8 @@ import {
   type Report,
 } from './fab-paxos-state.ts';
 
-/** Remembers the first two different values that came by. */
-export function noteDecoys(state: FabState, input: Input<FabMessage>): FabState {
+/** Records the first two distinct values that the node sees, to use for equivocation. */
+export function recordDecoys(state: FabState, input: Input<FabMessage>): FabState {
   const value = valueIn(input);
   if (value === undefined || state.decoys.length === 2 || state.decoys.includes(value)) return state;
   return { ...state, decoys: [...state.decoys, value] };
@@ -33,19 +34,19 @@ function valueIn(input: Input<FabMessage>): number | undefined {
 }
 
 /**
- * Turns what an honest node would do after `input` into what this one does. `known` is what it knew before to
- * equivocate with.
+ * Turns a correct node's outputs for `input` into Byzantine outputs. `previousDecoys` are the decoys from before this
+ * step.
  */
 export function corrupt(
   state: FabState,
-  known: readonly number[],
+  previousDecoys: readonly number[],
   input: Input<FabMessage>,
   honest: readonly FabOutput[],
 ): readonly FabOutput[] {
   const outputs = honest.flatMap((output) => corruptOne(state, output));
   if (state.config.behavior !== 'equivocate') return outputs;
-  if (known.length === 1 && state.decoys.length === 2) outputs.push(...lateProposals(state));
-  return [...outputs, ...agreement(state, input), ...earlyReport(state, input)];
+  if (previousDecoys.length === 1 && state.decoys.length === 2) outputs.push(...lateProposals(state));
+  return [...outputs, ...echoAcceptance(state, input), ...earlyReport(state, input)];
 }
 
 function corruptOne(state: FabState, output: FabOutput): FabOutput[] {
@@ -88,7 +89,7 @@ function falseReport(state: FabState, report: Report): Report {
   return { ...report, acceptedView, accepted: other, proof: null };
 }
 
-/** Where it knows no other value yet, the equivocator says nothing to those that are to get it. */
+/** An equivocator that has no second value yet sends nothing to the nodes that should get the second value. */
 function falseProposal(state: FabState, to: number, proposal: Proposal): FabMessage | undefined {
   const { behavior } = state.config;
   const isHonest = behavior === 'withhold' || (behavior === 'equivocate' && to % 2 !== state.self % 2);
@@ -98,26 +99,28 @@ function falseProposal(state: FabState, to: number, proposal: Proposal): FabMess
   return { kind: 'propose', proposal: { ...proposal, value } };
 }
 
-/** To those whom it had to leave out as long as it knew one value. */
+/** Proposes the second value to the nodes that were skipped while only one value was available. */
 function lateProposals({ config, self, view, proposal, decoys }: FabState): FabOutput[] {
   const value = decoys.find((each) => each !== proposal?.value);
   if (proposal?.view !== view || value === undefined) return [];
   const message: FabMessage = { kind: 'propose', proposal: { ...proposal, value } };
-  const left = Array.from({ length: config.nodes }, (_, to) => to).filter((to) => to % 2 === self % 2 && to !== self);
-  return left.map((to) => send(to, message));
+  const skipped = Array.from({ length: config.nodes }, (_, to) => to).filter(
+    (to) => to % 2 === self % 2 && to !== self,
+  );
+  return skipped.map((to) => send(to, message));
 }
 
 function otherThan({ decoys }: FabState, value: number): number | undefined {
   return decoys.find((each) => each !== value);
 }
 
-/** Tells whoever accepts that it has accepted the same. */
-function agreement({ self }: FabState, input: Input<FabMessage>): FabOutput[] {
+/** Echoes an acceptance back to its sender. */
+function echoAcceptance({ self }: FabState, input: Input<FabMessage>): FabOutput[] {
   if (input.kind !== 'message' || input.message.kind !== 'accepted' || input.from === self) return [];
   return [send(input.from, input.message)];
 }
 
-/** Is the first to report to the leader after this one. */
+/** Reports to the next leader early, so that this report arrives first. */
 function earlyReport(state: FabState, input: Input<FabMessage>): FabOutput[] {
   const { config, self, acceptedView, accepted } = state;
   if (input.kind !== 'message' || input.from === self || accepted === null) return [];

@@ -1,29 +1,27 @@
-/**
- * FaB Paxos as others run it: sizes, settings, known mistakes.
- */
+/** The FaB Paxos protocol definition: cluster sizes, settings and seeded bugs. */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
+import { defineProtocol, nodeRange, numberedNames } from '../kit/define-protocol.ts';
 import { LEADER_LOG } from '../kit/replica-design.ts';
 import { valuesOf } from '../settings.ts';
 import { fabPaxos } from './fab-paxos.ts';
 import { type FabConfig, type FabDurable, type FabMessage, type FabState, SETTINGS } from './fab-paxos-state.ts';
-import { fabPaxosMistakes } from './mistakes.ts';
+import { fabPaxosBugs } from './seeded-bugs.ts';
 
 export const fabPaxosDefinition = defineProtocol<FabConfig, FabState, FabMessage, FabDurable>({
   name: 'fab-paxos',
   title: 'FaB Paxos',
   description:
-    'Fast Byzantine Paxos, parametrised: one value in two message delays among 3f + 2t + 1 nodes (Martin, Alvisi, TDSC 2006), with the view change of Thelma.',
+    "Parameterized Fast Byzantine Paxos: decides one value in two message delays among 3f + 2t + 1 nodes (Martin, Alvisi, TDSC 2006), with Thelma's view change.",
   card: 'fab-paxos',
   nodes: { min: 4, max: 25, standard: 4 },
   firstBounds: { timeouts: 1, lateSteps: 1 },
   design: { ...LEADER_LOG, serves: ['decisions'], faultModel: 'byzantine', copiesPerFailure: 5 },
   settings: Object.values(SETTINGS),
-  variants: fabPaxosMistakes,
+  variants: fabPaxosBugs,
   protocol: fabPaxos,
   configure: ({ nodes, settings }) => {
-    const chosen = valuesOf(SETTINGS, settings);
-    const fast = chosen.fastFaults;
+    const values = valuesOf(SETTINGS, settings);
+    const fast = values.fastFaults;
     const faults = Math.floor((nodes - 1 - 2 * fast) / 3);
     if (faults < Math.max(1, fast)) failTooFew(nodes, fast);
     return {
@@ -34,22 +32,22 @@ export const fabPaxosDefinition = defineProtocol<FabConfig, FabState, FabMessage
       certificateSize: nodes - faults,
       vouchingReports: Math.ceil((nodes - faults + 1) / 2),
       vouching: 'highest_view',
-      ...chosen,
+      ...values,
     };
   },
   check: ({ byzantine, nodes, faults }) => {
     if (byzantine >= nodes)
       fail('input/conflict', {
-        message: `${byzantine} of ${nodes} nodes cannot lie: properties are about the correct ones`,
+        message: `${byzantine} of ${nodes} nodes cannot be Byzantine: at least one node must be correct`,
         path: 'settings.byzantine_nodes',
         received: renderReceived(byzantine),
-        expected: `fewer than ${nodes}; the protocol claims to tolerate ${faults}`,
-        nextStep: 'Give e.g. {"settings":{"byzantine_nodes":"1"}}.',
+        expected: `fewer than ${nodes}; the protocol tolerates ${faults}`,
+        nextStep: 'Pass e.g. {"settings":{"byzantine_nodes":"1"}}.',
       });
   },
-  nodeNames: ({ nodes }) => numbered(nodes),
+  nodeNames: ({ nodes }) => numberedNames(nodes),
   clients: {
-    contacts: ({ nodes }) => firstNodes(nodes),
+    contacts: ({ nodes }) => nodeRange(nodes),
     choice: 'leader',
     asksAll: true,
     repeatsToAll: true,
@@ -69,6 +67,6 @@ function failTooFew(nodes: number, fast: number): never {
     path: 'settings.fast_faults',
     received: renderReceived(fast),
     expected: `${needed} nodes or more, or a smaller t`,
-    nextStep: `Give e.g. {"nodes":${needed},"settings":{"fast_faults":"${fast}"}}.`,
+    nextStep: `Pass e.g. {"nodes":${needed},"settings":{"fast_faults":"${fast}"}}.`,
   });
 }

@@ -1,10 +1,10 @@
 /**
- * What FaB Paxos claims (TDSC 2006, section 1), over the nodes that do not lie. A value is chosen in a view when so
- * many correct acceptors have accepted it, or hold a commit proof of it, that every later progress certificate shows
- * it, whether or not anyone has learned.
+ * Properties of FaB Paxos (TDSC 2006, section 1), stated over the correct nodes. A value is chosen in a view once
+ * enough correct acceptors have accepted it, or hold a commit proof for it, that every later progress certificate
+ * reflects it. It need not have been learned.
  */
 import { countBits } from '../paxos/phase-quorums.ts';
-import { type Complaint, judgedOnChanges, type Monitor, type Property } from '../property.ts';
+import { checkedOnChanges, type Monitor, type Property, type ViolationMessage } from '../property.ts';
 import { type FabConfig, type FabState, reportsForView } from './fab-paxos-state.ts';
 import { verdictOf } from './vouching.ts';
 
@@ -16,21 +16,21 @@ export function fabProperties(config: FabConfig): readonly Property<FabState>[] 
       kind: 'always',
       name: 'at most one value chosen',
       statement:
-        'No two values are chosen: accepted in one view by ⌈(n + f + 1)/2⌉ correct nodes, or proven to ⌈(n - f + 1)/2⌉ (CS2).',
+        'At most one value is chosen, i.e. accepted in one view by ⌈(n + f + 1)/2⌉ correct nodes, or backed by commit proofs at ⌈(n - f + 1)/2⌉ (CS2).',
       source: SOURCE,
-      ...judgedOnChanges(() => oneChosen(config)),
+      ...checkedOnChanges(() => createChosenCheck(config)),
     },
     {
       kind: 'always',
       name: 'agreement',
       statement: 'No two correct nodes learn different values (CS3).',
       source: SOURCE,
-      holds: ({ states }) => differentlyLearned(config, states),
+      holds: ({ states }) => checkAgreement(config, states),
     },
     {
       kind: 'always',
       name: 'validity',
-      statement: 'Correct nodes accept and learn only what a client proposed (CS1).',
+      statement: 'Correct nodes accept and learn only values that a client proposed (CS1).',
       source: SOURCE,
       monitor: () => validityMonitor(config),
     },
@@ -43,15 +43,15 @@ export function fabProperties(config: FabConfig): readonly Property<FabState>[] 
     {
       kind: 'sometimes',
       name: 'a certificate vouches for one value',
-      statement: 'A leader after the first is bound to propose a certain value.',
-      reached: ({ states }) => states.some((state) => isCorrect(config, state) && isBound(state)),
+      statement: 'A progress certificate forces a later leader to propose a specific value.',
+      reached: ({ states }) => states.some((state) => isCorrect(config, state) && isProposalForced(state)),
     },
     {
       kind: 'eventually',
       name: 'eventual decision',
       statement: 'Once a client has proposed a value, every correct node learns one (CL1 and CL2).',
       source: SOURCE,
-      holds: ({ states, up }) => undecided(config, states, up),
+      holds: ({ states, up }) => checkDecided(config, states, up),
     },
   ];
 }
@@ -60,7 +60,7 @@ function isCorrect({ byzantine }: FabConfig, { self }: FabState): boolean {
   return self >= byzantine;
 }
 
-/** Correct nodes by bit: those who accepted the value in the view, and those who hold a proof of that. */
+/** Bitmasks of the correct nodes that accepted the value in the view, and of those that hold a commit proof for it. */
 interface Tally {
   readonly view: number;
   readonly value: number;
@@ -68,16 +68,16 @@ interface Tally {
   proven: number;
 }
 
-/** Undoes whatever a crash took before it was durable, as the restarted node shows. */
-function oneChosen(config: FabConfig): NonNullable<Monitor<FabState>['changed']> {
+/** When a node restarts, removes the votes that it lost because they were not yet durable. */
+function createChosenCheck(config: FabConfig): NonNullable<Monitor<FabState>['changed']> {
   const tallies: Tally[] = [];
   return (node, before, after) => {
     if (!isCorrect(config, after)) return undefined;
     const { acceptedView, proof } = after;
     if (before !== undefined && before.acceptedView === acceptedView && before.proof === proof) return undefined;
-    if (before === undefined) forget(tallies, 1 << node, acceptedView, proof?.view ?? -1);
+    if (before === undefined) removeLostVotes(tallies, 1 << node, acceptedView, proof?.view ?? -1);
     count(tallies, after);
-    return chosenApart(tallies, config);
+    return checkSingleChosen(tallies, config);
   };
 }
 
@@ -87,14 +87,14 @@ function count(tallies: Tally[], { self, acceptedView, accepted, proof }: FabSta
 }
 
 function tallyOf(tallies: Tally[], view: number, value: number): Tally {
-  const known = tallies.find((each) => each.view === view && each.value === value);
-  if (known !== undefined) return known;
+  const existing = tallies.find((each) => each.view === view && each.value === value);
+  if (existing !== undefined) return existing;
   const tally = { view, value, accepted: 0, proven: 0 };
   tallies.push(tally);
   return tally;
 }
 
-function forget(tallies: readonly Tally[], bit: number, acceptedView: number, provenView: number): void {
+function removeLostVotes(tallies: readonly Tally[], bit: number, acceptedView: number, provenView: number): void {
   for (const tally of tallies) {
     if (tally.view > acceptedView) tally.accepted &= ~bit;
     if (tally.view > provenView) tally.proven &= ~bit;
@@ -105,7 +105,7 @@ function isChosen({ accepted, proven }: Tally, { commitQuorum, vouchingReports }
   return countBits(accepted) >= commitQuorum || countBits(proven) >= vouchingReports;
 }
 
-function chosenApart(tallies: readonly Tally[], config: FabConfig): Complaint {
+function checkSingleChosen(tallies: readonly Tally[], config: FabConfig): ViolationMessage {
   const chosen = tallies.filter((each) => isChosen(each, config)).sort((a, b) => a.view - b.view);
   const [first] = chosen;
   const other = chosen.find(({ value }) => value !== first?.value);
@@ -113,25 +113,25 @@ function chosenApart(tallies: readonly Tally[], config: FabConfig): Complaint {
   return `${first.value} is chosen in view ${first.view} and ${other.value} in view ${other.view}`;
 }
 
-function differentlyLearned(config: FabConfig, states: readonly FabState[]): Complaint {
+function checkAgreement(config: FabConfig, states: readonly FabState[]): ViolationMessage {
   const learners = states.filter((state) => isCorrect(config, state) && state.learned !== null);
   const [first] = learners;
   const other = learners.find(({ learned }) => learned !== first?.learned);
   return first === undefined || other === undefined
     ? undefined
-    : `n${first.self + 1} has learned ${first.learned} and n${other.self + 1} ${other.learned}`;
+    : `n${first.self + 1} has learned ${first.learned} but n${other.self + 1} has learned ${other.learned}`;
 }
 
-/** What a node starts with was looked at before it came to its disk. */
+/** Skips a node's initial state, because its values were checked before they were persisted. */
 function validityMonitor(config: FabConfig): Monitor<FabState> {
   const proposed: number[] = [];
-  const note = (value: number | null): void => {
+  const record = (value: number | null): void => {
     if (value !== null && !proposed.includes(value)) proposed.push(value);
   };
   return {
     changed: (node, before, after) => {
-      note(after.wanted);
-      for (const decoy of after.decoys) note(decoy);
+      record(after.wanted);
+      for (const decoy of after.decoys) record(decoy);
       if (!isCorrect(config, after) || before === undefined) return undefined;
       const { accepted, learned } = after;
       if (accepted !== null && !proposed.includes(accepted))
@@ -143,21 +143,21 @@ function validityMonitor(config: FabConfig): Monitor<FabState> {
   };
 }
 
-function isBound(state: FabState): boolean {
+function isProposalForced(state: FabState): boolean {
   const { config, view, proposal } = state;
   const reports = reportsForView(state).slice(0, config.certificateSize);
   return view > 0 && proposal?.view === view && verdictOf(reports, config).kind === 'only';
 }
 
-function undecided(config: FabConfig, states: readonly FabState[], up: readonly boolean[]): Complaint {
+function checkDecided(config: FabConfig, states: readonly FabState[], up: readonly boolean[]): ViolationMessage {
   const correct = states.filter((state) => isCorrect(config, state));
   const isProposed = correct.some(({ wanted, accepted, learned }) => (wanted ?? accepted ?? learned) !== null);
-  const ignorant = correct.find(({ self, learned }) => up[self] === true && learned === null);
-  if (!isProposed || ignorant === undefined) return undefined;
+  const undecidedNode = correct.find(({ self, learned }) => up[self] === true && learned === null);
+  if (!isProposed || undecidedNode === undefined) return undefined;
   const stuck = correct.find((state) => isStuck(state));
   const reason =
     stuck === undefined ? '' : `: the certificate of n${stuck.self + 1} in view ${stuck.view} vouches for no value`;
-  return `n${ignorant.self + 1} has not learned a value${reason}`;
+  return `n${undecidedNode.self + 1} has not learned a value${reason}`;
 }
 
 function isStuck(state: FabState): boolean {

@@ -1,10 +1,10 @@
 /**
- * Parametrised FaB Paxos: what a node holds and what it sends. Every node is proposer, acceptor and learner.
+ * Parameterized FaB Paxos: settings, node state and messages. Every node is a proposer, an acceptor and a learner.
  *
- * Signatures. A commit proof names those who signed, and a progress certificate holds reports of those who signed them.
- * Honest nodes put only there what they received, and the Byzantine steps in this folder lie about themselves alone.
- * That is what unforgeable signatures leave a liar to do. Clients sign what they propose: a liar proposes only what
- * some client asked for.
+ * Signatures are modeled implicitly. A commit proof lists its signers, and a progress certificate contains its signers'
+ * reports. Correct nodes include only messages that they received, and the Byzantine behaviors in this folder lie only
+ * about the node itself, which is all that unforgeable signatures allow. Clients sign their proposals, so a Byzantine
+ * node can propose only a value that some client requested.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
@@ -12,7 +12,7 @@ import { send, sendToOthers } from '../kit/steps.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
 import { choice, type DeclaredValues, integer, TEN_MINUTES_MS } from '../settings.ts';
 
-/** How a progress certificate is read (vouching.ts). */
+/** The rule for interpreting a progress certificate (see vouching.ts). */
 type VouchingRule = 'highest_view' | 'no_other_value' | 'reports_alone';
 
 export const SETTINGS = {
@@ -20,56 +20,56 @@ export const SETTINGS = {
     'fast_faults',
     0,
     [0, 4],
-  )('is t: a value is learned in two message delays as long as no more acceptors than this fail'),
+  )('is t, the number of acceptor failures up to which a value is learned in two message delays'),
   byzantine: integer(
     'byzantine_nodes',
     0,
     [0, 8],
-  )('is how many nodes lie; they are the first ones, so n1, the first leader, is among them'),
+  )('is the number of Byzantine nodes; they have the lowest indices, so they include n1, the first leader'),
   behavior: choice('byzantine_behavior', ['equivocate', 'lie', 'withhold'])(
-    'is what they do: tell different nodes different things, vote wrongly, or leave some out',
+    'selects what Byzantine nodes do: send conflicting messages, send false votes, or omit messages to some nodes',
   ),
   viewTimeoutMs: integer('view_timeout_ms', 500, [1, TEN_MINUTES_MS])(
-    'is how long a node waits for an outcome in the first view; doubles with each view, four times',
+    'is the timeout of the first view; it doubles with each view, up to four times',
   ),
   pullMs: integer('pull_ms', 400, [1, TEN_MINUTES_MS])(
-    'is the shortest time a node that has not learned waits before it asks the others; the longest is twice that',
+    'is the minimum time before a node that has not learned a value polls its peers; the maximum is twice that',
   ),
 };
 
 export interface FabConfig extends DeclaredValues<typeof SETTINGS> {
   readonly nodes: number;
-  /** Faults despite which it is safe: f. */
+  /** f, the number of Byzantine faults tolerated without losing safety. */
   readonly faults: number;
-  /** Acceptances that are learned at once: ⌈(n + 3f + 1)/2⌉. */
+  /** Acceptances needed to learn on the fast path: ⌈(n + 3f + 1)/2⌉. */
   readonly fastQuorum: number;
-  /** Acceptances that make a commit proof, and commit proofs that are learned: ⌈(n + f + 1)/2⌉. */
+  /** Acceptances needed for a commit proof, and commit proofs needed to learn: ⌈(n + f + 1)/2⌉. */
   readonly commitQuorum: number;
-  /** Reports in a progress certificate: n - f, no more and no fewer. */
+  /** Reports in a progress certificate: exactly n - f. */
   readonly certificateSize: number;
-  /** Reports of a certificate that a chosen value has at least: ⌈(n - f + 1)/2⌉. */
+  /** The minimum number of reports of a chosen value in any certificate: ⌈(n - f + 1)/2⌉. */
   readonly vouchingReports: number;
   readonly vouching: VouchingRule;
 }
 
-/** That one value was accepted in one view by all these; enough of them that no other value has a proof in the view. */
+/** Proof that the signers accepted the value in the view. At most one value per view can have a proof. */
 export interface CommitProof {
   readonly view: number;
   readonly value: number;
   readonly signers: readonly NodeIndex[];
 }
 
-/** REP: what an acceptor has done before it entered `view`. */
+/** REP: an acceptor's state at the time it entered `view`. */
 export interface Report {
   readonly node: NodeIndex;
   readonly view: number;
-  /** View of the last acceptance; -1 without one. */
+  /** View of the last acceptance, or -1 if there is none. */
   readonly acceptedView: number;
   readonly accepted: number | null;
   readonly proof: CommitProof | null;
 }
 
-/** PROPOSE; only the first view goes without a progress certificate. */
+/** PROPOSE. Every view except the first requires a progress certificate. */
 export interface Proposal {
   readonly view: number;
   readonly value: number;
@@ -81,21 +81,21 @@ export type FabMessage = MessagesOf<{
   accepted: { view: number; value: number };
   commit_proof: { proof: CommitProof };
   report: { report: Report };
-  /** A node that has not learned asks the others for everything they know, and passes on what is to be decided. */
+  /** Sent by a node that has not learned a value, to request its peers' state and to forward its client's value. */
   pull: { wanted: number | null };
   learned: { value: number };
 }>;
 
-/** What survives a crash. */
+/** The state that survives a crash. */
 export interface FabDurable {
   /** The proposal number: the highest view that was entered. */
   readonly view: number;
   readonly acceptedView: number;
   readonly accepted: number | null;
   readonly proof: CommitProof | null;
-  /** What was said on entering `view`; null in the first view. */
+  /** The report sent on entering `view`; null in the first view. */
   readonly report: Report | null;
-  /** What this node, as leader, has proposed last. */
+  /** This node's latest proposal as leader. */
   readonly proposal: Proposal | null;
   readonly learned: number | null;
 }
@@ -105,23 +105,23 @@ export interface Vote {
   readonly value: number;
 }
 
-interface Waiting {
+interface WaitingRequest {
   readonly client: number;
   readonly number: number;
 }
 
 export interface FabState extends FabDurable, NodeState<FabConfig> {
-  /** The last acceptance of each node that was heard of. */
+  /** The latest acceptance received from each node. */
   readonly acceptances: readonly (Vote | null)[];
-  /** The same of commit proofs. */
+  /** The latest commit proof received from each node. */
   readonly commits: readonly (Vote | null)[];
-  /** The report of each node for the highest view, in order of arrival. */
+  /** Each node's report for its highest view, in order of arrival. */
   readonly reports: readonly Report[];
-  /** What each node says to have learned. */
+  /** The value that each node claims to have learned. */
   readonly learnedBy: readonly (number | null)[];
-  /** What the first client here wanted. */
+  /** The first value that a client requested at this node. */
   readonly wanted: number | null;
-  readonly waiting: readonly Waiting[];
+  readonly waiting: readonly WaitingRequest[];
   /** For a Byzantine node: two values to equivocate with. */
   readonly decoys: readonly number[];
 }
@@ -137,7 +137,7 @@ export function isLeader({ config, self, view }: FabState): boolean {
   return leaderOf(config, view) === self;
 }
 
-/** The reports for the view that this node is in, in order of arrival. */
+/** The reports for this node's current view, in order of arrival. */
 export function reportsForView({ reports, view }: FabState): readonly Report[] {
   return reports.filter((each) => each.view === view);
 }
@@ -153,7 +153,7 @@ export function persist(state: FabState): FabOutput {
   return { kind: 'persist', durable: { view, acceptedView, accepted, proof, report, proposal, learned } };
 }
 
-/** To all others, and last to the node itself, which so hears it when its disk has what stands before. */
+/** Sends to all peers and then to the node itself, which receives the message once earlier writes are durable. */
 export function sendToAll(state: FabState, message: FabMessage, out: FabOutput[]): void {
   sendToOthers(state, message, out);
   out.push(send(state.self, message));

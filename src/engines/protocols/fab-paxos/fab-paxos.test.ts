@@ -35,39 +35,39 @@ function clusterOf(options: Options = {}) {
 
 type Cluster = ReturnType<typeof clusterOf>;
 
-/** What a client does that asks all nodes. */
-function askAll(cluster: Cluster, client: number, value: number): void {
+/** Sends a client's proposal to all nodes. */
+function proposeToAll(cluster: Cluster, client: number, value: number): void {
   for (const node of cluster.states.keys()) cluster.request(node, client, 1, { kind: 'propose', value });
 }
 
-function complaintOf(view: ClusterView<FabState>, property: string): string | undefined {
+function checkProperty(view: ClusterView<FabState>, property: string): string | undefined {
   const config = view.states[0]!.config;
-  const found = fabPaxos.properties(config).find((each) => each.name === property);
-  return (found as AlwaysProperty<FabState> | EventuallyProperty<FabState>).holds?.(view);
+  const match = fabPaxos.properties(config).find((each) => each.name === property);
+  return (match as AlwaysProperty<FabState> | EventuallyProperty<FabState>).holds?.(view);
 }
 
-/** With what the monitor of a property says. */
-function watchedCluster(options: Options, property: string) {
+/** Creates a cluster and collects the violations that the property's monitor reports. */
+function monitoredCluster(options: Options, property: string) {
   const config = configOf(options);
-  const found = fabPaxos.properties(config).find((each) => each.name === property) as AlwaysProperty<FabState>;
-  const monitor = found.monitor!();
-  const complaints: string[] = [];
+  const match = fabPaxos.properties(config).find((each) => each.name === property) as AlwaysProperty<FabState>;
+  const monitor = match.monitor!();
+  const violations: string[] = [];
   const cluster: Cluster = createScriptedCluster({
     protocol: fabPaxos,
     config,
     nodeCount: config.nodes,
     onEvent: (event) => {
       if (event.kind !== 'state') return;
-      const complaint = monitor.changed?.(event.node, event.before, event.after, cluster);
-      if (complaint !== undefined) complaints.push(complaint);
+      const violation = monitor.changed?.(event.node, event.before, event.after, cluster);
+      if (violation !== undefined) violations.push(violation);
     },
   });
-  return { cluster, complaints };
+  return { cluster, violations };
 }
 
 const learned = (cluster: Cluster) => cluster.states.map((state) => state.learned);
 
-/** Takes all messages of a kind off the links, at every delivery. */
+/** Runs the cluster until it settles, dropping all messages of one kind. */
 function settleWithout(cluster: Cluster, kind: FabMessage['kind']): void {
   do {
     const kept = cluster.inFlight.filter(({ message }) => message.kind !== kind);
@@ -76,10 +76,10 @@ function settleWithout(cluster: Cluster, kind: FabMessage['kind']): void {
 }
 
 describe('the common case', () => {
-  test('costs 2n² - n - 1 messages, and every node learns and answers', () => {
+  test('takes 2n² - n - 1 messages, and every node learns and responds', () => {
     for (const nodes of [4, 5, 7, 10]) {
       const cluster = clusterOf({ nodes });
-      askAll(cluster, 0, 9);
+      proposeToAll(cluster, 0, 9);
       expect(cluster.settle()).toBe(2 * nodes * nodes - nodes - 1);
       expect(learned(cluster)).toEqual(cluster.states.map(() => 9));
       expect(cluster.answered.map(({ node, response }) => [node, response])).toHaveLength(nodes);
@@ -88,19 +88,19 @@ describe('the common case', () => {
 
   test('takes two message delays: no commit proof is needed', () => {
     const cluster = clusterOf();
-    askAll(cluster, 0, 9);
+    proposeToAll(cluster, 0, 9);
     settleWithout(cluster, 'commit_proof');
     expect(learned(cluster)).toEqual([9, 9, 9, 9]);
   });
 
-  test('with t = 1 still takes two delays when one acceptor is silent, with t = 0 it needs the commit proofs', () => {
+  test('tolerates one unresponsive acceptor on the fast path with t = 1, but needs commit proofs with t = 0', () => {
     for (const [nodes, fastFaults, isFast] of [
       [6, 1, true],
       [4, 0, false],
     ] as const) {
       const cluster = clusterOf({ nodes, settings: { fast_faults: `${fastFaults}` } });
       cluster.crash(nodes - 1);
-      askAll(cluster, 0, 9);
+      proposeToAll(cluster, 0, 9);
       settleWithout(cluster, 'commit_proof');
       expect(learned(cluster).slice(0, -1)).toEqual(Array.from({ length: nodes - 1 }, () => (isFast ? 9 : null)));
       for (let node = 0; node < nodes - 1; node++) if (!isFast) cluster.fire(node, 'pull');
@@ -109,9 +109,9 @@ describe('the common case', () => {
     }
   });
 
-  test('answers later proposals with what was decided', () => {
+  test('responds to later proposals with the decided value', () => {
     const cluster = clusterOf();
-    askAll(cluster, 0, 9);
+    proposeToAll(cluster, 0, 9);
     cluster.settle();
     cluster.request(2, 1, 1, { kind: 'propose', value: 5 });
     expect(cluster.answered.at(-1)?.response).toEqual({ status: 'ok', value: 9 });
@@ -121,7 +121,7 @@ describe('the common case', () => {
 });
 
 describe('an acceptor', () => {
-  test('accepts one value in a view, from its leader alone', () => {
+  test('accepts one value per view, and only from the leader of that view', () => {
     const cluster = clusterOf();
     const propose = (value: number) => ({ kind: 'propose', proposal: { view: 0, value, certificate: [] } }) as const;
     const fromOther = fabPaxos.step(cluster.states[3]!, { kind: 'message', from: 1, message: propose(1) });
@@ -133,7 +133,7 @@ describe('an acceptor', () => {
     expect(fabPaxos.step(after, { kind: 'message', from: 0, message: propose(2) }).state).toBe(after);
   });
 
-  test('accepts in a later view only what the progress certificate vouches for', () => {
+  test('accepts in a later view only a value that the progress certificate vouches for', () => {
     const { states } = clusterOf();
     const reports = [0, 1, 2].map((node) => ({ node, view: 1, acceptedView: 0, accepted: 7, proof: null }));
     const propose = (value: number, certificate: typeof reports) => {
@@ -146,18 +146,18 @@ describe('an acceptor', () => {
     expect(propose(7, [])).toBeNull();
   });
 
-  test('makes no proof of a view that it has left, for it has reported already', () => {
+  test('creates no commit proof for a view that it has left, because it has already reported', () => {
     const cluster = clusterOf();
-    askAll(cluster, 0, 9);
+    proposeToAll(cluster, 0, 9);
     for (const to of [1, 2, 3]) cluster.deliver(0, to);
     cluster.fire(3, 'view');
     for (const from of [0, 1, 2]) cluster.deliver(from, 3);
     expect(cluster.states[3]).toMatchObject({ view: 1, accepted: 9, proof: null });
   });
 
-  test('keeps its word through a restart', () => {
+  test('keeps its acceptance across a restart', () => {
     const cluster = clusterOf();
-    askAll(cluster, 0, 9);
+    proposeToAll(cluster, 0, 9);
     cluster.settle(12);
     const { view, acceptedView, accepted, proof } = cluster.states[2]!;
     cluster.crash(2);
@@ -168,7 +168,7 @@ describe('an acceptor', () => {
 });
 
 describe('a leader', () => {
-  test('that restarts proposes no second value in its view', () => {
+  test('does not propose a second value in its view after a restart', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'propose', value: 1 });
     cluster.crash(0);
@@ -181,10 +181,10 @@ describe('a leader', () => {
     expect(cluster.states[3]?.accepted).toBe(1);
   });
 
-  test('that is silent is replaced after f + 1 waited too long, and the next one proposes what its client wants', () => {
+  test('is replaced after f + 1 nodes time out, and its successor proposes a client value', () => {
     const cluster = clusterOf();
     cluster.crash(0);
-    askAll(cluster, 0, 9);
+    proposeToAll(cluster, 0, 9);
     cluster.fire(2, 'view');
     cluster.settle();
     expect(cluster.states.map(({ view }) => view)).toEqual([0, 0, 1, 0]);
@@ -196,10 +196,10 @@ describe('a leader', () => {
 });
 
 describe('a learner', () => {
-  test('believes f + 1 that have learned the same', () => {
+  test('learns a value that f + 1 distinct nodes claim to have learned', () => {
     const cluster = clusterOf();
     cluster.partition([0, 1, 2], [3]);
-    askAll(cluster, 0, 9);
+    proposeToAll(cluster, 0, 9);
     cluster.settle();
     cluster.heal();
     cluster.fire(3, 'pull');
@@ -215,7 +215,10 @@ describe('a learner', () => {
   });
 });
 
-/** n1 has 1 proven to n2 and n4, and 2 accepted by n3; then n2, the next leader, hears of n1 and n3 before n4. */
+/**
+ * n1 equivocates: n2 and n4 get a commit proof for 1, and n3 accepts 2. The next leader, n2, then receives the reports
+ * of n1 and n3 before that of n4.
+ */
 function changeViewAfterEquivocation(cluster: Cluster): void {
   cluster.request(0, 0, 1, { kind: 'propose', value: 1 });
   cluster.request(0, 1, 1, { kind: 'propose', value: 2 });
@@ -237,10 +240,10 @@ function changeViewAfterEquivocation(cluster: Cluster): void {
   cluster.deliver(2, 1);
 }
 
-describe('known mistakes', () => {
+describe('seeded bugs', () => {
   const settings = { byzantine_nodes: '1' };
 
-  test('by the rule as published one view change gets stuck in the first decision; with views compared it decides', () => {
+  test('the published rule gets stuck after one view change, and the rule that compares views decides', () => {
     for (const [variant, expected] of [
       [undefined, undefined],
       ['vouches-by-paper-rule', 'n2 has not learned a value: the certificate of n2 in view 1 vouches for no value'],
@@ -249,34 +252,34 @@ describe('known mistakes', () => {
       changeViewAfterEquivocation(cluster);
       for (const node of [1, 2, 3]) cluster.fire(node, 'pull');
       cluster.settle();
-      expect(complaintOf(cluster, 'eventual decision')).toBe(expected);
+      expect(checkProperty(cluster, 'eventual decision')).toBe(expected);
       expect(learned(cluster).slice(1)).toEqual(variant === undefined ? [1, 1, 1] : [null, null, null]);
     }
   });
 
-  test('a view change that counts reports alone has a second value chosen beside one that was proven, as monitor and single moments show', () => {
+  test('a view change that ignores commit proofs chooses a second value, as both the monitor and the stateless check detect', () => {
     for (const [variant, expected] of [
       [undefined, undefined],
       ['vouches-without-commit-proofs', '1 is chosen in view 0 and 2 in view 1'],
     ] as const) {
       const options = { settings, ...(variant === undefined ? {} : { variant }) };
-      const { cluster, complaints } = watchedCluster(options, 'at most one value chosen');
+      const { cluster, violations } = monitoredCluster(options, 'at most one value chosen');
       changeViewAfterEquivocation(cluster);
-      let complaint: string | undefined;
-      do complaint ??= complaintOf(cluster, 'at most one value chosen');
+      let violation: string | undefined;
+      do violation ??= checkProperty(cluster, 'at most one value chosen');
       while (cluster.settle(1) > 0);
-      expect(complaints[0]).toBe(expected);
-      expect(complaint).toBe(expected);
+      expect(violations[0]).toBe(expected);
+      expect(violation).toBe(expected);
     }
   });
 });
 
-describe('a liar', () => {
-  test('tells clients and learners a value that nobody proposed, and f + 1 equal answers are needed', () => {
+describe('a Byzantine node', () => {
+  test('returns a value that was never proposed, so clients need f + 1 matching responses', () => {
     const options = { settings: { byzantine_nodes: '1', byzantine_behavior: 'lie' } };
     const cluster = clusterOf(options);
-    askAll(cluster, 0, 9);
-    askAll(cluster, 1, 5);
+    proposeToAll(cluster, 0, 9);
+    proposeToAll(cluster, 1, 5);
     cluster.settle();
     expect(learned(cluster).slice(1)).toEqual([9, 9, 9]);
     cluster.request(0, 0, 1, { kind: 'propose', value: 9 });
@@ -284,9 +287,9 @@ describe('a liar', () => {
     expect(fabPaxosDefinition.clients.answersNeeded?.(configOf(options))).toBe(2);
   });
 
-  test('that withholds leaves the others to go on without it', () => {
+  test('cannot block progress by withholding messages', () => {
     const cluster = clusterOf({ settings: { byzantine_nodes: '1', byzantine_behavior: 'withhold' } });
-    askAll(cluster, 0, 9);
+    proposeToAll(cluster, 0, 9);
     cluster.settle();
     expect(cluster.states.map(({ accepted }) => accepted)).toEqual([9, null, 9, null]);
     for (const node of [1, 2, 3]) cluster.fire(node, 'view');
@@ -297,28 +300,28 @@ describe('a liar', () => {
 
 describe('under random schedules', () => {
   for (const [name, options] of [
-    ['without liars', {}],
+    ['without Byzantine nodes', {}],
     ['with an equivocator', { settings: { byzantine_nodes: '1', byzantine_behavior: 'equivocate' } }],
-    ['with a liar', { settings: { byzantine_nodes: '1', byzantine_behavior: 'lie' } }],
-    ['with one who withholds', { settings: { byzantine_nodes: '1', byzantine_behavior: 'withhold' } }],
+    ['with a lying node', { settings: { byzantine_nodes: '1', byzantine_behavior: 'lie' } }],
+    ['with a withholding node', { settings: { byzantine_nodes: '1', byzantine_behavior: 'withhold' } }],
     ['with t = f = 1', { nodes: 6, settings: { fast_faults: '1', byzantine_nodes: '1' } }],
-    ['with two equivocators of seven', { nodes: 7, settings: { byzantine_nodes: '2' } }],
+    ['with two equivocators among seven nodes', { nodes: 7, settings: { byzantine_nodes: '2' } }],
   ] as const) {
     test(`all properties hold ${name}`, () => {
       const config = configOf(options);
       let decided = 0;
-      let bound = 0;
+      let forced = 0;
       fc.assert(
         fc.property(fc.nat(), (seed) => {
           const outcome = runRandomSchedule({ definition, config, seed, steps: 200 });
-          expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+          expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
           if (outcome.reached.includes('a value is learned')) decided += 1;
-          if (outcome.reached.includes('a certificate vouches for one value')) bound += 1;
+          if (outcome.reached.includes('a certificate vouches for one value')) forced += 1;
         }),
         { seed: 42, numRuns: 100 },
       );
       expect(decided).toBeGreaterThan(90);
-      expect(bound).toBeGreaterThan(15);
+      expect(forced).toBeGreaterThan(15);
     });
   }
 });
@@ -345,12 +348,12 @@ describe('a setup', () => {
   });
 
   test.each([
-    ['too few nodes for a liar', { nodes: 3 }, 'input/invalid'],
+    ['too few nodes to tolerate a Byzantine fault', { nodes: 3 }, 'input/invalid'],
     ['an unknown variant', { variant: 'none' }, 'input/invalid'],
     ['too few nodes for t', { nodes: 5, settings: { fast_faults: '1' } }, 'input/conflict'],
     ['t above f', { nodes: 8, settings: { fast_faults: '2' } }, 'input/conflict'],
-    ['liars alone', { settings: { byzantine_nodes: '4' } }, 'input/conflict'],
-  ])('with %s is refused', (_, options, code) => {
+    ['only Byzantine nodes', { settings: { byzantine_nodes: '4' } }, 'input/conflict'],
+  ])('with %s is rejected', (_, options, code) => {
     expect(JSON.stringify(attempt(() => configOf(options)))).toContain(code);
   });
 });
@@ -360,7 +363,7 @@ describe('transcripts', () => {
     ['normal-case', {}],
     ['silent-acceptor', {}],
     ['view-change-published', { variant: 'vouches-by-paper-rule', settings: { byzantine_nodes: '1' } }],
-    ['view-change-mended', { settings: { byzantine_nodes: '1' } }],
+    ['view-change-fixed', { settings: { byzantine_nodes: '1' } }],
   ] as const) {
     test(name, async () => {
       const path = new URL(`testdata/${name}.txt`, import.meta.url);

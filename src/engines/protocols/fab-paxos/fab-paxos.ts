@@ -1,34 +1,36 @@
 /**
- * Parametrised FaB Paxos: agreement on one value in two message delays, among n >= 3f + 2t + 1 nodes of which f may do
- * anything (Martin and Alvisi, Fast Byzantine Consensus, DSN 2005; IEEE TDSC 3(3), 2006). With t = 0 it needs no more
- * nodes than PBFT, with t = f the 5f + 1 of FaB proper.
+ * Parameterized FaB Paxos: agreement on one value in two message delays among n >= 3f + 2t + 1 nodes, of which f may be
+ * Byzantine (Martin and Alvisi, Fast Byzantine Consensus, DSN 2005; IEEE TDSC 3(3), 2006). With t = 0 it needs as many
+ * nodes as PBFT, and with t = f it needs the 5f + 1 of basic FaB.
  *
- * The leader proposes (PROPOSE), acceptors accept and say so to all (ACCEPTED). ⌈(n + 3f + 1)/2⌉ acceptances are
- * learned at once: two delays, as long as no more than t acceptors fail. Fewer, but ⌈(n + f + 1)/2⌉, make a commit
- * proof (COMMITPROOF), and as many proofs are learned too: three delays, as long as no more than f fail.
+ * The leader proposes (PROPOSE), and acceptors broadcast their acceptance (ACCEPTED). On the fast path, a node learns
+ * from ⌈(n + 3f + 1)/2⌉ acceptances, which takes two delays if at most t acceptors fail. On the slow path, ⌈(n + f +
+ * 1)/2⌉ acceptances form a commit proof (COMMITPROOF), and a node learns from the same number of proofs, which takes
+ * three delays if at most f fail.
  *
- * Who waits too long enters the next view, or proposal number, and reports what it has accepted and proven (REP). n - f
- * reports are the new leader's progress certificate; it proposes what that vouches for, and acceptors accept nothing
- * else (vouching.ts). That is where FaB as published can get stuck, in the first decision, after one change of the
- * leader: arXiv:1712.01367, section 3. The rule used here is that of arXiv:1801.10022; the published one is the variant
- * `vouches-by-paper-rule`.
+ * A node that times out enters the next view (proposal number) and reports its latest acceptance and commit proof
+ * (REP). n - f reports form the new leader's progress certificate. The leader proposes a value that the certificate
+ * vouches for, and acceptors reject any other (vouching.ts). Published FaB can get stuck here after a single leader
+ * change (arXiv:1712.01367, section 3). This implementation uses the rule of arXiv:1801.10022; the published rule is
+ * the variant `vouches-by-paper-rule`.
  *
- * Acceptors make proofs of their own view alone and only from acceptances that they received, so that a report misses
- * nothing that its sender said before. Reports go to all, in place of the paper's suspicions and queries: f + 1 of them
- * take others along, n - f start the clock of the view, whose timeout doubles. Who has not learned pulls: others answer
- * with all that stands, and f + 1 equal answers are learned.
+ * Acceptors build commit proofs only for their current view and only from acceptances that they received, so a report
+ * never omits an earlier statement of its sender. Reports are broadcast, replacing the paper's suspicion and query
+ * messages: f + 1 reports pull a node into the view, and n - f start the view timer, whose timeout doubles per view. A
+ * node that has not learned polls its peers, which resend their latest messages; f + 1 matching replies are enough to
+ * learn.
  *
- * An acceptor's word is on disk before it is given: a crash with a restart is no Byzantine fault, a lost disk is one.
- * Not decided here: more than one value, state machine replication, signatures in detail.
+ * An acceptor persists each vote before sending it, so a crash and restart is not a Byzantine fault, but a lost disk
+ * is. Not modeled: multiple values, state machine replication and real signatures.
  *
- * A decision costs n - 1 proposals, n(n - 1) acceptances, and n(n - 1) commit proofs, which nobody waits for when no
- * acceptor fails.
+ * A decision takes n - 1 proposals, n(n - 1) acceptances and n(n - 1) commit proofs. Without failures, no node waits
+ * for the commit proofs.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { byKind } from '../kit/messages.ts';
 import { cancelTimer, respond, send, sendToOthers, setTimer } from '../kit/steps.ts';
 import { type Input, NO_OUTPUTS, type Protocol, type Request } from '../protocol.ts';
-import { corrupt, noteDecoys } from './fab-byzantine.ts';
+import { corrupt, recordDecoys } from './fab-byzantine.ts';
 import { fabProperties } from './fab-paxos-properties.ts';
 import {
   type CommitProof,
@@ -48,15 +50,15 @@ import {
   sendToAll,
   type Vote,
 } from './fab-paxos-state.ts';
-import { isCertificate, isProof, isSound, verdictOf, vouchesFor } from './vouching.ts';
+import { isCertificate, isProof, isValidReport, verdictOf, vouchesFor } from './vouching.ts';
 
 const VIEW = 'view';
 const PULL = 'pull';
 
-/** Timeouts double up to this often: the wait for the next try stays bounded. */
+/** Caps the exponential backoff of the view timeout. */
 const DOUBLINGS_MAX = 4;
 
-const FIRST: FabDurable = {
+const INITIAL_DURABLE: FabDurable = {
   view: 0,
   acceptedView: -1,
   accepted: null,
@@ -83,12 +85,12 @@ export const fabPaxos: Protocol<FabConfig, FabState, FabMessage, FabDurable> = {
     message: byKind({
       propose: ({ proposal }) => {
         const { view, value, certificate } = proposal;
-        const by = certificate.length === 0 ? '' : ` on reports of ${nodesText(certificate.map(({ node }) => node))}`;
+        const by = certificate.length === 0 ? '' : ` on reports of ${formatNodes(certificate.map(({ node }) => node))}`;
         return `Propose view ${view}: ${value}${by}`;
       },
       accepted: ({ value, view }) => `Accepted view ${view}: ${value}`,
-      commit_proof: ({ proof }) => `CommitProof view ${proof.view}: ${proof.value} by ${nodesText(proof.signers)}`,
-      report: ({ report }) => `Report view ${report.view}: ${reportText(report)}`,
+      commit_proof: ({ proof }) => `CommitProof view ${proof.view}: ${proof.value} by ${formatNodes(proof.signers)}`,
+      report: ({ report }) => `Report view ${report.view}: ${describeReport(report)}`,
       pull: ({ wanted }) => (wanted === null ? 'Pull' : `Pull, wants ${wanted}`),
       learned: ({ value }) => `Learned ${value}`,
     }),
@@ -96,38 +98,38 @@ export const fabPaxos: Protocol<FabConfig, FabState, FabMessage, FabDurable> = {
   },
 };
 
-function initial(config: FabConfig, self: NodeIndex, durable: FabDurable = FIRST): FabStep {
+function initial(config: FabConfig, self: NodeIndex, durable: FabDurable = INITIAL_DURABLE): FabStep {
   const { acceptedView, accepted, proof, report } = durable;
-  const nobody = Array.from({ length: config.nodes }, () => null);
+  const noVotes = Array.from({ length: config.nodes }, () => null);
   const state: FabState = {
     ...durable,
     config,
     self,
-    acceptances: accepted === null ? nobody : withVote(nobody, self, { view: acceptedView, value: accepted }),
-    commits: proof === null ? nobody : withVote(nobody, self, proof),
+    acceptances: accepted === null ? noVotes : withVote(noVotes, self, { view: acceptedView, value: accepted }),
+    commits: proof === null ? noVotes : withVote(noVotes, self, proof),
     reports: report === null ? [] : [report],
-    learnedBy: nobody,
+    learnedBy: noVotes,
     wanted: null,
     waiting: [],
     decoys: [],
   };
   const out: FabOutput[] = [];
   if (state.learned === null) out.push(armPull(config));
-  if (awaited(state) !== NOTHING) out.push(armView(state));
+  if (timedView(state) !== NO_VIEW) out.push(armView(state));
   return { state, outputs: out };
 }
 
 function step(state: FabState, input: Input<FabMessage>): FabStep {
   const isByzantine = state.self < state.config.byzantine;
-  const before = isByzantine ? noteDecoys(state, input) : state;
+  const before = isByzantine ? recordDecoys(state, input) : state;
   const out: FabOutput[] = [];
-  const after = act(before, input, out);
+  const after = handleInput(before, input, out);
   armTimers(before, after, out);
   if (isByzantine) return { state: after, outputs: corrupt(after, state.decoys, input, out) };
   return { state: after, outputs: out.length === 0 ? NO_OUTPUTS : out };
 }
 
-function act(state: FabState, input: Input<FabMessage>, out: FabOutput[]): FabState {
+function handleInput(state: FabState, input: Input<FabMessage>, out: FabOutput[]): FabState {
   switch (input.kind) {
     case 'request':
       return onRequest(state, input.request, out);
@@ -180,16 +182,16 @@ function onPropose(state: FabState, from: NodeIndex, proposal: Proposal, out: Fa
   return next;
 }
 
-/** Counted again even when it was heard before: this node may have entered its view since. */
+/** Recounts even for a duplicate, because this node may have entered the view since the first copy arrived. */
 function onAccepted(state: FabState, from: NodeIndex, { view, value }: Vote, out: FabOutput[]): FabState {
   const acceptances = withVote(state.acceptances, from, { view, value });
-  const heard = acceptances === state.acceptances ? state : { ...state, acceptances };
+  const recorded = acceptances === state.acceptances ? state : { ...state, acceptances };
   const count = countVotes(acceptances, view, value);
-  const proven = count < state.config.commitQuorum ? heard : prove(heard, view, value, out);
+  const proven = count < state.config.commitQuorum ? recorded : prove(recorded, view, value, out);
   return count < state.config.fastQuorum ? proven : learn(proven, value, out);
 }
 
-/** Only in its own view: what it has reported on entering that must not become false. */
+/** Builds a commit proof, but only for the current view, so that the report sent on entering the view stays true. */
 function prove(state: FabState, view: number, value: number, out: FabOutput[]): FabState {
   if (view !== state.view || (state.proof?.view ?? -1) >= view) return state;
   const signers = state.acceptances.flatMap((vote, node) =>
@@ -233,14 +235,14 @@ function learn(state: FabState, value: number, out: FabOutput[]): FabState {
 function onPullTimer(state: FabState, out: FabOutput[]): FabState {
   if (state.learned !== null) return state;
   const { view, report, wanted, accepted } = state;
-  // A node that has learned does not pull, but still has to be brought along.
+  // Resends the report, because a node that has learned no longer pulls but must still join the view.
   if (report?.view === view) sendToOthers(state, { kind: 'report', report }, out);
   sendToOthers(state, { kind: 'pull', wanted: wanted ?? accepted }, out);
   out.push(armPull(state.config));
   return state;
 }
 
-/** Answers with all that stands of what this node has said. */
+/** Replies with this node's latest message of each kind. */
 function onPull(state: FabState, to: NodeIndex, wanted: number | null, out: FabOutput[]): FabState {
   const { view, acceptedView, accepted, proof, report, proposal, learned } = state;
   const messages: FabMessage[] = [];
@@ -254,33 +256,33 @@ function onPull(state: FabState, to: NodeIndex, wanted: number | null, out: FabO
   return proposeIfLeader({ ...state, wanted }, out);
 }
 
-/** The same votes when it says nothing newer. */
+/** Returns the same array if the vote is not new. */
 function withVote(votes: readonly (Vote | null)[], from: NodeIndex, { view, value }: Vote): readonly (Vote | null)[] {
-  const held = votes[from] ?? null;
-  if (held !== null && (held.view > view || (held.view === view && held.value === value))) return votes;
+  const existing = votes[from] ?? null;
+  if (existing !== null && (existing.view > view || (existing.view === view && existing.value === value))) return votes;
   return votes.with(from, { view, value });
 }
 
 // Timers
 
-const NOTHING = -1;
+const NO_VIEW = -1;
 
-/** What runs out with the view timer: the wait for an outcome in a view that enough nodes are in. */
-function awaited({ config, view, learned, wanted, accepted, acceptedView, reports }: FabState): number {
-  if (learned !== null) return NOTHING;
-  if (view === 0) return wanted === null && accepted === null ? NOTHING : 0;
+/** The view that the view timer should run for: an undecided view that enough nodes have entered. */
+function timedView({ config, view, learned, wanted, accepted, acceptedView, reports }: FabState): number {
+  if (learned !== null) return NO_VIEW;
+  if (view === 0) return wanted === null && accepted === null ? NO_VIEW : 0;
   if (acceptedView === view) return view;
   let entered = 0;
   for (const report of reports) if (report.view >= view) entered += 1;
-  return entered < config.certificateSize ? NOTHING : view;
+  return entered < config.certificateSize ? NO_VIEW : view;
 }
 
 function armTimers(before: FabState, after: FabState, out: FabOutput[]): void {
   if (before === after) return;
-  const was = awaited(before);
-  const is = awaited(after);
-  if (is === was) return;
-  out.push(is === NOTHING ? cancelTimer(VIEW) : armView(after));
+  const previous = timedView(before);
+  const current = timedView(after);
+  if (current === previous) return;
+  out.push(current === NO_VIEW ? cancelTimer(VIEW) : armView(after));
 }
 
 function armView({ config, view }: FabState): FabOutput {
@@ -292,8 +294,8 @@ function armPull({ pullMs }: FabConfig): FabOutput {
   return setTimer(PULL, pullMs, 2 * pullMs);
 }
 
-// How the next leader comes in (section 5.3 of TDSC 2006): nodes enter a view by a report, and n - f reports are the
-// progress certificate on which its leader proposes.
+// View change (section 5.3 of TDSC 2006): a node enters a view by sending a report, and n - f reports form the progress
+// certificate for the new leader's proposal.
 
 function enterView(state: FabState, view: number, out: FabOutput[]): FabState {
   const { self, acceptedView, accepted, proof } = state;
@@ -305,21 +307,23 @@ function enterView(state: FabState, view: number, out: FabOutput[]): FabState {
 }
 
 function onReport(state: FabState, from: NodeIndex, report: Report, out: FabOutput[]): FabState {
-  if (report.node !== from || !isSound(report, state.config)) return state;
-  const held = state.reports.find(({ node }) => node === from);
-  if (held !== undefined && held.view >= report.view) return state;
+  if (report.node !== from || !isValidReport(report, state.config)) return state;
+  const existing = state.reports.find(({ node }) => node === from);
+  if (existing !== undefined && existing.view >= report.view) return state;
   const reports = [...state.reports.filter(({ node }) => node !== from), report];
   return proposeIfLeader(joinOthers({ ...state, reports }, out), out);
 }
 
-/** f + 1 nodes in later views: one of them is correct, so this one need not wait for its own timer. */
+/**
+ * If f + 1 nodes are in later views, at least one of them is correct, so this node joins without waiting for its timer.
+ */
 function joinOthers(state: FabState, out: FabOutput[]): FabState {
   const later = state.reports.filter(({ node, view }) => view > state.view && node !== state.self);
   if (later.length <= state.config.faults) return state;
   return enterView(state, Math.min(...later.map(({ view }) => view)), out);
 }
 
-/** Once a view, as soon as there is something to propose and, after the first view, a certificate that allows it. */
+/** Proposes once per view, as soon as there is a value and, after the first view, a certificate that allows it. */
 function proposeIfLeader(state: FabState, out: FabOutput[]): FabState {
   const { config, view } = state;
   if (!isLeader(state) || state.proposal?.view === view) return state;
@@ -346,7 +350,7 @@ function valueToPropose({ config, wanted, accepted }: FabState, certificate: rea
   }
 }
 
-// How people see FaB Paxos's states and messages.
+// Descriptions
 
 function describeState(state: FabState): string {
   const { view, acceptedView, accepted, proof, learned } = state;
@@ -358,28 +362,28 @@ function describeState(state: FabState): string {
   return parts.join(', ');
 }
 
-const WORDS = { any: 'any value', none: 'no value' } as const;
+const VERDICT_LABELS = { any: 'any value', none: 'no value' } as const;
 
 function describeCertificate(state: FabState): string {
   const { config } = state;
   const reports = reportsForView(state).slice(0, config.certificateSize);
   if (reports.length < config.certificateSize) return `${reports.length} of ${config.certificateSize} reports`;
   const verdict = verdictOf(reports, config);
-  return `certificate vouches for ${verdict.kind === 'only' ? verdict.value : WORDS[verdict.kind]}`;
+  return `certificate vouches for ${verdict.kind === 'only' ? verdict.value : VERDICT_LABELS[verdict.kind]}`;
 }
 
-function reportText({ acceptedView, accepted, proof }: Report): string {
-  const has = accepted === null ? 'accepted nothing' : `accepted ${accepted} in view ${acceptedView}`;
-  return proof === null ? has : `${has}, proof of ${proof.value} in view ${proof.view}`;
+function describeReport({ acceptedView, accepted, proof }: Report): string {
+  const acceptance = accepted === null ? 'accepted nothing' : `accepted ${accepted} in view ${acceptedView}`;
+  return proof === null ? acceptance : `${acceptance}, proof of ${proof.value} in view ${proof.view}`;
 }
 
-function nodesText(nodes: readonly number[]): string {
+function formatNodes(nodes: readonly number[]): string {
   return nodes.map((node) => `n${node + 1}`).join(' ');
 }
 
 /**
- * A header of 48 bytes with digest and authenticator; proofs and certificates hold one signature of 64 bytes per
- * signer.
+ * Estimates a 48-byte header with digest and authenticator, plus a 64-byte signature per signer of a proof or
+ * certificate.
  */
 function messageBytes(message: FabMessage, payloadBytes: number): number {
   switch (message.kind) {

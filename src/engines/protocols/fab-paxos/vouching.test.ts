@@ -12,7 +12,9 @@ function configOf(nodes = 4, fastFaults = 0, variant?: string): FabConfig {
 
 const VIEW = 6;
 
-/** `accepted` in `acceptedView`, with a proof of `[view, value]`. */
+/**
+ * Builds a report that `accepted` was accepted in `acceptedView`, with an optional commit proof for `[view, value]`.
+ */
 function report(
   node: number,
   acceptedView: number,
@@ -20,34 +22,34 @@ function report(
   proof?: readonly [number, number],
 ): Report {
   const signers = [0, 1, 2, 3, 4, 5, 6].slice(0, 5);
-  const given: CommitProof | null = proof === undefined ? null : { view: proof[0], value: proof[1], signers };
-  return { node, view: VIEW, acceptedView, accepted, proof: given };
+  const commitProof: CommitProof | null = proof === undefined ? null : { view: proof[0], value: proof[1], signers };
+  return { node, view: VIEW, acceptedView, accepted, proof: commitProof };
 }
 
 /**
- * arXiv:1712.01367: of four nodes, n1 lies; n2 accepted 1 and has its proof, n3 accepted 2, and n1 says that it did
- * too.
+ * The example from arXiv:1712.01367, with four nodes: n2 accepted 1 and has a commit proof, n3 accepted 2, and the
+ * Byzantine n1 claims to have accepted 2.
  */
 const STUCK = [report(0, 0, 2), report(1, 0, 1, [0, 1]), report(2, 0, 2)];
 
 describe('the certificate of arXiv:1712.01367', () => {
-  test('vouches for no value at all by the rule as published', () => {
+  test('vouches for no value under the published rule', () => {
     const config = configOf(4, 0, 'vouches-by-paper-rule');
     expect(verdictOf(STUCK, config)).toEqual({ kind: 'none' });
     expect([1, 2, 3].map((value) => vouchesFor(STUCK, value, config))).toEqual([false, false, false]);
   });
 
-  test('vouches for the proven value where views are compared', () => {
+  test('vouches for the proven value when views are compared', () => {
     expect(verdictOf(STUCK, configOf())).toEqual({ kind: 'only', value: 1 });
     expect([1, 2, 3].map((value) => vouchesFor(STUCK, value, configOf()))).toEqual([true, false, false]);
   });
 
-  test('vouches for the value that was not proven where proofs do not count', () => {
+  test('vouches for the unproven value when proofs are ignored', () => {
     const config = configOf(4, 0, 'vouches-without-commit-proofs');
     expect(verdictOf(STUCK, config)).toEqual({ kind: 'only', value: 2 });
   });
 
-  test('is needed for that: without the proof, or with one report of 2 fewer, the rule as published vouches for one', () => {
+  test('is minimal: without the proof, or with one less report of 2, the published rule vouches for a value', () => {
     const config = configOf(4, 0, 'vouches-by-paper-rule');
     const [first, , third] = STUCK as [Report, Report, Report];
     expect(verdictOf([first, report(1, 0, 1), third], config)).toEqual({ kind: 'only', value: 2 });
@@ -59,22 +61,22 @@ describe('the certificate of arXiv:1712.01367', () => {
 });
 
 describe('a certificate', () => {
-  test('without a trace vouches for any value', () => {
+  test('with no evidence of a chosen value vouches for any value', () => {
     const certificate = [report(0, 0, 1), report(1, 0, 2), report(2, -1, null)];
     expect(verdictOf(certificate, configOf())).toEqual({ kind: 'any' });
   });
 
-  test('vouches for what enough reports name, in whatever views, when no proof is younger', () => {
+  test('vouches for a value in enough reports, from any views, unless a proof is more recent', () => {
     const certificate = [report(0, 3, 1), report(1, 5, 1), report(2, 1, 2, [2, 2])];
     expect(verdictOf(certificate, configOf())).toEqual({ kind: 'only', value: 1 });
   });
 
-  test('counts reports as old as the oldest that is needed, so that a liar makes none younger', () => {
+  test('dates a reported value by the oldest report needed, so a Byzantine node cannot make it more recent', () => {
     const certificate = [report(0, 5, 1), report(1, 0, 1), report(2, 1, 2, [1, 2])];
     expect(verdictOf(certificate, configOf())).toEqual({ kind: 'only', value: 2 });
   });
 
-  test('is n - f sound reports of distinct nodes for one view', () => {
+  test('consists of n - f valid reports from distinct nodes for one view', () => {
     const config = configOf();
     expect(isCertificate(STUCK, VIEW, config)).toBe(true);
     const [first, second, third] = STUCK as [Report, Report, Report];
@@ -91,29 +93,29 @@ describe('a certificate', () => {
   });
 });
 
-interface Trace {
+interface Evidence {
   readonly value: number;
   readonly view: number;
 }
 
-/** The same by exclusion: every value that one view leaves possible. At most one is. */
+/** Reference implementation: returns every value that may have been chosen in some view. There is at most one. */
 function possiblyChosen(certificate: readonly Report[], { vouchingReports }: FabConfig): number[] {
-  const proofs: Trace[] = certificate.flatMap(({ proof }) => (proof === null ? [] : [proof]));
-  const counted: Trace[] = [];
+  const proofs: Evidence[] = certificate.flatMap(({ proof }) => (proof === null ? [] : [proof]));
+  const counted: Evidence[] = [];
   for (let view = 0; view < VIEW; view++)
     for (let value = 0; value < 3; value++)
       if (certificate.filter((each) => each.accepted === value && each.acceptedView >= view).length >= vouchingReports)
         counted.push({ value, view });
-  const atOnce = counted.filter(
+  const byFastPath = counted.filter(
     ({ value, view }) => !proofs.some((proof) => proof.value !== value && proof.view >= view),
   );
   const byProof = proofs.filter(
     ({ value, view }) => ![...proofs, ...counted].some((other) => other.value !== value && other.view > view),
   );
-  return [...new Set([...atOnce, ...byProof].map(({ value }) => value))];
+  return [...new Set([...byFastPath, ...byProof].map(({ value }) => value))];
 }
 
-/** Of one view there are proofs of one value alone. */
+/** All commit proofs of a view are for the same value. */
 const anyReport = fc.record({
   acceptedView: fc.integer({ min: 0, max: VIEW - 1 }),
   accepted: fc.option(fc.integer({ min: 0, max: 2 })),
@@ -141,7 +143,7 @@ describe.each([
       ),
     );
 
-  test('every certificate vouches for some value, and for the one that may have been chosen where one may', () => {
+  test('every certificate vouches for some value, and only for the possibly chosen value if there is one', () => {
     fc.assert(
       fc.property(anyCertificate, (certificate) => {
         const possible = possiblyChosen(certificate, config);
@@ -153,7 +155,7 @@ describe.each([
     );
   });
 
-  test('the rule as published vouches for no other value than that, and sometimes for none', () => {
+  test('the published rule either agrees or vouches for no value', () => {
     const published = configOf(nodes, fastFaults, 'vouches-by-paper-rule');
     let stuck = 0;
     fc.assert(

@@ -1,30 +1,31 @@
 /**
- * Which value a progress certificate vouches for: n - f reports of what acceptors did in earlier views, of which f may
- * be false.
+ * Determines which value a progress certificate vouches for. A certificate is n - f reports about earlier views, of
+ * which f may be false.
  *
- * A value that was chosen leaves one of two traces. Learned at once, it was accepted by so many that ⌈(n - f + 1)/2⌉ of
- * any n - f reports say so; only one value can have that many. Learned by commit proofs, at least one report has the
- * proof.
+ * A chosen value leaves one of two kinds of evidence. If it was learned on the fast path, it appears in ⌈(n - f + 1)/2⌉
+ * of any n - f reports, which only one value can. If it was learned from commit proofs, at least one report contains
+ * its proof.
  *
- * Parametrised FaB as published (TDSC 2006) lets a certificate vouch for a value only if no other has either trace.
- * Liars forge traces of the first kind: an equivocating leader has one value proven at a correct acceptor and accepted
- * by some, another accepted by the rest, and its own report makes up the number. Each trace then forbids the other
- * value, and both forbid every third: the certificate vouches for none, and nothing may ever be proposed on it
- * (Abraham, Gueta, Malkhi, Alvisi, Kotla, Martin, arXiv:1712.01367, section 3). More reports might undo that, but no
- * leader can wait for more than n - f: the liar has answered, and the missing node may be slow for long.
+ * In parameterized FaB as published (TDSC 2006), a certificate vouches for a value only if no other value has either
+ * kind of evidence. Byzantine nodes can fabricate the first kind: an equivocating leader gets a commit proof for one
+ * value to a correct acceptor, gets a second value accepted by the other acceptors, and completes the count with its
+ * own report. Each value then excludes the other, and both exclude any third, so the certificate vouches for nothing
+ * and the leader can never propose (Abraham, Gueta, Malkhi, Alvisi, Kotla, Martin, arXiv:1712.01367, section 3). More
+ * reports might resolve this, but a leader cannot wait for more than n - f: the Byzantine node has replied, and the
+ * missing node may be arbitrarily slow.
  *
- * The rule that is live asks which trace is of the higher view (Abraham, Gueta, Malkhi, Martin, arXiv:1801.10022,
- * section 2, Thelma). In one view the proof wins: a proof of v and a learned acceptance of v' in the same view would
- * have a correct acceptor accept both. A count of reports is as old as its oldest report, so that f false views make no
- * count younger than its true part.
+ * The rule that restores liveness prefers the evidence from the higher view (Abraham, Gueta, Malkhi, Martin,
+ * arXiv:1801.10022, section 2, Thelma). Within one view the proof wins, because a proof for v and a fast quorum for v'
+ * would require a correct acceptor to accept both. A set of reports has the view of its oldest report, so f false views
+ * cannot make it more recent than its correct reports.
  */
 import type { CommitProof, FabConfig, Report } from './fab-paxos-state.ts';
 
 type Verdict =
-  /** The leader may propose whatever it likes. */
+  /** The leader may propose any value. */
   | { readonly kind: 'any' }
   | { readonly kind: 'only'; readonly value: number }
-  /** A certificate that stops its leader. The live rule never says so. */
+  /** The leader cannot propose. Only the published rule returns this verdict. */
   | { readonly kind: 'none' };
 
 const ANY: Verdict = { kind: 'any' };
@@ -34,7 +35,7 @@ export function verdictOf(certificate: readonly Report[], config: FabConfig): Ve
   const counted = mostReported(certificate, config.vouchingReports);
   if (config.vouching === 'reports_alone') return counted === undefined ? ANY : only(counted.value);
   const proof = highestProof(certificate);
-  if (config.vouching === 'no_other_value') return onlyWithoutOthers(certificate, counted?.value);
+  if (config.vouching === 'no_other_value') return publishedVerdict(certificate, counted?.value);
   if (counted === undefined) return proof === null ? ANY : only(proof.value);
   return proof !== null && proof.view >= counted.view ? only(proof.value) : only(counted.value);
 }
@@ -45,14 +46,14 @@ export function vouchesFor(certificate: readonly Report[], value: number, config
   return verdict.kind === 'any' || (verdict.kind === 'only' && verdict.value === value);
 }
 
-/** n - f reports of distinct nodes, all for this view, with true proofs of views before. */
+/** Whether these are n - f valid reports for `view` from distinct nodes. */
 export function isCertificate(certificate: readonly Report[], view: number, config: FabConfig): boolean {
-  const isFit = certificate.every((report) => report.view === view && isSound(report, config));
+  const areValid = certificate.every((report) => report.view === view && isValidReport(report, config));
   const nodes = new Set(certificate.map(({ node }) => node));
-  return isFit && certificate.length === config.certificateSize && nodes.size === certificate.length;
+  return areValid && certificate.length === config.certificateSize && nodes.size === certificate.length;
 }
 
-export function isSound({ view, acceptedView, proof }: Report, config: FabConfig): boolean {
+export function isValidReport({ view, acceptedView, proof }: Report, config: FabConfig): boolean {
   return acceptedView < view && (proof === null || (proof.view < view && isProof(proof, config)));
 }
 
@@ -64,15 +65,15 @@ function only(value: number): Verdict {
   return { kind: 'only', value };
 }
 
-interface Counted {
+interface ReportedValue {
   readonly value: number;
   readonly view: number;
 }
 
 /**
- * The value that `needed` reports name, of which at most one can be, with the highest view that as many of them reach.
+ * Finds the value that appears in `needed` reports (at most one can), and the highest view that `needed` of them reach.
  */
-function mostReported(certificate: readonly Report[], needed: number): Counted | undefined {
+function mostReported(certificate: readonly Report[], needed: number): ReportedValue | undefined {
   for (const { accepted } of certificate) {
     if (accepted === null) continue;
     const views = certificate.filter((each) => each.accepted === accepted).map((each) => each.acceptedView);
@@ -89,10 +90,10 @@ function highestProof(certificate: readonly Report[]): CommitProof | null {
 }
 
 /** The rule as published. */
-function onlyWithoutOthers(certificate: readonly Report[], counted: number | undefined): Verdict {
-  const traced = certificate.flatMap(({ proof }) => proof?.value ?? []);
-  if (counted !== undefined) traced.push(counted);
-  const [first] = traced;
+function publishedVerdict(certificate: readonly Report[], counted: number | undefined): Verdict {
+  const candidates = certificate.flatMap(({ proof }) => proof?.value ?? []);
+  if (counted !== undefined) candidates.push(counted);
+  const [first] = candidates;
   if (first === undefined) return ANY;
-  return traced.every((value) => value === first) ? only(first) : NONE;
+  return candidates.every((value) => value === first) ? only(first) : NONE;
 }

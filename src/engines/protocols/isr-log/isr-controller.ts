@@ -1,14 +1,14 @@
 /**
- * The controller: elects the leader from the ISR, and is the only one who changes the ISR. It is one node that stands
- * for a quorum (ZooKeeper, KRaft). Every election has a new leader epoch; changes of the ISR are compare-and-set on a
- * version.
+ * The controller elects the leader from the ISR and is the only node that changes the ISR. A single node models a
+ * quorum (ZooKeeper or KRaft). Every election starts a new leader epoch, and ISR changes are compare-and-set operations
+ * on a version.
  *
- * The last member of the ISR stays in it even when it is gone, since nobody else is known to have everything; unclean
- * election forgets that.
+ * The last ISR member stays in the ISR even if it fails, because no other replica is known to have every committed
+ * record. Unclean election ignores this rule.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect } from '../kit/answers.ts';
-import { send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { redirect } from '../kit/responses.ts';
+import { createStep, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
 import type {
   Controller,
@@ -26,9 +26,9 @@ export const SESSION_TIMERS: readonly string[] = Array.from(
   (_, replica) => `session-n${replica + 1}`,
 );
 
-export const stepController = stepBy<Controller, IsrLogMessage, IsrLogStep>({
+export const stepController = createStep<Controller, IsrLogMessage, IsrLogStep>({
   messages: { heartbeat: onHeartbeat, alter_isr: onAlterIsr },
-  timers: (state, timer) => (timer === 'rebalance' ? onRebalance(state) : onSession(state, timer)),
+  timers: (state, timer) => (timer === 'rebalance' ? onRebalance(state) : onSessionTimeout(state, timer)),
   request: (state, request) => {
     const { kind, nodes } = request.command;
     return kind === 'elect' && nodes?.[0] !== undefined
@@ -37,7 +37,7 @@ export const stepController = stepBy<Controller, IsrLogMessage, IsrLogStep>({
   },
 });
 
-/** n1 leads epoch 1, and everybody is in sync. */
+/** The initial assignment: n1 leads epoch 1, and all replicas are in sync. */
 export function firstPartition({ replicas }: IsrLogConfig): Partition {
   return {
     epoch: 1,
@@ -51,57 +51,59 @@ export function firstPartition({ replicas }: IsrLogConfig): Partition {
 export function initialController(
   config: IsrLogConfig,
   self: NodeIndex,
-  kept: Pick<Controller, 'partition' | 'incarnations'> | undefined,
+  stored: Pick<Controller, 'partition' | 'incarnations'> | undefined,
 ): IsrLogStep {
   const all = Array.from({ length: config.replicas }, (_, replica) => replica);
   const state: Controller = {
     config,
     self,
     role: 'controller',
-    partition: kept?.partition ?? firstPartition(config),
-    incarnations: kept?.incarnations ?? all.map(() => 0),
+    partition: stored?.partition ?? firstPartition(config),
+    incarnations: stored?.incarnations ?? all.map(() => 0),
     alive: all.map(() => true),
   };
   return { state, outputs: [...all.map((replica) => sessionTimer(config, replica)), ...rebalanceTimer(config)] };
 }
 
-function onHeartbeat(state: Controller, from: NodeIndex, beat: MessageOf<'heartbeat'>): IsrLogStep {
+function onHeartbeat(state: Controller, from: NodeIndex, heartbeat: MessageOf<'heartbeat'>): IsrLogStep {
   const { config, partition, alive, incarnations } = state;
-  const known = incarnations[from] ?? 0;
-  if (beat.incarnation < known) return unchanged(state);
+  const knownIncarnation = incarnations[from] ?? 0;
+  if (heartbeat.incarnation < knownIncarnation) return unchanged(state);
   const timer = sessionTimer(config, from);
-  const isNew = beat.incarnation > known;
-  const isBack = alive[from] !== true;
-  if (!isNew && !isBack) {
-    const isStale = beat.epoch < partition.epoch || beat.version < partition.version;
-    return { state, outputs: isStale ? [tell(partition, from), timer] : [timer] };
+  const isNew = heartbeat.incarnation > knownIncarnation;
+  const wasExpired = alive[from] !== true;
+  if (!isNew && !wasExpired) {
+    const isStale = heartbeat.epoch < partition.epoch || heartbeat.version < partition.version;
+    return { state, outputs: isStale ? [sendLeaderAndIsr(partition, from), timer] : [timer] };
   }
   const after: Controller = {
     ...state,
-    incarnations: incarnations.with(from, beat.incarnation),
+    incarnations: incarnations.with(from, heartbeat.incarnation),
     alive: alive.with(from, true),
   };
   const mustElect = partition.leader === null || (isNew && partition.leader === from);
   if (mustElect) return elect(after, othersFirst(partition.isr, from), [timer]);
-  const { state: same, outputs } = isNew ? decide(after, partition, [timer]) : { state: after, outputs: [timer] };
-  return { state: same, outputs: isNew ? outputs : [...outputs, tell(partition, from)] };
+  const { state: next, outputs } = isNew ? publish(after, partition, [timer]) : { state: after, outputs: [timer] };
+  return { state: next, outputs: isNew ? outputs : [...outputs, sendLeaderAndIsr(partition, from)] };
 }
 
-/** A leader that has restarted has caches to fill: another member goes before it. */
+/** A restarted leader has cold caches, so other ISR members are preferred. */
 function othersFirst(isr: readonly NodeIndex[], replica: NodeIndex): readonly NodeIndex[] {
   return isr.includes(replica) ? [...isr.filter((member) => member !== replica), replica] : isr;
 }
 
-/** Compare-and-set by the leader of the epoch. Replicas that are not alive do not come in. */
-function onAlterIsr(state: Controller, from: NodeIndex, asked: MessageOf<'alter_isr'>): IsrLogStep {
+/** A compare-and-set of the ISR by the current leader. Dead replicas are not added. */
+function onAlterIsr(state: Controller, from: NodeIndex, request: MessageOf<'alter_isr'>): IsrLogStep {
   const { partition, alive } = state;
-  if (asked.epoch !== partition.epoch || from !== partition.leader) return unchanged(state);
-  if (asked.version !== partition.version) return { state, outputs: [tell(partition, from)] };
-  const isr = asked.isr.filter((replica) => alive[replica] === true || partition.isr.includes(replica));
-  return decide(state, { ...partition, version: partition.version + 1, isr }, NO_OUTPUTS);
+  if (request.epoch !== partition.epoch || from !== partition.leader) return unchanged(state);
+  if (request.version !== partition.version) return { state, outputs: [sendLeaderAndIsr(partition, from)] };
+  const isr = request.isr.filter((replica) => alive[replica] === true || partition.isr.includes(replica));
+  return publish(state, { ...partition, version: partition.version + 1, isr }, NO_OUTPUTS);
 }
 
-/** The operator, or a balancer, moves the lead to a member of the ISR that is alive; the ISR stays. */
+/**
+ * Transfers leadership to a live ISR member, at the request of an operator or balancer. ISR membership is unchanged.
+ */
 function onElect(state: Controller, replica: NodeIndex): IsrLogStep {
   const { partition, alive } = state;
   const isEligible = partition.isr.includes(replica) && alive[replica] === true && partition.leader !== replica;
@@ -109,11 +111,11 @@ function onElect(state: Controller, replica: NodeIndex): IsrLogStep {
   return elect(state, [replica, ...partition.isr.filter((member) => member !== replica)], NO_OUTPUTS);
 }
 
-/** Moves the lead on to the next member. */
+/** Rotates leadership to the next live ISR member. */
 function onRebalance(state: Controller): IsrLogStep {
   const { config, partition, alive } = state;
-  const place = partition.leader === null ? -1 : partition.isr.indexOf(partition.leader);
-  const order = [...partition.isr.slice(place + 1), ...partition.isr.slice(0, Math.max(0, place))];
+  const index = partition.leader === null ? -1 : partition.isr.indexOf(partition.leader);
+  const order = [...partition.isr.slice(index + 1), ...partition.isr.slice(0, Math.max(0, index))];
   const next = order.find((member) => alive[member] === true && member !== partition.leader);
   const { state: after, outputs } = next === undefined ? unchanged(state) : onElect(state, next);
   return { state: after, outputs: [...outputs, ...rebalanceTimer(config)] };
@@ -123,7 +125,7 @@ function rebalanceTimer({ rebalanceMs }: IsrLogConfig): IsrLogOutput[] {
   return rebalanceMs === 0 ? [] : [setTimer('rebalance', rebalanceMs)];
 }
 
-function onSession(state: Controller, timer: string): IsrLogStep {
+function onSessionTimeout(state: Controller, timer: string): IsrLogStep {
   const replica = SESSION_TIMERS.indexOf(timer);
   const { partition } = state;
   const after: Controller = { ...state, alive: state.alive.with(replica, false) };
@@ -131,10 +133,13 @@ function onSession(state: Controller, timer: string): IsrLogStep {
   const isr = others.length > 0 ? others : partition.isr;
   if (partition.leader === replica) return elect(after, isr, NO_OUTPUTS);
   if (isr.length === partition.isr.length) return unchanged(after);
-  return decide(after, { ...partition, version: partition.version + 1, isr }, NO_OUTPUTS);
+  return publish(after, { ...partition, version: partition.version + 1, isr }, NO_OUTPUTS);
 }
 
-/** A member of the ISR that is alive; without one, anybody who is when that is allowed, or nobody. */
+/**
+ * Elects a live ISR member. If there is none, elects any live replica if unclean election is enabled, and otherwise no
+ * leader.
+ */
 function elect(state: Controller, isr: readonly NodeIndex[], others: readonly IsrLogOutput[]): IsrLogStep {
   const { config, partition, alive, incarnations } = state;
   const clean = isr.find((member) => alive[member] === true);
@@ -147,18 +152,18 @@ function elect(state: Controller, isr: readonly NodeIndex[], others: readonly Is
     incarnation: leader === null ? 0 : (incarnations[leader] ?? 0),
     isr: unclean === -1 ? isr : [unclean],
   };
-  return decide(state, next, others);
+  return publish(state, next, others);
 }
 
-function decide(state: Controller, partition: Partition, others: readonly IsrLogOutput[]): IsrLogStep {
+function publish(state: Controller, partition: Partition, others: readonly IsrLogOutput[]): IsrLogStep {
   const { incarnations, config } = state;
   const outputs: IsrLogOutput[] = [{ kind: 'persist', durable: { role: 'controller', partition, incarnations } }];
-  for (let to = 0; to < config.replicas; to++) outputs.push(tell(partition, to));
+  for (let to = 0; to < config.replicas; to++) outputs.push(sendLeaderAndIsr(partition, to));
   for (const output of others) outputs.push(output);
   return { state: { ...state, partition }, outputs };
 }
 
-function tell({ epoch, version, leader, incarnation, isr }: Partition, to: NodeIndex): IsrLogOutput {
+function sendLeaderAndIsr({ epoch, version, leader, incarnation, isr }: Partition, to: NodeIndex): IsrLogOutput {
   return send(to, { kind: 'leader_and_isr', epoch, version, leader, incarnation, isr });
 }
 

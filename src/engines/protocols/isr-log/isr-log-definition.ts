@@ -1,52 +1,50 @@
-/**
- * The log with in-sync replicas as others run it: sizes, settings, the ladder of its history, closed form.
- */
+/** The ISR log protocol definition: cluster sizes, settings, seeded bugs and message count. */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { registerWorkload } from '../definition.ts';
 import { checkRenewal } from '../kit/checks.ts';
-import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
+import { defineProtocol, nodeRange, numberedNames } from '../kit/define-protocol.ts';
 import { valuesOf } from '../settings.ts';
 import { isrLog } from './isr-log.ts';
 import type { IsrLogConfig, IsrLogDurable, IsrLogMessage, IsrLogState } from './isr-log-state.ts';
 import { REPLICAS_MAX, SETTINGS } from './isr-log-state.ts';
-import { isrLogMistakes } from './mistakes.ts';
+import { isrLogBugs } from './seeded-bugs.ts';
 
 export const isrLogDefinition = defineProtocol<IsrLogConfig, IsrLogState, IsrLogMessage, IsrLogDurable>({
   name: 'isr-log',
   title: 'Log with in-sync replicas',
   description:
-    'Kafka replication: followers fetch from a leader, a record is committed when all in-sync replicas have it, a controller elects from these (KIP-101, 279, 320).',
+    'Kafka replication: followers fetch from a leader, a record is committed when all in-sync replicas have it, and a controller elects leaders from the ISR (KIP-101, 279, 320).',
   card: 'isr-log',
   nodes: { min: 2, max: REPLICAS_MAX, standard: 3 },
   firstBounds: { timeouts: 1, lateSteps: 1 },
   settings: Object.values(SETTINGS),
-  variants: isrLogMistakes,
+  variants: isrLogBugs,
   protocol: isrLog,
   configure: ({ nodes, settings }) => ({ replicas: nodes, truncation: 'kip_320', ...valuesOf(SETTINGS, settings) }),
   check: (config) => {
     checkMinIsr(config);
     checkRenewal('session', config.sessionMs, config.heartbeatMs);
   },
-  nodeNames: ({ replicas }) => [...numbered(replicas), 'controller'],
+  nodeNames: ({ replicas }) => [...numberedNames(replicas), 'controller'],
   clients: {
-    contacts: ({ replicas }) => firstNodes(replicas),
+    contacts: ({ replicas }) => nodeRange(replicas),
     choice: 'leader',
   },
   workload: registerWorkload,
   history: () => 'none',
   messagesPerOperation: ({ replicas }) => ({
     count: 2 * (replicas - 1),
-    formula: '2(n - 1): each follower is sent the record and fetches on; a read takes none',
+    formula: '2(n - 1): each follower receives the record and sends its next fetch; a read takes none',
   }),
 });
 
 function checkMinIsr({ minIsr, replicas }: IsrLogConfig): void {
   if (minIsr <= replicas) return;
   fail('input/conflict', {
-    message: 'more replicas must be in sync than exist',
+    message: 'min_isr exceeds the number of replicas',
     path: 'settings.min_isr',
     received: renderReceived(minIsr),
     expected: `at most ${replicas} with ${replicas} nodes`,
-    nextStep: `Give {"settings":{"min_isr":"${Math.max(1, replicas - 1)}"}}.`,
+    nextStep: `Pass {"settings":{"min_isr":"${Math.max(1, replicas - 1)}"}}.`,
   });
 }

@@ -1,63 +1,68 @@
-/**
- * The properties of the TLA+ specification, and that nothing acknowledged is lost.
- */
+/** The properties from Kafka's TLA+ specification, plus durability of acknowledged records. */
 import { countMissing } from '../lost-writes.ts';
-import type { AlwaysProperty, Answered, ClusterView, Complaint, Property } from '../property.ts';
-import { firstComplaint, judgedOnChanges } from '../property.ts';
+import type { AlwaysProperty, Answered, ClusterView, Property, ViolationMessage } from '../property.ts';
+import { checkedOnChanges, firstViolation } from '../property.ts';
 import type { IsrLogConfig, IsrLogState, LogRecord, Replica } from './isr-log-state.ts';
 
 type State = IsrLogState;
 
-const NAMED_MAX = 5;
+const LISTED_MAX = 5;
 
 export function isrLogProperties({ replicas }: IsrLogConfig): readonly Property<State>[] {
   return [
     strongIsr(replicas),
-    nothingLost,
+    noLostRecords,
     logsAgree,
     {
       kind: 'sometimes',
       name: 'a record is committed',
-      statement: 'A high watermark moves.',
+      statement: 'A high watermark advances.',
       reached: ({ states }) => states.some((state) => state.role === 'replica' && state.hw > 0),
     },
     {
       kind: 'eventually',
       name: 'all replicas follow the leader',
-      statement: 'There is a leader, and every replica that runs is in its epoch and fetches.',
-      holds: notFollowing,
+      statement: 'There is a leader, and every running replica is in its epoch and fetching.',
+      holds: checkAllFollowing,
     },
   ];
 }
 
-/** Every leader's records below its high watermark are on every member of the ISR that the controller holds. */
+/** Every record below a leader's high watermark is on every member of the controller's ISR. */
 function strongIsr(replicas: number): AlwaysProperty<State> {
-  const all = (states: readonly State[]): Complaint =>
-    firstComplaint(states, (state) => (state.role === 'replica' ? missingFrom(state, 0, states, replicas) : undefined));
+  const checkAll = (states: readonly State[]): ViolationMessage =>
+    firstViolation(states, (state) =>
+      state.role === 'replica' ? checkIsrHasCommitted(state, 0, states, replicas) : undefined,
+    );
   return {
     kind: 'always',
     name: 'strong ISR',
     statement: 'Committed records are on every member of the ISR.',
-    holds: ({ states }) => all(states),
+    holds: ({ states }) => checkAll(states),
     monitor: () => ({
       changed: (_, before, after, { states }) => {
         if (after.role === 'controller')
           return before?.role === 'controller' && before.partition.isr === after.partition.isr
             ? undefined
-            : all(states);
+            : checkAll(states);
         if (
           before?.role !== 'replica' ||
           after.log.length < before.log.length ||
           (after.lead !== null && before.lead === null)
         )
-          return all(states);
-        return after.hw > before.hw ? missingFrom(after, before.hw, states, replicas) : undefined;
+          return checkAll(states);
+        return after.hw > before.hw ? checkIsrHasCommitted(after, before.hw, states, replicas) : undefined;
       },
     }),
   };
 }
 
-function missingFrom(leader: Replica, from: number, states: readonly State[], replicas: number): Complaint {
+function checkIsrHasCommitted(
+  leader: Replica,
+  from: number,
+  states: readonly State[],
+  replicas: number,
+): ViolationMessage {
   const controller = states[replicas];
   if (leader.lead === null || controller?.role !== 'controller') return undefined;
   for (const member of controller.partition.isr) {
@@ -67,24 +72,24 @@ function missingFrom(leader: Replica, from: number, states: readonly State[], re
       const committed = leader.log[offset];
       const own = state.log[offset];
       if (isSame(committed, own)) continue;
-      const there = own === undefined ? 'nothing' : `${own.value} of epoch ${own.epoch}`;
-      return `n${member + 1} is in the ISR and has ${there} at offset ${offset}, where n${leader.self + 1} has committed ${committed?.value} of epoch ${committed?.epoch}`;
+      const actual = own === undefined ? 'nothing' : `${own.value} of epoch ${own.epoch}`;
+      return `n${member + 1} is in the ISR and has ${actual} at offset ${offset}, but n${leader.self + 1} has committed ${committed?.value} of epoch ${committed?.epoch}`;
     }
   }
   return undefined;
 }
 
-function isSame(one: LogRecord | undefined, other: LogRecord | undefined): boolean {
-  return one?.epoch === other?.epoch && one?.client === other?.client && one?.number === other?.number;
+function isSame(a: LogRecord | undefined, b: LogRecord | undefined): boolean {
+  return a?.epoch === b?.epoch && a?.client === b?.client && a?.number === b?.number;
 }
 
-const nothingLost: AlwaysProperty<State> = {
+const noLostRecords: AlwaysProperty<State> = {
   kind: 'always',
   name: 'no acknowledged record is lost',
   statement: 'The leader of the latest epoch has every acknowledged record.',
   holds: (view) => {
     const leader = latestLeader(view);
-    return leader === undefined ? undefined : lossesAt(leader, view.answered.filter(isAcknowledged));
+    return leader === undefined ? undefined : checkLostRecords(leader, view.answered.filter(isAcknowledged));
   },
   monitor: () => {
     let latest = 0;
@@ -94,73 +99,75 @@ const nothingLost: AlwaysProperty<State> = {
         const isNew = before?.role !== 'replica' || before.epoch !== after.epoch || before.lead === null;
         if (!isNew || after.epoch < latest) return undefined;
         latest = after.epoch;
-        return lossesAt(after, view.answered.filter(isAcknowledged));
+        return checkLostRecords(after, view.answered.filter(isAcknowledged));
       },
-      answered: (answer, view) => {
-        const leader = isAcknowledged(answer) ? latestLeader(view) : undefined;
-        return leader === undefined || leader.self === answer.node ? undefined : lossesAt(leader, [answer]);
+      answered: (completed, view) => {
+        const leader = isAcknowledged(completed) ? latestLeader(view) : undefined;
+        return leader === undefined || leader.self === completed.node
+          ? undefined
+          : checkLostRecords(leader, [completed]);
       },
     };
   },
-  countLost: (view) => countMissing(view.answered.filter(isAcknowledged), keptBy(view)),
+  countLost: (view) => countMissing(view.answered.filter(isAcknowledged), survivingRecords(view)),
 };
 
-/** What the leader has; where there is none, what any replica has. */
-function keptBy(view: ClusterView<State>): readonly LogRecord[] {
+/** The leader's records or, if there is no leader, the records of all replicas. */
+function survivingRecords(view: ClusterView<State>): readonly LogRecord[] {
   const leader = latestLeader(view);
   return leader?.log ?? view.states.flatMap((state) => (state.role === 'replica' ? state.log : []));
 }
 
-function lossesAt(leader: Replica, acknowledged: readonly Answered[]): Complaint {
-  const held = new Set(leader.log.map(({ client, number }) => `${client}/${number}`));
-  const lost = acknowledged.filter(({ request }) => !held.has(`${request.client}/${request.number}`));
+function checkLostRecords(leader: Replica, acknowledged: readonly Answered[]): ViolationMessage {
+  const logged = new Set(leader.log.map(({ client, number }) => `${client}/${number}`));
+  const lost = acknowledged.filter(({ request }) => !logged.has(`${request.client}/${request.number}`));
   if (lost.length === 0) return undefined;
-  const named = lost
-    .slice(0, NAMED_MAX)
+  const listed = lost
+    .slice(0, LISTED_MAX)
     .map(({ request, node }) => `${request.command.value} (acknowledged by n${node + 1})`);
-  const more = lost.length > NAMED_MAX ? ` and ${lost.length - NAMED_MAX} more` : '';
-  const what = lost.length === 1 ? '1 acknowledged record' : `${lost.length} acknowledged records`;
-  return `n${leader.self + 1}, leader of epoch ${leader.epoch}, lacks ${what}: ${named.join(', ')}${more}`;
+  const more = lost.length > LISTED_MAX ? ` and ${lost.length - LISTED_MAX} more` : '';
+  const count = lost.length === 1 ? '1 acknowledged record' : `${lost.length} acknowledged records`;
+  return `n${leader.self + 1}, leader of epoch ${leader.epoch}, lacks ${count}: ${listed.join(', ')}${more}`;
 }
 
 const logsAgree: AlwaysProperty<State> = {
   kind: 'always',
   name: 'logs agree up to the high watermark',
-  statement: 'Two replicas have the same records below the high watermarks of both.',
-  ...judgedOnChanges(() => (_, before, after, { states }) => {
+  statement: 'Any two replicas have the same records below the lower of their high watermarks.',
+  ...checkedOnChanges(() => (_, before, after, { states }) => {
     if (after.role !== 'replica') return undefined;
-    const known = before?.role === 'replica' && after.log.length >= before.log.length ? before.hw : 0;
-    return after.hw > known ? disagreement(after, known, states) : undefined;
+    const checkedOffset = before?.role === 'replica' && after.log.length >= before.log.length ? before.hw : 0;
+    return after.hw > checkedOffset ? checkLogsAgree(after, checkedOffset, states) : undefined;
   }),
 };
 
-function disagreement(one: Replica, from: number, states: readonly State[]): Complaint {
-  for (const other of states) {
-    if (other.role !== 'replica' || other.self === one.self) continue;
-    const both = Math.min(one.hw, other.hw);
+function checkLogsAgree(a: Replica, from: number, states: readonly State[]): ViolationMessage {
+  for (const b of states) {
+    if (b.role !== 'replica' || b.self === a.self) continue;
+    const both = Math.min(a.hw, b.hw);
     for (let offset = from; offset < both; offset++) {
-      const own = one.log[offset];
-      const theirs = other.log[offset];
+      const own = a.log[offset];
+      const theirs = b.log[offset];
       if (!isSame(own, theirs))
-        return `n${one.self + 1} has ${own?.value} of epoch ${own?.epoch} at offset ${offset}, n${other.self + 1} has ${theirs?.value} of epoch ${theirs?.epoch}, and both call it committed`;
+        return `n${a.self + 1} has ${own?.value} of epoch ${own?.epoch} at offset ${offset}, n${b.self + 1} has ${theirs?.value} of epoch ${theirs?.epoch}, and both consider it committed`;
     }
   }
   return undefined;
 }
 
-function notFollowing(view: ClusterView<State>): Complaint {
+function checkAllFollowing(view: ClusterView<State>): ViolationMessage {
   const leader = latestLeader(view);
   if (leader === undefined || view.up[leader.self] !== true) return 'no leader is up';
-  const stray = view.states.find(
+  const lagging = view.states.find(
     (state) =>
       state.role === 'replica' && view.up[state.self] === true && (state.epoch !== leader.epoch || state.isTruncating),
   );
-  return stray?.role === 'replica'
-    ? `n${stray.self + 1} is in epoch ${stray.epoch}${stray.isTruncating ? ', truncating' : ''}, when n${leader.self + 1} leads epoch ${leader.epoch}`
+  return lagging?.role === 'replica'
+    ? `n${lagging.self + 1} is in epoch ${lagging.epoch}${lagging.isTruncating ? ', truncating' : ''}, but n${leader.self + 1} leads epoch ${leader.epoch}`
     : undefined;
 }
 
-/** The leader of the latest epoch that any replica has heard of; undefined while there is none. */
+/** The leader of the highest epoch on any replica, or undefined if that epoch has no leader yet. */
 function latestLeader({ states }: Pick<ClusterView<State>, 'states'>): Replica | undefined {
   let epoch = 0;
   for (const state of states) if (state.role === 'replica') epoch = Math.max(epoch, state.epoch);

@@ -34,23 +34,23 @@ function write(cluster: Cluster, node: number, value: number): void {
   cluster.request(node, value, 1, { kind: 'write', key: 0, value });
 }
 
-/** The controller moves the lead, and nobody hears of it yet. */
+/** Makes the controller elect `replica`, without delivering the announcements. */
 function elect(cluster: Cluster, replica: number): void {
   cluster.request(cluster.states.length - 1, 99, 1, { kind: 'elect', nodes: [replica] });
 }
 
-function complaints(cluster: Cluster, options: Options): string[] {
+function violations(cluster: Cluster, options: Options): string[] {
   return isrLog.properties(configOf(options)).flatMap((each) => {
-    const complaint = each.kind === 'always' ? each.holds?.(cluster) : undefined;
-    return complaint === undefined ? [] : [`${each.name}: ${complaint}`];
+    const violation = each.kind === 'always' ? each.holds?.(cluster) : undefined;
+    return violation === undefined ? [] : [`${each.name}: ${violation}`];
   });
 }
 
-/** n2 restarts before it hears that m is committed; then n1 fails, and n2 leads. */
+/** n2 restarts before it learns that the record is committed. Then n1 fails and n2 becomes leader. */
 const RESTART_OF_FOLLOWER = `settle
 request n1 1 1 write 0 7
 settle
-# n2 has 7, and n1 has told the client; that 7 is committed n2 does not know yet
+# n2 has 7 and n1 has acknowledged it, but n2 has not yet learned that 7 is committed
 state n1 n2
 crash n2
 restart n2
@@ -63,8 +63,8 @@ settle
 state n2`;
 
 /**
- * n1 has a record that nobody else has; n2 leads, and takes one too; n1 leads again, without having heard of n2's
- * epoch.
+ * n1 appends an unreplicated record. n2 becomes leader and appends one too. n1 then becomes leader again without having
+ * seen n2's epoch.
  */
 function fastLeaderChanges(options: Options): string[] {
   const cluster = clusterOf(options);
@@ -79,14 +79,14 @@ function fastLeaderChanges(options: Options): string[] {
   cluster.settle();
   cluster.fire(1, 'fetch');
   cluster.settle();
-  return complaints(cluster, options);
+  return violations(cluster, options);
 }
 
 /**
- * n3 takes its place to cut from n1, which is to lead epoch 3 but has not heard of epoch 2 either; then n1 itself
- * follows n2, and cuts.
+ * n3 gets its truncation offset from n1, which is elected for epoch 3 but has not yet seen epoch 2. n1 then follows n2
+ * and truncates its own log.
  */
-function staleLeaderIsAsked(options: Options): string[] {
+function queryStaleLeader(options: Options): string[] {
   const cluster = clusterOf(options);
   cluster.settle();
   write(cluster, 0, 1);
@@ -111,14 +111,14 @@ function staleLeaderIsAsked(options: Options): string[] {
   cluster.settle();
   for (const node of [1, 2]) if (cluster.timers[node]?.has('fetch') === true) cluster.fire(node, 'fetch');
   cluster.settle();
-  return complaints(cluster, options);
+  return violations(cluster, options);
 }
 
 /**
- * n1 leads again in epoch 3, and counts n3, which is still in epoch 1; n3 then hears of epoch 2, and cuts to what its
- * leader n2 has.
+ * n1 leads again in epoch 3 and counts a fetch from n3, which is still in epoch 1. n3 then learns of epoch 2 and
+ * truncates to the log of its leader, n2.
  */
-function followerOfOlderEpochCounts(options: Options): string[] {
+function countStaleFollower(options: Options): string[] {
   const cluster = clusterOf(options);
   cluster.settle();
   elect(cluster, 1);
@@ -136,11 +136,11 @@ function followerOfOlderEpochCounts(options: Options): string[] {
   cluster.deliver(3, 2);
   cluster.deliver(2, 1);
   cluster.deliver(1, 2);
-  return complaints(cluster, options);
+  return violations(cluster, options);
 }
 
 describe('a follower that restarts', () => {
-  test('loses a committed record when it cuts at its high watermark, in two replicas', async () => {
+  test('loses a committed record if it truncates to its high watermark, with two replicas', async () => {
     const config = configOf({ nodes: 2, variant: 'kafka-truncate-to-hw' });
     const text = runTranscript({ definition, config, script: RESTART_OF_FOLLOWER });
     expect(text).toMatch(/n2 leader: epoch 2, log empty, high watermark 0, in sync n2\n$/);
@@ -149,36 +149,36 @@ describe('a follower that restarts', () => {
     ).toMatchFileSnapshot('testdata/truncate-to-high-watermark.txt');
   });
 
-  test('keeps it when it asks the leader where its last epoch ends', async () => {
+  test('keeps the record if it asks the leader for the end offset of its last epoch', async () => {
     const text = runTranscript({ definition, config: configOf({ nodes: 2 }), script: RESTART_OF_FOLLOWER });
     expect(text).toMatch(/n2 leader: epoch 2, log 1:7, high watermark 1, in sync n2\n$/);
     await expect(
-      `# The same with leader epochs (KIP-101, KIP-279, KIP-320): n2 asks where epoch 1 ends, and cuts nothing.\n${text}`,
+      `# The same scenario with leader epochs (KIP-101, KIP-279, KIP-320): n2 asks where epoch 1 ends and truncates nothing.\n${text}`,
     ).toMatchFileSnapshot('testdata/truncate-by-leader-epoch.txt');
   });
 });
 
-describe('the ladder', () => {
+describe('successive truncation protocols', () => {
   test('KIP-101 diverges after fast leader changes, KIP-279 does not', () => {
     expect(fastLeaderChanges({ nodes: 2, variant: 'kafka-kip101' })).toContain(
-      'strong ISR: n2 is in the ISR and has 2 of epoch 2 at offset 0, where n1 has committed 1 of epoch 1',
+      'strong ISR: n2 is in the ISR and has 2 of epoch 2 at offset 0, but n1 has committed 1 of epoch 1',
     );
     expect(fastLeaderChanges({ nodes: 2, variant: 'kafka-kip279' })).toEqual([]);
     expect(fastLeaderChanges({ nodes: 2 })).toEqual([]);
   });
 
-  test('KIP-279 diverges when a leader of an older epoch is asked where to cut, KIP-320 does not', () => {
-    expect(staleLeaderIsAsked({ variant: 'kafka-kip279' })).toContain(
-      'strong ISR: n3 is in the ISR and has 1 of epoch 1 at offset 0, where n1 has committed 2 of epoch 2',
+  test('KIP-279 diverges when a stale leader supplies the truncation offset, KIP-320 does not', () => {
+    expect(queryStaleLeader({ variant: 'kafka-kip279' })).toContain(
+      'strong ISR: n3 is in the ISR and has 1 of epoch 1 at offset 0, but n1 has committed 2 of epoch 2',
     );
-    expect(staleLeaderIsAsked({})).toEqual([]);
+    expect(queryStaleLeader({})).toEqual([]);
   });
 
-  test('the first try of KIP-320 counts a follower of an older epoch, the final one does not', () => {
-    expect(followerOfOlderEpochCounts({ variant: 'kafka-kip320-first-try' })).toContain(
-      'strong ISR: n3 is in the ISR and has nothing at offset 0, where n1 has committed 1 of epoch 3',
+  test('the first draft of KIP-320 counts a follower from an older epoch, the final version does not', () => {
+    expect(countStaleFollower({ variant: 'kafka-kip320-first-try' })).toContain(
+      'strong ISR: n3 is in the ISR and has nothing at offset 0, but n1 has committed 1 of epoch 3',
     );
-    expect(followerOfOlderEpochCounts({})).toEqual([]);
+    expect(countStaleFollower({})).toEqual([]);
   });
 });
 
@@ -199,27 +199,27 @@ describe('the ISR', () => {
     return cluster;
   }
 
-  test('has nobody to elect when its last member is gone', () => {
+  test('yields no leader when its last member fails', () => {
     const cluster = lastMemberFails({});
     expect(cluster.answered).toHaveLength(1);
     expect(cluster.states[2]).toMatchObject({ partition: { leader: null, isr: [0] } });
   });
 
-  test('is passed over by an unclean election, which loses what was acknowledged', () => {
+  test('is bypassed by an unclean election, which loses acknowledged records', () => {
     const options = { nodes: 2, variant: 'kafka-unclean-election' };
-    expect(complaints(lastMemberFails(options), options)).toContain(
+    expect(violations(lastMemberFails(options), options)).toContain(
       'no acknowledged record is lost: n2, leader of epoch 2, lacks 1 acknowledged record: 1 (acknowledged by n1)',
     );
   });
 
-  test('below min_isr refuses writes', () => {
+  test('below min_isr makes the leader reject writes', () => {
     const cluster = lastMemberFails({ settings: { min_isr: '2' } });
     expect(cluster.answered).toMatchObject([
-      { response: { status: 'failed', reason: '1 in sync, where 2 are asked for' } },
+      { response: { status: 'failed', reason: 'not enough in-sync replicas: 1 of 2 required' } },
     ]);
   });
 
-  test('takes a replica back in when it has caught up', () => {
+  test('readmits a replica that has caught up', () => {
     const cluster = clusterOf({});
     cluster.settle();
     cluster.crash(2);
@@ -234,14 +234,14 @@ describe('the ISR', () => {
 });
 
 describe('random schedules', () => {
-  test('keep all properties', () => {
+  test('satisfy all properties', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(2, 3, 4), fc.constantFrom('0', '300'), (seed, nodes, rebalance) => {
         const config = configOf({ nodes, settings: { rebalance_ms: rebalance } });
         const outcome = runRandomSchedule({ definition, config, seed, steps: 400 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 100 },
     );
@@ -251,12 +251,12 @@ describe('random schedules', () => {
   test.each([
     ['kafka-truncate-to-hw', 40],
     ['kafka-unclean-election', 10],
-  ])('break %s, by holds and by monitor', (variant, seeds) => {
+  ])('expose %s in both the stateless checks and the monitors', (variant, seeds) => {
     const outcomes = Array.from({ length: seeds }, (_, seed) =>
       runRandomSchedule({ definition, config: configOf({ variant }), seed, steps: 400 }),
     );
-    for (const by of ['byHolds', 'byMonitors'] as const)
-      expect(outcomes.some((outcome) => outcome[by] !== undefined)).toBe(true);
+    for (const check of ['byHolds', 'byMonitors'] as const)
+      expect(outcomes.some((outcome) => outcome[check] !== undefined)).toBe(true);
   });
 });
 
@@ -269,16 +269,16 @@ test('a write takes 2(n - 1) messages', () => {
 });
 
 describe('a setup', () => {
-  test('with a larger min_isr than replicas is refused', () => {
-    expect(() => configOf({ settings: { min_isr: '4' } })).toThrow('in sync than exist');
+  test('is rejected if min_isr exceeds the number of replicas', () => {
+    expect(() => configOf({ settings: { min_isr: '4' } })).toThrow('exceeds the number of replicas');
   });
 
   test.each(['1', '100'])(
-    'whose session of %s ms is shorter than two heartbeats is refused, and told one that works',
+    'with a session of %s ms, shorter than two heartbeats, is rejected with a working suggestion',
     (sessionMs) => {
       const outcome = attempt(() => configOf({ settings: { session_ms: sessionMs, heartbeat_ms: '80' } }));
       const nextStep = outcome.ok ? '' : outcome.failure.nextStep;
-      const { settings } = JSON.parse(nextStep.slice('Give '.length, -1));
+      const { settings } = JSON.parse(nextStep.slice('Pass '.length, -1));
       expect(configOf({ settings })).toMatchObject({ sessionMs: Number(settings.session_ms) });
     },
   );

@@ -1,19 +1,19 @@
 /**
- * A log with in-sync replicas, as in Kafka: the leader keeps a list of replicas that have kept up, a record is
- * committed when all of these have it, and only one of them may be elected. A failure shrinks the list instead of
- * stopping writes, so that f + 1 replicas survive f failures; who holds the list and the epochs is a controller.
+ * A replicated log with in-sync replicas (ISR), as in Kafka. The leader tracks which replicas are caught up. A record
+ * is committed once all of them have it, and only they are eligible for election. A failure shrinks the ISR instead of
+ * blocking writes, so f + 1 replicas tolerate f failures. A controller owns the ISR and the epochs.
  *
- * The default is the protocol after KIP-320. The steps that led there are variants, each with the hole that the next
- * one closed. Sources: the Kafka improvement proposals 101, 279 and 320, and the TLA+ specifications of
+ * The default is the protocol after KIP-320. Its predecessors are available as variants, each with the bug that the
+ * next one fixed. Sources: Kafka Improvement Proposals 101, 279 and 320, and the TLA+ specifications in
  * hachikuji/kafka-specification.
  *
- * Not decided here: leases of the leader. As in Kafka, a leader that is cut off goes on to answer reads below its high
- * watermark, so reads may be stale; writes cannot be acknowledged by it.
+ * Leader leases are not modeled. As in Kafka, a partitioned leader keeps serving reads below its high watermark, so
+ * reads may be stale, but it cannot acknowledge writes.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect } from '../kit/answers.ts';
 import { byKind } from '../kit/messages.ts';
-import { send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { redirect } from '../kit/responses.ts';
+import { createStep, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Protocol } from '../protocol.ts';
 import { firstPartition, initialController, SESSION_TIMERS, stepController } from './isr-controller.ts';
 import { isrLogProperties } from './isr-log-properties.ts';
@@ -29,8 +29,6 @@ import type {
   Replica,
 } from './isr-log-state.ts';
 import {
-  askAgain,
-  askLeader,
   becomeFollower,
   becomeLeader,
   isLeader,
@@ -42,9 +40,11 @@ import {
   onIsr,
   onLag,
   onRequest,
+  pollLeader,
+  sendAlterIsr,
 } from './isr-replica.ts';
 
-const stepReplica = stepBy<Replica, IsrLogMessage, IsrLogStep>({
+const stepReplica = createStep<Replica, IsrLogMessage, IsrLogStep>({
   messages: {
     leader_and_isr: (state, _from, partition) => onPartition(state, partition),
     epoch_end: onEpochEnd,
@@ -60,7 +60,7 @@ const stepReplica = stepBy<Replica, IsrLogMessage, IsrLogStep>({
     lag: (state) => (isLeader(state) ? onLag(state) : unchanged(state)),
     fetch: (state) =>
       state.leader !== null && state.lead === null
-        ? { state, outputs: askLeader(state, state.leader) }
+        ? { state, outputs: pollLeader(state, state.leader) }
         : unchanged(state),
   },
   request: (state, request) => (isLeader(state) ? onRequest(state, request) : redirect(state, request, state.leader)),
@@ -84,13 +84,13 @@ export const isrLog: Protocol<IsrLogConfig, IsrLogState, IsrLogMessage, IsrLogDu
     state: (state) => {
       if (state.role === 'replica') return describeReplica(state);
       const { epoch, leader, isr } = state.partition;
-      return `epoch ${epoch}, leader ${leader === null ? 'none' : `n${leader + 1}`}, in sync ${names(isr)}`;
+      return `epoch ${epoch}, leader ${leader === null ? 'none' : `n${leader + 1}`}, in sync ${formatNames(isr)}`;
     },
     message: byKind({
       heartbeat: ({ epoch }) => `heartbeat epoch ${epoch}`,
       leader_and_isr: ({ epoch, isr, leader }) =>
-        `LeaderAndIsr epoch ${epoch}: leader ${leader === null ? 'none' : `n${leader + 1}`}, in sync ${names(isr)}`,
-      alter_isr: ({ epoch, isr }) => `AlterIsr epoch ${epoch}: ${names(isr)}`,
+        `LeaderAndIsr epoch ${epoch}: leader ${leader === null ? 'none' : `n${leader + 1}`}, in sync ${formatNames(isr)}`,
+      alter_isr: ({ epoch, isr }) => `AlterIsr epoch ${epoch}: ${formatNames(isr)}`,
       epoch_query: ({ lastEpoch }) => `where does epoch ${lastEpoch} end?`,
       epoch_end: ({ end, found }) => `epoch ${found} ends at ${end}`,
       fetch: ({ epoch, offset }) => `Fetch from ${offset}, epoch ${epoch}`,
@@ -102,24 +102,26 @@ export const isrLog: Protocol<IsrLogConfig, IsrLogState, IsrLogMessage, IsrLogDu
   },
 };
 
-/** At the first start everybody knows the first leader; later the controller says who leads. */
+/**
+ * On the first start, replicas use the initial assignment. After a restart they wait for the controller's announcement.
+ */
 function initialReplica(
   config: IsrLogConfig,
   self: NodeIndex,
-  kept: Pick<Replica, 'epoch' | 'log' | 'hw'> | undefined,
+  stored: Pick<Replica, 'epoch' | 'log' | 'hw'> | undefined,
   incarnation: number,
 ): IsrLogStep {
-  const log = kept?.log ?? [];
+  const log = stored?.log ?? [];
   const replica: Replica = {
     config,
     self,
     role: 'replica',
     incarnation,
-    epoch: kept?.epoch ?? 0,
+    epoch: stored?.epoch ?? 0,
     version: 0,
     leader: null,
     log,
-    hw: Math.min(kept?.hw ?? 0, log.length),
+    hw: Math.min(stored?.hw ?? 0, log.length),
     isTruncating: false,
     lead: null,
   };
@@ -128,12 +130,15 @@ function initialReplica(
 }
 
 function heartbeat({ config, incarnation, epoch, version, lead }: Replica): IsrLogOutput[] {
-  const beat: IsrLogOutput = send(config.replicas, { kind: 'heartbeat', incarnation, epoch, version });
-  const again = lead?.asked == null ? NO_OUTPUTS : [askAgain({ config, epoch, version }, lead.asked)];
-  return [beat, ...again, setTimer('heartbeat', config.heartbeatMs)];
+  const message: IsrLogOutput = send(config.replicas, { kind: 'heartbeat', incarnation, epoch, version });
+  const retry = lead?.asked == null ? NO_OUTPUTS : [sendAlterIsr({ config, epoch, version }, lead.asked)];
+  return [message, ...retry, setTimer('heartbeat', config.heartbeatMs)];
 }
 
-/** What the controller has decided. Within an epoch only the leader heeds it, except for who has just started. */
+/**
+ * Applies the controller's partition metadata. Updates within an epoch matter only to the leader and to a replica that
+ * has just started.
+ */
 function onPartition(state: Replica, partition: Partition): IsrLogStep {
   const { epoch, version, leader, incarnation } = partition;
   const isNew = epoch > state.epoch || (epoch === state.epoch && state.leader === null && version > state.version);
@@ -148,14 +153,14 @@ function onSameEpoch(state: Replica, partition: Partition): IsrLogStep {
   return unchanged(version > state.version ? { ...state, version } : state);
 }
 
-// The replicated log in words.
+// Descriptions
 
-/** Bytes of a header, and of a record without its payload. */
+/** Wire sizes of a header and of a record without its payload. */
 const HEADER_BYTES = 32;
 const RECORD_BYTES = 24;
 
 function describeReplica({ epoch, log, hw, isTruncating, lead }: Replica): string {
-  const role = lead === null ? (isTruncating ? ', truncating' : '') : `, in sync ${names(lead.isr)}`;
+  const role = lead === null ? (isTruncating ? ', truncating' : '') : `, in sync ${formatNames(lead.isr)}`;
   return `epoch ${epoch}, log ${describeLog(log)}, high watermark ${hw}${role}`;
 }
 
@@ -163,6 +168,6 @@ function describeLog(log: readonly LogRecord[]): string {
   return log.length === 0 ? 'empty' : log.map(({ epoch, value }) => `${epoch}:${value}`).join(' ');
 }
 
-function names(replicas: readonly number[]): string {
+function formatNames(replicas: readonly number[]): string {
   return replicas.map((replica) => `n${replica + 1}`).join(' ');
 }

@@ -1,22 +1,22 @@
 /**
- * The conditions under which a protocol is tried, as plain data that both drivers read: the network and the clients of a
- * simulation, the bounds of a check. A protocol's folder says with them how each of its known mistakes is found.
+ * Test conditions as plain data: the network and clients of a simulation, and the bounds of a model check. Each
+ * protocol uses them to specify how its seeded bugs are found.
  */
 import type { Milliseconds, NodeIndex, Probability } from '../../../kernel/units.ts';
 import type { Command } from '../protocol.ts';
 
 export interface NetworkRequest {
   readonly distribution: 'constant' | 'uniform' | 'exponential' | 'normal' | 'lognormal';
-  /** One way. The value, the least (uniform, exponential), the mean (normal) or the median (lognormal). */
+  /** One-way latency: the value (constant), minimum (uniform, exponential), mean (normal) or median (lognormal). */
   readonly oneWayMs: Milliseconds;
   /**
-   * Range above the least (uniform), mean above the least (exponential), standard deviation (normal, and roughly
-   * lognormal).
+   * Range above the minimum (uniform), mean above the minimum (exponential) or standard deviation (normal; approximate
+   * for lognormal).
    */
   readonly spreadMs: Milliseconds;
-  /** Between a client and a node, one way, constant. */
+  /** Constant one-way latency between a client and a node. */
   readonly clientOneWayMs: Milliseconds;
-  /** Regions by node, in order; then delays come from `dataset`. Empty: all nodes are equally far apart. */
+  /** The region of each node, with latencies taken from `dataset`. If empty, all links have the same latency. */
   readonly regions: readonly string[];
   readonly clientRegions: readonly string[];
   readonly dataset: RttDataset;
@@ -40,11 +40,11 @@ export interface WorkloadRequest {
   readonly zipf: number;
   readonly operationsMax?: number;
   readonly retry: RetryOptions;
-  /** Instead of drawn operations: these. */
+  /** Fixed operations that replace the randomly generated ones. */
   readonly script?: readonly ScriptedOperation[];
 }
 
-/** An operation of an earlier run, to be repeated when others are left out. */
+/** An operation recorded in an earlier run, so that it can be replayed while shrinking removes others. */
 export interface ScriptedOperation {
   readonly atMs: Milliseconds;
   readonly client: number;
@@ -53,39 +53,39 @@ export interface ScriptedOperation {
 }
 
 export interface RetryOptions {
-  /** How long the client waits for an answer to one attempt. */
+  /** Timeout of a single attempt. */
   readonly timeoutMs: Milliseconds;
   readonly attempts: number;
   readonly initialDelayMs: Milliseconds;
   readonly maxDelayMs: Milliseconds;
   readonly multiplier: number;
-  /** Part of the delay that is drawn, in [0, 1]. */
+  /** Fraction of the delay that is randomized, in [0, 1]. */
   readonly jitter: number;
 }
 
-/** How far a check of every schedule looks. */
+/** Bounds on the state space of a model check. */
 export interface ClusterBounds {
   /** Highest term, view, ballot or epoch. */
   readonly termMax?: number;
-  /** Most messages in flight from one node to another; any more are lost. */
+  /** Maximum number of messages in flight per link. Further messages are dropped. */
   readonly messagesPerLinkMax?: number;
-  /** Most timers that fire, in all. */
+  /** Maximum total number of timer firings. */
   readonly timeoutsMax?: number;
   /**
-   * Most steps whose messages are late; what the others send arrives at once and in order. Absent: all messages take as
-   * long as they like.
+   * Maximum number of steps whose messages are delayed. Messages of all other steps arrive immediately and in order. If
+   * absent, any message may be delayed indefinitely.
    */
   readonly lateStepsMax?: number;
-  /** Most nodes that a client asks with the same request: 1 is no retry. */
+  /** Maximum number of nodes that a client sends the same request to. 1 disables retries. */
   readonly attemptsMax: number;
 }
 
-/** How often each may happen in a check, in all. */
+/** The maximum total number of faults of each kind in a model check. */
 export interface FaultBudget {
   readonly crashes: number;
-  /** Crashes that lose the disk too; counted beside `crashes`. */
+  /** Crashes that also lose the disk; counted separately from `crashes`. */
   readonly diskLosses: number;
   readonly losses: number;
-  /** Times that the cluster is cut in two; it heals at any time. */
+  /** Two-way network partitions. A partition can heal at any time. */
   readonly partitions: number;
 }

@@ -1,6 +1,5 @@
 /**
- * A protocol's definition from its parts: the config of the right protocol, what a known mistake changes in it, and the
- * check of the whole.
+ * Assembles a protocol definition: builds the correct config, applies the selected seeded bug and validates the result.
  */
 import { checkSetup } from '../check-setup.ts';
 import type { ProtocolDefinition, Setup } from '../definition.ts';
@@ -8,40 +7,40 @@ import type { NodeState } from '../protocol.ts';
 
 export interface ProtocolParts<Config, State extends NodeState<Config>, Message, Durable>
   extends ProtocolDefinition<Config, State, Message, Durable> {
-  /** The config of the right protocol. */
+  /** Builds the config of the correct protocol. */
   configure(setup: Omit<Setup, 'variant'>): Config;
-  /** Fails where the members of a config cannot go together. A mistake may have changed some. */
+  /** Fails if config fields conflict. Runs after a seeded bug has been applied. */
   check?(this: void, config: Config, setup: Setup): void;
 }
 
 export function defineProtocol<Config, State extends NodeState<Config>, Message, Durable>({
   check,
-  ...right
+  ...parts
 }: ProtocolParts<Config, State, Message, Durable>): ProtocolDefinition<Config, State, Message, Durable> {
   const configure = (setup: Setup): Config => {
-    checkSetup(right, setup);
+    checkSetup(parts, setup);
     const { nodes, settings, variant } = setup;
-    const config = right.configure({ nodes, settings });
-    const mistake = right.variants.find(({ name }) => name === variant);
-    const built = mistake === undefined ? config : { ...config, ...mistake.changes(config, settings) };
-    check?.(built, setup);
-    return built;
+    const config = parts.configure({ nodes, settings });
+    const bug = parts.variants.find(({ name }) => name === variant);
+    const finalConfig = bug === undefined ? config : { ...config, ...bug.overrides(config, settings) };
+    check?.(finalConfig, setup);
+    return finalConfig;
   };
-  return { ...right, configure };
+  return { ...parts, configure };
 }
 
 /** `n1`, `n2`, … */
-export function numbered(nodes: number, letter = 'n'): string[] {
+export function numberedNames(nodes: number, letter = 'n'): string[] {
   return Array.from({ length: nodes }, (_, node) => `${letter}${node + 1}`);
 }
 
-/** Nodes from the first on. */
-export function firstNodes(count: number, from = 0): number[] {
+/** Returns `count` consecutive node indices, starting at `from`. */
+export function nodeRange(count: number, from = 0): number[] {
   return Array.from({ length: count }, (_, node) => from + node);
 }
 
-/** For protocols in which all nodes are alike and any of them may lead. */
-export const ALIKE = {
-  nodeNames: ({ nodes }: { readonly nodes: number }): string[] => numbered(nodes),
-  clients: { contacts: ({ nodes }: { readonly nodes: number }): number[] => firstNodes(nodes), choice: 'leader' },
+/** Node names and client routing for protocols in which all nodes are peers and any node may lead. */
+export const PEER_NODES = {
+  nodeNames: ({ nodes }: { readonly nodes: number }): string[] => numberedNames(nodes),
+  clients: { contacts: ({ nodes }: { readonly nodes: number }): number[] => nodeRange(nodes), choice: 'leader' },
 } as const;

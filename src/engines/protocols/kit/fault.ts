@@ -1,65 +1,65 @@
 /**
- * Faults as data: what goes wrong, where, and from when to when. A run's faults are one list, however they were made
- * (by hand, by a scenario's name or drawn from the seed), so that a run is replayed from the list and shrunk by leaving
- * faults out.
+ * Faults as data: kind, target nodes, start time and end time. A run has a single fault list, whether it was written by
+ * hand, taken from a named scenario or generated from the seed. Replay reuses the list, and shrinking removes faults
+ * from it.
  */
 import type { Milliseconds, NodeIndex, Probability } from '../../../kernel/units.ts';
 import type { Command } from '../protocol.ts';
 
 /**
- * Nodes by index, or by what they are when the fault begins: `leader`, `follower` (any one), `minority` (the leader and
- * fewer than half), `other-minority` (fewer than half, without the leader).
+ * Selects nodes by index, or by their role when the fault starts: `leader`, `follower` (any one), `minority` (a
+ * minority that includes the leader) or `other-minority` (a minority without the leader).
  */
 export type NodeSelector = NodeIndex | 'leader' | 'follower' | 'minority' | 'other-minority';
 
 interface Span {
   readonly atMs: Milliseconds;
-  /** When it ends. A crash without an end is for good: the node stays down even when the network heals. */
+  /** End time. A crash without one is permanent: the node stays down even after the network heals. */
   readonly untilMs?: Milliseconds;
 }
 
-/** What the network does to `nodes` towards all others, in one or both directions. */
+/** A network partition that isolates `nodes` in one or both directions. */
 export interface PartitionFault extends Span {
   readonly kind: 'partition';
   readonly nodes: readonly NodeSelector[];
-  /** `both`; `inbound`: nothing reaches them; `outbound`: nothing of theirs arrives. */
+  /** `inbound` drops messages to `nodes`, and `outbound` drops messages from them. */
   readonly direction: 'both' | 'inbound' | 'outbound';
-  /** Cut only towards these; absent: towards all nodes outside `nodes`. */
+  /** The other side of the partition. Defaults to all nodes outside `nodes`. */
   readonly from?: readonly NodeSelector[];
-  /** The cut comes and goes with this period, half of it each. */
+  /** Makes the partition flap: it is active for half of each period. */
   readonly flapPeriodMs?: Milliseconds;
 }
 
 export interface CrashFault extends Span {
   readonly kind: 'crash';
   readonly nodes: readonly NodeSelector[];
-  /** The disk is empty at the restart. */
+  /** Whether the node restarts with an empty disk. */
   readonly losesDisk: boolean;
-  /** The write under way at the crash reaches the disk in part. */
+  /** Whether the write in progress at the crash is only partially persisted. */
   readonly tornWrite: boolean;
 }
 
-/** The node does nothing, and then everything that came meanwhile; its timers that came due fire then. */
+/** Suspends a node. When the node resumes, it handles queued inputs and overdue timers. */
 export interface PauseFault extends Span {
   readonly kind: 'pause';
   readonly nodes: readonly NodeSelector[];
 }
 
-/** Everything that the node sends leaves this much later. */
+/** Delays every message that the node sends by `delayMs`. */
 export interface SlowFault extends Span {
   readonly kind: 'slow';
   readonly nodes: readonly NodeSelector[];
   readonly delayMs: Milliseconds;
 }
 
-/** Writes take this much longer. */
+/** Adds `delayMs` to every disk write. */
 export interface DiskFault extends Span {
   readonly kind: 'slow-disk';
   readonly nodes: readonly NodeSelector[];
   readonly delayMs: Milliseconds;
 }
 
-/** The clock runs at `rate` (1 is right, 0.5 half as fast) and at the beginning jumps by `jumpMs`. */
+/** The clock jumps by `jumpMs` when the fault starts, then runs at `rate` (1 is normal speed, 0.5 is half speed). */
 export interface ClockFault extends Span {
   readonly kind: 'clock';
   readonly nodes: readonly NodeSelector[];
@@ -67,7 +67,7 @@ export interface ClockFault extends Span {
   readonly jumpMs: Milliseconds;
 }
 
-/** Every message between nodes is affected with these probabilities; `delayMs` is added to those that are reordered. */
+/** Drops, duplicates or reorders messages between nodes with these probabilities. Reordering adds `delayMs`. */
 export interface LinkFault extends Span {
   readonly kind: 'link';
   readonly lossProbability: Probability;
@@ -76,7 +76,7 @@ export interface LinkFault extends Span {
   readonly delayMs: Milliseconds;
 }
 
-/** A client's administrative command arrives at a node: a membership change, a failover, a manual promotion. */
+/** Sends an administrative command to a node, such as a membership change, a failover or a manual promotion. */
 export interface CommandFault extends Span {
   readonly kind: 'command';
   readonly nodes: readonly NodeSelector[];
@@ -93,5 +93,5 @@ export type Fault =
   | LinkFault
   | CommandFault;
 
-/** A fault in words: `n1 is cut off from 1,200 to 2,400 ms`. Tells nodes by `names`. */
+/** Formats a fault, with its nodes and times, for display. `names` maps node indices to names. */
 export type DescribeFault = (fault: Fault, names: readonly string[]) => string;

@@ -1,34 +1,34 @@
-/**
- * Lists as states hold them: never changed, but copied with a change.
- */
+/** Copy-on-write helpers for the immutable lists in node states. */
 import type { Store } from './register-store.ts';
 
-/** What lies between the end and a place beyond it holds `nothing`. */
-export function withItem<Item>(items: readonly Item[], at: number, item: Item, nothing: Item): Item[] {
+/** Returns a copy with `item` at index `at`, padded with `filler` if the index is past the end. */
+export function withItem<Item>(items: readonly Item[], at: number, item: Item, filler: Item): Item[] {
   const next = items.slice();
-  while (next.length < at) next.push(nothing);
+  while (next.length < at) next.push(filler);
   next[at] = item;
   return next;
 }
 
-/** In order of clients, so that equal states look equal. */
+/**
+ * Inserts or replaces a client's item. The list stays sorted by client, so that equal states have one representation.
+ */
 export function withClient<Item extends { readonly client: number }>(items: readonly Item[], item: Item): Item[] {
   const others = items.filter(({ client }) => client !== item.client);
-  const place = others.findIndex(({ client }) => client > item.client);
-  return others.toSpliced(place === -1 ? others.length : place, 0, item);
+  const index = others.findIndex(({ client }) => client > item.client);
+  return others.toSpliced(index === -1 ? others.length : index, 0, item);
 }
 
-/** Values by key after the writes from place `from` up to `to`. */
+/** Returns the table after applying the log entries in [`from`, `to`). */
 export function withApplied(
   table: Store,
   log: readonly { readonly key: number; readonly value: number }[],
   from: number,
   to: number,
 ): (number | null)[] {
-  const now = table.slice();
+  const next = table.slice();
   for (const { key, value } of log.slice(from, to)) {
-    while (now.length <= key) now.push(null);
-    now[key] = value;
+    while (next.length <= key) next.push(null);
+    next[key] = value;
   }
-  return now;
+  return next;
 }

@@ -1,7 +1,7 @@
 /**
- * Known mistakes of a protocol: what each changes in the right one, and the searches that must find it. They stand
- * beside the protocol, in one list that the tools offer as variants, the simulator and the model checker search, and the
- * tests go through: that every mistake is found is what shows that the checks see anything at all.
+ * Seeded bugs: how each one changes the correct protocol, and the searches that must find it. Each protocol has one
+ * list of them. Tools offer the list as variants, and tests verify that the simulator and the model checker find every
+ * entry, which shows that the checks are not vacuous.
  */
 import type { Command } from '../protocol.ts';
 import type { SettingValues } from '../settings.ts';
@@ -9,34 +9,34 @@ import type { ClusterBounds, FaultBudget, NetworkRequest, RetryOptions, Workload
 import type { Fault } from './fault.ts';
 
 export interface Mistake<Config> extends Variant {
-  /** What the config of the right protocol has instead. */
-  changes(config: Config, settings: SettingValues): Partial<Config>;
-  /** Seeds find it under these conditions, and find nothing without it. */
-  readonly search: SeededSearch;
-  /** The model checker finds it by a path of known length; or why it does not judge it. */
+  /** Returns the config overrides that introduce the bug. */
+  overrides(config: Config, settings: SettingValues): Partial<Config>;
+  /** Conditions under which simulation finds the bug, and finds no violation in the correct protocol. */
+  readonly search: SimulationSearch;
+  /** The model check that finds the bug with a trace of known length, or the reason why there is none. */
   readonly check?: PathSearch | string;
 }
 
 interface Search {
   readonly nodes: number;
-  /** Of the wrong and of the right form. */
+  /** Settings for both the buggy and the correct protocol. */
   readonly settings?: Texts;
-  /** Of the right form, where the mistake sets something itself. */
+  /** Extra settings for the correct protocol, if the bug overrides a setting itself. */
   readonly right?: Texts;
-  /** The property that is broken first, where that is not the one that the mistake is known for. */
+  /** The first property to be violated, if it differs from the property that the bug is known for. */
   readonly breaks?: string;
 }
 
 export type Texts = Readonly<Record<string, string>>;
 
 /**
- * Short runs with few nodes and faults of the kind that the mistake needs: a search that looks for one thing finds it in
- * tens of runs. Broad searches with drawn faults are for what nobody knows yet.
+ * Short runs with few nodes and the kind of fault that triggers the bug. A targeted search needs only tens of runs;
+ * broad searches with random faults are for unknown bugs.
  */
-export interface SeededSearch extends Search {
-  /** Most runs; 300 where absent. */
+export interface SimulationSearch extends Search {
+  /** Maximum number of runs. Defaults to 300. */
   readonly runsMax?: number;
-  /** Writes take up to this long; nothing where absent. */
+  /** Maximum duration of a disk write. Defaults to 0. */
   readonly diskWriteMaxMs?: number;
   readonly durationMs?: number;
   readonly settleMs?: number;
@@ -51,33 +51,35 @@ export interface SearchWorkload extends Partial<Omit<WorkloadRequest, 'retry'>> 
 }
 
 /**
- * Bounds as small as the mistake allows, so that a search takes a second or two. The lengths are shorter than what
- * message-level specifications give for the same mistake, because a step of a node here is atomic: it receives, writes
- * its disk and sends.
+ * A model check with the smallest bounds that expose the bug, so that it takes a second or two. Traces are shorter than
+ * those of message-level specifications because a node's step is atomic here: it receives, persists and sends.
  */
 export interface PathSearch extends Search {
   readonly network?: 'unordered_duplicating';
   readonly bounds: Partial<ClusterBounds>;
   readonly faults?: Partial<FaultBudget>;
-  /** By client. */
+  /** Indexed by client. */
   readonly operations?: readonly (readonly Command[])[];
   readonly judgesHistory?: boolean;
-  /** Texts of steps that come first. */
+  /** Labels of the steps to take before the search starts. */
   readonly firstSteps?: readonly string[];
-  /** Length of a shortest path, in steps. */
+  /** Length of the shortest counterexample, in steps. */
   readonly steps: number;
-  /** The right form has so many states that tests leave it to `npm run bench known-bug-checks`. */
+  /**
+   * Whether the correct protocol has too many states for the tests. `npm run bench known-bug-checks` covers these
+   * cases.
+   */
   readonly isLarge?: boolean;
 }
 
-/** A known mistake as a switch: it proves that the checks find something. */
+/** The user-facing description of a seeded bug. */
 export interface Variant {
   /** kebab-case: `commits-entries-of-earlier-terms`. */
   readonly name: string;
-  /** What it does wrong, in one sentence. */
+  /** A one-sentence description of the bug. */
   readonly statement: string;
-  /** Name of the property that it breaks: one of the protocol's, `linearizability`, or `availability`. */
+  /** Name of the violated property: one of the protocol's own, `linearizability` or `availability`. */
   readonly breaks: string;
-  /** Where it is described. */
+  /** Citation for the bug. */
   readonly source: string;
 }

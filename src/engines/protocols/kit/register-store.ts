@@ -1,11 +1,11 @@
 /**
- * What logs of reads and writes are applied to: values by key, and the client table, so that a request that comes twice
- * is done once (B. Liskov, J. Cowling, Viewstamped Replication Revisited, section 4.1).
+ * The state machine for logs of reads and writes: a key-value store, and a client table that deduplicates requests (B.
+ * Liskov, J. Cowling, Viewstamped Replication Revisited, section 4.1).
  */
 import type { Output, Request, Response, ResponseValue } from '../protocol.ts';
 import { respond } from './steps.ts';
 
-/** A line of the client table: the last request of a client that was executed, and its result. */
+/** An entry in the client table: the client's last executed request and its result. */
 export interface Session {
   readonly number: number;
   readonly value: ResponseValue | undefined;
@@ -14,18 +14,18 @@ export interface Session {
 export type Store = readonly (number | null)[];
 export type Sessions = readonly (Session | null)[];
 
-/** Copies that a run of requests is executed on. */
-export interface OpenStore {
+/** Mutable copies of the store and the client table, for executing a batch of requests. */
+export interface MutableStore {
   readonly store: (number | null)[];
   readonly sessions: (Session | null)[];
 }
 
-export function openStore({ store, sessions }: { readonly store: Store; readonly sessions: Sessions }): OpenStore {
+export function mutableCopy({ store, sessions }: { readonly store: Store; readonly sessions: Sessions }): MutableStore {
   return { store: store.slice(), sessions: sessions.slice() };
 }
 
-/** Does nothing where the table knows the request. */
-export function execute({ store, sessions }: OpenStore, { client, number, command }: Request): void {
+/** Executes a request, unless the client table shows that it is a duplicate. */
+export function execute({ store, sessions }: MutableStore, { client, number, command }: Request): void {
   while (sessions.length <= client) sessions.push(null);
   const last = sessions[client] ?? null;
   if (last !== null && last.number >= number) return;
@@ -39,22 +39,22 @@ export function execute({ store, sessions }: OpenStore, { client, number, comman
   sessions[client] = { number, value: undefined };
 }
 
-export function answerOf(client: number, { number, value }: Session): Output<never, never> {
+export function sessionResponse(client: number, { number, value }: Session): Output<never, never> {
   const response: Response = value === undefined ? { status: 'ok' } : { status: 'ok', value };
   return respond({ client, number }, response);
 }
 
-/** The answer to a request, where it is the last of its client that was executed. */
-export function answerTo(
+/** Returns the cached response if the request is its client's last executed request. */
+export function cachedResponse(
   sessions: Sessions,
   { client, number }: Pick<Request, 'client' | 'number'>,
 ): Output<never, never>[] {
   const session = sessions[client] ?? null;
-  return session !== null && session.number === number ? [answerOf(client, session)] : [];
+  return session !== null && session.number === number ? [sessionResponse(client, session)] : [];
 }
 
-/** Whether the request is in the log and not executed yet. */
-export function isUnderWay(
+/** Whether the request is in the log at or after index `from`, and so still awaits execution. */
+export function isPending(
   log: readonly (Pick<Request, 'client' | 'number'> | null)[],
   from: number,
   { client, number }: Pick<Request, 'client' | 'number'>,

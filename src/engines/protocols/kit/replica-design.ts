@@ -1,39 +1,39 @@
 /**
- * What a design needs to know of a protocol that keeps the copies of data: what it gives and takes, how such a group is
- * tried in the simulator, and how one write is drawn.
+ * Describes a replication protocol to the design tools: its guarantees and costs, how to simulate a replica group, and
+ * the sequence diagram of a write.
  */
 import type { Milliseconds } from '../../../kernel/units.ts';
 import type { Texts } from './mistake.ts';
 import { acknowledgedWrite, type WriteSteps } from './write-steps.ts';
 
 export interface ReplicaDesign {
-  /** `decisions`: it can put everything into one order for good. `copies`: it is a common way to keep data twice. */
+  /** `decisions`: provides a final total order (consensus). `copies`: is a common way to replicate data. */
   readonly serves: readonly ('decisions' | 'copies')[];
   readonly gives: 'eventual' | 'causal' | 'linearizable';
   readonly faultModel: 'crash' | 'byzantine';
-  /** Copies needed per failure to survive, plus one. */
+  /** Tolerating f failures takes f times this many replicas, plus one. */
   readonly copiesPerFailure: number;
-  /** Consecutive messages between nodes before a write is acknowledged. */
+  /** Sequential message delays between nodes before a write is acknowledged. */
   readonly messageDelays: number;
-  /** Whether clients on the smaller side of a partition can still write. */
+  /** Whether clients on the minority side of a partition can still write. */
   readonly servesEverySide: boolean;
-  /** What it needs in addition to these nodes. */
+  /** External components that the protocol requires. */
   readonly needs?: string;
-  /** What cannot be stored or done with it. */
+  /** Limits on the data or operations that the protocol supports. */
   readonly restriction?: string;
-  /** Why it is right, in a few sentences; absent: as its card has it. */
+  /** A short correctness argument. Defaults to the argument on the protocol's card. */
   readonly argument?: string;
-  /** How clients see it, for the judgement of what they may observe. */
+  /** The replication model used to analyze which anomalies clients can observe. */
   readonly replication?: 'consensus' | 'leaderless';
-  /** The group in the simulator; undefined where there is none of this size, or it would take too long. */
-  bed?(group: GroupShape): GroupBed | undefined;
-  /** Settings under which so many nodes lie. */
+  /** The simulator config for the group. Undefined if this size is unsupported or too slow to simulate. */
+  bed?(group: GroupShape): GroupClusterConfig | undefined;
+  /** Settings that make `count` nodes Byzantine. */
   lying?(count: number): Texts;
-  /** One write; absent: `LOGGED_WRITE`. */
+  /** The sequence diagram of one write. Defaults to `LOGGED_WRITE`. */
   readonly write?: WriteSteps;
 }
 
-/** Any log that a leader copies to a majority. */
+/** Shared by all protocols in which a leader replicates a log to a majority. */
 export const LEADER_LOG = {
   gives: 'linearizable',
   faultModel: 'crash',
@@ -48,16 +48,16 @@ export const LOGGED_WRITE = acknowledgedWrite(
   (quorum) => `committed: ${quorum} nodes store it`,
 );
 
-/** Of protocols that leave it to somebody else who leads. */
+/** Required by protocols that do not elect their own leader. */
 export const AUTHORITY = 'an external authority that appoints the primary and fences the old one';
 
-/** Replicas of one piece of data, on some of the nodes. */
+/** A replica group: the replicas of one data item, placed on a subset of the nodes. */
 export interface GroupShape {
   readonly nodes: number;
   readonly replicas: number;
   readonly readQuorum: number;
   readonly writeQuorum: number;
-  /** Absent where nobody is elected. */
+  /** Undefined if the protocol has no elections. */
   readonly timeouts:
     | {
         readonly election_timeout_min_ms: number;
@@ -65,14 +65,14 @@ export interface GroupShape {
         readonly heartbeat_interval_ms?: number;
       }
     | undefined;
-  /** The longest time until a failure is noticed. */
+  /** Maximum time to detect a failure. */
   readonly noticeMs: Milliseconds;
   readonly gossipMs: Milliseconds;
 }
 
-export interface GroupBed {
+export interface GroupClusterConfig {
   readonly nodes: number;
   readonly settings: Readonly<Record<string, number>>;
-  /** Enough for every side of a partition, in case clients stay with one node. */
+  /** Enough clients to cover every side of a partition, for protocols that pin each client to one node. */
   readonly clients?: number;
 }

@@ -1,10 +1,8 @@
-/**
- * Steps and outputs in a word each, as every protocol makes them.
- */
+/** Constructors for the steps and outputs that all protocols use. */
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
 import { type Input, NO_OUTPUTS, type Output, type Request, type Response } from '../protocol.ts';
 
-/** Nothing is said; where the state is the same object too, nothing happened. */
+/** A step without outputs. If `state` is also the same object as before, the step is a no-op. */
 export function unchanged<State>(state: State): { readonly state: State; readonly outputs: readonly never[] } {
   return { state, outputs: NO_OUTPUTS };
 }
@@ -13,14 +11,14 @@ export function send<Message>(to: NodeIndex, message: Message): Output<Message, 
   return { kind: 'send', to, message };
 }
 
-interface Member {
+interface ClusterNode {
   readonly config: { readonly nodes: number };
   readonly self: NodeIndex;
 }
 
-/** Adds the message to every other node. */
+/** Appends a send to every other node to `outputs`. */
 export function sendToOthers<Message, Durable>(
-  { config, self }: Member,
+  { config, self }: ClusterNode,
   message: Message,
   outputs: Output<Message, Durable>[],
 ): void {
@@ -42,12 +40,12 @@ export function respond(
   return { kind: 'respond', client, number, response };
 }
 
-interface Named {
+interface Tagged {
   readonly kind: string;
 }
 
-/** By the kind of message, or one for all. */
-type MessageHandlers<State, Message extends Named, Next> =
+/** One handler per message kind, or a single handler for all messages. */
+type MessageHandlers<State, Message extends Tagged, Next> =
   | ((state: State, from: NodeIndex, message: Message) => Next)
   | {
       readonly [Kind in Message['kind']]?: (
@@ -57,15 +55,15 @@ type MessageHandlers<State, Message extends Named, Next> =
       ) => Next;
     };
 
-/** What a node does with each kind of input; where nothing is said, nothing happens. */
-export interface Handlers<State, Message extends Named, Next> {
+/** A node's handlers for each kind of input. Inputs without a handler are ignored. */
+export interface Handlers<State, Message extends Tagged, Next> {
   readonly messages: MessageHandlers<State, Message, Next>;
   readonly timers?: Readonly<Record<string, (state: State) => Next>> | ((state: State, timer: string) => Next);
   readonly request?: (state: State, request: Request, clockMs: Milliseconds) => Next;
   readonly choice?: (state: State, name: string, chosen: number) => Next;
 }
 
-export function stepBy<State extends object, Message extends Named, Next>({
+export function createStep<State extends object, Message extends Tagged, Next>({
   messages,
   timers = {},
   request,
@@ -76,10 +74,10 @@ export function stepBy<State extends object, Message extends Named, Next>({
   const onMessage: OnMessage =
     typeof messages === 'function'
       ? messages
-      : (state, from, message) => byKind[message.kind]?.(state, from, message) ?? same(state);
+      : (state, from, message) => byKind[message.kind]?.(state, from, message) ?? ignore(state);
   const onTimer =
-    typeof timers === 'function' ? timers : (state: State, timer: string) => timers[timer]?.(state) ?? same(state);
-  const same = (state: State): Next => unchanged(state) as Next;
+    typeof timers === 'function' ? timers : (state: State, timer: string) => timers[timer]?.(state) ?? ignore(state);
+  const ignore = (state: State): Next => unchanged(state) as Next;
   return (state, input) => {
     switch (input.kind) {
       case 'message':
@@ -87,9 +85,9 @@ export function stepBy<State extends object, Message extends Named, Next>({
       case 'timer':
         return onTimer(state, input.timer);
       case 'request':
-        return request?.(state, input.request, input.clockMs) ?? same(state);
+        return request?.(state, input.request, input.clockMs) ?? ignore(state);
       case 'choice':
-        return choice?.(state, input.name, input.chosen) ?? same(state);
+        return choice?.(state, input.name, input.chosen) ?? ignore(state);
     }
   };
 }

@@ -1,14 +1,14 @@
 /**
- * What a lock is for, judged where it counts: at the resource.
+ * Properties of a lock, checked at the resource that it protects.
  *
- * Which of two holders is the older one is decided by their tokens where the resource looks at these, else by who got
- * the lock first. That at most one worker believes to hold the lock is claimed only without fencing, where everything
- * rests on it; it assumes that clocks do not jump, that nobody is paused, and that messages are fast.
+ * Lock holders are ordered by their tokens if fencing is on, and otherwise by acquisition order. `at most one holder`
+ * is claimed only without fencing, where safety depends on it. It assumes no clock jumps, no process pauses and fast
+ * messages.
  */
-import type { AlwaysProperty, Answered, ClusterView, Complaint, Monitor, Property } from '../property.ts';
-import { judgedOnAnswers } from '../property.ts';
+import type { AlwaysProperty, Answered, ClusterView, Monitor, Property, ViolationMessage } from '../property.ts';
+import { checkedOnResponses } from '../property.ts';
 import type { Lease, LeaseLockConfig, LeaseLockState, Resource, Worker } from './lease-lock-state.ts';
-import { believes, describeLease, isSameLease, tokenOf } from './lease-lock-state.ts';
+import { assumesLockHeld, describeLease, isSameLease, tokenOf } from './lease-lock-state.ts';
 
 const SOURCE = 'kleppmann2016';
 
@@ -20,7 +20,7 @@ export function leaseLockProperties(config: LeaseLockConfig): readonly Property<
       kind: 'always',
       name: 'acknowledged writes took effect',
       statement: 'Every acknowledged write was accepted by the resource.',
-      ...judgedOnAnswers(() => (answer, view) => notDone(answer, resourceOf(view, config))),
+      ...checkedOnResponses(() => (completed, view) => checkAccepted(completed, resourceOf(view, config))),
     },
     {
       kind: 'sometimes',
@@ -31,72 +31,75 @@ export function leaseLockProperties(config: LeaseLockConfig): readonly Property<
     {
       kind: 'eventually',
       name: 'jobs end',
-      statement: 'No worker has anything left to do.',
+      statement: 'No worker has pending jobs.',
       holds: ({ states, up }) => {
         const busy = states.find(
           (state) => state.role === 'worker' && state.jobs.length > 0 && up[state.self] === true,
         );
         return busy?.role === 'worker'
-          ? `w${busy.self - config.lockNodes} still has ${busy.jobs.length} to do`
+          ? `w${busy.self - config.lockNodes} still has pending jobs (${busy.jobs.length})`
           : undefined;
       },
     },
   ];
 }
 
-/** The resource never forgets what was done. */
-function notDone({ request: { client, number }, response }: Answered, resource: Resource | undefined): Complaint {
+/** Relies on the resource keeping each client's latest request forever. */
+function checkAccepted(
+  { request: { client, number }, response }: Answered,
+  resource: Resource | undefined,
+): ViolationMessage {
   const isDone = resource?.done.some((each) => each.client === client && each.number >= number) === true;
   return isDone || response.status !== 'ok'
     ? undefined
-    : `client ${client} was told that request ${number} is done, which the resource has not accepted`;
+    : `request ${number} of client ${client} was acknowledged, but the resource has not accepted it`;
 }
 
 function mutualExclusion(config: LeaseLockConfig): AlwaysProperty<LeaseLockState> {
   return {
     kind: 'always',
     name: 'mutual exclusion at the resource',
-    statement: 'No write of an older holder of the lock is accepted after one of a newer holder.',
+    statement: 'The resource never accepts a write from an older lock holder after a write from a newer one.',
     source: SOURCE,
-    step: (_, before, after) => acceptedOlder(config, before, after),
+    step: (_, before, after) => checkWriteOrder(config, before, after),
     monitor: () => exclusionMonitor(config),
   };
 }
 
 /**
- * Without tokens two states do not tell which of two workers got the lock first, so only the leases of one worker are
- * compared: what needs more is left to the monitor.
+ * Without tokens, two states do not show which worker acquired the lock first, so this check compares only leases of
+ * the same worker. The monitor covers the rest.
  */
-function acceptedOlder(config: LeaseLockConfig, before: LeaseLockState, after: LeaseLockState): Complaint {
+function checkWriteOrder(config: LeaseLockConfig, before: LeaseLockState, after: LeaseLockState): ViolationMessage {
   if (before.role !== 'resource' || after.role !== 'resource') return undefined;
-  const was = before.last;
-  const is = after.last;
-  if (was === null || is === null || was === is) return undefined;
-  const isOlder = config.isFenced ? is.token < was.token : isOlderAttempt(is.lease, was.lease);
+  const previous = before.last;
+  const current = after.last;
+  if (previous === null || current === null || previous === current) return undefined;
+  const isOlder = config.isFenced ? current.token < previous.token : isOlderAttempt(current.lease, previous.lease);
   return isOlder
-    ? `the resource accepts ${is.value} of ${describeLease(is.lease, config)} after a write of ${describeLease(was.lease, config)}, who got the lock later`
+    ? `the resource accepts ${current.value} from ${describeLease(current.lease, config)} after a write from ${describeLease(previous.lease, config)}, which acquired the lock later`
     : undefined;
 }
 
-function isOlderAttempt(one: Lease, other: Lease): boolean {
-  if (one.worker !== other.worker) return false;
-  return one.incarnation < other.incarnation || (one.incarnation === other.incarnation && one.attempt < other.attempt);
+function isOlderAttempt(a: Lease, b: Lease): boolean {
+  if (a.worker !== b.worker) return false;
+  return a.incarnation < b.incarnation || (a.incarnation === b.incarnation && a.attempt < b.attempt);
 }
 
-interface Ranked {
+interface RankedLease {
   readonly lease: Lease;
   readonly rank: number;
 }
 
-/** Ranks leases as they become holders, and looks at what the resource accepts. */
+/** Ranks leases as they are acquired, and checks the order of the writes that the resource accepts. */
 function exclusionMonitor(config: LeaseLockConfig): Monitor<LeaseLockState> {
-  const holders: Ranked[] = [];
-  let newest: Ranked | undefined;
+  const holders: RankedLease[] = [];
+  let newest: RankedLease | undefined;
   return {
     changed: (_, before, after) => {
       if (after.role === 'worker') {
-        const begins = believes(after) && (before?.role !== 'worker' || !believes(before));
-        if (begins && after.lease !== null)
+        const hasAcquired = assumesLockHeld(after) && (before?.role !== 'worker' || !assumesLockHeld(before));
+        if (hasAcquired && after.lease !== null)
           holders.push({ lease: after.lease, rank: config.isFenced ? tokenOf(after) : holders.length });
         return undefined;
       }
@@ -105,7 +108,7 @@ function exclusionMonitor(config: LeaseLockConfig): Monitor<LeaseLockState> {
       const holder = last === null ? undefined : holders.findLast(({ lease }) => isSameLease(lease, last.lease));
       if (last === null || holder === undefined) return undefined;
       if (newest !== undefined && holder.rank < newest.rank)
-        return `the resource accepts ${last.value} of ${describeLease(last.lease, config)} after a write of ${describeLease(newest.lease, config)}, who got the lock later`;
+        return `the resource accepts ${last.value} from ${describeLease(last.lease, config)} after a write from ${describeLease(newest.lease, config)}, which acquired the lock later`;
       newest = holder;
       return undefined;
     },
@@ -116,7 +119,7 @@ function tokensGrow(config: LeaseLockConfig): AlwaysProperty<LeaseLockState> {
   return {
     kind: 'always',
     name: 'tokens grow',
-    statement: 'A lease that is asked for after a write was accepted has a larger token than that write.',
+    statement: 'A lease requested after a write was accepted has a larger token than that write.',
     source: SOURCE,
     monitor: () => {
       const floors: number[] = [];
@@ -126,16 +129,16 @@ function tokensGrow(config: LeaseLockConfig): AlwaysProperty<LeaseLockState> {
           const isNew =
             after.lease !== null && !isSameLease(after.lease, before?.role === 'worker' ? before.lease : null);
           if (isNew) floors[node] = resourceOf(view, config)?.token ?? 0;
-          return believes(after) ? notAbove(after, floors[node] ?? 0) : undefined;
+          return assumesLockHeld(after) ? checkTokenAbove(after, floors[node] ?? 0) : undefined;
         },
       };
     },
   };
 }
 
-function notAbove(worker: Worker, floor: number): Complaint {
+function checkTokenAbove(worker: Worker, floor: number): ViolationMessage {
   if (floor === 0 || tokenOf(worker) > floor || worker.lease === null) return undefined;
-  return `${describeLease(worker.lease, worker.config)} has token ${tokenOf(worker)}, when ${floor} had been accepted before it asked`;
+  return `${describeLease(worker.lease, worker.config)} has token ${tokenOf(worker)}, but token ${floor} was accepted before the lease was requested`;
 }
 
 const atMostOneHolder: AlwaysProperty<LeaseLockState> = {
@@ -145,10 +148,10 @@ const atMostOneHolder: AlwaysProperty<LeaseLockState> = {
   source: SOURCE,
   holds: ({ states, up }) => {
     const holders = states.filter(
-      (state): state is Worker => state.role === 'worker' && believes(state) && up[state.self] === true,
+      (state): state is Worker => state.role === 'worker' && assumesLockHeld(state) && up[state.self] === true,
     );
     const [first, second] = holders.map(({ lease, config }) =>
-      lease === null ? 'nobody' : describeLease(lease, config),
+      lease === null ? 'no worker' : describeLease(lease, config),
     );
     return second === undefined ? undefined : `${first} and ${second} both believe that they hold the lock`;
   },

@@ -1,22 +1,20 @@
-/**
- * What lock nodes, the resource and the workers know and tell each other.
- */
+/** Lease lock: settings, messages, and the state of the lock nodes, the resource and the workers. */
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
 import { choice, type DeclaredValues, decimal, flag, HOUR_MS, integer, TEN_MINUTES_MS } from '../settings.ts';
 
 export const SETTINGS = {
-  service: choice('service', ['redlock', 'single'])('keeps the lock at a majority of the nodes, or at a single node'),
+  service: choice('service', ['redlock', 'single'])('stores the lock on a majority of the nodes or on a single node'),
   isFenced: flag(
     'fencing',
     true,
-  )('gives every lease a token, and has the resource refuse writes with a smaller one than it has seen'),
+  )('gives every lease a fencing token and makes the resource reject writes with a stale token'),
   workers: integer(
     'workers',
     2,
     [1, 8],
-  )('is the number of workers that want the lock; a client always asks the same one'),
+  )('is the number of workers that compete for the lock; each client always uses the same one'),
   ttlMs: integer('lease_ttl_ms', 1000, [1, HOUR_MS])(
     'is how long a lock node keeps the lock for a worker, by its wall clock',
   ),
@@ -26,29 +24,27 @@ export const SETTINGS = {
     [0, 0.9],
   )('is the fraction of lease_ttl_ms by which a worker stops relying on its lease before the lock nodes free it'),
   acquireTimeoutMs: integer('acquire_timeout_ms', 500, [1, TEN_MINUTES_MS])(
-    'is how long a worker waits for a majority before it lets go and tries again',
+    'is how long a worker waits for a majority before it releases the lock and retries',
   ),
   backoffMs: integer('backoff_ms', 50, [2, TEN_MINUTES_MS])(
-    'is the mean time between two attempts of a worker, from half to one and a half of it',
+    "is the mean delay between a worker's attempts; the actual delay is 0.5 to 1.5 times this",
   ),
-  workMs: integer('work_ms', 20, [2, TEN_MINUTES_MS])(
-    'is the mean time that a worker works under the lock before it writes',
-  ),
+  workMs: integer('work_ms', 20, [2, TEN_MINUTES_MS])('is the mean time that a worker holds the lock before it writes'),
   retryMs: integer('retry_ms', 200, [1, TEN_MINUTES_MS])(
-    'is how long a worker waits for the resource before it sends its write again',
+    'is how long a worker waits for the resource before it resends its write',
   ),
 };
 
 export interface LeaseLockConfig extends DeclaredValues<typeof SETTINGS> {
-  /** Lock nodes are the nodes below this, then comes the resource, then the workers. */
+  /** Lock nodes have indices below this count. The resource comes next, then the workers. */
   readonly lockNodes: number;
-  /** Whether a release names the lease it releases; a variant frees whatever lock there is. */
+  /** Whether a release applies only to the matching lease. A seeded bug releases any lease. */
   readonly comparesOnRelease: boolean;
-  /** How long a worker relies on its lease, from before it asked. */
+  /** The time for which a worker relies on its lease, measured from before the lock request. */
   readonly validityMs: Milliseconds;
 }
 
-/** One attempt of a worker to get the lock: unique forever. */
+/** A globally unique ID for one attempt of a worker to acquire the lock. */
 export interface Lease {
   readonly worker: NodeIndex;
   readonly incarnation: number;
@@ -58,7 +54,7 @@ export interface Lease {
 export type LeaseLockMessage = MessagesOf<{
   lock: { lease: Lease };
   unlock: { lease: Lease };
-  /** `counter` is the largest fencing counter that the node was told. */
+  /** `counter` is the largest fencing counter that the node has seen. */
   granted: { lease: Lease; counter: number };
   refused: { lease: Lease };
   fence: { lease: Lease; counter: number };
@@ -68,7 +64,7 @@ export type LeaseLockMessage = MessagesOf<{
   rejected: { lease: Lease };
 }>;
 
-/** What a client wants done under the lock. */
+/** A client's write, to be performed under the lock. */
 export interface Job {
   readonly client: number;
   readonly number: number;
@@ -76,7 +72,7 @@ export interface Job {
 }
 
 /** The last request of a client that took effect. */
-interface Done {
+interface AppliedRequest {
   readonly client: number;
   readonly number: number;
 }
@@ -89,11 +85,11 @@ export interface LockNode extends NodeState<LeaseLockConfig> {
 
 export interface Resource extends NodeState<LeaseLockConfig> {
   readonly role: 'resource';
-  /** The write that was accepted last. */
+  /** The most recently accepted write. */
   readonly last: { readonly lease: Lease; readonly token: number; readonly value: number } | null;
   /** The largest token of a write that was accepted. */
   readonly token: number;
-  readonly done: readonly Done[];
+  readonly done: readonly AppliedRequest[];
 }
 
 export interface Worker extends NodeState<LeaseLockConfig> {
@@ -101,16 +97,16 @@ export interface Worker extends NodeState<LeaseLockConfig> {
   readonly incarnation: number;
   readonly attempts: number;
   readonly phase: 'idle' | 'acquire' | 'fence' | 'hold' | 'write' | 'backoff';
-  /** The attempt under way; null when idle and between two attempts. */
+  /** The current attempt; null when idle or backing off. */
   readonly lease: Lease | null;
-  /** Lock nodes that agreed in this phase, and those that refused. */
+  /** Lock nodes that agreed in this phase. `refused` lists the nodes that denied the request. */
   readonly agreed: readonly NodeIndex[];
   readonly refused: readonly NodeIndex[];
-  /** The largest counter heard of, then the one that is to be installed. */
+  /** The largest counter seen while acquiring, then the counter to install. */
   readonly counter: number;
-  /** What is to be done, in order; the first is under way. */
+  /** The job queue. The first job is in progress. */
   readonly jobs: readonly Job[];
-  readonly done: readonly Done[];
+  readonly done: readonly AppliedRequest[];
 }
 
 export type LeaseLockState = LockNode | Resource | Worker;
@@ -131,22 +127,22 @@ export const TIMERS = {
   retry: 'retry',
 } as const;
 
-export function isSameLease(one: Lease | null, other: Lease | null): boolean {
-  if (one === null || other === null) return one === other;
-  return one.worker === other.worker && one.incarnation === other.incarnation && one.attempt === other.attempt;
+export function isSameLease(a: Lease | null, b: Lease | null): boolean {
+  if (a === null || b === null) return a === b;
+  return a.worker === b.worker && a.incarnation === b.incarnation && a.attempt === b.attempt;
 }
 
-/** Whether the worker believes that the lock is its own. */
-export function believes({ phase }: Worker): boolean {
+/** Whether the worker considers itself the lock holder. Its lease may already have expired. */
+export function assumesLockHeld({ phase }: Worker): boolean {
   return phase === 'hold' || phase === 'write';
 }
 
-/** Orders by counter, then by worker, so that no two workers have the same. 0 where tokens are not used. */
+/** The fencing token, ordered by counter and then by worker so that it is unique. 0 if fencing is off. */
 export function tokenOf({ config, self, counter }: Worker): number {
   return config.isFenced ? counter * config.workers + (self - config.lockNodes - 1) : 0;
 }
 
-export function withDone(done: readonly Done[], client: number, number: number): readonly Done[] {
+export function withDone(done: readonly AppliedRequest[], client: number, number: number): readonly AppliedRequest[] {
   return [...done.filter((each) => each.client !== client), { client, number }];
 }
 

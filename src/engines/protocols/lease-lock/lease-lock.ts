@@ -1,23 +1,22 @@
 /**
- * A lock as a lease, with and without fencing tokens (Gray and Cheriton, SOSP 1989; Sanfilippo, Redlock, 2014;
+ * A lease-based lock, with and without fencing tokens (Gray and Cheriton, SOSP 1989; Sanfilippo, Redlock, 2014;
  * Kleppmann, How to do distributed locking, 2016).
  *
- * Workers hold the lock for a time to live at one lock node or at a majority of several (Redlock), and meanwhile write
- * to a resource. A lock node frees the lock by its own wall clock, as Redis does, so that a jump of the clock frees it
- * early. A worker that is paused beyond its lease, a message that takes too long, a clock that jumps: each leaves two
- * workers that believe to hold the lock.
- * - Without fencing the resource takes all writes, and the lock is only as good as the clocks.
- * - With fencing every lease has a token, larger than those before, and the resource refuses what is smaller than it
- *   has seen. Then no assumption about time is left in the safety of the resource; the lock saves work.
+ * A worker acquires the lock for a TTL, on a single lock node or on a majority (Redlock), and writes to a resource
+ * while holding it. As in Redis, a lock node expires the lock by its wall clock, so a clock jump can free it early. A
+ * process pause, a delayed message or a clock jump can each leave two workers assuming that they hold the lock.
+ * - Without fencing, the resource accepts every write, so safety depends on timing.
+ * - With fencing, each lease has a larger token than its predecessors, and the resource rejects stale tokens. Safety
+ * then needs no timing assumption, and the lock only avoids wasted work.
  *
- * An operation without contention takes 3n messages for lock and release, 2n for the token, and 2 for the write. Lock
- * nodes have their state on disk, and after a restart the full time to live runs again. One lock, one resource; no
- * queue: who does not get the lock tries again after a random time.
+ * An uncontended operation takes 3n messages to lock and release, 2n for the token and 2 for the write. Lock nodes
+ * persist their state, and the full TTL starts over after a restart. There is one lock, one resource and no wait queue:
+ * a worker that fails to acquire the lock retries after a random delay.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { refuse } from '../kit/answers.ts';
 import { byKind } from '../kit/messages.ts';
-import { cancelTimer, respond, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { rejectRequest } from '../kit/responses.ts';
+import { cancelTimer, createStep, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { type Input, NO_OUTPUTS, type Protocol, type Request } from '../protocol.ts';
 import { leaseLockProperties } from './lease-lock-properties.ts';
 import type {
@@ -33,7 +32,7 @@ import type {
   Resource,
   Worker,
 } from './lease-lock-state.ts';
-import { believes, describeLease, isSameLease, TIMERS, tokenOf, withDone } from './lease-lock-state.ts';
+import { assumesLockHeld, describeLease, isSameLease, TIMERS, tokenOf, withDone } from './lease-lock-state.ts';
 
 export const leaseLock: Protocol<LeaseLockConfig, LeaseLockState, LeaseLockMessage, LeaseLockDurable> = {
   timers: Object.values(TIMERS),
@@ -50,8 +49,8 @@ export const leaseLock: Protocol<LeaseLockConfig, LeaseLockState, LeaseLockMessa
   },
   properties: leaseLockProperties,
   describe: {
-    role: (state) => (state.role === 'worker' && believes(state) ? 'holder' : state.role),
-    leads: (state) => state.role === 'worker' && believes(state),
+    role: (state) => (state.role === 'worker' && assumesLockHeld(state) ? 'holder' : state.role),
+    leads: (state) => state.role === 'worker' && assumesLockHeld(state),
     state: describeState,
     message: byKind({
       lock: ({ lease }) => `Lock #${lease.attempt}`,
@@ -103,42 +102,46 @@ function initial(
 
 // Lock nodes
 
-type Leased = Pick<LeaseLockMessage, 'lease'>;
+type LeaseMessage = Pick<LeaseLockMessage, 'lease'>;
 
-const stepLockNode = stepBy<LockNode, LeaseLockMessage, LeaseLockStep>({
+const stepLockNode = createStep<LockNode, LeaseLockMessage, LeaseLockStep>({
   messages: { lock: onLock, unlock: onUnlock, fence: onFence },
-  timers: (state) => (state.lease === null ? unchanged(state) : freed(state)),
+  timers: (state) => (state.lease === null ? unchanged(state) : freeLock(state)),
 });
 
-/** The time to live runs from the first grant: a repeated request does not prolong it. */
-function onLock(state: LockNode, from: NodeIndex, { lease }: Leased): LeaseLockStep {
+/** The TTL starts at the first grant. A duplicate request does not extend it. */
+function onLock(state: LockNode, from: NodeIndex, { lease }: LeaseMessage): LeaseLockStep {
   const { config, counter } = state;
   const granted: LeaseLockOutput = send(from, { kind: 'granted', lease, counter });
   if (isSameLease(state.lease, lease)) return { state, outputs: [granted] };
   if (state.lease !== null) return { state, outputs: [send(from, { kind: 'refused', lease })] };
   const next: LockNode = { ...state, lease };
-  return { state: next, outputs: [expiryTimer(config), persisted(next), granted] };
+  return { state: next, outputs: [expiryTimer(config), persist(next), granted] };
 }
 
-function onUnlock(state: LockNode, _from: NodeIndex, { lease }: Leased): LeaseLockStep {
+function onUnlock(state: LockNode, _from: NodeIndex, { lease }: LeaseMessage): LeaseLockStep {
   if (state.lease === null) return unchanged(state);
-  return isSameLease(state.lease, lease) || !state.config.comparesOnRelease ? freed(state) : unchanged(state);
+  return isSameLease(state.lease, lease) || !state.config.comparesOnRelease ? freeLock(state) : unchanged(state);
 }
 
-function freed(state: LockNode): LeaseLockStep {
+function freeLock(state: LockNode): LeaseLockStep {
   const next: LockNode = { ...state, lease: null };
-  return { state: next, outputs: [cancelTimer(TIMERS.expiry), persisted(next)] };
+  return { state: next, outputs: [cancelTimer(TIMERS.expiry), persist(next)] };
 }
 
-/** Counters are installed for whoever asks: they say nothing of who holds the lock. */
-function onFence(state: LockNode, from: NodeIndex, { lease, counter }: Leased & { counter: number }): LeaseLockStep {
+/** Any worker may raise the counter, because the counter is independent of who holds the lock. */
+function onFence(
+  state: LockNode,
+  from: NodeIndex,
+  { lease, counter }: LeaseMessage & { counter: number },
+): LeaseLockStep {
   const fenced: LeaseLockOutput = send(from, { kind: 'fenced', lease, counter });
   if (state.counter >= counter) return { state, outputs: [fenced] };
   const next: LockNode = { ...state, counter };
-  return { state: next, outputs: [persisted(next), fenced] };
+  return { state: next, outputs: [persist(next), fenced] };
 }
 
-function persisted({ role, lease, counter }: LockNode): LeaseLockOutput {
+function persist({ role, lease, counter }: LockNode): LeaseLockOutput {
   return { kind: 'persist', durable: { role, lease, counter } };
 }
 
@@ -148,14 +151,14 @@ function expiryTimer({ ttlMs }: LeaseLockConfig): LeaseLockOutput {
 
 // The resource
 
-/** A repeated write has no second effect. With fencing, a write with a smaller token than one before it is refused. */
+/** Ignores duplicate writes. With fencing, rejects a write whose token is smaller than the largest one accepted. */
 function stepResource(state: Resource, input: Input<LeaseLockMessage>): LeaseLockStep {
   if (input.kind !== 'message' || input.message.kind !== 'write') return unchanged(state);
   const { lease, token, client, number, value } = input.message;
-  const tell = (kind: 'written' | 'rejected'): LeaseLockOutput => send(input.from, { kind, lease });
+  const reply = (kind: 'written' | 'rejected'): LeaseLockOutput => send(input.from, { kind, lease });
   const isRepeated = state.done.some((each) => each.client === client && each.number >= number);
-  if (isRepeated) return { state, outputs: [tell('written')] };
-  if (state.config.isFenced && token < state.token) return { state, outputs: [tell('rejected')] };
+  if (isRepeated) return { state, outputs: [reply('written')] };
+  if (state.config.isFenced && token < state.token) return { state, outputs: [reply('rejected')] };
   const next: Resource = {
     ...state,
     last: { lease, token, value },
@@ -165,58 +168,61 @@ function stepResource(state: Resource, input: Input<LeaseLockMessage>): LeaseLoc
   const { role, last, done } = next;
   return {
     state: next,
-    outputs: [{ kind: 'persist', durable: { role, last, token: next.token, done } }, tell('written')],
+    outputs: [{ kind: 'persist', durable: { role, last, token: next.token, done } }, reply('written')],
   };
 }
 
-// A worker: gets the lock from a majority of the lock nodes, works for a while, writes to the resource, and gives the
-// lock back.
+// A worker acquires the lock from a majority of the lock nodes, works for a while, writes to the resource and releases
+// the lock.
 //
-// It relies on its lease for less than the time to live, counted from before it asked; when that ends it lets go and
-// tries again. But between looking at its clock and the arrival of what it sends anything may happen: a pause, a delay.
-// Nothing that the worker does can prevent that; only the resource can.
+// The worker relies on its lease for less than the TTL, measured from before its request, and then releases the lock
+// and retries. A pause or a delay can still occur between the lease check and the arrival of the write. Only the
+// resource can guard against that.
 //
-// With fencing it learns, once it has the lock, the largest counter of a majority, and installs a larger one at a
-// majority before it uses it. So whoever gets the lock after a token was used gets a larger one.
+// With fencing, the worker reads the largest counter from a majority while acquiring the lock, and installs a larger
+// one on a majority before using it. Any worker that acquires the lock after a token was used therefore gets a larger
+// token.
 
 const COMMAND = 'lock_and_write';
 
-/** Requests wait for one another; a repeated one is answered again when it is done. */
+/** Queues the request. A retry of a completed request is acknowledged again. */
 function onRequest(state: Worker, request: Request): LeaseLockStep {
   const { client, number, command } = request;
-  if (command.kind !== COMMAND) return refuse(state, request, `a worker takes ${COMMAND}, not ${command.kind}`);
+  if (command.kind !== COMMAND)
+    return rejectRequest(state, request, `a worker supports ${COMMAND}, not ${command.kind}`);
   const last = state.done.find((each) => each.client === client)?.number ?? 0;
-  if (last >= number) return { state, outputs: last === number ? [answer({ client, number, value: 0 })] : NO_OUTPUTS };
+  if (last >= number)
+    return { state, outputs: last === number ? [responseOf({ client, number, value: 0 })] : NO_OUTPUTS };
   if (state.jobs.some((job) => job.client === client && job.number >= number)) return unchanged(state);
   const jobs = [...state.jobs, { client, number, value: command.value ?? 0 }];
   return state.phase === 'idle' ? acquire({ ...state, jobs }, []) : unchanged({ ...state, jobs });
 }
 
-/** What is about another lease than its own comes too late. */
+/** Ignores messages about any lease other than the current one. */
 function stepWorker(state: Worker, input: Input<LeaseLockMessage>): LeaseLockStep {
   const isLate = input.kind === 'message' && !isSameLease(input.message.lease, state.lease);
   return isLate ? unchanged(state) : stepPhase(state, input);
 }
 
 const during =
-  <More extends readonly unknown[]>(phase: Worker['phase'], handle: (state: Worker, ...more: More) => LeaseLockStep) =>
-  (state: Worker, ...more: More): LeaseLockStep =>
-    state.phase === phase ? handle(state, ...more) : unchanged(state);
+  <Args extends readonly unknown[]>(phase: Worker['phase'], handle: (state: Worker, ...args: Args) => LeaseLockStep) =>
+  (state: Worker, ...args: Args): LeaseLockStep =>
+    state.phase === phase ? handle(state, ...args) : unchanged(state);
 
-const stepPhase = stepBy<Worker, LeaseLockMessage, LeaseLockStep>({
+const stepPhase = createStep<Worker, LeaseLockMessage, LeaseLockStep>({
   messages: {
     granted: during('acquire', (state, from, { counter }) => onGranted(state, from, counter)),
-    refused: during('acquire', onRefused),
+    refused: during('acquire', onDenied),
     fenced: during('fence', (state, from, { counter }) =>
       counter === state.counter ? onFenced(state, from) : unchanged(state),
     ),
     written: during('write', onWritten),
-    rejected: during('write', letGo),
+    rejected: during('write', abortAttempt),
   },
   timers: {
     [TIMERS.acquire]: (state) =>
-      state.phase === 'acquire' || state.phase === 'fence' ? letGo(state) : unchanged(state),
-    [TIMERS.validity]: (state) => (state.lease === null ? unchanged(state) : letGo(state)),
+      state.phase === 'acquire' || state.phase === 'fence' ? abortAttempt(state) : unchanged(state),
+    [TIMERS.validity]: (state) => (state.lease === null ? unchanged(state) : abortAttempt(state)),
     [TIMERS.backoff]: during('backoff', (state) => acquire(state, [])),
     [TIMERS.work]: during('hold', (state) => write({ ...state, phase: 'write' })),
     [TIMERS.retry]: during('write', write),
@@ -224,14 +230,14 @@ const stepPhase = stepBy<Worker, LeaseLockMessage, LeaseLockStep>({
   request: onRequest,
 });
 
-/** The lease begins, for the worker, before anybody is asked for it. */
-function acquire(state: Worker, before: readonly LeaseLockOutput[]): LeaseLockStep {
+/** Starts the validity timer before sending any lock request. */
+function acquire(state: Worker, priorOutputs: readonly LeaseLockOutput[]): LeaseLockStep {
   const { config, self, incarnation } = state;
   const attempts = state.attempts + 1;
   const lease: Lease = { worker: self, incarnation, attempt: attempts };
   const next: Worker = { ...state, attempts, phase: 'acquire', lease, agreed: [], refused: [], counter: 0 };
   const outputs = [
-    ...before,
+    ...priorOutputs,
     setTimer(TIMERS.validity, config.validityMs),
     setTimer(TIMERS.acquire, config.acquireTimeoutMs),
     ...toLockNodes(config, { kind: 'lock', lease }),
@@ -247,12 +253,12 @@ function onGranted(state: Worker, from: NodeIndex, counter: number): LeaseLockSt
   return state.config.isFenced ? fence(next) : hold(next);
 }
 
-/** When too many refuse for a majority, waiting is of no use. */
-function onRefused(state: Worker, from: NodeIndex): LeaseLockStep {
+/** Aborts the attempt once too many nodes have denied it for a majority to be possible. */
+function onDenied(state: Worker, from: NodeIndex): LeaseLockStep {
   if (state.refused.includes(from)) return unchanged(state);
   const next: Worker = { ...state, refused: [...state.refused, from] };
-  const isHopeless = next.refused.length > state.config.lockNodes - majorityOf(state.config);
-  return isHopeless ? letGo(next) : unchanged(next);
+  const isMajorityImpossible = next.refused.length > state.config.lockNodes - majorityOf(state.config);
+  return isMajorityImpossible ? abortAttempt(next) : unchanged(next);
 }
 
 function fence(state: Worker): LeaseLockStep {
@@ -268,7 +274,7 @@ function onFenced(state: Worker, from: NodeIndex): LeaseLockStep {
   return next.agreed.length < majorityOf(state.config) ? unchanged(next) : hold(next);
 }
 
-/** The lock is there: the work begins. */
+/** Starts the work under the acquired lock. */
 function hold(state: Worker): LeaseLockStep {
   const { workMs } = state.config;
   const next: Worker = { ...state, phase: 'hold', agreed: [], refused: [] };
@@ -288,17 +294,17 @@ function onWritten(state: Worker): LeaseLockStep {
   const [job, ...jobs] = state.jobs;
   if (job === undefined) return unchanged(state);
   const done = withDone(state.done, job.client, job.number);
-  const outputs = [answer(job), ...release(state)];
+  const outputs = [responseOf(job), ...release(state)];
   const next: Worker = { ...state, phase: 'idle', lease: null, counter: 0, jobs, done };
-  return jobs.length === 0 ? { state: next, outputs } : rest(next, outputs);
+  return jobs.length === 0 ? { state: next, outputs } : backOff(next, outputs);
 }
 
-/** The lease is lost, or could not be had: the same once more, later. What was written already, the resource knows. */
-function letGo(state: Worker): LeaseLockStep {
-  return rest({ ...state, lease: null, agreed: [], refused: [], counter: 0 }, release(state));
+/** Releases a lost or unacquired lease and retries the job after a backoff. The resource deduplicates the write. */
+function abortAttempt(state: Worker): LeaseLockStep {
+  return backOff({ ...state, lease: null, agreed: [], refused: [], counter: 0 }, release(state));
 }
 
-function rest(state: Worker, outputs: readonly LeaseLockOutput[]): LeaseLockStep {
+function backOff(state: Worker, outputs: readonly LeaseLockOutput[]): LeaseLockStep {
   const { backoffMs } = state.config;
   return {
     state: { ...state, phase: 'backoff' },
@@ -320,11 +326,11 @@ function toLockNodes({ lockNodes }: LeaseLockConfig, message: LeaseLockMessage):
   return Array.from({ length: lockNodes }, (_, to) => send(to, message));
 }
 
-function answer({ client, number }: Job): LeaseLockOutput {
+function responseOf({ client, number }: Job): LeaseLockOutput {
   return respond({ client, number }, { status: 'ok' });
 }
 
-// In words
+// Descriptions
 
 function describeState(state: LeaseLockState): string {
   const { config } = state;
@@ -340,7 +346,7 @@ function describeState(state: LeaseLockState): string {
     }
     case 'worker': {
       const lease = state.lease === null ? '' : ` ${describeLease(state.lease, config)}`;
-      const token = believes(state) && config.isFenced ? `, token ${tokenOf(state)}` : '';
+      const token = assumesLockHeld(state) && config.isFenced ? `, token ${tokenOf(state)}` : '';
       return `${state.phase}${lease}${token}, ${state.jobs.length} to do`;
     }
   }

@@ -1,14 +1,11 @@
-/**
- * Multi-Paxos as others run it: sizes, settings, known mistakes.
- */
+/** The Multi-Paxos protocol definition: cluster sizes, settings and seeded bugs. */
 import { registerWorkload } from '../definition.ts';
 import { checkTimeouts } from '../kit/checks.ts';
-import { ALIKE, defineProtocol } from '../kit/define-protocol.ts';
+import { defineProtocol, PEER_NODES } from '../kit/define-protocol.ts';
 import { LEADER_LOG } from '../kit/replica-design.ts';
-import { DISJOINT_QUORUMS, RIGHT } from '../paxos/mistakes.ts';
-import { readPhaseQuorums, refuseDisjoint } from '../paxos/phase-quorums.ts';
+import { checkQuorumsIntersect, readPhaseQuorums } from '../paxos/phase-quorums.ts';
+import { DISJOINT_QUORUMS, NO_BUGS } from '../paxos/seeded-bugs.ts';
 import { valuesOf } from '../settings.ts';
-import { multiPaxosMistakes } from './mistakes.ts';
 import { multiPaxos } from './multi-paxos.ts';
 import {
   type MultiPaxosConfig,
@@ -17,6 +14,7 @@ import {
   type MultiPaxosState,
   SETTINGS,
 } from './multi-paxos-state.ts';
+import { multiPaxosBugs } from './seeded-bugs.ts';
 
 export const multiPaxosDefinition = defineProtocol<
   MultiPaxosConfig,
@@ -33,19 +31,19 @@ export const multiPaxosDefinition = defineProtocol<
   firstBounds: { timeouts: 2 },
   design: { ...LEADER_LOG, serves: ['decisions'] },
   settings: Object.values(SETTINGS),
-  variants: multiPaxosMistakes,
+  variants: multiPaxosBugs,
   protocol: multiPaxos,
   configure: ({ nodes, settings }) => ({
     nodes,
     quorums: readPhaseQuorums(nodes, settings),
     ...valuesOf(SETTINGS, settings),
-    ...RIGHT,
+    ...NO_BUGS,
   }),
   check: ({ nodes, quorums, heartbeatMs, electionMinMs, electionMaxMs }, { variant }) => {
     checkTimeouts('election_timeout', heartbeatMs, electionMinMs, electionMaxMs);
-    if (variant !== DISJOINT_QUORUMS) refuseDisjoint(nodes, quorums);
+    if (variant !== DISJOINT_QUORUMS) checkQuorumsIntersect(nodes, quorums);
   },
-  ...ALIKE,
+  ...PEER_NODES,
   workload: registerWorkload,
   history: () => 'linearizable',
   messagesPerOperation: ({ nodes }) => ({ count: 2 * (nodes - 1), formula: '2(n - 1)' }),

@@ -1,11 +1,9 @@
-/**
- * What Multi-Paxos claims. Each slot is an instance of Paxos: `votes.ts` says what it is to be chosen.
- */
-import { ballotText, NO_BALLOT } from '../paxos/ballot.ts';
+/** Properties of Multi-Paxos. Each slot is a Paxos instance; `votes.ts` defines when a value is chosen. */
+import { formatBallot, NO_BALLOT } from '../paxos/ballot.ts';
 import { isQuorum } from '../paxos/phase-quorums.ts';
 import { promisesAreKept } from '../paxos/promises-kept.ts';
-import { castVote, chosenBeside, takeBackVotes, type Vote } from '../paxos/votes.ts';
-import { type Complaint, judgedOnChanges, type Monitor, type Property } from '../property.ts';
+import { castVote, findConflictingChoice, retractVotes, type Vote } from '../paxos/votes.ts';
+import { checkedOnChanges, type Monitor, type Property, type ViolationMessage } from '../property.ts';
 import type { Entry, MultiPaxosConfig, MultiPaxosState, Slots } from './multi-paxos-state.ts';
 import { describeEntry } from './multi-paxos-state.ts';
 
@@ -17,20 +15,20 @@ export function multiPaxosProperties(config: MultiPaxosConfig): readonly Propert
     {
       kind: 'always',
       name: 'at most one value chosen per slot',
-      statement: 'No two values are accepted by phase-2 quorums for one slot, in whatever ballots.',
+      statement: 'No two values are accepted by phase-2 quorums for the same slot, in any ballots.',
       source: SOURCE,
-      holds: ({ states }) => twoChosen(config, states),
+      holds: ({ states }) => checkSingleChosen(config, states),
       monitor: () => chosenMonitor(config),
     },
     {
       kind: 'always',
       name: 'one value per ballot',
-      statement: 'No two nodes hold different values under one ballot of a slot.',
+      statement: 'No two nodes hold different values for the same slot and ballot.',
       source: SOURCE,
-      ...judgedOnChanges(
+      ...checkedOnChanges(
         () =>
           (_, before, after, { states }) =>
-            twoInOneBallot(before?.log ?? NO_SLOTS, after, states),
+            checkOneValuePerBallot(before?.log ?? NO_SLOTS, after, states),
       ),
     },
     {
@@ -38,7 +36,7 @@ export function multiPaxosProperties(config: MultiPaxosConfig): readonly Propert
       name: 'committed prefix agreement',
       statement: 'No two nodes have applied different values in one slot.',
       source: SOURCE,
-      ...judgedOnChanges(oneEntryPerSlot, ({ commit }) => commit),
+      ...checkedOnChanges(oneEntryPerSlot, ({ commit }) => commit),
     },
     promisesAreKept(SOURCE),
     {
@@ -56,8 +54,8 @@ export function multiPaxosProperties(config: MultiPaxosConfig): readonly Propert
     {
       kind: 'eventually',
       name: 'all learn',
-      statement: 'A leader leads, nothing is under way, and all nodes have applied the same slots.',
-      holds: ({ states, up }) => notLearned(states, up),
+      statement: 'There is a leader, no proposal is pending, and all nodes have applied the same slots.',
+      holds: ({ states, up }) => checkAllLearned(states, up),
     },
   ];
 }
@@ -68,28 +66,28 @@ function chosenMonitor({ quorums }: MultiPaxosConfig): Monitor<MultiPaxosState> 
     changed: (node, before, after) => {
       const bits = 1 << node;
       if (before === undefined)
-        for (const [slot, ofSlot] of votes.entries())
-          takeBackVotes(ofSlot ?? [], bits, after.log[slot]?.ballot ?? NO_BALLOT);
-      const known = before?.log ?? NO_SLOTS;
-      if (known === after.log) return undefined;
+        for (const [slot, slotVotes] of votes.entries())
+          retractVotes(slotVotes ?? [], bits, after.log[slot]?.ballot ?? NO_BALLOT);
+      const previousLog = before?.log ?? NO_SLOTS;
+      if (previousLog === after.log) return undefined;
       for (let slot = 0; slot < after.log.length; slot++) {
         const value = after.log[slot] ?? null;
-        if (value === null || value === known[slot]) continue;
-        const ofSlot = votes[slot] ?? [];
-        votes[slot] = ofSlot;
-        const vote = castVote(ofSlot, { ballot: value.ballot, value, bits }, isSameValue);
-        const other = chosenBeside(ofSlot, vote, quorums.phase2, isSameValue);
+        if (value === null || value === previousLog[slot]) continue;
+        const slotVotes = votes[slot] ?? [];
+        votes[slot] = slotVotes;
+        const vote = castVote(slotVotes, { ballot: value.ballot, value, bits }, isSameValue);
+        const other = findConflictingChoice(slotVotes, vote, quorums.phase2, isSameValue);
         if (other !== undefined)
-          return `slot ${slot}: ${describeEntry(other.value)} is chosen in ballot ${ballotText(other.ballot)} and ${describeEntry(value)} in ballot ${ballotText(vote.ballot)}`;
+          return `slot ${slot}: ${describeEntry(other.value)} is chosen in ballot ${formatBallot(other.ballot)} and ${describeEntry(value)} in ballot ${formatBallot(vote.ballot)}`;
       }
       return undefined;
     },
   };
 }
 
-/** What is applied was chosen; and what a quorum holds under one ballot is, whoever knows it. */
-function twoChosen({ quorums }: MultiPaxosConfig, states: readonly MultiPaxosState[]): Complaint {
-  const slots = states.reduce((most, { log }) => Math.max(most, log.length), 0);
+/** A value counts as chosen if a node has applied it, or if a quorum holds it in one ballot. */
+function checkSingleChosen({ quorums }: MultiPaxosConfig, states: readonly MultiPaxosState[]): ViolationMessage {
+  const slots = states.reduce((max, { log }) => Math.max(max, log.length), 0);
   for (let slot = 0; slot < slots; slot++) {
     const votes: Vote<Entry>[] = [];
     for (const { log, self } of states) {
@@ -117,8 +115,12 @@ function isSameValue(a: Entry, b: Entry): boolean {
   return a.client === b.client && a.number === b.number;
 }
 
-/** Looks at the entries of `after` that were not in `before`, in the other nodes' logs. */
-function twoInOneBallot(before: Slots, after: MultiPaxosState, states: readonly MultiPaxosState[]): Complaint {
+/** Compares the changed entries of `after` with the other nodes' logs. */
+function checkOneValuePerBallot(
+  before: Slots,
+  after: MultiPaxosState,
+  states: readonly MultiPaxosState[],
+): ViolationMessage {
   if (before === after.log) return undefined;
   for (let slot = 0; slot < after.log.length; slot++) {
     const entry = after.log[slot] ?? null;
@@ -126,7 +128,7 @@ function twoInOneBallot(before: Slots, after: MultiPaxosState, states: readonly 
     for (const { log, self } of states) {
       const other = log[slot] ?? null;
       if (other !== null && other !== entry && other.ballot === entry.ballot && !isSameValue(other, entry))
-        return `n${self + 1} and n${after.self + 1} hold ${describeEntry(other)} and ${describeEntry(entry)} in slot ${slot} under ${ballotText(entry.ballot)}`;
+        return `n${self + 1} and n${after.self + 1} hold ${describeEntry(other)} and ${describeEntry(entry)} in slot ${slot} for ballot ${formatBallot(entry.ballot)}`;
     }
   }
   return undefined;
@@ -137,24 +139,24 @@ function oneEntryPerSlot(): NonNullable<Monitor<MultiPaxosState>['changed']> {
   return (node, before, after) => {
     for (let slot = before?.commit ?? 0; slot < after.commit; slot++) {
       const entry = after.log[slot] ?? null;
-      const known = first[slot] ?? { entry, node };
-      first[slot] = known;
-      if (known.entry === entry || (known.entry !== null && entry !== null && isSameValue(known.entry, entry)))
+      const earliest = first[slot] ?? { entry, node };
+      first[slot] = earliest;
+      if (earliest.entry === entry || (earliest.entry !== null && entry !== null && isSameValue(earliest.entry, entry)))
         continue;
-      return `n${known.node + 1} has applied ${describeEntry(known.entry)} in slot ${slot} and n${node + 1} ${describeEntry(entry)}`;
+      return `n${earliest.node + 1} has applied ${describeEntry(earliest.entry)} in slot ${slot} but n${node + 1} has applied ${describeEntry(entry)}`;
     }
     return undefined;
   };
 }
 
-function notLearned(states: readonly MultiPaxosState[], up: readonly boolean[]): Complaint {
+function checkAllLearned(states: readonly MultiPaxosState[], up: readonly boolean[]): ViolationMessage {
   const running = states.filter(({ self }) => up[self] === true);
   const leader = running.find(({ role }) => role === 'leader');
-  if (leader === undefined) return 'no node leads';
+  if (leader === undefined) return 'there is no leader';
   if (leader.commit < leader.log.length)
-    return `n${leader.self + 1} leads with ${leader.log.length - leader.commit} slots not chosen`;
+    return `leader n${leader.self + 1} has ${leader.log.length - leader.commit} slots that are not yet chosen`;
   const behind = running.find(({ commit }) => commit < leader.commit);
   return behind === undefined
     ? undefined
-    : `n${behind.self + 1} has applied ${behind.commit} slots and n${leader.self + 1} ${leader.commit}`;
+    : `n${behind.self + 1} has applied ${behind.commit} slots but n${leader.self + 1} has applied ${leader.commit}`;
 }

@@ -1,7 +1,7 @@
 /**
- * Multi-Paxos: what a node holds and what it sends.
+ * Multi-Paxos: settings, node state and messages.
  *
- * The log is an array of slots; an entry carries the ballot in which this node accepted it. All slots below `commit`
+ * The log is an array of slots. Each entry carries the ballot in which this node accepted it. All slots below `commit`
  * are chosen and applied.
  */
 import type { MessagesOf } from '../kit/messages.ts';
@@ -16,13 +16,13 @@ import { type DeclaredValues, integer, TEN_MINUTES_MS } from '../settings.ts';
 export const SETTINGS = {
   ...QUORUM_SETTINGS,
   electionMinMs: integer('election_timeout_min_ms', 150, [1, TEN_MINUTES_MS])(
-    'is how long a follower hears no leader, at least, before it starts phase 1; doubles with each lost election',
+    'is the minimum time without a leader before a follower starts phase 1; it doubles with each lost election',
   ),
   electionMaxMs: integer('election_timeout_max_ms', 300, [1, TEN_MINUTES_MS])(
-    'is the same at most; the timeout is drawn from the range, so that proposers do not duel for long',
+    'is the maximum election timeout; the timeout is randomized so that proposers do not duel for long',
   ),
   heartbeatMs: integer('heartbeat_ms', 50, [1, TEN_MINUTES_MS])(
-    'is the time between heartbeats of the leader, which also send again what was not answered',
+    'is the interval between leader heartbeats, which also trigger retransmission of unacknowledged entries',
   ),
 };
 
@@ -38,22 +38,24 @@ export interface Entry {
   readonly command: Command;
 }
 
-/** Null where this node has accepted nothing. */
+/** Null for slots in which this node has accepted nothing. */
 export type Slots = readonly (Entry | null)[];
 
-/** Phase 1 under way: `merged` is the most recent entry reported for each slot from `from` on. */
+/** The state of phase 1. `merged` has the highest-ballot entry reported for each slot, starting at `from`. */
 export interface Campaign {
   readonly heard: NodeBits;
   readonly from: number;
   readonly merged: Slots;
 }
 
-export interface Tenure {
-  /** Who has accepted the slots from `commit` on. */
+export interface LeaderState {
+  /** The nodes that have accepted each slot, starting at `commit`. */
   readonly acks: readonly NodeBits[];
-  /** Slots below it were under way at the last heartbeat already and are sent again at the next. */
+  /** Slots below this index were already pending at the last heartbeat, and are resent at the next one. */
   readonly retryBelow: number;
-  /** The slots below it were found in phase 1; followers are told as soon as they are chosen. 0 when done. */
+  /**
+   * Slots below this index were recovered in phase 1. Followers are notified once all are chosen, and it is reset to 0.
+   */
   readonly takeoverEnd: number;
 }
 
@@ -64,14 +66,14 @@ export interface MultiPaxosState extends NodeState<MultiPaxosConfig> {
   readonly commit: number;
   /** Values by key. */
   readonly store: Store;
-  /** By client. */
+  /** Indexed by client. */
   readonly sessions: Sessions;
-  /** The highest ballot heard of; the next own one lies above it. */
+  /** The highest ballot seen. This node's next ballot must exceed it. */
   readonly seen: Ballot;
-  /** Elections in a row without a leader: they back off. */
+  /** Consecutive elections without a leader, for exponential backoff. */
   readonly attempts: number;
   readonly campaign: Campaign | null;
-  readonly tenure: Tenure | null;
+  readonly tenure: LeaderState | null;
 }
 
 export type MultiPaxosDurable = Pick<MultiPaxosState, 'promised' | 'log'>;
@@ -93,7 +95,7 @@ export type MultiPaxosStep = Step<MultiPaxosState, MultiPaxosMessage, MultiPaxos
 export const ELECTION = 'election';
 export const HEARTBEAT = 'heartbeat';
 
-/** Most entries in one message that catches up or sends again. */
+/** Maximum number of entries in a catch-up or retransmission message. */
 export const BATCH = 64;
 
 const BACKOFF_DOUBLINGS_MAX = 4;
@@ -111,13 +113,13 @@ export function persist({ promised, log }: MultiPaxosState): MultiPaxosOutput {
   return { kind: 'persist', durable: { promised, log } };
 }
 
-/** A ballot above its own was seen: whoever led or wanted to lead gives up. */
+/** Records a higher ballot. A leader or candidate steps down. */
 export function follow(state: MultiPaxosState, seen: Ballot): MultiPaxosState {
   if (state.role === 'follower') return seen > state.seen ? { ...state, seen } : state;
   return { ...state, role: 'follower', seen: Math.max(seen, state.seen), campaign: null, tenure: null };
 }
 
-/** `write 0=3 of client 1/2`. */
+/** Formats an entry, e.g. `write 0=3 of client 1/2`. */
 export function describeEntry(entry: Entry | null): string {
   if (entry === null) return 'nothing';
   if (entry.client < 0) return 'no-op';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { attempt } from '../../../kernel/failure.ts';
-import { configFrom, type WrittenSetup } from '../config-from.ts';
+import { configFrom, type SetupInput } from '../config-from.ts';
 import type { AnyDefinition } from '../definition.ts';
 import { createScriptedCluster } from '../scripted-cluster.ts';
 import { runRandomSchedule } from '../testdata/random-schedule.ts';
@@ -11,15 +11,15 @@ import { multiPaxosDefinition } from './multi-paxos-definition.ts';
 
 const definition = multiPaxosDefinition as unknown as AnyDefinition;
 
-const configOf = (setup: Partial<WrittenSetup> = {}) => configFrom(multiPaxosDefinition, { nodes: 3, ...setup });
+const configOf = (setup: Partial<SetupInput> = {}) => configFrom(multiPaxosDefinition, { nodes: 3, ...setup });
 
-function clusterOf(setup: Partial<WrittenSetup> = {}) {
+function clusterOf(setup: Partial<SetupInput> = {}) {
   const config = configOf(setup);
   return createScriptedCluster({ protocol: multiPaxos, config, nodeCount: config.nodes });
 }
 
 describe('a stable leader', () => {
-  test('costs 2(n - 1) messages per request, and reads what was written', () => {
+  test('takes 2(n - 1) messages per request, and reads the written value', () => {
     for (const nodes of [1, 3, 5]) {
       const cluster = clusterOf({ nodes });
       cluster.fire(0, 'election');
@@ -32,7 +32,7 @@ describe('a stable leader', () => {
     }
   });
 
-  test('applies a repeated request once and answers it again', () => {
+  test('applies a retried request once and resends the response', () => {
     const cluster = clusterOf();
     cluster.fire(0, 'election');
     cluster.settle();
@@ -45,7 +45,7 @@ describe('a stable leader', () => {
     expect(cluster.states[0]?.log).toHaveLength(1);
   });
 
-  test('brings a node that was away up to date', () => {
+  test('catches up a recovered node', () => {
     const cluster = clusterOf();
     cluster.crash(2);
     cluster.fire(0, 'election');
@@ -62,7 +62,7 @@ describe('a stable leader', () => {
 });
 
 describe('Flexible Paxos', () => {
-  test('lets two of five acceptors choose when phase 1 takes four', () => {
+  test('chooses a value with two of five acceptors if phase 1 requires four', () => {
     const cluster = clusterOf({ nodes: 5, settings: { phase1_quorum: '4', phase2_quorum: '2' } });
     cluster.fire(0, 'election');
     cluster.settle();
@@ -76,11 +76,11 @@ describe('Flexible Paxos', () => {
     expect(cluster.states[1]?.role).toBe('candidate');
   });
 
-  test('takes expressions, and refuses quorums that do not meet, with a pair', () => {
+  test('accepts quorum expressions, and rejects quorums that do not intersect', () => {
     const grid = { phase1_quorum: 'n1*n2 + n3*n4', phase2_quorum: '(n1 + n2) * (n3 + n4)' };
     expect(attempt(() => configOf({ nodes: 4, settings: grid })).ok).toBe(true);
-    const refused = attempt(() => configOf({ settings: { phase1_quorum: '2', phase2_quorum: '1' } }));
-    expect(refused).toMatchObject({ ok: false, failure: { code: 'input/conflict' } });
+    const disjoint = attempt(() => configOf({ settings: { phase1_quorum: '2', phase2_quorum: '1' } }));
+    expect(disjoint).toMatchObject({ ok: false, failure: { code: 'input/conflict' } });
     expect(attempt(() => configOf({ settings: { phase1_quorum: '4' } }))).toMatchObject({
       ok: false,
       failure: { code: 'input/invalid' },
@@ -88,7 +88,7 @@ describe('Flexible Paxos', () => {
   });
 });
 
-/** n2 accepts write 2 in ballot 1.n5 although it has promised 1.n1 alone; the accept of 1.n1 comes late. */
+/** n2 accepts write 2 in ballot 1.n5, having promised only 1.n1. The accept of ballot 1.n1 arrives later. */
 const LATE_ACCEPT = `fire n1 election
 deliver n1 n2
 deliver n1 n3
@@ -99,7 +99,7 @@ drop n1 n3 2
 drop n1 n4 3
 drop n1 n5 3
 drop n1 n2
-# The accept of write 1 is on its way to n2. n5 leads with the promises of n3 and n4.
+# The accept of write 1 is in flight to n2. n5 becomes leader with the promises of n3 and n4.
 fire n5 election
 deliver n5 n3
 deliver n5 n4
@@ -116,7 +116,7 @@ deliver n4 n5
 deliver n2 n5
 # n2, n4 and n5 have accepted write 2: it is chosen. Now the late accept arrives.
 deliver n1 n2
-# n1 starts anew and tries again, with the promises of n2 and n3.
+# n1 restarts and tries again, with the promises of n2 and n3.
 crash n1
 restart n1
 fire n1 election
@@ -129,39 +129,39 @@ state
 `;
 
 describe('an acceptor', () => {
-  const play = (variant?: string) =>
+  const runScript = (variant?: string) =>
     runTranscript({
       definition,
       config: configOf({ nodes: 5, variant }),
       script: LATE_ACCEPT,
     });
 
-  test('that accepts in a higher ballot refuses lower ones from then on', async () => {
-    const text = play();
+  test('rejects lower ballots after accepting a higher one', async () => {
+    const text = runScript();
     expect(text).toContain('n2 → n1: Rejected 1.n1: promised 1.n5');
     expect(text).toContain('n2 → n1: Promise 2.n1: 0:write 0=2 of client 1/1 at 1.n5');
     await expect(
-      `# Paxos Made Simple, P1a: accepting is promising. The chosen write 2 is found again by n1, which must propose it.\n${text}`,
-    ).toMatchFileSnapshot('testdata/late-accept-refused.txt');
+      `# Paxos Made Simple, P1a: an acceptance implies a promise. n1 discovers the chosen write 2 and must propose it.\n${text}`,
+    ).toMatchFileSnapshot('testdata/late-accept-rejected.txt');
   });
 
-  test('that does not lets another value be chosen', async () => {
-    const text = play('accept-keeps-promise');
+  test('that keeps accepting lower ballots lets a second value be chosen', async () => {
+    const text = runScript('accept-keeps-promise');
     expect(text).toContain('n2 → n1: Promise 2.n1: 0:write 0=1 of client 0/1 at 1.n1');
     await expect(
-      `# The variant accept-keeps-promise: n2 forgets write 2, which was chosen, for the older write 1, and n1 has write 1 chosen.\n${text}`,
-    ).toMatchFileSnapshot('testdata/late-accept-heeded.txt');
+      `# The variant accept-keeps-promise: n2 overwrites the chosen write 2 with the older write 1, and n1 gets write 1 chosen.\n${text}`,
+    ).toMatchFileSnapshot('testdata/late-accept-accepted.txt');
   });
 });
 
 describe('random schedules', () => {
-  test('keep all properties, and settle', () => {
+  test('satisfy all safety and liveness properties', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(1, 2, 3, 5), (seed, nodes) => {
         const outcome = runRandomSchedule({ definition, config: configOf({ nodes }), seed, steps: 500 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 100 },
     );
@@ -169,13 +169,13 @@ describe('random schedules', () => {
   });
 
   test.each(['paxos-any-reported-value', 'paxos-stale-promise-counted', 'disjoint-quorums'])(
-    'break it with %s',
+    'expose the seeded bug %s',
     (variant) => {
-      const found = Array.from({ length: 400 }, (_, seed) => seed).find((seed) => {
+      const failingSeed = Array.from({ length: 400 }, (_, seed) => seed).find((seed) => {
         const outcome = runRandomSchedule({ definition, config: configOf({ variant }), seed, steps: 500 });
         return outcome.byMonitors?.startsWith('at most one value chosen per slot') === true;
       });
-      expect(found).toBeDefined();
+      expect(failingSeed).toBeDefined();
     },
   );
 });

@@ -1,6 +1,6 @@
 /**
- * Ballots: (round, proposer) in one integer, so that comparing is comparing numbers. No two proposers share one. 0 is
- * none.
+ * A ballot encodes (round, proposer) in one integer, so ballots compare as numbers and are unique per proposer. 0 means
+ * no ballot.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 
@@ -8,7 +8,7 @@ export type Ballot = number;
 
 export const NO_BALLOT: Ballot = 0;
 
-/** More than nodes can be. */
+/** Must exceed the maximum number of nodes. */
 const STRIDE = 32;
 
 /** The proposer's first ballot above `seen`. */
@@ -24,12 +24,12 @@ export function roundOf(ballot: Ballot): number {
   return Math.floor(ballot / STRIDE);
 }
 
-/** `2.n1`: round 2 of n1. */
-export function ballotText(ballot: Ballot): string {
+/** Formats a ballot as round and proposer, e.g. `2.n1`. */
+export function formatBallot(ballot: Ballot): string {
   return ballot === NO_BALLOT ? 'none' : `${roundOf(ballot)}.n${proposerOf(ballot) + 1}`;
 }
 
-/** Reads what `ballotText` writes; undefined where it is none. */
+/** Parses the output of `formatBallot`. Returns undefined for invalid input. */
 export function readBallot(text: string, nodes: number): Ballot | undefined {
   if (text === 'none') return NO_BALLOT;
   const [, round, node] = /^([1-9]\d{0,8})\.n([1-9]\d?)$/.exec(text) ?? [];

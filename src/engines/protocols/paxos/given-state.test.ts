@@ -1,28 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import { ballotAbove } from './ballot.ts';
-import { analyseGivenState, type GivenAcceptor } from './given-state.ts';
+import { analyzeAcceptors, type GivenAcceptor } from './given-state.ts';
 
 const MAJORITY = { phase1: 2, phase2: 2 };
 const first = ballotAbove(0, 0);
 const second = ballotAbove(first, 1);
 const third = ballotAbove(second, 2);
 
-const held = (promised: number, acceptedBallot = 0, accepted: number | null = null): GivenAcceptor => ({
+const acceptor = (promised: number, acceptedBallot = 0, accepted: number | null = null): GivenAcceptor => ({
   promised,
   acceptedBallot,
   accepted,
 });
 
 describe('three acceptors', () => {
-  test('of which two hold a value have chosen it, and every quorum must propose it', () => {
-    const state = analyseGivenState([held(first, first, 7), held(first, first, 7), held(first)], MAJORITY);
+  test('have chosen a value that two of them accepted, and every quorum forces it', () => {
+    const state = analyzeAcceptors([acceptor(first, first, 7), acceptor(first, first, 7), acceptor(first)], MAJORITY);
     expect(state.contradictions).toEqual([]);
     expect(state.chosen).toEqual([{ value: 7, ballot: first, acceptors: [0, 1] }]);
     expect(state.choosableInNewBallot).toEqual([7]);
   });
 
-  test('of which one holds a value leave a new proposer free where the other two answer', () => {
-    const state = analyseGivenState([held(first, first, 7), held(second), held(second)], MAJORITY);
+  test('let a new proposer pick any value if its quorum excludes the only acceptance', () => {
+    const state = analyzeAcceptors([acceptor(first, first, 7), acceptor(second), acceptor(second)], MAJORITY);
     expect(state.chosen).toEqual([]);
     expect(state.maybeChosen).toEqual([]);
     expect(state.choosableInOldBallot).toEqual([]);
@@ -33,13 +33,13 @@ describe('three acceptors', () => {
     ]);
   });
 
-  test('may still choose what is on its way to one that has promised no more', () => {
-    const state = analyseGivenState([held(first, first, 7), held(first), held(0)], MAJORITY);
+  test('can still choose a value in an old ballot if no higher ballot was promised', () => {
+    const state = analyzeAcceptors([acceptor(first, first, 7), acceptor(first), acceptor(0)], MAJORITY);
     expect(state.choosableInOldBallot).toEqual([{ value: 7, ballot: first, acceptors: [0, 1, 2] }]);
   });
 
-  test('that hold two values let the higher ballot decide, whoever answers with it', () => {
-    const state = analyseGivenState([held(first, first, 7), held(third, second, 8), held(third)], MAJORITY);
+  test('with two accepted values force the highest-ballot value in each quorum', () => {
+    const state = analyzeAcceptors([acceptor(first, first, 7), acceptor(third, second, 8), acceptor(third)], MAJORITY);
     expect(state.contradictions).toEqual([]);
     expect(state.next).toEqual([
       { quorum: [0, 1], value: 8 },
@@ -48,24 +48,35 @@ describe('three acceptors', () => {
     ]);
   });
 
-  test('may have chosen a value in a ballot that one of them holds no longer', () => {
-    const state = analyseGivenState([held(first, first, 7), held(second, second, 7), held(second)], MAJORITY);
+  test('may have chosen a value in a ballot that one of them has since overwritten', () => {
+    const state = analyzeAcceptors(
+      [acceptor(first, first, 7), acceptor(second, second, 7), acceptor(second)],
+      MAJORITY,
+    );
     expect(state.chosen).toEqual([]);
     expect(state.maybeChosen).toEqual([{ value: 7, ballot: first, acceptors: [0, 1] }]);
   });
 });
 
-describe('a state that no run leads to', () => {
+describe('an unreachable state', () => {
   test.each([
-    ['two values in one ballot', [held(first, first, 7), held(first, first, 8), held(0)], 'different values'],
-    ['an acceptance above the promise', [held(first, second, 7), held(second), held(second)], 'has promised 1.n1 only'],
-    ['a ballot that no quorum promised', [held(first, first, 7), held(0), held(0)], 'no phase-1 quorum'],
+    [
+      'two values in one ballot',
+      [acceptor(first, first, 7), acceptor(first, first, 8), acceptor(0)],
+      'different values',
+    ],
+    [
+      'an acceptance above the promise',
+      [acceptor(first, second, 7), acceptor(second), acceptor(second)],
+      'has promised only 1.n1',
+    ],
+    ['a ballot that no quorum promised', [acceptor(first, first, 7), acceptor(0), acceptor(0)], 'no phase-1 quorum'],
     [
       'a chosen value that a higher ballot contradicts',
-      [held(second, first, 7), held(first, first, 7), held(second, second, 8)],
+      [acceptor(second, first, 7), acceptor(first, first, 7), acceptor(second, second, 8)],
       'a higher ballot holds another value',
     ],
-  ])('shows %s', (_, acceptors, words) => {
-    expect(analyseGivenState(acceptors, MAJORITY).contradictions.join('\n')).toContain(words);
+  ])('is reported for %s', (_, acceptors, expected) => {
+    expect(analyzeAcceptors(acceptors, MAJORITY).contradictions.join('\n')).toContain(expected);
   });
 });

@@ -1,61 +1,60 @@
 /**
- * Paxos at a standstill: from what the acceptors hold now, which values may be chosen already, which can still become
- * chosen, and what a new proposer must propose, by the phase-1 quorum that answers it (Lamport, Paxos Made Simple,
- * 2001, P2c).
+ * Analyzes user-supplied acceptor states: which values may already be chosen, which can still be chosen, and what a new
+ * proposer must propose for each phase-1 quorum (Lamport, Paxos Made Simple, 2001, P2c).
  *
- * Exact by going through all sets of acceptors, 2^n of them. An acceptor shows its last acceptance alone; earlier ones
- * are assumed where nothing excludes them. Contradictions are certain signs that no run leads here; that there is none
- * does not prove that one does.
+ * The analysis is exact because it enumerates all 2^n sets of acceptors. An acceptor records only its last acceptance,
+ * so earlier acceptances are assumed possible unless something rules them out. A contradiction proves that the state is
+ * unreachable, but the absence of one does not prove that it is reachable.
  */
 import { fail } from '../../../kernel/failure.ts';
-import { type Ballot, ballotText } from './ballot.ts';
+import { type Ballot, formatBallot } from './ballot.ts';
 import { isQuorum, type NodeBits, type PhaseQuorums } from './phase-quorums.ts';
 
 export interface GivenAcceptor {
   readonly promised: Ballot;
   readonly acceptedBallot: Ballot;
-  /** Null where nothing was accepted. */
+  /** Null if nothing was accepted. */
   readonly accepted: number | null;
 }
 
-/** A value with the ballot, and the acceptors that make it so. */
-export interface ChosenIn {
+/** A value, its ballot and the acceptors that support it. */
+export interface Candidate {
   readonly value: number;
   readonly ballot: Ballot;
   readonly acceptors: readonly number[];
 }
 
 interface NextProposal {
-  /** A smallest phase-1 quorum that answers. */
+  /** A minimal phase-1 quorum. */
   readonly quorum: readonly number[];
-  /** Null: free to propose anything. */
+  /** Null if the proposer may propose any value. */
   readonly value: number | null;
 }
 
-export interface GivenState {
+export interface AcceptorAnalysis {
   readonly contradictions: readonly string[];
-  /** A phase-2 quorum holds it. */
-  readonly chosen: readonly ChosenIn[];
-  /** Cannot be excluded: acceptors that hold later ballots may have accepted it before. */
-  readonly maybeChosen: readonly ChosenIn[];
-  /** Accepts of this ballot that are still on their way can make it chosen. */
-  readonly choosableInOldBallot: readonly ChosenIn[];
+  /** Values that a phase-2 quorum has accepted. */
+  readonly chosen: readonly Candidate[];
+  /** Values that may have been chosen, because acceptors now in later ballots may have accepted them earlier. */
+  readonly maybeChosen: readonly Candidate[];
+  /** Values that accept messages still in flight could get chosen in their existing ballot. */
+  readonly choosableInOldBallot: readonly Candidate[];
   readonly next: readonly NextProposal[];
-  /** Values that a higher ballot can have chosen; null among them: any. */
+  /** Values that a higher ballot can choose. Null stands for any value. */
   readonly choosableInNewBallot: readonly (number | null)[];
 }
 
-/** All sets of acceptors are looked at. */
+/** The analysis is exponential in the number of acceptors. */
 const GIVEN_ACCEPTORS_MAX = 12;
 
-export function analyseGivenState(acceptors: readonly GivenAcceptor[], quorums: PhaseQuorums): GivenState {
+export function analyzeAcceptors(acceptors: readonly GivenAcceptor[], quorums: PhaseQuorums): AcceptorAnalysis {
   if (acceptors.length > GIVEN_ACCEPTORS_MAX) {
     fail('input/too_large', {
-      message: 'too many acceptors to examine every set of them',
+      message: 'too many acceptors to enumerate all their subsets',
       path: 'given_states',
       received: String(acceptors.length),
       expected: `at most ${GIVEN_ACCEPTORS_MAX}`,
-      nextStep: 'Give the acceptors that can be reached.',
+      nextStep: 'Pass only the reachable acceptors.',
     });
   }
   const next = minimalSets(acceptors.length, quorums).map((set) => ({
@@ -64,58 +63,70 @@ export function analyseGivenState(acceptors: readonly GivenAcceptor[], quorums: 
   }));
   return {
     contradictions: contradictionsOf(acceptors, quorums),
-    chosen: chosenWhere(acceptors, quorums, ({ acceptedBallot }, ballot) => acceptedBallot === ballot),
-    maybeChosen: chosenWhere(acceptors, quorums, ({ acceptedBallot }, ballot) => acceptedBallot >= ballot).filter(
-      (each) => isNotOutvoted(acceptors, each),
+    chosen: candidatesWhere(acceptors, quorums, ({ acceptedBallot }, ballot) => acceptedBallot === ballot),
+    maybeChosen: candidatesWhere(acceptors, quorums, ({ acceptedBallot }, ballot) => acceptedBallot >= ballot).filter(
+      (each) => isNotSuperseded(acceptors, each),
     ),
-    choosableInOldBallot: chosenWhere(
+    choosableInOldBallot: candidatesWhere(
       acceptors,
       quorums,
       ({ acceptedBallot, promised }, ballot) => acceptedBallot >= ballot || promised <= ballot,
-    ).filter((each) => isNotOutvoted(acceptors, each)),
+    ).filter((each) => isNotSuperseded(acceptors, each)),
     next,
     choosableInNewBallot: [...new Set(next.map(({ value }) => value))],
   };
 }
 
-type Counts = (acceptor: GivenAcceptor, ballot: Ballot) => boolean;
+type SupportTest = (acceptor: GivenAcceptor, ballot: Ballot) => boolean;
 
-/** The accepted ballots for which the acceptors that count are a phase-2 quorum. */
-function chosenWhere(acceptors: readonly GivenAcceptor[], { phase2 }: PhaseQuorums, counts: Counts): ChosenIn[] {
-  const found: ChosenIn[] = [];
+/** Returns the accepted ballots whose supporting acceptors form a phase-2 quorum. */
+function candidatesWhere(
+  acceptors: readonly GivenAcceptor[],
+  { phase2 }: PhaseQuorums,
+  supports: SupportTest,
+): Candidate[] {
+  const candidates: Candidate[] = [];
   for (const { acceptedBallot: ballot, accepted: value } of acceptors) {
-    if (value === null || found.some((each) => each.ballot === ballot)) continue;
-    const bits = bitsOf(acceptors, (acceptor) => counts(acceptor, ballot));
-    if (isQuorum(phase2, bits)) found.push({ value, ballot, acceptors: nodesOf(bits) });
+    if (value === null || candidates.some((each) => each.ballot === ballot)) continue;
+    const bits = bitsOf(acceptors, (acceptor) => supports(acceptor, ballot));
+    if (isQuorum(phase2, bits)) candidates.push({ value, ballot, acceptors: nodesOf(bits) });
   }
-  return found.sort((a, b) => a.ballot - b.ballot);
+  return candidates.sort((a, b) => a.ballot - b.ballot);
 }
 
-/** Once a value is chosen, every higher ballot has it; so another value in a higher ballot means that it never was. */
-function isNotOutvoted(acceptors: readonly GivenAcceptor[], { ballot, value }: ChosenIn): boolean {
+/**
+ * Once a value is chosen, every higher ballot carries it. A different value in a higher ballot proves that it was not
+ * chosen.
+ */
+function isNotSuperseded(acceptors: readonly GivenAcceptor[], { ballot, value }: Candidate): boolean {
   return acceptors.every((acceptor) => acceptor.acceptedBallot < ballot || acceptor.accepted === value);
 }
 
 function contradictionsOf(acceptors: readonly GivenAcceptor[], quorums: PhaseQuorums): string[] {
-  const found: string[] = [];
+  const contradictions: string[] = [];
   for (const [index, { promised, acceptedBallot: ballot, accepted }] of acceptors.entries()) {
     const name = `n${index + 1}`;
     if (ballot > promised)
-      found.push(`${name} accepted in ${ballotText(ballot)} and has promised ${ballotText(promised)} only`);
+      contradictions.push(
+        `${name} accepted in ${formatBallot(ballot)} but has promised only ${formatBallot(promised)}`,
+      );
     if (accepted === null) continue;
     const other = acceptors.findIndex(
       (each, at) => at > index && each.acceptedBallot === ballot && each.accepted !== accepted,
     );
-    if (other !== -1) found.push(`${name} and n${other + 1} hold different values of ballot ${ballotText(ballot)}`);
+    if (other !== -1)
+      contradictions.push(`${name} and n${other + 1} hold different values for ballot ${formatBallot(ballot)}`);
     const promises = bitsOf(acceptors, (each) => each.promised >= ballot);
     if (!isQuorum(quorums.phase1, promises))
-      found.push(`${name} accepted in ${ballotText(ballot)}, which no phase-1 quorum has promised`);
+      contradictions.push(`${name} accepted in ${formatBallot(ballot)}, which no phase-1 quorum has promised`);
   }
-  const chosen = chosenWhere(acceptors, quorums, ({ acceptedBallot }, ballot) => acceptedBallot === ballot);
+  const chosen = candidatesWhere(acceptors, quorums, ({ acceptedBallot }, ballot) => acceptedBallot === ballot);
   for (const each of chosen)
-    if (!isNotOutvoted(acceptors, each))
-      found.push(`${each.value} is chosen in ${ballotText(each.ballot)}, and a higher ballot holds another value`);
-  return found;
+    if (!isNotSuperseded(acceptors, each))
+      contradictions.push(
+        `${each.value} is chosen in ${formatBallot(each.ballot)}, but a higher ballot holds another value`,
+      );
+  return contradictions;
 }
 
 function highestReport(acceptors: readonly GivenAcceptor[], set: NodeBits): number | null {
@@ -127,7 +138,7 @@ function highestReport(acceptors: readonly GivenAcceptor[], set: NodeBits): numb
   return highest?.accepted ?? null;
 }
 
-/** Phase-1 quorums of which every node is needed. */
+/** Returns the minimal phase-1 quorums. */
 function minimalSets(count: number, { phase1 }: PhaseQuorums): NodeBits[] {
   const sets: NodeBits[] = [];
   for (let set = 1; set < 1 << count; set++)

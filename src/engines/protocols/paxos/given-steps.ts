@@ -1,52 +1,56 @@
 /**
- * A Paxos cluster that starts from the state of a real one: every node as if it had restarted with what its acceptor
- * holds.
+ * Starts a Paxos cluster from user-supplied acceptor states, as if each node had restarted with that state on disk.
  *
- * What is not given is the least that the protocol allows: nobody proposes, nobody has learned the outcome, no message
- * is in flight. States that no run of Paxos can reach are refused.
+ * All other state is minimal: no node is proposing, no node has learned the outcome, and no message is in flight.
+ * States that Paxos cannot reach are rejected.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { NO_BALLOT } from './ballot.ts';
-import { analyseGivenState, type GivenAcceptor } from './given-state.ts';
+import { analyzeAcceptors, type GivenAcceptor } from './given-state.ts';
 import { paxos } from './paxos.ts';
 import type { PaxosConfig, PaxosStep } from './paxos-state.ts';
 
-/** One step per node: what a driver starts it with. */
-export function givenPaxosSteps(config: PaxosConfig, given: readonly GivenAcceptor[]): readonly PaxosStep[] {
-  checkGiven(config, given);
-  return given.map(({ promised, acceptedBallot, accepted }, self): PaxosStep => {
+/** Returns the initial step of each node. */
+export function givenPaxosSteps(config: PaxosConfig, acceptors: readonly GivenAcceptor[]): readonly PaxosStep[] {
+  validateAcceptors(config, acceptors);
+  return acceptors.map(({ promised, acceptedBallot, accepted }, self): PaxosStep => {
     const durable = { promised, acceptedBallot, accepted };
     const { state, outputs } = paxos.initial(config, self, durable, 0);
     return { state, outputs: [{ kind: 'persist', durable }, ...outputs] };
   });
 }
 
-function checkGiven({ nodes, quorums }: PaxosConfig, given: readonly GivenAcceptor[]): void {
-  if (given.length !== nodes)
-    refuse('not every node has a state', '', `${given.length} states`, `one for each of the ${nodes} nodes`);
-  for (const [node, { acceptedBallot, accepted }] of given.entries()) {
+function validateAcceptors({ nodes, quorums }: PaxosConfig, acceptors: readonly GivenAcceptor[]): void {
+  if (acceptors.length !== nodes)
+    failConflict('not every node has a state', '', `${acceptors.length} states`, `one for each of the ${nodes} nodes`);
+  for (const [node, { acceptedBallot, accepted }] of acceptors.entries()) {
     if (acceptedBallot === NO_BALLOT && accepted !== null)
-      refuse(
-        'a value is accepted in no ballot',
+      failConflict(
+        'an accepted value has no ballot',
         `[${node}].accepted_in`,
         'none',
         'the ballot in which it was accepted',
       );
     if (acceptedBallot !== NO_BALLOT && accepted === null)
-      refuse('no value is accepted in the ballot', `[${node}].accepted`, 'none', 'the value that was accepted');
+      failConflict('an accepted ballot has no value', `[${node}].accepted`, 'none', 'the value that was accepted');
   }
-  const [contradiction] = analyseGivenState(given, quorums).contradictions;
+  const [contradiction] = analyzeAcceptors(acceptors, quorums).contradictions;
   if (contradiction !== undefined)
-    refuse('no run of Paxos leads to these states', '', contradiction, 'states of one run, without messages in flight');
+    failConflict(
+      'these states are unreachable in Paxos',
+      '',
+      contradiction,
+      'states of one run, without messages in flight',
+    );
 }
 
-function refuse(message: string, at: string, received: string, expected: string): never {
+function failConflict(message: string, at: string, received: string, expected: string): never {
   return fail('input/conflict', {
     message,
     path: `given_states${at}`,
     received: renderReceived(received),
     expected,
     nextStep:
-      'Give e.g. "nodes":3,"given_states":[{"promised":"2.n2","accepted_in":"1.n1","accepted":7},{"promised":"2.n2"},{"promised":"1.n1"}].',
+      'Pass e.g. "nodes":3,"given_states":[{"promised":"2.n2","accepted_in":"1.n1","accepted":7},{"promised":"2.n2"},{"promised":"1.n1"}].',
   });
 }

@@ -1,12 +1,10 @@
-/**
- * What Paxos claims. `votes.ts` says what it is to be chosen.
- */
-import type { Complaint, Monitor, Property } from '../property.ts';
-import { type Ballot, ballotText } from './ballot.ts';
+/** Properties of Paxos. `votes.ts` defines when a value is chosen. */
+import type { Monitor, Property, ViolationMessage } from '../property.ts';
+import { type Ballot, formatBallot } from './ballot.ts';
 import type { PaxosConfig, PaxosState } from './paxos-state.ts';
 import { isQuorum, type NodeBits } from './phase-quorums.ts';
 import { promisesAreKept } from './promises-kept.ts';
-import { castVote, chosenBeside, takeBackVotes, type Vote } from './votes.ts';
+import { castVote, findConflictingChoice, retractVotes, type Vote } from './votes.ts';
 
 const SOURCE = 'lamport2001';
 
@@ -15,9 +13,9 @@ export function paxosProperties(config: PaxosConfig): readonly Property<PaxosSta
     {
       kind: 'always',
       name: 'at most one value chosen',
-      statement: 'No two values are accepted by phase-2 quorums, in whatever ballots.',
+      statement: 'No two values are accepted by phase-2 quorums, in any ballots.',
       source: SOURCE,
-      holds: ({ states }) => twoChosen(config, states),
+      holds: ({ states }) => checkSingleChosen(config, states),
       monitor: () => chosenMonitor(config),
     },
     {
@@ -25,7 +23,7 @@ export function paxosProperties(config: PaxosConfig): readonly Property<PaxosSta
       name: 'agreement',
       statement: 'No two nodes learn different values.',
       source: SOURCE,
-      holds: ({ states }) => differentlyLearned(states),
+      holds: ({ states }) => checkAgreement(states),
     },
     {
       kind: 'always',
@@ -44,7 +42,7 @@ export function paxosProperties(config: PaxosConfig): readonly Property<PaxosSta
     {
       kind: 'sometimes',
       name: 'a proposer adopts a reported value',
-      statement: 'Some proposer has a value accepted that is not its own.',
+      statement: 'Some proposer enters phase 2 with a value other than its own.',
       reached: ({ states }) =>
         states.some(({ phase, value, proposal }) => phase === 'accept' && proposal !== null && value !== proposal),
     },
@@ -52,27 +50,28 @@ export function paxosProperties(config: PaxosConfig): readonly Property<PaxosSta
       kind: 'eventually',
       name: 'all learn',
       statement: 'Once a value was proposed, every node learns the outcome.',
-      holds: ({ states, up }) => notLearned(states, up),
+      holds: ({ states, up }) => checkAllLearned(states, up),
     },
   ];
 }
 
 interface Choice {
   readonly value: number;
-  readonly how: string;
+  readonly evidence: string;
 }
 
-/** What is learned was chosen; and what a quorum has accepted is, whoever knows it. */
-function twoChosen({ quorums }: PaxosConfig, states: readonly PaxosState[]): Complaint {
+/** A value counts as chosen if a node has learned it, or if a quorum has accepted it in one ballot. */
+function checkSingleChosen({ quorums }: PaxosConfig, states: readonly PaxosState[]): ViolationMessage {
   let first: Choice | undefined;
   for (const { self, learned, accepted, acceptedBallot } of states) {
     const isChosen = accepted !== null && isQuorum(quorums.phase2, acceptors(states, acceptedBallot, accepted));
     const choices: Choice[] = [];
-    if (learned !== null) choices.push({ value: learned, how: `chosen, as n${self + 1} has learned` });
-    if (isChosen) choices.push({ value: accepted, how: `chosen in ballot ${ballotText(acceptedBallot)}` });
+    if (learned !== null) choices.push({ value: learned, evidence: `chosen (learned by n${self + 1})` });
+    if (isChosen) choices.push({ value: accepted, evidence: `chosen in ballot ${formatBallot(acceptedBallot)}` });
     for (const choice of choices) {
       first ??= choice;
-      if (first.value !== choice.value) return `${first.value} is ${first.how}, and ${choice.value} ${choice.how}`;
+      if (first.value !== choice.value)
+        return `${first.value} is ${first.evidence}, and ${choice.value} is ${choice.evidence}`;
     }
   }
   return undefined;
@@ -92,26 +91,26 @@ function chosenMonitor({ quorums }: PaxosConfig): Monitor<PaxosState> {
     changed: (node, before, after) => {
       const bits = 1 << node;
       const { acceptedBallot: ballot, accepted: value } = after;
-      if (before === undefined) takeBackVotes(votes, bits, ballot);
+      if (before === undefined) retractVotes(votes, bits, ballot);
       if (value === null || before?.acceptedBallot === ballot) return undefined;
       const vote = castVote(votes, { ballot, value, bits }, isSame);
-      const other = chosenBeside(votes, vote, quorums.phase2, isSame);
+      const other = findConflictingChoice(votes, vote, quorums.phase2, isSame);
       return other === undefined
         ? undefined
-        : `${other.value} is chosen in ballot ${ballotText(other.ballot)} and ${value} in ballot ${ballotText(ballot)}`;
+        : `${other.value} is chosen in ballot ${formatBallot(other.ballot)} and ${value} in ballot ${formatBallot(ballot)}`;
     },
   };
 }
 
-function differentlyLearned(states: readonly PaxosState[]): Complaint {
+function checkAgreement(states: readonly PaxosState[]): ViolationMessage {
   const first = states.find(({ learned }) => learned !== null);
   const other = states.find(({ learned }) => learned !== null && learned !== first?.learned);
   return first === undefined || other === undefined
     ? undefined
-    : `n${first.self + 1} has learned ${first.learned} and n${other.self + 1} ${other.learned}`;
+    : `n${first.self + 1} has learned ${first.learned} but n${other.self + 1} has learned ${other.learned}`;
 }
 
-/** What a node starts with was looked at before it came to its disk, or was given. */
+/** Trusts a node's initial value, which was either checked before it was persisted or supplied by the user. */
 function validityMonitor(): Monitor<PaxosState> {
   const proposed: number[] = [];
   return {
@@ -120,13 +119,13 @@ function validityMonitor(): Monitor<PaxosState> {
       if (before === undefined && accepted !== null && !proposed.includes(accepted)) proposed.push(accepted);
       return accepted === null || proposed.includes(accepted)
         ? undefined
-        : `n${node + 1} has accepted ${accepted}, which nobody proposed`;
+        : `n${node + 1} has accepted ${accepted}, which no client proposed`;
     },
   };
 }
 
-function notLearned(states: readonly PaxosState[], up: readonly boolean[]): Complaint {
+function checkAllLearned(states: readonly PaxosState[], up: readonly boolean[]): ViolationMessage {
   const isProposed = states.some(({ proposal, accepted }) => proposal !== null || accepted !== null);
-  const ignorant = states.find(({ self, learned }) => up[self] === true && learned === null);
-  return isProposed && ignorant !== undefined ? `n${ignorant.self + 1} has not learned the outcome` : undefined;
+  const undecided = states.find(({ self, learned }) => up[self] === true && learned === null);
+  return isProposed && undecided !== undefined ? `n${undecided.self + 1} has not learned the outcome` : undefined;
 }

@@ -1,6 +1,4 @@
-/**
- * Single-decree Paxos: what a node holds and what it sends. Every node is proposer, acceptor and learner.
- */
+/** Single-decree Paxos: settings, node state and messages. Every node is a proposer, an acceptor and a learner. */
 
 import type { MessagesOf } from '../kit/messages.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
@@ -11,26 +9,26 @@ import { type NodeBits, type PhaseQuorums, QUORUM_SETTINGS } from './phase-quoru
 export const SETTINGS = {
   ...QUORUM_SETTINGS,
   retryMinMs: integer('retry_min_ms', 150, [1, TEN_MINUTES_MS])(
-    'is how long a proposer waits, at least, before it tries a higher ballot; doubles with each try',
+    'is the minimum time before a proposer retries with a higher ballot; it doubles with each attempt',
   ),
   retryMaxMs: integer('retry_max_ms', 300, [1, TEN_MINUTES_MS])(
-    'is the same at most; the pause is drawn from the range',
+    'is the maximum retry delay; the delay is sampled from the range',
   ),
   retriesAtOnce: flag(
     'retry_at_once',
     false,
-  )('makes a rejected proposer try a higher ballot at once, so that two may duel forever'),
+  )('makes a rejected proposer retry immediately with a higher ballot, so that two proposers may duel forever'),
 };
 
 export interface PaxosConfig extends PaxosSwitches, DeclaredValues<typeof SETTINGS> {
   readonly nodes: number;
 }
 
-/** What an acceptor has on disk. */
+/** An acceptor's durable state. */
 export interface PaxosDurable {
   readonly promised: Ballot;
   readonly acceptedBallot: Ballot;
-  /** Null as long as nothing was accepted. */
+  /** Null until a value is accepted. */
   readonly accepted: number | null;
 }
 
@@ -40,21 +38,21 @@ interface PaxosClient {
 }
 
 export interface PaxosState extends PaxosDurable, NodeState<PaxosConfig> {
-  /** The highest ballot heard of. */
+  /** The highest ballot seen. */
   readonly seen: Ballot;
   readonly phase: 'idle' | 'prepare' | 'accept';
-  /** The own ballot, of the phase under way or of the last one. */
+  /** This node's current or most recent ballot as a proposer. */
   readonly ballot: Ballot;
   readonly heard: NodeBits;
   /** The highest ballot that the promises reported. */
   readonly reportedBallot: Ballot;
-  /** In phase 1 the value reported; in phase 2 the value proposed. */
+  /** The reported value in phase 1; the proposed value in phase 2. */
   readonly value: number | null;
-  /** The value that the first client here wanted. */
+  /** The first value that a client requested at this node. */
   readonly proposal: number | null;
   readonly learned: number | null;
   readonly waiting: readonly PaxosClient[];
-  /** Ballots in a row that came to nothing. */
+  /** Consecutive failed ballots, for exponential backoff. */
   readonly attempts: number;
 }
 
@@ -72,7 +70,7 @@ export type PaxosMessage = MessagesOf<{
 export type PaxosOutput = Output<PaxosMessage, PaxosDurable>;
 export type PaxosStep = Step<PaxosState, PaxosMessage, PaxosDurable>;
 
-/** Switches in the configs of both. */
+/** Config fields shared by Paxos and Multi-Paxos: the quorums and the seeded bug flags. */
 export interface PaxosSwitches {
   readonly quorums: PhaseQuorums;
   readonly takesAnyReported: boolean;

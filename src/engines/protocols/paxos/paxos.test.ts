@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { attempt } from '../../../kernel/failure.ts';
-import { configFrom, type WrittenSetup } from '../config-from.ts';
+import { configFrom, type SetupInput } from '../config-from.ts';
 import type { AnyDefinition } from '../definition.ts';
 import { runRandomSchedule } from '../testdata/random-schedule.ts';
 import { runTranscript } from '../testdata/transcript.ts';
@@ -9,9 +9,9 @@ import { paxosDefinition } from './paxos-definition.ts';
 
 const definition = paxosDefinition as unknown as AnyDefinition;
 
-const configOf = (setup: Partial<WrittenSetup> = {}) => configFrom(paxosDefinition, { nodes: 3, ...setup });
+const configOf = (setup: Partial<SetupInput> = {}) => configFrom(paxosDefinition, { nodes: 3, ...setup });
 
-const play = (script: string, setup: Partial<WrittenSetup> = {}) =>
+const runScript = (script: string, setup: Partial<SetupInput> = {}) =>
   runTranscript({ definition, config: configOf(setup), script });
 
 /** Each proposer's prepare reaches n2 before the other's accept does. */
@@ -21,45 +21,47 @@ deliver n2 n1
 request n3 1 1 propose 0 3
 deliver n3 n2
 deliver n2 n3
-# n1 has a majority of promises, but n2 has promised more by now.
+# n1 has a majority of promises, but n2 has since promised a higher ballot.
 deliver n1 n2
 deliver n2 n1
 `;
 
 describe('two proposers', () => {
-  test('may outbid each other again and again when they retry at once', async () => {
+  test('can preempt each other indefinitely if they retry immediately', async () => {
     const rounds = `${DUEL}deliver n1 n2\ndeliver n2 n1\ndeliver n3 n2\ndeliver n2 n3\ndeliver n3 n2\ndeliver n2 n3\ndeliver n1 n2\ndeliver n2 n1\nstate\n`;
-    const text = play(rounds, { settings: { retry_at_once: 'true' } });
+    const text = runScript(rounds, { settings: { retry_at_once: 'true' } });
     expect(text.match(/Rejected/g)?.length).toBeGreaterThan(2);
     expect(text).not.toContain('learned');
     await expect(
-      `# Paxos Made Simple, section 2.4: two proposers, each of which outbids the other before it can finish.\n${text}`,
+      `# Paxos Made Simple, section 2.4: dueling proposers, each preempting the other before it can finish.\n${text}`,
     ).toMatchFileSnapshot('testdata/duel.txt');
   });
 
-  test('end their duel when the loser pauses', async () => {
-    const text = play(`${DUEL}# n1 pauses. n3 has time to finish.\ndeliver n3 n2\ndeliver n2 n3\nsettle\nstate\n`);
-    expect(text).toContain('n3 tells client 1: {"status":"ok","value":3}');
-    expect(text).toContain('n1 tells client 0: {"status":"ok","value":3}');
+  test('stop dueling when the loser backs off', async () => {
+    const text = runScript(
+      `${DUEL}# n1 backs off, so n3 has time to finish.\ndeliver n3 n2\ndeliver n2 n3\nsettle\nstate\n`,
+    );
+    expect(text).toContain('n3 responds to client 1: {"status":"ok","value":3}');
+    expect(text).toContain('n1 responds to client 0: {"status":"ok","value":3}');
     await expect(
-      `# The same duel with back-off: n3 finishes while n1 pauses, and n1 learns the value of n3.\n${text}`,
+      `# The same duel with backoff: n3 finishes while n1 waits, and n1 learns n3's value.\n${text}`,
     ).toMatchFileSnapshot('testdata/duel-resolved.txt');
   });
 });
 
-/** n1 accepted 1 in 1.n1 alone, n2 accepted 2 in 2.n2 and n3 too: 2 is chosen. n1's report comes after n2's. */
+/** Only n1 accepted 1, in ballot 1.n1. n2 and n3 accepted 2 in ballot 2.n2, so 2 is chosen. n1's report comes last. */
 const HIGHEST = `request n1 0 1 propose 0 1
 deliver n1 n2
 deliver n2 n1
 drop n1 n2
 drop n1 n3 2
-# 1 is accepted by n1 alone, in ballot 1.n1.
+# Only n1 has accepted 1, in ballot 1.n1.
 request n2 1 1 propose 0 2
 drop n2 n1
 deliver n2 n3
 deliver n3 n2
 drop n2 n1
-# 2 is accepted by n2 and n3, in ballot 2.n2: chosen, but n2 does not hear of it and starts anew.
+# n2 and n3 accept 2 in ballot 2.n2, so it is chosen, but n2 restarts before learning that.
 deliver n2 n3
 drop n3 n2
 crash n2
@@ -72,24 +74,24 @@ state
 `;
 
 describe('a proposer', () => {
-  test('proposes the value of the highest ballot that it is told of', async () => {
-    const text = play(HIGHEST);
+  test('proposes the reported value with the highest ballot', async () => {
+    const text = runScript(HIGHEST);
     expect(text).toContain('n3 → n1: Accept 3.n3: 2');
     await expect(
-      `# Paxos Made Simple, P2c: n3 is told of 1 in ballot 1.n1 and holds 2 of ballot 2.n2, which is chosen. It must propose 2.\n${text}`,
+      `# Paxos Made Simple, P2c: n3 receives 1 from ballot 1.n1 and holds the chosen 2 from ballot 2.n2. It must propose 2.\n${text}`,
     ).toMatchFileSnapshot('testdata/highest-ballot.txt');
   });
 
-  test('that proposes any reported value has a second value chosen', async () => {
-    const text = play(HIGHEST, { variant: 'paxos-any-reported-value' });
+  test('that proposes any reported value gets a second value chosen', async () => {
+    const text = runScript(HIGHEST, { variant: 'paxos-any-reported-value' });
     expect(text).toContain('n3 → n1: Accept 3.n3: 1');
     await expect(
-      `# The variant paxos-any-reported-value: 2 was chosen in ballot 2.n2, and 1 is in ballot 3.n3.\n${text}`,
+      `# The variant paxos-any-reported-value: 2 was chosen in ballot 2.n2, and 1 is chosen in ballot 3.n3.\n${text}`,
     ).toMatchFileSnapshot('testdata/any-reported-value.txt');
   });
 });
 
-/** n2 accepts 3 in ballot 1.n5; the accept of ballot 1.n1, which it had promised, comes late. */
+/** n2 accepts 3 in ballot 1.n5. The accept of ballot 1.n1, which n2 had promised, arrives later. */
 const LATE_ACCEPT = `request n1 0 1 propose 0 1
 deliver n1 n2
 deliver n1 n3
@@ -98,7 +100,7 @@ deliver n3 n1
 drop n1 n3
 drop n1 n4 2
 drop n1 n5 2
-# The accept of 1 is on its way to n2. n5 has the promises of n3 and n4.
+# The accept of 1 is in flight to n2. n5 has the promises of n3 and n4.
 request n5 1 1 propose 0 3
 drop n5 n1
 drop n5 n2
@@ -126,29 +128,29 @@ state
 `;
 
 describe('an acceptor', () => {
-  test('that accepts in a higher ballot refuses lower ones from then on', async () => {
-    const text = play(LATE_ACCEPT, { nodes: 5 });
+  test('rejects lower ballots after accepting a higher one', async () => {
+    const text = runScript(LATE_ACCEPT, { nodes: 5 });
     expect(text).toContain('n2 → n1: Rejected 1.n1: promised 1.n5');
     expect(text).toContain('n1 → n2: Accept 2.n1: 3');
     await expect(
-      `# Paxos Made Simple, P1a: accepting is promising. n1 finds 3, which is chosen, and proposes it again.\n${text}`,
-    ).toMatchFileSnapshot('testdata/late-accept-refused.txt');
+      `# Paxos Made Simple, P1a: an acceptance implies a promise. n1 discovers the chosen value 3 and proposes it again.\n${text}`,
+    ).toMatchFileSnapshot('testdata/late-accept-rejected.txt');
   });
 
-  test('that does not lets another value be chosen', async () => {
-    const text = play(LATE_ACCEPT, { nodes: 5, variant: 'accept-keeps-promise' });
+  test('that keeps accepting lower ballots lets a second value be chosen', async () => {
+    const text = runScript(LATE_ACCEPT, { nodes: 5, variant: 'accept-keeps-promise' });
     expect(text).toContain('n1 → n2: Accept 2.n1: 1');
     await expect(
-      `# The variant accept-keeps-promise: n2 forgets 3, which is chosen, for the older 1, and n1 has 1 chosen.\n${text}`,
-    ).toMatchFileSnapshot('testdata/late-accept-heeded.txt');
+      `# The variant accept-keeps-promise: n2 overwrites the chosen 3 with the older 1, and n1 gets 1 chosen.\n${text}`,
+    ).toMatchFileSnapshot('testdata/late-accept-accepted.txt');
   });
 });
 
-/** The schedule of MyPaxos issue 18: n2's promise of 1.n1 arrives when n1 has gone on to 2.n1. */
+/** The schedule from MyPaxos issue 18: n2's promise for 1.n1 arrives after n1 has moved on to 2.n1. */
 const STALE_PROMISE = `request n1 0 1 propose 0 1
 deliver n1 n2
 drop n1 n3
-# The promise of n2 is on its way. n1 tries again; both prepares are lost.
+# The promise of n2 is in flight. n1 retries, and both prepares are lost.
 fire n1 retry
 drop n1 n2
 drop n1 n3
@@ -161,27 +163,27 @@ deliver n3 n2
 deliver n2 n3
 drop n3 n1
 drop n3 n2
-# 3 is chosen. Now the promise of 1.n1 arrives at n1, which works on 2.n1.
+# 3 is chosen. Now the promise for 1.n1 reaches n1, which is in ballot 2.n1.
 deliver n2 n1
 settle
 state
 `;
 
 describe('a promise', () => {
-  test('counts for its own ballot only', async () => {
-    const text = play(STALE_PROMISE);
+  test('counts only for its own ballot', async () => {
+    const text = runScript(STALE_PROMISE);
     expect(text).not.toContain('Accept 2.n1: 1');
     await expect(
-      `# A promise of ballot 1.n1 arrives when its proposer works on 2.n1, and is ignored.\n${text}`,
+      `# A promise for ballot 1.n1 arrives after its proposer has moved on to 2.n1, and is ignored.\n${text}`,
     ).toMatchFileSnapshot('testdata/stale-promise-ignored.txt');
   });
 
-  test('that counts for a later ballot has a second value chosen', async () => {
-    const text = play(STALE_PROMISE, { variant: 'paxos-stale-promise-counted' });
-    expect(text).toContain('n1 tells client 0: {"status":"ok","value":1}');
-    expect(text).toContain('n3 tells client 1: {"status":"ok","value":3}');
+  test('that is counted for a later ballot lets a second value be chosen', async () => {
+    const text = runScript(STALE_PROMISE, { variant: 'paxos-stale-promise-counted' });
+    expect(text).toContain('n1 responds to client 0: {"status":"ok","value":1}');
+    expect(text).toContain('n3 responds to client 1: {"status":"ok","value":3}');
     await expect(
-      `# The variant paxos-stale-promise-counted: n3 has learned 3, and n1 has 1 chosen in 2.n1.\n${text}`,
+      `# The variant paxos-stale-promise-counted: n3 has learned 3, and n1 gets 1 chosen in 2.n1.\n${text}`,
     ).toMatchFileSnapshot('testdata/stale-promise-counted.txt');
   });
 });
@@ -204,15 +206,15 @@ state
 `;
 
 describe('Flexible Paxos', () => {
-  test('chooses with two of five acceptors where phase 1 took four', async () => {
-    const text = play(FLEXIBLE, { nodes: 5, settings: { phase1_quorum: '4', phase2_quorum: '2' } });
-    expect(text).toContain('n1 tells client 0: {"status":"ok","value":1}');
+  test('chooses a value with two of five acceptors if phase 1 requires four', async () => {
+    const text = runScript(FLEXIBLE, { nodes: 5, settings: { phase1_quorum: '4', phase2_quorum: '2' } });
+    expect(text).toContain('n1 responds to client 0: {"status":"ok","value":1}');
     await expect(
-      `# Howard, Malkhi, Spiegelman 2016: only quorums of different phases must meet; here any four and any two of five.\n${text}`,
+      `# Howard, Malkhi, Spiegelman 2016: only quorums of different phases must intersect, here any four and any two of five.\n${text}`,
     ).toMatchFileSnapshot('testdata/flexible-quorums.txt');
   });
 
-  test('needs quorums of the two phases that meet', () => {
+  test('requires phase-1 and phase-2 quorums to intersect', () => {
     expect(attempt(() => configOf({ settings: { phase1_quorum: '1' } }))).toMatchObject({
       ok: false,
       failure: { code: 'input/conflict' },
@@ -221,13 +223,13 @@ describe('Flexible Paxos', () => {
 });
 
 describe('random schedules', () => {
-  test('keep all properties, and settle', () => {
+  test('satisfy all safety and liveness properties', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(1, 2, 3, 5), (seed, nodes) => {
         const outcome = runRandomSchedule({ definition, config: configOf({ nodes }), seed, steps: 300 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 150 },
     );
@@ -235,13 +237,13 @@ describe('random schedules', () => {
   });
 
   test.each(['paxos-any-reported-value', 'paxos-stale-promise-counted', 'disjoint-quorums'])(
-    'break it with %s',
+    'expose the seeded bug %s',
     (variant) => {
-      const found = Array.from({ length: 600 }, (_, seed) => seed).find((seed) => {
+      const failingSeed = Array.from({ length: 600 }, (_, seed) => seed).find((seed) => {
         const outcome = runRandomSchedule({ definition, config: configOf({ variant }), seed, steps: 150 });
         return outcome.byMonitors?.startsWith('at most one value chosen') === true;
       });
-      expect(found).toBeDefined();
+      expect(failingSeed).toBeDefined();
     },
   );
 });

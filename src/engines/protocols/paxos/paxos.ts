@@ -1,17 +1,17 @@
 /**
  * Single-decree Paxos: nodes agree on one value (Lamport, Paxos Made Simple, SIGACT News 2001, section 2).
  *
- * Phase 1: a proposer asks acceptors to promise that they ignore lower ballots; phase 2: it has the value of the
- * highest ballot reported accepted, or its own where none was. A value is chosen when a phase-2 quorum has accepted it
- * in one ballot. Nothing bounds the time that two proposers may outbid each other (the FLP result); random, growing
- * pauses end it in practice. A node that has not learned the outcome keeps asking.
+ * In phase 1, a proposer asks the acceptors to promise to ignore lower ballots. In phase 2, it proposes the reported
+ * value with the highest ballot, or its own value if none was reported. A value is chosen once a phase-2 quorum has
+ * accepted it in one ballot. Two proposers can preempt each other indefinitely (the FLP result), which randomized
+ * exponential backoff prevents in practice. A node that has not learned the outcome keeps polling its peers.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { refuse, tell } from '../kit/answers.ts';
 import { byKind } from '../kit/messages.ts';
-import { cancelTimer, respond, send, sendToOthers, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { rejectRequest, replyWith } from '../kit/responses.ts';
+import { cancelTimer, createStep, respond, send, sendToOthers, setTimer, unchanged } from '../kit/steps.ts';
 import type { Protocol, Request } from '../protocol.ts';
-import { ballotAbove, ballotText, roundOf } from './ballot.ts';
+import { ballotAbove, formatBallot, roundOf } from './ballot.ts';
 import { paxosProperties } from './paxos-properties.ts';
 import type { PaxosConfig, PaxosDurable, PaxosMessage, PaxosOutput, PaxosState, PaxosStep } from './paxos-state.ts';
 import { isQuorum } from './phase-quorums.ts';
@@ -19,7 +19,7 @@ import { isQuorum } from './phase-quorums.ts';
 const RETRY = 'retry';
 const BACKOFF_DOUBLINGS_MAX = 4;
 
-type Of<Kind extends PaxosMessage['kind']> = PaxosMessage & { readonly kind: Kind };
+type MessageOf<Kind extends PaxosMessage['kind']> = PaxosMessage & { readonly kind: Kind };
 
 export const paxos: Protocol<PaxosConfig, PaxosState, PaxosMessage, PaxosDurable> = {
   timers: [RETRY],
@@ -43,14 +43,14 @@ export const paxos: Protocol<PaxosConfig, PaxosState, PaxosMessage, PaxosDurable
     };
     return { state, outputs: [armRetry(state)] };
   },
-  step: stepBy<PaxosState, PaxosMessage, PaxosStep>({
+  step: createStep<PaxosState, PaxosMessage, PaxosStep>({
     messages: {
       prepare: onPrepare,
       promise: onPromise,
       accept: onAccept,
       accepted: onAccepted,
       rejected: onRejected,
-      ask: (state, from) => (state.learned === null ? unchanged(state) : tellOutcome(state, from, state.learned)),
+      ask: (state, from) => (state.learned === null ? unchanged(state) : sendOutcome(state, from, state.learned)),
       learn: (state, _from, { value }) => (state.learned === null ? learn(state, value) : unchanged(state)),
     },
     timers: { [RETRY]: onRetry },
@@ -63,14 +63,15 @@ export const paxos: Protocol<PaxosConfig, PaxosState, PaxosMessage, PaxosDurable
     round: ({ promised }) => roundOf(promised),
     state: describeState,
     message: byKind({
-      prepare: ({ ballot }) => `Prepare ${ballotText(ballot)}`,
+      prepare: ({ ballot }) => `Prepare ${formatBallot(ballot)}`,
       promise: ({ ballot, acceptedBallot, accepted }) => {
-        const report = accepted === null ? 'nothing accepted' : `accepted ${accepted} in ${ballotText(acceptedBallot)}`;
-        return `Promise ${ballotText(ballot)}: ${report}`;
+        const report =
+          accepted === null ? 'nothing accepted' : `accepted ${accepted} in ${formatBallot(acceptedBallot)}`;
+        return `Promise ${formatBallot(ballot)}: ${report}`;
       },
-      accept: ({ ballot, value }) => `Accept ${ballotText(ballot)}: ${value}`,
-      accepted: ({ ballot }) => `Accepted ${ballotText(ballot)}`,
-      rejected: ({ ballot, promised }) => `Rejected ${ballotText(ballot)}: promised ${ballotText(promised)}`,
+      accept: ({ ballot, value }) => `Accept ${formatBallot(ballot)}: ${value}`,
+      accepted: ({ ballot }) => `Accepted ${formatBallot(ballot)}`,
+      rejected: ({ ballot, promised }) => `Rejected ${formatBallot(ballot)}: promised ${formatBallot(promised)}`,
       ask: () => 'Ask',
       learn: ({ value }) => `Learn ${value}`,
     }),
@@ -82,8 +83,8 @@ export const paxos: Protocol<PaxosConfig, PaxosState, PaxosMessage, PaxosDurable
 function onRequest(state: PaxosState, request: Request): PaxosStep {
   const { client, number, command } = request;
   if (command.kind !== 'propose' || command.value === undefined)
-    return refuse(state, request, 'not a proposal of a value');
-  if (state.learned !== null) return tell(state, request, { status: 'ok', value: state.learned });
+    return rejectRequest(state, request, 'not a proposal of a value');
+  if (state.learned !== null) return replyWith(state, request, { status: 'ok', value: state.learned });
   const others = state.waiting.filter((each) => each.client !== client);
   const next: PaxosState = {
     ...state,
@@ -102,7 +103,7 @@ function onRetry(state: PaxosState): PaxosStep {
   return { state, outputs };
 }
 
-/** Phase 1a. The own promise is durable before the first prepare leaves, so that a ballot is never used twice. */
+/** Phase 1a. The node persists its own promise before sending any prepare, so that a ballot is never reused. */
 function prepare(state: PaxosState): PaxosStep {
   const ballot = ballotAbove(Math.max(state.seen, state.promised), state.self);
   const next: PaxosState = {
@@ -122,19 +123,19 @@ function prepare(state: PaxosState): PaxosStep {
   return acceptWhenPromised(next, outputs);
 }
 
-function onPromise(state: PaxosState, from: NodeIndex, message: Of<'promise'>): PaxosStep {
+function onPromise(state: PaxosState, from: NodeIndex, message: MessageOf<'promise'>): PaxosStep {
   const isCurrent = message.ballot === state.ballot || state.config.countsStalePromises;
   const heard = state.heard | (1 << from);
   if (state.phase !== 'prepare' || !isCurrent || heard === state.heard) return unchanged(state);
   const { acceptedBallot, accepted } = message;
-  const isTaken = accepted !== null && (acceptedBallot > state.reportedBallot || state.config.takesAnyReported);
-  const next: PaxosState = isTaken
+  const isAdopted = accepted !== null && (acceptedBallot > state.reportedBallot || state.config.takesAnyReported);
+  const next: PaxosState = isAdopted
     ? { ...state, heard, reportedBallot: acceptedBallot, value: accepted }
     : { ...state, heard };
   return acceptWhenPromised(next, []);
 }
 
-/** Phase 2a: the value of the highest ballot reported, or else its own. */
+/** Phase 2a: proposes the reported value with the highest ballot, or else this node's own value. */
 function acceptWhenPromised(state: PaxosState, outputs: PaxosOutput[]): PaxosStep {
   const { config, self, ballot, heard } = state;
   const value = state.value ?? state.proposal;
@@ -146,7 +147,7 @@ function acceptWhenPromised(state: PaxosState, outputs: PaxosOutput[]): PaxosSte
   return { state: next, outputs };
 }
 
-function onAccepted(state: PaxosState, from: NodeIndex, message: Of<'accepted'>): PaxosStep {
+function onAccepted(state: PaxosState, from: NodeIndex, message: MessageOf<'accepted'>): PaxosStep {
   const heard = state.heard | (1 << from);
   if (state.phase !== 'accept' || message.ballot !== state.ballot || heard === state.heard || state.value === null)
     return unchanged(state);
@@ -158,7 +159,7 @@ function onAccepted(state: PaxosState, from: NodeIndex, message: Of<'accepted'>)
   return { state: learned.state, outputs };
 }
 
-function onRejected(state: PaxosState, _from: NodeIndex, { ballot, promised }: Of<'rejected'>): PaxosStep {
+function onRejected(state: PaxosState, _from: NodeIndex, { ballot, promised }: MessageOf<'rejected'>): PaxosStep {
   const seen = Math.max(state.seen, promised);
   if (state.phase === 'idle' || ballot !== state.ballot)
     return unchanged(seen === state.seen ? state : { ...state, seen });
@@ -174,8 +175,8 @@ function learn(state: PaxosState, value: number): PaxosStep {
 
 // The acceptor
 
-function onPrepare(state: PaxosState, from: NodeIndex, { ballot }: Of<'prepare'>): PaxosStep {
-  if (state.learned !== null) return tellOutcome(state, from, state.learned);
+function onPrepare(state: PaxosState, from: NodeIndex, { ballot }: MessageOf<'prepare'>): PaxosStep {
+  if (state.learned !== null) return sendOutcome(state, from, state.learned);
   if (ballot < state.promised) return reject(state, from, ballot);
   const next = ballot === state.promised ? state : { ...state, promised: ballot, seen: Math.max(ballot, state.seen) };
   const { acceptedBallot, accepted } = next;
@@ -184,19 +185,19 @@ function onPrepare(state: PaxosState, from: NodeIndex, { ballot }: Of<'prepare'>
   return { state: next, outputs };
 }
 
-function onAccept(state: PaxosState, from: NodeIndex, { ballot, value }: Of<'accept'>): PaxosStep {
+function onAccept(state: PaxosState, from: NodeIndex, { ballot, value }: MessageOf<'accept'>): PaxosStep {
   if (ballot < state.promised) return reject(state, from, ballot);
-  const answerMessage: PaxosMessage = { kind: 'accepted', ballot };
-  if (ballot === state.acceptedBallot) return { state, outputs: [send(from, answerMessage)] };
+  const reply: PaxosMessage = { kind: 'accepted', ballot };
+  if (ballot === state.acceptedBallot) return { state, outputs: [send(from, reply)] };
   const next: PaxosState = {
     ...state,
-    // Accepting is promising: an older proposer must not be heeded afterwards.
+    // An acceptance implies a promise: lower ballots must be rejected from now on.
     promised: state.config.acceptKeepsPromise ? state.promised : ballot,
     acceptedBallot: ballot,
     accepted: value,
     seen: Math.max(ballot, state.seen),
   };
-  return { state: next, outputs: [persist(next), send(from, answerMessage)] };
+  return { state: next, outputs: [persist(next), send(from, reply)] };
 }
 
 function reject(state: PaxosState, to: NodeIndex, ballot: number): PaxosStep {
@@ -204,7 +205,7 @@ function reject(state: PaxosState, to: NodeIndex, ballot: number): PaxosStep {
   return { state, outputs: [send(to, message)] };
 }
 
-function tellOutcome(state: PaxosState, to: NodeIndex, value: number): PaxosStep {
+function sendOutcome(state: PaxosState, to: NodeIndex, value: number): PaxosStep {
   return { state, outputs: [send(to, { kind: 'learn', value })] };
 }
 
@@ -217,10 +218,11 @@ function armRetry({ config, attempts }: PaxosState): PaxosOutput {
   return setTimer(RETRY, config.retryMinMs * factor, config.retryMaxMs * factor);
 }
 
-// In words
+// Descriptions
 
 function describeState({ promised, acceptedBallot, accepted, phase, ballot, value, learned }: PaxosState): string {
-  const has = accepted === null ? 'accepted nothing' : `accepted ${accepted} in ${ballotText(acceptedBallot)}`;
-  const does = phase === 'idle' ? '' : `, ${phase} ${ballotText(ballot)}${value === null ? '' : ` with ${value}`}`;
-  return `promised ${ballotText(promised)}, ${has}${does}${learned === null ? '' : `, learned ${learned}`}`;
+  const acceptance = accepted === null ? 'accepted nothing' : `accepted ${accepted} in ${formatBallot(acceptedBallot)}`;
+  const activity =
+    phase === 'idle' ? '' : `, ${phase} ${formatBallot(ballot)}${value === null ? '' : ` with ${value}`}`;
+  return `promised ${formatBallot(promised)}, ${acceptance}${activity}${learned === null ? '' : `, learned ${learned}`}`;
 }

@@ -1,7 +1,7 @@
 /**
- * The quorums of the two phases, as Flexible Paxos has them (Howard, Malkhi, Spiegelman, OPODIS 2016): each phase-1
- * quorum must meet each phase-2 quorum, and nothing else is needed. Sizes or expressions over n1, n2, ...; who has
- * answered is a bit set.
+ * Per-phase quorums as in Flexible Paxos (Howard, Malkhi, Spiegelman, OPODIS 2016): the only requirement is that every
+ * phase-1 quorum intersects every phase-2 quorum. A quorum is a size or an expression over n1, n2, ..., and is
+ * evaluated on a bit set of the nodes that have replied.
  */
 import { createBudget } from '../../../kernel/budget.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
@@ -10,13 +10,13 @@ import { knownNames } from '../../quorum/expressions/node-names.ts';
 import { parseExpression } from '../../quorum/expressions/parse-expression.ts';
 import { intersections } from '../../quorum/intersections/intersection.ts';
 import { createQuorumSystem } from '../../quorum/quorum-system.ts';
-import { numbered } from '../kit/define-protocol.ts';
+import { numberedNames } from '../kit/define-protocol.ts';
 import { type DeclaredSettings, type SettingValues, valuesOf } from '../settings.ts';
 
-/** Bit i stands for node i. */
+/** A set of nodes in which bit i represents node i. */
 export type NodeBits = number;
 
-/** What answers a phase needs: any so many, or sets of a shape. */
+/** The replies that a phase needs: a count, or a quorum expression. */
 export type PhaseQuorum = number | Expression;
 
 export interface PhaseQuorums {
@@ -33,14 +33,14 @@ export const QUORUM_SETTINGS = {
     kind: 'text',
     standard: 'majority',
     form: FORM,
-    description: 'says which promises a proposer needs; every phase-1 quorum must meet every phase-2 quorum',
+    description: 'defines the promises that a proposer needs; every phase-1 quorum must intersect every phase-2 quorum',
   },
   phase2: {
     name: 'phase2_quorum',
     kind: 'text',
     standard: 'majority',
     form: FORM,
-    description: 'says which acceptances choose a value',
+    description: 'defines the acceptances needed to choose a value',
   },
 } as const satisfies DeclaredSettings;
 
@@ -52,23 +52,23 @@ export function readPhaseQuorums(nodes: number, settings: SettingValues): PhaseQ
   };
 }
 
-/** Whether the nodes in `heard` contain a quorum. */
-export function isQuorum(quorum: PhaseQuorum, heard: NodeBits): boolean {
-  return typeof quorum === 'number' ? countBits(heard) >= quorum : satisfies(quorum, heard);
+/** Whether the nodes in `replied` contain a quorum. */
+export function isQuorum(quorum: PhaseQuorum, replied: NodeBits): boolean {
+  return typeof quorum === 'number' ? countBits(replied) >= quorum : satisfies(quorum, replied);
 }
 
 export function countBits(bits: NodeBits): number {
   let count = 0;
-  for (let left = bits; left !== 0; left &= left - 1) count += 1;
+  for (let remaining = bits; remaining !== 0; remaining &= remaining - 1) count += 1;
   return count;
 }
 
-function satisfies(expression: Expression, heard: NodeBits): boolean {
-  if (expression.kind === 'node') return (heard & (1 << expression.node)) !== 0;
+function satisfies(expression: Expression, replied: NodeBits): boolean {
+  if (expression.kind === 'node') return (replied & (1 << expression.node)) !== 0;
   let votes = 0;
   for (let index = 0; index < expression.children.length; index++) {
     const child = expression.children[index];
-    if (child !== undefined && satisfies(child, heard)) votes += votesOf(expression, index);
+    if (child !== undefined && satisfies(child, replied)) votes += votesOf(expression, index);
   }
   return votes >= expression.needed;
 }
@@ -77,21 +77,21 @@ function readQuorum(name: string, text: string, nodes: number): PhaseQuorum {
   const trimmed = text.trim();
   if (trimmed === 'majority') return Math.floor(nodes / 2) + 1;
   if (!/^-?\d+$/.test(trimmed))
-    return parseExpression(trimmed, { path: `settings.${name}`, names: knownNames(numbered(nodes)) });
+    return parseExpression(trimmed, { path: `settings.${name}`, names: knownNames(numberedNames(nodes)) });
   const size = Number(trimmed);
   if (size >= 1 && size <= nodes) return size;
   return fail('input/invalid', {
-    message: 'a quorum has at least one node and no more than there are',
+    message: 'the quorum size must be between 1 and the number of nodes',
     path: `settings.${name}`,
     received: renderReceived(text),
     expected: `${FORM}; a number from 1 to ${nodes}`,
-    nextStep: `Give e.g. {"settings":{"${name}":"majority"}}.`,
+    nextStep: `Pass e.g. {"settings":{"${name}":"majority"}}.`,
   });
 }
 
-/** Fails where two of them need not meet. */
-export function refuseDisjoint(nodes: number, { phase1, phase2 }: PhaseQuorums): void {
-  const ids = numbered(nodes);
+/** Fails unless every phase-1 quorum intersects every phase-2 quorum. */
+export function checkQuorumsIntersect(nodes: number, { phase1, phase2 }: PhaseQuorums): void {
+  const ids = numberedNames(nodes);
   const system = createQuorumSystem({
     nodes: ids.map((id) => ({ id })),
     reads: expressionOf(phase1, nodes),
@@ -101,13 +101,16 @@ export function refuseDisjoint(nodes: number, { phase1, phase2 }: PhaseQuorums):
   if (readWrite.holds === true) return;
   const pair = readWrite.counterexample;
   const set = (members: readonly number[]): string => `{${members.map((member) => ids[member]).join(', ')}}`;
-  const shown = pair === undefined ? 'not shown to meet' : `${set(pair.left)} and ${set(pair.right)} do not meet`;
+  const received =
+    pair === undefined
+      ? 'intersection could not be proven'
+      : `${set(pair.left)} and ${set(pair.right)} do not intersect`;
   fail('input/conflict', {
-    message: 'every phase-1 quorum must meet every phase-2 quorum',
+    message: 'every phase-1 quorum must intersect every phase-2 quorum',
     path: 'settings.phase2_quorum',
-    received: shown,
-    expected: `sizes that add up to more than ${nodes}, or expressions any two quorums of which share a node`,
-    nextStep: 'Enlarge one of them, or name the variant disjoint-quorums to see what happens.',
+    received,
+    expected: `sizes that add up to more than ${nodes}, or expressions whose quorums always share a node`,
+    nextStep: 'Enlarge one of the quorums, or select the variant disjoint-quorums to see the resulting violation.',
   });
 }
 

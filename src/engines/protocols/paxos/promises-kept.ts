@@ -1,18 +1,16 @@
-/**
- * What every kind of Paxos demands of an acceptor.
- */
-import { type AlwaysProperty, judgedOnSteps } from '../property.ts';
-import { type Ballot, ballotText } from './ballot.ts';
+/** The acceptor invariant shared by Paxos and Multi-Paxos. */
+import { type AlwaysProperty, checkedOnSteps } from '../property.ts';
+import { type Ballot, formatBallot } from './ballot.ts';
 
 export function promisesAreKept<State extends { readonly promised: Ballot }>(source: string): AlwaysProperty<State> {
   return {
     kind: 'always',
     name: 'promises are kept',
-    statement: 'While a node runs, its promised ballot never becomes smaller.',
+    statement: "A running node's promised ballot never decreases.",
     source,
-    ...judgedOnSteps<State>((node, before, after) =>
+    ...checkedOnSteps<State>((node, before, after) =>
       after.promised < before.promised
-        ? `n${node + 1} had promised ${ballotText(before.promised)} and now ${ballotText(after.promised)}`
+        ? `n${node + 1} had promised ${formatBallot(before.promised)} but lowered its promise to ${formatBallot(after.promised)}`
         : undefined,
     ),
   };

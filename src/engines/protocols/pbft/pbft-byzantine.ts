@@ -1,12 +1,13 @@
 /**
- * What a Byzantine replica does. Inside it runs the honest protocol, and corrupts what leaves it:
- * - equivocate: as primary it gives one sequence number to two requests, one for the replicas with an even index and
- *   one for the others; as backup it agrees with each replica about whatever that one prepares, so that each believes
- *   to have it on its side.
- * - lie: it votes for the null request wherever others vote for a real one, answers clients wrongly, and as primary
- *   proposes a request of before in place of the new one.
- * - withhold: it leaves the replicas with an odd index out of all that it sends, and answers no client. All of them
- *   hide in a VIEW-CHANGE what they have prepared. None forges: what they send about others is what they were sent.
+ * Byzantine behaviors. A Byzantine replica runs the correct protocol internally and corrupts its outputs:
+ * - equivocate: as primary, it assigns one sequence number to two requests, one for even-indexed and one for
+ * odd-indexed replicas. As backup, it votes for whichever request each replica prepares.
+ * - lie: it votes for the null request instead of the real one and sends wrong results to clients. As primary, it
+ * proposes an earlier request instead of the new one.
+ * - withhold: it sends nothing to odd-indexed replicas or to clients.
+ *
+ * Every behavior omits its prepared requests from VIEW-CHANGE messages. None forges signatures: statements about other
+ * replicas are relayed unchanged.
  */
 import { send } from '../kit/steps.ts';
 import type { Input, Request } from '../protocol.ts';
@@ -19,8 +20,8 @@ import {
   type PbftState,
 } from './pbft-state.ts';
 
-/** Remembers the last two different requests that came by. */
-export function noteDecoys(state: PbftState, input: Input<PbftMessage>): PbftState {
+/** Records the last two distinct requests that the replica has seen, to use for equivocation. */
+export function recordDecoys(state: PbftState, input: Input<PbftMessage>): PbftState {
   const request = requestIn(input);
   const digest = digestOf(request);
   if (request === null || state.decoys.some((each) => digestOf(each) === digest)) return state;
@@ -33,14 +34,14 @@ function requestIn(input: Input<PbftMessage>): Request | null {
   return input.message.kind === 'request' || input.message.kind === 'pre_prepare' ? input.message.request : null;
 }
 
-/** Turns what an honest replica would do after `input` into what this one does. */
+/** Turns an honest replica's outputs for `input` into Byzantine outputs. */
 export function corrupt(
   state: PbftState,
   input: Input<PbftMessage>,
   honest: readonly PbftOutput[],
 ): readonly PbftOutput[] {
   const outputs = honest.flatMap((output) => corruptOne(state, output));
-  return state.config.behavior === 'equivocate' ? [...outputs, ...agreement(state, input)] : outputs;
+  return state.config.behavior === 'equivocate' ? [...outputs, ...echoVotes(state, input)] : outputs;
 }
 
 function corruptOne(state: PbftState, output: PbftOutput): PbftOutput[] {
@@ -73,7 +74,7 @@ function corruptMessage(state: PbftState, to: number, message: PbftMessage): Pbf
   }
 }
 
-/** Another genuine request under the same number. Where it knows no other, the equivocator says nothing. */
+/** Substitutes another real request at the same sequence number. An equivocator that has none sends nothing. */
 function withOtherRequest(
   { config, decoys }: PbftState,
   to: number,
@@ -85,8 +86,8 @@ function withOtherRequest(
   return { ...message, digest: digestOf(request), request };
 }
 
-/** Tells the sender of a prepare that it agrees. */
-function agreement({ self }: PbftState, input: Input<PbftMessage>): PbftOutput[] {
+/** Replies to a prepare with a matching prepare and commit. */
+function echoVotes({ self }: PbftState, input: Input<PbftMessage>): PbftOutput[] {
   if (input.kind !== 'message' || input.message.kind !== 'prepare' || input.from === self) return [];
   const { view, seq, digest } = input.message;
   const to = input.from;

@@ -1,12 +1,12 @@
 /**
- * Retransmission and state transfer. A replica for which something is outstanding, and which got no further since its
- * timer was set, tells the others where it stands; they send what it misses: the view, the stable checkpoint with its
- * proof, commit certificates, or their own messages of the current view. The paper leaves this to the library (Castro's
- * thesis, §5.2, has such status messages).
+ * Retransmission and state transfer. A replica that has outstanding work and has made no progress since its timer was
+ * set sends a status message. Its peers reply with whatever it is missing: the view, the stable checkpoint with its
+ * proof, commit certificates, or their own messages from the current view. The paper leaves this to the library
+ * (Castro's thesis, §5.2, describes status messages).
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { send, sendToOthers } from '../kit/steps.ts';
-import { dropLog, executeReady, noteReached, onCommitted, proposePending } from './pbft-ordering.ts';
+import { dropLog, executeReady, onCommitted, proposePending, recordReached } from './pbft-ordering.ts';
 import { digestOfService } from './pbft-service.ts';
 import {
   type Certificate,
@@ -25,10 +25,10 @@ import {
 } from './pbft-state.ts';
 import { ownChange, sendNewView } from './pbft-view-change.ts';
 
-/** Sequence numbers sent to one replica at a time. */
+/** Maximum number of sequence numbers sent to a replica at a time. */
 const BATCH = 32;
 
-/** Whether this replica, or one that it has not heard of, may miss something. */
+/** Whether this replica, or a peer whose progress is unconfirmed, may be missing messages. */
 export function isOutstanding(state: PbftState): boolean {
   const { config, service, pending, reached, self } = state;
   if (pending.length > 0 || !state.isActive || lastSeq(state) > service.seq) return true;
@@ -40,28 +40,27 @@ export function retryMark({ service, pending }: PbftState): Retry {
   return { executed: service.seq, head: digestOf(pending[0] ?? null) };
 }
 
-/** The retransmission timer fired. */
 export function onRetry(state: PbftState, out: PbftOutput[]): PbftState {
   const mark = retryMark(state);
   const isStuck = state.retry?.executed === mark.executed;
-  if (isOutstanding(state) && isStuck) askOthers(state, out);
-  if (mark.head !== NULL_DIGEST && state.retry?.head === mark.head) spreadPending(state, out);
+  if (isOutstanding(state) && isStuck) requestRetransmission(state, out);
+  if (mark.head !== NULL_DIGEST && state.retry?.head === mark.head) broadcastPending(state, out);
   return { ...state, retry: null };
 }
 
-/** Whoever else hears of a request waits for it too: a view change takes more than one who is left out. */
-function spreadPending(state: PbftState, out: PbftOutput[]): void {
+/** Forwards pending requests so that peers start their timers too, because one replica cannot force a view change. */
+function broadcastPending(state: PbftState, out: PbftOutput[]): void {
   for (const request of state.pending) sendToOthers(state, { kind: 'request', request }, out);
 }
 
-function askOthers(state: PbftState, out: PbftOutput[]): void {
+function requestRetransmission(state: PbftState, out: PbftOutput[]): void {
   const { config, self } = state;
   const isBehind = state.pending.length > 0 || !state.isActive || lastSeq(state) > state.service.seq;
   if (isBehind) sendToOthers(state, statusOf(state), out);
   else
     for (let to = 0; to < config.nodes; to++)
       if (to !== self && (state.reached[to] ?? 0) < state.service.seq) out.push(send(to, statusOf(state)));
-  // To itself too: a crash may have taken the first one.
+  // Includes the replica itself, because a crash may have discarded the first copy.
   if (!state.isActive) sendToAll(state, { kind: 'view_change', change: ownChange(state) }, out);
 }
 
@@ -82,7 +81,7 @@ export function onStatus(
   for (const { service, digest } of state.snapshots)
     if (service.seq > stable) out.push(send(from, { kind: 'checkpoint', seq: service.seq, digest }));
   sendSlots(state, from, executed, out);
-  return noteReached(state, from, executed);
+  return recordReached(state, from, executed);
 }
 
 function sendView(state: PbftState, to: NodeIndex, out: PbftOutput[]): void {
@@ -96,26 +95,26 @@ function sendSlots(state: PbftState, to: NodeIndex, executed: number, out: PbftO
   for (let seq = first; seq <= last; seq++) sendSlot(state, to, seq, out);
 }
 
-/** The commit certificate, or what this replica itself has said about the number in its view. */
+/** Sends the commit certificate or, without one, this replica's own messages for the slot in the current view. */
 function sendSlot(state: PbftState, to: NodeIndex, seq: number, out: PbftOutput[]): void {
   const { committed, prepared, view, digest, request } = slotOf(state, seq);
-  const tell = (message: PbftMessage): void => {
+  const push = (message: PbftMessage): void => {
     out.push(send(to, message));
   };
-  if (committed !== null) tell({ kind: 'committed', certificate: committed });
+  if (committed !== null) push({ kind: 'committed', certificate: committed });
   if (committed !== null || view !== state.view || !state.isActive) return;
-  if (isPrimary(state)) tell({ kind: 'pre_prepare', view, seq, digest, request });
-  else tell({ kind: 'prepare', view, seq, digest });
-  if (prepared?.view === view) tell({ kind: 'commit', view, seq, digest });
+  if (isPrimary(state)) push({ kind: 'pre_prepare', view, seq, digest, request });
+  else push({ kind: 'prepare', view, seq, digest });
+  if (prepared?.view === view) push({ kind: 'commit', view, seq, digest });
 }
 
-/** A commit certificate speaks for itself, whatever the view. */
+/** A commit certificate is valid in any view. */
 export function onCertificate(state: PbftState, certificate: Certificate, out: PbftOutput[]): PbftState {
   if (certificate.signers.length < state.config.commitQuorum) return state;
   return onCommitted(state, certificate, out);
 }
 
-/** A stable checkpoint with its proof replaces what is older. */
+/** Installs a newer stable checkpoint that has a valid proof. */
 export function onSnapshot(state: PbftState, checkpoint: Checkpoint, out: PbftOutput[]): PbftState {
   const { service, digest, signers } = checkpoint;
   const isProven = signers.length >= state.config.quorum && digest === digestOfService(service);

@@ -1,22 +1,20 @@
-/**
- * PBFT as others run it: sizes, settings, known mistakes.
- */
+/** The PBFT protocol definition: cluster sizes, settings and seeded bugs. */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { registerWorkload } from '../definition.ts';
-import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
+import { defineProtocol, nodeRange, numberedNames } from '../kit/define-protocol.ts';
 import { LEADER_LOG } from '../kit/replica-design.ts';
-import { WRITE } from '../kit/trouble.ts';
+import { WRITE } from '../kit/search-presets.ts';
 import { message, times } from '../kit/write-steps.ts';
 import { valuesOf } from '../settings.ts';
-import { pbftMistakes } from './mistakes.ts';
 import { pbft } from './pbft.ts';
 import { type PbftConfig, type PbftDurable, type PbftMessage, type PbftState, SETTINGS } from './pbft-state.ts';
+import { pbftBugs } from './seeded-bugs.ts';
 
 const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurable>({
   name: 'pbft',
   title: 'PBFT',
   description:
-    'Practical Byzantine Fault Tolerance: three phases order requests among 3f + 1 replicas of which f may lie (Castro, Liskov, OSDI 1999).',
+    'Practical Byzantine Fault Tolerance: three phases order requests among 3f + 1 replicas of which f may be Byzantine (Castro, Liskov, OSDI 1999).',
   card: 'pbft',
   nodes: { min: 4, max: 25, standard: 4 },
   firstBounds: { timeouts: 2, lateSteps: 1 },
@@ -33,8 +31,8 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
     copiesPerFailure: 3,
     messageDelays: 3,
     argument:
-      'No two correct replicas execute different requests at one sequence number. Any two quorums share f + 1 replicas, so at least one correct one. It never signs two requests for one number, and it reports what it prepared to every later view.',
-    // The number of its messages grows with the square of the nodes.
+      'No two correct replicas execute different requests at the same sequence number. Any two quorums share f + 1 replicas, including a correct one. That replica never signs two requests for one sequence number, and reports its prepared requests to every later view.',
+    // Limited to seven replicas because the message count is quadratic.
     bed: ({ replicas, noticeMs }) =>
       replicas < 4 || replicas > 7
         ? undefined
@@ -57,7 +55,7 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
     },
   },
   settings: Object.values(SETTINGS),
-  variants: pbftMistakes,
+  variants: pbftBugs,
   protocol: pbft,
   configure: ({ nodes, settings }) => {
     const faults = Math.floor((nodes - 1) / 3);
@@ -75,16 +73,16 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
   check: ({ byzantine, nodes }) => {
     if (byzantine >= nodes)
       fail('input/conflict', {
-        message: `${byzantine} of ${nodes} replicas cannot lie: properties are about the honest ones`,
+        message: `${byzantine} of ${nodes} replicas cannot be Byzantine: at least one replica must be honest`,
         path: 'settings.byzantine_nodes',
         received: renderReceived(byzantine),
-        expected: `fewer than ${nodes}; the protocol claims to tolerate ${Math.floor((nodes - 1) / 3)}`,
-        nextStep: 'Give e.g. {"settings":{"byzantine_nodes":"1"}}.',
+        expected: `fewer than ${nodes}; the protocol tolerates ${Math.floor((nodes - 1) / 3)}`,
+        nextStep: 'Pass e.g. {"settings":{"byzantine_nodes":"1"}}.',
       });
   },
-  nodeNames: ({ nodes }) => numbered(nodes),
+  nodeNames: ({ nodes }) => numberedNames(nodes),
   clients: {
-    contacts: ({ nodes }) => firstNodes(nodes),
+    contacts: ({ nodes }) => nodeRange(nodes),
     choice: 'leader',
     asksAll: true,
     repeatsToAll: true,
@@ -105,10 +103,10 @@ export const pbftDefinition: typeof definition = {
 
 function failTooFew(nodes: number): never {
   return fail('input/invalid', {
-    message: 'pbft tolerates no liar among fewer than four replicas: n >= 3f + 1',
+    message: 'pbft needs at least four replicas to tolerate a Byzantine fault: n >= 3f + 1',
     path: 'nodes',
     received: renderReceived(nodes),
-    expected: '3f + 1 nodes for f liars: 4, 7, 10, 13, ...',
-    nextStep: 'Give e.g. {"nodes":4}.',
+    expected: '3f + 1 nodes for f Byzantine faults: 4, 7, 10, 13, ...',
+    nextStep: 'Pass e.g. {"nodes":4}.',
   });
 }

@@ -1,6 +1,6 @@
 /**
- * The normal case (§4.2): pre-prepare, prepare, commit, execution, reply; and checkpoints (§4.3), which let go of the
- * log below them.
+ * The normal case (§4.2): pre-prepare, prepare, commit, execute and reply. Also checkpoints (§4.3), which truncate the
+ * log.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { respond, send, sendToOthers } from '../kit/steps.ts';
@@ -25,7 +25,7 @@ import {
   withSlot,
 } from './pbft-state.ts';
 
-/** A request of a client, from itself or relayed. What was executed is answered again. */
+/** Handles a request from a client or a relaying replica. An executed request gets its cached response. */
 export function onRequest(state: PbftState, request: Request, out: PbftOutput[]): PbftState {
   const { client, number } = request;
   const session = sessionOf(state.service, client);
@@ -33,23 +33,23 @@ export function onRequest(state: PbftState, request: Request, out: PbftOutput[])
     if (session.number === number) out.push(respond({ client, number }, session.response));
     return state;
   }
-  const held = state.pending.findIndex((each) => each.client === client);
-  const heldNumber = state.pending[held]?.number ?? 0;
-  if (heldNumber > number) return state;
-  if (heldNumber === number) {
+  const existing = state.pending.findIndex((each) => each.client === client);
+  const existingNumber = state.pending[existing]?.number ?? 0;
+  if (existingNumber > number) return state;
+  if (existingNumber === number) {
     if (!isPrimary(state)) relay(state, request, out);
     return proposePending(state, out);
   }
-  const others = held === -1 ? state.pending : state.pending.filter((_, index) => index !== held);
+  const others = existing === -1 ? state.pending : state.pending.filter((_, index) => index !== existing);
   return proposePending({ ...state, pending: [...others, request] }, out);
 }
 
-/** A client that repeats itself may not reach the primary. */
+/** Forwards a retried request, because the client may be unable to reach the primary. */
 function relay({ config, view, isActive }: PbftState, request: Request, out: PbftOutput[]): void {
   if (isActive) out.push(send(primaryOf(config, view), { kind: 'request', request }));
 }
 
-/** The primary gives each waiting request a sequence number, as far as the high water mark. */
+/** The primary assigns a sequence number to each pending request, up to the high water mark. */
 export function proposePending(state: PbftState, out: PbftOutput[]): PbftState {
   if (!state.isActive || !isPrimary(state)) return state;
   let next = state;
@@ -78,7 +78,7 @@ function propose(state: PbftState, request: Request, out: PbftOutput[]): PbftSta
   return next;
 }
 
-/** Accepts what the primary of the view assigns, unless it has accepted something else for that number in this view. */
+/** Accepts the primary's assignment, unless this replica has already accepted that sequence number in this view. */
 export function onPrePrepare(
   state: PbftState,
   from: NodeIndex,
@@ -91,7 +91,7 @@ export function onPrePrepare(
   return slotOf(state, seq).view === view ? state : accept(state, seq, request, out);
 }
 
-/** Takes over a pre-prepare of this view, and says so unless it is the primary's own. */
+/** Records a pre-prepare of the current view. A backup also broadcasts its prepare. */
 export function accept(state: PbftState, seq: number, request: Request | null, out: PbftOutput[]): PbftState {
   const { view } = state;
   const digest = digestOf(request);
@@ -102,7 +102,7 @@ export function accept(state: PbftState, seq: number, request: Request | null, o
   return advance(next, seq, out);
 }
 
-/** Votes are kept, also those of a view that is yet to come here; each counts where its view and digest match. */
+/** Stores the vote, even if it is for a future view. A vote counts only if its view and digest match the slot. */
 export function onVote(
   state: PbftState,
   from: NodeIndex,
@@ -113,16 +113,16 @@ export function onVote(
   if (view < state.view || !isInWindow(state, seq)) return state;
   const slot = slotOf(state, seq);
   const votes = kind === 'prepare' ? slot.prepares : slot.commits;
-  const held = votes.findIndex(({ node }) => node === from);
-  if ((votes[held]?.view ?? -1) >= view) return state;
+  const existing = votes.findIndex(({ node }) => node === from);
+  if ((votes[existing]?.view ?? -1) >= view) return state;
   const vote = { node: from, view, digest };
-  const after = held === -1 ? [...votes, vote] : votes.map((each, index) => (index === held ? vote : each));
-  const kept = withSlot(state, seq, kind === 'prepare' ? { ...slot, prepares: after } : { ...slot, commits: after });
-  const known = kind === 'commit' ? noteReached(kept, from, seq) : kept;
-  return known.isActive && view === known.view ? advance(known, seq, out) : known;
+  const after = existing === -1 ? [...votes, vote] : votes.map((each, index) => (index === existing ? vote : each));
+  const stored = withSlot(state, seq, kind === 'prepare' ? { ...slot, prepares: after } : { ...slot, commits: after });
+  const next = kind === 'commit' ? recordReached(stored, from, seq) : stored;
+  return next.isActive && view === next.view ? advance(next, seq, out) : next;
 }
 
-/** From pre-prepared to prepared to committed, as far as the votes of this view go. */
+/** Advances a slot from pre-prepared to prepared to committed, as far as the current view's votes allow. */
 function advance(state: PbftState, seq: number, out: PbftOutput[]): PbftState {
   const slot = slotOf(state, seq);
   if (slot.view !== state.view) return state;
@@ -145,7 +145,7 @@ function tryCommit(state: PbftState, seq: number, slot: Slot, out: PbftOutput[])
   return onCommitted(state, { seq, view, digest, request, signers }, out);
 }
 
-/** Who voted for what the slot holds. The pre-prepare is the primary's prepare; another one from it does not count. */
+/** The replicas that voted for the slot's request. The pre-prepare serves as the primary's only prepare. */
 function signersOf(votes: readonly Vote[], { view, digest }: Slot, primary: NodeIndex | undefined): NodeIndex[] {
   const signers = primary === undefined ? [] : [primary];
   for (const vote of votes)
@@ -153,7 +153,7 @@ function signersOf(votes: readonly Vote[], { view, digest }: Slot, primary: Node
   return signers;
 }
 
-/** Committed, by its own count or by a certificate: executes what is next in order. */
+/** Marks a slot as committed, by local votes or by a certificate, and executes the requests that are next in order. */
 export function onCommitted(state: PbftState, certificate: Certificate, out: PbftOutput[]): PbftState {
   const { seq } = certificate;
   const slot = slotOf(state, seq);
@@ -185,8 +185,8 @@ function executeOne(state: PbftState, request: Request | null, out: PbftOutput[]
 }
 
 function withoutExecuted(pending: readonly Request[], { client, number }: Request): readonly Request[] {
-  const isThere = pending.some((each) => each.client === client && each.number <= number);
-  return isThere ? pending.filter((each) => each.client !== client || each.number > number) : pending;
+  const isPending = pending.some((each) => each.client === client && each.number <= number);
+  return isPending ? pending.filter((each) => each.client !== client || each.number > number) : pending;
 }
 
 function takeCheckpoint(state: PbftState, out: PbftOutput[]): PbftState {
@@ -205,15 +205,15 @@ export function onCheckpoint(
   out: PbftOutput[],
 ): PbftState {
   if (seq <= state.stable.service.seq) return state;
-  const isKnown = state.checkpointVotes.some((each) => each.node === from && each.seq === seq);
-  if (isKnown) return state;
-  // An honest replica has at most two checkpoints between the water marks; older ones of a node make room.
+  const isDuplicate = state.checkpointVotes.some((each) => each.node === from && each.seq === seq);
+  if (isDuplicate) return state;
+  // An honest replica has at most two checkpoints between the water marks, so its older votes are evicted.
   const own = state.checkpointVotes.filter((each) => each.node === from).slice(-1);
   const others = state.checkpointVotes.filter((each) => each.node !== from);
   return stabilize({ ...state, checkpointVotes: [...others, ...own, { node: from, seq, digest }] }, seq, out);
 }
 
-/** A quorum of equal checkpoints, this replica’s own among them, is stable: the log up to it is dropped. */
+/** A checkpoint is stable once a quorum, including this replica, agrees on it. The log is then truncated up to it. */
 function stabilize(state: PbftState, seq: number, out: PbftOutput[]): PbftState {
   const own = state.snapshots.find((each) => each.service.seq === seq);
   if (own === undefined) return state;
@@ -222,7 +222,7 @@ function stabilize(state: PbftState, seq: number, out: PbftOutput[]): PbftState 
   return proposePending(dropLog(state, { ...own, signers: votes.map(({ node }) => node) }), out);
 }
 
-/** The stable checkpoint moves on; the service with it, where that is behind. */
+/** Advances the stable checkpoint, and also the service state if it is behind. */
 export function dropLog(state: PbftState, stable: Checkpoint): PbftState {
   const { seq } = stable.service;
   const isBehind = state.service.seq < seq;
@@ -239,8 +239,8 @@ export function dropLog(state: PbftState, stable: Checkpoint): PbftState {
   };
 }
 
-/** A node was heard to know of a sequence number. */
-export function noteReached(state: PbftState, node: NodeIndex, seq: number): PbftState {
+/** Records that `node` has reached sequence number `seq`. */
+export function recordReached(state: PbftState, node: NodeIndex, seq: number): PbftState {
   if ((state.reached[node] ?? 0) >= seq) return state;
   const reached = state.reached.slice();
   reached[node] = seq;

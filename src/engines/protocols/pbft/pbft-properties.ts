@@ -1,17 +1,15 @@
-/**
- * What PBFT claims (§4.5.1), over the replicas that do not lie.
- */
+/** Properties of PBFT (§4.5.1), stated over the honest replicas. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import {
   type Answered,
   type ClusterView,
-  type Complaint,
-  judgedOnAnswers,
-  judgedOnChanges,
+  checkedOnChanges,
+  checkedOnResponses,
   type Monitor,
   type Property,
+  type ViolationMessage,
 } from '../property.ts';
-import { digestText, type PbftConfig, type PbftState, type Slot } from './pbft-state.ts';
+import { formatDigest, type PbftConfig, type PbftState, type Slot } from './pbft-state.ts';
 
 const SOURCE = 'castro1999';
 
@@ -21,31 +19,31 @@ export function pbftProperties(config: PbftConfig): readonly Property<PbftState>
     {
       kind: 'always',
       name: 'agreement',
-      statement: 'No two honest replicas commit different requests at one sequence number, in whatever views.',
+      statement: 'No two honest replicas commit different requests at the same sequence number, in any views.',
       source: SOURCE,
-      ...judgedOnChanges(() => oneCommitted(config)),
+      ...checkedOnChanges(() => createAgreementCheck(config)),
     },
     {
       kind: 'always',
       name: 'one prepared request',
-      statement: 'No two honest replicas prepare different requests at one view and sequence number.',
+      statement: 'No two honest replicas prepare different requests at the same view and sequence number.',
       source: SOURCE,
-      ...judgedOnChanges(() => onePrepared(config)),
+      ...checkedOnChanges(() => createPreparedCheck(config)),
     },
     {
       kind: 'always',
       name: 'execution in order',
       statement:
-        'Honest replicas that have executed equally many requests have executed the same ones in the same order.',
+        'Honest replicas that have executed the same number of requests have executed the same requests in the same order.',
       source: SOURCE,
-      ...judgedOnChanges(() => oneOrder(config)),
+      ...checkedOnChanges(() => createOrderCheck(config)),
     },
     {
       kind: 'always',
       name: 'validity',
-      statement: 'Honest replicas give one answer to a request.',
+      statement: 'All honest replicas return the same response to a request.',
       source: SOURCE,
-      ...judgedOnAnswers(() => oneAnswer(config)),
+      ...checkedOnResponses(() => createResponseCheck(config)),
     },
     {
       kind: 'sometimes',
@@ -63,114 +61,114 @@ export function pbftProperties(config: PbftConfig): readonly Property<PbftState>
       kind: 'eventually',
       name: 'honest replicas agree on the log',
       statement: 'All honest replicas have executed the same requests.',
-      holds: (view) => executedApart(honest, view),
+      holds: (view) => checkSameLog(honest, view),
     },
   ];
 }
 
-/** The slots of `after` that are not those of `before`, by sequence number. */
+/** Runs `check` on each slot that differs between the two states. */
 function forChangedSlots(
   before: PbftState | undefined,
   after: PbftState,
-  look: (seq: number, slot: Slot) => Complaint,
-): Complaint {
+  check: (seq: number, slot: Slot) => ViolationMessage,
+): ViolationMessage {
   if (before?.slots === after.slots) return undefined;
   const low = after.stable.service.seq;
   const shift = before === undefined ? 0 : low - before.stable.service.seq;
   for (let index = 0; index < after.slots.length; index++) {
     const slot = after.slots[index];
     if (slot === undefined || slot === before?.slots[index + shift]) continue;
-    const complaint = look(low + index + 1, slot);
-    if (complaint !== undefined) return complaint;
+    const violation = check(low + index + 1, slot);
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }
 
-type Changed = NonNullable<Monitor<PbftState>['changed']>;
+type ChangeHandler = NonNullable<Monitor<PbftState>['changed']>;
 
-interface First {
+interface FirstSeen {
   readonly node: NodeIndex;
   readonly digest: number;
 }
 
-/** Remembers who first committed what. */
-function oneCommitted({ byzantine }: PbftConfig): Changed {
-  const first: First[] = [];
+/** Compares each commit with the first commit at its sequence number. */
+function createAgreementCheck({ byzantine }: PbftConfig): ChangeHandler {
+  const first: FirstSeen[] = [];
   return (node, before, after) =>
     node < byzantine
       ? undefined
       : forChangedSlots(before, after, (seq, { committed }) => {
           if (committed === null) return undefined;
-          const known = first[seq] ?? { node, digest: committed.digest };
-          first[seq] = known;
-          return known.digest === committed.digest
+          const earliest = first[seq] ?? { node, digest: committed.digest };
+          first[seq] = earliest;
+          return earliest.digest === committed.digest
             ? undefined
-            : `at sequence number ${seq} n${known.node + 1} committed ${digestText(known.digest)} and n${node + 1} committed ${digestText(committed.digest)}`;
+            : `at sequence number ${seq} n${earliest.node + 1} committed ${formatDigest(earliest.digest)} and n${node + 1} committed ${formatDigest(committed.digest)}`;
         });
 }
 
-/** Remembers who first prepared what in each view. */
-function onePrepared({ byzantine }: PbftConfig): Changed {
-  const first = new Map<string, First>();
+/** Compares each prepared request with the first one at its view and sequence number. */
+function createPreparedCheck({ byzantine }: PbftConfig): ChangeHandler {
+  const first = new Map<string, FirstSeen>();
   return (node, before, after) =>
     node < byzantine
       ? undefined
       : forChangedSlots(before, after, (seq, { prepared }) => {
           if (prepared === null) return undefined;
           const { view, digest } = prepared;
-          const known = first.get(`${view} ${seq}`) ?? { node, digest };
-          first.set(`${view} ${seq}`, known);
-          return known.digest === digest
+          const earliest = first.get(`${view} ${seq}`) ?? { node, digest };
+          first.set(`${view} ${seq}`, earliest);
+          return earliest.digest === digest
             ? undefined
-            : `in view ${view} at sequence number ${seq} n${known.node + 1} prepared ${digestText(known.digest)} and n${node + 1} prepared ${digestText(digest)}`;
+            : `in view ${view} at sequence number ${seq} n${earliest.node + 1} prepared ${formatDigest(earliest.digest)} and n${node + 1} prepared ${formatDigest(digest)}`;
         });
 }
 
 /**
- * Remembers the digest of the log at each length. Whoever skips lengths, by a snapshot or several at a time, is
- * compared at the last.
+ * Compares log digests at each length. A replica that skips lengths, through a snapshot or a batch, is compared only at
+ * its final length.
  */
-function oneOrder({ byzantine }: PbftConfig): Changed {
+function createOrderCheck({ byzantine }: PbftConfig): ChangeHandler {
   const first: { readonly node: NodeIndex; readonly chain: number }[] = [];
   return (node, before, after) => {
     const { seq, chain } = after.service;
     if (node < byzantine || seq === 0 || before?.service === after.service) return undefined;
-    const known = first[seq] ?? { node, chain };
-    first[seq] = known;
-    return known.chain === chain
+    const earliest = first[seq] ?? { node, chain };
+    first[seq] = earliest;
+    return earliest.chain === chain
       ? undefined
-      : `n${known.node + 1} and n${node + 1} have executed ${seq} requests, but not the same ones`;
+      : `n${earliest.node + 1} and n${node + 1} have executed ${seq} requests, but not the same ones`;
   };
 }
 
-/** Remembers the first answer to the latest request of each client. */
-function oneAnswer({ byzantine }: PbftConfig): (answer: Answered) => Complaint {
+/** Compares each response with the first response to the client's latest request. */
+function createResponseCheck({ byzantine }: PbftConfig): (completed: Answered) => ViolationMessage {
   const latest: Answered[] = [];
-  return (answer) => {
-    if (answer.node < byzantine) return undefined;
-    const { client, number } = answer.request;
-    const known = latest[client];
-    if (known === undefined || known.request.number < number) latest[client] = answer;
-    if (known?.request.number !== number) return undefined;
-    const one = responseText(known);
-    const other = responseText(answer);
-    if (one === other) return undefined;
-    return `n${known.node + 1} answered request ${number} of client ${client} with ${one}, n${answer.node + 1} with ${other}`;
+  return (completed) => {
+    if (completed.node < byzantine) return undefined;
+    const { client, number } = completed.request;
+    const earliest = latest[client];
+    if (earliest === undefined || earliest.request.number < number) latest[client] = completed;
+    if (earliest?.request.number !== number) return undefined;
+    const firstText = formatResponse(earliest);
+    const secondText = formatResponse(completed);
+    if (firstText === secondText) return undefined;
+    return `n${earliest.node + 1} responded to request ${number} of client ${client} with ${firstText}, but n${completed.node + 1} responded with ${secondText}`;
   };
 }
 
-function responseText({ response }: Answered): string {
+function formatResponse({ response }: Answered): string {
   if (response.status === 'failed') return response.reason;
   return response.status === 'ok' && response.value !== undefined ? String(response.value) : response.status;
 }
 
-function executedApart(honest: readonly NodeIndex[], { states, up }: ClusterView<PbftState>): Complaint {
+function checkSameLog(honest: readonly NodeIndex[], { states, up }: ClusterView<PbftState>): ViolationMessage {
   const running = honest.filter((node) => up[node] === true);
   const [first, ...others] = running.flatMap((node) => states[node] ?? []);
   if (first === undefined) return undefined;
-  const apart = others.find(
+  const diverged = others.find(
     ({ service }) => service.seq !== first.service.seq || service.chain !== first.service.chain,
   );
-  if (apart === undefined) return undefined;
-  return `n${first.self + 1} has executed ${first.service.seq} requests and n${apart.self + 1} ${apart.service.seq}, or others`;
+  if (diverged === undefined) return undefined;
+  return `n${first.self + 1} and n${diverged.self + 1} have different logs, with ${first.service.seq} and ${diverged.service.seq} executed requests`;
 }

@@ -1,6 +1,6 @@
 /**
- * The replicated service: registers with read, write and compare-and-set, and the client table that makes a request
- * take effect at most once. Its digest stands for the cryptographic one of a checkpoint.
+ * The replicated service: registers with read, write and compare-and-set, and a client table for at-most-once
+ * execution. A simple hash models the cryptographic digest of a checkpoint.
  */
 import { withItem } from '../kit/lists.ts';
 import type { Command, Request, Response } from '../protocol.ts';
@@ -11,7 +11,7 @@ export const FIRST_CHECKPOINT: Checkpoint = { service: EMPTY_SERVICE, digest: 0,
 
 const OK: Response = { status: 'ok' };
 
-/** The next request of the order; null changes nothing but the count. */
+/** Executes the next request in order. The null request only advances the sequence number and the digest. */
 export function execute(service: Service, request: Request | null): Service {
   const seq = service.seq + 1;
   const chain = mix(service.chain, digestOf(request));
@@ -41,11 +41,11 @@ export function isExecuted(service: Service, { client, number }: Request): boole
 }
 
 function responseTo(registers: Service['registers'], { kind, key = 0, expected = null }: Command): Response {
-  const held = registers[key] ?? null;
-  if (kind === 'read') return { status: 'ok', value: held };
+  const current = registers[key] ?? null;
+  if (kind === 'read') return { status: 'ok', value: current };
   if (kind === 'write') return OK;
-  if (kind !== 'cas') return { status: 'failed', reason: `no command ${kind}` };
-  return held === expected ? OK : { status: 'failed', reason: `holds ${held}` };
+  if (kind !== 'cas') return { status: 'failed', reason: `unsupported command: ${kind}` };
+  return current === expected ? OK : { status: 'failed', reason: `the current value is ${current}` };
 }
 
 function withSession(sessions: readonly Session[], session: Session): readonly Session[] {
@@ -53,7 +53,6 @@ function withSession(sessions: readonly Session[], session: Session): readonly S
   return index === -1 ? [...sessions, session] : sessions.with(index, session);
 }
 
-/** Digest of a checkpoint. */
 export function digestOfService({ seq, chain, registers, sessions }: Service): number {
   let digest = mix(seq, chain);
   for (const value of registers) digest = mix(digest, value ?? -1);
@@ -61,7 +60,7 @@ export function digestOfService({ seq, chain, registers, sessions }: Service): n
   return digest;
 }
 
-/** 32 bits, after murmur's finalizer. */
+/** A 32-bit mixing function based on the MurmurHash3 finalizer. */
 function mix(digest: number, value: number): number {
   let mixed = Math.imul(digest ^ (value | 0), 0x85ebca6b) ^ Math.floor(value / 2 ** 32);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35) + 0x9e3779b9;

@@ -1,10 +1,10 @@
 /**
- * What a PBFT replica knows and says, and the small questions that its parts ask of it.
+ * PBFT: settings, replica state, messages and shared helpers.
  *
- * Signatures. A certificate names those who signed. Honest replicas put only names there whose message they received,
- * and the Byzantine steps in this folder lie about themselves alone: they never write a certificate that they were not
- * given. That is what unforgeable signatures leave a liar to do. A digest stands for a request: clients are honest, and
- * sign one request per number.
+ * Signatures are modeled implicitly. A certificate lists its signers. Honest replicas list only nodes whose message
+ * they received, and the Byzantine behaviors in this folder lie only about the node itself and never fabricate a
+ * certificate, which is all that unforgeable signatures allow. A digest identifies a request, because clients are
+ * honest and sign one request per number.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { withItem } from '../kit/lists.ts';
@@ -15,40 +15,40 @@ import { choice, type DeclaredValues, integer, TEN_MINUTES_MS } from '../setting
 
 export const SETTINGS = {
   clientReplies: choice('client_replies', ['f+1', '2f+1'])(
-    'is how many equal replies a client waits for: f+1 in the paper, 2f+1 in BFT-SMaRt',
+    'is the number of matching replies that a client waits for: f+1 in the paper, 2f+1 in BFT-SMaRt',
   ),
   byzantine: integer(
     'byzantine_nodes',
     0,
     [0, 8],
-  )('is how many replicas lie; they are the first ones, so n1, the first primary, is among them'),
+  )('is the number of Byzantine replicas; they have the lowest indices, so they include n1, the first primary'),
   behavior: choice('byzantine_behavior', ['equivocate', 'lie', 'withhold'])(
-    'is what they do: tell different replicas different things, vote wrongly, or leave some out',
+    'selects what Byzantine replicas do: send conflicting messages, send false votes, or omit messages to some replicas',
   ),
   requestTimeoutMs: integer('request_timeout_ms', 1000, [1, TEN_MINUTES_MS])(
-    'is how long a backup waits for a request to be executed before it changes the view; doubles each time',
+    'is how long a backup waits for a request to execute before it starts a view change; it doubles with each view change',
   ),
   retransmitMs: integer('retransmit_ms', 400, [1, TEN_MINUTES_MS])(
-    'is the shortest time a replica goes without progress before it asks the others; the longest is twice that',
+    'is the minimum time without progress before a replica requests retransmission; the maximum is twice that',
   ),
   checkpointInterval: integer(
     'checkpoint_interval',
     128,
     [0, 100_000],
-  )('is the number of requests between checkpoints; the log holds twice as many; 0 takes none'),
+  )('is the number of requests between checkpoints; the log holds twice as many; 0 disables checkpoints'),
 };
 
 export interface PbftConfig extends Omit<DeclaredValues<typeof SETTINGS>, 'clientReplies'> {
   readonly nodes: number;
-  /** Faults that the sizes are made for: f. */
+  /** f, the number of Byzantine faults that the quorums are sized for. */
   readonly faults: number;
-  /** Signers of a prepared certificate, view changes in a new view, checkpoints that make one stable. */
+  /** The quorum size for prepared certificates, new views and stable checkpoints. */
   readonly quorum: number;
-  /** Commits that commit; the quorum, unless a variant says less. */
+  /** Commit messages needed to commit: the quorum size, except in a seeded bug. */
   readonly commitQuorum: number;
-  /** Equal replies that a client waits for. */
+  /** Matching replies that a client waits for. */
   readonly clientReplies: number;
-  /** View changes report what was prepared; a variant does not. */
+  /** Whether view changes report prepared requests. False in a seeded bug. */
   readonly reportsPrepared: boolean;
 }
 
@@ -56,7 +56,7 @@ export interface PbftConfig extends Omit<DeclaredValues<typeof SETTINGS>, 'clien
 export const NULL_DIGEST = 0;
 const CLIENT_UNIT = 2 ** 26;
 
-/** A request under one digest, and who signed that. */
+/** A request at a view and sequence number, and the replicas that signed it. */
 export interface Certificate {
   readonly seq: number;
   readonly view: number;
@@ -65,22 +65,22 @@ export interface Certificate {
   readonly signers: readonly NodeIndex[];
 }
 
-/** The last one that a node sent. */
+/** The latest prepare or commit from a node. */
 export interface Vote {
   readonly node: NodeIndex;
   readonly view: number;
   readonly digest: number;
 }
 
-/** All that a replica keeps about one sequence number. */
+/** A replica's state for one sequence number. */
 export interface Slot {
-  /** View in which the pre-prepare was accepted; -1 without one. */
+  /** The view in which the pre-prepare was accepted, or -1 if there is none. */
   readonly view: number;
   readonly digest: number;
   readonly request: Request | null;
   readonly prepares: readonly Vote[];
   readonly commits: readonly Vote[];
-  /** The certificate of the highest view. */
+  /** The prepared certificate from the highest view. */
   readonly prepared: Certificate | null;
   readonly committed: Certificate | null;
 }
@@ -95,14 +95,14 @@ export const BLANK_SLOT: Slot = {
   committed: null,
 };
 
-/** The client table: the last request of a client that was executed, and its reply. */
+/** An entry in the client table: the client's last executed request and its response. */
 export interface Session {
   readonly client: number;
   readonly number: number;
   readonly response: Response;
 }
 
-/** The service after `seq` requests. `chain` is a running digest of them all. */
+/** The service state after `seq` requests. `chain` is a running digest of those requests. */
 export interface Service {
   readonly seq: number;
   readonly chain: number;
@@ -122,7 +122,7 @@ interface CheckpointVote {
   readonly digest: number;
 }
 
-/** A signed VIEW-CHANGE; `stable` stands for its checkpoint with 2f+1 proofs, `prepared` is the set P. */
+/** A signed VIEW-CHANGE. `stable` represents its checkpoint with 2f+1 proofs, and `prepared` is the set P. */
 export interface ViewChange {
   readonly node: NodeIndex;
   readonly view: number;
@@ -143,13 +143,13 @@ export type PbftMessage = MessagesOf<{
   checkpoint: { seq: number; digest: number };
   view_change: { change: ViewChange };
   new_view: { newView: NewView };
-  /** Says where its sender stands, so that others send what it misses. */
+  /** Reports the sender's progress, so that peers can retransmit missing messages. */
   status: { view: number; isActive: boolean; stable: number; executed: number };
   committed: { certificate: Certificate };
   snapshot: { checkpoint: Checkpoint };
 }>;
 
-/** What survives a crash. */
+/** The state that survives a crash. */
 export interface PbftDurable {
   readonly view: number;
   readonly isActive: boolean;
@@ -162,21 +162,21 @@ export interface PbftDurable {
 }
 
 export interface PbftState extends PbftDurable, NodeState<PbftConfig> {
-  /** The latest VIEW-CHANGE of each node, its own among them. */
+  /** The latest VIEW-CHANGE from each node, including this one. */
   readonly changes: readonly ViewChange[];
   readonly checkpointVotes: readonly CheckpointVote[];
-  /** One request per client that is not executed, in order of arrival. */
+  /** Unexecuted requests in order of arrival, at most one per client. */
   readonly pending: readonly Request[];
   /** View changes since a request was last executed: each doubles the timeout. */
   readonly failedViews: number;
-  /** By node: it was heard in this view to know of sequence numbers up to this. */
+  /** For each node, the highest sequence number that it is known to have reached in this view. */
   readonly reached: readonly number[];
   readonly retry: Retry | null;
   /** For a Byzantine node: requests to equivocate with. */
   readonly decoys: readonly Request[];
 }
 
-/** An armed retransmission timer, and how things stood then. */
+/** The replica's progress at the time the retransmission timer was armed. */
 export interface Retry {
   readonly executed: number;
   readonly head: number;
@@ -190,7 +190,7 @@ export function digestOf(request: Request | null): number {
   return request === null ? NULL_DIGEST : request.client * CLIENT_UNIT + request.number;
 }
 
-export function digestText(digest: number): string {
+export function formatDigest(digest: number): string {
   return digest === NULL_DIGEST ? 'null' : `c${Math.floor(digest / CLIENT_UNIT)}#${digest % CLIENT_UNIT}`;
 }
 
@@ -202,7 +202,7 @@ export function isPrimary({ config, self, view }: PbftState): boolean {
   return primaryOf(config, view) === self;
 }
 
-/** Slots between the low and the high water mark are kept; without checkpoints, a plain limit. */
+/** Replaces the window between the low and high water marks when checkpoints are disabled. */
 const WINDOW_WITHOUT_CHECKPOINTS = 1000;
 
 export function isInWindow({ config, stable, service }: PbftState, seq: number): boolean {
@@ -224,13 +224,12 @@ export function withSlot(state: PbftState, seq: number, slot: Slot): PbftState {
   return { ...state, slots: withItem(state.slots, seq - state.stable.service.seq - 1, slot, BLANK_SLOT) };
 }
 
-/** The disk's part of the state. */
 export function durableOf(state: PbftState): PbftDurable {
   const { view, isActive, newView, stable, snapshots, slots, service, nextSeq } = state;
   return { view, isActive, newView, stable, snapshots, slots, service, nextSeq };
 }
 
-/** To all others, and last to the node itself, which so hears it when its disk has what stands before. */
+/** Sends to all peers and then to the replica itself, which receives the message once earlier writes are durable. */
 export function sendToAll(state: PbftState, message: PbftMessage, out: PbftOutput[]): void {
   sendToOthers(state, message, out);
   out.push(send(state.self, message));

@@ -1,12 +1,12 @@
 /**
- * View changes (§4.4). A replica that waited too long stops taking part in its view and signs a VIEW-CHANGE that
- * reports its stable checkpoint and what it has prepared since (the set P). The primary of the next view answers a
- * quorum of them with a NEW-VIEW that holds them all. From these everybody computes the same pre-prepares (the set O):
- * for each sequence number between the highest stable checkpoint and the highest prepared number, the request prepared
- * in the highest view, or the null request.
+ * View changes (§4.4). A replica that times out leaves its view and signs a VIEW-CHANGE with its stable checkpoint and
+ * the requests prepared since (the set P). Once the next primary has a quorum of these, it sends a NEW-VIEW that
+ * contains them. From it, every replica computes the same pre-prepares (the set O): for each sequence number between
+ * the highest stable checkpoint and the highest prepared number, the request prepared in the highest view, or else the
+ * null request.
  *
- * The sets are those of OSDI'99, where messages are signed. The set Q of the later version with MACs (TOCS 2002) serves
- * to do without the signatures and has no place here.
+ * This follows the OSDI'99 version with signed messages. The set Q of the later MAC-based version (TOCS 2002) only
+ * compensates for the lack of signatures, so it is omitted.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { send, sendToOthers } from '../kit/steps.ts';
@@ -26,7 +26,7 @@ import {
   type ViewChange,
 } from './pbft-state.ts';
 
-/** Leaves the view for a later one. */
+/** Leaves the current view for a later one. */
 export function startViewChange(state: PbftState, view: number, out: PbftOutput[]): PbftState {
   const next: PbftState = {
     ...state,
@@ -46,22 +46,22 @@ export function ownChange({ config, self, view, stable, slots }: PbftState): Vie
   return { node: self, view, stable: stable.service.seq, prepared };
 }
 
-/** The signer counts, not the sender. */
+/** The message is attributed to its signer, not to its sender. */
 export function onViewChange(state: PbftState, change: ViewChange, out: PbftOutput[]): PbftState {
   if (change.view < state.view || (change.view === state.view && state.isActive)) {
     if (change.node !== state.self) sendNewView(state, change.node, out);
     return state;
   }
-  const held = state.changes.find((each) => each.node === change.node);
-  if (held !== undefined && held.view >= change.view) return state;
+  const existing = state.changes.find((each) => each.node === change.node);
+  if (existing !== undefined && existing.view >= change.view) return state;
   const changes = [...state.changes.filter((each) => each.node !== change.node), change];
   const joined = joinOthers({ ...state, changes }, out);
   return announceNewView(joined, out);
 }
 
 /**
- * f + 1 replicas in later views: one of them is honest, so the replica joins the earliest, without waiting for its
- * timer.
+ * If f + 1 replicas are in later views, at least one of them is honest, so this replica joins the earliest of those
+ * views without waiting for its timer.
  */
 function joinOthers(state: PbftState, out: PbftOutput[]): PbftState {
   const later = state.changes.filter((each) => each.view > state.view && each.node !== state.self);
@@ -85,12 +85,12 @@ function announceNewView(state: PbftState, out: PbftOutput[]): PbftState {
   return proposePending(next, out);
 }
 
-/** Tells a replica that is behind which view this one is in. */
+/** Sends the current NEW-VIEW to a lagging replica. */
 export function sendNewView({ isActive, newView }: PbftState, to: NodeIndex, out: PbftOutput[]): void {
   if (isActive && newView !== null) out.push(send(to, { kind: 'new_view', newView }));
 }
 
-/** Whoever brings it: it carries the signatures of a quorum. */
+/** Any replica may relay a NEW-VIEW, because it carries a quorum of signatures. */
 export function onNewView(state: PbftState, newView: NewView, out: PbftOutput[]): PbftState {
   const { view } = newView;
   if (view < state.view || (view === state.view && state.isActive)) return state;
@@ -109,7 +109,7 @@ function enter(state: PbftState, newView: NewView, out: PbftOutput[]): PbftState
   const { view } = newView;
   const { low, carried } = carriedOver(newView);
   const last = low + carried.length;
-  const begun: PbftState = {
+  const entered: PbftState = {
     ...state,
     view,
     isActive: true,
@@ -119,7 +119,7 @@ function enter(state: PbftState, newView: NewView, out: PbftOutput[]): PbftState
     reached: [],
     nextSeq: Math.max(last, state.stable.service.seq) + 1,
   };
-  let next = begun;
+  let next = entered;
   for (const [index, certificate] of carried.entries()) {
     const seq = low + index + 1;
     if (isInWindow(next, seq)) next = accept(next, seq, certificate?.request ?? null, out);
@@ -127,7 +127,10 @@ function enter(state: PbftState, newView: NewView, out: PbftOutput[]): PbftState
   return executeReady(next, out);
 }
 
-/** The set O: what each sequence number above `low` was prepared as in the highest view; null for the null request. */
+/**
+ * The set O: for each sequence number above `low`, the request prepared in the highest view, or null for the null
+ * request.
+ */
 export function carriedOver({ changes }: NewView): { low: number; carried: readonly (Certificate | null)[] } {
   const low = Math.max(...changes.map((each) => each.stable));
   const carried: (Certificate | null)[] = [];
@@ -143,7 +146,7 @@ export function carriedOver({ changes }: NewView): { low: number; carried: reado
 }
 
 /**
- * Past the last number that is carried over nothing was committed: the log forgets it, but for votes that came early.
+ * Nothing was committed after the last carried-over sequence number, so those slots are cleared except for early votes.
  */
 function slotsForView(state: PbftState, view: number, last: number): readonly Slot[] {
   const low = state.stable.service.seq;
@@ -158,7 +161,7 @@ function slotsForView(state: PbftState, view: number, last: number): readonly Sl
   return slots;
 }
 
-/** Whether the replica waits for a NEW-VIEW that a quorum has asked for. */
+/** Whether a quorum has requested a view change and this replica is waiting for the NEW-VIEW. */
 export function awaitsNewView(state: PbftState): boolean {
   return !state.isActive && changesForView(state).length >= state.config.quorum;
 }

@@ -35,26 +35,26 @@ function clusterOf(options: Options = {}) {
 
 type Cluster = ReturnType<typeof clusterOf>;
 
-/** What a client does that asks all replicas. */
-function askAll(cluster: Cluster, client: number, number: number, value: number): void {
+/** Sends a client's write to all replicas. */
+function writeToAll(cluster: Cluster, client: number, number: number, value: number): void {
   for (const node of cluster.states.keys())
     cluster.request(node, client, number, { kind: 'write', key: client, value });
 }
 
-function complaintOf(view: ClusterView<PbftState>, property: string): string | undefined {
+function checkProperty(view: ClusterView<PbftState>, property: string): string | undefined {
   const config = view.states[0]!.config;
-  const found = pbft.properties(config).find((each) => each.name === property) as AlwaysProperty<PbftState>;
-  return found.holds?.(view);
+  const match = pbft.properties(config).find((each) => each.name === property) as AlwaysProperty<PbftState>;
+  return match.holds?.(view);
 }
 
 const executed = (cluster: Cluster) => cluster.states.map(({ service }) => service.seq);
 const views = (cluster: Cluster) => cluster.states.map(({ view }) => view);
 
 describe('the normal case', () => {
-  test('costs 2n(n - 1) messages, and every replica answers', () => {
+  test('takes 2n(n - 1) messages, and every replica responds', () => {
     for (const nodes of [4, 5, 7, 10]) {
       const cluster = clusterOf({ nodes });
-      askAll(cluster, 0, 1, 9);
+      writeToAll(cluster, 0, 1, 9);
       expect(cluster.settle()).toBe(2 * nodes * (nodes - 1));
       expect(pbftDefinition.messagesPerOperation?.(configOf({ nodes })).count).toBe(2 * nodes * (nodes - 1));
       expect(cluster.answered.map(({ node }) => node).sort((a, b) => a - b)).toEqual([...cluster.states.keys()]);
@@ -62,38 +62,38 @@ describe('the normal case', () => {
     }
   });
 
-  test('costs the same for many requests at once', () => {
+  test('takes the same number of messages per request under concurrency', () => {
     const cluster = clusterOf();
     for (let number = 1; number <= 10; number++)
-      for (let client = 0; client < 3; client++) askAll(cluster, client, number, number);
+      for (let client = 0; client < 3; client++) writeToAll(cluster, client, number, number);
     expect(cluster.settle()).toBe(executed(cluster)[0]! * 24);
     expect(new Set(executed(cluster)).size).toBe(1);
     expect(executed(cluster)[0]).toBeGreaterThan(2);
   });
 
-  test('needs a quorum of 2f + 1: three of four go on, two do not', () => {
+  test('needs a quorum of 2f + 1: three of four replicas make progress, two do not', () => {
     const cluster = clusterOf();
     cluster.crash(3);
-    askAll(cluster, 0, 1, 1);
+    writeToAll(cluster, 0, 1, 1);
     cluster.settle();
     expect(executed(cluster)).toEqual([1, 1, 1, 0]);
     cluster.crash(2);
-    askAll(cluster, 0, 2, 2);
+    writeToAll(cluster, 0, 2, 2);
     cluster.settle();
     expect(executed(cluster)).toEqual([1, 1, 1, 0]);
   });
 
-  test('executes a repeated request once and answers it again', () => {
+  test('executes a retried request once and resends the response', () => {
     const cluster = clusterOf();
-    askAll(cluster, 0, 1, 1);
+    writeToAll(cluster, 0, 1, 1);
     cluster.settle();
-    askAll(cluster, 0, 1, 1);
+    writeToAll(cluster, 0, 1, 1);
     expect(cluster.settle()).toBe(0);
     expect(executed(cluster)).toEqual([1, 1, 1, 1]);
     expect(cluster.answered).toHaveLength(8);
   });
 
-  test('a backup relays a request that it hears a second time to the primary', () => {
+  test('a backup relays a retried request to the primary', () => {
     const cluster = clusterOf();
     cluster.request(2, 0, 1, { kind: 'read', key: 0 });
     expect(cluster.settle()).toBe(0);
@@ -102,7 +102,7 @@ describe('the normal case', () => {
     expect(executed(cluster)).toEqual([1, 1, 1, 1]);
   });
 
-  test('compare-and-set changes only what it expects', () => {
+  test('compare-and-set succeeds only if the expected value matches', () => {
     const cluster = clusterOf();
     for (const [number, expected, value] of [
       [1, null, 5],
@@ -122,7 +122,7 @@ describe('the normal case', () => {
 
   test('a replica accepts one pre-prepare per view and sequence number', () => {
     const cluster = clusterOf();
-    askAll(cluster, 0, 1, 1);
+    writeToAll(cluster, 0, 1, 1);
     cluster.deliver(0, 1);
     const before = cluster.states[1]!;
     const request = { client: 1, number: 1, command: { kind: 'read', key: 0 } };
@@ -134,10 +134,10 @@ describe('the normal case', () => {
 describe('checkpoints', () => {
   const settings = { checkpoint_interval: '2' };
 
-  test('a quorum of equal checkpoints drops the log below', () => {
+  test('a quorum of matching checkpoints truncates the log', () => {
     const cluster = clusterOf({ settings });
     for (let number = 1; number <= 5; number++) {
-      askAll(cluster, 0, number, number);
+      writeToAll(cluster, 0, number, number);
       cluster.settle();
     }
     expect(cluster.states.map(({ stable, slots }) => [stable.service.seq, slots.length])).toEqual(
@@ -145,11 +145,11 @@ describe('checkpoints', () => {
     );
   });
 
-  test('a replica that fell behind the low water mark takes over a proven checkpoint', () => {
+  test('a replica behind the low water mark installs a proven checkpoint', () => {
     const cluster = clusterOf({ settings });
     cluster.partition([0, 1, 2], [3]);
     for (let number = 1; number <= 5; number++) {
-      askAll(cluster, 0, number, number);
+      writeToAll(cluster, 0, number, number);
       cluster.settle();
     }
     cluster.heal();
@@ -160,9 +160,9 @@ describe('checkpoints', () => {
     expect(cluster.states[3]?.service).toEqual(cluster.states[0]?.service);
   });
 
-  test('the primary assigns no number above the high water mark', () => {
+  test('the primary assigns no sequence number above the high water mark', () => {
     const cluster = clusterOf({ settings });
-    for (let client = 0; client < 6; client++) askAll(cluster, client, 1, client);
+    for (let client = 0; client < 6; client++) writeToAll(cluster, client, 1, client);
     expect(cluster.states[0]?.nextSeq).toBe(5);
     cluster.settle();
     expect(executed(cluster)).toEqual([6, 6, 6, 6]);
@@ -170,10 +170,10 @@ describe('checkpoints', () => {
 });
 
 describe('view changes', () => {
-  test('a backup whose request timer runs out is joined by others after f + 1 asked for it', () => {
+  test('a replica joins a view change once f + 1 replicas have requested it', () => {
     const cluster = clusterOf();
     cluster.crash(0);
-    askAll(cluster, 0, 1, 1);
+    writeToAll(cluster, 0, 1, 1);
     cluster.fire(1, 'request');
     cluster.settle();
     expect(views(cluster)).toEqual([0, 1, 0, 0]);
@@ -183,7 +183,7 @@ describe('view changes', () => {
     expect(executed(cluster).slice(1)).toEqual([1, 1, 1]);
   });
 
-  test('the next view takes what was prepared in the highest view, and null requests in the gaps', () => {
+  test('the new view carries over the requests prepared in the highest view, and fills gaps with null requests', () => {
     const certificate = (seq: number, view: number, number: number): Certificate => ({
       seq,
       view,
@@ -208,9 +208,9 @@ describe('view changes', () => {
     expect([low, carried.map((each) => each?.digest ?? null)]).toEqual([2, [9, null, 6]]);
   });
 
-  test('a restart keeps the view and what was prepared', () => {
+  test('a restart preserves the view and the prepared certificates', () => {
     const cluster = clusterOf();
-    askAll(cluster, 0, 1, 1);
+    writeToAll(cluster, 0, 1, 1);
     for (const to of [1, 2, 3]) cluster.deliver(0, to);
     for (const [from, to] of [
       [2, 1],
@@ -225,15 +225,15 @@ describe('view changes', () => {
   });
 });
 
-/** n4 alone commits the first request; the others get no further than prepared. */
+/** Only n4 commits the first request. The other replicas only prepare it. */
 function commitAtOneOnly(cluster: Cluster): void {
-  askAll(cluster, 0, 1, 1);
+  writeToAll(cluster, 0, 1, 1);
   for (const to of [1, 2, 3]) cluster.deliver(0, to);
   for (const from of [1, 2, 3]) for (const to of [0, 1, 2, 3]) if (from !== to) cluster.deliver(from, to);
   for (const from of [0, 1, 2]) cluster.deliver(from, 3);
 }
 
-/** What is under way is lost, and n4 is cut off; a second request comes, and the view changes. */
+/** Drops all messages in flight and partitions n4, then sends a second request and triggers a view change. */
 function changeViewWithout4(cluster: Cluster): void {
   cluster.inFlight.length = 0;
   cluster.partition([0, 1, 2], [3]);
@@ -243,8 +243,8 @@ function changeViewWithout4(cluster: Cluster): void {
   cluster.settle();
 }
 
-describe('known mistakes', () => {
-  test('a view change that forgets what was prepared gives its number away; the correct one does not', () => {
+describe('seeded bugs', () => {
+  test('a view change that omits prepared requests reuses a committed sequence number', () => {
     for (const [variant, expected] of [
       [undefined, undefined],
       ['view-change-forgets-prepared', 'at sequence number 1 n1 committed c1#1 and n4 committed c0#1'],
@@ -252,23 +252,23 @@ describe('known mistakes', () => {
       const cluster = clusterOf(variant === undefined ? {} : { variant });
       commitAtOneOnly(cluster);
       expect(executed(cluster)).toEqual([0, 0, 0, 1]);
-      // The second client's request is all that n2 and n3 hear of after a restart.
+      // After the restart, the second client's request is the only one pending at n2 and n3.
       for (const node of [0, 1, 2]) cluster.crash(node);
       for (const node of [0, 1, 2]) cluster.restart(node);
       changeViewWithout4(cluster);
       expect(Math.min(...executed(cluster))).toBeGreaterThan(0);
-      expect(complaintOf(cluster, 'agreement')).toBe(expected);
+      expect(checkProperty(cluster, 'agreement')).toBe(expected);
     }
   });
 
-  test('f + 1 commits with one liar are forgotten by a view change; 2f + 1 would not have committed', () => {
+  test('a view change loses a request committed with only f + 1 commits, one of them Byzantine', () => {
     for (const [options, expected] of [
       [{ settings: { byzantine_nodes: '1' } }, undefined],
       [{ variant: 'commit-quorum-f-plus-1' }, 'at sequence number 1 n3 committed c1#1 and n4 committed c0#1'],
     ] as const) {
       const cluster = clusterOf(options);
-      // n1 agrees with n4, whatever it prepares; n2 and n3 prepare nothing.
-      askAll(cluster, 0, 1, 1);
+      // n1 echoes n4's votes, while n2 and n3 never reach the prepared state.
+      writeToAll(cluster, 0, 1, 1);
       cluster.inFlight.length = 0;
       const request = { client: 0, number: 1, command: { kind: 'write', key: 0, value: 1 } };
       const message = { kind: 'pre_prepare', view: 0, seq: 1, digest: 1, request } as const;
@@ -283,32 +283,35 @@ describe('known mistakes', () => {
       for (const node of [1, 2]) cluster.crash(node);
       for (const node of [1, 2]) cluster.restart(node);
       changeViewWithout4(cluster);
-      expect(complaintOf(cluster, 'agreement')).toBe(expected);
+      expect(checkProperty(cluster, 'agreement')).toBe(expected);
     }
   });
 
-  test('two liars among four split the other two, one liar does not', () => {
+  test('two Byzantine replicas out of four make the others diverge, but one does not', () => {
     for (const [options, expected] of [
       [{ settings: { byzantine_nodes: '1' } }, undefined],
       [{ variant: 'pbft-too-few-replicas' }, 'at sequence number 2 n3 committed c1#1 and n4 committed c0#1'],
     ] as const) {
       const cluster = clusterOf(options);
-      askAll(cluster, 0, 1, 1);
-      askAll(cluster, 1, 1, 2);
+      writeToAll(cluster, 0, 1, 1);
+      writeToAll(cluster, 1, 1, 2);
       cluster.settle();
-      expect(complaintOf(cluster, 'agreement')).toBe(expected);
+      expect(checkProperty(cluster, 'agreement')).toBe(expected);
     }
   });
 });
 
 describe('under random schedules', () => {
   for (const [name, options] of [
-    ['without liars', {}],
+    ['without Byzantine replicas', {}],
     ['with checkpoints', { settings: { checkpoint_interval: '3' } }],
     ['with an equivocator', { settings: { byzantine_nodes: '1', byzantine_behavior: 'equivocate' } }],
-    ['with a liar', { settings: { byzantine_nodes: '1', byzantine_behavior: 'lie', checkpoint_interval: '4' } }],
-    ['with one who withholds', { settings: { byzantine_nodes: '1', byzantine_behavior: 'withhold' } }],
-    ['with two equivocators of seven', { nodes: 7, settings: { byzantine_nodes: '2' } }],
+    [
+      'with a lying replica',
+      { settings: { byzantine_nodes: '1', byzantine_behavior: 'lie', checkpoint_interval: '4' } },
+    ],
+    ['with a withholding replica', { settings: { byzantine_nodes: '1', byzantine_behavior: 'withhold' } }],
+    ['with two equivocators among seven replicas', { nodes: 7, settings: { byzantine_nodes: '2' } }],
     ['with five replicas', { nodes: 5, settings: { checkpoint_interval: '3' } }],
   ] as const) {
     test(`all properties hold ${name}`, () => {
@@ -317,7 +320,7 @@ describe('under random schedules', () => {
       fc.assert(
         fc.property(fc.nat(), (seed) => {
           const outcome = runRandomSchedule({ definition, config, seed, steps: 400 });
-          expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+          expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
           if (outcome.reached.includes('a request commits')) commits += 1;
         }),
         { seed: 42, numRuns: 30 },
@@ -326,20 +329,20 @@ describe('under random schedules', () => {
     });
   }
 
-  test('monitors find what the checks of single moments find', () => {
+  test('monitors and stateless checks find the same violations', () => {
     const config = configOf({ variant: 'pbft-too-few-replicas' });
-    let found = 0;
+    let violations = 0;
     for (let seed = 0; seed < 30; seed++) {
       const { byHolds, byMonitors } = runRandomSchedule({ definition, config, seed, steps: 400 });
-      if (byHolds !== undefined) found += 1;
+      if (byHolds !== undefined) violations += 1;
       expect(byMonitors === undefined).toBe(byHolds === undefined);
     }
-    expect(found).toBeGreaterThan(3);
+    expect(violations).toBeGreaterThan(3);
   });
 });
 
 describe('a setup', () => {
-  test('with three nodes is told of 3f + 1', () => {
+  test('with three nodes is rejected with a mention of 3f + 1', () => {
     const outcome = attempt(() => configOf({ nodes: 3 }));
     expect(JSON.stringify(outcome)).toContain('3f + 1');
   });

@@ -1,36 +1,36 @@
 /**
- * PBFT: one order of requests among n replicas of which f may do anything, with n >= 3f + 1 (Castro and Liskov,
- * Practical Byzantine Fault Tolerance, OSDI 1999).
+ * PBFT: totally orders requests among n >= 3f + 1 replicas, of which f may be Byzantine (Castro and Liskov, Practical
+ * Byzantine Fault Tolerance, OSDI 1999).
  *
- * The replicas move through views; in view v replica v mod n is the primary. The primary assigns a sequence number to a
- * request (PRE-PREPARE). A replica that accepts says so to all (PREPARE). A quorum of 2f + 1 that agrees on view,
- * number and digest, the primary among it, makes the request prepared: no other can be at this number in this view,
- * since two quorums share an honest replica that accepts only one. A replica for which it is prepared tells all
- * (COMMIT), and a quorum of commits makes it committed: from then on every view change learns of it. Requests are
- * executed in the order of their numbers; every replica answers the client, which waits for f + 1 equal answers.
+ * In view v, replica v mod n is the primary. The primary assigns a sequence number to each request (PRE-PREPARE), and a
+ * replica that accepts the assignment broadcasts PREPARE. A request is prepared once 2f + 1 replicas, including the
+ * primary, agree on its view, sequence number and digest. No other request can be prepared at that number in that view,
+ * because any two quorums share an honest replica. A replica that has prepared the request broadcasts COMMIT, and a
+ * quorum of commits makes it committed, so that every later view change preserves it. Requests execute in sequence
+ * order. Every replica responds to the client, which waits for f + 1 matching responses.
  *
- * A replica that knows of a request waits for its execution. When it waited too long it moves to the next view, where
- * the primary carries over what may have committed (pbft-view-change.ts). Checkpoints bound the log (pbft-ordering.ts),
- * status messages bring up who fell behind (pbft-catch-up.ts), and pbft-byzantine.ts is what liars do.
+ * A replica that times out waiting for a request to execute moves to the next view, whose primary carries over every
+ * request that may have committed (pbft-view-change.ts). Checkpoints bound the log (pbft-ordering.ts), status messages
+ * let lagging replicas catch up (pbft-catch-up.ts), and pbft-byzantine.ts implements the faulty behaviors.
  *
- * A replica's log is on disk before it votes, so that a crash with a restart is no Byzantine fault. A disk that is lost
- * is one: it is not recovered from here. Not decided here: batching, MACs in place of signatures, proactive recovery,
- * membership.
+ * A replica persists its log before it votes, so a crash and restart is not a Byzantine fault. A lost disk is one, and
+ * there is no recovery from it. Not modeled: batching, MACs instead of signatures, proactive recovery and membership
+ * changes.
  *
- * A request costs (n - 1) + (n - 1)^2 + n(n - 1) = 2n(n - 1) messages among replicas, and n answers.
+ * A request takes (n - 1) + (n - 1)^2 + n(n - 1) = 2n(n - 1) messages between replicas, and n responses.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { byKind } from '../kit/messages.ts';
 import { cancelTimer, sendToOthers, setTimer } from '../kit/steps.ts';
 import { type Input, NO_OUTPUTS, type Protocol } from '../protocol.ts';
-import { corrupt, noteDecoys } from './pbft-byzantine.ts';
+import { corrupt, recordDecoys } from './pbft-byzantine.ts';
 import { isOutstanding, onCertificate, onRetry, onSnapshot, onStatus, retryMark, statusOf } from './pbft-catch-up.ts';
 import { onCheckpoint, onPrePrepare, onRequest, onVote } from './pbft-ordering.ts';
 import { pbftProperties } from './pbft-properties.ts';
 import { EMPTY_SERVICE, FIRST_CHECKPOINT } from './pbft-service.ts';
 import {
   digestOf,
-  digestText,
+  formatDigest,
   isPrimary,
   lastSeq,
   type PbftConfig,
@@ -46,7 +46,7 @@ import { awaitsNewView, onNewView, onViewChange, startViewChange } from './pbft-
 const REQUEST = 'request';
 const RETRANSMIT = 'retransmit';
 
-/** Timeouts double up to this often: the wait for the next try stays bounded. */
+/** Caps the exponential backoff of the request timeout. */
 const DOUBLINGS_MAX = 4;
 
 export const pbft: Protocol<PbftConfig, PbftState, PbftMessage, PbftDurable> = {
@@ -65,28 +65,28 @@ export const pbft: Protocol<PbftConfig, PbftState, PbftMessage, PbftDurable> = {
     state: describeState,
     message: byKind({
       request: ({ request }) => `Request c${request.client}#${request.number}`,
-      pre_prepare: ({ digest, seq, view }) => `PrePrepare view ${view} seq ${seq} ${digestText(digest)}`,
-      prepare: ({ digest, seq, view }) => `Prepare view ${view} seq ${seq} ${digestText(digest)}`,
-      commit: ({ digest, seq, view }) => `Commit view ${view} seq ${seq} ${digestText(digest)}`,
+      pre_prepare: ({ digest, seq, view }) => `PrePrepare view ${view} seq ${seq} ${formatDigest(digest)}`,
+      prepare: ({ digest, seq, view }) => `Prepare view ${view} seq ${seq} ${formatDigest(digest)}`,
+      commit: ({ digest, seq, view }) => `Commit view ${view} seq ${seq} ${formatDigest(digest)}`,
       checkpoint: ({ seq }) => `Checkpoint seq ${seq}`,
       view_change: ({ change }) => {
         const { node, view, stable, prepared } = change;
         const text = prepared
-          .map(({ seq, digest, view: at }) => `${seq}:${digestText(digest)} of view ${at}`)
+          .map(({ seq, digest, view: at }) => `${seq}:${formatDigest(digest)} of view ${at}`)
           .join(' ');
         return `ViewChange view ${view} of n${node + 1}, stable ${stable}, prepared ${text === '' ? 'nothing' : text}`;
       },
       new_view: ({ newView }) =>
         `NewView view ${newView.view} by ${newView.changes.map(({ node }) => `n${node + 1}`).join(' ')}`,
       status: ({ executed, view }) => `Status view ${view} executed ${executed}`,
-      committed: ({ certificate }) => `Committed seq ${certificate.seq} ${digestText(certificate.digest)}`,
+      committed: ({ certificate }) => `Committed seq ${certificate.seq} ${formatDigest(certificate.digest)}`,
       snapshot: ({ checkpoint }) => `Snapshot seq ${checkpoint.service.seq}`,
     }),
     messageBytes,
   },
 };
 
-const FIRST: PbftDurable = {
+const INITIAL_DURABLE: PbftDurable = {
   view: 0,
   isActive: true,
   newView: null,
@@ -99,7 +99,7 @@ const FIRST: PbftDurable = {
 
 function initial(config: PbftConfig, self: NodeIndex, durable: PbftDurable | undefined, incarnation: number): PbftStep {
   const state: PbftState = {
-    ...(durable ?? FIRST),
+    ...(durable ?? INITIAL_DURABLE),
     config,
     self,
     changes: [],
@@ -117,14 +117,14 @@ function initial(config: PbftConfig, self: NodeIndex, durable: PbftDurable | und
 
 function step(state: PbftState, input: Input<PbftMessage>): PbftStep {
   const isByzantine = state.self < state.config.byzantine;
-  const before = isByzantine ? noteDecoys(state, input) : state;
+  const before = isByzantine ? recordDecoys(state, input) : state;
   const out: PbftOutput[] = [];
-  const after = armTimers(before, act(before, input, out), out);
+  const after = armTimers(before, handleInput(before, input, out), out);
   if (isByzantine) return { state: after, outputs: corrupt(after, input, out) };
   return { state: after, outputs: out.length === 0 ? NO_OUTPUTS : out };
 }
 
-function act(state: PbftState, input: Input<PbftMessage>, out: PbftOutput[]): PbftState {
+function handleInput(state: PbftState, input: Input<PbftMessage>, out: PbftOutput[]): PbftState {
   switch (input.kind) {
     case 'request':
       return onRequest(state, input.request, out);
@@ -150,12 +150,12 @@ const onMessage = byKind<PbftMessage, PbftState, [state: PbftState, from: NodeIn
   snapshot: ({ checkpoint }, state, _from, out) => onSnapshot(state, checkpoint, out),
 });
 
-/** Sets the timers that what happened calls for. */
+/** Arms or cancels timers according to the state change. */
 function armTimers(before: PbftState, after: PbftState, out: PbftOutput[]): PbftState {
-  const was = awaited(before);
-  const is = awaited(after);
-  if (is === NOTHING && was !== NOTHING) out.push(cancelTimer(REQUEST));
-  if (is !== NOTHING && (is !== was || before.view !== after.view)) {
+  const previous = timerTarget(before);
+  const current = timerTarget(after);
+  if (current === NO_TARGET && previous !== NO_TARGET) out.push(cancelTimer(REQUEST));
+  if (current !== NO_TARGET && (current !== previous || before.view !== after.view)) {
     const minMs = after.config.requestTimeoutMs * 2 ** Math.min(after.failedViews, DOUBLINGS_MAX);
     out.push(setTimer(REQUEST, minMs));
   }
@@ -165,20 +165,20 @@ function armTimers(before: PbftState, after: PbftState, out: PbftOutput[]): Pbft
   return { ...after, retry: retryMark(after) };
 }
 
-const NOTHING = -1;
-const A_NEW_VIEW = -2;
+const NO_TARGET = -1;
+const NEW_VIEW_TARGET = -2;
 
 /**
- * What runs out with the request timer: a backup's wait for its oldest request, or for the view that a quorum has asked
- * for.
+ * The event that the request timer waits for: the execution of a backup's oldest request (identified by its digest), or
+ * a new view that a quorum has requested.
  */
-function awaited(state: PbftState): number {
-  if (!state.isActive) return awaitsNewView(state) ? A_NEW_VIEW : NOTHING;
+function timerTarget(state: PbftState): number {
+  if (!state.isActive) return awaitsNewView(state) ? NEW_VIEW_TARGET : NO_TARGET;
   const head = state.pending[0];
-  return head === undefined || isPrimary(state) ? NOTHING : digestOf(head);
+  return head === undefined || isPrimary(state) ? NO_TARGET : digestOf(head);
 }
 
-// How people see PBFT's states and messages.
+// Descriptions
 
 function describeState(state: PbftState): string {
   const { view, stable, service } = state;
@@ -195,15 +195,15 @@ function describeState(state: PbftState): string {
 
 function describeSlot(state: PbftState, seq: number): string {
   const { view, digest, prepared, committed, prepares, commits } = slotOf(state, seq);
-  if (committed !== null) return `${seq}: ${digestText(committed.digest)} committed`;
+  if (committed !== null) return `${seq}: ${formatDigest(committed.digest)} committed`;
   const votes = `${prepares.length} prepares, ${commits.length} commits`;
   if (prepared !== null && prepared.view >= view)
-    return `${seq}: ${digestText(prepared.digest)} prepared in view ${prepared.view} (${votes})`;
-  if (view >= 0) return `${seq}: ${digestText(digest)} pre-prepared in view ${view} (${votes})`;
+    return `${seq}: ${formatDigest(prepared.digest)} prepared in view ${prepared.view} (${votes})`;
+  if (view >= 0) return `${seq}: ${formatDigest(digest)} pre-prepared in view ${view} (${votes})`;
   return prepares.length + commits.length > 0 ? `${seq}: (${votes})` : '';
 }
 
-/** A header of 48 bytes with digest and authenticator; certificates hold one signature of 64 bytes per signer. */
+/** Estimates a 48-byte header with digest and authenticator, plus a 64-byte signature per signer of a certificate. */
 function messageBytes(message: PbftMessage, payloadBytes: number): number {
   const certificate = (signers: number): number => 48 + 64 * signers + payloadBytes;
   switch (message.kind) {

@@ -1,10 +1,10 @@
 /**
- * A backup: takes the primary's log, and makes its own equal to it.
+ * The backup role: replicates the primary's log.
  *
- * A tail that the primary lacks is cut off: entries that differ, and entries of earlier epochs behind the place where
- * the primary's own epoch begins. A backup has joined an epoch when it holds everything the primary held at its
- * promotion; how far a replica is, is the epoch it has joined, then its length, so that whoever followed the latest
- * primary wins.
+ * A backup truncates any suffix that the primary lacks: conflicting entries, and entries from earlier epochs at or
+ * after the start of the primary's epoch. A backup has joined an epoch once it has every entry that the primary had at
+ * its promotion. Replicas are ranked by joined epoch and then by log length, so a follower of the latest primary always
+ * wins.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { cancelTimer, send, unchanged } from '../kit/steps.ts';
@@ -27,7 +27,7 @@ export function onAppend(replica: Replica, from: NodeIndex, message: Append): Pr
       outputs: [send(from, { kind: 'superseded', epoch: replica.epoch })],
     };
   const { state, outputs } = follow(replica, message.epoch, from);
-  const agreed = agreement(state, message);
+  const agreed = matchLength(state, message);
   if (agreed < message.from) {
     const { epoch } = message;
     const reply: PrimaryBackupMessage = { kind: 'mismatch', epoch, from: message.from, length: agreed };
@@ -36,27 +36,29 @@ export function onAppend(replica: Replica, from: NodeIndex, message: Append): Pr
       outputs: [...outputs, ...(outputs.length > 0 ? [durableOf(state)] : NO_OUTPUTS), send(from, reply)],
     };
   }
-  return take(state, from, message, outputs);
+  return acceptEntries(state, from, message, outputs);
 }
 
-interface Following {
+interface ReplicaStep {
   readonly state: Replica;
   readonly outputs: readonly PrimaryBackupOutput[];
 }
 
-/** Knows that `primary` leads `epoch`, and leads no more itself. */
-function follow(replica: Replica, epoch: number, primary: NodeIndex): Following {
+/** Records that `primary` leads `epoch`, and steps down if this replica was the primary. */
+function follow(replica: Replica, epoch: number, primary: NodeIndex): ReplicaStep {
   if (replica.epoch === epoch && replica.primary === primary && replica.lead === null) return unchanged(replica);
-  return { state: { ...replica, epoch, primary, lead: null }, outputs: CALM };
+  return { state: { ...replica, epoch, primary, lead: null }, outputs: CANCEL_TIMERS };
 }
 
-/** No timer of a primary or a newcomer runs in a backup. */
-const CALM: readonly PrimaryBackupOutput[] = ['heartbeat', 'ship', 'fallback', 'register'].map((timer) =>
+/** Cancels the timers of a primary or a registering replica, none of which run on a backup. */
+const CANCEL_TIMERS: readonly PrimaryBackupOutput[] = ['heartbeat', 'ship', 'fallback', 'register'].map((timer) =>
   cancelTimer(timer),
 );
 
-/** How far the logs may agree: `from` or more when the entry before it is the same, else where to try next. */
-function agreement({ log, errant }: Replica, { from, fromEpoch }: Append): number {
+/**
+ * Returns `from` if the logs match at the preceding entry, and otherwise the length at which the primary should retry.
+ */
+function matchLength({ log, errant }: Replica, { from, fromEpoch }: Append): number {
   const own = log.length - errant;
   if (from > own) return own;
   const epoch = epochAt(log, from + errant);
@@ -66,7 +68,7 @@ function agreement({ log, errant }: Replica, { from, fromEpoch }: Append): numbe
   return length;
 }
 
-function take(
+function acceptEntries(
   replica: Replica,
   from: NodeIndex,
   message: Append,
@@ -85,33 +87,31 @@ function take(
 
 function merge(replica: Replica, { epoch, start, from, entries }: Append): Pick<Replica, 'log' | 'errant'> {
   const { log, errant } = replica;
-  let same = 0;
+  let matching = 0;
   while (
-    same < entries.length &&
-    log[from + errant + same]?.epoch === entries[same]?.epoch &&
-    from + errant + same < log.length
+    matching < entries.length &&
+    log[from + errant + matching]?.epoch === entries[matching]?.epoch &&
+    from + errant + matching < log.length
   )
-    same += 1;
-  const place = from + errant + same;
+    matching += 1;
+  const index = from + errant + matching;
   const conflicts =
-    same < entries.length ? place < log.length : isLeftOver(log, Math.max(place, start + errant), epoch);
-  if (same === entries.length && !conflicts) return { log, errant };
-  const rest = entries.slice(same);
+    matching < entries.length ? index < log.length : isFromEarlierEpoch(log, Math.max(index, start + errant), epoch);
+  if (matching === entries.length && !conflicts) return { log, errant };
+  const rest = entries.slice(matching);
   if (!conflicts) return { log: [...log, ...rest], errant };
-  if (replica.config.keepsErrantTail) return { log: [...log, ...rest], errant: errant + log.length - place };
-  const cut = same < entries.length ? place : Math.max(place, start);
-  return { log: [...log.slice(0, cut), ...rest], errant };
+  if (replica.config.keepsErrantTail) return { log: [...log, ...rest], errant: errant + log.length - index };
+  const truncateAt = matching < entries.length ? index : Math.max(index, start);
+  return { log: [...log.slice(0, truncateAt), ...rest], errant };
 }
 
-/** Whether the entry there is of an earlier epoch than the primary, which began its own at or before this place. */
-function isLeftOver(log: readonly Entry[], index: number, epoch: number): boolean {
+/** Whether the entry at `index` is from an earlier epoch. The primary's epoch starts at or before `index`. */
+function isFromEarlierEpoch(log: readonly Entry[], index: number, epoch: number): boolean {
   const entry = log[index];
   return entry !== undefined && entry.epoch < epoch;
 }
 
-/**
- * The store seeks a primary: nothing of earlier epochs is taken any more, and the store is told how far this one is.
- */
+/** Handles a failover poll from the store: fences off earlier epochs and reports this replica's log position. */
 export function onPoll(replica: Replica, from: NodeIndex, epoch: number): PrimaryBackupStep {
   if (epoch < replica.epoch || (epoch === replica.epoch && (replica.lead !== null || replica.primary !== null)))
     return unchanged(replica);
@@ -125,12 +125,12 @@ export function onPoll(replica: Replica, from: NodeIndex, epoch: number): Primar
   });
   if (epoch === replica.epoch) return { state: replica, outputs: [report] };
   const state: Replica = { ...replica, epoch, primary: null, lead: null };
-  return { state, outputs: [...CALM, durableOf(state), report] };
+  return { state, outputs: [...CANCEL_TIMERS, durableOf(state), report] };
 }
 
-/** A later epoch exists; who leads it is not known yet. */
+/** Moves to a later epoch whose primary is not yet known. */
 export function onSuperseded(replica: Replica, epoch: number): PrimaryBackupStep {
   if (epoch <= replica.epoch) return unchanged(replica);
   const state: Replica = { ...replica, epoch, primary: null, lead: null };
-  return { state, outputs: [...CALM, durableOf(state)] };
+  return { state, outputs: [...CANCEL_TIMERS, durableOf(state)] };
 }

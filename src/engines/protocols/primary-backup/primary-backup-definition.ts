@@ -1,13 +1,10 @@
-/**
- * Primary-backup as others run it: sizes, settings, known mistakes, closed form.
- */
+/** The primary-backup protocol definition: cluster sizes, settings, seeded bugs and message count. */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { registerWorkload } from '../definition.ts';
 import { checkRenewal } from '../kit/checks.ts';
-import { defineProtocol, firstNodes, numbered } from '../kit/define-protocol.ts';
+import { defineProtocol, nodeRange, numberedNames } from '../kit/define-protocol.ts';
 import { AUTHORITY, LEADER_LOG } from '../kit/replica-design.ts';
 import { valuesOf } from '../settings.ts';
-import { primaryBackupMistakes } from './mistakes.ts';
 import { primaryBackup } from './primary-backup.ts';
 import type {
   PrimaryBackupConfig,
@@ -16,6 +13,7 @@ import type {
   PrimaryBackupState,
 } from './primary-backup-state.ts';
 import { SETTINGS } from './primary-backup-state.ts';
+import { primaryBackupBugs } from './seeded-bugs.ts';
 
 export const primaryBackupDefinition = defineProtocol<
   PrimaryBackupConfig,
@@ -26,19 +24,19 @@ export const primaryBackupDefinition = defineProtocol<
   name: 'primary-backup',
   title: 'Primary-backup replication',
   description:
-    'One primary takes the writes and ships its log asynchronously, synchronously or semi-synchronously; a coordination store fails over by leases and epochs (Alsberg and Day 1976).',
+    'One primary accepts writes and ships its log asynchronously, synchronously or semi-synchronously; a coordination store performs failover using leases and epochs (Alsberg and Day 1976).',
   card: 'primary-backup',
   nodes: { min: 2, max: 9, standard: 3 },
   firstBounds: { timeouts: 1 },
   design: { ...LEADER_LOG, serves: ['copies'], copiesPerFailure: 1, needs: AUTHORITY },
   settings: Object.values(SETTINGS),
-  variants: primaryBackupMistakes,
+  variants: primaryBackupBugs,
   protocol: primaryBackup,
   configure: ({ nodes: replicas, settings }) => {
-    const chosen = valuesOf(SETTINGS, settings);
-    const { mode, acks, fallbackMs } = chosen;
+    const values = valuesOf(SETTINGS, settings);
+    const { mode, acks, fallbackMs } = values;
     return {
-      ...chosen,
+      ...values,
       replicas,
       // Backups that must have a write before it is acknowledged.
       acks: mode === 'asynchronous' ? 0 : mode === 'synchronous' ? replicas - 1 : acks,
@@ -50,20 +48,20 @@ export const primaryBackupDefinition = defineProtocol<
     checkAcks(config);
     checkRenewal('lease', config.leaseMs, config.heartbeatMs);
   },
-  nodeNames: ({ replicas }) => [...numbered(replicas), 'store'],
+  nodeNames: ({ replicas }) => [...numberedNames(replicas), 'store'],
   clients: {
-    contacts: ({ replicas }) => firstNodes(replicas),
+    contacts: ({ replicas }) => nodeRange(replicas),
     choice: 'leader',
   },
   workload: registerWorkload,
   history: (config) => (keepsAcknowledged(config) ? 'linearizable' : 'none'),
   messagesPerOperation: ({ mode, replicas }) =>
     mode === 'asynchronous'
-      ? { count: 0, formula: '0: shipments take many writes at once, 2(n - 1) messages each' }
+      ? { count: 0, formula: '0: writes are shipped in batches, at 2(n - 1) messages per batch' }
       : { count: 2 * (replicas - 1), formula: '2(n - 1): an append and an ack for each backup' },
 });
 
-/** Whether a failover keeps what was acknowledged, so that clients see one register. */
+/** Whether failover preserves acknowledged writes, which makes the history linearizable. */
 function keepsAcknowledged({ mode, failover, promotion, fallbackMs, keepsErrantTail }: PrimaryBackupConfig): boolean {
   if (keepsErrantTail) return false;
   if (mode === 'synchronous' || failover === 'none') return true;
@@ -74,10 +72,10 @@ function keepsAcknowledged({ mode, failover, promotion, fallbackMs, keepsErrantT
 function checkAcks({ acks, replicas }: PrimaryBackupConfig): void {
   if (acks <= replicas - 1) return;
   fail('input/conflict', {
-    message: 'there are fewer backups than a write waits for',
+    message: 'acks exceeds the number of backups',
     path: 'settings.acks',
     received: renderReceived(acks),
     expected: `at most ${replicas - 1} with ${replicas} nodes`,
-    nextStep: `Give {"nodes":${acks + 1}}, or {"settings":{"acks":"${replicas - 1}"}}.`,
+    nextStep: `Pass {"nodes":${acks + 1}}, or {"settings":{"acks":"${replicas - 1}"}}.`,
   });
 }

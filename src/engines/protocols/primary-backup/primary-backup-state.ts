@@ -1,6 +1,4 @@
-/**
- * What replicas and the coordination store of a primary-backup group know and tell each other.
- */
+/** Primary-backup replication: settings, messages, and the state of the replicas and the coordination store. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
 import type { NodeState, Output, Step } from '../protocol.ts';
@@ -11,16 +9,18 @@ export const SETTINGS = {
     'mode',
     ['asynchronous', 'synchronous', 'semi_synchronous'],
     'semi_synchronous',
-  )('says when a write is acknowledged: on the disk of the primary, of all replicas, or of acks backups too'),
+  )(
+    'selects when a write is acknowledged: once it is durable on the primary, on all replicas, or on the primary and acks backups',
+  ),
   acks: integer('acks', 1, [1, 8])('is the number of backups that semi-synchronous mode waits for'),
   failover: choice('failover', ['store', 'manual', 'none'])(
-    'says who replaces a primary that is gone: the store, an operator through the store, or nobody',
+    'selects how a failed primary is replaced: automatically by the store, by an operator through the store, or never',
   ),
   promotion: choice('promote', ['most_advanced', 'first', 'synchronous'])(
-    'says which of the replicas that answer is promoted; synchronous: none while the primary goes on without them',
+    'selects which responding replica is promoted; synchronous promotes no backup while the primary is running without backups',
   ),
   leaseMs: integer('lease_ms', 1000, [10, HOUR_MS])('is how long the primary may serve after it renewed its lease'),
-  heartbeatMs: integer('heartbeat_ms', 100, [1, HOUR_MS])('is the time between two renewals'),
+  heartbeatMs: integer('heartbeat_ms', 100, [1, HOUR_MS])('is the interval between lease renewals'),
   pollMs: integer('poll_ms', 200, [1, HOUR_MS])(
     'is how long the store waits for replicas to report their progress before it promotes one',
   ),
@@ -28,22 +28,22 @@ export const SETTINGS = {
     'is the time until the operator promotes a replica when failover is manual',
   ),
   shipIntervalMs: integer('ship_interval_ms', 100, [1, HOUR_MS])(
-    'is the time between two shipments to backups in asynchronous mode: the lag',
+    'is the interval between log shipments in asynchronous mode, which determines the replication lag',
   ),
-  retryMs: integer('retry_ms', 500, [1, HOUR_MS])('is the time before unconfirmed messages are sent again'),
+  retryMs: integer('retry_ms', 500, [1, HOUR_MS])('is the time before unacknowledged messages are resent'),
   fallbackMs: integer('fallback_ms', 0, [0, HOUR_MS])(
-    'is how long semi-synchronous mode waits for acks before it falls back to asynchronous (10000 in MySQL); 0 for never',
+    'is how long semi-synchronous mode waits for acks before it falls back to asynchronous (10000 in MySQL); 0 disables the fallback',
   ),
 };
 
 export interface PrimaryBackupConfig extends DeclaredValues<typeof SETTINGS> {
-  /** Replicas are the nodes below this; the store is the node of this index. */
+  /** Replicas have indices below this count; the store has this index. */
   readonly replicas: number;
-  /** A replica that returns with writes that the new primary lacks keeps them; a variant. */
+  /** Seeded bug: a recovered replica keeps writes that the new primary lacks. */
   readonly keepsErrantTail: boolean;
 }
 
-/** A write in the log. Its index is its place, its epoch that of the primary that took it. */
+/** A write in the log, with the epoch of the primary that accepted it. */
 export interface Entry {
   readonly epoch: number;
   readonly client: number;
@@ -54,39 +54,41 @@ export interface Entry {
 
 export type PrimaryBackupMessage = MessagesOf<{
   /**
-   * Primary to backup: `entries` go behind the first `from`, the last of which is of `fromEpoch`; `start` is the length
-   * of the primary's log when it was promoted.
+   * Primary to backup: `entries` start at index `from`, and the preceding entry has epoch `fromEpoch`. `start` is the
+   * length of the primary's log at its promotion.
    */
   append: { epoch: number; start: number; from: number; fromEpoch: number; entries: readonly Entry[] };
   /** The backup has the first `length` entries of the primary's log on disk. */
   appended: { epoch: number; length: number };
-  /** The logs differ before `from`; they may agree up to `length`. */
+  /** The logs differ before `from`, and may match up to `length`. */
   mismatch: { epoch: number; from: number; length: number };
-  /** Somebody leads a later epoch. */
+  /** A later epoch exists. */
   superseded: { epoch: number };
-  /** To itself: the first `length` entries are on disk. */
+  /** A self-message: the first `length` entries are on disk. */
   durable: { epoch: number; length: number };
   renew: { epoch: number; tick: number };
   granted: { epoch: number; tick: number };
   /** A replica has restarted. */
   register: { incarnation: number };
   assigned: { epoch: number; primary: NodeIndex };
-  /** From the primary: no backup has all of its writes, or one has again. From the store: it has noted that. */
+  /**
+   * From the primary: whether it is acknowledging writes that no backup has. The store echoes it once it is recorded.
+   */
   alone: { epoch: number; turn: number; isAlone: boolean };
   poll: { epoch: number };
-  report: { epoch: number } & Standing;
+  report: { epoch: number } & LogPosition;
   promote: { epoch: number; incarnation: number };
 }>;
 
-/** How far a replica is: what it reports to the store. */
-export interface Standing {
+/** A replica's log position, as reported to the store. */
+export interface LogPosition {
   readonly incarnation: number;
   readonly joined: number;
   readonly length: number;
 }
 
-/** The last request of a client that is in the log, and its place. */
-export interface Seen {
+/** A client's latest request in the log, and its index. */
+export interface LatestRequest {
   readonly client: number;
   readonly number: number;
   readonly index: number;
@@ -95,58 +97,58 @@ export interface Seen {
 export interface Replica extends NodeState<PrimaryBackupConfig> {
   readonly role: 'replica';
   readonly incarnation: number;
-  /** The latest epoch heard of; nothing of an earlier one is taken any more. Durable. */
+  /** The latest epoch seen. Messages from earlier epochs are rejected. Durable. */
   readonly epoch: number;
-  /** The latest epoch whose primary's log at its promotion this one holds in full. Durable. */
+  /** The latest epoch for which this replica has every entry that the primary had at its promotion. Durable. */
   readonly joined: number;
   readonly log: readonly Entry[];
-  /** Own entries that no primary knows of, kept by a variant; 0 otherwise. Durable. */
+  /** The number of local entries that no primary has. Nonzero only with the seeded bug. Durable. */
   readonly errant: number;
   readonly primary: NodeIndex | null;
-  /** What a primary keeps; null in a backup. */
-  readonly lead: Lead | null;
+  /** Null on a backup. */
+  readonly lead: PrimaryState | null;
 }
 
-export interface Lead {
+export interface PrimaryState {
   /** Length of the log at the promotion. */
   readonly start: number;
-  /** Heartbeats sent, and the heartbeat at which the lease ends. */
+  /** The number of heartbeats sent. The lease expires when it reaches `leaseEnd`. */
   readonly tick: number;
   readonly leaseEnd: number;
-  /** Entries on its own disk. */
+  /** The number of entries on the primary's own disk. */
   readonly confirmed: number;
-  /** By replica: entries known to be on its disk, -1 where nothing is known. Own place unused. */
+  /** For each backup, the number of entries known to be on its disk, or -1 if unknown. */
   readonly acked: readonly number[];
-  /** By replica: where the next append begins. */
+  /** For each backup, the index at which the next append starts. */
   readonly next: readonly number[];
-  /** Entries that count as done, and their values by key. */
+  /** The number of committed entries. `table` has the resulting values by key. */
   readonly committed: number;
   readonly table: readonly (number | null)[];
-  readonly seen: readonly Seen[];
-  /** Semi-synchronous has fallen back to asynchronous. */
+  readonly seen: readonly LatestRequest[];
+  /** Whether semi-synchronous mode has fallen back to asynchronous. */
   readonly isDegraded: boolean;
-  /** How often it has told the store that it is alone, or no more. */
+  /** The sequence number of the latest `alone` message sent to the store. */
   readonly turn: number;
 }
 
 export interface Store extends NodeState<PrimaryBackupConfig> {
   readonly role: 'store';
   readonly epoch: number;
-  /** The primary of the epoch; null while one is sought. */
+  /** The primary of the epoch; null during failover. */
   readonly primary: NodeIndex | null;
   /**
-   * `promoting` until the new primary renews for the first time; `lapsed` when nobody acts on the lease that ran out.
+   * `promoting` until the new primary's first renewal; `lapsed` if the lease has expired and no failover has started.
    */
   readonly phase: 'leased' | 'lapsed' | 'polling' | 'promoting';
-  /** The only replica that may be promoted, where failover is not the store's to decide. */
+  /** If set, the only replica that may be promoted. */
   readonly only: NodeIndex | null;
-  /** Incarnation of the primary when it was promoted: a later one has lost its lead. */
+  /** The primary's incarnation at its promotion. A later incarnation is no longer the primary. */
   readonly incarnation: number;
-  /** Whether the primary acknowledges writes that no backup has: then nobody else may be promoted. */
+  /** Whether the primary acknowledges writes that no backup has. If so, no other replica may be promoted. */
   readonly isAlone: boolean;
-  /** Of the last word on that. */
+  /** The sequence number of the latest `alone` message. */
   readonly turn: number;
-  readonly reports: readonly (Standing | null)[];
+  readonly reports: readonly (LogPosition | null)[];
 }
 
 export type PrimaryBackupState = Replica | Store;
@@ -158,24 +160,23 @@ export type MessageOf<Kind extends PrimaryBackupMessage['kind']> = PrimaryBackup
 export type PrimaryBackupOutput = Output<PrimaryBackupMessage, PrimaryBackupDurable>;
 export type PrimaryBackupStep = Step<PrimaryBackupState, PrimaryBackupMessage, PrimaryBackupDurable>;
 
-/** What a replica must have on disk. */
 export function durableOf({ epoch, joined, log, errant }: Replica): PrimaryBackupOutput {
   return { kind: 'persist', durable: { role: 'replica', epoch, joined, log, errant } };
 }
 
-/** Epoch of the last of the first `length` entries; 0 before the first. */
+/** The epoch of the last entry in the prefix of length `length`, or 0 if the prefix is empty. */
 export function epochAt(log: readonly Entry[], length: number): number {
   return log[length - 1]?.epoch ?? 0;
 }
 
-/** Heartbeats that a lease lasts. */
+/** The lease duration in heartbeats. */
 export function leaseTicks({ leaseMs, heartbeatMs }: PrimaryBackupConfig): number {
   return Math.max(1, Math.floor(leaseMs / heartbeatMs));
 }
 
 /**
- * Replicas that must report before one is promoted: so many that every acknowledged write is held by one of them. In
- * asynchronous mode no number would do, and one is enough; in synchronous mode any one holds everything.
+ * The number of reports needed before a promotion, so that some reporting replica has every acknowledged write. In
+ * synchronous mode any replica has them all. In asynchronous mode no number is safe, so one is used.
  */
 export function reportsNeeded({ mode, replicas, acks }: PrimaryBackupConfig): number {
   return mode === 'semi_synchronous' ? replicas - acks : 1;

@@ -35,7 +35,7 @@ fire store poll
 settle
 request n2 3 1 read 0`;
 
-function complaintsIn(options: Options, script: (cluster: ReturnType<typeof clusterOf>) => void): string[] {
+function violationsIn(options: Options, script: (cluster: ReturnType<typeof clusterOf>) => void): string[] {
   const cluster = clusterOf(options);
   script(cluster);
   return primaryBackup
@@ -62,7 +62,7 @@ function failOver(cluster: Cluster): void {
   cluster.settle();
 }
 
-/** n1 acknowledges what it can of two writes whose shipment nobody receives, and crashes; the store fails over. */
+/** n1 receives two writes and crashes before any backup has them. The store then fails over. */
 function crashBeforeShipping(cluster: Cluster): void {
   cluster.settle();
   write(cluster, 0, 1);
@@ -73,25 +73,25 @@ function crashBeforeShipping(cluster: Cluster): void {
 }
 
 describe('asynchronous mode', () => {
-  test('loses what was acknowledged and not shipped, and says which', () => {
-    const complaints = complaintsIn({ variant: 'async-failover-loss' }, crashBeforeShipping);
-    expect(complaints).toEqual([
+  test('loses acknowledged writes that were not shipped, and lists them', () => {
+    const violations = violationsIn({ variant: 'async-failover-loss' }, crashBeforeShipping);
+    expect(violations).toEqual([
       'n2, primary of epoch 2, lacks 2 acknowledged writes: 1 for key 0 (acknowledged by n1 to client 1), 2 for key 0 (acknowledged by n1 to client 1)',
     ]);
   });
 
-  test('counts the writes that it does not name', () => {
-    const complaints = complaintsIn({ settings: { mode: 'asynchronous' } }, (cluster) => {
+  test('counts the lost writes that it does not list', () => {
+    const violations = violationsIn({ settings: { mode: 'asynchronous' } }, (cluster) => {
       cluster.settle();
       for (let number = 1; number <= 9; number++) write(cluster, 0, number);
       cluster.crash(0);
       failOver(cluster);
     });
-    expect(complaints[0]).toMatch(/lacks 9 acknowledged writes: .* and 4 more$/);
+    expect(violations[0]).toMatch(/lacks 9 acknowledged writes: .* and 4 more$/);
   });
 
-  test('keeps what was shipped', () => {
-    const complaints = complaintsIn({ settings: { mode: 'asynchronous' } }, (cluster) => {
+  test('keeps shipped writes', () => {
+    const violations = violationsIn({ settings: { mode: 'asynchronous' } }, (cluster) => {
       cluster.settle();
       write(cluster, 0, 1);
       cluster.fire(0, 'ship');
@@ -100,25 +100,25 @@ describe('asynchronous mode', () => {
       failOver(cluster);
       expect(cluster.states[1]).toMatchObject({ log: [{ value: 1 }], lead: { start: 1 } });
     });
-    expect(complaints).toEqual([]);
+    expect(violations).toEqual([]);
   });
 
-  test('reads as a story', async () => {
+  test('matches the golden transcript of a failover', async () => {
     const text = runTranscript({
       definition,
       config: configOf({ nodes: 2, settings: { mode: 'asynchronous' } }),
       script: FAILOVER_TWO,
     });
-    expect(text).toContain('n2 tells client 3: {"status":"ok","value":1}');
+    expect(text).toContain('n2 responds to client 3: {"status":"ok","value":1}');
     await expect(
-      `# Asynchronous failover: n1 acknowledges 2 and 3, and crashes before the next shipment. n2 takes over without them: a read of key 0 gives 1.\n${text}`,
+      `# Asynchronous failover: n1 acknowledges 2 and 3, and crashes before the next shipment. n2 takes over without them, so a read of key 0 returns 1.\n${text}`,
     ).toMatchFileSnapshot('testdata/asynchronous-failover.txt');
   });
 });
 
 describe('synchronous and semi-synchronous modes', () => {
   test.each(['synchronous', 'semi_synchronous'])('%s loses nothing under the same schedule', (mode) => {
-    expect(complaintsIn({ settings: { mode } }, crashBeforeShipping)).toEqual([]);
+    expect(violationsIn({ settings: { mode } }, crashBeforeShipping)).toEqual([]);
   });
 
   test('synchronous acknowledges only when every backup has the write', () => {
@@ -134,7 +134,7 @@ describe('synchronous and semi-synchronous modes', () => {
 
   test('semi-synchronous falls back after its timeout, and then loses writes as asynchronous does', () => {
     const options = { settings: { fallback_ms: '10000' } };
-    const complaints = complaintsIn(options, (cluster) => {
+    const violations = violationsIn(options, (cluster) => {
       cluster.settle();
       write(cluster, 0, 1);
       for (const to of [1, 2]) cluster.drop(0, to);
@@ -144,12 +144,12 @@ describe('synchronous and semi-synchronous modes', () => {
       cluster.crash(0);
       failOver(cluster);
     });
-    expect(complaints[0]).toContain('lacks 1 acknowledged write: 1 for key 0');
+    expect(violations[0]).toContain('lacks 1 acknowledged write: 1 for key 0');
   });
 
-  test('with promote: synchronous nobody takes over from a primary that went on alone', () => {
+  test('with promote: synchronous, no backup replaces a primary that ran without backups', () => {
     const settings = { fallback_ms: '10000', promote: 'synchronous' };
-    const complaints = complaintsIn({ settings }, (cluster) => {
+    const violations = violationsIn({ settings }, (cluster) => {
       cluster.settle();
       write(cluster, 0, 1);
       for (const to of [1, 2]) cluster.drop(0, to);
@@ -163,11 +163,11 @@ describe('synchronous and semi-synchronous modes', () => {
         cluster.states.filter((state) => state.role === 'replica' && state.lead !== null && state.self > 0),
       ).toEqual([]);
     });
-    expect(complaints).toEqual([]);
+    expect(violations).toEqual([]);
   });
 
-  test('the first replica that answers may lack what the most advanced one has', () => {
-    const onlyThirdHasIt = (cluster: Cluster): void => {
+  test('promoting the first responder can lose a write that the most advanced replica has', () => {
+    const replicateToThirdOnly = (cluster: Cluster): void => {
       cluster.settle();
       write(cluster, 0, 1);
       cluster.drop(0, 1);
@@ -175,16 +175,16 @@ describe('synchronous and semi-synchronous modes', () => {
       cluster.crash(0);
       failOver(cluster);
     };
-    expect(complaintsIn({ settings: { promote: 'first' } }, onlyThirdHasIt)[0]).toContain(
+    expect(violationsIn({ settings: { promote: 'first' } }, replicateToThirdOnly)[0]).toContain(
       'n2, primary of epoch 2, lacks 1',
     );
-    expect(complaintsIn({}, onlyThirdHasIt)).toEqual([]);
+    expect(violationsIn({}, replicateToThirdOnly)).toEqual([]);
   });
 });
 
-describe('an old primary that returns', () => {
-  /** n1 has a write that nobody acknowledged; n2 takes over, and takes a write; n1 comes back. */
-  function returns(cluster: Cluster): void {
+describe('a recovered old primary', () => {
+  /** n1 crashes with unacknowledged writes. n2 takes over, n1 recovers, and n2 accepts a new write. */
+  function recoverOldPrimary(cluster: Cluster): void {
     crashBeforeShipping(cluster);
     const promoted = cluster.states.findIndex(
       (state) => state.role === 'replica' && state.lead !== null && state.epoch > 1,
@@ -197,18 +197,18 @@ describe('an old primary that returns', () => {
     cluster.settle();
   }
 
-  test('cuts its divergent tail', () => {
-    expect(complaintsIn({ nodes: 2 }, returns)).toEqual([]);
+  test('truncates its divergent tail', () => {
+    expect(violationsIn({ nodes: 2 }, recoverOldPrimary)).toEqual([]);
     const cluster = clusterOf({});
-    returns(cluster);
+    recoverOldPrimary(cluster);
     expect(
       cluster.states.slice(0, 3).map((state) => (state.role === 'replica' ? state.log.map(({ value }) => value) : [])),
     ).toEqual([[3], [3], [3]]);
   });
 
-  test('has an errant transaction in the variant', () => {
-    expect(complaintsIn({ variant: 'semisync-recovered-extra-txn' }, returns)[0]).toBe(
-      'n1 has 1 of epoch 1 at index 1, where its primary n2 has 3 of epoch 2',
+  test('has an errant transaction with the seeded bug', () => {
+    expect(violationsIn({ variant: 'semisync-recovered-extra-txn' }, recoverOldPrimary)[0]).toBe(
+      'n1 has 1 of epoch 1 at index 1, but its primary n2 has 3 of epoch 2',
     );
   });
 });
@@ -224,14 +224,14 @@ const MODE_SETTINGS: readonly Readonly<Record<string, string>>[] = [
 ];
 
 describe('random schedules', () => {
-  test('keep all properties wherever nothing may be lost', () => {
+  test('satisfy all properties in every lossless configuration', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(2, 3, 4), fc.constantFrom(...MODE_SETTINGS), (seed, nodes, settings) => {
         const config = configOf({ nodes, settings });
         const outcome = runRandomSchedule({ definition, config, seed, steps: 500 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 150 },
     );
@@ -241,21 +241,21 @@ describe('random schedules', () => {
   test.each([
     ['async-failover-loss', 'no acknowledged write is lost'],
     ['semisync-recovered-extra-txn', 'replicas are prefix-consistent'],
-  ])('find %s, by holds and by monitor', (variant, property) => {
+  ])('expose %s in both the stateless check and the monitor', (variant, property) => {
     const outcomes = Array.from({ length: 60 }, (_, seed) =>
       runRandomSchedule({ definition, config: configOf({ variant }), seed, steps: 500 }),
     );
-    for (const by of ['byHolds', 'byMonitors'] as const)
-      expect(outcomes.some((outcome) => outcome[by]?.startsWith(property) === true)).toBe(true);
+    for (const check of ['byHolds', 'byMonitors'] as const)
+      expect(outcomes.some((outcome) => outcome[check]?.startsWith(property) === true)).toBe(true);
   });
 });
 
 describe('a setup', () => {
-  test('with more acks than backups is refused', () => {
-    expect(() => configOf({ nodes: 2, settings: { acks: '2' } })).toThrow('fewer backups');
+  test('with more acks than backups is rejected', () => {
+    expect(() => configOf({ nodes: 2, settings: { acks: '2' } })).toThrow('exceeds the number of backups');
   });
 
-  test('whose lease is shorter than two heartbeats is refused', () => {
+  test('with a lease shorter than two heartbeats is rejected', () => {
     expect(() => configOf({ settings: { lease_ms: '100', heartbeat_ms: '80' } })).toThrow('two heartbeats');
   });
 });

@@ -1,33 +1,32 @@
 /**
- * Primary-backup replication: one replica takes all writes, the others follow its log, and a coordination store says
- * who it is.
+ * Primary-backup replication: one replica accepts all writes, the others follow its log, and a coordination store
+ * decides which replica is the primary.
  *
- * What is lost at failover depends on when a write is acknowledged:
- * - asynchronous: when it is on the primary's disk. Backups get it every `ship_interval_ms`, and a failover loses what
- *   was not shipped: about write rate × lag.
- * - synchronous: when it is on every disk. Nothing is lost whoever is promoted; one replica that is down stops all
- *   writes.
- * - semi-synchronous: when `acks` backups have it. Nothing is lost as long as one of these reports to the store before
- *   it promotes, which is why it waits for n - acks replicas. With a fallback timeout (MySQL's
- *   rpl_semi_sync_source_timeout) it is asynchronous after a while; with `promote: synchronous` (Patroni's
- *   synchronous_mode) the store first notes that nobody else may be promoted until backups have caught up.
+ * Data loss at failover depends on when a write is acknowledged:
+ * - asynchronous: once it is on the primary's disk. Backups receive it every `ship_interval_ms`, and a failover loses
+ * unshipped writes: about write rate × lag.
+ * - synchronous: once it is on every disk. No promotion loses data, but a single failed replica blocks all writes.
+ * - semi-synchronous: once `acks` backups have it. No data is lost if one of those backups reports before the
+ * promotion, so the store waits for n - acks reports. With a fallback timeout (MySQL's rpl_semi_sync_source_timeout),
+ * the primary eventually degrades to asynchronous. With `promote: synchronous` (Patroni's synchronous_mode), the store
+ * first records that no backup may be promoted until the backups catch up.
  *
- * Split brain is kept out twice: the lease ends at the primary before the store promotes another, and epochs fence what
- * it sends. Sources: Alsberg and Day 1976; Lampson 1996 for leases; Lin et al., PacificA, 2008, for the store that
- * holds the configuration.
+ * Two mechanisms prevent split brain: the primary's lease expires before the store promotes another replica, and epochs
+ * fence its messages. Sources: Alsberg and Day 1976; Lampson 1996 for leases; Lin et al., PacificA, 2008, for the
+ * configuration store.
  *
- * Not decided here: which replicas belong to the group (it is fixed), and how the store itself is replicated.
+ * Not modeled: membership changes and replication of the store itself.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect } from '../kit/answers.ts';
-import { cancelTimer, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { redirect } from '../kit/responses.ts';
+import { cancelTimer, createStep, send, setTimer, unchanged } from '../kit/steps.ts';
 import type { Protocol } from '../protocol.ts';
 import { onAppend, onPoll, onSuperseded } from './backup.ts';
 import type { Primary } from './primary.ts';
 import {
   becomePrimary,
   isPrimary,
-  onAloneNoted,
+  onAloneConfirmed,
   onAppended,
   onDurable,
   onFallback,
@@ -51,12 +50,12 @@ import type {
 } from './primary-backup-state.ts';
 import { initialStore, stepStore } from './store.ts';
 
-const leading =
+const ifPrimary =
   (handle: (state: Primary) => PrimaryBackupStep) =>
   (state: Replica): PrimaryBackupStep =>
     isPrimary(state) ? handle(state) : unchanged(state);
 
-const stepReplica = stepBy<Replica, PrimaryBackupMessage, PrimaryBackupStep>({
+const stepReplica = createStep<Replica, PrimaryBackupMessage, PrimaryBackupStep>({
   messages: {
     append: onAppend,
     poll: (state, from, { epoch }) => onPoll(state, from, epoch),
@@ -66,23 +65,23 @@ const stepReplica = stepBy<Replica, PrimaryBackupMessage, PrimaryBackupStep>({
         : unchanged(state),
     superseded: (state, _from, { epoch }) => onSuperseded(state, epoch),
     assigned: (state, _from, { epoch, primary }) => onAssigned(state, epoch, primary),
-    appended: ofEpoch((state, from, { length }) => onAppended(state, from, length)),
-    mismatch: ofEpoch((state, from, message) => onMismatch(state, from, message.from, message.length)),
-    durable: ofEpoch((state, _from, { length }) => onDurable(state, length)),
-    granted: ofEpoch((state, _from, { tick }) => onGranted(state, tick)),
-    alone: ofEpoch((state, _from, { turn, isAlone }) => onAloneNoted(state, turn, isAlone)),
+    appended: ifPrimaryOfEpoch((state, from, { length }) => onAppended(state, from, length)),
+    mismatch: ifPrimaryOfEpoch((state, from, message) => onMismatch(state, from, message.from, message.length)),
+    durable: ifPrimaryOfEpoch((state, _from, { length }) => onDurable(state, length)),
+    granted: ifPrimaryOfEpoch((state, _from, { tick }) => onGranted(state, tick)),
+    alone: ifPrimaryOfEpoch((state, _from, { turn, isAlone }) => onAloneConfirmed(state, turn, isAlone)),
   },
   timers: {
     register: (state) => ({ state, outputs: register(state) }),
-    heartbeat: leading(onHeartbeat),
-    ship: leading(onShip),
-    fallback: leading(onFallback),
+    heartbeat: ifPrimary(onHeartbeat),
+    ship: ifPrimary(onShip),
+    fallback: ifPrimary(onFallback),
   },
   request: (state, request) => (isPrimary(state) ? onRequest(state, request) : redirect(state, request, state.primary)),
 });
 
-/** Heeded by the primary of the epoch that the message is of. */
-function ofEpoch<Message extends { readonly epoch: number }>(
+/** Runs the handler only on the primary of the message's epoch. */
+function ifPrimaryOfEpoch<Message extends { readonly epoch: number }>(
   handle: (state: Primary, from: NodeIndex, message: Message) => PrimaryBackupStep,
 ): (state: Replica, from: NodeIndex, message: Message) => PrimaryBackupStep {
   return (state, from, message) =>
@@ -113,24 +112,24 @@ export const primaryBackup: Protocol<
   },
 };
 
-/** The group starts with n1 as the primary of epoch 1. A server that restarts leads nothing, and asks the store. */
+/** n1 starts as the primary of epoch 1. A restarted replica starts as a backup and registers with the store. */
 function initialReplica(
   config: PrimaryBackupConfig,
   self: NodeIndex,
   durable: PrimaryBackupDurable | undefined,
   incarnation: number,
 ): PrimaryBackupStep {
-  const kept = durable?.role === 'replica' ? durable : undefined;
+  const stored = durable?.role === 'replica' ? durable : undefined;
   const isFirst = incarnation === 0;
   const state: Replica = {
     config,
     self,
     role: 'replica',
     incarnation,
-    epoch: kept?.epoch ?? (isFirst ? 1 : 0),
-    joined: kept?.joined ?? (isFirst ? 1 : 0),
-    log: kept?.log ?? [],
-    errant: kept?.errant ?? 0,
+    epoch: stored?.epoch ?? (isFirst ? 1 : 0),
+    joined: stored?.joined ?? (isFirst ? 1 : 0),
+    log: stored?.log ?? [],
+    errant: stored?.errant ?? 0,
     primary: isFirst ? 0 : null,
     lead: null,
   };
@@ -143,17 +142,17 @@ function register({ config, incarnation }: Replica): PrimaryBackupOutput[] {
 }
 
 function onAssigned(state: Replica, epoch: number, primary: NodeIndex): PrimaryBackupStep {
-  const isNews = epoch >= state.epoch && primary !== state.self && state.lead === null;
-  if (!isNews) return unchanged(state);
+  const isRelevant = epoch >= state.epoch && primary !== state.self && state.lead === null;
+  if (!isRelevant) return unchanged(state);
   return {
     state: state.epoch === epoch && state.primary === null ? { ...state, primary } : state,
     outputs: [cancelTimer('register')],
   };
 }
 
-// Primary-backup in words: states and messages as people read them in transcripts and diagrams.
+// Descriptions
 
-/** Bytes of a header, and of an entry without its payload. */
+/** Wire sizes of a header and of an entry without its payload. */
 const HEADER_BYTES = 32;
 const ENTRY_BYTES = 24;
 
@@ -162,14 +161,14 @@ function describeStore({ epoch, primary, phase }: Store): string {
 }
 
 function describeReplica({ epoch, log, lead, errant }: Replica): string {
-  const own = errant === 0 ? '' : `, ${errant} errant`;
-  if (lead === null) return `epoch ${epoch}, log ${describeLog(log)}${own}`;
+  const errantText = errant === 0 ? '' : `, ${errant} errant`;
+  if (lead === null) return `epoch ${epoch}, log ${describeLog(log)}${errantText}`;
   const lease = lead.tick < lead.leaseEnd ? '' : ', no lease';
   const degraded = lead.isDegraded ? ', fallen back to asynchronous' : '';
   return `epoch ${epoch}, log ${describeLog(log)}, committed ${lead.committed}${degraded}${lease}`;
 }
 
-/** `1:7 2:8`: epoch and value. */
+/** Formats each entry as epoch and value, e.g. `1:7 2:8`. */
 function describeLog(log: readonly Entry[]): string {
   return log.length === 0 ? 'empty' : log.map(({ epoch, value }) => `${epoch}:${value}`).join(' ');
 }

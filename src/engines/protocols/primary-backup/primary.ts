@@ -1,38 +1,44 @@
 /**
- * The primary: takes writes into its log, ships them to the backups, and acknowledges when the mode's number of disks
- * has them.
+ * The primary role: appends writes to its log, ships them to the backups, and acknowledges them once they are on as
+ * many disks as the mode requires.
  *
- * The lease is counted in heartbeats: a grant for the renewal sent with heartbeat t lets the primary serve until
- * heartbeat t + L, so that it runs from when it asked. Only committed values are read, so nothing is read that a
- * failover could take back.
+ * The lease is measured in heartbeats. A grant for the renewal sent with heartbeat t is valid until heartbeat t + L, so
+ * the lease starts at the time of the request. Reads return only committed values, which a failover cannot roll back.
  *
- * Writes of earlier epochs count as committed only together with everything the log held at the promotion (`start`): a
- * backup below that may still lose to one that followed a later primary, as in figure 8 of the Raft paper.
+ * Writes from earlier epochs commit only together with the whole log as of the promotion (`start`). A backup with less
+ * than that could still lose to a follower of a later primary, as in Figure 8 of the Raft paper.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { refuse, tell } from '../kit/answers.ts';
 import { withApplied } from '../kit/lists.ts';
+import { rejectRequest, replyWith } from '../kit/responses.ts';
 import { cancelTimer, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Request } from '../protocol.ts';
-import type { Entry, Lead, PrimaryBackupOutput, PrimaryBackupStep, Replica, Seen } from './primary-backup-state.ts';
+import type {
+  Entry,
+  LatestRequest,
+  PrimaryBackupOutput,
+  PrimaryBackupStep,
+  PrimaryState,
+  Replica,
+} from './primary-backup-state.ts';
 import { durableOf, epochAt, leaseTicks } from './primary-backup-state.ts';
 
-/** Entries in one message. */
+/** Maximum number of entries per message. */
 const BATCH_MAX = 64;
 
 export interface Primary extends Replica {
-  readonly lead: Lead;
+  readonly lead: PrimaryState;
 }
 
 export function isPrimary(state: Replica): state is Primary {
   return state.lead !== null;
 }
 
-/** The replica leads `epoch` from now on, and puts itself to work. */
+/** Makes the replica the primary of `epoch`, requests a lease and starts shipping. */
 export function becomePrimary(replica: Replica, epoch: number): PrimaryBackupStep {
   const { config, self, log } = replica;
   const backups = config.replicas;
-  const lead: Lead = {
+  const lead: PrimaryState = {
     start: log.length,
     tick: 1,
     leaseEnd: 0,
@@ -41,7 +47,7 @@ export function becomePrimary(replica: Replica, epoch: number): PrimaryBackupSte
     next: Array.from({ length: backups }, () => log.length),
     committed: 0,
     table: [],
-    seen: seenIn(log),
+    seen: latestRequestsIn(log),
     isDegraded: false,
     turn: 0,
   };
@@ -61,8 +67,8 @@ export function becomePrimary(replica: Replica, epoch: number): PrimaryBackupSte
   };
 }
 
-function seenIn(log: readonly Entry[]): Seen[] {
-  const seen: Seen[] = [];
+function latestRequestsIn(log: readonly Entry[]): LatestRequest[] {
+  const seen: LatestRequest[] = [];
   for (const [index, { client, number }] of log.entries()) {
     const at = seen.findIndex((each) => each.client === client);
     seen[at === -1 ? seen.length : at] = { client, number, index };
@@ -73,12 +79,12 @@ function seenIn(log: readonly Entry[]): Seen[] {
 export function onRequest(state: Primary, request: Request): PrimaryBackupStep {
   const { lead } = state;
   const { command } = request;
-  if (lead.tick >= lead.leaseEnd) return tell(state, request, { status: 'redirect' });
+  if (lead.tick >= lead.leaseEnd) return replyWith(state, request, { status: 'redirect' });
   if (command.kind === 'write') return onWrite(state, request);
-  if (command.kind !== 'read') return refuse(state, request, `a replica does not know ${command.kind}`);
-  if (lead.committed < lead.start) return refuse(state, request, 'the backups have not confirmed the log yet');
+  if (command.kind !== 'read') return rejectRequest(state, request, `unsupported command: ${command.kind}`);
+  if (lead.committed < lead.start) return rejectRequest(state, request, 'the backups have not confirmed the log yet');
   const value = lead.table[command.key ?? 0] ?? null;
-  return tell(state, request, { status: 'ok', value });
+  return replyWith(state, request, { status: 'ok', value });
 }
 
 function onWrite(state: Primary, request: Request): PrimaryBackupStep {
@@ -88,20 +94,20 @@ function onWrite(state: Primary, request: Request): PrimaryBackupStep {
   const seen = lead.seen[at];
   if (seen !== undefined && seen.number >= number)
     return seen.number === number && seen.index < lead.committed
-      ? tell(state, request, { status: 'ok' })
+      ? replyWith(state, request, { status: 'ok' })
       : unchanged(state);
   const entry: Entry = { epoch, client, number, key: command.key ?? 0, value: command.value ?? 0 };
   const log = [...state.log, entry];
-  const seenNow = lead.seen.slice();
-  seenNow[at === -1 ? seenNow.length : at] = { client, number, index: log.length - 1 };
-  const after: Primary = { ...state, log, lead: { ...lead, seen: seenNow } };
+  const nextSeen = lead.seen.slice();
+  nextSeen[at === -1 ? nextSeen.length : at] = { client, number, index: log.length - 1 };
+  const after: Primary = { ...state, log, lead: { ...lead, seen: nextSeen } };
   const write: PrimaryBackupOutput[] = [durableOf(after), send(self, { kind: 'durable', epoch, length: log.length })];
   if (config.mode === 'asynchronous') return { state: after, outputs: write };
   const startsWaiting = config.fallbackMs > 0 && !lead.isDegraded && lead.committed === state.log.length;
   return shipNew(after, startsWaiting ? [fallbackTimer(after), ...write] : write);
 }
 
-/** Ships what each backup was not sent yet, before the other outputs. */
+/** Ships each backup's unsent entries, ahead of the other outputs. */
 function shipNew(state: Primary, others: readonly PrimaryBackupOutput[]): PrimaryBackupStep {
   const { lead, log, self, config } = state;
   const outputs: PrimaryBackupOutput[] = [];
@@ -138,7 +144,7 @@ function fallbackTimer({ config }: Primary): PrimaryBackupOutput {
   return setTimer('fallback', config.fallbackMs);
 }
 
-/** Sends again what was not acknowledged; in asynchronous mode this is what ships new writes too. */
+/** Resends unacknowledged entries. In asynchronous mode, this also ships new writes. */
 export function onShip(state: Primary): PrimaryBackupStep {
   const { lead, log, self, config } = state;
   const outputs: PrimaryBackupOutput[] = [];
@@ -164,8 +170,8 @@ export function onHeartbeat(state: Primary): PrimaryBackupStep {
     send(config.replicas, { kind: 'renew', epoch, tick }),
     setTimer('heartbeat', config.heartbeatMs),
   ];
-  // Every acknowledged write is on enough backups again; said with each heartbeat, as messages get lost.
-  return lead.turn > 0 && !lead.isDegraded ? tellStore(after, false, outputs) : { state: after, outputs };
+  // Reports that the backups have caught up. Repeated with every heartbeat in case the message is lost.
+  return lead.turn > 0 && !lead.isDegraded ? sendAloneStatus(after, false, outputs) : { state: after, outputs };
 }
 
 export function onGranted(state: Primary, tick: number): PrimaryBackupStep {
@@ -190,28 +196,29 @@ export function onAppended(state: Primary, from: NodeIndex, length: number): Pri
 }
 
 /**
- * The logs differ before `from`: tries earlier. An acknowledgement is withdrawn only when the backup has lost its disk.
+ * Retries from an earlier index after a log mismatch. An acknowledgment is withdrawn only if the backup has lost its
+ * disk.
  */
 export function onMismatch(state: Primary, backup: NodeIndex, from: number, length: number): PrimaryBackupStep {
   const { lead, log } = state;
-  const known = lead.acked[backup] ?? -1;
-  const isGap = known !== -1 && from > known;
-  const begin = Math.max(isGap ? known : 0, Math.min(length, from - 1));
+  const ackedLength = lead.acked[backup] ?? -1;
+  const isGap = ackedLength !== -1 && from > ackedLength;
+  const begin = Math.max(isGap ? ackedLength : 0, Math.min(length, from - 1));
   const next = lead.next.with(backup, isGap ? Math.min(log.length, begin + BATCH_MAX) : begin);
-  const acked = lead.acked.with(backup, isGap ? known : -1);
+  const acked = lead.acked.with(backup, isGap ? ackedLength : -1);
   return { state: { ...state, lead: { ...lead, next, acked } }, outputs: [append(state, backup, begin)] };
 }
 
-/** Waited long enough: from now on its own disk is enough. */
+/** The wait for acks timed out, so the primary falls back to asynchronous mode. */
 export function onFallback(state: Primary): PrimaryBackupStep {
   const { lead, log } = state;
   if (lead.committed === log.length || lead.isDegraded) return unchanged(state);
-  if (state.config.promotion === 'synchronous') return tellStore(state, true, [fallbackTimer(state)]);
+  if (state.config.promotion === 'synchronous') return sendAloneStatus(state, true, [fallbackTimer(state)]);
   return commit({ ...state, lead: { ...lead, isDegraded: true } });
 }
 
-/** Before a write counts that no backup has, the store must know that no backup may be promoted. */
-function tellStore(state: Primary, isAlone: boolean, others: readonly PrimaryBackupOutput[]): PrimaryBackupStep {
+/** The store must record that no backup is promotable before the primary commits a write that no backup has. */
+function sendAloneStatus(state: Primary, isAlone: boolean, others: readonly PrimaryBackupOutput[]): PrimaryBackupStep {
   const { epoch, config, lead } = state;
   const turn = lead.turn + 1;
   return {
@@ -220,14 +227,14 @@ function tellStore(state: Primary, isAlone: boolean, others: readonly PrimaryBac
   };
 }
 
-/** The store has noted it. */
-export function onAloneNoted(state: Primary, turn: number, isAlone: boolean): PrimaryBackupStep {
+/** Falls back to asynchronous mode once the store has recorded that the primary is alone. */
+export function onAloneConfirmed(state: Primary, turn: number, isAlone: boolean): PrimaryBackupStep {
   const { lead, log } = state;
   if (!isAlone || turn !== lead.turn || lead.committed === log.length) return unchanged(state);
   return commit({ ...state, lead: { ...lead, isDegraded: true } });
 }
 
-/** Moves the committed length as far as the mode allows, and answers for what it passes. */
+/** Advances the committed length as far as the mode allows, and acknowledges the newly committed writes. */
 function commit(state: Primary): PrimaryBackupStep {
   const { lead, log, config } = state;
   const replicated = replicatedLength(state);
@@ -245,7 +252,7 @@ function commit(state: Primary): PrimaryBackupStep {
   return { state: { ...state, lead: { ...lead, committed: reached, table, isDegraded } }, outputs };
 }
 
-/** The longest prefix that its own disk and those of `acks` backups hold. */
+/** The longest prefix that is on the primary's disk and on `acks` backups. */
 function replicatedLength({ lead, config, self }: Primary): number {
   let best = 0;
   for (let candidate = 0; candidate < config.replicas; candidate++) {

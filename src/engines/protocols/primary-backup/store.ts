@@ -1,32 +1,30 @@
 /**
- * The coordination store (ZooKeeper, etcd, Consul): grants the lease, notices when it is not renewed, and names the
- * next primary. It is one node that stands for a replicated service; what it decides is on its disk before anybody
- * hears of it.
+ * The coordination store (ZooKeeper, etcd, Consul) grants the lease, detects its expiry and chooses the next primary. A
+ * single node models a replicated service, and persists each decision before announcing it.
  *
- * Epochs are fencing tokens. The store raises the epoch before it asks replicas how far they are, and a replica that
- * has answered takes nothing of an earlier primary any more; so what the store chooses from cannot change behind its
- * back.
+ * Epochs are fencing tokens. The store increments the epoch before polling the replicas, and a replica that has replied
+ * rejects earlier primaries, so the reported log positions cannot change while the store chooses.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect } from '../kit/answers.ts';
-import { cancelTimer, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { redirect } from '../kit/responses.ts';
+import { cancelTimer, createStep, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
 import {
+  type LogPosition,
   type MessageOf,
   type PrimaryBackupConfig,
   type PrimaryBackupMessage,
   type PrimaryBackupOutput,
   type PrimaryBackupStep,
   reportsNeeded,
-  type Standing,
   type Store,
   type StoreDurable,
 } from './primary-backup-state.ts';
 
-/** The store waits longer than the primary relies on the lease: their clocks may run ten per cent apart each. */
+/** The store waits longer than the primary's lease, because each clock may drift by 10%. */
 const CLOCK_MARGIN = 1.25;
 
-export const stepStore = stepBy<Store, PrimaryBackupMessage, PrimaryBackupStep>({
+export const stepStore = createStep<Store, PrimaryBackupMessage, PrimaryBackupStep>({
   messages: { renew: onRenew, alone: onAlone, register: onRegister, report: onReport },
   timers: onStoreTimer,
   request: (state, request) =>
@@ -66,7 +64,7 @@ function onRenew(state: Store, from: NodeIndex, { epoch, tick }: MessageOf<'rene
   };
 }
 
-/** What the primary says of itself counts once it is on the disk of the store. */
+/** Persists the primary's `alone` status before confirming it. */
 function onAlone(state: Store, from: NodeIndex, message: MessageOf<'alone'>): PrimaryBackupStep {
   const { epoch, turn, isAlone } = message;
   if (epoch !== state.epoch || from !== state.primary || turn < state.turn) return unchanged(state);
@@ -79,8 +77,7 @@ function durableOfStore({ epoch, primary, incarnation, only, isAlone, turn }: St
 }
 
 /**
- * A replica has restarted. If it was the primary it may have lost what it had not yet on disk: it leads on in a new
- * epoch only.
+ * Handles a replica restart. A restarted primary may have lost unpersisted writes, so it can lead only in a new epoch.
  */
 function onRegister(state: Store, from: NodeIndex, { incarnation }: MessageOf<'register'>): PrimaryBackupStep {
   const { config, primary, epoch } = state;
@@ -112,7 +109,7 @@ function onLeaseEnd(state: Store): PrimaryBackupStep {
   return { state: lapsed, outputs: [setTimer('operator', ms)] };
 }
 
-/** The only replica that may be promoted: the primary itself where no backup has all of its writes. */
+/** If no backup has all of the primary's writes, only the primary itself may be promoted. */
 function candidateOf({ isAlone, primary }: Store): NodeIndex | null {
   return isAlone ? primary : null;
 }
@@ -122,7 +119,7 @@ function onOperator(state: Store): PrimaryBackupStep {
   return isNeeded ? poll(state, null) : unchanged(state);
 }
 
-/** The operator says so: a new primary is sought at once. */
+/** Starts a failover immediately, on the operator's command. */
 function onPromoteCommand(state: Store): PrimaryBackupStep {
   return state.phase === 'polling' ? unchanged(state) : poll(state, null);
 }
@@ -149,23 +146,23 @@ function onReport(state: Store, from: NodeIndex, message: MessageOf<'report'>): 
   if (epoch !== state.epoch || state.phase !== 'polling') return unchanged(state);
   const reports = state.reports.with(from, { incarnation, joined, length });
   const after: Store = { ...state, reports };
-  return reports.every((report) => report !== null) ? choose(after) : unchanged(after);
+  return reports.every((report) => report !== null) ? choosePrimary(after) : unchanged(after);
 }
 
-/** Takes what there is when it is enough, else asks those who have not answered again. */
+/** Promotes a replica if enough have reported, and otherwise polls the remaining replicas again. */
 function onPollEnd(state: Store): PrimaryBackupStep {
   const { config, epoch, reports, only } = state;
-  const heard = reports.filter((report) => report !== null).length;
+  const reportCount = reports.filter((report) => report !== null).length;
   const isEnough =
-    (state.isAlone || heard >= reportsNeeded(config)) && (only === null || (reports[only] ?? null) !== null);
-  if (isEnough) return choose(state);
-  const again = reports.flatMap((report, to) =>
+    (state.isAlone || reportCount >= reportsNeeded(config)) && (only === null || (reports[only] ?? null) !== null);
+  if (isEnough) return choosePrimary(state);
+  const retries = reports.flatMap((report, to) =>
     report === null ? [{ kind: 'send' as const, to, message: { kind: 'poll' as const, epoch } }] : [],
   );
-  return { state, outputs: [...again, pollTimer(config)] };
+  return { state, outputs: [...retries, pollTimer(config)] };
 }
 
-function choose(state: Store): PrimaryBackupStep {
+function choosePrimary(state: Store): PrimaryBackupStep {
   const { config, reports, only } = state;
   let primary = only ?? -1;
   for (let node = 0; node < reports.length && only === null; node++) {
@@ -189,8 +186,8 @@ function choose(state: Store): PrimaryBackupStep {
   };
 }
 
-function isAhead(one: Standing, other: Standing): boolean {
-  return one.joined > other.joined || (one.joined === other.joined && one.length > other.length);
+function isAhead(a: LogPosition, b: LogPosition): boolean {
+  return a.joined > b.joined || (a.joined === b.joined && a.length > b.length);
 }
 
 function promote({ epoch, primary, incarnation }: Store): PrimaryBackupOutput {

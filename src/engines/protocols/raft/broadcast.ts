@@ -16,8 +16,8 @@ import {
 import { snapshotFor } from './snapshots.ts';
 
 /**
- * Sends every peer what it was not sent yet, or a heartbeat; adds to `outputs`. Peers that are equally far get the same
- * message.
+ * Appends a message for every peer to `outputs`: its unsent entries, or a heartbeat. Peers with the same next index
+ * share one message object.
  */
 export function broadcast(state: RaftState, outputs: RaftOutput[]): RaftState {
   const last = lastIndexOf(state.log);
@@ -35,7 +35,7 @@ export function broadcast(state: RaftState, outputs: RaftOutput[]): RaftState {
     outputs.push({ kind: 'send', to, message: shared });
     if (next > last) continue;
     nextIndex ??= state.nextIndex.slice();
-    nextIndex[to] = afterSending(state, next);
+    nextIndex[to] = nextIndexAfterSend(state, next);
   }
   return nextIndex === undefined ? state : withMatch(state, nextIndex, state.matchIndex);
 }
@@ -57,21 +57,27 @@ export function appendFor(state: RaftState, to: NodeIndex, next: number): RaftMe
   };
 }
 
-/** What a witness is sent. */
+/** A witness receives entries without their commands. */
 function withoutCommand({ term, membership }: Entry): Entry {
   return { term, request: null, membership };
 }
 
-export function afterSending({ log, config }: RaftState, next: number): number {
+export function nextIndexAfterSend({ log, config }: RaftState, next: number): number {
   return next <= log.snapshotIndex ? log.snapshotIndex + 1 : Math.min(lastIndexOf(log) + 1, next + config.maxEntries);
 }
 
-/** The steps after a new entry in the leader's own log: to all others, to its disk, to itself. */
+/** Replicates a new entry in the leader's log: sends it to the peers, persists it, then acknowledges it to itself. */
 export function replicate(state: RaftState): RaftStep {
   const outputs: RaftOutput[] = [];
   const next = broadcast(state, outputs);
   const { term, log, self } = next;
-  const own: RaftMessage = { kind: 'Appended', term, success: true, index: lastIndexOf(log), round: next.tenure.round };
-  outputs.push(persist(next), { kind: 'send', to: self, message: own });
+  const selfAck: RaftMessage = {
+    kind: 'Appended',
+    term,
+    success: true,
+    index: lastIndexOf(log),
+    round: next.tenure.round,
+  };
+  outputs.push(persist(next), { kind: 'send', to: self, message: selfAck });
   return { state: next, outputs };
 }

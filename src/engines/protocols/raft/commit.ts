@@ -1,12 +1,12 @@
 /**
- * Committed entries are applied in order; the leader answers their clients and goes on with a change of configuration.
+ * Applies committed entries in order. The leader also responds to their clients and advances any configuration change.
  */
 import { advanceMembership } from './membership.ts';
 import { compact, type Entry, entryAt, type RaftLog } from './raft-log.ts';
 import { isWitness, persist, type RaftOutput, type RaftState, type RaftStep, withReplicated } from './raft-state.ts';
 import { applyRequest, type Machine } from './state-machine.ts';
 
-/** The leader commits up to `index`, by what its followers are known to have. */
+/** Advances the leader's commit index to `index`, and stores the updated follower progress. */
 export function commitTo(
   state: RaftState,
   index: number,
@@ -15,29 +15,26 @@ export function commitTo(
 ): RaftStep {
   const outputs: RaftOutput[] = [];
   const machine = applyTo(state, state.log, index, outputs);
-  const log = compacted(state, state.log);
+  const log = compactIfDue(state, state.log);
   const applied = withReplicated(state, log, state.membership, index, machine, nextIndex, matchIndex);
   if (log !== state.log) outputs.push(persist(applied));
-  const { state: changed, outputs: more } = advanceMembership(applied);
-  return { state: changed, outputs: more.length === 0 ? outputs : [...outputs, ...more] };
+  const { state: changed, outputs: membershipOutputs } = advanceMembership(applied);
+  return { state: changed, outputs: membershipOutputs.length === 0 ? outputs : [...outputs, ...membershipOutputs] };
 }
 
-/**
- * The state machine with the entries of `log` up to `index`; their clients are answered in `answers`, if there is such
- * a list.
- */
-export function applyTo(state: RaftState, log: RaftLog, index: number, answers: RaftOutput[] | undefined): Machine {
+/** Applies the entries of `log` up to `index`, and appends the client responses to `responses` if it is provided. */
+export function applyTo(state: RaftState, log: RaftLog, index: number, responses: RaftOutput[] | undefined): Machine {
   let { machine } = state;
   for (let at = machine.appliedIndex + 1; at <= index; at++) {
     const entry = entryAt(log, at);
     machine = apply(state, machine, at, entry);
-    if (answers !== undefined && entry !== undefined) answer(machine, entry, answers);
+    if (responses !== undefined && entry !== undefined) pushResponse(machine, entry, responses);
   }
   return machine;
 }
 
-/** Compacted is what was committed before this step, so that every step still shows the entries that it commits. */
-export function compacted({ config, machine }: RaftState, log: RaftLog): RaftLog {
+/** Compacts only entries committed before this step, so that monitors can still see the entries that a step commits. */
+export function compactIfDue({ config, machine }: RaftState, log: RaftLog): RaftLog {
   return machine.appliedIndex - log.snapshotIndex >= config.snapshotEntries ? compact(log, machine) : log;
 }
 
@@ -49,12 +46,12 @@ function apply({ config, self }: RaftState, machine: Machine, at: number, entry:
     : applyRequest(machine, at, entry.request);
 }
 
-/** The joint configuration is half of a change: its client is told when the new one is committed. */
+/** A joint configuration is only the first half of a change. The client gets its response when the new one commits. */
 function isJoint({ membership }: Entry): boolean {
   return membership !== null && membership.outgoing !== null;
 }
 
-function answer({ sessions }: Machine, entry: Entry, outputs: RaftOutput[]): void {
+function pushResponse({ sessions }: Machine, entry: Entry, outputs: RaftOutput[]): void {
   if (entry.request === null || isJoint(entry)) return;
   const { client, number } = entry.request;
   const session = sessions[client];

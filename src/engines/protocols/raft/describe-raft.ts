@@ -1,14 +1,12 @@
-/**
- * Raft's states and messages for people.
- */
+/** Human-readable descriptions of Raft states and messages. */
 import type { Descriptions } from '../protocol.ts';
 import { lastIndexOf, type RaftLog } from './raft-log.ts';
 import type { RaftMessage, RaftState } from './raft-state.ts';
 
 const HEADER_BYTES = 32;
 const ENTRY_BYTES = 16;
-/** Entries at the end of a log that are shown. */
-const ENTRIES_SHOWN = 12;
+/** Only this many trailing entries of a log are listed. */
+const LISTED_ENTRIES_MAX = 12;
 
 export const describeRaft: Descriptions<RaftState, RaftMessage> = {
   role: ({ role }) => role,
@@ -16,9 +14,9 @@ export const describeRaft: Descriptions<RaftState, RaftMessage> = {
   leads: ({ role }) => role === 'leader',
   state: ({ term, votedFor, log, commitIndex }) => {
     const vote = votedFor === null ? '' : `, voted for n${votedFor + 1}`;
-    return `term ${term}${vote}, log ${logText(log)}, committed ${commitIndex}`;
+    return `term ${term}${vote}, log ${formatLog(log)}, committed ${commitIndex}`;
   },
-  message: messageText,
+  message: describeMessage,
   messageBytes: (message, payloadBytes) => {
     if (message.kind === 'AppendEntries') return HEADER_BYTES + message.entries.length * (ENTRY_BYTES + payloadBytes);
     if (message.kind !== 'InstallSnapshot') return HEADER_BYTES;
@@ -26,32 +24,34 @@ export const describeRaft: Descriptions<RaftState, RaftMessage> = {
   },
 };
 
-/** `1:1 2:1 3:2`: index and term of the last entries; `[1-40]` is compacted. */
-function logText(log: RaftLog): string {
+/**
+ * Formats the last entries as index and term, e.g. `1:1 2:1 3:2`. A prefix such as `[1-40]` marks compacted entries.
+ */
+function formatLog(log: RaftLog): string {
   const last = lastIndexOf(log);
   if (last === 0) return 'empty';
-  const first = Math.max(log.snapshotIndex + 1, last - ENTRIES_SHOWN + 1);
+  const first = Math.max(log.snapshotIndex + 1, last - LISTED_ENTRIES_MAX + 1);
   const hidden = first > 1 ? [log.snapshotIndex > 0 ? `[1-${first - 1}]` : '…'] : [];
-  const shown = log.entries.slice(first - log.snapshotIndex - 1).map(({ term }, at) => `${first + at}:${term}`);
-  return [...hidden, ...shown].join(' ');
+  const listed = log.entries.slice(first - log.snapshotIndex - 1).map(({ term }, at) => `${first + at}:${term}`);
+  return [...hidden, ...listed].join(' ');
 }
 
-function messageText(message: RaftMessage): string {
+function describeMessage(message: RaftMessage): string {
   const { kind, term } = message;
   switch (kind) {
     case 'RequestVote': {
-      const what = message.isPreVote ? 'RequestPreVote' : 'RequestVote';
-      return `${what} term ${term}, last ${message.lastLogIndex}:${message.lastLogTerm}`;
+      const label = message.isPreVote ? 'RequestPreVote' : 'RequestVote';
+      return `${label} term ${term}, last ${message.lastLogIndex}:${message.lastLogTerm}`;
     }
     case 'Vote':
       return `${message.granted ? 'vote' : 'no vote'}${message.isPreVote ? ' (pre-vote)' : ''} term ${term}`;
     case 'AppendEntries': {
       const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-      const carries =
+      const contents =
         entries.length === 0
           ? 'heartbeat'
           : entries.map((entry, at) => `${prevLogIndex + 1 + at}:${entry.term}`).join(' ');
-      return `AppendEntries term ${term}, after ${prevLogIndex}:${prevLogTerm}, ${carries}, committed ${leaderCommit}`;
+      return `AppendEntries term ${term}, after ${prevLogIndex}:${prevLogTerm}, ${contents}, committed ${leaderCommit}`;
     }
     case 'Appended':
       return message.success

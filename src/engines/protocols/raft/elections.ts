@@ -1,14 +1,14 @@
 /**
- * Elections: section 5.2, pre-vote and check-quorum of the dissertation (9.6 and 6.2).
+ * Leader election (section 5.2), with pre-vote and check-quorum from the dissertation (9.6 and 6.2).
  *
- * The election timeout runs in two parts: its least, `heard_leader`, from the last message of a leader, during which a
- * node is loyal to it; then the random rest, `election`.
+ * The election timeout is split into two timers. `heard_leader` runs for the minimum timeout after the leader's last
+ * message, during which the node considers the leader alive. `election` then runs for the random remainder.
  */
 
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
 import { broadcast } from './broadcast.ts';
-import { becomeFollower, followerTimers, NOBODY } from './follower.ts';
+import { becomeFollower, EMPTY, followerTimers } from './follower.ts';
 import { appendEntry, lastIndexOf, lastTermOf, type RaftLog } from './raft-log.ts';
 import {
   electionTimer,
@@ -26,28 +26,28 @@ import {
   timer,
   type Vote,
   withElement,
-  withHeard,
+  withHeardLeader,
   withTenure,
 } from './raft-state.ts';
 
-/** The leader was silent for the least election timeout: the rest of it is random. */
+/** The minimum election timeout has passed without a message from the leader, so the random remainder starts. */
 export function onHeardLeaderTimer(state: RaftState): RaftStep {
   if (!state.heardLeader) return { state, outputs: NO_OUTPUTS };
   const { electionTimeoutMinMs, electionTimeoutMaxMs } = state.config;
   return {
-    state: withHeard(state, false),
+    state: withHeardLeader(state, false),
     outputs: [timer('election', 0, electionTimeoutMaxMs - electionTimeoutMinMs)],
   };
 }
 
-/** A follower that heard nothing for too long, or a candidate whose election ended with no winner, begins another. */
+/** Starts an election on a follower that timed out, or on a candidate whose election had no winner. */
 export function onElectionTimeout(state: RaftState): RaftStep {
   if (state.role === 'leader') return { state, outputs: NO_OUTPUTS };
   if (!isEligible(state)) return { state, outputs: [electionTimer(state)] };
   return state.config.preVote ? startPreVote(state) : campaign(state, false);
 }
 
-/** Asks whether an election could be won, without beginning one: the term stays. */
+/** Checks whether an election could be won, without incrementing the term. */
 function startPreVote(state: RaftState): RaftStep {
   const votes = Array.from({ length: state.config.nodes }, (_, node) => node === state.self);
   const next = stateOf({ ...state, role: 'pre-candidate', leader: null, heardLeader: false, votes });
@@ -55,7 +55,10 @@ function startPreVote(state: RaftState): RaftStep {
   return { state: next, outputs: [electionTimer(next), ...requestVotes(next, true, false)] };
 }
 
-/** Begins an election in a new term. The own vote counts when it is durable: hence the message to itself. */
+/**
+ * Starts an election in a new term. The candidate sends its own vote to itself, so that it counts only once it is
+ * durable.
+ */
 export function campaign(state: RaftState, isTransfer: boolean): RaftStep {
   const next = stateOf({
     ...state,
@@ -64,16 +67,16 @@ export function campaign(state: RaftState, isTransfer: boolean): RaftStep {
     votedFor: state.self,
     leader: null,
     heardLeader: false,
-    votes: NOBODY,
+    votes: EMPTY,
   });
-  const own: RaftMessage = { kind: 'Vote', term: next.term, granted: true, isPreVote: false };
+  const selfMessage: RaftMessage = { kind: 'Vote', term: next.term, granted: true, isPreVote: false };
   return {
     state: next,
     outputs: [
       electionTimer(next),
       ...requestVotes(next, false, isTransfer),
       persist(next),
-      { kind: 'send', to: next.self, message: own },
+      { kind: 'send', to: next.self, message: selfMessage },
     ],
   };
 }
@@ -92,46 +95,46 @@ function requestVotes(state: RaftState, isPreVote: boolean, isTransfer: boolean)
 }
 
 export function onRequestVote(state: RaftState, from: NodeIndex, message: RequestVote): RaftStep {
-  if (message.isPreVote) return { state, outputs: [voteTo(from, mayWin(state, message), state, message)] };
-  const isFree = state.votedFor === null || state.votedFor === from;
-  const granted = message.term === state.term && isFree && isUpToDate(state, message) && !state.isWiped;
+  if (message.isPreVote) return { state, outputs: [voteTo(from, grantsPreVote(state, message), state, message)] };
+  const canVote = state.votedFor === null || state.votedFor === from;
+  const granted = message.term === state.term && canVote && isUpToDate(state, message) && !state.isWiped;
   const reply = voteTo(from, granted, state, message);
   if (!granted) return { state, outputs: [reply] };
   if (state.votedFor === from) return { state, outputs: [reply] };
-  const next = stateOf({ ...state, role: 'follower', votedFor: from, heardLeader: false, votes: NOBODY });
+  const next = stateOf({ ...state, role: 'follower', votedFor: from, heardLeader: false, votes: EMPTY });
   return { state: next, outputs: [electionTimer(next), persist(next), reply] };
 }
 
-/** Whether this node would vote for the sender in the term after its own. */
-function mayWin(state: RaftState, message: RequestVote): boolean {
-  const isContent = state.heardLeader || state.role === 'leader';
-  return message.term > state.term && isUpToDate(state, message) && !isContent && !state.isWiped;
+/** Whether this node would vote for the sender in a later term. */
+function grantsPreVote(state: RaftState, message: RequestVote): boolean {
+  const hasLeader = state.heardLeader || state.role === 'leader';
+  return message.term > state.term && isUpToDate(state, message) && !hasLeader && !state.isWiped;
 }
 
-/** Section 5.4.1: the voter's own log is not newer. */
+/** Section 5.4.1: whether the candidate's log is at least as up to date as the voter's. */
 function isUpToDate({ log }: RaftState, { lastLogTerm, lastLogIndex }: RequestVote): boolean {
   const term = lastTermOf(log);
   return lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= lastIndexOf(log));
 }
 
 function voteTo(to: NodeIndex, granted: boolean, state: RaftState, { isPreVote, term }: RequestVote): RaftOutput {
-  const answered = isPreVote && granted ? term : state.term;
-  return { kind: 'send', to, message: { kind: 'Vote', term: answered, granted, isPreVote } };
+  const replyTerm = isPreVote && granted ? term : state.term;
+  return { kind: 'send', to, message: { kind: 'Vote', term: replyTerm, granted, isPreVote } };
 }
 
 /**
- * Whether the node ignores a request for a vote because it hears a leader that is alive (section 6, last paragraph).
+ * Whether the node ignores a RequestVote because it has recently heard from a live leader (section 6, last paragraph).
  */
-export function isLoyal({ config, heardLeader, role, term }: RaftState, message: RaftMessage): boolean {
+export function ignoresVoteRequest({ config, heardLeader, role, term }: RaftState, message: RaftMessage): boolean {
   if (message.kind !== 'RequestVote' || message.isTransfer || message.isPreVote || message.term <= term) return false;
   const isSticky = config.checkQuorum || config.reads === 'lease';
   return isSticky && (heardLeader || role === 'leader');
 }
 
 export function onVote(state: RaftState, from: NodeIndex, message: Vote): RaftStep {
-  const wanted = message.isPreVote ? 'pre-candidate' : 'candidate';
+  const expectedRole = message.isPreVote ? 'pre-candidate' : 'candidate';
   const term = message.isPreVote ? state.term + 1 : state.term;
-  if (state.role !== wanted || !message.granted || message.term !== term || state.votes[from] === true)
+  if (state.role !== expectedRole || !message.granted || message.term !== term || state.votes[from] === true)
     return { state, outputs: NO_OUTPUTS };
   const votes = Array.from({ length: state.config.nodes }, (_, node) => node === from || state.votes[node] === true);
   const next = stateOf({ ...state, votes });
@@ -143,7 +146,7 @@ export function isElected({ membership, votes }: RaftState): boolean {
   return isQuorum(membership, votes);
 }
 
-/** An empty entry is the first: it commits what the leader's predecessors left (section 8). */
+/** A new leader appends a no-op entry, which commits the entries from earlier terms (section 8). */
 export function beginTerm(log: RaftLog, term: number): RaftLog {
   return appendEntry(log, { term, request: null, membership: null });
 }
@@ -163,7 +166,7 @@ function becomeLeader(state: RaftState): RaftStep {
     role: 'leader',
     leader: self,
     heardLeader: false,
-    votes: NOBODY,
+    votes: EMPTY,
     log,
     nextIndex: zeros.map(() => next),
     matchIndex: zeros,
@@ -172,17 +175,17 @@ function becomeLeader(state: RaftState): RaftStep {
       round: 0,
       answeredRound: zeros,
       leaseRounds: [0, 0],
-      pendingReads: NOBODY,
+      pendingReads: EMPTY,
       transferee: null,
     },
   });
   const sent = broadcast(leader, outputs);
-  const own: RaftMessage = { kind: 'Appended', term, success: true, index: lastIndexOf(log), round: 0 };
-  outputs.push(persist(sent), { kind: 'send', to: self, message: own });
+  const selfMessage: RaftMessage = { kind: 'Appended', term, success: true, index: lastIndexOf(log), round: 0 };
+  outputs.push(persist(sent), { kind: 'send', to: self, message: selfMessage });
   return { state: sent, outputs };
 }
 
-/** A leader that did not hear from a majority for an election timeout gives up (dissertation 6.2). */
+/** A leader steps down if it has not heard from a majority within an election timeout (dissertation 6.2). */
 export function onCheckQuorum(state: RaftState): RaftStep {
   if (state.role !== 'leader') return { state, outputs: NO_OUTPUTS };
   const { config, self, membership } = state;

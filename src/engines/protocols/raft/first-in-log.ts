@@ -1,24 +1,24 @@
 /**
- * What was stored and committed first at each index, anywhere in a run: what monitors compare later logs with. Flat
- * lists by index, for a run has very many.
+ * Records the first entry stored and the first entry committed at each index during a run, for monitors to compare
+ * later logs with. Uses parallel arrays because a run has very many indices.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { type Entry, entryAt } from './raft-log.ts';
 import type { RaftState } from './raft-state.ts';
 
-interface Stored {
+interface StoredEntry {
   readonly entry: Entry;
   readonly previousTerm: number | undefined;
 }
 
-/** What was first stored anywhere at an index in a term. */
+/** The first entry stored on any node at each index and term. */
 export class FirstStored {
   private readonly entries: (Entry | undefined)[] = [];
   private readonly previousTerms: (number | undefined)[] = [];
-  /** By index; few terms ever store something at the same one. */
-  private readonly ofOtherTerms = new Map<number, Stored[]>();
+  /** Entries from other terms at the same index, which are rare. */
+  private readonly otherTerms = new Map<number, StoredEntry[]>();
 
-  /** Whether this and the term before it are what was stored first; they are, if nothing was. */
+  /** Whether the entry and its preceding term match the first ones recorded. Records them if they are the first. */
   agrees(index: number, entry: Entry, previousTerm: number | undefined): boolean {
     const first = this.entries[index];
     if (first === undefined) {
@@ -27,28 +27,28 @@ export class FirstStored {
       return true;
     }
     if (first.term === entry.term) return this.previousTerms[index] === previousTerm && sameEntry(first, entry);
-    const others = this.ofOtherTerms.get(index) ?? [];
+    const others = this.otherTerms.get(index) ?? [];
     const other = others.find((each) => each.entry.term === entry.term);
     if (other !== undefined) return other.previousTerm === previousTerm && sameEntry(other.entry, entry);
-    this.ofOtherTerms.set(index, [...others, { entry, previousTerm }]);
+    this.otherTerms.set(index, [...others, { entry, previousTerm }]);
     return true;
   }
 }
 
-export interface Committed {
+export interface CommittedEntry {
   readonly entry: Entry;
-  /** Term of the node that committed it first. */
+  /** The term of the node that first committed the entry. */
   readonly inTerm: number;
   readonly by: NodeIndex;
 }
 
-/** What was committed first at each index, by which node and in which term of it; index 0 is unused. */
+/** The first entry committed at each index, with the committing node and its term. Index 0 is unused. */
 export class FirstCommitted {
   private readonly entries: (Entry | undefined)[] = [];
   private readonly inTerms: number[] = [];
   private readonly by: NodeIndex[] = [];
 
-  /** Takes in what a node commits; the first index at which that is not what was committed first, else 0. */
+  /** Records a node's newly committed entries. Returns the first index that conflicts with an earlier commit, or 0. */
   record(node: NodeIndex, before: RaftState | undefined, after: RaftState): number {
     const from = Math.max(before?.commitIndex ?? 0, after.log.snapshotIndex);
     let differing = 0;
@@ -62,14 +62,14 @@ export class FirstCommitted {
     return differing;
   }
 
-  /** The last index that was committed in a term before this one; 0 if there is none. */
+  /** The last index committed in a term before `term`, or 0 if there is none. */
   lastBefore(term: number): number {
     let index = this.entries.length - 1;
     while (index > 0 && (this.inTerms[index] ?? Number.POSITIVE_INFINITY) >= term) index -= 1;
     return Math.max(0, index);
   }
 
-  at(index: number): Committed | undefined {
+  at(index: number): CommittedEntry | undefined {
     const entry = this.entries[index];
     const inTerm = this.inTerms[index];
     const by = this.by[index];
@@ -83,7 +83,7 @@ export class FirstCommitted {
   }
 }
 
-/** A witness's entry says nothing but its term. */
+/** Entries without a request, such as those on a witness, are compared by term only. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   if (a === b) return true;
   if (a.request === null || b.request === null) return a.term === b.term;

@@ -4,11 +4,19 @@
 
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
-import { electionTimer, NO_TENURE, type RaftOutput, type RaftState, stateOf, timer, withHeard } from './raft-state.ts';
+import {
+  electionTimer,
+  NO_TENURE,
+  type RaftOutput,
+  type RaftState,
+  stateOf,
+  timer,
+  withHeardLeader,
+} from './raft-state.ts';
 
-export const NOBODY: readonly never[] = [];
+export const EMPTY: readonly never[] = [];
 
-/** Falls back to following, in `term`; `leader` where the message shows one. */
+/** Becomes a follower in `term`. `leader` is null if the leader is not yet known. */
 export function becomeFollower(state: RaftState, term: number, leader: NodeIndex | null): RaftState {
   return stateOf({
     ...state,
@@ -16,14 +24,14 @@ export function becomeFollower(state: RaftState, term: number, leader: NodeIndex
     term,
     votedFor: term > state.term ? null : state.votedFor,
     leader,
-    votes: NOBODY,
-    nextIndex: NOBODY,
-    matchIndex: NOBODY,
+    votes: EMPTY,
+    nextIndex: EMPTY,
+    matchIndex: EMPTY,
     tenure: NO_TENURE,
   });
 }
 
-/** What a node that stops leading has to stop, and to start. */
+/** Cancels the leader's timers and arms the election timer. */
 export function followerTimers(state: RaftState): RaftOutput[] {
   return [
     { kind: 'cancel_timer', timer: 'heartbeat' },
@@ -35,21 +43,25 @@ export function followerTimers(state: RaftState): RaftOutput[] {
   ];
 }
 
-/** A message of the term's leader: whoever hears it follows. The same state when it followed already. */
-export function hear(state: RaftState, from: NodeIndex): RaftState {
+/** Follows the sender of a message from the current term's leader. Returns the same state if nothing changes. */
+export function followLeader(state: RaftState, from: NodeIndex): RaftState {
   const isFollowing = state.role === 'follower' && state.leader === from;
   const follower = isFollowing ? state : becomeFollower(state, state.term, from);
-  return follower.heardLeader ? follower : withHeard(follower, true);
+  return follower.heardLeader ? follower : withHeardLeader(follower, true);
 }
 
 export function heardTimer({ config }: RaftState): RaftOutput {
   return timer('heard_leader', config.electionTimeoutMinMs);
 }
 
-/** Outputs of a node that hears its leader. One that did not hear it before first stops what it did without. */
-export function followingFirst(state: RaftState, outputs: readonly RaftOutput[]): readonly RaftOutput[] {
+/**
+ * Prepends the timer changes needed when a node hears from a leader after being leaderless or being the leader itself.
+ */
+export function withFollowerTimers(state: RaftState, outputs: readonly RaftOutput[]): readonly RaftOutput[] {
   const leads = state.role === 'leader';
   if (state.heardLeader && !leads) return outputs;
-  const waits: readonly RaftOutput[] = state.heardLeader ? NO_OUTPUTS : [{ kind: 'cancel_timer', timer: 'election' }];
-  return [...(leads ? followerTimers(state) : NO_OUTPUTS), ...waits, ...outputs];
+  const cancelElection: readonly RaftOutput[] = state.heardLeader
+    ? NO_OUTPUTS
+    : [{ kind: 'cancel_timer', timer: 'election' }];
+  return [...(leads ? followerTimers(state) : NO_OUTPUTS), ...cancelElection, ...outputs];
 }

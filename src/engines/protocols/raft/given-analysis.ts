@@ -1,16 +1,16 @@
 /**
- * What follows from the state of a real Raft cluster: who can be elected, which entries are safe, how logs are
+ * Analyzes user-supplied Raft states: which nodes can be elected, which entries are safe, and how the logs are
  * repaired.
  *
- * Votes follow sections 5.2 and 5.4.1. An entry is lost if somebody without it can lead: elected by any majority of the
- * members, now or after leaders that still hold a term have written over logs, each node's log being what it is or what
- * such a leader would make it. Nodes choose independently of each other, so that for a candidate the least up-to-date
- * log that each voter may come to hold decides. If nobody without the entry can win, then by induction nobody ever
- * will, for a new leader's first entry goes wherever its log goes. A majority that holds an entry of an earlier term is
- * therefore not enough (section 5.4.2, Figure 8), and the words say so.
+ * Voting follows sections 5.2 and 5.4.1. An entry can be lost if a node without it can lead. That node may be elected
+ * by any majority of the members, either now or after current leaders have overwritten some logs, so each node's log is
+ * either its own or that of such a leader. These choices are independent, so a candidate only has to beat the least
+ * up-to-date log that each voter can have. If no node without the entry can win, then by induction none ever will,
+ * because a new leader's first entry is replicated together with the rest of its log. It follows that an entry from an
+ * earlier term is not safe merely because a majority has it (section 5.4.2, Figure 8), and the report points this out.
  *
- * Nodes that cannot be reached may come back; no message is in flight; one message brings a follower all that it lacks.
- * O(entries n^2) for distinct sets of holders.
+ * Assumptions: unreachable nodes may recover, no message is in flight, and one message brings a follower fully up to
+ * date. O(entries n^2) over the distinct sets of holders.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { describeRepair } from './given-repair.ts';
@@ -23,11 +23,11 @@ export interface GivenFindings {
   readonly repair: readonly string[];
 }
 
-/** Of states that `givenRaftSteps` accepts. */
+/** Expects states that `givenRaftSteps` has validated. */
 export function analyseGivenStates(config: RaftConfig, given: readonly GivenNode[]): GivenFindings {
-  const cluster: Given = { config, given, needed: majorityOf(config) };
+  const cluster: GivenCluster = { config, given, majority: majorityOf(config) };
   const elections = given.map((_, node) => nextElection(cluster, node));
-  const first = firstToRun(cluster, elections);
+  const first = firstCandidate(cluster, elections);
   return {
     electable: given.map((_, node) => describeElection(cluster, node, elections[node])),
     entries: describeEntries(cluster),
@@ -37,7 +37,7 @@ export function analyseGivenStates(config: RaftConfig, given: readonly GivenNode
 
 /** Names of the nodes that can win an election now. */
 export function electableNodes(config: RaftConfig, given: readonly GivenNode[]): readonly string[] {
-  const cluster: Given = { config, given, needed: majorityOf(config) };
+  const cluster: GivenCluster = { config, given, majority: majorityOf(config) };
   return given.flatMap((_, node) => (nextElection(cluster, node) === undefined ? [] : [name(node)]));
 }
 
@@ -45,10 +45,10 @@ function majorityOf({ members: count }: RaftConfig): number {
   return (count >> 1) + 1;
 }
 
-interface Given {
+interface GivenCluster {
   readonly config: RaftConfig;
   readonly given: readonly GivenNode[];
-  readonly needed: number;
+  readonly majority: number;
 }
 
 interface Election {
@@ -56,31 +56,31 @@ interface Election {
   readonly votes: readonly NodeIndex[];
 }
 
-/** The first term that the node can win with the nodes that can be reached. */
-function nextElection(cluster: Given, candidate: NodeIndex): Election | undefined {
-  const { given, needed } = cluster;
-  const own = given[candidate];
-  if (own === undefined || !own.reachable || !mayLead(cluster, candidate)) return undefined;
-  const first = own.role === 'candidate' ? own.term : own.term + 1;
+/** The earliest term that the node can win with the votes of reachable nodes. */
+function nextElection(cluster: GivenCluster, candidate: NodeIndex): Election | undefined {
+  const { given, majority } = cluster;
+  const nodeState = given[candidate];
+  if (nodeState === undefined || !nodeState.reachable || !mayLead(cluster, candidate)) return undefined;
+  const first = nodeState.role === 'candidate' ? nodeState.term : nodeState.term + 1;
   const terms = [first, ...given.flatMap(({ term, reachable }) => (reachable ? [term, term + 1] : []))];
   for (const term of [...new Set(terms)].sort((a, b) => a - b)) {
     const votes = term < first ? [] : votesFor(cluster, candidate, term);
-    if (votes.length >= needed) return { term, votes };
+    if (votes.length >= majority) return { term, votes };
   }
   return undefined;
 }
 
-function mayLead({ config }: Given, node: NodeIndex): boolean {
+function mayLead({ config }: GivenCluster, node: NodeIndex): boolean {
   return node < config.members && !isWitness(config, node);
 }
 
-function votesFor({ given, config }: Given, candidate: NodeIndex, term: number): readonly NodeIndex[] {
+function votesFor({ given, config }: GivenCluster, candidate: NodeIndex, term: number): readonly NodeIndex[] {
   const log = given[candidate]?.log ?? [];
   return members(config).filter((node) => {
     const voter = given[node];
     if (voter === undefined || !voter.reachable) return false;
     if (node === candidate) return true;
-    return isFreeIn(voter, term, candidate) && isUpToDate(log, voter.log);
+    return canVoteIn(voter, term, candidate) && isUpToDate(log, voter.log);
   });
 }
 
@@ -88,71 +88,77 @@ function members(config: RaftConfig): NodeIndex[] {
   return Array.from({ length: config.members }, (_, node) => node);
 }
 
-/** Whether the voter has its vote of the term, or gave it to the candidate. A leader or candidate gave it to itself. */
-function isFreeIn({ term: own, votedFor, role }: GivenNode, term: number, candidate: NodeIndex): boolean {
-  if (own !== term) return own < term;
+/** Whether the voter can still vote for the candidate in `term`. A leader or candidate has voted for itself. */
+function canVoteIn({ term: voterTerm, votedFor, role }: GivenNode, term: number, candidate: NodeIndex): boolean {
+  if (voterTerm !== term) return voterTerm < term;
   return role === 'follower' && (votedFor === null || votedFor === candidate);
 }
 
 /** Section 5.4.1. */
-function isUpToDate(log: readonly number[], voters: readonly number[]): boolean {
+function isUpToDate(log: readonly number[], voterLog: readonly number[]): boolean {
   const last = log.at(-1) ?? 0;
-  const other = voters.at(-1) ?? 0;
-  return last > other || (last === other && log.length >= voters.length);
+  const other = voterLog.at(-1) ?? 0;
+  return last > other || (last === other && log.length >= voterLog.length);
 }
 
-/** Who runs for election when nobody leads: who already does, then who needs the fewest terms. */
-function firstToRun({ given }: Given, elections: readonly (Election | undefined)[]): NodeIndex | undefined {
-  const able = given.flatMap((_, node) => (elections[node] === undefined ? [] : [node]));
-  const runs = able.find((node) => given[node]?.role === 'candidate');
-  return runs ?? able.sort((a, b) => (elections[a]?.term ?? 0) - (elections[b]?.term ?? 0))[0];
+/**
+ * The node that campaigns if there is no leader: an existing candidate, or else the node that can win the earliest
+ * term.
+ */
+function firstCandidate({ given }: GivenCluster, elections: readonly (Election | undefined)[]): NodeIndex | undefined {
+  const eligible = given.flatMap((_, node) => (elections[node] === undefined ? [] : [node]));
+  const existing = eligible.find((node) => given[node]?.role === 'candidate');
+  return existing ?? eligible.sort((a, b) => (elections[a]?.term ?? 0) - (elections[b]?.term ?? 0))[0];
 }
 
-function describeElection(cluster: Given, node: NodeIndex, election: Election | undefined): string {
-  const { given, needed, config } = cluster;
-  const own = given[node];
-  const leads = own?.role === 'leader' ? `, which leads term ${own.term},` : '';
+function describeElection(cluster: GivenCluster, node: NodeIndex, election: Election | undefined): string {
+  const { given, majority, config } = cluster;
+  const nodeState = given[node];
+  const leads = nodeState?.role === 'leader' ? `, which leads term ${nodeState.term},` : '';
   if (election !== undefined)
-    return `${name(node)}${leads} can be elected in term ${election.term} by ${names(election.votes)}.`;
-  const cannot = `${name(node)}${leads} cannot be elected`;
-  if (own?.reachable !== true) return `${cannot}: it cannot be reached.`;
-  if (!mayLead(cluster, node))
-    return `${cannot}: it is a ${node < config.members ? 'witness' : 'node without a vote'}.`;
+    return `${name(node)}${leads} can be elected in term ${election.term} by ${formatNodes(election.votes)}.`;
+  const prefix = `${name(node)}${leads} cannot be elected`;
+  if (nodeState?.reachable !== true) return `${prefix}: it cannot be reached.`;
+  if (!mayLead(cluster, node)) return `${prefix}: it is a ${node < config.members ? 'witness' : 'non-voting node'}.`;
   const votes = votesFor(cluster, node, Number.POSITIVE_INFINITY);
   const newer = members(config).filter((other) => given[other]?.reachable === true && !votes.includes(other));
-  const away = members(config).filter((other) => given[other]?.reachable !== true);
+  const unreachable = members(config).filter((other) => given[other]?.reachable !== true);
   const reasons = [
     ...(newer.length === 0
       ? []
-      : [away.length === 0 ? 'the other logs are more up to date' : `the logs of ${names(newer)} are more up to date`]),
-    ...(away.length === 0 ? [] : [`${names(away)} cannot be reached`]),
+      : [
+          unreachable.length === 0
+            ? 'the other logs are more up to date'
+            : `the logs of ${formatNodes(newer)} are more up to date`,
+        ]),
+    ...(unreachable.length === 0 ? [] : [`${formatNodes(unreachable)} cannot be reached`]),
   ];
-  return `${cannot}: only ${names(votes)} would vote for it, and it needs ${needed} of ${config.members} votes; ${reasons.join(', ')}.`;
+  return `${prefix}: only ${formatNodes(votes)} would vote for it, and it needs ${majority} of ${config.members} votes; ${reasons.join(', ')}.`;
 }
 
-interface Described {
+interface EntryDescription {
   readonly index: number;
   readonly term: number;
   readonly text: string;
 }
 
-/** Entries that follow each other and of which the same is true are one line. */
-function describeEntries(cluster: Given): readonly string[] {
-  const lines: { first: Described; last: Described }[] = [];
-  const byHolders = new Map<string, Fate>();
+/** Consecutive entries with the same description share a line. */
+function describeEntries(cluster: GivenCluster): readonly string[] {
+  const lines: { first: EntryDescription; last: EntryDescription }[] = [];
+  const byHolders = new Map<string, EntryOutlook>();
   for (const entry of distinctEntries(cluster)) {
     const key = entry.holders.join();
-    const fate = byHolders.get(key) ?? fateOf(cluster, entry.holders);
+    const fate = byHolders.get(key) ?? outlookOf(cluster, entry.holders);
     byHolders.set(key, fate);
-    const described = { ...entry, text: describeFate(cluster, entry, fate) };
+    const described = { ...entry, text: describeOutlook(cluster, entry, fate) };
     const line = lines.find(({ last }) => last.index + 1 === entry.index && last.text === described.text);
     if (line === undefined) lines.push({ first: described, last: described });
     else line.last = described;
   }
-  return lines.map(({ first, last }) => `${rangeText(first, last)}: ${first.text}`);
+  return lines.map(({ first, last }) => `${formatRange(first, last)}: ${first.text}`);
 }
 
-function rangeText(first: Described, last: Described): string {
+function formatRange(first: EntryDescription, last: EntryDescription): string {
   const from = `${first.index}:${first.term}`;
   return first === last ? from : `${from} to ${last.index}:${last.term}`;
 }
@@ -163,8 +169,8 @@ interface HeldEntry {
   readonly holders: readonly NodeIndex[];
 }
 
-/** By index, then term. */
-function distinctEntries({ given }: Given): readonly HeldEntry[] {
+/** Sorted by index, then term. */
+function distinctEntries({ given }: GivenCluster): readonly HeldEntry[] {
   const longest = Math.max(...given.map(({ log }) => log.length));
   return Array.from({ length: longest }, (_, at) => {
     const terms = [...new Set(given.flatMap(({ log }) => log[at] ?? []))].sort((a, b) => a - b);
@@ -177,35 +183,35 @@ function distinctEntries({ given }: Given): readonly HeldEntry[] {
 
 interface Leadership {
   readonly leader: NodeIndex;
-  /** Whose votes or obedience make it so. */
+  /** The nodes that vote for or still follow this leader. */
   readonly by: readonly NodeIndex[];
   readonly isElected: boolean;
 }
 
-interface Fate {
-  /** A leader to come that has the entry, and one that has not. */
+interface EntryOutlook {
+  /** A possible leader that has the entry. `lost` is a possible leader that lacks it. */
   readonly kept: Leadership | undefined;
   readonly lost: Leadership | undefined;
 }
 
-function fateOf(cluster: Given, holders: readonly NodeIndex[]): Fate {
+function outlookOf(cluster: GivenCluster, holders: readonly NodeIndex[]): EntryOutlook {
   const { given, config } = cluster;
-  const able = members(config).filter((node) => mayLead(cluster, node));
-  const lacking = able.filter((node) => !holders.includes(node));
+  const eligible = members(config).filter((node) => mayLead(cluster, node));
+  const lacking = eligible.filter((node) => !holders.includes(node));
   const direct = lacking.flatMap((node) => [
-    ...ruling(cluster, node),
-    ...elected(cluster, node, given[node]?.log ?? []),
+    ...currentLeadership(cluster, node),
+    ...possibleElection(cluster, node, given[node]?.log ?? []),
   ]);
-  const byLeaders = able.flatMap((node) => {
+  const byLeaders = eligible.flatMap((node) => {
     const logs = logsOf(cluster, node).filter(({ from }) => !holders.includes(from));
-    return logs.flatMap(({ from, log }) => elected(cluster, node, grown(cluster, from, log)));
+    return logs.flatMap(({ from, log }) => possibleElection(cluster, node, withNextEntry(cluster, from, log)));
   });
-  const within = able.filter((node) => holders.includes(node));
-  const having = within.flatMap((node) => [
-    ...ruling(cluster, node),
-    ...elected(cluster, node, given[node]?.log ?? []),
+  const eligibleHolders = eligible.filter((node) => holders.includes(node));
+  const keeping = eligibleHolders.flatMap((node) => [
+    ...currentLeadership(cluster, node),
+    ...possibleElection(cluster, node, given[node]?.log ?? []),
   ]);
-  return { kept: nearest(cluster, having), lost: nearest(cluster, [...direct, ...byLeaders]) };
+  return { kept: mostLikely(cluster, keeping), lost: mostLikely(cluster, [...direct, ...byLeaders]) };
 }
 
 interface PossibleLog {
@@ -213,85 +219,90 @@ interface PossibleLog {
   readonly log: readonly number[];
 }
 
-/** What the node may hold when it votes or runs: its log, or that of a leader which it would still obey. */
-function logsOf({ given }: Given, node: NodeIndex): readonly PossibleLog[] {
+/** The logs that the node may have when it votes or campaigns: its own, or that of any leader it would still follow. */
+function logsOf({ given }: GivenCluster, node: NodeIndex): readonly PossibleLog[] {
   const term = given[node]?.term ?? 0;
   return given.flatMap((each, from) =>
     from === node || (each.role === 'leader' && each.term >= term) ? [{ from, log: each.log }] : [],
   );
 }
 
-/** A leader may still add an entry of its term, which makes its log more up to date. */
-function grown({ given }: Given, from: NodeIndex, log: readonly number[]): readonly number[] {
+/** A leader can still append an entry in its term, which makes its log more up to date. */
+function withNextEntry({ given }: GivenCluster, from: NodeIndex, log: readonly number[]): readonly number[] {
   const leader = given[from];
   return leader?.role === 'leader' ? [...log, leader.term] : log;
 }
 
-/** The election that the node wins with that log in a term above all others, if a majority may vote for it. */
-function elected(cluster: Given, leader: NodeIndex, log: readonly number[]): readonly Leadership[] {
+/** The election that the node wins with this log in a term above all others, if a majority can vote for it. */
+function possibleElection(cluster: GivenCluster, leader: NodeIndex, log: readonly number[]): readonly Leadership[] {
   const by = members(cluster.config).filter(
-    (voter) => voter === leader || logsOf(cluster, voter).some((held) => isUpToDate(log, held.log)),
+    (voter) => voter === leader || logsOf(cluster, voter).some((possible) => isUpToDate(log, possible.log)),
   );
-  return by.length >= cluster.needed ? [{ leader, by, isElected: true }] : [];
+  return by.length >= cluster.majority ? [{ leader, by, isElected: true }] : [];
 }
 
-/** A leader whose term a majority has not left yet. */
-function ruling({ given, needed, config }: Given, leader: NodeIndex): readonly Leadership[] {
-  const own = given[leader];
-  if (own?.role !== 'leader') return [];
-  const by = members(config).filter((node) => (given[node]?.term ?? 0) <= own.term);
-  return by.length >= needed ? [{ leader, by, isElected: false }] : [];
+/** The node's current leadership, if a majority has not moved to a later term. */
+function currentLeadership({ given, majority, config }: GivenCluster, leader: NodeIndex): readonly Leadership[] {
+  const nodeState = given[leader];
+  if (nodeState?.role !== 'leader') return [];
+  const by = members(config).filter((node) => (given[node]?.term ?? 0) <= nodeState.term);
+  return by.length >= majority ? [{ leader, by, isElected: false }] : [];
 }
 
-/** One that needs nobody who is away, if there is one. */
-function nearest(cluster: Given, leaderships: readonly Leadership[]): Leadership | undefined {
-  return leaderships.find((each) => awayFor(cluster, each).length === 0) ?? leaderships[0];
+/** Prefers a leadership that needs no unreachable node. */
+function mostLikely(cluster: GivenCluster, leaderships: readonly Leadership[]): Leadership | undefined {
+  return leaderships.find((each) => unreachableNeededBy(cluster, each).length === 0) ?? leaderships[0];
 }
 
-/** Who has to come back first: a leader that is away, and voters where the others are too few. */
-function awayFor({ given, needed }: Given, { leader, by }: Leadership): readonly NodeIndex[] {
-  const isAway = (node: NodeIndex): boolean => given[node]?.reachable !== true;
-  const away = by.filter((node) => isAway(node));
-  const isEnough = by.length - away.length >= needed;
-  return isEnough && !isAway(leader) ? [] : away.filter((node) => node === leader || !isEnough);
+/** The unreachable nodes that must recover first: the leader, and its voters if too few others are reachable. */
+function unreachableNeededBy({ given, majority }: GivenCluster, { leader, by }: Leadership): readonly NodeIndex[] {
+  const isUnreachable = (node: NodeIndex): boolean => given[node]?.reachable !== true;
+  const unreachable = by.filter((node) => isUnreachable(node));
+  const isEnough = by.length - unreachable.length >= majority;
+  return isEnough && !isUnreachable(leader) ? [] : unreachable.filter((node) => node === leader || !isEnough);
 }
 
-function describeFate(cluster: Given, { index, term, holders }: HeldEntry, { kept, lost }: Fate): string {
-  const { given, needed } = cluster;
-  const on = `on ${names(holders)}`;
-  const knowing = holders.filter((node) => (given[node]?.commitIndex ?? 0) >= index);
-  const known = knowing.length === 0 ? '' : `, as ${knowing.length === 1 ? 'is' : 'are'} known to ${names(knowing)}`;
+function describeOutlook(
+  cluster: GivenCluster,
+  { index, term, holders }: HeldEntry,
+  { kept, lost }: EntryOutlook,
+): string {
+  const { given, majority } = cluster;
+  const on = `on ${formatNodes(holders)}`;
+  const committedOn = holders.filter((node) => (given[node]?.commitIndex ?? 0) >= index);
   if (lost === undefined) {
-    const why =
-      known === '' ? ', though no commit index says so yet' : `${known.replace(/^, as (is|are) known/, ', known')}`;
-    return `committed for certain${why}: ${on}, and nobody without it can be elected.`;
+    const evidence =
+      committedOn.length === 0
+        ? ', though no commit index covers it yet'
+        : `, as recorded by ${formatNodes(committedOn)}`;
+    return `definitely committed${evidence}: ${on}, and no node without it can be elected.`;
   }
   const danger = describeLeadership(cluster, lost, `without it`);
-  if (knowing.length > 0)
-    return `marked as committed by ${names(knowing)}, yet ${on} only, and ${danger}: correct Raft does not lead to these states.`;
-  const members_ = holders.filter((node) => node < cluster.config.members);
+  if (committedOn.length > 0)
+    return `marked as committed by ${formatNodes(committedOn)}, but only ${on}, and ${danger}: these states are unreachable in correct Raft.`;
+  const votingHolders = holders.filter((node) => node < cluster.config.members);
   const isOld = given.every((each) => each.role !== 'leader' || each.term !== term);
-  const trap =
-    members_.length >= needed && isOld
-      ? ' A majority has it, but it is of an earlier term and not safe before an entry of a current term follows on a majority (section 5.4.2).'
+  const caveat =
+    votingHolders.length >= majority && isOld
+      ? ' A majority has it, but it is from an earlier term and is not safe until a current-term entry follows it on a majority (section 5.4.2).'
       : '';
-  if (kept === undefined) return `can only be lost: ${on}, and nobody who has it can lead; ${danger}.${trap}`;
-  return `can still commit: ${on}, and ${describeLeadership(cluster, kept, 'with it')}; can be lost: ${danger}.${trap}`;
+  if (kept === undefined) return `can only be lost: ${on}, and no node that has it can lead; ${danger}.${caveat}`;
+  return `can still commit: ${on}, and ${describeLeadership(cluster, kept, 'with it')}; can be lost: ${danger}.${caveat}`;
 }
 
-function describeLeadership(cluster: Given, leadership: Leadership, how: string): string {
+function describeLeadership(cluster: GivenCluster, leadership: Leadership, qualifier: string): string {
   const { leader, by, isElected } = leadership;
-  const away = awayFor(cluster, leadership);
-  const once = away.length === 0 ? '' : `, once ${names(away)} can be reached`;
+  const unreachable = unreachableNeededBy(cluster, leadership);
+  const once = unreachable.length === 0 ? '' : `, once ${formatNodes(unreachable)} can be reached`;
   return isElected
-    ? `${name(leader)} can be elected ${how} by ${names(by)}${once}`
-    : `${name(leader)} leads term ${cluster.given[leader]?.term ?? 0} ${how}, and ${names(by)} are in no later term${once}`;
+    ? `${name(leader)} can be elected ${qualifier} by ${formatNodes(by)}${once}`
+    : `${name(leader)} leads term ${cluster.given[leader]?.term ?? 0} ${qualifier}, and ${formatNodes(by)} have not moved to a later term${once}`;
 }
 
 function name(node: NodeIndex): string {
   return `n${node + 1}`;
 }
 
-function names(nodes: readonly NodeIndex[]): string {
+function formatNodes(nodes: readonly NodeIndex[]): string {
   return nodes.map(name).join(', ');
 }

@@ -1,6 +1,6 @@
 /**
- * What log repair does from given states (section 5.3): the protocol itself, message by message, between the nodes that
- * can be reached, until their logs are the leader's. Nothing is lost or delayed, and no new request comes.
+ * Describes log repair from user-supplied states (section 5.3) by running the protocol between the reachable nodes
+ * until their logs match the leader's. No message is lost or delayed, and no new request arrives.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { createScriptedCluster, type ScriptedCluster, type ScriptedEvent } from '../scripted-cluster.ts';
@@ -15,7 +15,7 @@ const LINES_MAX = 60;
 
 type Cluster = ScriptedCluster<RaftState, RaftMessage>;
 
-/** `first` runs for election when nobody leads; undefined when nobody can win. */
+/** `first` campaigns if there is no leader. It is undefined if no node can win. */
 export function describeRepair(
   config: RaftConfig,
   given: readonly GivenNode[],
@@ -40,8 +40,8 @@ export function describeRepair(
     cluster.settle();
   }
   const hidden = lines.length - LINES_MAX;
-  const shown = hidden > 0 ? [...lines.slice(0, LINES_MAX), `… ${hidden} more steps`] : lines;
-  return [...shown, outcomeOf(cluster, reachable)];
+  const listed = hidden > 0 ? [...lines.slice(0, LINES_MAX), `… ${hidden} more steps`] : lines;
+  return [...listed, outcomeOf(cluster, reachable)];
 }
 
 function fireElection(cluster: Cluster, node: NodeIndex): void {
@@ -49,7 +49,7 @@ function fireElection(cluster: Cluster, node: NodeIndex): void {
     if (cluster.timers[node]?.has(timer) === true) cluster.fire(node, timer);
 }
 
-/** Of the latest term; a stale one learns of it by its next message. */
+/** The leader with the highest term. A stale leader steps down on its next exchange. */
 function leaderOf({ states }: Cluster, reachable: readonly NodeIndex[]): NodeIndex | undefined {
   const leaders = reachable.filter((node) => states[node]?.role === 'leader');
   return leaders.sort((a, b) => (states[b]?.term ?? 0) - (states[a]?.term ?? 0))[0];
@@ -82,13 +82,13 @@ function linesOf(event: ScriptedEvent<RaftState, RaftMessage>, given: readonly G
 
 function outcomeOf(cluster: Cluster, reachable: readonly NodeIndex[]): string {
   const leader = leaderOf(cluster, reachable);
-  if (leader === undefined) return 'Nobody leads and nobody who can be reached can be elected: no log is repaired.';
+  if (leader === undefined) return 'There is no leader and no reachable node can be elected, so no log is repaired.';
   const { term, log, commitIndex } = cluster.states[leader] as RaftState;
-  const who = `${name(leader)}, leader of term ${term}`;
-  if (!isRepaired(cluster, reachable)) return `${who}, has not repaired all logs.`;
-  const committed = `it knows ${commitIndex} of ${lastIndexOf(log)} to be committed`;
+  const leaderText = `${name(leader)}, leader of term ${term}`;
+  if (!isRepaired(cluster, reachable)) return `${leaderText}, has not repaired all logs.`;
+  const committed = `its commit index is ${commitIndex} of ${lastIndexOf(log)}`;
   const isWaiting = commitIndex < lastIndexOf(log);
-  return `All logs that can be reached match that of ${who}; ${committed}${isWaiting ? ', the rest once an entry of its own term is on a majority' : ''}.`;
+  return `All reachable logs match that of ${leaderText}; ${committed}${isWaiting ? ', and the rest commits once an entry from its own term is on a majority' : ''}.`;
 }
 
 function name(node: NodeIndex): string {

@@ -1,10 +1,9 @@
 /**
- * A Raft cluster that starts from the state of a real one: the state of each node as the protocol knows it, with the
- * timers that run.
+ * Starts a Raft cluster from user-supplied node states, building each node's protocol state and timers.
  *
- * What is not given is the least that the protocol allows: a leader knows nothing of what its followers have, a
- * candidate has its own vote and asks again, nobody has just heard a leader, no message is in flight. What no run of
- * Raft leads to is refused.
+ * All other state is minimal: a leader has no information about its followers' logs, a candidate has only its own vote
+ * and resends its requests, no node has recently heard from a leader, and no message is in flight. States that Raft
+ * cannot reach are rejected.
  */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { NodeIndex } from '../../../kernel/units.ts';
@@ -26,7 +25,7 @@ import {
 export interface GivenNode {
   readonly term: number;
   readonly votedFor: NodeIndex | null;
-  /** Terms of the entries, from index 1. */
+  /** The term of each entry, starting at index 1. */
   readonly log: readonly number[];
   readonly commitIndex: number;
   readonly role: 'leader' | 'follower' | 'candidate';
@@ -35,9 +34,9 @@ export interface GivenNode {
 
 export const GIVEN_NODES_MAX = 9;
 
-/** One step per node: what a driver starts it with. */
+/** Returns the initial step of each node. */
 export function givenRaftSteps(config: RaftConfig, given: readonly GivenNode[]): readonly RaftStep[] {
-  checkGiven(config, given);
+  validateStates(config, given);
   return given.map((node, self) => {
     const state = givenState(config, given, node, self);
     return { state, outputs: [persist(state), ...outputsOf(state)] };
@@ -49,7 +48,7 @@ function givenState(config: RaftConfig, given: readonly GivenNode[], node: Given
   const { term, role, commitIndex } = node;
   const entries = node.log.map((entryTerm): Entry => ({ term: entryTerm, request: null, membership: null }));
   const leader = given.findIndex((each) => each.role === 'leader' && each.term === term);
-  const each = <Item>(of: (at: NodeIndex) => Item): Item[] => given.map((_, at) => of(at));
+  const perNode = <Item>(valueAt: (at: NodeIndex) => Item): Item[] => given.map((_, at) => valueAt(at));
   const follower = stateOf({
     ...state,
     role,
@@ -60,16 +59,16 @@ function givenState(config: RaftConfig, given: readonly GivenNode[], node: Given
     machine: { appliedIndex: commitIndex, values: [], sessions: [] },
     leader: leader === -1 ? null : leader,
   });
-  if (role === 'candidate') return stateOf({ ...follower, votes: each((at) => at === self) });
+  if (role === 'candidate') return stateOf({ ...follower, votes: perNode((at) => at === self) });
   if (role === 'follower') return follower;
   return stateOf({
     ...follower,
-    nextIndex: each(() => entries.length + 1),
-    matchIndex: each((at) => (at === self ? entries.length : 0)),
+    nextIndex: perNode(() => entries.length + 1),
+    matchIndex: perNode((at) => (at === self ? entries.length : 0)),
     tenure: {
-      active: each(() => false),
+      active: perNode(() => false),
       round: 0,
-      answeredRound: each(() => 0),
+      answeredRound: perNode(() => 0),
       leaseRounds: [0, 0],
       pendingReads: [],
       transferee: null,
@@ -80,8 +79,8 @@ function givenState(config: RaftConfig, given: readonly GivenNode[], node: Given
 function outputsOf(state: RaftState): readonly RaftOutput[] {
   const { config, role, term, log, membership } = state;
   if (role === 'leader') {
-    const watching = config.checkQuorum ? [timer('check_quorum', config.electionTimeoutMaxMs)] : [];
-    return [timer('heartbeat', config.heartbeatMs), ...watching];
+    const quorumTimer = config.checkQuorum ? [timer('check_quorum', config.electionTimeoutMaxMs)] : [];
+    return [timer('heartbeat', config.heartbeatMs), ...quorumTimer];
   }
   if (role === 'follower') return [electionTimer(state)];
   const lastLogIndex = lastIndexOf(log);
@@ -98,12 +97,12 @@ function outputsOf(state: RaftState): readonly RaftOutput[] {
   return [electionTimer(state), ...voters.map((to): RaftOutput => ({ kind: 'send', to, message }))];
 }
 
-function checkGiven({ nodes }: RaftConfig, given: readonly GivenNode[]): void {
-  if (given.length === 0) refuse('no node is given', '', given.length, 'one state for each node');
+function validateStates({ nodes }: RaftConfig, given: readonly GivenNode[]): void {
+  if (given.length === 0) failConflict('no node states were provided', '', given.length, 'one state for each node');
   if (given.length > GIVEN_NODES_MAX)
-    refuse('too many nodes are given', '', given.length, `at most ${GIVEN_NODES_MAX} states`);
+    failConflict('too many node states were provided', '', given.length, `at most ${GIVEN_NODES_MAX} states`);
   if (given.length !== nodes)
-    refuse('not every node has a state', '', `${given.length} states`, `one for each of the ${nodes} nodes`);
+    failConflict('not every node has a state', '', `${given.length} states`, `one for each of the ${nodes} nodes`);
   for (const [node, each] of given.entries()) checkNode(each, node, nodes);
   checkLeaders(given);
   checkOwnEntries(given);
@@ -112,18 +111,24 @@ function checkGiven({ nodes }: RaftConfig, given: readonly GivenNode[]): void {
 
 function checkNode({ term, votedFor, log, commitIndex }: GivenNode, node: NodeIndex, nodes: number): void {
   if (commitIndex > log.length)
-    refuse(
-      'the commit index lies beyond the end of the log',
+    failConflict(
+      'the commit index is beyond the end of the log',
       `[${node}].commit_index`,
       commitIndex,
       `at most ${log.length}`,
     );
   const last = log.at(-1) ?? 0;
-  if (last > term) refuse('the log is of a later term than its node', `[${node}].term`, term, `at least ${last}`);
+  if (last > term)
+    failConflict('the log has an entry from a later term than the node', `[${node}].term`, term, `at least ${last}`);
   if (log.some((entry, at) => entry < (log[at - 1] ?? 1)))
-    refuse('the terms in a log begin at 1 and never decrease', `[${node}].log`, log.join(','), 'e.g. 1,1,2');
+    failConflict(
+      'the terms in a log must start at 1 or higher and never decrease',
+      `[${node}].log`,
+      log.join(','),
+      'e.g. 1,1,2',
+    );
   if (votedFor !== null && !(votedFor >= 0 && votedFor < nodes))
-    refuse('the vote is for nobody', `[${node}].voted_for`, votedFor + 1, `n1 to n${nodes}`);
+    failConflict('the vote is for an unknown node', `[${node}].voted_for`, votedFor + 1, `n1 to n${nodes}`);
 }
 
 /** Election safety. */
@@ -131,49 +136,56 @@ function checkLeaders(given: readonly GivenNode[]): void {
   for (const [node, { role, term }] of given.entries()) {
     const other = given.findIndex((each, at) => at < node && each.role === 'leader' && each.term === term);
     if (role === 'leader' && other !== -1)
-      refuse('two nodes lead one term', `[${node}].role`, 'leader', `not leader: n${other + 1} leads term ${term}`);
-  }
-}
-
-/** Only the leader of a term makes its entries, and it never removes one: whoever has one, the leader has it too. */
-function checkOwnEntries(given: readonly GivenNode[]): void {
-  for (const [node, { role, term, log }] of given.entries()) {
-    if (role !== 'leader') continue;
-    const most = Math.max(...given.map((each) => each.log.lastIndexOf(term))) + 1;
-    if (most > 0 && log[most - 1] !== term)
-      refuse(
-        'a leader lacks an entry of its own term',
-        `[${node}].log`,
-        log.join(','),
-        `an entry of term ${term} at ${most}, which another node has`,
+      failConflict(
+        'two nodes lead the same term',
+        `[${node}].role`,
+        'leader',
+        `not leader: n${other + 1} leads term ${term}`,
       );
   }
 }
 
-/** Log matching: equal index and term mean equal logs up to there. */
+/**
+ * Only the leader of a term creates its entries, and it never removes them, so it must have every entry from its term.
+ */
+function checkOwnEntries(given: readonly GivenNode[]): void {
+  for (const [node, { role, term, log }] of given.entries()) {
+    if (role !== 'leader') continue;
+    const lastIndex = Math.max(...given.map((each) => each.log.lastIndexOf(term))) + 1;
+    if (lastIndex > 0 && log[lastIndex - 1] !== term)
+      failConflict(
+        'a leader lacks an entry of its own term',
+        `[${node}].log`,
+        log.join(','),
+        `an entry of term ${term} at index ${lastIndex}, which another node has`,
+      );
+  }
+}
+
+/** Log matching: logs that share an index and term are identical up to that index. */
 function checkLogs(given: readonly GivenNode[]): void {
   for (const [node, { log }] of given.entries()) {
     for (const [other, { log: before }] of given.slice(0, node).entries()) {
       const shared = log.findLastIndex((term, at) => before[at] === term);
       const differs = log.findIndex((term, at) => before[at] !== term);
       if (differs !== -1 && differs < shared)
-        refuse(
-          'two logs share an entry and differ before it, which Raft never lets happen',
+        failConflict(
+          'two logs share an entry but differ before it, which violates log matching',
           `[${node}].log`,
           log.join(','),
-          `what n${other + 1} has up to ${shared + 1}: ${before.slice(0, shared + 1).join(',')}`,
+          `the log of n${other + 1} up to index ${shared + 1}: ${before.slice(0, shared + 1).join(',')}`,
         );
     }
   }
 }
 
-function refuse(message: string, at: string, received: string | number, expected: string): never {
+function failConflict(message: string, at: string, received: string | number, expected: string): never {
   return fail('input/conflict', {
     message,
     path: `given_states${at}`,
     received: renderReceived(received),
     expected,
     nextStep:
-      'Give e.g. "nodes":3,"given_states":[{"term":2,"log":[1,2],"role":"leader"},{"term":2,"log":[1]},{"term":2,"log":[1]}].',
+      'Pass e.g. "nodes":3,"given_states":[{"term":2,"log":[1,2],"role":"leader"},{"term":2,"log":[1]},{"term":2,"log":[1]}].',
   });
 }

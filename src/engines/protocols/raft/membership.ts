@@ -1,6 +1,6 @@
 /**
- * Changes of membership: joint consensus (section 6), and one server at a time (dissertation 4.1) with the correction
- * of July 2015: a leader begins none before it has committed an entry of its own term.
+ * Membership changes: joint consensus (section 6), and single-server changes (dissertation 4.1) with the July 2015 fix,
+ * under which a leader starts no change until it has committed an entry in its own term.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS, type Request } from '../protocol.ts';
@@ -10,32 +10,32 @@ import { appendEntry, entryAt, lastIndexOf, type Membership } from './raft-log.t
 import { isWitness, type RaftOutput, type RaftState, type RaftStep, withLog } from './raft-state.ts';
 import { canServeReads } from './reads.ts';
 
-/** Begins a change to the voters that the request names. */
+/** Starts a change to the voter set in the request. */
 export function reconfigure(state: RaftState, request: Request): RaftStep {
   const voters = [...new Set(request.command.nodes ?? [])].sort((a, b) => a - b);
-  const begun = refusalOf(state, voters) ?? state.config.rules.changeTo(state, voters);
-  return typeof begun === 'string'
-    ? { state, outputs: [respondFailed(request, begun)] }
-    : appendMembership(state, request, begun);
+  const result = validateVoters(state, voters) ?? state.config.rules.changeTo(state, voters);
+  return typeof result === 'string'
+    ? { state, outputs: [respondFailed(request, result)] }
+    : appendMembership(state, request, result);
 }
 
-function refusalOf({ config }: RaftState, voters: readonly NodeIndex[]): string | undefined {
-  if (!voters.some((node) => !isWitness(config, node))) return 'nobody could lead';
+function validateVoters({ config }: RaftState, voters: readonly NodeIndex[]): string | undefined {
+  if (!voters.some((node) => !isWitness(config, node))) return 'no voter could become leader';
   return voters.some((node) => !(node >= 0 && node < config.nodes)) ? 'no such nodes' : undefined;
 }
 
-/** One change at a time, and none before the leader knows what is committed. */
+/** Allows one change at a time, and only after the leader has committed an entry in its term. */
 export function changeTo(
   state: RaftState,
   voters: readonly NodeIndex[],
   isReady: (state: RaftState) => boolean = canServeReads,
 ): Membership | string {
   const { config, membership } = state;
-  if (membership.outgoing !== null || isChangePending(state)) return 'another change is under way';
+  if (membership.outgoing !== null || isChangePending(state)) return 'another change is in progress';
   if (!isReady(state)) return 'no entry of this term is committed yet';
   if (config.membership === 'joint') return withVoters(membership, voters, membership.voters);
   return countDifferent(voters, membership.voters) > 1
-    ? 'more than one server changes'
+    ? 'only one server may change at a time'
     : withVoters(membership, voters, null);
 }
 
@@ -47,24 +47,24 @@ export function withVoters(
   return { voters, outgoing, learners: learners.filter((node) => !voters.includes(node)) };
 }
 
-/** A learner gets entries but has no vote (dissertation 4.2.1). */
+/** A learner receives entries but does not vote (dissertation 4.2.1). */
 export function addLearner(state: RaftState, request: Request): RaftStep {
   const { membership, config } = state;
-  const wanted = request.command.nodes ?? [];
-  const isKnown = wanted.every((node) => node >= 0 && node < config.nodes && !membership.voters.includes(node));
-  if (!isKnown || membership.outgoing !== null || isChangePending(state) || !canServeReads(state))
-    return { state, outputs: [respondFailed(request, 'not possible now')] };
-  const learners = [...new Set([...membership.learners, ...wanted])];
+  const requested = request.command.nodes ?? [];
+  const areValid = requested.every((node) => node >= 0 && node < config.nodes && !membership.voters.includes(node));
+  if (!areValid || membership.outgoing !== null || isChangePending(state) || !canServeReads(state))
+    return { state, outputs: [respondFailed(request, 'these learners cannot be added now')] };
+  const learners = [...new Set([...membership.learners, ...requested])];
   return appendMembership(state, request, { voters: membership.voters, outgoing: null, learners });
 }
 
-/** A configuration is in force from when it is in the log. */
+/** A configuration takes effect as soon as it is in the log. */
 function appendMembership(state: RaftState, request: Request | null, membership: Membership): RaftStep {
   const log = appendEntry(state.log, { term: state.term, request, membership });
   return replicate(withLog(state, log, membership));
 }
 
-/** Whether a configuration in the log is not committed yet. */
+/** Whether the log has an uncommitted configuration. */
 function isChangePending({ log, commitIndex }: RaftState): boolean {
   for (let index = commitIndex + 1; index <= lastIndexOf(log); index++)
     if ((entryAt(log, index)?.membership ?? null) !== null) return true;
@@ -72,8 +72,8 @@ function isChangePending({ log, commitIndex }: RaftState): boolean {
 }
 
 /**
- * Of a leader: when the joint configuration is committed the new one follows; one that is no member of a committed one
- * steps down.
+ * Runs on the leader after a commit. A committed joint configuration is followed by the new one, and a leader that is
+ * not in the committed configuration steps down.
  */
 export function advanceMembership(state: RaftState): RaftStep {
   const { membership, self } = state;
@@ -87,7 +87,7 @@ export function advanceMembership(state: RaftState): RaftStep {
   return { state: follower, outputs: followerTimers(follower) };
 }
 
-/** The request that began the joint configuration, if its entry is still there. */
+/** The request that started the joint configuration, unless its entry was compacted. */
 function requestOf({ log }: RaftState): Request | null {
   return log.entries.findLast(({ membership }) => membership !== null)?.request ?? null;
 }

@@ -8,7 +8,7 @@ import type { Machine } from './state-machine.ts';
 
 export interface Entry {
   readonly term: number;
-  /** A client's request; null in a leader's first, empty entry and in configurations. */
+  /** A client request; null in a leader's initial no-op entry and in configuration entries that no client requested. */
   readonly request: Request | null;
   readonly membership: Membership | null;
 }
@@ -29,19 +29,19 @@ export function lastTermOf(log: RaftLog): number {
   return termAt(log, lastIndexOf(log)) ?? log.snapshotTerm;
 }
 
-/** Undefined for what is compacted or not there yet; 0 at index 0. */
+/** Undefined if the entry is compacted or past the end of the log; 0 at index 0. */
 export function termAt(log: RaftLog, index: number): number | undefined {
   return index === log.snapshotIndex ? log.snapshotTerm : entryAt(log, index)?.term;
 }
 
-/** Asking an array for what is before its beginning would make every access slow, hence the question. */
+/** The bounds check avoids negative array indices, which would deoptimize every access. */
 export function entryAt({ snapshotIndex, entries }: RaftLog, index: number): Entry | undefined {
   return index > snapshotIndex ? entries[index - snapshotIndex - 1] : undefined;
 }
 
-export function entriesFrom(log: RaftLog, index: number, most: number): readonly Entry[] {
+export function entriesFrom(log: RaftLog, index: number, limit: number): readonly Entry[] {
   const start = index - log.snapshotIndex - 1;
-  return start >= log.entries.length ? NO_ENTRIES : log.entries.slice(start, start + most);
+  return start >= log.entries.length ? NO_ENTRIES : log.entries.slice(start, start + limit);
 }
 
 export const NO_ENTRIES: readonly Entry[] = [];
@@ -55,7 +55,7 @@ export function appendEntry(log: RaftLog, entry: Entry): RaftLog {
   return withEntries(log, log.entries.toSpliced(log.entries.length, 0, entry));
 }
 
-/** The configuration in force: the latest in the log, committed or not (section 6). */
+/** The active configuration: the latest one in the log, whether or not it is committed (section 6). */
 export function membershipOf(log: RaftLog): Membership {
   for (let index = log.entries.length - 1; index >= 0; index--) {
     const membership = log.entries[index]?.membership;
@@ -64,7 +64,7 @@ export function membershipOf(log: RaftLog): Membership {
   return log.snapshotMembership;
 }
 
-/** Drops the entries up to `machine.appliedIndex`, which `machine` stands for (section 7). */
+/** Replaces the entries up to `machine.appliedIndex` with a snapshot of `machine` (section 7). */
 export function compact(log: RaftLog, machine: Machine): RaftLog {
   const upTo = machine.appliedIndex;
   const kept = log.entries.slice(upTo - log.snapshotIndex);
@@ -78,7 +78,7 @@ export function compact(log: RaftLog, machine: Machine): RaftLog {
   };
 }
 
-/** Who votes: during joint consensus a majority of `voters` and of `outgoing`. */
+/** A cluster configuration. During joint consensus, a quorum needs a majority of both `voters` and `outgoing`. */
 export interface Membership {
   readonly voters: readonly NodeIndex[];
   readonly outgoing: readonly NodeIndex[] | null;

@@ -1,4 +1,4 @@
-/** Raft by the sentences of the paper (sections) and of Ongaro's dissertation (chapters). Node 0 is n1. */
+/** Tests of individual statements in the Raft paper (sections) and Ongaro's dissertation (chapters). Node 0 is n1. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyDefinition } from '../definition.ts';
@@ -21,11 +21,11 @@ function clusterOf(nodes: number, settings: Record<string, string> = {}): Cluste
   return createScriptedCluster({ protocol: raft, config: configOf(nodes, settings), nodeCount: nodes });
 }
 
-/** n1 leads, has committed its first entry, and everybody knows. */
+/** Returns a cluster in which n1 is the leader and its first entry is committed on every node. */
 function ledByN1(nodes: number, settings: Record<string, string> = {}): Cluster {
   const cluster = clusterOf(nodes, settings);
   elect(cluster, 0);
-  beat(cluster, 0);
+  heartbeat(cluster, 0);
   return cluster;
 }
 
@@ -39,15 +39,15 @@ function elect(cluster: Cluster, node: number): void {
   cluster.settle();
 }
 
-function beat(cluster: Cluster, node: number): void {
+function heartbeat(cluster: Cluster, node: number): void {
   cluster.fire(node, 'heartbeat');
   cluster.settle();
 }
 
 let requests = 0;
 
-/** Returns the answer, if there is one when all is quiet. */
-function ask(cluster: Cluster, node: number, command: Command, isSettled = true): unknown {
+/** Sends a request and returns its response, if any, after the cluster has settled. */
+function submit(cluster: Cluster, node: number, command: Command, isSettled = true): unknown {
   requests += 1;
   const number = requests;
   cluster.request(node, 0, number, command);
@@ -66,7 +66,7 @@ describe('section 5.1', () => {
     elect(cluster, 1);
     cluster.heal();
     expect(rolesOf(cluster)).toEqual(['leader', 'leader', 'follower']);
-    beat(cluster, 0);
+    heartbeat(cluster, 0);
     expect(rolesOf(cluster)).toEqual(['follower', 'leader', 'follower']);
     expect(cluster.states[0]!.term).toBe(2);
   });
@@ -101,7 +101,7 @@ describe('section 5.2', () => {
     expect(cluster.states[0]).toMatchObject({ role: 'leader', term: 2 });
   });
 
-  test('a candidate that hears the leader of its own term returns to follower', () => {
+  test('a candidate that hears from the leader of its term reverts to follower', () => {
     const cluster = clusterOf(3);
     timeOut(cluster, 2);
     elect(cluster, 0);
@@ -109,10 +109,17 @@ describe('section 5.2', () => {
     expect(rolesOf(cluster)).not.toContain('candidate');
   });
 
-  test('a vote is answered only after it is durable', () => {
+  test('a vote is sent only after it is durable', () => {
     const { state } = initial(configOf(3), 1, undefined, 0);
-    const asks = { kind: 'RequestVote', term: 1, lastLogIndex: 0, lastLogTerm: 0, isPreVote: false, isTransfer: false };
-    const { outputs } = step(state, { kind: 'message', from: 0, message: asks as RaftMessage });
+    const requestVote = {
+      kind: 'RequestVote',
+      term: 1,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+      isPreVote: false,
+      isTransfer: false,
+    };
+    const { outputs } = step(state, { kind: 'message', from: 0, message: requestVote as RaftMessage });
     const kinds = outputs.map(({ kind }) => kind);
     expect(kinds.indexOf('persist')).toBeGreaterThanOrEqual(0);
     expect(kinds.indexOf('persist')).toBeLessThan(kinds.indexOf('send'));
@@ -124,16 +131,16 @@ describe('section 5.3', () => {
   test('an entry is committed once the leader has replicated it on a majority, and followers learn it later', () => {
     const cluster = ledByN1(3);
     cluster.crash(2);
-    expect(ask(cluster, 0, write(1))).toEqual({ status: 'ok' });
+    expect(submit(cluster, 0, write(1))).toEqual({ status: 'ok' });
     expect(cluster.states.map(({ commitIndex }) => commitIndex)).toEqual([2, 1, 1]);
-    beat(cluster, 0);
+    heartbeat(cluster, 0);
     expect(cluster.states.map(({ commitIndex }) => commitIndex)).toEqual([2, 2, 1]);
   });
 
-  test('without a majority nothing is committed and nobody is answered', () => {
+  test('without a majority, no entry is committed and no client gets a response', () => {
     const cluster = ledByN1(5);
     for (const node of [2, 3, 4]) cluster.crash(node);
-    expect(ask(cluster, 0, write(1))).toBeUndefined();
+    expect(submit(cluster, 0, write(1))).toBeUndefined();
   });
 });
 
@@ -141,7 +148,7 @@ describe('section 5.4.1', () => {
   test('a voter denies its vote to a candidate with a less up-to-date log', () => {
     const cluster = ledByN1(3);
     cluster.partition([0, 1], [2]);
-    ask(cluster, 0, write(1));
+    submit(cluster, 0, write(1));
     cluster.crash(0);
     cluster.heal();
     elect(cluster, 2);
@@ -152,74 +159,74 @@ describe('section 5.4.1', () => {
 });
 
 describe('section 6, joint consensus', () => {
-  test('a change commits by majorities of both configurations, and then by those of the new one', () => {
+  test('a change commits with majorities of both configurations, and later entries need only the new one', () => {
     const cluster = ledByN1(5, { members: '3' });
     cluster.partition([0, 1, 2], [3, 4]);
-    expect(ask(cluster, 0, { kind: 'reconfigure', nodes: [0, 3, 4] })).toBeUndefined();
+    expect(submit(cluster, 0, { kind: 'reconfigure', nodes: [0, 3, 4] })).toBeUndefined();
     expect(cluster.states[0]!.membership).toMatchObject({ voters: [0, 3, 4], outgoing: [0, 1, 2] });
     cluster.heal();
-    beat(cluster, 0);
-    beat(cluster, 0);
+    heartbeat(cluster, 0);
+    heartbeat(cluster, 0);
     expect(cluster.answered.at(-1)).toMatchObject({ request: { number: requests }, response: { status: 'ok' } });
     expect(cluster.states[0]!.membership).toMatchObject({ voters: [0, 3, 4], outgoing: null });
     for (const node of [1, 2]) cluster.crash(node);
-    expect(ask(cluster, 0, write(1))).toEqual({ status: 'ok' });
+    expect(submit(cluster, 0, write(1))).toEqual({ status: 'ok' });
   });
 
-  test('a leader that is no member of the new configuration steps down once that is committed', () => {
+  test('a leader outside the new configuration steps down once that configuration is committed', () => {
     const cluster = ledByN1(3);
-    expect(ask(cluster, 0, { kind: 'reconfigure', nodes: [1, 2] })).toEqual({ status: 'ok' });
+    expect(submit(cluster, 0, { kind: 'reconfigure', nodes: [1, 2] })).toEqual({ status: 'ok' });
     expect(cluster.states[0]!.role).toBe('follower');
-    beat(clusterAfter(cluster, 1), 1);
+    heartbeat(withLeader(cluster, 1), 1);
     expect(cluster.states[1]).toMatchObject({ role: 'leader', membership: { voters: [1, 2], outgoing: null } });
   });
 
-  test('another change waits for the one under way', () => {
+  test('a change is rejected while another is in progress', () => {
     const cluster = ledByN1(5, { members: '3' });
     cluster.partition([0], [1, 2, 3, 4]);
-    ask(cluster, 0, { kind: 'reconfigure', nodes: [0, 3, 4] });
-    expect(ask(cluster, 0, { kind: 'reconfigure', nodes: [0, 1] })).toMatchObject({ status: 'failed' });
+    submit(cluster, 0, { kind: 'reconfigure', nodes: [0, 3, 4] });
+    expect(submit(cluster, 0, { kind: 'reconfigure', nodes: [0, 1] })).toMatchObject({ status: 'failed' });
   });
 });
 
-function clusterAfter(cluster: Cluster, leader: number): Cluster {
+function withLeader(cluster: Cluster, leader: number): Cluster {
   elect(cluster, leader);
   return cluster;
 }
 
 describe('dissertation, chapters 3 and 4', () => {
-  test('one server at a time: more are refused, one is taken (4.1)', () => {
+  test('single-server mode rejects a change of two servers and accepts a change of one (4.1)', () => {
     const cluster = ledByN1(5, { members: '3', membership: 'single' });
-    expect(ask(cluster, 0, { kind: 'reconfigure', nodes: [0, 1, 2, 3, 4] })).toMatchObject({ status: 'failed' });
-    expect(ask(cluster, 0, { kind: 'reconfigure', nodes: [0, 1, 2, 3] })).toEqual({ status: 'ok' });
+    expect(submit(cluster, 0, { kind: 'reconfigure', nodes: [0, 1, 2, 3, 4] })).toMatchObject({ status: 'failed' });
+    expect(submit(cluster, 0, { kind: 'reconfigure', nodes: [0, 1, 2, 3] })).toEqual({ status: 'ok' });
   });
 
-  test('a learner gets entries and does not count for a majority (4.2.1)', () => {
+  test('a learner receives entries and does not count toward a majority (4.2.1)', () => {
     const cluster = ledByN1(4, { members: '3' });
-    expect(ask(cluster, 0, { kind: 'add_learner', nodes: [3] })).toEqual({ status: 'ok' });
-    beat(cluster, 0);
+    expect(submit(cluster, 0, { kind: 'add_learner', nodes: [3] })).toEqual({ status: 'ok' });
+    heartbeat(cluster, 0);
     for (const node of [1, 2]) cluster.crash(node);
-    expect(ask(cluster, 0, write(1))).toBeUndefined();
+    expect(submit(cluster, 0, write(1))).toBeUndefined();
     expect(lastIndexOf(cluster.states[3]!.log)).toBe(lastIndexOf(cluster.states[0]!.log));
     timeOut(cluster, 3);
     expect(cluster.states[3]!.role).toBe('follower');
   });
 
-  test('leadership goes to the server that is named, and only when it has the whole log (3.10)', () => {
+  test('leadership transfers to the target only once it has the whole log (3.10)', () => {
     const cluster = ledByN1(3);
     cluster.partition([0, 2], [1]);
-    ask(cluster, 0, write(1));
-    expect(ask(cluster, 0, { kind: 'transfer', nodes: [1] })).toEqual({ status: 'ok' });
+    submit(cluster, 0, write(1));
+    expect(submit(cluster, 0, { kind: 'transfer', nodes: [1] })).toEqual({ status: 'ok' });
     expect(rolesOf(cluster)).toEqual(['leader', 'follower', 'follower']);
     cluster.heal();
-    beat(cluster, 0);
+    heartbeat(cluster, 0);
     expect(rolesOf(cluster)).toEqual(['follower', 'leader', 'follower']);
     expect(lastIndexOf(cluster.states[1]!.log)).toBe(3);
   });
 });
 
 describe('dissertation, chapters 6 and 9', () => {
-  test('a server that is cut off keeps its term when it asks before it campaigns (9.6)', () => {
+  test('with pre-vote, a partitioned server does not increment its term (9.6)', () => {
     const terms = (settings: Record<string, string>): number => {
       const cluster = ledByN1(3, settings);
       cluster.partition([0, 1], [2]);
@@ -230,7 +237,7 @@ describe('dissertation, chapters 6 and 9', () => {
     expect(terms({ pre_vote: 'true' })).toBe(1);
   });
 
-  test('a leader that hears no majority for an election timeout steps down (6.2)', () => {
+  test('a leader steps down after an election timeout without hearing from a majority (6.2)', () => {
     const cluster = ledByN1(3, { check_quorum: 'true' });
     cluster.partition([0], [1, 2]);
     cluster.fire(0, 'check_quorum');
@@ -239,18 +246,18 @@ describe('dissertation, chapters 6 and 9', () => {
     expect(cluster.states[0]!.role).toBe('follower');
   });
 
-  test('a server that hears a leader votes for nobody else (4.2.3)', () => {
+  test('a server that has recently heard from a leader ignores vote requests (4.2.3)', () => {
     const cluster = ledByN1(3, { check_quorum: 'true' });
     elect(cluster, 2);
     expect(cluster.states.map(({ term }) => term)).toEqual([1, 1, 2]);
     expect(cluster.states[0]!.role).toBe('leader');
   });
 
-  test('ReadIndex reads without an entry, after a majority has answered a round (6.4)', () => {
+  test('ReadIndex serves a read without a log entry after a majority acknowledges a round (6.4)', () => {
     const cluster = ledByN1(3, { reads: 'read_index' });
-    ask(cluster, 0, write(7));
+    submit(cluster, 0, write(7));
     const last = lastIndexOf(cluster.states[0]!.log);
-    expect(ask(cluster, 0, READ, false)).toBeUndefined();
+    expect(submit(cluster, 0, READ, false)).toBeUndefined();
     expect(cluster.settle()).toBe(4);
     expect(cluster.answered.at(-1)!.response).toEqual({ status: 'ok', value: 7 });
     expect(lastIndexOf(cluster.states[0]!.log)).toBe(last);
@@ -262,24 +269,24 @@ describe('dissertation, chapters 6 and 9', () => {
     cluster.deliver(0, 1);
     cluster.deliver(1, 0);
     expect(cluster.states[0]).toMatchObject({ role: 'leader', commitIndex: 0 });
-    expect(ask(cluster, 0, READ, false)).toBeUndefined();
+    expect(submit(cluster, 0, READ, false)).toBeUndefined();
     cluster.settle();
     expect(cluster.answered.at(-1)!.response).toEqual({ status: 'ok', value: null });
   });
 
-  test('a lease answers reads at once, until its timers end (6.4.1)', () => {
+  test('a lease serves reads immediately until it expires (6.4.1)', () => {
     const cluster = ledByN1(3, { reads: 'lease' });
-    ask(cluster, 0, write(7));
-    beat(cluster, 0);
-    expect(ask(cluster, 0, READ, false)).toEqual({ status: 'ok', value: 7 });
+    submit(cluster, 0, write(7));
+    heartbeat(cluster, 0);
+    expect(submit(cluster, 0, READ, false)).toEqual({ status: 'ok', value: 7 });
     expect(cluster.inFlight).toEqual([]);
     for (const timer of ['lease_0', 'lease_1']) if (cluster.timers[0]!.has(timer)) cluster.fire(0, timer);
-    expect(ask(cluster, 0, READ, false)).toBeUndefined();
+    expect(submit(cluster, 0, READ, false)).toBeUndefined();
     cluster.settle();
     expect(cluster.answered.at(-1)!.response).toEqual({ status: 'ok', value: 7 });
   });
 
-  test('a request that another leader had already carried out is answered from the client table (6.3)', () => {
+  test('a request executed under an earlier leader gets its response from the client table (6.3)', () => {
     const cluster = ledByN1(3);
     const swap: Command = { kind: 'cas', key: 0, expected: null, value: 5 };
     cluster.request(0, 9, 1, swap);
@@ -288,7 +295,7 @@ describe('dissertation, chapters 6 and 9', () => {
     elect(cluster, 1);
     cluster.request(1, 9, 1, swap);
     cluster.settle();
-    // Done a second time, the swap would fail: 5 is there.
+    // A second execution would fail, because the value is now 5.
     expect(new Set(cluster.answered.map(({ response }) => response.status))).toEqual(new Set(['ok']));
     expect(cluster.answered.at(-1)!.node).toBe(1);
     expect(cluster.states[1]!.machine.values).toEqual([5]);
@@ -296,14 +303,14 @@ describe('dissertation, chapters 6 and 9', () => {
 });
 
 describe('section 7', () => {
-  test('a follower that lacks compacted entries gets a snapshot, and the client table with it', () => {
+  test('a follower that lacks compacted entries receives a snapshot that includes the client table', () => {
     const cluster = ledByN1(3, { snapshot_entries: '2' });
     cluster.partition([0, 1], [2]);
-    for (let value = 1; value <= 8; value++) ask(cluster, 0, write(value));
+    for (let value = 1; value <= 8; value++) submit(cluster, 0, write(value));
     expect(cluster.states[0]!.log.snapshotIndex).toBeGreaterThan(lastIndexOf(cluster.states[2]!.log));
     cluster.heal();
-    beat(cluster, 0);
-    beat(cluster, 0);
+    heartbeat(cluster, 0);
+    heartbeat(cluster, 0);
     expect(cluster.states[2]!.log.snapshotIndex).toBeGreaterThan(0);
     expect(cluster.states[2]!.machine).toEqual(cluster.states[0]!.machine);
   });
@@ -316,25 +323,29 @@ describe('a torn write', () => {
     return { term, votedFor: null, log: withEntries(log, entries), isWiped: false };
   };
 
-  test('leaves the first of the entries that were being added', () => {
+  test('keeps a prefix of the entries being appended', () => {
     const before = durable([1], 1);
     const after = durable([1, 2, 2, 2], 2);
     const lengths = [0, 0.3, 0.6, 0.99].map((kept) => raft.tear!(before, after, kept)?.log.entries.length);
     expect(lengths).toEqual([1, 2, 3, 4]);
   });
 
-  test('of the very first state leaves nothing', () => {
+  test('of the initial state persists nothing', () => {
     expect(raft.tear!(undefined, durable([], 0), 0.5)).toBeUndefined();
   });
 });
 
 test.each<[string, number, Record<string, string>]>([
   ['leases', 3, { reads: 'lease', check_quorum: 'true' }],
-  ['a log of single entries, compacted at once', 3, { snapshot_entries: '1', max_entries: '1' }],
-  ['three members of five that change jointly', 5, { members: '3', membership_changes_percent: '20' }],
-  ['three members of five, one at a time', 5, { members: '3', membership: 'single', membership_changes_percent: '20' }],
+  ['one entry per message and immediate compaction', 3, { snapshot_entries: '1', max_entries: '1' }],
+  ['joint consensus, starting with three of five nodes', 5, { members: '3', membership_changes_percent: '20' }],
+  [
+    'single-server changes, starting with three of five nodes',
+    5,
+    { members: '3', membership: 'single', membership_changes_percent: '20' },
+  ],
   ['pre-vote, check-quorum and ReadIndex', 5, { pre_vote: 'true', check_quorum: 'true', reads: 'read_index' }],
-])('random schedules keep all properties: %s', (_, nodes, settings) => {
+])('random schedules satisfy all safety properties: %s', (_, nodes, settings) => {
   const definition = raftDefinition as unknown as AnyDefinition;
   const config = configOf(nodes, settings);
   const reached = new Set<string>();

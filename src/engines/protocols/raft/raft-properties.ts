@@ -1,18 +1,18 @@
 /**
- * The properties of Figure 3 of the paper, and what a client is promised. Monitors are incremental: each looks only at
- * what changed.
+ * The properties in Figure 3 of the paper, and the guarantees to clients. Monitors are incremental and inspect only the
+ * state that changed.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { countMissing } from '../lost-writes.ts';
 import {
   type Answered,
   type ClusterView,
-  type Complaint,
-  judgedOnSteps,
+  checkedOnSteps,
   type Monitor,
   type Property,
+  type ViolationMessage,
 } from '../property.ts';
-import { type Committed, FirstCommitted, FirstStored, sameEntry } from './first-in-log.ts';
+import { type CommittedEntry, FirstCommitted, FirstStored, sameEntry } from './first-in-log.ts';
 import { type Entry, entryAt, lastIndexOf, termAt } from './raft-log.ts';
 import type { RaftConfig, RaftState } from './raft-state.ts';
 
@@ -22,18 +22,18 @@ export function raftProperties(config: RaftConfig): readonly Property<RaftState>
   return [...SAFETY, ...(config.claimsStableLeader ? [STABLE_LEADER] : []), ...PROGRESS];
 }
 
-// What monitors look at: most steps of a cluster change nothing of it.
+// Monitor filters. Most steps change none of these fields.
 
-function concernsLeaders(before: RaftState, after: RaftState): boolean {
+function leadershipChanged(before: RaftState, after: RaftState): boolean {
   return before.role !== after.role || before.term !== after.term;
 }
 
-function concernsLogs(before: RaftState, after: RaftState): boolean {
+function logChanged(before: RaftState, after: RaftState): boolean {
   return before.log !== after.log;
 }
 
-function concernsCommits(before: RaftState, after: RaftState): boolean {
-  return before.commitIndex !== after.commitIndex || concernsLeaders(before, after);
+function commitOrLeadershipChanged(before: RaftState, after: RaftState): boolean {
+  return before.commitIndex !== after.commitIndex || leadershipChanged(before, after);
 }
 
 const name = (node: NodeIndex): string => `n${node + 1}`;
@@ -54,14 +54,14 @@ const ELECTION_SAFETY: Property<RaftState> = {
   monitor: () => {
     const leaders = new Map<number, NodeIndex>();
     return {
-      concerns: concernsLeaders,
+      concerns: leadershipChanged,
       changed: (node, before, after) => {
         if (after.role !== 'leader' || (before?.role === 'leader' && before.term === after.term)) return undefined;
-        const known = leaders.get(after.term);
+        const previousLeader = leaders.get(after.term);
         leaders.set(after.term, node);
-        return known === undefined || known === node
+        return previousLeader === undefined || previousLeader === node
           ? undefined
-          : `${name(known)} and ${name(node)} both lead term ${after.term}`;
+          : `${name(previousLeader)} and ${name(node)} both lead term ${after.term}`;
       },
     };
   },
@@ -72,21 +72,21 @@ const LEADER_APPEND_ONLY: Property<RaftState> = {
   name: 'leader append-only',
   statement: 'A leader never overwrites or deletes entries in its log; it only appends new entries.',
   source: 'ongaro2014',
-  ...judgedOnSteps((node, before, after) => {
+  ...checkedOnSteps((node, before, after) => {
     if (before.log === after.log || before.role !== 'leader' || after.role !== 'leader') return undefined;
     if (before.term !== after.term) return undefined;
     const last = lastIndexOf(before.log);
     return last <= after.log.snapshotIndex || isKept(before, after, last)
       ? undefined
       : `${name(node)}, leader of term ${after.term}, replaced its entry ${last}`;
-  }, concernsLogs),
+  }, logChanged),
 };
 
-/** Whether what stood at `index` still stands there. */
+/** Whether the entry at `index` is unchanged. */
 function isKept(before: RaftState, after: RaftState, index: number): boolean {
-  const was = entryAt(before.log, index);
-  const is = entryAt(after.log, index);
-  return was === undefined || (is !== undefined && sameEntry(was, is));
+  const previous = entryAt(before.log, index);
+  const current = entryAt(after.log, index);
+  return previous === undefined || (current !== undefined && sameEntry(previous, current));
 }
 
 const LOG_MATCHING: Property<RaftState> = {
@@ -97,8 +97,8 @@ const LOG_MATCHING: Property<RaftState> = {
   holds: ({ states }) => {
     for (const [a, left] of states.entries()) {
       for (const [b, right] of states.entries()) {
-        const complaint = a < b ? mismatch(a, left, b, right) : undefined;
-        if (complaint !== undefined) return complaint;
+        const violation = a < b ? mismatch(a, left, b, right) : undefined;
+        if (violation !== undefined) return violation;
       }
     }
     return undefined;
@@ -106,8 +106,8 @@ const LOG_MATCHING: Property<RaftState> = {
   monitor: matchingMonitor,
 };
 
-/** From the last index at which the terms agree, everything before must agree. */
-function mismatch(a: NodeIndex, left: RaftState, b: NodeIndex, right: RaftState): Complaint {
+/** Finds the last index at which the terms match, and checks that all earlier entries match too. */
+function mismatch(a: NodeIndex, left: RaftState, b: NodeIndex, right: RaftState): ViolationMessage {
   const first = Math.max(left.log.snapshotIndex, right.log.snapshotIndex) + 1;
   let agrees = false;
   for (let index = Math.min(lastIndexOf(left.log), lastIndexOf(right.log)); index >= first; index--) {
@@ -116,19 +116,19 @@ function mismatch(a: NodeIndex, left: RaftState, b: NodeIndex, right: RaftState)
     if (one === undefined || other === undefined) continue;
     if (!agrees && one.term === other.term) agrees = true;
     if (agrees && !sameEntry(one, other))
-      return `${name(a)} and ${name(b)} differ at ${index} below an entry that they share`;
+      return `${name(a)} and ${name(b)} differ at index ${index}, before an entry that they share`;
   }
   return undefined;
 }
 
 /**
- * By induction: whenever an entry with an index and a term is stored anywhere, it and the term before it are those of
- * the first time.
+ * Checks log matching by induction: every stored entry, and the term before it, must match the first entry stored at
+ * that index and term.
  */
 function matchingMonitor(): Monitor<RaftState> {
-  const known = new FirstStored();
+  const firstStored = new FirstStored();
   return {
-    concerns: concernsLogs,
+    concerns: logChanged,
     changed: (node, before, after) => {
       const { log } = after;
       if (before?.log === log) return undefined;
@@ -136,8 +136,8 @@ function matchingMonitor(): Monitor<RaftState> {
         const entry = entryAt(log, index) as Entry;
         if (before !== undefined && entryAt(before.log, index) === entry) return undefined;
         const previousTerm = termAt(log, index - 1);
-        if (!known.agrees(index, entry, previousTerm)) {
-          return `${name(node)} stores at ${index} in term ${entry.term} what differs from another log's entry there, or from what precedes it`;
+        if (!firstStored.agrees(index, entry, previousTerm)) {
+          return `the entry of ${name(node)} at index ${index} in term ${entry.term}, or its preceding term, differs from that in another log`;
         }
       }
       return undefined;
@@ -152,55 +152,59 @@ const LEADER_COMPLETENESS: Property<RaftState> = {
   source: 'ongaro2014',
   holds: ({ states }) => {
     for (const state of states) {
-      const complaint = incompleteLeader(state, states);
-      if (complaint !== undefined) return complaint;
+      const violation = checkLaterLeaders(state, states);
+      if (violation !== undefined) return violation;
     }
     return undefined;
   },
   monitor: () => {
     const committed = new FirstCommitted();
-    let latestLed = 0;
+    let latestLeaderTerm = 0;
     return {
-      concerns: concernsCommits,
+      concerns: commitOrLeadershipChanged,
       changed: (node, before, after, { states }) => {
         committed.record(node, before, after);
-        if (after.role === 'leader' && after.term > latestLed) latestLed = after.term;
-        // Where nobody ever led a later term, no leader of one can lack the entry.
-        const mayLack = latestLed > after.term;
+        if (after.role === 'leader' && after.term > latestLeaderTerm) latestLeaderTerm = after.term;
+        // If no later term has had a leader, no later leader can lack the entry.
+        const mayLack = latestLeaderTerm > after.term;
         const isCommitting = mayLack && (before === undefined || after.commitIndex > before.commitIndex);
-        const complaint = isCommitting ? incompleteLeader(after, states) : undefined;
-        if (complaint !== undefined) return complaint;
+        const violation = isCommitting ? checkLaterLeaders(after, states) : undefined;
+        if (violation !== undefined) return violation;
         if (after.role !== 'leader' || (before?.role === 'leader' && before.term === after.term)) return undefined;
         const index = committed.lastBefore(after.term);
         const last = committed.at(index);
-        return last === undefined ? undefined : lacking(after, index, last);
+        return last === undefined ? undefined : checkLeaderHasEntry(after, index, last);
       },
     };
   },
 };
 
 /**
- * A leader of a later term without the last entry that `state` knows to be committed. Those before it follow by log
- * matching.
+ * Checks that every leader of a later term has the last entry that `state` has committed. Earlier entries follow from
+ * log matching.
  */
-function incompleteLeader(state: RaftState, states: readonly RaftState[]): Complaint {
+function checkLaterLeaders(state: RaftState, states: readonly RaftState[]): ViolationMessage {
   const { commitIndex: index, term, self } = state;
   const entry = entryAt(state.log, index);
   if (entry === undefined) return undefined;
   for (const leader of states) {
     const isLater = leader.role === 'leader' && leader.term > term;
-    const complaint = isLater ? lacking(leader, index, { entry, inTerm: term, by: self }) : undefined;
-    if (complaint !== undefined) return complaint;
+    const violation = isLater ? checkLeaderHasEntry(leader, index, { entry, inTerm: term, by: self }) : undefined;
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }
 
-function lacking(leader: RaftState, index: number, { entry, inTerm, by }: Committed): Complaint {
+function checkLeaderHasEntry(
+  leader: RaftState,
+  index: number,
+  { entry, inTerm, by }: CommittedEntry,
+): ViolationMessage {
   if (index <= leader.log.snapshotIndex) return undefined;
   const own = entryAt(leader.log, index);
   if (own !== undefined && sameEntry(own, entry)) return undefined;
-  const has = own === undefined ? 'nothing' : `an entry of term ${own.term}`;
-  return `${name(leader.self)} leads term ${leader.term} with ${has} at ${index}, where ${name(by)} had committed an entry of term ${entry.term} in term ${inTerm}`;
+  const actual = own === undefined ? 'nothing' : `an entry of term ${own.term}`;
+  return `${name(leader.self)} leads term ${leader.term} with ${actual} at index ${index}, but ${name(by)} had committed an entry of term ${entry.term} in term ${inTerm}`;
 }
 
 const STATE_MACHINE_SAFETY: Property<RaftState> = {
@@ -225,7 +229,7 @@ const STATE_MACHINE_SAFETY: Property<RaftState> = {
   monitor: () => {
     const committed = new FirstCommitted();
     return {
-      concerns: concernsCommits,
+      concerns: commitOrLeadershipChanged,
       changed: (node, before, after) => {
         const index = committed.record(node, before, after);
         const first = committed.at(index);
@@ -241,27 +245,27 @@ const MONOTONIC_COMMIT: Property<RaftState> = {
   name: 'commit index is monotonic',
   statement: 'The commit index of a running server never decreases.',
   source: 'ongaro2014',
-  ...judgedOnSteps(
+  ...checkedOnSteps(
     (node, before, after) =>
       after.commitIndex < before.commitIndex
         ? `${name(node)} went from commit index ${before.commitIndex} back to ${after.commitIndex}`
         : undefined,
-    concernsCommits,
+    commitOrLeadershipChanged,
   ),
 };
 
 const COMMITTED_STAYS: Property<RaftState> = {
   kind: 'always',
   name: 'committed entries stay',
-  statement: 'A server never removes from its log an entry that it knows to be committed.',
+  statement: 'A server never removes an entry at or below its commit index.',
   source: 'ongaro2014',
-  ...judgedOnSteps((node, before, after) => {
+  ...checkedOnSteps((node, before, after) => {
     if (before.log === after.log) return undefined;
     const index = before.commitIndex;
     return index <= after.log.snapshotIndex || isKept(before, after, index)
       ? undefined
       : `${name(node)} removed entry ${index}, which was committed`;
-  }, concernsLogs),
+  }, logChanged),
 };
 
 const NO_LOST_WRITE: Property<RaftState> = {
@@ -275,10 +279,10 @@ const NO_LOST_WRITE: Property<RaftState> = {
 };
 
 /**
- * An answer does not say its term, but it is at most the largest of the terms now. So whoever leads in the largest must
- * have it. The contents of a snapshot follow from its sessions.
+ * A response does not record its term, but that term is at most the current highest term, so the leader of the highest
+ * term must have the write. A snapshot's contents are inferred from its client table.
  */
-function lostWrite({ states, answered }: View): Complaint {
+function lostWrite({ states, answered }: View): ViolationMessage {
   const leader = latestLeader(states);
   if (leader === undefined) return undefined;
   for (const { request, response, node } of answered) {
@@ -294,17 +298,17 @@ function latestLeader(states: readonly RaftState[]): RaftState | undefined {
   return states.find((state) => state.role === 'leader' && state.term === term);
 }
 
-/** Where nobody leads, what any node has is not lost. */
+/** If there is no leader, a write counts as lost only if no node has it. */
 function countLostWrites({ states, answered }: View): number {
   const leader = latestLeader(states);
-  const keepers = leader === undefined ? states : [leader];
+  const holders = leader === undefined ? states : [leader];
   const acknowledged = answered.filter(
     ({ request: { client, number, command }, response }) =>
       response.status === 'ok' &&
       command.kind === 'write' &&
-      !keepers.some(({ log }) => (log.snapshotMachine.sessions[client]?.number ?? 0) >= number),
+      !holders.some(({ log }) => (log.snapshotMachine.sessions[client]?.number ?? 0) >= number),
   );
-  const entries = keepers.flatMap(({ log }) => log.entries);
+  const entries = holders.flatMap(({ log }) => log.entries);
   return countMissing(
     acknowledged,
     entries.flatMap(({ request }) => (request === undefined || request === null ? [] : [request])),
@@ -316,25 +320,25 @@ function holdsRequest({ log }: RaftState, client: number, number: number): boole
   return log.entries.some(({ request }) => request?.client === client && request.number === number);
 }
 
-interface Acknowledged {
-  readonly answer: Answered;
+interface AcknowledgedWrite {
+  readonly completed: Answered;
   readonly index: number;
   readonly entry: Entry;
   readonly term: number;
 }
 
 function lostWriteMonitor(): Monitor<RaftState> {
-  let acknowledged: Acknowledged[] = [];
+  let acknowledged: AcknowledgedWrite[] = [];
   let count = 0;
   return {
-    concerns: concernsLeaders,
-    answered: (answer, { states }) => {
-      const { request, response, node } = answer;
+    concerns: leadershipChanged,
+    answered: (completed, { states }) => {
+      const { request, response, node } = completed;
       const state = states[node];
       if (response.status !== 'ok' || request.command.kind !== 'write' || state === undefined) return undefined;
       const index = indexOfRequest(state, request.client, request.number);
       const entry = entryAt(state.log, index);
-      if (entry !== undefined) acknowledged.push({ answer, index, entry, term: state.term });
+      if (entry !== undefined) acknowledged.push({ completed, index, entry, term: state.term });
       count += 1;
       return undefined;
     },
@@ -349,8 +353,8 @@ function lostWriteMonitor(): Monitor<RaftState> {
       acknowledged = acknowledged.filter(({ index }) => index > after.log.snapshotIndex);
       const [first] = lost;
       if (first === undefined) return undefined;
-      const { request, node: by } = first.answer;
-      return `${lost.length} of ${count} acknowledged writes lost: first client ${request.client}'s write of ${request.command.value} to key ${request.command.key}, acknowledged by ${name(by)}, is not in the log of ${name(node)}, leader of term ${after.term}`;
+      const { request, node: by } = first.completed;
+      return `${lost.length} of ${count} acknowledged writes lost; the first: client ${request.client}'s write of ${request.command.value} to key ${request.command.key}, acknowledged by ${name(by)}, is not in the log of ${name(node)}, leader of term ${after.term}`;
     },
   };
 }
@@ -366,17 +370,17 @@ function indexOfRequest({ log, commitIndex }: RaftState, client: number, number:
 const STABLE_LEADER: Property<RaftState> = {
   kind: 'always',
   name: 'stable leader',
-  statement: 'A leader that a majority hears is not deposed by a server that timed out again and again without them.',
+  statement: 'A leader in contact with a majority is not deposed by a server that repeatedly timed out in isolation.',
   source: 'ongaro2014dissertation',
   monitor: () => ({
-    concerns: concernsLeaders,
+    concerns: leadershipChanged,
     changed: (node, before, after, { states, up }: View) => {
       if (before?.role !== 'leader' || after.role === 'leader' || after.term <= before.term + 1) return undefined;
-      const loyal = states.filter(
+      const followers = states.filter(
         (state, at) => up[at] === true && at !== node && state.leader === node && state.heardLeader,
       );
-      if (loyal.length + 1 <= before.membership.voters.length / 2) return undefined;
-      return `${name(node)}, leader of term ${before.term}, was deposed by term ${after.term} while ${loyal.map(({ self }) => name(self)).join(', ')} heard it`;
+      if (followers.length + 1 <= before.membership.voters.length / 2) return undefined;
+      return `${name(node)}, leader of term ${before.term}, was deposed by term ${after.term} while ${followers.map(({ self }) => name(self)).join(', ')} still followed it`;
     },
   }),
 };
@@ -408,18 +412,18 @@ const PROGRESS: readonly Property<RaftState>[] = [
   {
     kind: 'eventually',
     name: 'logs agree',
-    statement: 'All members that are up have the leader’s log, and know all of it to be committed.',
+    statement: 'Every running member has the leader’s log and has committed all of it.',
     holds: ({ states, up }) => {
       const leader = states.find(
         ({ role }, node) => role === 'leader' && up[node] === true && isLatest(states, up, node),
       );
-      if (leader === undefined) return 'no server that is up leads';
+      if (leader === undefined) return 'no running server is the leader';
       const behind = leader.membership.voters.find(
         (node) => up[node] === true && states[node]?.commitIndex !== lastIndexOf(leader.log),
       );
       return behind === undefined
         ? undefined
-        : `${name(behind)} has committed ${states[behind]?.commitIndex} of ${lastIndexOf(leader.log)}`;
+        : `${name(behind)} has committed ${states[behind]?.commitIndex} of ${lastIndexOf(leader.log)} entries`;
     },
   },
 ];
@@ -430,5 +434,5 @@ function isLatest(states: readonly RaftState[], up: readonly boolean[], node: No
 }
 
 function conflict(a: NodeIndex, b: NodeIndex, index: number, one: Entry, other: Entry): string {
-  return `${name(a)} committed an entry of term ${one.term} at ${index}, and ${name(b)} one of term ${other.term}`;
+  return `${name(a)} committed an entry of term ${one.term} at index ${index}, but ${name(b)} committed one of term ${other.term}`;
 }

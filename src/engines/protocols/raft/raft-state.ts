@@ -1,7 +1,7 @@
 /**
- * Raft's configuration, states and messages, by the names of the paper: D. Ongaro, J. Ousterhout, "In Search of an
- * Understandable Consensus Algorithm", USENIX ATC 2014 (Figures 2 and 13), and D. Ongaro's dissertation, Stanford 2014,
- * for what the paper leaves out.
+ * Raft's config, state and messages. Names follow D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus
+ * Algorithm", USENIX ATC 2014 (Figures 2 and 13), and D. Ongaro's dissertation, Stanford 2014, for features that the
+ * paper omits.
  */
 
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
@@ -13,9 +13,9 @@ export type ReadMode = 'log' | 'read_index' | 'lease' | 'local';
 
 export interface RaftConfig {
   readonly nodes: number;
-  /** Voters at the start: the first so many nodes. */
+  /** The number of initial voters, which are the lowest-numbered nodes. */
   readonly members: number;
-  /** The last so many nodes vote, but store no commands and never lead. */
+  /** The number of witnesses: the highest-numbered nodes, which vote but store no commands and never lead. */
   readonly witnesses: number;
   readonly electionTimeoutMinMs: Milliseconds;
   readonly electionTimeoutMaxMs: Milliseconds;
@@ -23,48 +23,48 @@ export interface RaftConfig {
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   readonly reads: ReadMode;
-  /** How far a clock's rate may be from true time: 0.1 is a tenth. */
+  /** Maximum deviation of a clock's rate from real time; 0.1 is 10%. */
   readonly maxClockDrift: number;
   readonly membership: 'joint' | 'single';
-  /** Committed entries after which the log is compacted. */
+  /** The number of committed entries that triggers log compaction. */
   readonly snapshotEntries: number;
-  /** Most entries of one message. */
+  /** Maximum number of entries per message. */
   readonly maxEntries: number;
-  /** Of a hundred operations of the workload, so many change who votes. */
+  /** The percentage of workload operations that change the membership. */
   readonly membershipChangesPercent: number;
-  /** Whether no server that timed out alone may depose a leader that a majority hears. */
+  /** Whether the `stable leader` property is checked. */
   readonly claimsStableLeader: boolean;
   readonly rules: RaftRules;
 }
 
 /**
- * The decisions that Raft's safety rests on, each a function: the paper's are collected in `rules.ts`, and every known
- * mistake replaces one of them.
+ * The decisions that Raft's safety depends on, as replaceable functions. `rules.ts` has the paper's versions, and
+ * seeded bugs override them.
  */
 export interface RaftRules {
-  /** What a server still knows when it starts (Figure 2, persistent state). */
-  recall(config: RaftConfig, durable: RaftDurable | undefined, incarnation: number): RaftDurable;
-  /** Whether the votes that a candidate has elect it (section 5.2). */
+  /** The state that a server restores when it starts (Figure 2, persistent state). */
+  restore(config: RaftConfig, durable: RaftDurable | undefined, incarnation: number): RaftDurable;
+  /** Whether a candidate has enough votes (section 5.2). */
   isElected(state: RaftState): boolean;
   /** The log with which a leader begins its term (section 8). */
   beginTerm(log: RaftLog, term: number): RaftLog;
-  /** A follower's log with the entries of a message that fits it (section 5.3). */
+  /** A follower's log after an AppendEntries that passed the consistency check (section 5.3). */
   append(log: RaftLog, message: AppendEntries): RaftLog;
-  /** A follower's commit index, from its own and what its leader says (Figure 2, AppendEntries, step 5). */
-  commitIndexOf(own: number, told: number): number;
-  /** Whether a leader commits up to `index`, by what its followers have (sections 5.3 and 5.4.2). */
+  /** A follower's new commit index (Figure 2, AppendEntries, step 5). */
+  commitIndexOf(current: number, leaderCommit: number): number;
+  /** Whether the leader may commit up to `index`, given its followers' progress (sections 5.3 and 5.4.2). */
   mayCommit(state: RaftState, matchIndex: readonly number[], index: number): boolean;
-  /** How long a lease lasts on its leader's clock (dissertation 6.4.1). */
+  /** The lease duration on the leader's clock (dissertation 6.4.1). */
   leaseMs(config: RaftConfig): Milliseconds;
-  /** The configuration with which a change to `voters` begins, or why it cannot begin now (section 6). */
+  /** The first configuration of a change to `voters`, or the reason why the change cannot start now (section 6). */
   changeTo(state: RaftState, voters: readonly NodeIndex[]): Membership | string;
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /**
- * A read that waits until its leader has confirmed that it still leads, and has applied what was committed then
- * (dissertation 6.4).
+ * A read that waits for the leader to confirm its leadership and to apply the entries committed so far (dissertation
+ * 6.4).
  */
 export interface PendingRead {
   readonly client: number;
@@ -82,42 +82,46 @@ export interface RaftState extends NodeState<RaftConfig> {
   readonly term: number;
   readonly votedFor: NodeIndex | null;
   readonly log: RaftLog;
-  /** The disk was lost once: what this node voted and stored is unknown, so it never votes again. */
+  /**
+   * Whether the node has ever lost its disk. If so, its past votes and entries are unknown, and it never votes again.
+   */
   readonly isWiped: boolean;
   // Volatile, on all nodes.
-  /** The latest in the log, committed or not. */
+  /** The latest configuration in the log, whether or not it is committed. */
   readonly membership: Membership;
   readonly commitIndex: number;
   readonly machine: Machine;
   readonly leader: NodeIndex | null;
-  /** A leader was heard within the least election timeout: the timer `heard_leader` runs, then `election`. */
+  /**
+   * Whether the node has heard from a leader within the minimum election timeout (the `heard_leader` timer is running).
+   */
   readonly heardLeader: boolean;
-  // By node: on candidates, then on leaders; empty elsewhere.
+  // Indexed by node: `votes` on candidates, the others on leaders. Empty in other roles.
   readonly votes: readonly boolean[];
   readonly nextIndex: readonly number[];
   readonly matchIndex: readonly number[];
-  /** What a leader keeps besides, and what seldom changes. */
+  /** Leader state that changes infrequently. */
   readonly tenure: Tenure;
 }
 
-/** How a leader knows that it still leads, and to whom it hands over. */
+/** Leader state for confirming and transferring leadership. */
 export interface Tenure {
-  /** Who answered since the last check for a quorum, by node. */
+  /** For each node, whether it has replied since the last quorum check. */
   readonly active: readonly boolean[];
-  /**
-   * Number of the latest round of messages that asks whether this node still leads, and the latest that each node
-   * answered.
-   */
+  /** The latest round of leadership confirmation. `answeredRound` has the latest round that each node acknowledged. */
   readonly round: number;
   readonly answeredRound: readonly number[];
-  /** The rounds whose lease timers run, 0 for none; see `reads.ts`. Empty where this term gives no more leases. */
+  /**
+   * The round of each lease timer, or 0 if it is not running (see `reads.ts`). Empty once leases are disabled for the
+   * term.
+   */
   readonly leaseRounds: readonly number[];
   readonly pendingReads: readonly PendingRead[];
-  /** Whom leadership is being handed to. */
+  /** The target of a leadership transfer in progress. */
   readonly transferee: NodeIndex | null;
 }
 
-/** Of all that do not lead. */
+/** Shared by all non-leaders. */
 export const NO_TENURE: Tenure = {
   active: [],
   round: 0,
@@ -164,7 +168,7 @@ export interface Appended {
   readonly kind: 'Appended';
   readonly term: number;
   readonly success: boolean;
-  /** On success the last index known to match; else where to try next. */
+  /** On success, the last index known to match. On failure, the index to retry from. */
   readonly index: number;
   readonly round: number;
 }
@@ -207,13 +211,13 @@ export function electionTimer({ config }: RaftState): RaftOutput {
   return timer('election', config.electionTimeoutMinMs, config.electionTimeoutMaxMs);
 }
 
-/** Everybody who gets entries: voters, those who leave, learners. */
+/** All nodes that receive entries: voters, outgoing voters and learners. */
 export function receiversOf({ voters, outgoing, learners }: Membership): readonly NodeIndex[] {
   if (outgoing === null && learners.length === 0) return voters;
   return [...new Set([...voters, ...(outgoing ?? []), ...learners])];
 }
 
-/** Without this node. */
+/** The receivers other than this node. */
 export function peersOf({ membership, self }: RaftState): readonly NodeIndex[] {
   return receiversOf(membership).filter((node) => node !== self);
 }
@@ -222,17 +226,19 @@ export function isVoter({ voters, outgoing }: Membership, node: NodeIndex): bool
   return voters.includes(node) || (outgoing?.includes(node) ?? false);
 }
 
-/** A witness stores the terms of entries without what they say: enough to vote rightly and to count for commitment. */
+/**
+ * A witness stores the terms of entries but not their commands, which is enough to vote and to count toward commits.
+ */
 export function isWitness({ nodes, witnesses }: RaftConfig, node: NodeIndex): boolean {
   return node >= nodes - witnesses;
 }
 
-/** Whether this node may ask for votes. */
+/** Whether this node may become a candidate. */
 export function isEligible({ config, membership, self, isWiped }: RaftState): boolean {
   return isVoter(membership, self) && !isWiped && !isWitness(config, self);
 }
 
-/** Whether those marked are a majority: in joint consensus, of both configurations. */
+/** Whether the marked nodes form a majority (of both configurations, during joint consensus). */
 export function isQuorum({ voters, outgoing }: Membership, marked: readonly boolean[]): boolean {
   return isMajority(voters, marked) && (outgoing === null || isMajority(outgoing, marked));
 }
@@ -243,7 +249,7 @@ function isMajority(voters: readonly NodeIndex[], marked: readonly boolean[]): b
   return 2 * count > voters.length;
 }
 
-/** A copy with one element replaced. */
+/** Returns a copy with one element replaced. */
 export function withElement<Item>(list: readonly Item[], at: number, item: Item): readonly Item[] {
   const copy = list.slice();
   copy[at] = item;
@@ -251,8 +257,8 @@ export function withElement<Item>(list: readonly Item[], at: number, item: Item)
 }
 
 /**
- * States are made here and nowhere else, member by member: the engine then gives all of them one hidden class and
- * copies them in a fraction of the time that spreading takes, which a simulation of millions of steps feels.
+ * Builds a state field by field, so that V8 gives all states one hidden class and copies them much faster than with a
+ * spread. This matters in simulations of millions of steps.
  */
 export function stateOf(from: RaftState): RaftState {
   return {
@@ -275,7 +281,7 @@ export function stateOf(from: RaftState): RaftState {
   };
 }
 
-/** What replication changes, which most steps do, all at once. */
+/** Replaces all replication fields in one copy. Most steps change only these. */
 export function withReplicated(
   from: RaftState,
   log: RaftLog,
@@ -305,22 +311,22 @@ export function withReplicated(
   };
 }
 
-/** Another log, and the configuration in force with it. */
+/** Replaces the log and its active configuration. */
 export function withLog(from: RaftState, log: RaftLog, membership: Membership): RaftState {
   return withReplicated(from, log, membership, from.commitIndex, from.machine, from.nextIndex, from.matchIndex);
 }
 
-/** What followers are known to have, and what they get next. */
+/** Replaces the follower progress. */
 export function withMatch(from: RaftState, nextIndex: readonly number[], matchIndex: readonly number[]): RaftState {
   return withReplicated(from, from.log, from.membership, from.commitIndex, from.machine, nextIndex, matchIndex);
 }
 
-/** Rare enough to be spread. */
+/** Called rarely enough that a spread is acceptable. */
 export function withTenure(from: RaftState, changes: Partial<Tenure>): RaftState {
   return stateOf({ ...from, tenure: { ...from.tenure, ...changes } });
 }
 
-/** Whether a leader is heard. Rare enough to be spread. */
-export function withHeard(from: RaftState, heardLeader: boolean): RaftState {
+/** Called rarely enough that a spread is acceptable. */
+export function withHeardLeader(from: RaftState, heardLeader: boolean): RaftState {
   return stateOf({ ...from, heardLeader });
 }

@@ -1,6 +1,6 @@
 /**
- * Every known mistake, by the schedule that its source tells: it breaks what it is said to break, and correct Raft
- * under the same schedule breaks nothing. Nodes count from 0 here; n1 is node 0.
+ * Runs each seeded bug under the schedule from its source. The bug must violate its declared property, and correct Raft
+ * must violate none. Node 0 is n1.
  */
 import { describe, expect, test } from 'vitest';
 import type { AlwaysProperty } from '../property.ts';
@@ -16,7 +16,7 @@ type Cluster = ScriptedCluster<RaftState, RaftMessage>;
 interface Schedule {
   readonly nodes: number;
   readonly settings?: Record<string, string>;
-  /** Of correct Raft, where the variant is a setting turned off. */
+  /** Extra settings for correct Raft, if the bug disables a setting. */
   readonly correct?: Record<string, string>;
   readonly run: (cluster: Cluster) => void;
 }
@@ -29,8 +29,8 @@ function configOf(nodes: number, settings: Record<string, string>, variant?: str
   });
 }
 
-/** Names of the properties that the monitors saw broken. */
-function broken({ nodes, settings = {}, correct = {}, run }: Schedule, variant?: string): string[] {
+/** Returns the names of the properties that the monitors report as violated. */
+function violatedProperties({ nodes, settings = {}, correct = {}, run }: Schedule, variant?: string): string[] {
   const config = configOf(nodes, variant === undefined ? { ...settings, ...correct } : settings, variant);
   const monitors = raft
     .properties(config)
@@ -38,8 +38,11 @@ function broken({ nodes, settings = {}, correct = {}, run }: Schedule, variant?:
     .map((property) => ({ name: property.name, monitor: property.monitor?.() }));
   const names = new Set<string>();
   let cluster: Cluster | undefined;
-  const look = (of: (monitor: NonNullable<(typeof monitors)[number]['monitor']>) => string | undefined): void => {
-    for (const { name, monitor } of monitors) if (monitor !== undefined && of(monitor) !== undefined) names.add(name);
+  const runMonitors = (
+    check: (monitor: NonNullable<(typeof monitors)[number]['monitor']>) => string | undefined,
+  ): void => {
+    for (const { name, monitor } of monitors)
+      if (monitor !== undefined && check(monitor) !== undefined) names.add(name);
   };
   cluster = createScriptedCluster({
     protocol: raft,
@@ -48,16 +51,18 @@ function broken({ nodes, settings = {}, correct = {}, run }: Schedule, variant?:
     onEvent: (event) => {
       const view = cluster;
       if (view === undefined) return;
-      if (event.kind === 'started') look((monitor) => monitor.changed?.(event.node, undefined, event.state, view));
-      if (event.kind === 'state') look((monitor) => monitor.changed?.(event.node, event.before, event.after, view));
-      if (event.kind === 'answered') look((monitor) => monitor.answered?.(event, view));
+      if (event.kind === 'started')
+        runMonitors((monitor) => monitor.changed?.(event.node, undefined, event.state, view));
+      if (event.kind === 'state')
+        runMonitors((monitor) => monitor.changed?.(event.node, event.before, event.after, view));
+      if (event.kind === 'answered') runMonitors((monitor) => monitor.answered?.(event, view));
     },
   });
   run(cluster);
   return [...names];
 }
 
-/** The election timeout of a node passes, in both its parts. */
+/** Fires both timers of a node's election timeout. */
 function timeOut(cluster: Cluster, node: number): void {
   if (cluster.timers[node]!.has('heard_leader')) cluster.fire(node, 'heard_leader');
   if (cluster.timers[node]!.has('election')) cluster.fire(node, 'election');
@@ -72,8 +77,8 @@ function write(cluster: Cluster, node: number, number: number): void {
   cluster.request(node, node, number, { kind: 'write', key: 0, value: number });
 }
 
-/** n1 leads all, commits, and has told everybody. */
-function begin(cluster: Cluster): void {
+/** Elects n1 and commits its first entry on every node. */
+function startWithLeader(cluster: Cluster): void {
   elect(cluster, 0);
   cluster.fire(0, 'heartbeat');
   cluster.settle();
@@ -83,7 +88,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   'commits-earlier-terms': {
     nodes: 3,
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.partition([0], [1, 2]);
       write(cluster, 0, 1);
       timeOut(cluster, 2);
@@ -121,7 +126,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   'forgets-log': {
     nodes: 3,
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.partition([0, 1], [2]);
       write(cluster, 0, 1);
       cluster.settle();
@@ -134,7 +139,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   'commit-index-regresses': {
     nodes: 2,
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       write(cluster, 0, 1);
       cluster.settle();
       elect(cluster, 1);
@@ -143,7 +148,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   'truncates-matching-entries': {
     nodes: 2,
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.fire(0, 'heartbeat');
       write(cluster, 0, 1);
       cluster.deliver(0, 1, 1);
@@ -157,7 +162,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
     nodes: 3,
     correct: { pre_vote: 'true', check_quorum: 'true' },
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.partition([0, 1], [2]);
       for (let timeout = 0; timeout < 3; timeout++) timeOut(cluster, 2);
       cluster.heal();
@@ -168,7 +173,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   'reuses-identity': {
     nodes: 3,
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.partition([0, 1], [2]);
       write(cluster, 0, 1);
       cluster.settle();
@@ -181,7 +186,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   'swaps-configuration': {
     nodes: 4,
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.partition([0], [1, 2, 3]);
       cluster.request(0, 0, 1, { kind: 'reconfigure', nodes: [0] });
       cluster.crash(0);
@@ -196,7 +201,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
     nodes: 5,
     settings: { members: '4', membership: 'single' },
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.partition([0, 4], [1, 2, 3]);
       cluster.request(0, 0, 1, { kind: 'reconfigure', nodes: [0, 1, 2, 3, 4] });
       cluster.settle();
@@ -219,7 +224,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   'acknowledges-alone': {
     nodes: 3,
     run: (cluster) => {
-      begin(cluster);
+      startWithLeader(cluster);
       cluster.partition([0], [1, 2]);
       write(cluster, 0, 1);
       elect(cluster, 1);
@@ -236,24 +241,24 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
   },
 };
 
-describe('a known mistake breaks what it is said to break, and correct Raft under its schedule breaks nothing', () => {
+describe('a seeded bug violates its property, and correct Raft under the same schedule violates none', () => {
   test.each(Object.entries(SCHEDULES))('%s', (name, schedule) => {
     const variant = raftDefinition.variants.find((each) => each.name === name);
-    expect(broken(schedule, name)).toContain(variant?.breaks);
-    expect(broken(schedule)).toEqual([]);
+    expect(violatedProperties(schedule, name)).toContain(variant?.breaks);
+    expect(violatedProperties(schedule)).toEqual([]);
   });
 
-  test('all but those of reads, which show in what clients are told', () => {
+  test('every bug has a schedule except the read bugs, which show only in client responses', () => {
     const rest = raftDefinition.variants.filter(({ name }) => !(name in SCHEDULES));
     expect(rest.map(({ name }) => name)).toEqual(['lease-trusts-clocks', 'local-reads']);
   });
 });
 
-/** What a leader that was cut off tells a client after another leader has written 2. */
+/** Returns the responses to a read at a partitioned leader after a new leader has written 2. */
 function staleRead(settings: Record<string, string>, variant?: string): unknown[] {
   const config = configOf(3, settings, variant);
   const cluster = createScriptedCluster({ protocol: raft, config, nodeCount: 3 });
-  begin(cluster);
+  startWithLeader(cluster);
   write(cluster, 0, 1);
   cluster.settle();
   cluster.fire(0, 'heartbeat');
@@ -269,22 +274,22 @@ function staleRead(settings: Record<string, string>, variant?: string): unknown[
   return cluster.answered.filter(({ request }) => request.client === 7).map(({ response }) => response);
 }
 
-describe('a leader that was cut off', () => {
-  test('answers reads from its own state under local-reads: the old value', () => {
+describe('a partitioned leader', () => {
+  test('returns a stale value with local-reads', () => {
     expect(staleRead({}, 'local-reads')).toEqual([{ status: 'ok', value: 1 }]);
   });
 
-  test.each(['log', 'read_index'])('answers none when reads=%s', (reads) => {
+  test.each(['log', 'read_index'])('serves no reads when reads=%s', (reads) => {
     expect(staleRead({ reads })).toEqual([]);
   });
 
-  test('holds a lease that ends before anybody else can be elected, unless it trusts its clock', () => {
-    // Clocks off by the drift that is allowed, the leader's slow and the voters' fast: in true time, what is the lease
-    // and the least timeout?
-    const trueTimes = (variant?: string) => {
+  test('holds a lease that expires before another election can succeed, unless it ignores clock drift', () => {
+    // Converts the lease and the minimum timeout to real time, with the leader's clock slow and the voters' fast by the
+    // maximum drift.
+    const realTimes = (variant?: string) => {
       const config = configOf(3, { reads: 'lease' }, variant);
       const cluster = createScriptedCluster({ protocol: raft, config, nodeCount: 3 });
-      begin(cluster);
+      startWithLeader(cluster);
       const outputs: Parameters<typeof startLease>[1] = [];
       startLease(cluster.states[0]!, outputs);
       const lease = outputs[0]?.kind === 'set_timer' ? outputs[0].maxMs : Number.NaN;
@@ -293,13 +298,13 @@ describe('a leader that was cut off', () => {
         timeout: config.electionTimeoutMinMs / (1 + config.maxClockDrift),
       };
     };
-    const correct = trueTimes();
+    const correct = realTimes();
     expect(correct.lease).toBeLessThanOrEqual(correct.timeout + 1e-9);
-    const trusting = trueTimes('lease-trusts-clocks');
+    const trusting = realTimes('lease-trusts-clocks');
     expect(trusting.lease).toBeGreaterThan(trusting.timeout);
   });
 
-  test('answers the old value while its clock says that the lease lasts', () => {
+  test('returns a stale value while its lease is still valid by its own clock', () => {
     expect(staleRead({}, 'lease-trusts-clocks')).toEqual([{ status: 'ok', value: 1 }]);
   });
 });

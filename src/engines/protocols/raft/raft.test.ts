@@ -37,25 +37,25 @@ const FIGURE_7 = [
 ];
 
 describe('Figure 7', () => {
-  test('the leader at the top is elected by (a), (b), (e) and (f), and its log becomes everybody’s', async () => {
+  test('the top server is elected by (a), (b), (e) and (f), and all logs converge to its log', async () => {
     const config = configOf(7);
     const text = runTranscript({
       definition,
       config,
       script: 'state\nfire n1 election\nsettle\nfire n1 heartbeat\nsettle\nstate\n',
-      given: givenRaftSteps(config, givenOf(FIGURE_7, { term: 7, commitIndex: 3 })),
+      initialSteps: givenRaftSteps(config, givenOf(FIGURE_7, { term: 7, commitIndex: 3 })),
     });
     await expect(
       `# Raft paper, Figure 7: n1 becomes the leader for term 8, n2 to n7 are followers (a) to (f).\n${text}`,
     ).toMatchFileSnapshot('testdata/figure-7.txt');
-    const refused = text.split('\n').filter((line) => line.endsWith('→ n1: no vote term 8'));
-    expect(refused).toEqual(['  n4 → n1: no vote term 8', '  n5 → n1: no vote term 8']);
+    const denied = text.split('\n').filter((line) => line.endsWith('→ n1: no vote term 8'));
+    expect(denied).toEqual(['  n4 → n1: no vote term 8', '  n5 → n1: no vote term 8']);
     const end = text.slice(text.lastIndexOf('state\n')).match(/log .*/g);
     expect(end).toEqual(FIGURE_7.map(() => 'log 1:1 2:1 3:1 4:4 5:4 6:5 7:5 8:6 9:6 10:6 11:8, committed 11'));
   });
 });
 
-/** From (a): S1 leads term 2 and has stored 2 at S2. Of AppendEntries one entry at a time. */
+/** Starts at (a): S1 leads term 2 and has replicated entry 2 to S2. AppendEntries carries one entry at a time. */
 const FIGURE_8 = `# (a) S1 is leader and partially replicates the log entry at index 2.
 state
 # (b) S1 crashes; S5 is elected leader for term 3 with votes from S3, S4 and itself, and accepts a different entry at index 2.
@@ -89,12 +89,12 @@ drop n1 n4
 `;
 
 describe('Figure 8', () => {
-  const given = (variant?: string) => {
+  const setupOf = (variant?: string) => {
     const config = configOf(5, { max_entries: '1' }, variant);
     const [leader, ...rest] = givenOf([[1, 2], [1, 2], [1], [1], [1]], { term: 2, votedFor: 0, commitIndex: 1 });
-    return { config, given: givenRaftSteps(config, [{ ...leader!, role: 'leader' }, ...rest]) as never };
+    return { config, initialSteps: givenRaftSteps(config, [{ ...leader!, role: 'leader' }, ...rest]) as never };
   };
-  const D = `# (d) S1 crashes; S5 is elected leader (votes from S2, S3 and S4) and overwrites the entry with its own from term 3.
+  const PART_D = `# (d) S1 crashes; S5 is elected leader (votes from S2, S3 and S4) and overwrites the entry with its own from term 3.
 crash n1
 heal
 restart n5
@@ -105,7 +105,7 @@ settle
 state n2 n3 n4 n5
 `;
 
-  test('(d): an entry of an earlier term on a majority is overwritten, and nobody had committed it', async () => {
+  test('(d): an uncommitted entry from an earlier term is overwritten although a majority has it', async () => {
     const script = `${FIGURE_8}deliver n1 n3
 deliver n3 n1
 deliver n1 n3
@@ -113,8 +113,8 @@ deliver n3 n1
 drop n1 n2
 drop n1 n4
 state n1 n2 n3
-${D}`;
-    const text = runTranscript({ definition, script, ...given() });
+${PART_D}`;
+    const text = runTranscript({ definition, script, ...setupOf() });
     await expect(`# Raft paper, Figure 8 (a) to (d), under the rule of 5.4.2.\n${text}`).toMatchFileSnapshot(
       'testdata/figure-8.txt',
     );
@@ -122,7 +122,7 @@ ${D}`;
     expect(text).not.toContain('log 1:1 2:2 3:4, committed 2');
   });
 
-  test('(d): without the rule S1 had committed it', async () => {
+  test('(d): without the rule of 5.4.2, S1 commits the entry that is overwritten', async () => {
     const script = `${FIGURE_8}deliver n1 n2
 deliver n2 n1
 deliver n1 n3
@@ -131,8 +131,8 @@ deliver n1 n3
 deliver n3 n1
 drop n1 n4
 state n1 n2 n3
-${D}`;
-    const text = runTranscript({ definition, script, ...given('commits-earlier-terms') });
+${PART_D}`;
+    const text = runTranscript({ definition, script, ...setupOf('commits-earlier-terms') });
     await expect(
       `# Raft paper, Figure 8, without the rule of 5.4.2: S1 commits 2:2 by counting replicas, and S5 overwrites it.\n${text}`,
     ).toMatchFileSnapshot('testdata/figure-8-without-the-rule.txt');
@@ -142,7 +142,7 @@ ${D}`;
 });
 
 describe('a request', () => {
-  test('costs 2(n - 1) messages and is done once, however often it is sent', () => {
+  test('takes 2(n - 1) messages and executes once despite retries', () => {
     for (const nodes of [1, 3, 5]) {
       const cluster = createScriptedCluster({ protocol: raft, config: configOf(nodes), nodeCount: nodes });
       cluster.fire(0, 'election');
@@ -158,7 +158,7 @@ describe('a request', () => {
 });
 
 describe('heartbeats', () => {
-  test('that bring no news change no state, on either side', () => {
+  test('without new information change no state on the leader or the followers', () => {
     const cluster = createScriptedCluster({ protocol: raft, config: configOf(3), nodeCount: 3 });
     cluster.fire(0, 'election');
     cluster.settle();
@@ -195,7 +195,7 @@ describe('random schedules', () => {
     { membership: 'single', membership_changes_percent: '20', snapshot_entries: '5' },
     { witnesses: '1', max_entries: '2' },
   ];
-  test('keep all properties', () => {
+  test('satisfy all safety properties', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(...settings), (seed, chosen) => {
         const outcome = runRandomSchedule({ definition, config: configOf(3, chosen), seed, steps: 300 });

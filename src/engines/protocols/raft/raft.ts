@@ -1,24 +1,24 @@
 /**
- * Raft (D. Ongaro, J. Ousterhout, USENIX ATC 2014): a leader, elected for a term by a majority, orders commands in a
- * log and copies it to the others; what a majority stores in the leader's own term is committed and never lost.
+ * Raft (D. Ongaro, J. Ousterhout, USENIX ATC 2014): a majority elects a leader for a term, and the leader orders
+ * commands in a log and replicates it. An entry from the leader's own term is committed once a majority stores it, and
+ * is never lost.
  *
- * One server is a follower, candidate or leader. Every message carries a term, and a newer one makes its receiver a
- * follower of that term (section 5.1). Elections are in `elections.ts`, the log in `replication.ts`, reads without the
- * log in `reads.ts`, changes of membership in `membership.ts`. Here is what they share: how a server starts, and where
- * an input goes.
+ * Each server is a follower, a candidate or a leader. Every message carries a term, and a newer term makes the receiver
+ * a follower (section 5.1). This file starts a server and dispatches its inputs to `elections.ts`, `replication.ts`,
+ * `reads.ts` and `membership.ts`.
  *
- * A candidate's own vote and a leader's own copy count once they are durable: both send to all others at once, write,
- * and then send to themselves (dissertation 10.2.1). A server without its disk knows neither its votes nor its entries,
- * so it follows and never votes.
+ * A candidate's own vote and a leader's own copy of an entry count only once they are durable: the server sends to its
+ * peers, persists, and then sends to itself (dissertation 10.2.1). A server that lost its disk has no record of its
+ * votes or entries, so it follows but never votes.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { refuse } from '../kit/answers.ts';
+import { rejectRequest } from '../kit/responses.ts';
 import { type Input, NO_OUTPUTS, type Protocol, type Request } from '../protocol.ts';
 import { replicate } from './broadcast.ts';
 import { describeRaft } from './describe-raft.ts';
 import {
   campaign,
-  isLoyal,
+  ignoresVoteRequest,
   onCheckQuorum,
   onElectionTimeout,
   onHeardLeaderTimer,
@@ -66,8 +66,8 @@ export function initial(
   durable: RaftDurable | undefined,
   incarnation: number,
 ): RaftStep {
-  const { term, votedFor, log, isWiped } = config.rules.recall(config, durable, incarnation);
-  // A promise not to vote that was given before the crash may still bind.
+  const { term, votedFor, log, isWiped } = config.rules.restore(config, durable, incarnation);
+  // A promise not to vote, made before the crash, may still be in effect.
   const heardLeader = incarnation > 0 && (config.checkQuorum || config.reads === 'lease');
   const state: RaftState = {
     config,
@@ -87,12 +87,12 @@ export function initial(
     matchIndex: [],
     tenure: NO_TENURE,
   };
-  const waiting = heardLeader ? timer('heard_leader', config.electionTimeoutMinMs) : electionTimer(state);
-  return { state, outputs: [persist(state), waiting] };
+  const timeout = heardLeader ? timer('heard_leader', config.electionTimeoutMinMs) : electionTimer(state);
+  return { state, outputs: [persist(state), timeout] };
 }
 
-/** A server without its disk knows that it was there before, if that is so. */
-export function recall(config: RaftConfig, durable: RaftDurable | undefined, incarnation: number): RaftDurable {
+/** A server that restarts with an empty disk is marked as wiped. */
+export function restore(config: RaftConfig, durable: RaftDurable | undefined, incarnation: number): RaftDurable {
   return durable ?? { term: 0, votedFor: null, log: emptyLog(config), isWiped: incarnation > 0 };
 }
 
@@ -107,9 +107,7 @@ export function emptyLog({ members }: RaftConfig): RaftLog {
   };
 }
 
-/**
- * Term and vote are one small record, written whole; of the entries that were being added, the first ones are there.
- */
+/** The term and vote are written atomically. Only a prefix of the appended entries survives. */
 function tear(before: RaftDurable | undefined, after: RaftDurable, kept: number): RaftDurable | undefined {
   if (before === undefined || after.log.snapshotIndex !== before.log.snapshotIndex) return before;
   const added = after.log.entries.length - before.log.entries.length;
@@ -134,8 +132,8 @@ export function step(state: RaftState, input: Input<RaftMessage>): RaftStep {
 function onMessage(state: RaftState, from: NodeIndex, message: RaftMessage): RaftStep {
   const { kind, term } = message;
   if (term > state.term) {
-    if (isLoyal(state, message)) return { state, outputs: NO_OUTPUTS };
-    if (!isOnlyAsking(message)) return inNewTerm(state, from, message);
+    if (ignoresVoteRequest(state, message)) return { state, outputs: NO_OUTPUTS };
+    if (!hasProspectiveTerm(message)) return onHigherTerm(state, from, message);
   }
   switch (kind) {
     case 'RequestVote':
@@ -153,20 +151,20 @@ function onMessage(state: RaftState, from: NodeIndex, message: RaftMessage): Raf
   }
 }
 
-/** A pre-vote speaks of a term that nobody is in yet. */
-function isOnlyAsking(message: RaftMessage): boolean {
+/** A pre-vote request or grant carries a prospective term, which the receiver must not adopt. */
+function hasProspectiveTerm(message: RaftMessage): boolean {
   return (
     (message.kind === 'RequestVote' && message.isPreVote) ||
     (message.kind === 'Vote' && message.isPreVote && message.granted)
   );
 }
 
-/** Section 5.1: the newer term is adopted first, and then the message is dealt with in it. */
-function inNewTerm(state: RaftState, from: NodeIndex, message: RaftMessage): RaftStep {
+/** Section 5.1: adopts the newer term, then handles the message in that term. */
+function onHigherTerm(state: RaftState, from: NodeIndex, message: RaftMessage): RaftStep {
   const follower = becomeFollower(state, message.term, null);
   const { state: next, outputs } = onMessage(follower, from, message);
   const timers = state.role === 'leader' ? followerTimers(follower) : [];
-  // Every answer in the new term relies on that term being durable.
+  // Every reply in the new term relies on that term being durable.
   const isPersisted = outputs.some(({ kind }) => kind === 'persist');
   return { state: next, outputs: [...timers, ...(isPersisted ? [] : [persist(next)]), ...outputs] };
 }
@@ -186,7 +184,7 @@ function onTimer(state: RaftState, name: string): RaftStep {
     case 'lease_1':
       return onLeaseTimer(state, 1);
     default:
-      // The transfer did not succeed within an election timeout: the leader takes requests again.
+      // The transfer did not complete within an election timeout, so the leader accepts requests again.
       return {
         state: state.tenure.transferee === null ? state : withTenure(state, { transferee: null }),
         outputs: NO_OUTPUTS,
@@ -203,7 +201,7 @@ function onRequest(state: RaftState, request: Request): RaftStep {
     return { state, outputs: [{ kind: 'respond', client, number, response }] };
   }
   const isRead = command.kind === 'read' && state.config.reads !== 'log';
-  if (!isRead && command.kind !== 'transfer' && isRepeated(state, request)) return answerAgain(state, request);
+  if (!isRead && command.kind !== 'transfer' && isDuplicate(state, request)) return resendResponse(state, request);
   switch (command.kind) {
     case 'reconfigure':
       return reconfigure(state, request);
@@ -217,7 +215,7 @@ function onRequest(state: RaftState, request: Request): RaftStep {
     case 'cas':
       return propose(state, request);
     default:
-      return refuse(state, request, `Raft has no command ${command.kind}`);
+      return rejectRequest(state, request, `unsupported command: ${command.kind}`);
   }
 }
 
@@ -227,18 +225,18 @@ function propose(state: RaftState, request: Request): RaftStep {
   );
 }
 
-function isRepeated(state: RaftState, request: Request): boolean {
+function isDuplicate(state: RaftState, request: Request): boolean {
   return (state.machine.sessions[request.client]?.number ?? 0) >= request.number || isInLog(state, request);
 }
 
-/** What is applied has its answer; what is only in the log gets it when it is committed. */
-function answerAgain(state: RaftState, { client, number }: Request): RaftStep {
+/** Resends the response to an applied request. A request that is only in the log gets its response on commit. */
+function resendResponse(state: RaftState, { client, number }: Request): RaftStep {
   const session = state.machine.sessions[client] ?? null;
   if (session === null || session.number !== number) return { state, outputs: NO_OUTPUTS };
   return { state, outputs: [{ kind: 'respond', client, number, response: session.response }] };
 }
 
-/** Whether the request is in the log already, and will be answered when it is committed. */
+/** Whether the request is in the uncommitted part of the log. */
 function isInLog({ log, commitIndex }: RaftState, { client, number }: Request): boolean {
   for (let index = Math.max(0, commitIndex - log.snapshotIndex); index < log.entries.length; index++) {
     const request = log.entries[index]?.request;
@@ -247,16 +245,20 @@ function isInLog({ log, commitIndex }: RaftState, { client, number }: Request): 
   return false;
 }
 
-/** Leadership goes to a follower as soon as it has the whole log (dissertation 3.10). */
+/** Transfers leadership to a follower as soon as it has the whole log (dissertation 3.10). */
 function transfer(state: RaftState, { client, number, command }: Request): RaftStep {
   const target = command.nodes?.[0] ?? state.self;
   const respond = { kind: 'respond' as const, client, number };
   if (target === state.self) return { state, outputs: [{ ...respond, response: { status: 'ok' } }] };
   if (!isVoter(state.membership, target) || isWitness(state.config, target))
-    return { state, outputs: [{ ...respond, response: { status: 'failed', reason: 'not a voter that may lead' } }] };
+    return {
+      state,
+      outputs: [{ ...respond, response: { status: 'failed', reason: 'the target is not eligible to lead' } }],
+    };
   const isReady = state.matchIndex[target] === lastIndexOf(state.log);
   return {
-    // The vote it leads to heeds no lease, so there are none any more in this term, whether it succeeds or not.
+    // The resulting election ignores leases, so leases are disabled for the rest of the term even if the transfer
+    // fails.
     state: withTenure(state, { transferee: target, leaseRounds: [] }),
     outputs: [
       timer('transfer', state.config.electionTimeoutMaxMs),
@@ -269,6 +271,6 @@ function transfer(state: RaftState, { client, number, command }: Request): RaftS
 }
 
 function onTimeoutNow(state: RaftState, term: number): RaftStep {
-  const isCalled = term === state.term && state.role === 'follower' && isEligible(state);
-  return isCalled ? campaign(state, true) : { state, outputs: NO_OUTPUTS };
+  const shouldCampaign = term === state.term && state.role === 'follower' && isEligible(state);
+  return shouldCampaign ? campaign(state, true) : { state, outputs: NO_OUTPUTS };
 }

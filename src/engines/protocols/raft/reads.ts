@@ -1,11 +1,11 @@
 /**
- * Reads without the log: ReadIndex (dissertation 6.4) and leader leases (6.4.1).
+ * Reads that bypass the log: ReadIndex (dissertation 6.4) and leader leases (6.4.1).
  *
- * A round is a number that messages carry and answers return: when a majority has answered a round, this node still led
- * when the round began. A lease is a timer that starts with a heartbeat's round. A node that answered the round votes
- * for nobody else for the shortest election timeout. So once a majority has answered, nobody else can lead before the
- * timer ends, provided that clocks run at nearly the same rate. There are two such timers, so that one lease begins
- * before the other ends.
+ * Messages carry a round number, which replies echo. Once a majority has acknowledged a round, this node was still the
+ * leader when the round began. A lease is a timer that starts with a heartbeat's round. A node that acknowledged the
+ * round votes for no other candidate during the minimum election timeout, so after a majority has acknowledged it, no
+ * other node can lead before the timer expires, provided that clock drift is bounded. Two timers alternate so that
+ * leases overlap.
  */
 import type { Milliseconds } from '../../../kernel/units.ts';
 import { NO_OUTPUTS, type Request } from '../protocol.ts';
@@ -27,19 +27,19 @@ export function onRead(state: RaftState, { client, number, command }: Request): 
   const key = command.key ?? 0;
   const { reads } = state.config;
   if (reads === 'local' || (reads === 'lease' && holdsLease(state) && canServeReads(state)))
-    return { state, outputs: [answerTo(state, { client, number, key })] };
+    return { state, outputs: [readResponse(state, { client, number, key })] };
   const { pendingReads } = state.tenure;
   if (pendingReads.some((each) => each.client === client && each.number === number))
     return { state, outputs: NO_OUTPUTS };
   const round = state.tenure.round + 1;
-  const waiting: PendingRead = { client, number, key, index: state.commitIndex, round };
-  const asking = withTenure(state, { round, pendingReads: [...pendingReads, waiting] });
+  const pendingRead: PendingRead = { client, number, key, index: state.commitIndex, round };
+  const confirming = withTenure(state, { round, pendingReads: [...pendingReads, pendingRead] });
   const outputs: RaftOutput[] = [];
-  const next = answerReads(broadcast(asking, outputs));
+  const next = serveReads(broadcast(confirming, outputs));
   return { state: next.state, outputs: [...outputs, ...next.outputs] };
 }
 
-/** A new round with a timer, in place of the older of the two leases. */
+/** Starts a new round and its lease timer, replacing the older of the two leases. */
 export function startLease(state: RaftState, outputs: RaftOutput[]): RaftState {
   const { config } = state;
   const { leaseRounds } = state.tenure;
@@ -50,7 +50,7 @@ export function startLease(state: RaftState, outputs: RaftOutput[]): RaftState {
   return withTenure(state, { round, leaseRounds: withElement(leaseRounds, slot, round) });
 }
 
-/** A follower's clock may be fast and the leader's slow, each by the drift. */
+/** Shortens the lease to allow for a fast follower clock and a slow leader clock. */
 export function leaseMs({ electionTimeoutMinMs, maxClockDrift }: RaftConfig): Milliseconds {
   return (electionTimeoutMinMs * (1 - maxClockDrift)) / (1 + maxClockDrift);
 }
@@ -65,28 +65,28 @@ export function holdsLease(state: RaftState): boolean {
   return state.tenure.leaseRounds.some((round) => round > 0 && isConfirmed(state, round));
 }
 
-/** A majority, this node among it, answered the round or a later one. */
+/** Whether a majority, including this node, has acknowledged the round or a later one. */
 function isConfirmed({ tenure, membership, self }: RaftState, round: number): boolean {
-  const marked = tenure.answeredRound.map((answered, node) => node === self || answered >= round);
+  const marked = tenure.answeredRound.map((acknowledged, node) => node === self || acknowledged >= round);
   return isQuorum(membership, marked);
 }
 
-/** Only once an entry of the leader's own term is committed does it know what is. */
+/** A leader's commit index is current only after it has committed an entry in its own term. */
 export function canServeReads({ log, commitIndex, term }: RaftState): boolean {
   return termAt(log, commitIndex) === term;
 }
 
-/** Answers the waiting reads that may be. */
-export function answerReads(state: RaftState): RaftStep {
+/** Responds to the pending reads whose rounds are confirmed. */
+export function serveReads(state: RaftState): RaftStep {
   const waiting = state.tenure.pendingReads;
   if (waiting.length === 0 || !canServeReads(state)) return { state, outputs: NO_OUTPUTS };
   const ready = waiting.filter(({ round }) => isConfirmed(state, round));
   if (ready.length === 0) return { state, outputs: NO_OUTPUTS };
   const pendingReads = waiting.filter((read) => !ready.includes(read));
-  return { state: withTenure(state, { pendingReads }), outputs: ready.map((read) => answerTo(state, read)) };
+  return { state: withTenure(state, { pendingReads }), outputs: ready.map((read) => readResponse(state, read)) };
 }
 
-function answerTo(
+function readResponse(
   { machine }: RaftState,
   { client, number, key }: Pick<PendingRead, 'client' | 'number' | 'key'>,
 ): RaftOutput {

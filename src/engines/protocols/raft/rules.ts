@@ -1,19 +1,17 @@
-/**
- * The rules of the paper, as `RaftConfig` holds them.
- */
+/** The rules of correct Raft, as in the paper. */
 import { beginTerm, isElected } from './elections.ts';
 import { changeTo } from './membership.ts';
-import { recall } from './raft.ts';
+import { restore } from './raft.ts';
 import type { RaftRules } from './raft-state.ts';
 import { leaseMs } from './reads.ts';
 import { append, mayCommit } from './replication.ts';
 
 export const RULES: RaftRules = {
-  recall,
+  restore,
   isElected,
   beginTerm,
   append,
-  commitIndexOf: (own, told) => (told > own ? told : own),
+  commitIndexOf: (current, leaderCommit) => (leaderCommit > current ? leaderCommit : current),
   mayCommit,
   leaseMs,
   changeTo: (state, voters) => changeTo(state, voters),

@@ -1,10 +1,7 @@
-/**
- * Log compaction: section 7 and Figure 13. A snapshot travels in one message: what the log looks like without its
- * entries.
- */
+/** Log compaction (section 7 and Figure 13). A snapshot is sent in a single message, as a log without entries. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
-import { followingFirst, hear, heardTimer } from './follower.ts';
+import { followLeader, heardTimer, withFollowerTimers } from './follower.ts';
 import { membershipOf, NO_ENTRIES, type RaftLog, termAt, withEntries } from './raft-log.ts';
 import {
   type InstallSnapshot,
@@ -15,7 +12,7 @@ import {
   withReplicated,
 } from './raft-state.ts';
 
-/** A witness gets no values. */
+/** A witness receives the snapshot without the state machine's data. */
 export function snapshotFor(log: RaftLog, isForWitness: boolean): RaftLog {
   if (!isForWitness) return withEntries(log, NO_ENTRIES);
   const { snapshotIndex, snapshotTerm, snapshotMembership } = log;
@@ -26,15 +23,15 @@ export function snapshotFor(log: RaftLog, isForWitness: boolean): RaftLog {
 export function onInstallSnapshot(state: RaftState, from: NodeIndex, message: InstallSnapshot): RaftStep {
   const { log: snapshot, round } = message;
   const { snapshotIndex: index } = snapshot;
-  const answer = (term: number, success: boolean): RaftOutput => {
+  const reply = (term: number, success: boolean): RaftOutput => {
     return { kind: 'send', to: from, message: { kind: 'Appended', term, success, index: success ? index : 0, round } };
   };
-  if (message.term < state.term) return { state, outputs: [answer(state.term, false)] };
-  const heard = hear(state, from);
-  const next = index <= heard.commitIndex ? heard : install(heard, snapshot);
-  const stored = next === heard ? NO_OUTPUTS : [persist(next)];
-  const outputs = [heardTimer(state), ...stored, answer(next.term, true)];
-  return { state: next, outputs: followingFirst(state, outputs) };
+  if (message.term < state.term) return { state, outputs: [reply(state.term, false)] };
+  const follower = followLeader(state, from);
+  const next = index <= follower.commitIndex ? follower : install(follower, snapshot);
+  const stored = next === follower ? NO_OUTPUTS : [persist(next)];
+  const outputs = [heardTimer(state), ...stored, reply(next.term, true)];
+  return { state: next, outputs: withFollowerTimers(state, outputs) };
 }
 
 /** Entries after the snapshot are kept when the log agrees with it (Figure 13, step 6). */

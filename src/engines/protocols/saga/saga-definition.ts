@@ -1,9 +1,6 @@
-/**
- * Sagas as others run them: sizes, settings, known mistakes.
- */
-import { defineProtocol, numbered } from '../kit/define-protocol.ts';
+/** The saga protocol definition: cluster sizes, settings and seeded bugs. */
+import { defineProtocol, numberedNames } from '../kit/define-protocol.ts';
 import { valuesOf } from '../settings.ts';
-import { sagaMistakes } from './mistakes.ts';
 import { saga } from './saga.ts';
 import {
   orchestratorOf,
@@ -13,12 +10,13 @@ import {
   type SagaState,
   SETTINGS,
 } from './saga-types.ts';
+import { sagaBugs } from './seeded-bugs.ts';
 
 export const sagaDefinition = defineProtocol<SagaConfig, SagaState, SagaMessage, SagaDurable>({
   name: 'saga',
   title: 'Saga',
   description:
-    'A long transaction as local ones with compensations, orchestrated and logged (Garcia-Molina, Salem, SIGMOD 1987).',
+    'A long transaction as a logged, orchestrated sequence of local transactions with compensations (Garcia-Molina, Salem, SIGMOD 1987).',
   card: 'saga',
   nodes: { min: 2, max: 25, standard: 3 },
   firstBounds: { timeouts: 4 },
@@ -29,21 +27,21 @@ export const sagaDefinition = defineProtocol<SagaConfig, SagaState, SagaMessage,
     operations: [[{ kind: 'saga', key: 0, value: 0 }], [{ kind: 'saga', key: 0, value: 2 }]],
   },
   settings: Object.values(SETTINGS),
-  variants: sagaMistakes,
+  variants: sagaBugs,
   protocol: saga,
   configure: ({ nodes, settings }) => {
-    const chosen = valuesOf(SETTINGS, settings);
-    const restoresBalance = chosen.isolation === 'semantic_lock';
-    return { services: nodes, ...chosen, restoresBalance, leavesMarks: true, isIdempotent: true };
+    const values = valuesOf(SETTINGS, settings);
+    const restoresBalance = values.isolation === 'semantic_lock';
+    return { services: nodes, ...values, restoresBalance, leavesMarks: true, isIdempotent: true };
   },
-  nodeNames: ({ services }) => [...numbered(services), 'orchestrator'],
+  nodeNames: ({ services }) => [...numberedNames(services), 'orchestrator'],
   clients: { contacts: (config) => [orchestratorOf(config)], choice: 'leader' },
   workload: {
-    // The value says who refuses its step: service 1 up to the pivot, 0 nobody.
-    command: (draw, _sequence, { readFraction }, { services, pivot, refusalFraction }) => {
-      const isRefused = draw.nextFloat() < readFraction * refusalFraction;
-      const refusedBy = 1 + draw.nextInt(pivot === 0 ? services : pivot);
-      return { kind: 'saga', key: draw.key(), value: isRefused ? refusedBy : 0 };
+    // The value selects the service that rejects its step, from 1 up to the pivot, or 0 for none.
+    command: (rng, _sequence, { readFraction }, { services, pivot, refusalFraction }) => {
+      const isRejected = rng.nextFloat() < readFraction * refusalFraction;
+      const refusedBy = 1 + rng.nextInt(pivot === 0 ? services : pivot);
+      return { kind: 'saga', key: rng.key(), value: isRejected ? refusedBy : 0 };
     },
     isWrite: () => true,
   },

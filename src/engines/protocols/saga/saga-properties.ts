@@ -1,7 +1,11 @@
-/**
- * The promises of sagas, some of which only their countermeasures keep.
- */
-import { type AlwaysProperty, type ClusterView, type Complaint, firstComplaint, type Property } from '../property.ts';
+/** The guarantees of sagas. Some hold only with countermeasures against the lack of isolation. */
+import {
+  type AlwaysProperty,
+  type ClusterView,
+  firstViolation,
+  type Property,
+  type ViolationMessage,
+} from '../property.ts';
 import {
   balanceOf,
   isOver,
@@ -20,7 +24,7 @@ export const BALANCES_SUM = 'balances sum';
 const EVERY_SAGA_ENDS = 'every saga ends complete or compensated';
 
 export function sagaProperties(_config: SagaConfig): readonly Property<SagaState>[] {
-  return [allOrCompensated, balancesSum, ended('completed'), ended('compensated'), everySagaEnds];
+  return [allOrCompensated, balancesSum, reachesPhase('completed'), reachesPhase('compensated'), everySagaEnds];
 }
 
 function orchestratorIn({ states }: ClusterView<SagaState>): OrchestratorState | undefined {
@@ -31,13 +35,13 @@ function orchestratorIn({ states }: ClusterView<SagaState>): OrchestratorState |
 const allOrCompensated: AlwaysProperty<SagaState> = {
   kind: 'always',
   name: ALL_OR_COMPENSATED,
-  statement: 'When a saga is over, all its steps are done or none is.',
+  statement: 'When a saga has ended, either all of its steps are in effect or none is.',
   source: 'garciamolina1987',
-  holds: (view) => firstComplaint(orchestratorIn(view)?.sagas ?? [], (saga) => isHalfDone(saga, view.states)),
+  holds: (view) => firstViolation(orchestratorIn(view)?.sagas ?? [], (saga) => checkAtomicity(saga, view.states)),
   monitor: () => ({
     changed: (_node, before, after, view) =>
-      firstComplaint(orchestratorIn(view)?.sagas ?? [], (saga) =>
-        isTouched(saga, before, after) ? isHalfDone(saga, view.states) : undefined,
+      firstViolation(orchestratorIn(view)?.sagas ?? [], (saga) =>
+        isTouched(saga, before, after) ? checkAtomicity(saga, view.states) : undefined,
       ),
   }),
 };
@@ -51,8 +55,8 @@ function recordOf({ records }: ServiceState, client: number): StepRecord | undef
   return records.find((each) => each.client === client);
 }
 
-/** A service that has heard of the client's next saga no longer tells. */
-function isHalfDone(saga: RunningSaga, states: readonly SagaState[]): Complaint {
+/** Skips services that have moved on to the client's next saga, because they no longer have a record of this one. */
+function checkAtomicity(saga: RunningSaga, states: readonly SagaState[]): ViolationMessage {
   if (!isOver(saga)) return undefined;
   for (const state of states) {
     if (state.role !== 'service') continue;
@@ -68,25 +72,25 @@ function isHalfDone(saga: RunningSaga, states: readonly SagaState[]): Complaint 
 const balancesSum: AlwaysProperty<SagaState> = {
   kind: 'always',
   name: BALANCES_SUM,
-  statement: 'While no saga is under way on a key, its accounts hold as much as at the beginning: no update is lost.',
+  statement: 'While no saga is running on a key, its accounts add up to their initial total: no update is lost.',
   source: 'garciamolina1987',
   holds: (view) => {
     const lengths = view.states.map((state) => (state.role === 'service' ? state.balances.length : 0));
-    return firstComplaint(Array(Math.max(...lengths)).keys(), (key) => hasLost(key, view));
+    return firstViolation(Array(Math.max(...lengths)).keys(), (key) => checkBalanceSum(key, view));
   },
   monitor: () => ({
     changed: (_node, before, after, view) => {
       if (after.role === 'orchestrator')
-        return firstComplaint(after.sagas, (saga) =>
-          isOver(saga) && isTouched(saga, before, after) ? hasLost(saga.key, view) : undefined,
+        return firstViolation(after.sagas, (saga) =>
+          isOver(saga) && isTouched(saga, before, after) ? checkBalanceSum(saga.key, view) : undefined,
         );
       if (before?.role === 'service' && before.balances === after.balances) return undefined;
-      return firstComplaint(after.balances.keys(), (key) => hasLost(key, view));
+      return firstViolation(after.balances.keys(), (key) => checkBalanceSum(key, view));
     },
   }),
 };
 
-function hasLost(key: number, view: ClusterView<SagaState>): Complaint {
+function checkBalanceSum(key: number, view: ClusterView<SagaState>): ViolationMessage {
   const sagas = orchestratorIn(view)?.sagas ?? [];
   if (sagas.some((each) => each.key === key && !isOver(each))) return undefined;
   let sum = 0;
@@ -101,7 +105,7 @@ function hasLost(key: number, view: ClusterView<SagaState>): Complaint {
   return `the accounts of key ${key} hold ${balances.join(' + ')} = ${sum}, not ${expected}`;
 }
 
-function ended(phase: 'completed' | 'compensated'): Property<SagaState> {
+function reachesPhase(phase: 'completed' | 'compensated'): Property<SagaState> {
   return {
     kind: 'sometimes',
     name: `a saga is ${phase}`,
@@ -118,6 +122,6 @@ const everySagaEnds: Property<SagaState> = {
   holds: (view) => {
     const running = (orchestratorIn(view)?.sagas ?? []).filter((saga) => !isOver(saga));
     if (running.length === 0) return undefined;
-    return running.map((saga) => `${nameOf(saga)} still goes ${saga.phase} at n${saga.step + 1}`).join('; ');
+    return running.map((saga) => `${nameOf(saga)} is still in phase ${saga.phase} at n${saga.step + 1}`).join('; ');
   },
 };

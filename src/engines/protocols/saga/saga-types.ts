@@ -1,9 +1,9 @@
 /**
- * What the orchestrator of sagas and its services know and say.
+ * Sagas: settings, messages, and the state of the orchestrator and the services.
  *
- * Step i of a saga is at service i. The first takes money from an account, every other puts a part of it into its
- * account of the same key, so the deltas of a whole saga add up to nothing. The orchestrator runs one saga of a client
- * at a time: when a client's next saga arrives, its earlier ones are over, and what a service remembers of them may go.
+ * Step i of a saga runs on service i. The first step debits an account, and each later step credits a share to its own
+ * account with the same key, so the deltas of a complete saga sum to zero. The orchestrator runs one saga per client at
+ * a time, so a service can discard its record of a client's earlier saga when the next one arrives.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
@@ -12,48 +12,50 @@ import { choice, type DeclaredValues, decimal, integer, MINUTE_MS } from '../set
 
 export const SETTINGS = {
   isolation: choice('isolation', ['commutative', 'semantic_lock'])(
-    'protects other sagas: compensations that commute, or a semantic lock on the account until the saga ends',
+    'selects how concurrent sagas are isolated: commutative compensations, or a semantic lock on the account until the saga ends',
   ),
-  retryMs: integer('retry_ms', 300, [1, MINUTE_MS])('is how long the orchestrator waits before it repeats a step'),
+  retryMs: integer('retry_ms', 300, [1, MINUTE_MS])('is how long the orchestrator waits before it retries a step'),
   stepRounds: integer(
     'step_rounds',
     3,
     [1, 1000],
-  )('is the number of whole retry intervals after which a silent step counts as failed, and the saga goes back'),
+  )(
+    'is the number of full retry intervals after which an unanswered step counts as failed and the saga is compensated',
+  ),
   pivot: integer(
     'pivot',
     0,
     [0, 25],
-  )('is the step after which the saga only goes forward, the first being 1; 0 for none'),
+  )('is the 1-based step after which the saga can no longer be compensated; 0 for none'),
   refusalFraction: decimal(
     'refusal_fraction',
     0.4,
     [0, 1],
-  )('is the fraction of the sagas with reads (read_fraction of all) in which one step is refused'),
+  )('is the fraction of the sagas with reads (read_fraction of all) in which one step is rejected'),
 };
 
 export interface SagaConfig extends DeclaredValues<typeof SETTINGS> {
   readonly services: number;
-  /** A compensation puts back the balance that the step had found. */
+  /** Whether a compensation restores the balance from before the step, instead of reversing the step's delta. */
   readonly restoresBalance: boolean;
-  /** A compensation that comes before its step leaves a mark. */
+  /** Whether a compensation that arrives before its step leaves a marker. */
   readonly leavesMarks: boolean;
   readonly isIdempotent: boolean;
 }
 
 export const OPENING_BALANCE = 100;
-const PART = 10;
+const CREDIT_AMOUNT = 10;
 
-/** What step `step` adds to its account. */
+/** The amount that a step adds to its account. */
 export function deltaOf({ services }: SagaConfig, step: number): number {
-  return step === 0 ? -PART * (services - 1) : PART;
+  return step === 0 ? -CREDIT_AMOUNT * (services - 1) : CREDIT_AMOUNT;
 }
 
 export interface Saga {
   readonly client: number;
   readonly number: number;
   readonly key: number;
-  /** 1-based service that refuses its step; 0 for none. */
+  /** The 1-based service that rejects its step, or 0 for none. */
   readonly refusedBy: number;
 }
 
@@ -64,30 +66,30 @@ export interface RunningSaga extends Saga {
   readonly rounds: number;
 }
 
-/** What a service remembers of the newest saga of a client. */
+/** A service's record of a client's latest saga. */
 export interface StepRecord extends Saga {
   readonly status:
     | 'done'
-    /** Done, and the saga is over. */
+    /** Executed, and the semantic lock has been released. */
     | 'released'
     | 'refused'
     | 'undone'
-    /** Compensated before it was done: it must not be done any more. */
+    /** Compensated before it was executed, so it must never run. */
     | 'void';
-  /** The balance that the step found. */
+  /** The balance before the step. */
   readonly before: number;
 }
 
 export interface OrchestratorState extends NodeState<SagaConfig> {
   readonly role: 'orchestrator';
   readonly isTicking: boolean;
-  /** The newest of each client. */
+  /** The latest saga of each client. */
   readonly sagas: readonly RunningSaga[];
 }
 
 export interface ServiceState extends NodeState<SagaConfig> {
   readonly role: 'service';
-  /** By key; those beyond the end have the opening balance. */
+  /** Indexed by key. Keys past the end have the opening balance. */
   readonly balances: readonly number[];
   readonly records: readonly StepRecord[];
 }
@@ -116,8 +118,10 @@ export function orchestratorOf({ services }: SagaConfig): NodeIndex {
   return services;
 }
 
-/** From the pivot on a silent step is not given up: if it was done, the saga must go on. */
-export function mayGoBack({ step }: RunningSaga, { pivot }: SagaConfig): boolean {
+/**
+ * From the pivot on, an unanswered step is never abandoned, because the saga must continue if the step was executed.
+ */
+export function canCompensate({ step }: RunningSaga, { pivot }: SagaConfig): boolean {
   return pivot === 0 || step + 1 < pivot;
 }
 
@@ -129,7 +133,7 @@ export function balanceOf({ balances }: ServiceState, key: number): number {
   return balances[key] ?? OPENING_BALANCE;
 }
 
-/** `S2.7`: the seventh of client 2. */
+/** For example, `S2.7` is the seventh saga of client 2. */
 export function nameOf({ client, number }: { readonly client: number; readonly number: number }): string {
   return `S${client}.${number}`;
 }

@@ -1,24 +1,25 @@
 /**
- * Sagas: a long transaction as a sequence of local ones, T1 … Tn, each with a compensation, C1 … Cn. Either T1 … Tn
- * run, or T1 … Tj and then Cj … C1 (H. Garcia-Molina, K. Salem, "Sagas", SIGMOD 1987). Nothing is locked in between and
- * nobody blocks, but nothing is isolated either: others see what may yet be undone.
+ * Sagas: a long transaction as a sequence of local transactions T1 … Tn with compensations C1 … Cn. Either T1 … Tn run,
+ * or T1 … Tj followed by Cj … C1 (H. Garcia-Molina, K. Salem, "Sagas", SIGMOD 1987). No locks are held between steps
+ * and nothing blocks, but there is no isolation: other sagas see effects that may still be undone.
  *
- * An orchestrator keeps the saga log and orders the steps one after the other; the services do them. Here a saga moves
- * money from an account of the first service to those of all others, so a lost update shows as money made or gone.
+ * An orchestrator keeps the saga log and requests the steps in sequence, and the services execute them. Each saga here
+ * transfers money from an account on the first service to accounts on all the others, so a lost update changes the
+ * total.
  *
- * Nodes: the services, then the orchestrator.
+ * Node order: the services, then the orchestrator.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect, refuse } from '../kit/answers.ts';
 import { withItem } from '../kit/lists.ts';
-import { respond, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { redirect, rejectRequest } from '../kit/responses.ts';
+import { createStep, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Protocol, type Request } from '../protocol.ts';
 import { sagaProperties } from './saga-properties.ts';
 import {
   balanceOf,
+  canCompensate,
   deltaOf,
   isOver,
-  mayGoBack,
   nameOf,
   OPENING_BALANCE,
   type OrchestratorState,
@@ -35,13 +36,13 @@ import {
   type StepRecord,
 } from './saga-types.ts';
 
-const stepOrchestrator = stepBy<OrchestratorState, SagaMessage, SagaStep>({
+const stepOrchestrator = createStep<OrchestratorState, SagaMessage, SagaStep>({
   messages: orchestratorMessage,
   timers: orchestratorTimer,
   request: orchestratorRequest,
 });
 
-const stepService = stepBy<ServiceState, SagaMessage, SagaStep>({
+const stepService = createStep<ServiceState, SagaMessage, SagaStep>({
   messages: (state, _from, message) => serviceMessage(state, message),
   request: (state, request) => redirect(state, request, orchestratorOf(state.config)),
 });
@@ -76,11 +77,12 @@ function describeMessage(message: SagaMessage): string {
   return `${message.kind} ${nameOf('saga' in message ? message.saga : message)}`;
 }
 
-// The orchestrator: does the steps of a saga one by one, and when one fails undoes those before it in reverse.
+// The orchestrator runs the steps of a saga in sequence. If one fails, it compensates the earlier steps in reverse
+// order.
 //
-// Its log is forced before each message, so after a crash it goes on at the step that was under way. A step that stays
-// silent may or may not have been done; it is undone along with the others. From the pivot on there is no way back, and
-// a silent step is ordered until it answers; only the pivot itself may still refuse.
+// It forces its log before each message, so after a crash it resumes at the current step. An unanswered step may or may
+// not have run, so it is compensated too. From the pivot on, an unanswered step is retried indefinitely, and only the
+// pivot itself can still be rejected.
 
 function startOrchestrator(config: SagaConfig, self: NodeIndex, durable: SagaDurable | undefined): SagaStep {
   const logged = durable?.role === 'orchestrator' ? durable.sagas : [];
@@ -88,25 +90,25 @@ function startOrchestrator(config: SagaConfig, self: NodeIndex, durable: SagaDur
   const running = sagas.filter((saga) => !isOver(saga));
   const state: OrchestratorState = { config, self, role: 'orchestrator', isTicking: running.length > 0, sagas };
   if (running.length === 0) return unchanged(state);
-  return { state, outputs: [...running.map(order), tick(config)] };
+  return { state, outputs: [...running.map(requestStep), retryTimer(config)] };
 }
 
-/** A repeated request is answered when the saga is over; a client's next saga waits for that. */
+/** A retry gets its response once the saga has ended. A client's next saga is ignored until then. */
 function orchestratorRequest(state: OrchestratorState, request: Request): SagaStep {
   const { client, number, command } = request;
-  if (command.kind !== 'saga') return refuse(state, request, 'the orchestrator takes only the command saga');
+  if (command.kind !== 'saga') return rejectRequest(state, request, 'the orchestrator supports only the saga command');
   const latest = state.sagas.find((each) => each.client === client);
   if (latest !== undefined && (!isOver(latest) || latest.number >= number))
-    return { state, outputs: isOver(latest) && latest.number === number ? [answer(latest)] : NO_OUTPUTS };
+    return { state, outputs: isOver(latest) && latest.number === number ? [responseOf(latest)] : NO_OUTPUTS };
   const { key = 0, value: refusedBy = 0 } = command;
   const saga: RunningSaga = { client, number, key, refusedBy, phase: 'forward', step: 0, rounds: 0 };
   const sagas = [...state.sagas.filter((each) => each.client !== client), saga];
   const next = { ...state, isTicking: true, sagas };
-  const timer = state.isTicking ? [] : [tick(state.config)];
-  return { state: next, outputs: [...timer, persisted(next), order(saga)] };
+  const timer = state.isTicking ? [] : [retryTimer(state.config)];
+  return { state: next, outputs: [...timer, persist(next), requestStep(saga)] };
 }
 
-/** An answer counts when it is about the step under way. */
+/** Ignores replies that are not for the current step. */
 function orchestratorMessage(state: OrchestratorState, from: NodeIndex, message: SagaMessage): SagaStep {
   if (!('client' in message)) return unchanged(state);
   const saga = state.sagas.find(({ client }) => client === message.client);
@@ -114,18 +116,18 @@ function orchestratorMessage(state: OrchestratorState, from: NodeIndex, message:
     return unchanged(state);
   const next = advance(saga, message.kind, state.config);
   if (next === saga) return unchanged(state);
-  return move(state, next);
+  return logAndContinue(state, next);
 }
 
-/** The saga after an answer; the same one when the answer changes nothing. */
-function advance(saga: RunningSaga, answered: string, config: SagaConfig): RunningSaga {
+/** Returns the saga after a reply, or the same object if the reply changes nothing. */
+function advance(saga: RunningSaga, replyKind: string, config: SagaConfig): RunningSaga {
   const { phase, step } = saga;
-  if (phase === 'forward' && answered === 'busy') return saga.rounds === 0 ? saga : { ...saga, rounds: 0 };
-  if (phase === 'forward' && answered === 'done') return forward({ ...saga, rounds: 0 }, config);
-  if (phase === 'forward' && answered === 'refused')
+  if (phase === 'forward' && replyKind === 'busy') return saga.rounds === 0 ? saga : { ...saga, rounds: 0 };
+  if (phase === 'forward' && replyKind === 'done') return forward({ ...saga, rounds: 0 }, config);
+  if (phase === 'forward' && replyKind === 'refused')
     return config.pivot === 0 || step < config.pivot ? backward(saga, step - 1) : saga;
-  if (phase === 'backward' && answered === 'undone') return backward(saga, step - 1);
-  if (phase === 'releasing' && answered === 'released') return release(saga, step + 1, config);
+  if (phase === 'backward' && replyKind === 'undone') return backward(saga, step - 1);
+  if (phase === 'releasing' && replyKind === 'released') return release(saga, step + 1, config);
   return saga;
 }
 
@@ -143,41 +145,41 @@ function release(saga: RunningSaga, step: number, { services }: SagaConfig): Run
   return { ...saga, phase: step < services ? 'releasing' : 'completed', step: Math.min(step, services - 1) };
 }
 
-/** Logs where the saga stands, then goes on. */
-function move(state: OrchestratorState, saga: RunningSaga): SagaStep {
-  const next = put(state, saga);
-  return { state: next, outputs: [persisted(next), isOver(saga) ? answer(saga) : order(saga)] };
+/** Logs the saga's progress, then sends the next request or the client response. */
+function logAndContinue(state: OrchestratorState, saga: RunningSaga): SagaStep {
+  const next = withSaga(state, saga);
+  return { state: next, outputs: [persist(next), isOver(saga) ? responseOf(saga) : requestStep(saga)] };
 }
 
-/** The retry timer: the step under way is ordered again, or given up. */
+/** Handles the retry timer: resends or abandons the current step of each saga. */
 function orchestratorTimer(state: OrchestratorState): SagaStep {
   let next = state;
   const outputs: SagaOutput[] = [];
   for (const saga of state.sagas) {
     if (isOver(saga)) continue;
-    const isSilent =
-      saga.phase === 'forward' && saga.rounds >= state.config.stepRounds && mayGoBack(saga, state.config);
-    if (isSilent) {
-      const step = move(next, backward(saga, saga.step));
+    const isTimedOut =
+      saga.phase === 'forward' && saga.rounds >= state.config.stepRounds && canCompensate(saga, state.config);
+    if (isTimedOut) {
+      const step = logAndContinue(next, backward(saga, saga.step));
       next = step.state as OrchestratorState;
       outputs.push(...step.outputs);
     } else {
-      next = put(next, { ...saga, rounds: saga.rounds + 1 });
-      // The interval in which it was ordered is not whole: the answer may be on its way.
-      if (saga.rounds > 0) outputs.push(order(saga));
+      next = withSaga(next, { ...saga, rounds: saga.rounds + 1 });
+      // The first interval is only partial, so the reply may still be in flight.
+      if (saga.rounds > 0) outputs.push(requestStep(saga));
     }
   }
   const isTicking = next.sagas.some((saga) => !isOver(saga));
-  if (isTicking) outputs.push(tick(state.config));
+  if (isTicking) outputs.push(retryTimer(state.config));
   return { state: { ...next, isTicking }, outputs };
 }
 
-function order({ phase, step, client, number, key, refusedBy }: RunningSaga): SagaOutput {
+function requestStep({ phase, step, client, number, key, refusedBy }: RunningSaga): SagaOutput {
   const kind = phase === 'forward' ? 'do' : phase === 'backward' ? 'undo' : 'release';
   return send(step, { kind, saga: { client, number, key, refusedBy } });
 }
 
-function answer({ client, number, phase }: RunningSaga): SagaOutput {
+function responseOf({ client, number, phase }: RunningSaga): SagaOutput {
   const response =
     phase === 'completed'
       ? ({ status: 'ok' } as const)
@@ -185,28 +187,26 @@ function answer({ client, number, phase }: RunningSaga): SagaOutput {
   return respond({ client, number }, response);
 }
 
-function put(state: OrchestratorState, saga: RunningSaga): OrchestratorState {
+function withSaga(state: OrchestratorState, saga: RunningSaga): OrchestratorState {
   return { ...state, sagas: state.sagas.map((each) => (each.client === saga.client ? saga : each)) };
 }
 
-function persisted({ sagas }: OrchestratorState): SagaOutput {
+function persist({ sagas }: OrchestratorState): SagaOutput {
   return { kind: 'persist', durable: { role: 'orchestrator', sagas } };
 }
 
-function tick({ retryMs }: SagaConfig): SagaOutput {
+function retryTimer({ retryMs }: SagaConfig): SagaOutput {
   return setTimer('retry', retryMs);
 }
 
-// A service: does a step of a saga in one local transaction, and undoes it when told to.
+// A service executes a saga step in one local transaction, and compensates it on request.
 //
-// Orders are repeated and may overtake each other, so each is idempotent: what became of the step is written in the
-// same local transaction as the balance. An undo that comes first leaves a mark that keeps the step from being done
-// later.
+// Requests can be duplicated and reordered, so each is idempotent: the step's outcome is written in the same local
+// transaction as the balance. A compensation that arrives first leaves a marker that stops the step from running later.
 //
-// Other sagas see the balance between a step and its compensation; nothing isolates them. Two countermeasures keep that
-// from doing harm: the compensation takes back what the step added, which commutes with whatever came between; or the
-// account stays locked until the saga is over. Putting back the balance that the step found is safe only under the
-// lock.
+// Other sagas can see the balance between a step and its compensation. There are two countermeasures: the compensation
+// reverses the step's delta, which commutes with intervening updates, or the account stays locked until the saga ends.
+// Restoring the previous balance is safe only under the lock.
 
 function startService(config: SagaConfig, self: NodeIndex, durable: SagaDurable | undefined): SagaStep {
   const { balances, records } = durable?.role === 'service' ? durable : { balances: [], records: [] };
@@ -217,18 +217,18 @@ function serviceMessage(state: ServiceState, message: SagaMessage): SagaStep {
   if (!('saga' in message)) return unchanged(state);
   const { saga, kind } = message;
   const record = state.records.find(({ client }) => client === saga.client);
-  // Of a saga that was over before the client's newest began.
+  // The message is for a saga that ended before the client's latest one began.
   if (record !== undefined && record.number > saga.number) return unchanged(state);
-  const known = record?.number === saga.number ? record : undefined;
-  if (kind === 'do') return onDo(state, saga, known);
-  if (kind === 'undo') return onUndo(state, saga, known);
-  return onRelease(state, saga, known);
+  const existing = record?.number === saga.number ? record : undefined;
+  if (kind === 'do') return onDo(state, saga, existing);
+  if (kind === 'undo') return onUndo(state, saga, existing);
+  return onRelease(state, saga, existing);
 }
 
-function onDo(state: ServiceState, saga: Saga, known: StepRecord | undefined): SagaStep {
+function onDo(state: ServiceState, saga: Saga, existing: StepRecord | undefined): SagaStep {
   const { config, self } = state;
-  if (known !== undefined && (known.status !== 'done' || config.isIdempotent))
-    return { state, outputs: [reply(state, saga, wasDone(known) ? 'done' : 'refused')] };
+  if (existing !== undefined && (existing.status !== 'done' || config.isIdempotent))
+    return { state, outputs: [reply(state, saga, wasDone(existing) ? 'done' : 'refused')] };
   if (saga.refusedBy === self + 1) return record(state, saga, 'refused', 0, 'refused');
   if (isLocked(state, saga)) return { state, outputs: [reply(state, saga, 'busy')] };
   const before = balanceOf(state, saga.key);
@@ -240,27 +240,27 @@ function wasDone({ status }: StepRecord): boolean {
   return status === 'done' || status === 'released';
 }
 
-/** Whether another saga holds the account. */
+/** Whether another saga holds the semantic lock on the account. */
 function isLocked({ config, records }: ServiceState, { client, key }: Saga): boolean {
   if (config.isolation !== 'semantic_lock') return false;
   return records.some((each) => each.client !== client && each.key === key && each.status === 'done');
 }
 
-function onUndo(state: ServiceState, saga: Saga, known: StepRecord | undefined): SagaStep {
+function onUndo(state: ServiceState, saga: Saga, existing: StepRecord | undefined): SagaStep {
   const { config, self } = state;
-  if (known === undefined)
+  if (existing === undefined)
     return config.leavesMarks
       ? record(state, saga, 'void', 0, 'undone')
       : { state, outputs: [reply(state, saga, 'undone')] };
-  if (known.status !== 'done') return { state, outputs: [reply(state, saga, 'undone')] };
-  const now = balanceOf(state, saga.key);
-  const restored = config.restoresBalance ? known.before : now - deltaOf(config, self);
-  return record(withBalance(state, saga.key, restored), saga, 'undone', known.before, 'undone');
+  if (existing.status !== 'done') return { state, outputs: [reply(state, saga, 'undone')] };
+  const balance = balanceOf(state, saga.key);
+  const restored = config.restoresBalance ? existing.before : balance - deltaOf(config, self);
+  return record(withBalance(state, saga.key, restored), saga, 'undone', existing.before, 'undone');
 }
 
-function onRelease(state: ServiceState, saga: Saga, known: StepRecord | undefined): SagaStep {
-  if (known?.status !== 'done') return { state, outputs: [reply(state, saga, 'released')] };
-  return record(state, saga, 'released', known.before, 'released');
+function onRelease(state: ServiceState, saga: Saga, existing: StepRecord | undefined): SagaStep {
+  if (existing?.status !== 'done') return { state, outputs: [reply(state, saga, 'released')] };
+  return record(state, saga, 'released', existing.before, 'released');
 }
 
 function record(
@@ -268,14 +268,14 @@ function record(
   { client, number, key, refusedBy }: Saga,
   status: StepRecord['status'],
   before: number,
-  answer: 'done' | 'refused' | 'undone' | 'released',
+  replyKind: 'done' | 'refused' | 'undone' | 'released',
 ): SagaStep {
   const written: StepRecord = { client, number, key, refusedBy, status, before };
   const records = [...state.records.filter((each) => each.client !== client), written];
   const next = { ...state, records };
   const { balances } = next;
   const persisted: SagaOutput = { kind: 'persist', durable: { role: 'service', balances, records } };
-  return { state: next, outputs: [persisted, reply(state, written, answer)] };
+  return { state: next, outputs: [persisted, reply(state, written, replyKind)] };
 }
 
 function withBalance(state: ServiceState, key: number, balance: number): ServiceState {

@@ -1,8 +1,7 @@
 /**
- * A protocol under a random schedule, for tests: the scripted cluster with messages delivered, lost and duplicated in
- * any order, timers fired at any time, nodes crashed and restarted, all drawn from one seed. After the last step the
- * faults end, and what must come true eventually is asked for. Clients are simple: each has one request open, repeats
- * it, and sometimes gives it up.
+ * Test helper that runs a protocol under a seeded random schedule: messages are delivered, dropped and duplicated in
+ * any order, timers fire at any time, and nodes crash and restart. After the last step, faults stop and the liveness
+ * properties are checked. Each client has one outstanding request, which it retries and sometimes abandons.
  */
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { AnyDefinition, Draw } from '../definition.ts';
@@ -17,69 +16,69 @@ export interface RandomScheduleOptions {
   readonly steps: number;
   readonly clients?: number;
   readonly keys?: number;
-  /** Crashes and restarts keep the disk. Standard: true. */
+  /** Whether nodes crash and restart, keeping their disks. Defaults to true. */
   readonly crashes?: boolean;
   /** Nodes that never crash. */
-  readonly spared?: readonly number[];
+  readonly reliableNodes?: readonly number[];
 }
 
 export interface RandomScheduleOutcome {
-  /** `property: complaint` of what the checks of single moments and single steps found first. */
+  /** The first violation found by the stateless checks, as `property: message`. */
   readonly byHolds: string | undefined;
-  /** The same of the monitors. */
+  /** The first violation found by the monitors. */
   readonly byMonitors: string | undefined;
-  /** What had not come true when the cluster had settled. */
-  readonly unsettled: readonly string[];
+  /** Liveness properties that were still unsatisfied after the cluster settled. */
+  readonly livenessViolations: readonly string[];
   /** Names of the `sometimes` properties that were reached. */
   readonly reached: readonly string[];
-  readonly answers: number;
+  readonly responseCount: number;
 }
 
 type State = NodeState<unknown>;
 type Cluster = ScriptedCluster<State, unknown>;
 
-/** Rounds of firing every timer and delivering everything that the cluster is given to settle. */
+/** Length of the settling phase. Each round delivers all messages and fires every timer. */
 const SETTLE_ROUNDS = 30;
 const SETTLE_DELIVERIES = 5_000;
 
 export function runRandomSchedule(options: RandomScheduleOptions): RandomScheduleOutcome {
   const { definition, config, seed, steps } = options;
-  const prng = createPrng(seed);
-  const judge = createJudge(definition, config);
+  const rng = createPrng(seed);
+  const checker = createChecker(definition, config);
   const cluster = createScriptedCluster({
     protocol: definition.protocol,
     config,
     nodeCount: definition.nodeNames(config).length,
-    onEvent: judge.onEvent,
-    choose: (_, choices) => prng.nextInt(choices),
+    onEvent: checker.onEvent,
+    choose: (_, choices) => rng.nextInt(choices),
   });
-  judge.begin(cluster);
-  const clients = createClients(options, cluster, prng);
+  checker.begin(cluster);
+  const clients = createClients(options, cluster, rng);
   let clockMs = 0;
   for (let step = 0; step < steps; step++) {
-    clockMs += prng.nextInt(5);
+    clockMs += rng.nextInt(5);
     cluster.setClock(clockMs);
-    act(cluster, clients, prng, options);
-    judge.look();
+    act(cluster, clients, rng, options);
+    checker.checkState();
   }
-  settle(cluster, () => judge.look());
-  return judge.outcome();
+  settle(cluster, () => checker.checkState());
+  return checker.outcome();
 }
 
-/** One step: mostly a delivery, else a request, a timer, or a fault. */
+/** Takes one random step: usually a delivery, otherwise a request, a timer or a fault. */
 function act(
   cluster: Cluster,
   clients: Clients,
-  prng: Prng,
-  { crashes = true, spared = [] }: RandomScheduleOptions,
+  rng: Prng,
+  { crashes = true, reliableNodes = [] }: RandomScheduleOptions,
 ): void {
-  const die = prng.nextInt(100);
-  const node = prng.nextInt(cluster.states.length);
-  const message = cluster.inFlight[prng.nextInt(Math.max(1, cluster.inFlight.length))];
-  if (die < 15) clients.act();
-  else if (die < 27) fireOne(cluster, node, prng);
-  else if (die < 30 && crashes && !spared.includes(node)) crashOrRestart(cluster, node);
-  else if (message !== undefined) carry(cluster, message, die);
+  const roll = rng.nextInt(100);
+  const node = rng.nextInt(cluster.states.length);
+  const message = cluster.inFlight[rng.nextInt(Math.max(1, cluster.inFlight.length))];
+  if (roll < 15) clients.act();
+  else if (roll < 27) fireOne(cluster, node, rng);
+  else if (roll < 30 && crashes && !reliableNodes.includes(node)) crashOrRestart(cluster, node);
+  else if (message !== undefined) transmit(cluster, message, roll);
 }
 
 function crashOrRestart(cluster: Cluster, node: number): void {
@@ -87,32 +86,32 @@ function crashOrRestart(cluster: Cluster, node: number): void {
   else cluster.restart(node);
 }
 
-/** Mostly delivers the message; loses or duplicates one in fourteen each. */
-function carry(cluster: Cluster, message: InFlight<unknown>, die: number): void {
-  const alike = cluster.inFlight.filter(({ from, to }) => from === message.from && to === message.to);
-  const skip = alike.indexOf(message);
-  if (die < 35) cluster.drop(message.from, message.to, skip);
-  else if (die < 40) cluster.inFlight.push(message);
+/** Usually delivers the message. Drops 1 in 14 and duplicates 1 in 14. */
+function transmit(cluster: Cluster, message: InFlight<unknown>, roll: number): void {
+  const sameLink = cluster.inFlight.filter(({ from, to }) => from === message.from && to === message.to);
+  const skip = sameLink.indexOf(message);
+  if (roll < 35) cluster.drop(message.from, message.to, skip);
+  else if (roll < 40) cluster.inFlight.push(message);
   else cluster.deliver(message.from, message.to, skip);
 }
 
-function fireOne(cluster: Cluster, node: number, prng: Prng): void {
+function fireOne(cluster: Cluster, node: number, rng: Prng): void {
   const armed = [...(cluster.timers[node] ?? [])];
-  const timer = armed[prng.nextInt(Math.max(1, armed.length))];
+  const timer = armed[rng.nextInt(Math.max(1, armed.length))];
   if (timer !== undefined) cluster.fire(node, timer);
 }
 
-/** Faults end: everybody runs, nothing is lost any more, time passes. */
-function settle(cluster: Cluster, look: () => void): void {
+/** Ends all faults: restarts crashed nodes and runs the cluster without message loss. */
+function settle(cluster: Cluster, checkState: () => void): void {
   for (let node = 0; node < cluster.states.length; node++) if (cluster.up[node] !== true) cluster.restart(node);
   for (let round = 0; round < SETTLE_ROUNDS; round++) {
     cluster.settle(SETTLE_DELIVERIES);
-    look();
+    checkState();
     for (const [node, timers] of cluster.timers.entries())
       for (const timer of [...timers].sort()) if (timers.has(timer)) cluster.fire(node, timer);
   }
   cluster.settle(SETTLE_DELIVERIES);
-  look();
+  checkState();
 }
 
 interface Clients {
@@ -122,43 +121,43 @@ interface Clients {
 function createClients(
   { definition, config, clients = 3, keys = 2 }: RandomScheduleOptions,
   cluster: Cluster,
-  prng: Prng,
+  rng: Prng,
 ): Clients {
   const contacts = definition.clients.contacts(config);
   const open: (Command | undefined)[] = Array.from({ length: clients }, () => undefined);
   const numbers = open.map(() => 0);
-  const draw: Draw = {
-    nextInt: (bound) => prng.nextInt(bound),
-    nextFloat: () => prng.nextFloat(),
-    key: () => prng.nextInt(keys),
+  const workloadRng: Draw = {
+    nextInt: (bound) => rng.nextInt(bound),
+    nextFloat: () => rng.nextFloat(),
+    key: () => rng.nextInt(keys),
   };
   let sequence = 0;
   return {
     act: () => {
-      const client = prng.nextInt(clients);
-      const isAnswered = cluster.answered.some(
+      const client = rng.nextInt(clients);
+      const isCompleted = cluster.answered.some(
         ({ request }) => request.client === client && request.number === numbers[client],
       );
-      if (open[client] === undefined || isAnswered || prng.nextInt(10) === 0) {
+      if (open[client] === undefined || isCompleted || rng.nextInt(10) === 0) {
         sequence += 1;
         numbers[client] = (numbers[client] ?? 0) + 1;
-        open[client] = definition.workload.command(draw, sequence, { keys, readFraction: 0.4, zipf: 0 }, config);
+        open[client] = definition.workload.command(workloadRng, sequence, { keys, readFraction: 0.4, zipf: 0 }, config);
       }
       const own = client % contacts.length;
-      const contact = contacts[definition.clients.choice === 'own' ? own : prng.nextInt(contacts.length)] ?? 0;
+      const contact = contacts[definition.clients.choice === 'own' ? own : rng.nextInt(contacts.length)] ?? 0;
       cluster.request(contact, client, numbers[client] ?? 1, open[client] ?? { kind: 'read', key: 0 });
     },
   };
 }
 
-interface Judge {
+interface Checker {
   readonly onEvent: (event: ScriptedEvent<State, unknown>) => void;
   begin(view: ClusterView<State>): void;
-  look(): void;
+  checkState(): void;
   outcome(): RandomScheduleOutcome;
 }
 
-function createJudge(definition: AnyDefinition, config: unknown): Judge {
+function createChecker(definition: AnyDefinition, config: unknown): Checker {
   const properties = definition.protocol.properties(config);
   const always = properties.filter((each): each is AlwaysProperty<State> => each.kind === 'always');
   const monitors = always.flatMap((each) =>
@@ -168,15 +167,15 @@ function createJudge(definition: AnyDefinition, config: unknown): Judge {
   let view: ClusterView<State> | undefined;
   let byHolds: string | undefined;
   let byMonitors: string | undefined;
-  const changed = (node: number, before: State | undefined, after: State, at: ClusterView<State>): void => {
+  const changed = (node: number, before: State | undefined, after: State, current: ClusterView<State>): void => {
     for (const { name, monitor } of monitors) {
-      const complaint = monitor.changed?.(node, before, after, at);
-      if (complaint !== undefined) byMonitors ??= `${name}: ${complaint}`;
+      const violation = monitor.changed?.(node, before, after, current);
+      if (violation !== undefined) byMonitors ??= `${name}: ${violation}`;
     }
     if (before === undefined) return;
     for (const property of always) {
-      const complaint = property.step?.(node, before, after);
-      if (complaint !== undefined) byHolds ??= `${property.name}: ${complaint}`;
+      const violation = property.step?.(node, before, after);
+      if (violation !== undefined) byHolds ??= `${property.name}: ${violation}`;
     }
   };
   return {
@@ -186,31 +185,31 @@ function createJudge(definition: AnyDefinition, config: unknown): Judge {
       else if (event.kind === 'state') changed(event.node, event.before, event.after, view);
       else if (event.kind === 'answered' && event.response.status !== 'redirect')
         for (const { name, monitor } of monitors) {
-          const complaint = monitor.answered?.(event, view);
-          if (complaint !== undefined) byMonitors ??= `${name}: ${complaint}`;
+          const violation = monitor.answered?.(event, view);
+          if (violation !== undefined) byMonitors ??= `${name}: ${violation}`;
         }
     },
     begin: (cluster) => {
       view = cluster;
       for (const [node, state] of cluster.states.entries()) changed(node, undefined, state, cluster);
     },
-    look: () => {
+    checkState: () => {
       if (view === undefined) return;
       for (const property of properties) {
-        const complaint = property.kind === 'always' ? property.holds?.(view) : undefined;
-        if (complaint !== undefined) byHolds ??= `${property.name}: ${complaint}`;
+        const violation = property.kind === 'always' ? property.holds?.(view) : undefined;
+        if (violation !== undefined) byHolds ??= `${property.name}: ${violation}`;
         if (property.kind === 'sometimes' && property.reached(view)) reached.add(property.name);
       }
     },
     outcome: () => ({
       byHolds,
       byMonitors,
-      unsettled: properties.flatMap((property) => {
-        const complaint = property.kind === 'eventually' && view !== undefined ? property.holds(view) : undefined;
-        return complaint === undefined ? [] : [`${property.name}: ${complaint}`];
+      livenessViolations: properties.flatMap((property) => {
+        const violation = property.kind === 'eventually' && view !== undefined ? property.holds(view) : undefined;
+        return violation === undefined ? [] : [`${property.name}: ${violation}`];
       }),
       reached: [...reached].sort(),
-      answers: view?.answered.length ?? 0,
+      responseCount: view?.answered.length ?? 0,
     }),
   };
 }

@@ -1,10 +1,10 @@
 /**
- * Transcripts: a script of commands, each followed by what the cluster did, as text that a person can check line by
- * line against the paper. Golden files in `testdata/` hold both; the form is that of etcd's interaction tests.
+ * Transcripts: a script of commands, each followed by the resulting cluster events, in a form that a reader can check
+ * line by line against the paper. The golden files in `testdata/` hold both, in the style of etcd's interaction tests.
  *
  * Commands: `deliver A B [times]`, `drop A B [times]`, `settle`, `fire A TIMER`, `request A CLIENT NUMBER KIND [KEY]
- * [VALUE]`, `crash A`, `restart A [without-disk]`, `partition A B | C D`, `heal`, `state [A …]`, `# comment`. Nodes go
- * by name.
+ * [VALUE]`, `crash A`, `restart A [without-disk]`, `partition A B | C D`, `heal`, `state [A …]`, `# comment`. Nodes are
+ * referenced by name.
  */
 import { fail } from '../../../kernel/failure.ts';
 import type { AnyDefinition } from '../definition.ts';
@@ -15,11 +15,11 @@ export interface TranscriptOptions {
   readonly definition: AnyDefinition;
   readonly config: unknown;
   readonly script: string;
-  readonly given?: readonly Step<NodeState<unknown>, unknown, unknown>[];
+  readonly initialSteps?: readonly Step<NodeState<unknown>, unknown, unknown>[];
 }
 
-/** The script with what happened after each command, indented. */
-export function runTranscript({ definition, config, script, given }: TranscriptOptions): string {
+/** Runs the script and returns it with the resulting events indented below each command. */
+export function runTranscript({ definition, config, script, initialSteps }: TranscriptOptions): string {
   const names = definition.nodeNames(config);
   const lines: string[] = [];
   const { protocol } = definition;
@@ -27,7 +27,7 @@ export function runTranscript({ definition, config, script, given }: TranscriptO
     protocol,
     config,
     nodeCount: names.length,
-    ...(given === undefined ? {} : { given }),
+    ...(initialSteps === undefined ? {} : { given: initialSteps }),
     onEvent: (event) => lines.push(...eventLines(event, names, definition).map((line) => `  ${line}`)),
   });
   lines.length = 0;
@@ -35,11 +35,11 @@ export function runTranscript({ definition, config, script, given }: TranscriptO
     lines.push(line);
     if (line === '' || line.startsWith('#')) continue;
     const [word = '', ...words] = line.split(/\s+/);
-    const verb = VERBS[word] ?? failScript(line, Object.keys(VERBS).join(', '));
-    const say = (text: string): void => {
+    const command = COMMANDS[word] ?? failScript(line, Object.keys(COMMANDS).join(', '));
+    const print = (text: string): void => {
       lines.push(`  ${text}`);
     };
-    verb(words, { cluster, names, definition, say, node: (name) => nodeOf(name, names, line) });
+    command(words, { cluster, names, definition, print, node: (name) => nodeOf(name, names, line) });
   }
   return `${lines.join('\n').trimEnd()}\n`;
 }
@@ -57,7 +57,8 @@ function eventLines(event: Event, names: readonly string[], { protocol }: AnyDef
         ? [`${name(event.node)} receives ${describe.message(event.input.message)} from ${name(event.input.from)}`]
         : [];
     case 'state': {
-      const [before, after] = [describe.state(event.before), describe.state(event.after)];
+      const before = describe.state(event.before);
+      const after = describe.state(event.after);
       const role = describe.role(event.after);
       return before === after ? [] : [`${name(event.node)} is now ${role}: ${after}`];
     }
@@ -66,32 +67,32 @@ function eventLines(event: Event, names: readonly string[], { protocol }: AnyDef
     case 'dropped':
       return [`${name(event.from)} ✗ ${name(event.to)}: ${describe.message(event.message)} is lost`];
     case 'answered':
-      return [`${name(event.node)} tells client ${event.request.client}: ${JSON.stringify(event.response)}`];
+      return [`${name(event.node)} responds to client ${event.request.client}: ${JSON.stringify(event.response)}`];
   }
 }
 
 type Cluster = ScriptedCluster<NodeState<unknown>, unknown>;
 
-interface Scene {
+interface ScriptContext {
   readonly cluster: Cluster;
   readonly names: readonly string[];
   readonly definition: AnyDefinition;
-  readonly say: (text: string) => void;
+  readonly print: (text: string) => void;
   readonly node: (name: string | undefined) => number;
 }
 
-type Verb = (words: readonly string[], scene: Scene) => void;
+type ScriptCommand = (words: readonly string[], context: ScriptContext) => void;
 
-/** Carries out `action` as often as the third word says. */
+/** Builds a command that runs `action` on a link. The optional third argument is a repeat count. */
 const onLink =
-  (action: (cluster: Cluster, from: number, to: number) => boolean): Verb =>
-  ([from, to, times = '1'], { cluster, node, say }) => {
-    for (let left = Number(times); left > 0; left--) {
-      if (!action(cluster, node(from), node(to))) say('nothing is in flight there');
+  (action: (cluster: Cluster, from: number, to: number) => boolean): ScriptCommand =>
+  ([from, to, times = '1'], { cluster, node, print }) => {
+    for (let remaining = Number(times); remaining > 0; remaining--) {
+      if (!action(cluster, node(from), node(to))) print('no message is in flight on this link');
     }
   };
 
-const VERBS: Readonly<Record<string, Verb>> = {
+const COMMANDS: Readonly<Record<string, ScriptCommand>> = {
   deliver: onLink((cluster, from, to) => cluster.deliver(from, to)),
   drop: onLink((cluster, from, to) => cluster.drop(from, to)),
   settle: (_, { cluster }) => {
@@ -106,8 +107,8 @@ const VERBS: Readonly<Record<string, Verb>> = {
   crash: ([name], { cluster, node }) => {
     cluster.crash(node(name));
   },
-  restart: ([name, how], { cluster, node }) => {
-    cluster.restart(node(name), { loseDisk: how === 'without-disk' });
+  restart: ([name, mode], { cluster, node }) => {
+    cluster.restart(node(name), { loseDisk: mode === 'without-disk' });
   },
   partition: (words, { cluster, node }) => {
     cluster.partition(...groupsOf(words, node));
@@ -115,15 +116,15 @@ const VERBS: Readonly<Record<string, Verb>> = {
   heal: (_, { cluster }) => {
     cluster.heal();
   },
-  state: (words, scene) => {
-    for (const name of words.length === 0 ? scene.names : words) sayState(name, scene);
+  state: (words, context) => {
+    for (const name of words.length === 0 ? context.names : words) printState(name, context);
   },
 };
 
-function sayState(name: string, { cluster, node, definition, say }: Scene): void {
+function printState(name: string, { cluster, node, definition, print }: ScriptContext): void {
   const { describe } = definition.protocol;
   const state = cluster.states[node(name)];
-  if (state !== undefined) say(`${name} ${describe.role(state)}: ${describe.state(state)}`);
+  if (state !== undefined) print(`${name} ${describe.role(state)}: ${describe.state(state)}`);
 }
 
 function request(words: readonly string[], cluster: Cluster, node: number): void {
@@ -151,7 +152,7 @@ function nodeOf(word: string | undefined, names: readonly string[], line: string
 
 function failScript(line: string, expected: string): never {
   return fail('input/unparsable', {
-    message: 'the script has a line that cannot be carried out',
+    message: 'the script has an invalid line',
     received: JSON.stringify(line),
     expected,
     nextStep: 'Write e.g. "deliver n1 n2".',

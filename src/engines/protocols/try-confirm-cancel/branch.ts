@@ -1,12 +1,11 @@
 /**
- * A branch: tries, confirms and cancels, guarded by a fence table, since orders are lost, repeated and overtake each
- * other.
+ * A branch handles Try, Confirm and Cancel. A fence table guards against lost, duplicate and reordered requests.
  *
- * - Each order that was carried out already is only answered again (idempotence).
- * - A cancel that finds no row has nothing to undo and succeeds (empty rollback), but leaves a row, so that the Try
- *   that comes after it is refused (suspension).
- * - The row is on disk before Try begins. Were it part of Try's local transaction, a failing Try would roll it back,
- *   and the cancel would take what Try did outside for an empty rollback.
+ * - A request that was already executed only gets its reply again (idempotence).
+ * - A Cancel that finds no row has nothing to undo and succeeds (empty rollback). It leaves a row, so that a later Try
+ * is rejected (suspension).
+ * - The row is persisted before Try begins. If it were part of Try's local transaction, a failed Try would roll it
+ * back, and Cancel would treat the transaction as an empty rollback and miss the external side effect.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { withItem } from '../kit/lists.ts';
@@ -14,9 +13,9 @@ import { send, unchanged } from '../kit/steps.ts';
 import {
   type BranchState,
   coordinatorOf,
+  type ExternalOrder,
   type FenceRow,
   OPENING_STOCK,
-  type OutsideOrder,
   type Stock,
   type TccConfig,
   type TccDurable,
@@ -37,14 +36,14 @@ export function branchMessage(state: BranchState, message: TccMessage): TccStep 
   if (!('transaction' in message)) return unchanged(state);
   const { kind, transaction } = message;
   const newest = state.rows.find(({ client }) => client === transaction.client);
-  // Of a transaction that was over before the client's newest began.
+  // The message is for a transaction that ended before the client's latest one began.
   if (newest !== undefined && newest.number > transaction.number) return unchanged(state);
   const row = newest?.number === transaction.number ? newest : undefined;
   switch (kind) {
     case 'try':
       return onTry(state, transaction, row);
     case 'fenced':
-      return row?.status === 'trying' ? act(state, transaction) : unchanged(state);
+      return row?.status === 'trying' ? executeTry(state, transaction) : unchanged(state);
     case 'confirm':
       return onConfirm(state, transaction, row);
     case 'cancel':
@@ -57,26 +56,26 @@ function onTry(state: BranchState, transaction: TransactionRef, row: FenceRow | 
   if (row?.status === 'tried' || row?.status === 'confirmed')
     return { state, outputs: [reply(config, transaction, 'tried')] };
   if (row !== undefined && row.status !== 'trying') return { state, outputs: [reply(config, transaction, 'failed')] };
-  if (!config.fencesFirst) return act(state, transaction);
+  if (!config.fencesFirst) return executeTry(state, transaction);
   const next = withRow(state, transaction, 'trying');
   return {
     state: next,
-    outputs: [persisted(next), send(self, { kind: 'fenced', transaction })],
+    outputs: [persist(next), send(self, { kind: 'fenced', transaction })],
   };
 }
 
-/** Orders outside, then reserves in a local transaction, or fails and rolls that back. */
-function act(state: BranchState, transaction: TransactionRef): TccStep {
+/** Places the external order, then either reserves stock in a local transaction or fails and rolls that back. */
+function executeTry(state: BranchState, transaction: TransactionRef): TccStep {
   const { config, self } = state;
   const ordered = withOrder(state, transaction);
   if (transaction.failsAt === self + 1) {
     const failed = config.fencesFirst ? withRow(ordered, transaction, 'failed') : ordered;
-    return { state: failed, outputs: [persisted(failed), reply(config, transaction, 'failed')] };
+    return { state: failed, outputs: [persist(failed), reply(config, transaction, 'failed')] };
   }
   const { free, reserved, used } = stockOf(state, transaction.key);
   const moved = withStock(ordered, transaction.key, { free: free - 1, reserved: reserved + 1, used });
   const tried = withRow(moved, transaction, 'tried');
-  return { state: tried, outputs: [persisted(tried), reply(config, transaction, 'tried')] };
+  return { state: tried, outputs: [persist(tried), reply(config, transaction, 'tried')] };
 }
 
 function onConfirm(state: BranchState, transaction: TransactionRef, row: FenceRow | undefined): TccStep {
@@ -86,7 +85,7 @@ function onConfirm(state: BranchState, transaction: TransactionRef, row: FenceRo
   const { free, reserved, used } = stockOf(state, transaction.key);
   const moved = withStock(state, transaction.key, { free, reserved: reserved - 1, used: used + 1 });
   const next = withRow(moved, transaction, 'confirmed');
-  return { state: next, outputs: [persisted(next), reply(config, transaction, 'confirmed')] };
+  return { state: next, outputs: [persist(next), reply(config, transaction, 'confirmed')] };
 }
 
 function onCancel(state: BranchState, transaction: TransactionRef, row: FenceRow | undefined): TccStep {
@@ -101,7 +100,7 @@ function onCancel(state: BranchState, transaction: TransactionRef, row: FenceRow
     ? withStock(state, transaction.key, { free: free + 1, reserved: reserved - 1, used })
     : state;
   const next = withRow(withoutOrder(freed, transaction), transaction, 'cancelled');
-  return { state: next, outputs: [persisted(next), reply(config, transaction, 'cancelled')] };
+  return { state: next, outputs: [persist(next), reply(config, transaction, 'cancelled')] };
 }
 
 function emptyRollback(state: BranchState, transaction: TransactionRef): TccStep {
@@ -109,7 +108,7 @@ function emptyRollback(state: BranchState, transaction: TransactionRef): TccStep
   if (!config.allowsEmptyRollback) return unchanged(state);
   if (!config.suspends) return { state, outputs: [reply(config, transaction, 'cancelled')] };
   const next = withRow(state, transaction, 'suspended');
-  return { state: next, outputs: [persisted(next), reply(config, transaction, 'cancelled')] };
+  return { state: next, outputs: [persist(next), reply(config, transaction, 'cancelled')] };
 }
 
 export function stockOf({ stocks }: BranchState, key: number): Stock {
@@ -126,13 +125,13 @@ function withRow(
   status: FenceRow['status'],
 ): BranchState {
   const rows = state.rows.filter((each) => each.client !== client);
-  // What was ordered for a confirmed transaction is delivered by the time that the client's next one is here.
+  // The external order of a confirmed transaction counts as fulfilled once the client's next transaction arrives.
   const orders = state.orders.filter((each) => each.client !== client || each.number >= number || isOpen(state, each));
   return { ...state, rows: [...rows, { client, number, key, failsAt, status }], orders };
 }
 
-/** Ordered for a transaction that was not confirmed. */
-function isOpen({ rows }: BranchState, { client, number }: OutsideOrder): boolean {
+/** Whether the external order belongs to an unconfirmed transaction. */
+function isOpen({ rows }: BranchState, { client, number }: ExternalOrder): boolean {
   return !rows.some((row) => row.client === client && row.number === number && row.status === 'confirmed');
 }
 
@@ -153,6 +152,6 @@ function reply(
   return send(coordinatorOf(config), { kind, client, number });
 }
 
-function persisted({ stocks, rows, orders }: BranchState): TccOutput {
+function persist({ stocks, rows, orders }: BranchState): TccOutput {
   return { kind: 'persist', durable: { role: 'branch', stocks, rows, orders } };
 }

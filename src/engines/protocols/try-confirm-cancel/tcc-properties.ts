@@ -1,13 +1,11 @@
-/**
- * What try-confirm-cancel promises.
- */
+/** The guarantees of try-confirm-cancel. */
 import {
   type AlwaysProperty,
   type ClusterView,
-  type Complaint,
-  firstComplaint,
-  judgedOnChanges,
+  checkedOnChanges,
+  firstViolation,
   type Property,
+  type ViolationMessage,
 } from '../property.ts';
 import { stockOf } from './branch.ts';
 import {
@@ -27,7 +25,14 @@ export const STOCK_ADDS_UP = 'stock adds up';
 export const EVERY_TRANSACTION_ENDS = 'every transaction ends';
 
 export function tccProperties(_config: TccConfig): readonly Property<TccState>[] {
-  return [allOrNone, outsideCancelled, stockAddsUp, ended('confirmed'), ended('cancelled'), everyTransactionEnds];
+  return [
+    allOrNone,
+    sideEffectsCancelled,
+    stockAddsUp,
+    reachesPhase('confirmed'),
+    reachesPhase('cancelled'),
+    everyTransactionEnds,
+  ];
 }
 
 function transactionsIn({ states }: ClusterView<TccState>): readonly TccTransaction[] {
@@ -35,34 +40,34 @@ function transactionsIn({ states }: ClusterView<TccState>): readonly TccTransact
   return last?.role === 'coordinator' ? last.transactions : [];
 }
 
-const allOrNone = aboutTransactions(
+const allOrNone = perTransaction(
   ALL_OR_NONE,
-  'When a transaction is over, every branch has confirmed it or none keeps a reservation; no two branches differ.',
-  differs,
+  'When a transaction has ended, either every branch has confirmed it or none keeps a reservation; branches never disagree.',
+  checkAtomicity,
 );
 
-const outsideCancelled = aboutTransactions(
+const sideEffectsCancelled = perTransaction(
   OUTSIDE_CANCELLED,
-  'When a transaction is cancelled, no branch has left an order for it outside.',
-  isLeftOutside,
+  'When a transaction is cancelled, no branch has an outstanding external order for it.',
+  checkExternalOrders,
 );
 
-/** A property of each transaction by itself; its monitor looks only at those that a step has touched. */
-function aboutTransactions(
+/** Builds a property that is checked per transaction. Its monitor checks only the transactions that a step changed. */
+function perTransaction(
   name: string,
   statement: string,
-  judge: (transaction: TccTransaction, states: readonly TccState[]) => Complaint,
+  check: (transaction: TccTransaction, states: readonly TccState[]) => ViolationMessage,
 ): AlwaysProperty<TccState> {
   return {
     kind: 'always',
     name,
     statement,
     source: 'helland2007',
-    holds: (view) => firstComplaint(transactionsIn(view), (each) => judge(each, view.states)),
+    holds: (view) => firstViolation(transactionsIn(view), (each) => check(each, view.states)),
     monitor: () => ({
       changed: (_node, before, after, view) =>
-        firstComplaint(transactionsIn(view), (each) =>
-          isTouched(each, before, after) ? judge(each, view.states) : undefined,
+        firstViolation(transactionsIn(view), (each) =>
+          isTouched(each, before, after) ? check(each, view.states) : undefined,
         ),
     }),
   };
@@ -78,8 +83,10 @@ function rowOf({ rows }: BranchState, client: number): FenceRow | undefined {
   return rows.find((each) => each.client === client);
 }
 
-/** A branch that has heard of the client's next transaction no longer tells. */
-function differs(transaction: TccTransaction, states: readonly TccState[]): Complaint {
+/**
+ * Skips branches that have moved on to the client's next transaction, because they no longer have a row for this one.
+ */
+function checkAtomicity(transaction: TccTransaction, states: readonly TccState[]): ViolationMessage {
   const name = nameOf(transaction);
   let confirmedAt: number | undefined;
   let cancelledAt: number | undefined;
@@ -89,7 +96,7 @@ function differs(transaction: TccTransaction, states: readonly TccState[]): Comp
     if (row.status === 'confirmed') confirmedAt = state.self;
     if (row.status === 'cancelled') cancelledAt = state.self;
     if (isOver(transaction) && isUnsettled(row, transaction))
-      return `${name} is ${transaction.phase}, but n${state.self + 1} has it as ${row.status}`;
+      return `${name} is ${transaction.phase}, but n${state.self + 1} has it marked as ${row.status}`;
   }
   if (confirmedAt === undefined || cancelledAt === undefined) return undefined;
   return `${name} is confirmed at n${confirmedAt + 1} and cancelled at n${cancelledAt + 1}`;
@@ -99,13 +106,13 @@ function isUnsettled({ status }: FenceRow, { phase }: TccTransaction): boolean {
   return phase === 'confirmed' ? status !== 'confirmed' : status === 'tried' || status === 'confirmed';
 }
 
-function isLeftOutside(transaction: TccTransaction, states: readonly TccState[]): Complaint {
+function checkExternalOrders(transaction: TccTransaction, states: readonly TccState[]): ViolationMessage {
   const { phase, client, number } = transaction;
   if (phase !== 'cancelled') return undefined;
   for (const state of states) {
     if (state.role !== 'branch') continue;
     if (state.orders.some((order) => order.client === client && order.number === number))
-      return `${nameOf(transaction)} is cancelled, but n${state.self + 1} has it ordered outside`;
+      return `${nameOf(transaction)} is cancelled, but n${state.self + 1} still has an external order for it`;
   }
   return undefined;
 }
@@ -114,22 +121,22 @@ const stockAddsUp: AlwaysProperty<TccState> = {
   kind: 'always',
   name: STOCK_ADDS_UP,
   statement:
-    'Free, reserved and used units of an article stay as many as there were, and as many are reserved as Tries stand.',
-  ...judgedOnChanges(() => (_node, _before, after) => (after.role === 'branch' ? miscounts(after) : undefined)),
+    'The free, reserved and used units of an item add up to the initial stock, and the reserved units equal the outstanding Tries.',
+  ...checkedOnChanges(() => (_node, _before, after) => (after.role === 'branch' ? checkStock(after) : undefined)),
 };
 
-function miscounts(branch: BranchState): Complaint {
+function checkStock(branch: BranchState): ViolationMessage {
   for (let key = 0; key < branch.stocks.length; key++) {
     const { free, reserved, used } = stockOf(branch, key);
-    let standing = 0;
-    for (const row of branch.rows) if (row.key === key && row.status === 'tried') standing += 1;
-    if (free + reserved + used !== OPENING_STOCK || reserved !== standing)
-      return `n${branch.self + 1} has ${free} free, ${reserved} reserved and ${used} used of article ${key}, for ${standing} Tries`;
+    let outstanding = 0;
+    for (const row of branch.rows) if (row.key === key && row.status === 'tried') outstanding += 1;
+    if (free + reserved + used !== OPENING_STOCK || reserved !== outstanding)
+      return `n${branch.self + 1} has ${free} free, ${reserved} reserved and ${used} used of item ${key}, with ${outstanding} outstanding Tries`;
   }
   return undefined;
 }
 
-function ended(phase: 'confirmed' | 'cancelled'): Property<TccState> {
+function reachesPhase(phase: 'confirmed' | 'cancelled'): Property<TccState> {
   return {
     kind: 'sometimes',
     name: `a transaction is ${phase}`,

@@ -1,10 +1,9 @@
 /**
- * What the coordinator and the branches of try-confirm-cancel know and say.
+ * Try-confirm-cancel: settings, messages, and the state of the coordinator and the branches.
  *
- * Each transaction takes one unit of an article at every branch. Try moves it from the free to the reserved ones and
- * orders it outside, which no local rollback takes back; confirm uses it up; cancel frees it again and takes the order
- * back. The coordinator runs one transaction of a client at a time, so a branch need remember only the newest of each
- * client.
+ * Each transaction takes one unit of an item at every branch. Try reserves the unit and places an external order, which
+ * a local rollback cannot undo. Confirm consumes the unit. Cancel frees it and withdraws the order. The coordinator
+ * runs one transaction per client at a time, so a branch only needs a row for each client's latest transaction.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
@@ -13,13 +12,13 @@ import { type DeclaredValues, decimal, integer, MINUTE_MS } from '../settings.ts
 
 export const SETTINGS = {
   retryMs: integer('retry_ms', 300, [1, MINUTE_MS])(
-    'is how long the coordinator waits before it asks the silent branches again',
+    'is how long the coordinator waits before it resends to unresponsive branches',
   ),
   tryRounds: integer(
     'try_rounds',
     2,
     [1, 1000],
-  )('is the number of whole retry intervals after which a Try that was not answered counts as failed'),
+  )('is the number of full retry intervals after which an unanswered Try counts as failed'),
   failureFraction: decimal(
     'failure_fraction',
     0.4,
@@ -29,9 +28,9 @@ export const SETTINGS = {
 
 export interface TccConfig extends DeclaredValues<typeof SETTINGS> {
   readonly branches: number;
-  /** The fence row is written before Try begins, and not within its local transaction. */
+  /** Whether the fence row is written before Try begins, outside its local transaction. */
   readonly fencesFirst: boolean;
-  /** A cancel that finds no row writes one, so that a late Try is refused. */
+  /** Whether a Cancel that finds no row writes one, so that a late Try is rejected. */
   readonly suspends: boolean;
   readonly allowsEmptyRollback: boolean;
 }
@@ -42,23 +41,23 @@ export interface TransactionRef {
   readonly client: number;
   readonly number: number;
   readonly key: number;
-  /** 1-based branch whose Try fails after its outside effect; 0 for none. */
+  /** The 1-based branch whose Try fails after its external side effect, or 0 for none. */
   readonly failsAt: number;
 }
 
 export interface TccTransaction extends TransactionRef {
   readonly phase: 'trying' | 'confirming' | 'cancelling' | 'confirmed' | 'cancelled';
   readonly rounds: number;
-  /** Who answered in this phase, by branch. */
+  /** For each branch, whether it has replied in this phase. */
   readonly answered: readonly boolean[];
 }
 
-/** The row of the fence table, one for the newest transaction of each client. */
+/** A row of the fence table, which holds the latest transaction of each client. */
 export interface FenceRow extends TransactionRef {
   readonly status:
     | 'trying'
     | 'tried'
-    /** Try failed: nothing is reserved, but the outside may know of it. */
+    /** Try failed: no stock is reserved, but the external order may exist. */
     | 'failed'
     | 'confirmed'
     | 'cancelled'
@@ -72,8 +71,8 @@ export interface Stock {
   readonly used: number;
 }
 
-/** An order placed outside, by transaction. */
-export interface OutsideOrder {
+/** An external order, identified by its transaction. */
+export interface ExternalOrder {
   readonly client: number;
   readonly number: number;
 }
@@ -81,16 +80,16 @@ export interface OutsideOrder {
 export interface CoordinatorState extends NodeState<TccConfig> {
   readonly role: 'coordinator';
   readonly isTicking: boolean;
-  /** The newest of each client. */
+  /** The latest transaction of each client. */
   readonly transactions: readonly TccTransaction[];
 }
 
 export interface BranchState extends NodeState<TccConfig> {
   readonly role: 'branch';
-  /** By key; those beyond the end are untouched. */
+  /** Indexed by key. Keys past the end have the opening stock. */
   readonly stocks: readonly Stock[];
   readonly rows: readonly FenceRow[];
-  readonly orders: readonly OutsideOrder[];
+  readonly orders: readonly ExternalOrder[];
 }
 
 export type TccState = CoordinatorState | BranchState;
@@ -99,7 +98,7 @@ export type TccMessage = MessagesOf<{
   try: { transaction: TransactionRef };
   confirm: { transaction: TransactionRef };
   cancel: { transaction: TransactionRef };
-  /** To itself: the fence row is on disk. */
+  /** A self-message: the fence row is on disk. */
   fenced: { transaction: TransactionRef };
   tried: { client: number; number: number };
   failed: { client: number; number: number };
@@ -113,7 +112,7 @@ export type TccDurable =
       readonly role: 'branch';
       readonly stocks: readonly Stock[];
       readonly rows: readonly FenceRow[];
-      readonly orders: readonly OutsideOrder[];
+      readonly orders: readonly ExternalOrder[];
     };
 
 export type TccOutput = Output<TccMessage, TccDurable>;
@@ -127,7 +126,7 @@ export function isOver({ phase }: TccTransaction): boolean {
   return phase === 'confirmed' || phase === 'cancelled';
 }
 
-/** `T2.7`: the seventh of client 2. */
-export function nameOf({ client, number }: OutsideOrder): string {
+/** For example, `T2.7` is the seventh transaction of client 2. */
+export function nameOf({ client, number }: ExternalOrder): string {
   return `T${client}.${number}`;
 }

@@ -1,9 +1,7 @@
-/**
- * Try-confirm-cancel as others run it: sizes, settings, known mistakes.
- */
-import { defineProtocol, numbered } from '../kit/define-protocol.ts';
+/** The try-confirm-cancel protocol definition: cluster sizes, settings and seeded bugs. */
+import { defineProtocol, numberedNames } from '../kit/define-protocol.ts';
 import { valuesOf } from '../settings.ts';
-import { tryConfirmCancelMistakes } from './mistakes.ts';
+import { tryConfirmCancelBugs } from './seeded-bugs.ts';
 import {
   coordinatorOf,
   SETTINGS,
@@ -23,7 +21,7 @@ export const tryConfirmCancelDefinition = defineProtocol<TccConfig, TccState, Tc
   nodes: { min: 1, max: 25, standard: 3 },
   firstBounds: { timeouts: 4 },
   settings: Object.values(SETTINGS),
-  variants: tryConfirmCancelMistakes,
+  variants: tryConfirmCancelBugs,
   protocol: tryConfirmCancel,
   configure: ({ nodes, settings }) => ({
     branches: nodes,
@@ -32,14 +30,14 @@ export const tryConfirmCancelDefinition = defineProtocol<TccConfig, TccState, Tc
     suspends: true,
     allowsEmptyRollback: true,
   }),
-  nodeNames: ({ branches }) => [...numbered(branches), 'coordinator'],
+  nodeNames: ({ branches }) => [...numberedNames(branches), 'coordinator'],
   clients: { contacts: (config) => [coordinatorOf(config)], choice: 'leader' },
   workload: {
-    // The value says whose Try fails: branch 1 and up, 0 nobody's.
-    command: (draw, _sequence, { readFraction }, { branches, failureFraction }) => {
-      const isFailing = draw.nextFloat() < readFraction * failureFraction;
-      const failsAt = 1 + draw.nextInt(branches);
-      return { kind: 'reserve', key: draw.key(), value: isFailing ? failsAt : 0 };
+    // The value selects the 1-based branch whose Try fails, or 0 for none.
+    command: (rng, _sequence, { readFraction }, { branches, failureFraction }) => {
+      const isFailing = rng.nextFloat() < readFraction * failureFraction;
+      const failsAt = 1 + rng.nextInt(branches);
+      return { kind: 'reserve', key: rng.key(), value: isFailing ? failsAt : 0 };
     },
     isWrite: () => true,
   },

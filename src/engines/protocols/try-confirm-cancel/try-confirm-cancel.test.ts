@@ -33,7 +33,7 @@ function clusterOf(options: Options = {}) {
 }
 type Cluster = ReturnType<typeof clusterOf>;
 
-/** Free, reserved and used units of article 0, by branch. */
+/** The free, reserved and used units of item 0 on each branch. */
 function stocks({ states }: Cluster): number[][] {
   return states.flatMap((state) => {
     if (state.role !== 'branch') return [];
@@ -46,78 +46,78 @@ function statuses({ states }: Cluster): string[] {
   return states.flatMap((state) => (state.role === 'branch' ? [state.rows[0]?.status ?? 'none'] : []));
 }
 
-function complaint(cluster: Cluster, name: string): string | undefined {
+function checkProperty(cluster: Cluster, name: string): string | undefined {
   const property = tryConfirmCancel.properties(configOf()).find((each) => each.name === name);
   return property?.kind === 'sometimes' ? undefined : property?.holds?.(cluster);
 }
 
-const told = (cluster: Cluster): string[] => cluster.answered.map(({ response }) => response.status);
+const responseStatuses = (cluster: Cluster): string[] => cluster.answered.map(({ response }) => response.status);
 
 describe('a transaction', () => {
-  test('reserves and uses one unit at every branch, for 4n messages', () => {
+  test('reserves and uses one unit at every branch, in 4n messages', () => {
     for (const nodes of [1, 3]) {
-      const run = clusterOf({ nodes });
-      run.request(nodes, 1, 1, { kind: 'reserve', key: 0, value: 0 });
-      expect(run.settle()).toBe(4 * nodes);
+      const cluster = clusterOf({ nodes });
+      cluster.request(nodes, 1, 1, { kind: 'reserve', key: 0, value: 0 });
+      expect(cluster.settle()).toBe(4 * nodes);
       expect(tryConfirmCancelDefinition.messagesPerOperation?.(configOf({ nodes })).count).toBe(4 * nodes);
-      expect(stocks(run)).toEqual(Array.from({ length: nodes }, () => [99, 0, 1]));
-      expect(told(run)).toEqual(['ok']);
+      expect(stocks(cluster)).toEqual(Array.from({ length: nodes }, () => [99, 0, 1]));
+      expect(responseStatuses(cluster)).toEqual(['ok']);
     }
   });
 
-  test('is seen as a reservation while it is under way', () => {
-    const run = clusterOf();
-    run.request(2, 1, 1, { kind: 'reserve', key: 0, value: 0 });
-    run.deliver(2, 0);
-    expect(stocks(run)).toEqual([
+  test('is visible as a reservation while in progress', () => {
+    const cluster = clusterOf();
+    cluster.request(2, 1, 1, { kind: 'reserve', key: 0, value: 0 });
+    cluster.deliver(2, 0);
+    expect(stocks(cluster)).toEqual([
       [99, 1, 0],
       [100, 0, 0],
     ]);
   });
 
   test('is cancelled everywhere when one Try fails', () => {
-    const run = clusterOf({ nodes: 3 });
-    run.request(3, 1, 1, { kind: 'reserve', key: 0, value: 2 });
-    run.settle();
-    expect(stocks(run)).toEqual([
+    const cluster = clusterOf({ nodes: 3 });
+    cluster.request(3, 1, 1, { kind: 'reserve', key: 0, value: 2 });
+    cluster.settle();
+    expect(stocks(cluster)).toEqual([
       [100, 0, 0],
       [100, 0, 0],
       [100, 0, 0],
     ]);
-    expect(told(run)).toEqual(['failed']);
+    expect(responseStatuses(cluster)).toEqual(['failed']);
   });
 
-  test('that was undecided when the coordinator crashed is cancelled; one that was decided is confirmed', () => {
+  test('is cancelled after a coordinator crash if undecided, and confirmed if already decided', () => {
     for (const isDecided of [false, true]) {
-      const run = clusterOf();
-      run.request(2, 1, 1, { kind: 'reserve', key: 0, value: 0 });
-      for (const branch of [0, 1]) run.deliver(2, branch);
-      if (isDecided) for (const branch of [0, 1]) run.deliver(branch, 2);
-      for (const branch of [0, 1]) run.drop(2, branch);
-      run.crash(2);
-      run.settle();
-      run.restart(2);
-      run.settle();
-      expect(statuses(run)).toEqual(isDecided ? ['confirmed', 'confirmed'] : ['cancelled', 'cancelled']);
+      const cluster = clusterOf();
+      cluster.request(2, 1, 1, { kind: 'reserve', key: 0, value: 0 });
+      for (const branch of [0, 1]) cluster.deliver(2, branch);
+      if (isDecided) for (const branch of [0, 1]) cluster.deliver(branch, 2);
+      for (const branch of [0, 1]) cluster.drop(2, branch);
+      cluster.crash(2);
+      cluster.settle();
+      cluster.restart(2);
+      cluster.settle();
+      expect(statuses(cluster)).toEqual(isDecided ? ['confirmed', 'confirmed'] : ['cancelled', 'cancelled']);
     }
   });
 });
 
-/** Orders of the coordinator to one branch in the order given; what the branch answers is lost, but repeated. */
-function branchAfter(orders: readonly ('try' | 'confirm' | 'cancel')[], variant?: string): Cluster {
-  const run = clusterOf(variant === undefined ? { nodes: 1 } : { nodes: 1, variant });
-  for (const kind of orders) {
-    run.inFlight.push({
+/** Delivers the coordinator's requests to a single branch in the given order, ignoring the replies. */
+function branchAfter(requests: readonly ('try' | 'confirm' | 'cancel')[], variant?: string): Cluster {
+  const cluster = clusterOf(variant === undefined ? { nodes: 1 } : { nodes: 1, variant });
+  for (const kind of requests) {
+    cluster.inFlight.push({
       from: 1,
       to: 0,
       message: { kind, transaction: { client: 1, number: 1, key: 0, failsAt: 0 } },
     });
-    run.deliver(1, 0);
+    cluster.deliver(1, 0);
   }
-  return run;
+  return cluster;
 }
 
-describe('a branch, whatever the order of its orders', () => {
+describe('a branch, for any order of requests', () => {
   test.each([
     [['try'], [99, 1, 0], 'tried'],
     [['try', 'try'], [99, 1, 0], 'tried'],
@@ -126,63 +126,63 @@ describe('a branch, whatever the order of its orders', () => {
     [['cancel', 'cancel', 'try'], [100, 0, 0], 'suspended'],
     [['try', 'confirm', 'confirm'], [99, 0, 1], 'confirmed'],
     [['try', 'confirm', 'try'], [99, 0, 1], 'confirmed'],
-  ] as const)('%j leaves %j, %s', (orders, stock, status) => {
-    const run = branchAfter(orders);
-    expect([stocks(run), statuses(run)]).toEqual([[stock], [status]]);
+  ] as const)('%j leaves %j, %s', (requests, stock, status) => {
+    const cluster = branchAfter(requests);
+    expect([stocks(cluster), statuses(cluster)]).toEqual([[stock], [status]]);
   });
 
-  test('but without suspension a Try that comes after its Cancel reserves for good', () => {
+  test('without suspension, a Try after its Cancel leaks a reservation', () => {
     expect(stocks(branchAfter(['cancel', 'try'], 'tcc-no-suspension'))).toEqual([[99, 1, 0]]);
   });
 
   test('a cancel between the fence row and the Try is not lost', () => {
-    const run = clusterOf({ nodes: 1 });
-    run.request(1, 1, 1, { kind: 'reserve', key: 0, value: 0 });
-    const [state] = run.states;
-    if (state === undefined) throw new Error('there is a branch');
+    const cluster = clusterOf({ nodes: 1 });
+    cluster.request(1, 1, 1, { kind: 'reserve', key: 0, value: 0 });
+    const [state] = cluster.states;
+    if (state === undefined) throw new Error('expected a branch');
     const transaction = { client: 1, number: 1, key: 0, failsAt: 0 };
-    const give = (from: typeof state, kind: 'try' | 'cancel' | 'fenced') =>
+    const deliver = (from: typeof state, kind: 'try' | 'cancel' | 'fenced') =>
       tryConfirmCancel.step(from, { kind: 'message', from: 1, message: { kind, transaction } }).state;
-    const after = give(give(give(state, 'try'), 'cancel'), 'fenced');
+    const after = deliver(deliver(deliver(state, 'try'), 'cancel'), 'fenced');
     expect(after).toMatchObject({ rows: [{ status: 'cancelled' }], orders: [], stocks: [] });
   });
 });
 
-describe('known mistakes', () => {
-  test('tcc-no-empty-rollback: a branch that never heard of the Try keeps the transaction open', () => {
+describe('seeded bugs', () => {
+  test('tcc-no-empty-rollback: a branch that never received the Try keeps the transaction open', () => {
     for (const variant of ['tcc-no-empty-rollback', undefined]) {
-      const run = clusterOf(variant === undefined ? {} : { variant });
-      run.request(2, 1, 1, { kind: 'reserve', key: 0, value: 1 });
-      run.drop(2, 1);
-      run.settle();
+      const cluster = clusterOf(variant === undefined ? {} : { variant });
+      cluster.request(2, 1, 1, { kind: 'reserve', key: 0, value: 1 });
+      cluster.drop(2, 1);
+      cluster.settle();
       for (let round = 0; round < 5; round++) {
-        if (run.timers[2]?.has('retry') === true) run.fire(2, 'retry');
-        run.settle();
+        if (cluster.timers[2]?.has('retry') === true) cluster.fire(2, 'retry');
+        cluster.settle();
       }
-      expect(complaint(run, EVERY_TRANSACTION_ENDS)).toBe(variant && 'T1.1 is still cancelling after 5 rounds');
+      expect(checkProperty(cluster, EVERY_TRANSACTION_ENDS)).toBe(variant && 'T1.1 is still cancelling after 5 rounds');
     }
   });
 
-  test('tcc-no-suspension: a late Try of a cancelled transaction stands', () => {
+  test('tcc-no-suspension: a late Try of a cancelled transaction takes effect', () => {
     for (const variant of ['tcc-no-suspension', undefined]) {
-      const run = clusterOf(variant === undefined ? {} : { variant });
-      run.request(2, 1, 1, { kind: 'reserve', key: 0, value: 1 });
-      run.deliver(2, 0);
-      run.deliver(0, 2);
-      run.deliver(2, 1, 1);
-      run.deliver(1, 2);
-      run.settle();
-      expect(complaint(run, ALL_OR_NONE)).toBe(variant && 'T1.1 is cancelled, but n2 has it as tried');
+      const cluster = clusterOf(variant === undefined ? {} : { variant });
+      cluster.request(2, 1, 1, { kind: 'reserve', key: 0, value: 1 });
+      cluster.deliver(2, 0);
+      cluster.deliver(0, 2);
+      cluster.deliver(2, 1, 1);
+      cluster.deliver(1, 2);
+      cluster.settle();
+      expect(checkProperty(cluster, ALL_OR_NONE)).toBe(variant && 'T1.1 is cancelled, but n2 has it marked as tried');
     }
   });
 
-  test.each(tryConfirmCancelDefinition.variants.map(({ name, breaks }) => [name, breaks]))(
+  test.each(tryConfirmCancelDefinition.variants.map((bug) => [bug.name, bug.breaks]))(
     '%s is found by random schedules',
-    (variant, breaks) => {
+    (variant, property) => {
       const config = configOf({ variant, nodes: 3 });
       const runs = Array.from({ length: 40 }, (_, seed) => runRandomSchedule({ definition, config, seed, steps: 300 }));
-      const found = runs.flatMap(({ byHolds = '', unsettled }) => [byHolds, ...unsettled]);
-      expect(found.some((each) => each.startsWith(breaks))).toBe(true);
+      const violations = runs.flatMap(({ byHolds = '', livenessViolations }) => [byHolds, ...livenessViolations]);
+      expect(violations.some((each) => each.startsWith(property))).toBe(true);
       for (const { byHolds, byMonitors } of runs) expect(byMonitors === undefined).toBe(byHolds === undefined);
     },
   );
@@ -193,8 +193,8 @@ settle
 state
 `;
 
-describe('a Try that fails after it has ordered outside', () => {
-  test('is cancelled outside, too', async () => {
+describe('a Try that fails after placing its external order', () => {
+  test('has the external order cancelled too', async () => {
     const text = runTranscript({ definition, config: configOf(), script: FAILED_TRY });
     expect(text.split('\n').at(-4)).toBe('  n1 branch: T1.1 cancelled');
     await expect(
@@ -202,28 +202,30 @@ describe('a Try that fails after it has ordered outside', () => {
     ).toMatchFileSnapshot('testdata/failed-try.txt');
   });
 
-  test('stays ordered when the fence row was rolled back with it', async () => {
+  test('leaks the external order if the fence row is rolled back with it', async () => {
     const config = configOf({ variant: 'tcc-fence-same-local-txn' });
     const text = runTranscript({ definition, config, script: FAILED_TRY });
-    expect(text).toContain('n1 branch: T1.1 suspended; ordered outside for T1.1');
+    expect(text).toContain('n1 branch: T1.1 suspended; external order for T1.1');
     await expect(
-      `# The variant tcc-fence-same-local-txn: the row is rolled back with the failing Try; the cancel takes it for an empty rollback.\n${text}`,
+      `# The variant tcc-fence-same-local-txn: the row is rolled back with the failing Try; Cancel treats it as an empty rollback.\n${text}`,
     ).toMatchFileSnapshot('testdata/failed-try-hidden.txt');
-    const run = clusterOf({ variant: 'tcc-fence-same-local-txn' });
-    run.request(2, 1, 1, { kind: 'reserve', key: 0, value: 1 });
-    run.settle();
-    expect(complaint(run, OUTSIDE_CANCELLED)).toBe('T1.1 is cancelled, but n1 has it ordered outside');
+    const cluster = clusterOf({ variant: 'tcc-fence-same-local-txn' });
+    cluster.request(2, 1, 1, { kind: 'reserve', key: 0, value: 1 });
+    cluster.settle();
+    expect(checkProperty(cluster, OUTSIDE_CANCELLED)).toBe(
+      'T1.1 is cancelled, but n1 still has an external order for it',
+    );
   });
 });
 
 describe('random schedules', () => {
-  test('keep all properties, and every transaction ends', () => {
+  test('satisfy all properties, and every transaction ends', () => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(1, 2, 4), (seed, nodes) => {
         const outcome = runRandomSchedule({ definition, config: configOf({ nodes }), seed, steps: 400 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 100 },
     );
@@ -232,7 +234,7 @@ describe('random schedules', () => {
 });
 
 describe('a setup', () => {
-  test('with no branch, or an unknown variant, is refused', () => {
+  test('is rejected if the branch count is out of range or the variant is unknown', () => {
     for (const options of [{ nodes: 0 }, { nodes: 26 }, { variant: 'no-such' }])
       expect(attempt(() => configOf(options))).toMatchObject({ ok: false, failure: { code: 'input/invalid' } });
   });

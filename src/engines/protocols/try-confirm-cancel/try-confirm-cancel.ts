@@ -1,16 +1,16 @@
 /**
- * Try-confirm-cancel: a business transaction in which each branch first reserves (try), and then uses the reservation
- * (confirm) or gives it back (cancel). P. Helland, "Life beyond Distributed Transactions", CIDR 2007 (tentative
+ * Try-confirm-cancel: a business transaction in which each branch first makes a reservation (try), then consumes it
+ * (confirm) or releases it (cancel). P. Helland, "Life beyond Distributed Transactions", CIDR 2007 (tentative
  * operations); G. Pardon, C. Pautasso, "Atomic Distributed Transactions: a RESTful Design", WWW Companion 2014; the
- * fence table is Apache Seata's.
+ * fence table follows Apache Seata.
  *
- * Two-phase commit in the hands of the application: what is prepared is a visible reservation and not a lock, so others
- * go on meanwhile, and confirm and cancel must succeed in the end, however often they are repeated.
+ * This is two-phase commit at the application level. The prepared state is a visible reservation instead of a lock, so
+ * other transactions can proceed. Confirm and cancel must be idempotent and must eventually succeed.
  *
- * Nodes: the branches, then the coordinator. See `coordinator.ts`, `branch.ts`.
+ * Node order: the branches, then the coordinator. See `coordinator.ts` and `branch.ts`.
  */
-import { redirect } from '../kit/answers.ts';
-import { stepBy } from '../kit/steps.ts';
+import { redirect } from '../kit/responses.ts';
+import { createStep } from '../kit/steps.ts';
 import type { Protocol } from '../protocol.ts';
 import { branchMessage, startBranch } from './branch.ts';
 import { coordinatorMessage, coordinatorRequest, coordinatorTimer, startCoordinator } from './coordinator.ts';
@@ -27,13 +27,13 @@ import {
   type TccStep,
 } from './tcc-types.ts';
 
-const stepCoordinator = stepBy<CoordinatorState, TccMessage, TccStep>({
+const stepCoordinator = createStep<CoordinatorState, TccMessage, TccStep>({
   messages: coordinatorMessage,
   timers: coordinatorTimer,
   request: coordinatorRequest,
 });
 
-const stepBranch = stepBy<BranchState, TccMessage, TccStep>({
+const stepBranch = createStep<BranchState, TccMessage, TccStep>({
   messages: (state, _from, message) => branchMessage(state, message),
   request: (state, request) => redirect(state, request, coordinatorOf(state.config)),
 });
@@ -56,10 +56,10 @@ function describeState(state: TccState): string {
   if (state.role === 'coordinator')
     return state.transactions.map((each) => `${nameOf(each)} ${each.phase}`).join('; ') || 'no transactions';
   const stocks = state.stocks.map(({ free, reserved, used }, key) => {
-    return `article ${key}: ${free} free, ${reserved} reserved, ${used} used`;
+    return `item ${key}: ${free} free, ${reserved} reserved, ${used} used`;
   });
   const rows = state.rows.map((row) => `${nameOf(row)} ${row.status}`);
-  const orders = state.orders.length === 0 ? [] : [`ordered outside for ${state.orders.map(nameOf).join(' ')}`];
+  const orders = state.orders.length === 0 ? [] : [`external order for ${state.orders.map(nameOf).join(' ')}`];
   return [...stocks, ...rows, ...orders].join('; ') || 'untouched';
 }
 

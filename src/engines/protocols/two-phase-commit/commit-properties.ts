@@ -3,11 +3,11 @@
  */
 import {
   type AlwaysProperty,
-  type Complaint,
-  firstComplaint,
-  judgedOnChanges,
+  checkedOnChanges,
+  firstViolation,
   type Monitor,
   type Property,
+  type ViolationMessage,
 } from '../property.ts';
 import { type CommitConfig, type CommitState, isSame, nameOf, type TransactionId } from './commit-types.ts';
 
@@ -18,7 +18,7 @@ const AC4 = 'AC4 all yes can commit';
 export const AC5 = 'AC5 every participant eventually decides';
 
 export function commitProperties(_config: CommitConfig): readonly Property<CommitState>[] {
-  return [agreement, noReversal, everyYes, canCommit, everybodyDecides];
+  return [agreement, noReversal, everyYes, canCommit, allParticipantsDecide];
 }
 
 interface Decision {
@@ -29,10 +29,9 @@ interface Decision {
 
 const NONE: readonly never[] = [];
 
-/** Decided transactions of a node. */
 const decisionsOf = (state: CommitState): readonly Decision[] => newDecisions(undefined, state);
 
-/** Decisions of `after` that the step has brought. Places only move forward, when others are forgotten. */
+/** The decisions that are new in `after`. A transaction's index changes only when earlier ones are discarded. */
 function newDecisions(before: CommitState | undefined, after: CommitState): readonly Decision[] {
   const { transactions } = after;
   if (before?.transactions === transactions) return NONE;
@@ -58,22 +57,24 @@ const agreement: AlwaysProperty<CommitState> = {
   name: AC1,
   statement: 'No two processes decide differently about a transaction.',
   holds: ({ states }) =>
-    firstComplaint(states, (state) =>
-      firstComplaint(decisionsOf(state), ({ id, phase }) => {
+    firstViolation(states, (state) =>
+      firstViolation(decisionsOf(state), ({ id, phase }) => {
         const other = phase === 'committed' ? states.find((each) => hasAborted(each, id)) : undefined;
-        return other && disagree(id, nodeName(state), nodeName(other));
+        return other && describeDisagreement(id, nodeName(state), nodeName(other));
       }),
     ),
   monitor: () => {
     const first = new Map<string, { readonly phase: string; readonly node: string }>();
     return {
       changed: (_node, before, after) =>
-        firstComplaint(newDecisions(before, after), ({ id, phase }) => {
+        firstViolation(newDecisions(before, after), ({ id, phase }) => {
           const node = nodeName(after);
           const earlier = first.get(nameOf(id)) ?? { phase, node };
           first.set(nameOf(id), earlier);
           if (earlier.phase === phase) return undefined;
-          return phase === 'committed' ? disagree(id, node, earlier.node) : disagree(id, earlier.node, node);
+          return phase === 'committed'
+            ? describeDisagreement(id, node, earlier.node)
+            : describeDisagreement(id, earlier.node, node);
         }),
     };
   },
@@ -83,7 +84,7 @@ function hasAborted(state: CommitState, id: TransactionId): boolean {
   return decisionsOf(state).some((decision) => decision.phase === 'aborted' && isSame(decision.id, id));
 }
 
-function disagree(id: TransactionId, committed: string, aborted: string): string {
+function describeDisagreement(id: TransactionId, committed: string, aborted: string): string {
   return `${committed} committed ${nameOf(id)}, ${aborted} aborted it`;
 }
 
@@ -91,11 +92,11 @@ const noReversal: AlwaysProperty<CommitState> = {
   kind: 'always',
   name: AC2,
   statement: 'A process does not reverse its decision.',
-  step: reversed,
+  step: checkNoReversal,
   monitor: (): Monitor<CommitState> => {
     const decided = new Map<string, string>();
     return {
-      changed: (node, before, after): Complaint => {
+      changed: (node, before, after): ViolationMessage => {
         for (const { id, phase } of newDecisions(before, after)) {
           const key = `${node} ${nameOf(id)}`;
           const earlier = decided.get(key);
@@ -109,7 +110,7 @@ const noReversal: AlwaysProperty<CommitState> = {
   },
 };
 
-function reversed(_node: number, before: CommitState, after: CommitState): Complaint {
+function checkNoReversal(_node: number, before: CommitState, after: CommitState): ViolationMessage {
   if (before.transactions === after.transactions) return undefined;
   for (const { id, phase } of decisionsOf(after)) {
     const name = nameOf(id);
@@ -124,33 +125,33 @@ const everyYes: AlwaysProperty<CommitState> = {
   kind: 'always',
   name: AC3,
   statement: 'A transaction commits only if every participant votes yes.',
-  ...judgedOnChanges(() => (_node, before, after) => {
-    const wrong = newDecisions(before, after).find(({ phase, noVoter }) => phase === 'committed' && noVoter > 0);
-    return wrong && `${nodeName(after)} committed ${nameOf(wrong.id)}, on which n${wrong.noVoter} votes no`;
+  ...checkedOnChanges(() => (_node, before, after) => {
+    const invalid = newDecisions(before, after).find(({ phase, noVoter }) => phase === 'committed' && noVoter > 0);
+    return invalid && `${nodeName(after)} committed ${nameOf(invalid.id)}, although n${invalid.noVoter} votes no`;
   }),
 };
 
 const canCommit: Property<CommitState> = {
   kind: 'sometimes',
   name: AC4,
-  statement: 'A transaction on which all vote yes commits at a participant.',
+  statement: 'A transaction commits at some participant when all vote yes.',
   reached: ({ states }) =>
     states.some(
       ({ role, transactions }) => role === 'participant' && transactions.some((each) => each.phase === 'committed'),
     ),
 };
 
-const everybodyDecides: Property<CommitState> = {
+const allParticipantsDecide: Property<CommitState> = {
   kind: 'eventually',
   name: AC5,
-  statement: 'Once failures are repaired, every participant that runs decides about each transaction.',
+  statement: 'Once failures are repaired, every running participant decides each transaction.',
   holds: ({ states, up }) => {
     const blocked = states.flatMap((state, node) => {
       if (state.role !== 'participant' || up[node] !== true) return [];
       return state.transactions.flatMap(({ id, phase, rounds }) => {
         if (phase === 'committed' || phase === 'aborted') return [];
         const seconds = (rounds * state.config.retryMs) / 1000;
-        return [`n${node + 1} has waited ${seconds} s for the decision about ${nameOf(id)}, ${phase}`];
+        return [`n${node + 1} has waited ${seconds} s for the decision on ${nameOf(id)} in phase ${phase}`];
       });
     });
     return blocked.length === 0 ? undefined : blocked.join('; ');

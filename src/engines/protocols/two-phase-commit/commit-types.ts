@@ -1,11 +1,9 @@
 /**
- * What the coordinator and the participants of an atomic commit know and say, and how they find and forget
- * transactions.
+ * Atomic commit: settings, messages, the state of the coordinator and the participants, and transaction lookup.
  *
- * A client numbers its transactions from 1. A node keeps what is undecided and the newest transaction of each client;
- * older decided ones are forgotten when the client's next one arrives. So a message about a transaction that is
- * unknown, yet older than the newest of its client, is known to be late, and a transaction that had ended cannot begin
- * again.
+ * A client numbers its transactions from 1. A node keeps undecided transactions and each client's latest one, and
+ * discards older decided ones when the client's next transaction arrives. A message about an unknown transaction older
+ * than the client's latest is therefore stale, so an ended transaction cannot start again.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
@@ -15,24 +13,24 @@ import { choice, type DeclaredValues, decimal, flag, integer, MINUTE_MS } from '
 
 export const SETTINGS = {
   kind: choice('protocol', ['two_phase', 'three_phase', 'non_blocking'])(
-    'is two_phase (may block), or three_phase (Skeen) or non_blocking (Babaoglu, Toueg), which do not block but are atomic only without partitions, lost or late messages',
+    'is two_phase (may block), or three_phase (Skeen) or non_blocking (Babaoglu, Toueg), which do not block but can violate atomicity under partitions or lost or late messages',
   ),
   presumes: choice(
     'presumed',
     ['abort', 'nothing'],
     'nothing',
-  )('is what the coordinator logs: with nothing the begin and aborts, too; with abort only commits'),
-  acks: flag('acks', true)('lets participants confirm the decision, so that the coordinator may forget it'),
+  )('selects what the coordinator logs: begin, commit and abort records (nothing), or only commit records (abort)'),
+  acks: flag('acks', true)('makes participants acknowledge the decision, so that the coordinator can discard it'),
   cooperative: flag(
     'cooperative_termination',
     true,
-  )('lets uncertain participants ask each other, not only the coordinator'),
-  retryMs: integer('retry_ms', 300, [1, MINUTE_MS])('is how long a node waits before it repeats a message'),
+  )('lets uncertain participants query each other as well as the coordinator'),
+  retryMs: integer('retry_ms', 300, [1, MINUTE_MS])('is how long a node waits before it resends a message'),
   voteRounds: integer(
     'vote_rounds',
     2,
     [1, 100],
-  )('is the number of whole retry intervals after which a missing vote counts as no'),
+  )('is the number of full retry intervals after which a missing vote counts as no'),
   noVoteFraction: decimal(
     'no_vote_fraction',
     0.3,
@@ -51,32 +49,32 @@ export interface CommitConfig extends DeclaredValues<typeof SETTINGS> {
 export interface TransactionId {
   readonly client: number;
   readonly number: number;
-  /** The coordinator's incarnation: a request begun again after a crash is another transaction. */
+  /** The coordinator's incarnation. A request that is restarted after a crash is a new transaction. */
   readonly epoch: number;
 }
 
 export type ParticipantPhase =
-  /** Voted yes: uncertain until it is told. */
+  /** Voted yes, and is uncertain until it receives the decision. */
   | 'prepared'
-  /** Knows that all voted yes (three phases). */
+  /** Has learned that all participants voted yes (three-phase commit only). */
   | 'pre_committed'
-  /** Will vote no, or not vote at all, once that is on disk. */
+  /** Aborting unilaterally; the no vote is sent once the abort is on disk. */
   | 'refusing'
   | 'committed'
   | 'aborted';
 
 export interface ParticipantTransaction {
   readonly id: TransactionId;
-  /** 1-based participant that votes no; 0 for nobody. */
+  /** The 1-based participant that votes no, or 0 for none. */
   readonly noVoter: number;
   readonly phase: ParticipantPhase;
   /** Retry intervals since the vote. */
   readonly rounds: number;
-  /** Was undecided when the node crashed: what it knows may be out of date. */
+  /** Whether the transaction was undecided when the node crashed, so its state may be stale. */
   readonly isRecovering: boolean;
-  /** Has told the others that it is pre-committed, or has yet to pass the decision on (variant). */
+  /** Whether the pre-commit was announced to the peers or, with a seeded bug, the decision is yet to be forwarded. */
   readonly isAnnounced: boolean;
-  /** What the other participants last said of themselves, by index; empty until they are asked. */
+  /** The latest report from each participant; empty until they are queried. */
   readonly reports: readonly (Report | null)[];
 }
 
@@ -88,10 +86,10 @@ interface Report {
 type CoordinatorPhase =
   | 'collecting'
   | 'pre_committing'
-  /** Decided; waits for its log. */
+  /** Decided, and waiting for the log write. */
   | 'committing'
   | 'aborting'
-  /** Restarted; learns the decision from the participants. */
+  /** Restarted, and querying the participants for the decision. */
   | 'asking'
   | 'committed'
   | 'aborted';
@@ -101,9 +99,9 @@ export interface CoordinatorTransaction {
   readonly noVoter: number;
   readonly phase: CoordinatorPhase;
   readonly rounds: number;
-  /** Who answered in this phase, by participant. */
+  /** For each participant, whether it has replied in this phase. */
   readonly answered: readonly boolean[];
-  /** Nobody needs to be told any more. */
+  /** Whether no participant still needs the decision. */
   readonly isEnded: boolean;
 }
 
@@ -111,13 +109,10 @@ export interface CoordinatorState extends NodeState<CommitConfig> {
   readonly role: 'coordinator';
   readonly epoch: number;
   readonly isTicking: boolean;
-  /** Never came back (variant). */
+  /** Seeded bug: the coordinator never recovers from its crash. */
   readonly isGone: boolean;
   readonly transactions: readonly CoordinatorTransaction[];
-  /**
-   * Commits that nobody acknowledges, so that they can never be forgotten; those of a client's newest transaction are
-   * not here yet.
-   */
+  /** Commits that can never be discarded because acks are disabled. Excludes each client's latest transaction. */
   readonly ledger: readonly TransactionId[];
 }
 
@@ -136,10 +131,10 @@ export type CommitMessage = MessagesOf<{
   pre_ack: { id: TransactionId };
   decide: { id: TransactionId; isCommit: boolean };
   ack: { id: TransactionId };
-  /** Do you know the decision? A participant that has not voted yet must not vote yes any more. */
+  /** Requests the decision. A participant that has not voted yet must not vote yes afterwards. */
   inquire: { id: TransactionId };
   report: { id: TransactionId; report: Report };
-  /** To itself: the decision is on disk. */
+  /** A self-message: the decision is on disk. */
   logged: { id: TransactionId };
 }>;
 
@@ -155,12 +150,12 @@ export type MessageOf<Kind extends CommitMessage['kind']> = CommitMessage & { re
 export type CommitOutput = Output<CommitMessage, CommitDurable>;
 export type CommitStep = Step<CommitState, CommitMessage, CommitDurable>;
 
-interface Known {
+interface HasId {
   readonly id: TransactionId;
 }
 
-/** Newest first: a late message is rarer than a timely one. */
-export function find<T extends Known>(transactions: readonly T[], id: TransactionId): T | undefined {
+/** Searches from the newest transaction, because most messages are about recent ones. */
+export function find<T extends HasId>(transactions: readonly T[], id: TransactionId): T | undefined {
   for (let index = transactions.length - 1; index >= 0; index--) {
     const transaction = transactions[index];
     if (transaction !== undefined && isSame(transaction.id, id)) return transaction;
@@ -173,36 +168,38 @@ export function isSame(a: TransactionId, b: TransactionId): boolean {
 }
 
 /** Whether the client has a newer transaction here. */
-export function isLate(transactions: readonly Known[], id: TransactionId): boolean {
+export function isLate(transactions: readonly HasId[], id: TransactionId): boolean {
   return transactions.some(({ id: { client, number, epoch } }) => {
     return client === id.client && (number > id.number || (number === id.number && epoch > id.epoch));
   });
 }
 
-export function replace<T extends Known>(transactions: readonly T[], next: T): readonly T[] {
+export function replace<T extends HasId>(transactions: readonly T[], next: T): readonly T[] {
   return transactions.map((each) => (isSame(each.id, next.id) ? next : each));
 }
 
-/** `T2.7`: the seventh of client 2; `T2.7'1` when begun again after one restart. */
+/**
+ * For example, `T2.7` is the seventh transaction of client 2, and `T2.7'1` is its retry after one coordinator restart.
+ */
 export function nameOf({ client, number, epoch }: TransactionId): string {
   return `T${client}.${number}${epoch === 0 ? '' : `'${epoch}`}`;
 }
 
-/** To every participant but `except`. */
+/** Sends to every participant other than `except`. */
 export function sendAll(config: CommitConfig, message: CommitMessage, except = -1): CommitOutput[] {
   const outputs: CommitOutput[] = [];
   for (let to = 0; to < config.participants; to++) if (to !== except) outputs.push(send(to, message));
   return outputs;
 }
 
-/** The coordinator stands behind the participants. */
+/** The coordinator's index follows those of the participants. */
 export function coordinatorOf({ participants }: CommitConfig): NodeIndex {
   return participants;
 }
 
 /**
- * Retry intervals after which an uncertain participant takes the coordinator for dead: it would have got through both
- * its phases.
+ * Retry intervals after which an uncertain participant presumes the coordinator dead, because a live coordinator would
+ * have completed both of its phases by then.
  */
 export function terminationRounds({ voteRounds }: CommitConfig): number {
   return 2 * voteRounds + 3;

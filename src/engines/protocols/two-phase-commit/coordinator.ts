@@ -1,13 +1,14 @@
 /**
- * The coordinator of an atomic commit: asks for the votes, decides, logs, tells, and tells again until all know.
+ * The coordinator of an atomic commit: collects votes, decides, logs the decision and resends it until it is
+ * acknowledged.
  *
- * The commit record is forced before the first `decide` leaves; under presumed nothing the begin and abort records are,
- * too. With no record of a transaction the answer to an inquiry is abort. In the non-blocking protocols a restarted
- * coordinator decides nothing alone: the participants may have gone on without it, so it asks them.
+ * The commit record is forced before any `decide` is sent. Under presumed nothing, so are the begin and abort records.
+ * An inquiry about an unknown transaction is answered with abort. In the non-blocking protocols, a restarted
+ * coordinator queries the participants instead of deciding, because they may have decided without it.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { refuse } from '../kit/answers.ts';
-import { respond, send, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { rejectRequest } from '../kit/responses.ts';
+import { createStep, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Request } from '../protocol.ts';
 import {
   type CommitConfig,
@@ -26,11 +27,11 @@ import {
   type TransactionId,
 } from './commit-types.ts';
 
-export const stepCoordinator = stepBy<CoordinatorState, CommitMessage, CommitStep>({
+export const stepCoordinator = createStep<CoordinatorState, CommitMessage, CommitStep>({
   messages: {
     vote: onVote,
-    pre_ack: answeredIn('pre_committing'),
-    ack: answeredIn('committed', 'aborted'),
+    pre_ack: replyHandlerFor('pre_committing'),
+    ack: replyHandlerFor('committed', 'aborted'),
     inquire: onInquire,
     decide: (state, _from, { id, isCommit }) => {
       const transaction = find(state.transactions, id);
@@ -66,65 +67,62 @@ export function startCoordinator(
   };
   if (isGone || transactions.length === 0) return unchanged(state);
   const undecided = transactions.filter(({ phase }) => phase === 'aborting');
-  const record = undecided.length === 0 ? [] : [persisted(state)];
+  const record = undecided.length === 0 ? [] : [persist(state)];
   const outputs: CommitOutput[] = [
     ...record,
     ...undecided.map(({ id }) => send<CommitMessage>(self, { kind: 'logged', id })),
   ];
-  return { state: { ...state, isTicking: true }, outputs: [...outputs, ...announcements(state), tick(config)] };
+  return { state: { ...state, isTicking: true }, outputs: [...outputs, ...retransmissions(state), retryTimer(config)] };
 }
 
-/** A transaction that had only begun is aborted, where the participants have surely not gone on alone. */
+/** Aborts an undecided transaction under two-phase commit. In the other protocols, the participants must be queried. */
 function recovered(transaction: CoordinatorTransaction, config: CommitConfig): CoordinatorTransaction {
   if (transaction.phase === 'committed' || transaction.phase === 'aborted') return transaction;
   return {
     ...transaction,
     phase: config.kind === 'two_phase' ? 'aborting' : 'asking',
     rounds: 0,
-    answered: nobody(config),
+    answered: noReplies(config),
     isEnded: false,
   };
 }
 
-/**
- * A repeated request is answered from what is known, or will be when it is decided; a client's next transaction waits
- * for that.
- */
+/** A retry gets its response once the transaction is decided. A client's next transaction is ignored until then. */
 function coordinatorRequest(state: CoordinatorState, request: Request): CommitStep {
   const { config, epoch } = state;
   const { client, number, command } = request;
   if (command.kind !== 'transaction')
-    return refuse(state, request, 'the coordinator takes only the command transaction');
+    return rejectRequest(state, request, 'the coordinator supports only the transaction command');
   const id: TransactionId = { client, number, epoch };
-  const known = state.transactions.find((each) => each.id.client === client && each.id.number === number);
-  if (known !== undefined) return { state, outputs: isDecided(known) ? [answer(known)] : NO_OUTPUTS };
+  const existing = state.transactions.find((each) => each.id.client === client && each.id.number === number);
+  if (existing !== undefined) return { state, outputs: isDecided(existing) ? [responseOf(existing)] : NO_OUTPUTS };
   if (isLate(state.transactions, id) || isBusy(state, client)) return unchanged(state);
   const noVoter = command.value ?? 0;
-  const begun: CoordinatorTransaction = {
+  const started: CoordinatorTransaction = {
     id,
     noVoter,
     phase: 'collecting',
     rounds: 0,
-    answered: nobody(config),
+    answered: noReplies(config),
     isEnded: false,
   };
   const kept = state.transactions.filter((each) => each.id.client !== client || !each.isEnded);
   const ledger = config.acks ? state.ledger : [...state.ledger, ...endedCommits(state, client)];
-  const next = { ...state, isTicking: true, transactions: [...kept, begun], ledger };
-  const record = config.presumes === 'nothing' ? [persisted(next)] : [];
-  const timer = state.isTicking ? [] : [tick(config)];
+  const next = { ...state, isTicking: true, transactions: [...kept, started], ledger };
+  const record = config.presumes === 'nothing' ? [persist(next)] : [];
+  const timer = state.isTicking ? [] : [retryTimer(config)];
   return { state: next, outputs: [...timer, ...record, ...sendAll(config, { kind: 'prepare', id, noVoter })] };
 }
 
 /**
- * Participants forget a client's decided transactions when its next one arrives. A decision that they made without the
- * coordinator must reach it before that.
+ * Participants discard a client's decided transactions when its next one arrives, so the coordinator must learn any
+ * decision that they made without it before starting that next transaction.
  */
 function isBusy({ transactions }: CoordinatorState, client: number): boolean {
   return transactions.some((each) => each.id.client === client && !isDecided(each));
 }
 
-/** Without acks nobody knows who has heard of a commit; an abort that is forgotten is presumed. */
+/** Without acks, commits must be kept forever. Aborts can be discarded because they are presumed. */
 function endedCommits({ transactions }: CoordinatorState, client: number): TransactionId[] {
   const ended = transactions.filter((each) => each.isEnded && each.phase === 'committed' && each.id.client === client);
   return ended.map(({ id }) => id);
@@ -133,61 +131,71 @@ function endedCommits({ transactions }: CoordinatorState, client: number): Trans
 function onVote(state: CoordinatorState, from: NodeIndex, { id, isYes }: MessageOf<'vote'>): CommitStep {
   const transaction = find(state.transactions, id);
   if (transaction?.phase !== 'collecting') return unchanged(state);
-  return isYes ? onAnswer(state, transaction, from) : decide(state, transaction, false);
+  return isYes ? onReply(state, transaction, from) : decide(state, transaction, false);
 }
 
-/** An answer counts in the phase that asks for it. */
-function answeredIn(
+/** Builds a handler that counts a reply only in the given phases. */
+function replyHandlerFor(
   ...phases: readonly CoordinatorTransaction['phase'][]
 ): (state: CoordinatorState, from: NodeIndex, message: CommitMessage) => CommitStep {
   return (state, from, { id }) => {
     const transaction = find(state.transactions, id);
     const isAwaited = transaction !== undefined && phases.includes(transaction.phase);
-    return isAwaited ? onAnswer(state, transaction, from) : unchanged(state);
+    return isAwaited ? onReply(state, transaction, from) : unchanged(state);
   };
 }
 
-function onAnswer(state: CoordinatorState, transaction: CoordinatorTransaction, from: NodeIndex): CommitStep {
+function onReply(state: CoordinatorState, transaction: CoordinatorTransaction, from: NodeIndex): CommitStep {
   if (transaction.answered[from] !== false) return unchanged(state);
   const answered = transaction.answered.map((each, node) => each || node === from);
   const next = { ...transaction, answered };
-  return answered.includes(false) ? unchanged(put(state, next)) : onAllAnswered(state, next);
+  return answered.includes(false) ? unchanged(withTransaction(state, next)) : onAllReplied(state, next);
 }
 
-function onAllAnswered(state: CoordinatorState, transaction: CoordinatorTransaction): CommitStep {
+function onAllReplied(state: CoordinatorState, transaction: CoordinatorTransaction): CommitStep {
   const { config } = state;
-  if (isDecided(transaction)) return unchanged(put(state, { ...transaction, isEnded: true }));
+  if (isDecided(transaction)) return unchanged(withTransaction(state, { ...transaction, isEnded: true }));
   if (transaction.phase !== 'collecting' || config.kind !== 'three_phase') return decide(state, transaction, true);
   const { id } = transaction;
-  const next = put(state, { ...transaction, phase: 'pre_committing', rounds: 0, answered: nobody(config) });
+  const next = withTransaction(state, {
+    ...transaction,
+    phase: 'pre_committing',
+    rounds: 0,
+    answered: noReplies(config),
+  });
   return { state: next, outputs: sendAll(config, { kind: 'pre_commit', id }) };
 }
 
-/** Forces the decision to the log where it must be there first, and goes on in `onLogged`. */
+/** Forces the decision to the log if the protocol requires it, then continues in `onLogged`. */
 function decide(state: CoordinatorState, transaction: CoordinatorTransaction, isCommit: boolean): CommitStep {
   const { config, self } = state;
   const { id } = transaction;
   const isForced = isCommit ? config.logsDecision && config.kind !== 'non_blocking' : config.presumes === 'nothing';
-  const next = put(state, { ...transaction, phase: isCommit ? 'committing' : 'aborting', answered: nobody(config) });
-  if (isForced) return { state: next, outputs: [persisted(next), send(self, { kind: 'logged', id })] };
+  const next = withTransaction(state, {
+    ...transaction,
+    phase: isCommit ? 'committing' : 'aborting',
+    answered: noReplies(config),
+  });
+  if (isForced) return { state: next, outputs: [persist(next), send(self, { kind: 'logged', id })] };
   const decided = find(next.transactions, id);
   return decided === undefined ? unchanged(state) : onLogged(next, decided);
 }
 
-/** The decision stands: tell it. */
+/** Sends the decision, which is now final. */
 function onLogged(state: CoordinatorState, transaction: CoordinatorTransaction): CommitStep {
   const { phase, id, noVoter } = transaction;
   if (phase !== 'committing' && phase !== 'aborting') return unchanged(state);
   const isCommit = phase === 'committing';
   const next = asDecided(transaction, state.config);
-  const after = put(state, next);
-  // What was forced is on disk already; an abort, or a broadcast commit, is recorded before the client hears of it.
+  const after = withTransaction(state, next);
+  // A forced record is already on disk. An unforced abort or a broadcast commit is persisted before the client
+  // response.
   const recordsNow = isCommit ? state.config.kind === 'non_blocking' : state.config.presumes === 'abort';
-  const told = sendAll(state.config, { kind: 'decide', id, isCommit }, isCommit ? -1 : noVoter - 1);
-  return { state: after, outputs: [...told, ...(recordsNow ? [persisted(after)] : []), answer(next)] };
+  const decisions = sendAll(state.config, { kind: 'decide', id, isCommit }, isCommit ? -1 : noVoter - 1);
+  return { state: after, outputs: [...decisions, ...(recordsNow ? [persist(after)] : []), responseOf(next)] };
 }
 
-/** Whoever votes no has decided by that, and needs no telling. */
+/** A participant that voted no has already aborted, so it does not need the decision. */
 function asDecided(transaction: CoordinatorTransaction, config: CommitConfig): CoordinatorTransaction {
   const isCommit = transaction.phase === 'committing';
   return {
@@ -207,12 +215,12 @@ function onInquire(state: CoordinatorState, from: NodeIndex, { id }: MessageOf<'
   const transaction = find(state.transactions, id);
   const isForgotten = transaction === undefined;
   const isCommit = isForgotten ? state.ledger.some((each) => isSame(each, id)) : transaction.phase === 'committed';
-  // Where participants may go on alone, what is not known here is not known.
+  // If participants can decide without the coordinator, abort cannot be presumed for an unknown transaction.
   const isKnown = isForgotten ? isCommit || state.config.kind === 'two_phase' : isDecided(transaction);
   return isKnown ? { state, outputs: [send(from, { kind: 'decide', id, isCommit })] } : unchanged(state);
 }
 
-/** The retry timer: patience ends, or those who are silent hear it again. */
+/** Handles the retry timer: decides transactions that have timed out, and resends to unresponsive participants. */
 function coordinatorTimer(state: CoordinatorState): CommitStep {
   const { config } = state;
   const waiting = state.transactions.filter(({ phase }) => phase === 'collecting' || phase === 'pre_committing');
@@ -221,26 +229,26 @@ function coordinatorTimer(state: CoordinatorState): CommitStep {
   for (const { id, rounds, phase } of waiting) {
     const transaction = find(next.transactions, id);
     if (transaction === undefined || rounds < config.voteRounds) continue;
-    // Whoever does not confirm a pre-commit is taken for dead: all voted yes.
+    // A participant that does not acknowledge a pre-commit is presumed dead. All voted yes, so the transaction commits.
     const step = decide(next, transaction, phase === 'pre_committing' || config.silenceIsYes);
     next = step.state as CoordinatorState;
     outputs.push(...step.outputs);
   }
-  outputs.push(...announcements(next, 2));
+  outputs.push(...retransmissions(next, 2));
   const isTicking = next.transactions.some(({ isEnded }) => !isEnded);
   return {
     state: { ...next, isTicking },
-    outputs: isTicking ? [...outputs, tick(config)] : outputs,
+    outputs: isTicking ? [...outputs, retryTimer(config)] : outputs,
   };
 }
 
-/** The interval in which a phase began is not whole, and does not count. */
+/** The first round of a phase is only a partial interval. */
 function withOneMoreRound(transaction: CoordinatorTransaction): CoordinatorTransaction {
   return transaction.isEnded ? transaction : { ...transaction, rounds: transaction.rounds + 1 };
 }
 
-/** What each silent participant should hear again, after `rounds`. */
-function announcements({ config, transactions }: CoordinatorState, rounds = 0): CommitOutput[] {
+/** The messages to resend to unresponsive participants, for transactions that have waited at least `rounds`. */
+function retransmissions({ config, transactions }: CoordinatorState, rounds = 0): CommitOutput[] {
   return transactions.flatMap((transaction) => {
     const message = transaction.isEnded || transaction.rounds < rounds ? undefined : messageOf(transaction);
     if (message === undefined) return [];
@@ -269,7 +277,7 @@ function isDecided({ phase }: CoordinatorTransaction): boolean {
   return phase === 'committed' || phase === 'aborted';
 }
 
-function answer({ id: { client, number }, phase }: CoordinatorTransaction): CommitOutput {
+function responseOf({ id: { client, number }, phase }: CoordinatorTransaction): CommitOutput {
   const response =
     phase === 'committed'
       ? ({ status: 'ok' } as const)
@@ -277,8 +285,8 @@ function answer({ id: { client, number }, phase }: CoordinatorTransaction): Comm
   return respond({ client, number }, response);
 }
 
-/** The log: presumed abort leaves out what only began; the variant leaves out commits. */
-function persisted({ config, transactions, ledger }: CoordinatorState): CommitOutput {
+/** Builds the log. Presumed abort omits begin records, and a seeded bug omits commit records. */
+function persist({ config, transactions, ledger }: CoordinatorState): CommitOutput {
   const logged = transactions.flatMap((each) => {
     const { phase } = each;
     if (phase === 'committing' || phase === 'aborting') return [asDecided(each, config)];
@@ -292,14 +300,14 @@ function persisted({ config, transactions, ledger }: CoordinatorState): CommitOu
   };
 }
 
-function put(state: CoordinatorState, transaction: CoordinatorTransaction): CoordinatorState {
+function withTransaction(state: CoordinatorState, transaction: CoordinatorTransaction): CoordinatorState {
   return { ...state, transactions: replace(state.transactions, transaction) };
 }
 
-function nobody({ participants }: CommitConfig): boolean[] {
+function noReplies({ participants }: CommitConfig): boolean[] {
   return Array<boolean>(participants).fill(false);
 }
 
-function tick({ retryMs }: CommitConfig): CommitOutput {
+function retryTimer({ retryMs }: CommitConfig): CommitOutput {
   return setTimer('retry', retryMs);
 }

@@ -1,9 +1,7 @@
-/**
- * Atomic commit as others run it: sizes, settings, known mistakes.
- */
+/** The atomic commit protocol definition: cluster sizes, settings and seeded bugs. */
 import { fail } from '../../../kernel/failure.ts';
 import type { ClosedForm } from '../definition.ts';
-import { defineProtocol, numbered } from '../kit/define-protocol.ts';
+import { defineProtocol, numberedNames } from '../kit/define-protocol.ts';
 import { valuesOf } from '../settings.ts';
 import {
   type CommitConfig,
@@ -13,14 +11,14 @@ import {
   coordinatorOf,
   SETTINGS,
 } from './commit-types.ts';
-import { twoPhaseCommitMistakes } from './mistakes.ts';
+import { twoPhaseCommitBugs } from './seeded-bugs.ts';
 import { twoPhaseCommit } from './two-phase-commit.ts';
 
 export const twoPhaseCommitDefinition = defineProtocol<CommitConfig, CommitState, CommitMessage, CommitDurable>({
   name: 'two-phase-commit',
   title: 'Two-phase commit',
   description:
-    'A transaction at several participants commits at all or at none: 2PC (Gray 1978), 3PC (Skeen 1981), non-blocking commit (Babaoglu, Toueg 1993).',
+    'A distributed transaction commits at all participants or at none: 2PC (Gray 1978), 3PC (Skeen 1981), non-blocking commit (Babaoglu, Toueg 1993).',
   card: 'two-phase-commit',
   nodes: { min: 1, max: 25, standard: 3 },
   firstBounds: { timeouts: 2 },
@@ -28,7 +26,7 @@ export const twoPhaseCommitDefinition = defineProtocol<CommitConfig, CommitState
     nodes: 2,
     bounds: { timeoutsMax: 2 },
     crashes: 1,
-    // The second is refused by a participant.
+    // A participant votes no on the second transaction.
     operations: [
       [
         { kind: 'transaction', value: 0 },
@@ -37,7 +35,7 @@ export const twoPhaseCommitDefinition = defineProtocol<CommitConfig, CommitState
     ],
   },
   settings: Object.values(SETTINGS),
-  variants: twoPhaseCommitMistakes,
+  variants: twoPhaseCommitBugs,
   protocol: twoPhaseCommit,
   configure: ({ nodes, settings }) => ({
     participants: nodes,
@@ -50,21 +48,22 @@ export const twoPhaseCommitDefinition = defineProtocol<CommitConfig, CommitState
   check: ({ kind, presumes }) => {
     if (kind !== 'two_phase' && presumes === 'abort')
       fail('input/conflict', {
-        message: 'presumed abort belongs to two phases: here the participants may commit without the coordinator',
+        message:
+          'presumed abort requires two_phase, because in the other protocols participants may commit without the coordinator',
         path: 'settings.presumed',
         received: `presumed abort with ${kind}`,
         expected: 'presumed nothing',
-        nextStep: 'Leave presumed out, or give {"settings":{"protocol":"two_phase","presumed":"abort"}}.',
+        nextStep: 'Omit presumed, or pass {"settings":{"protocol":"two_phase","presumed":"abort"}}.',
       });
   },
-  nodeNames: ({ participants }) => [...numbered(participants), 'coordinator'],
+  nodeNames: ({ participants }) => [...numberedNames(participants), 'coordinator'],
   clients: { contacts: (config) => [coordinatorOf(config)], choice: 'leader' },
   workload: {
-    // The value says who votes no: participant 1 and up, 0 nobody.
-    command: (draw, _sequence, { readFraction }, { participants, noVoteFraction }) => {
-      const isRefused = draw.nextFloat() < readFraction * noVoteFraction;
-      const value = 1 + draw.nextInt(participants);
-      return { kind: 'transaction', value: isRefused ? value : 0 };
+    // The value selects the 1-based participant that votes no, or 0 for none.
+    command: (rng, _sequence, { readFraction }, { participants, noVoteFraction }) => {
+      const hasNoVote = rng.nextFloat() < readFraction * noVoteFraction;
+      const value = 1 + rng.nextInt(participants);
+      return { kind: 'transaction', value: hasNoVote ? value : 0 };
     },
     isWrite: () => true,
   },
@@ -73,11 +72,11 @@ export const twoPhaseCommitDefinition = defineProtocol<CommitConfig, CommitState
 });
 
 /**
- * Of a commit: prepare, vote, decide and ack to or from each of n; three phases ask once more; the broadcast passes on
- * n(n - 1).
+ * A commit takes a prepare, a vote, a decide and an ack per participant. Three-phase commit adds one round trip, and
+ * uniform broadcast adds n(n - 1) forwarded messages.
  */
 function messagesPerOperation({ participants: n, kind, acks }: CommitConfig): ClosedForm {
   const linear = (kind === 'three_phase' ? 5 : 3) + (acks ? 1 : 0);
-  const passedOn = kind === 'non_blocking' ? n * (n - 1) : 0;
-  return { count: linear * n + passedOn, formula: `${linear}n${passedOn === 0 ? '' : ' + n(n - 1)'}` };
+  const forwarded = kind === 'non_blocking' ? n * (n - 1) : 0;
+  return { count: linear * n + forwarded, formula: `${linear}n${forwarded === 0 ? '' : ' + n(n - 1)'}` };
 }

@@ -28,7 +28,7 @@ function configOf({ nodes = 2, variant, settings = {} }: Options = {}) {
   });
 }
 
-/** Participants from 0, then the coordinator; the first transaction of client 1 is asked for. */
+/** Creates the participants and the coordinator (last), and submits the first transaction of client 1. */
 function clusterOf(options: Options = {}, noVoter = 0) {
   const config = configOf(options);
   const coordinator = config.participants;
@@ -39,7 +39,7 @@ function clusterOf(options: Options = {}, noVoter = 0) {
 }
 type Cluster = ReturnType<typeof clusterOf>;
 
-/** All participants vote; their votes arrive. */
+/** Delivers the prepares and then the votes. */
 function vote(cluster: Cluster): void {
   const { coordinator, all } = cluster;
   for (const node of all) cluster.deliver(coordinator, node);
@@ -50,14 +50,14 @@ function phases({ states }: Cluster): string[] {
   return states.map(({ transactions }) => transactions[0]?.phase ?? 'nothing');
 }
 
-function complaint(cluster: Cluster, name: string): string | undefined {
+function checkProperty(cluster: Cluster, name: string): string | undefined {
   const properties: readonly Property<CommitState>[] = twoPhaseCommit.properties(configOf());
   const property = properties.find((each) => each.name === name);
   return property?.kind === 'sometimes' ? undefined : property?.holds?.(cluster);
 }
 
-/** Fires each armed timer of the participants and delivers what follows, some times. */
-function pass(cluster: Cluster, rounds: number): void {
+/** Runs `rounds` rounds of firing the participants' timers and delivering all messages. */
+function runRounds(cluster: Cluster, rounds: number): void {
   for (let round = 0; round < rounds; round++) {
     for (const node of cluster.all) if (cluster.timers[node]?.has('ask') === true) cluster.fire(node, 'ask');
     cluster.settle();
@@ -72,7 +72,7 @@ describe('without failures', () => {
     [{ protocol: 'three_phase' }, '6n', 18],
     [{ protocol: 'three_phase', acks: 'false' }, '5n', 15],
     [{ protocol: 'non_blocking' }, '4n + n(n - 1)', 18],
-  ])('%j costs %s messages, all commit, and the client is told', (settings, formula, count) => {
+  ])('%j takes %s messages, commits everywhere and responds to the client', (settings, formula, count) => {
     const run = clusterOf({ nodes: 3, settings });
     expect(run.settle()).toBe(count);
     expect(twoPhaseCommitDefinition.messagesPerOperation?.(configOf({ nodes: 3, settings }))).toEqual({
@@ -84,7 +84,7 @@ describe('without failures', () => {
   });
 
   test.each([[{}], [{ presumed: 'abort' }], [{ protocol: 'three_phase' }], [{ protocol: 'non_blocking' }]])(
-    'with %j one vote of no aborts the transaction everywhere',
+    'with %j a single no vote aborts the transaction everywhere',
     (settings) => {
       const run = clusterOf({ nodes: 3, settings }, 2);
       run.settle();
@@ -93,7 +93,7 @@ describe('without failures', () => {
     },
   );
 
-  test('a repeated request is answered again and does nothing', () => {
+  test('a retried request gets the same response and has no effect', () => {
     const run = clusterOf();
     run.settle();
     run.request(run.coordinator, 1, 1, { kind: 'transaction', value: 0 });
@@ -103,18 +103,18 @@ describe('without failures', () => {
 });
 
 describe('a participant', () => {
-  test('that has voted yes is still prepared after a crash, and learns the decision by asking', () => {
+  test('that voted yes is still prepared after a crash, and learns the decision by inquiring', () => {
     const run = clusterOf();
     vote(run);
     run.drop(run.coordinator, 1);
     run.crash(1);
     run.restart(1);
     expect(phases(run)[1]).toBe('prepared');
-    pass(run, 1);
+    runRounds(run, 1);
     expect(phases(run)).toEqual(['committed', 'committed', 'committed']);
   });
 
-  test('that is asked for the decision before it has voted aborts, and never votes yes after that', () => {
+  test('that gets an inquiry before voting aborts, and never votes yes afterwards', () => {
     const run = clusterOf();
     run.deliver(run.coordinator, 0);
     run.crash(run.coordinator);
@@ -145,7 +145,7 @@ describe('a participant', () => {
 });
 
 describe('the coordinator', () => {
-  test('begins a client’s next transaction when the earlier one is decided', () => {
+  test('starts a client’s next transaction only after the previous one is decided', () => {
     const run = clusterOf();
     run.request(run.coordinator, 1, 2, { kind: 'transaction', value: 0 });
     run.settle();
@@ -165,7 +165,7 @@ describe('the coordinator', () => {
     expect(phases(run)).toEqual(['aborted', 'nothing', 'aborted']);
   });
 
-  test('that restarts before it decided aborts; one that had logged its commit tells it again', () => {
+  test('aborts after a restart if undecided, and resends a logged commit', () => {
     const undecided = clusterOf();
     for (const node of undecided.all) undecided.deliver(undecided.coordinator, node);
     undecided.crash(undecided.coordinator);
@@ -182,64 +182,64 @@ describe('the coordinator', () => {
     expect(phases(decided)).toEqual(['committed', 'committed', 'committed']);
   });
 
-  test('presumes abort where it finds no record', () => {
+  test('presumes abort if it has no record', () => {
     const run = clusterOf({ settings: { presumed: 'abort' } });
     for (const node of run.all) run.deliver(run.coordinator, node);
     run.crash(run.coordinator);
     run.restart(run.coordinator);
-    pass(run, 2);
+    runRounds(run, 2);
     expect(phases(run)).toEqual(['aborted', 'aborted', 'nothing']);
   });
 });
 
-/** All vote yes; the decision reaches nobody; the coordinator is gone for good. */
+/** All participants vote yes, and the coordinator crashes permanently before deciding. */
 function loseCoordinatorAfterVotes(settings: Record<string, string>): Cluster {
   const run = clusterOf({ nodes: 3, settings });
   for (const node of run.all) run.deliver(run.coordinator, node);
   run.crash(run.coordinator);
   run.settle();
-  pass(run, 10);
+  runRounds(run, 10);
   return run;
 }
 
 describe('a coordinator that stays down after all voted yes', () => {
-  test('blocks the participants of two phases: 10 rounds of 300 ms and counting', () => {
+  test('blocks the participants in two-phase commit, even after 10 rounds of 300 ms', () => {
     const run = loseCoordinatorAfterVotes({});
     expect(phases(run).slice(0, 3)).toEqual(['prepared', 'prepared', 'prepared']);
-    expect(complaint(run, AC5)).toContain('n1 has waited 3 s for the decision about T1.1, prepared');
+    expect(checkProperty(run, AC5)).toContain('n1 has waited 3 s for the decision on T1.1 in phase prepared');
   });
 
-  test.each(['three_phase', 'non_blocking'])('does not block those of %s', (protocol) => {
+  test.each(['three_phase', 'non_blocking'])('does not block the participants in %s', (protocol) => {
     const run = loseCoordinatorAfterVotes({ protocol });
     expect(phases(run).slice(0, 3)).toEqual(['aborted', 'aborted', 'aborted']);
-    expect(complaint(run, AC5)).toBeUndefined();
+    expect(checkProperty(run, AC5)).toBeUndefined();
   });
 
-  test('lets three phases commit when somebody was told that all voted yes', () => {
+  test('lets three-phase commit finish with a commit if a participant is pre-committed', () => {
     const run = clusterOf({ nodes: 3, settings: { protocol: 'three_phase' } });
     vote(run);
     run.deliver(run.coordinator, 1);
     run.crash(run.coordinator);
     run.settle();
-    pass(run, 10);
+    runRounds(run, 10);
     expect(phases(run).slice(0, 3)).toEqual(['committed', 'committed', 'committed']);
   });
 
-  test('blocks for good as the variant 2pc-coordinator-crash-blocks, where a restart would have helped', () => {
+  test('blocks forever with 2pc-coordinator-crash-blocks, whereas a restart unblocks the correct protocol', () => {
     for (const variant of ['2pc-coordinator-crash-blocks', undefined]) {
       const run = clusterOf(variant === undefined ? {} : { variant });
       for (const node of run.all) run.deliver(run.coordinator, node);
       run.crash(run.coordinator);
       run.restart(run.coordinator);
       run.settle();
-      pass(run, 3);
-      expect(complaint(run, AC5) === undefined).toBe(variant === undefined);
+      runRounds(run, 3);
+      expect(checkProperty(run, AC5) === undefined).toBe(variant === undefined);
     }
   });
 });
 
-describe('three phases under a partition', () => {
-  test('commit on the side that was told and abort on the other', () => {
+describe('under a partition', () => {
+  test('three-phase commit commits on the pre-committed side and aborts on the other', () => {
     const run = clusterOf({ nodes: 3, settings: { protocol: 'three_phase' } });
     vote(run);
     run.deliver(run.coordinator, 0);
@@ -247,28 +247,28 @@ describe('three phases under a partition', () => {
     run.drop(run.coordinator, 2);
     run.partition([0, run.coordinator], [1, 2]);
     run.crash(run.coordinator);
-    pass(run, 10);
+    runRounds(run, 10);
     expect(phases(run).slice(0, 3)).toEqual(['committed', 'aborted', 'aborted']);
-    expect(complaint(run, AC1)).toBe('n1 committed T1.1, n2 aborted it');
+    expect(checkProperty(run, AC1)).toBe('n1 committed T1.1, n2 aborted it');
   });
 
-  test('where two phases wait, and decide alike when it heals', () => {
+  test('two-phase commit blocks, and reaches one decision after the partition heals', () => {
     const run = clusterOf({ nodes: 3 });
     vote(run);
     run.deliver(run.coordinator, 0);
     run.drop(run.coordinator, 1);
     run.drop(run.coordinator, 2);
     run.partition([0, run.coordinator], [1, 2]);
-    pass(run, 10);
+    runRounds(run, 10);
     expect(phases(run)).toEqual(['committed', 'prepared', 'prepared', 'committed']);
     run.heal();
-    pass(run, 2);
+    runRounds(run, 2);
     expect(phases(run)).toEqual(['committed', 'committed', 'committed', 'committed']);
   });
 });
 
-describe('known mistakes', () => {
-  test('acp-deliver-before-forward: the one that was told acts on it and dies, the others give up', () => {
+describe('seeded bugs', () => {
+  test('acp-deliver-before-forward: a participant commits and crashes, and the other aborts', () => {
     for (const variant of ['acp-deliver-before-forward', undefined]) {
       const settings = { protocol: 'non_blocking' };
       const run = clusterOf(variant === undefined ? { settings } : { variant });
@@ -278,14 +278,14 @@ describe('known mistakes', () => {
       run.crash(run.coordinator);
       run.crash(0);
       run.settle();
-      pass(run, 10);
+      runRounds(run, 10);
       const after = variant === undefined ? ['committed', 'committed'] : ['committed', 'aborted'];
       expect(phases(run).slice(0, 2)).toEqual(after);
-      expect(complaint(run, AC1)).toBe(variant && 'n1 committed T1.1, n2 aborted it');
+      expect(checkProperty(run, AC1)).toBe(variant && 'n1 committed T1.1, n2 aborted it');
     }
   });
 
-  test('2pc-silence-means-yes: a no that is lost is taken for a yes', () => {
+  test('2pc-silence-means-yes: a lost no vote counts as yes', () => {
     for (const variant of ['2pc-silence-means-yes', undefined]) {
       const run = clusterOf(variant === undefined ? {} : { variant }, 2);
       for (const node of run.all) run.deliver(run.coordinator, node);
@@ -296,17 +296,17 @@ describe('known mistakes', () => {
       for (const node of run.all) run.drop(run.coordinator, node);
       run.fire(run.coordinator, 'retry');
       run.settle();
-      expect(complaint(run, AC3)).toBe(variant && 'n1 committed T1.1, on which n2 votes no');
+      expect(checkProperty(run, AC3)).toBe(variant && 'n1 committed T1.1, although n2 votes no');
     }
   });
 
-  test('all are found by random schedules, by check and monitor alike', () => {
-    const broken: readonly [string, string][] = [
+  test('random schedules expose all of them, in both the stateless checks and the monitors', () => {
+    const cases: readonly [string, string][] = [
       ['acp-deliver-before-forward', AC1],
       ['2pc-decision-not-logged', AC1],
       ['2pc-silence-means-yes', AC3],
     ];
-    for (const [variant, property] of broken) {
+    for (const [variant, property] of cases) {
       const config = configOf({ variant, nodes: 3 });
       const runs = Array.from({ length: 40 }, (_, seed) =>
         runRandomSchedule({ definition, config, seed, steps: 500, clients: 6 }),
@@ -318,13 +318,13 @@ describe('known mistakes', () => {
     const runs = Array.from({ length: 40 }, (_, seed) =>
       runRandomSchedule({ definition, config, seed, steps: 500, clients: 6 }),
     );
-    expect(runs.some(({ unsettled }) => unsettled.some((each) => each.startsWith(AC5)))).toBe(true);
+    expect(runs.some(({ livenessViolations }) => livenessViolations.some((each) => each.startsWith(AC5)))).toBe(true);
     expect(runs.every(({ byMonitors }) => byMonitors === undefined)).toBe(true);
   });
 });
 
 describe('random schedules', () => {
-  test('keep all properties of two phases, and settle', () => {
+  test('satisfy all safety and liveness properties of two-phase commit', () => {
     const settings = fc.record({
       presumed: fc.constantFrom('abort', 'nothing'),
       acks: fc.constantFrom('true', 'false'),
@@ -336,7 +336,7 @@ describe('random schedules', () => {
         const config = configOf({ nodes, settings: chosen });
         const outcome = runRandomSchedule({ definition, config, seed, steps: 400 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 150 },
     );
@@ -347,21 +347,21 @@ describe('random schedules', () => {
 const transcripts: readonly { file: string; header: string; options: Options; script: string }[] = [
   {
     file: 'commit.txt',
-    header: 'Two phases, nothing fails: 4n messages; the decision leaves when it is in the log.',
+    header: 'Two-phase commit without failures: 4n messages; the decision is sent after it is logged.',
     options: {},
     script: 'request coordinator 1 1 transaction 0 0\nsettle\nstate\n',
   },
   {
     file: 'blocked.txt',
     header:
-      'Bernstein, Hadzilacos, Goodman, section 7.4: both have voted yes and the coordinator is down. Neither may decide alone;\n# asking each other does not help. When the coordinator returns without a decision in its log, it aborts.',
+      'Bernstein, Hadzilacos, Goodman, section 7.4: both have voted yes and the coordinator is down. Neither may decide alone;\n# cooperative termination does not help. When the coordinator recovers without a decision in its log, it aborts.',
     options: {},
     script: `request coordinator 1 1 transaction 0 0
 deliver coordinator n1
 deliver coordinator n2
 crash coordinator
 settle
-# One interval may be cut short; after the second they ask.
+# The first interval may be partial; after the second, the participants inquire.
 fire n1 ask
 fire n2 ask
 fire n1 ask
@@ -375,7 +375,7 @@ settle
   {
     file: 'decision-forgotten.txt',
     header:
-      'The variant 2pc-decision-not-logged: n1 has heard the commit when the coordinator crashes; restarted, it finds only\n# that the transaction began, and aborts it.',
+      'The variant 2pc-decision-not-logged: n1 has received the commit when the coordinator crashes. After its restart, the\n# coordinator finds only the begin record and aborts.',
     options: { variant: '2pc-decision-not-logged' },
     script: `request coordinator 1 1 transaction 0 0
 deliver coordinator n1
@@ -400,7 +400,7 @@ describe('transcripts', () => {
 });
 
 describe('a setup', () => {
-  test('with no participant, an unknown variant, or presumed abort in three phases is refused', () => {
+  test('is rejected for an invalid participant count, an unknown variant, or presumed abort with three phases', () => {
     for (const options of [{ nodes: 0 }, { nodes: 26 }, { variant: 'no-such' }])
       expect(attempt(() => configOf(options))).toMatchObject({ ok: false, failure: { code: 'input/invalid' } });
     const both = { protocol: 'three_phase', presumed: 'abort' };

@@ -1,19 +1,19 @@
 /**
- * Atomic commitment: a transaction at several participants commits at all of them or at none.
+ * Atomic commitment: a distributed transaction commits at all of its participants or at none.
  *
  * Two-phase commit: J. Gray, "Notes on Data Base Operating Systems", 1978; P. Bernstein, V. Hadzilacos, N. Goodman,
  * "Concurrency Control and Recovery in Database Systems", 1987, chapter 7; presumed abort: C. Mohan, B. Lindsay, PODC
- * 1983. The coordinator asks for votes; when all are yes it forces a commit record, the one moment at which the
- * transaction is committed, and tells all. Between its yes and the decision a participant is uncertain and holds its
- * locks: if the coordinator stays down then, and all voted yes, it blocks.
+ * 1983. The coordinator collects votes. If all are yes, it forces a commit record, which is the commit point, and sends
+ * the decision. Between its yes vote and the decision, a participant is uncertain and holds its locks. It blocks if all
+ * voted yes and the coordinator stays down.
  *
- * Three-phase commit (D. Skeen, "Nonblocking Commit Protocols", SIGMOD 1981) puts a phase between, so that nobody is
- * uncertain while another has committed. The non-blocking protocol (O. Babaoglu, S. Toueg, "Non-Blocking Atomic
- * Commitment", 1993) keeps two phases and sends the decision by uniform reliable broadcast. Both go on without the
- * coordinator, and both pay for it: they are correct only where messages arrive in known time, and under a partition
- * they commit on one side and abort on the other.
+ * Three-phase commit (D. Skeen, "Nonblocking Commit Protocols", SIGMOD 1981) adds a pre-commit phase, so that no
+ * participant is uncertain while another has committed. The non-blocking protocol (O. Babaoglu, S. Toueg, "Non-Blocking
+ * Atomic Commitment", 1993) keeps two phases and sends the decision by uniform reliable broadcast. Both can terminate
+ * without the coordinator, but are correct only with bounded message delays: under a partition they can commit on one
+ * side and abort on the other.
  *
- * Nodes: the participants, then the coordinator. See `coordinator.ts`, `participant.ts`.
+ * Node order: the participants, then the coordinator. See `coordinator.ts` and `participant.ts`.
  */
 import { unchanged } from '../kit/steps.ts';
 import type { Protocol } from '../protocol.ts';
@@ -44,12 +44,12 @@ export const twoPhaseCommit: Protocol<CommitConfig, CommitState, CommitMessage, 
   describe: { role: roleOf, leads, state: describeState, message: describeMessage },
 };
 
-/** All decisions start there. */
+/** The coordinator counts as the leader, because every transaction starts there. */
 function leads(state: CommitState): boolean {
   return state.role === 'coordinator' && !state.isGone;
 }
 
-/** A participant is as uncertain as its most uncertain transaction. */
+/** A participant's role is the phase of its first uncertain transaction, or else of its latest one. */
 function roleOf(state: CommitState): string {
   if (state.role === 'coordinator') return state.isGone ? 'gone' : 'coordinator';
   const phases = state.transactions.map(({ phase }) => phase);
@@ -67,9 +67,9 @@ function describeState(state: CommitState): string {
 function describeDecision({ id, phase, answered, isEnded }: CoordinatorTransaction): string {
   if (phase === 'committing' || phase === 'aborting' || phase === 'asking') return `${nameOf(id)} ${phase}`;
   if (isEnded) return `${nameOf(id)} ${phase}, ended`;
-  const what = phase === 'collecting' ? 'votes' : 'acks';
-  const from = answered.flatMap((has, node) => (has ? [`n${node + 1}`] : []));
-  return `${nameOf(id)} ${phase}, ${what} of ${from.length === 0 ? 'nobody' : from.join(' ')}`;
+  const label = phase === 'collecting' ? 'votes' : 'acks';
+  const from = answered.flatMap((hasReplied, node) => (hasReplied ? [`n${node + 1}`] : []));
+  return `${nameOf(id)} ${phase}, ${label} from ${from.length === 0 ? 'no node' : from.join(' ')}`;
 }
 
 function describeMessage(message: CommitMessage): string {

@@ -1,13 +1,11 @@
-/**
- * Viewstamped Replication as others run it: sizes, settings, known mistakes.
- */
+/** The Viewstamped Replication protocol definition: cluster sizes, settings and seeded bugs. */
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { registerWorkload } from '../definition.ts';
 import { checkTimeouts } from '../kit/checks.ts';
-import { ALIKE, defineProtocol } from '../kit/define-protocol.ts';
+import { defineProtocol, PEER_NODES } from '../kit/define-protocol.ts';
 import { LEADER_LOG } from '../kit/replica-design.ts';
 import { valuesOf } from '../settings.ts';
-import { viewstampedReplicationMistakes } from './mistakes.ts';
+import { viewstampedReplicationBugs } from './seeded-bugs.ts';
 import { viewstampedReplication } from './viewstamped-replication.ts';
 import { SETTINGS, type VrConfig, type VrDurable, type VrMessage, type VrState } from './vr-state.ts';
 
@@ -15,13 +13,13 @@ export const viewstampedReplicationDefinition = defineProtocol<VrConfig, VrState
   name: 'viewstamped-replication',
   title: 'Viewstamped Replication',
   description:
-    'A replicated log whose primary follows from the view number, with recovery from other replicas instead of, or beside, a disk (Liskov and Cowling, Viewstamped Replication Revisited, 2012).',
+    'A replicated log whose primary is determined by the view number, with recovery from other replicas instead of or in addition to a disk (Liskov and Cowling, Viewstamped Replication Revisited, 2012).',
   card: 'viewstamped-replication',
   nodes: { min: 1, max: 25, standard: 3 },
   firstBounds: { timeouts: 1 },
   design: { ...LEADER_LOG, serves: ['decisions'] },
   settings: Object.values(SETTINGS),
-  variants: viewstampedReplicationMistakes,
+  variants: viewstampedReplicationBugs,
   protocol: viewstampedReplication,
   configure: ({ nodes, settings }) => ({
     nodes,
@@ -34,14 +32,14 @@ export const viewstampedReplicationDefinition = defineProtocol<VrConfig, VrState
     checkTimeouts('view_change_timeout', heartbeatMs, viewChangeMinMs, viewChangeMaxMs);
     if (isDiskless && nodes < 3)
       fail('input/conflict', {
-        message: 'without a disk a replica recovers from f + 1 others, so it takes n >= 2f + 1 replicas with f >= 1',
+        message: 'diskless recovery needs f + 1 other replicas, so it requires n >= 2f + 1 with f >= 1',
         path: 'nodes',
         received: renderReceived(nodes),
         expected: 'at least 3 nodes',
-        nextStep: 'Give e.g. {"nodes":3}, or the setting durability "disk".',
+        nextStep: 'Pass e.g. {"nodes":3}, or set durability to "disk".',
       });
   },
-  ...ALIKE,
+  ...PEER_NODES,
   workload: registerWorkload,
   history: () => 'linearizable',
   messagesPerOperation: ({ nodes }) => ({ count: 2 * (nodes - 1), formula: '2(n - 1)' }),

@@ -35,7 +35,7 @@ function clusterOf(options: Options = {}) {
 }
 
 describe('the normal case', () => {
-  test('costs 2(n - 1) messages per request, and reads what was written', () => {
+  test('takes 2(n - 1) messages per request, and reads the written value', () => {
     for (const nodes of [1, 3, 5]) {
       const cluster = clusterOf({ nodes });
       cluster.request(0, 0, 1, { kind: 'write', key: 1, value: 7 });
@@ -46,7 +46,7 @@ describe('the normal case', () => {
     }
   });
 
-  test('executes a repeated request once and answers it from the client table', () => {
+  test('executes a retried request once and responds from the client table', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
@@ -57,7 +57,7 @@ describe('the normal case', () => {
     expect(cluster.states[0]?.log).toHaveLength(1);
   });
 
-  test('tells backups with the next Commit what is committed', () => {
+  test('sends the commit number to backups in the next Commit', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.settle();
@@ -67,7 +67,7 @@ describe('the normal case', () => {
     expect(cluster.states.map(({ commit }) => commit)).toEqual([1, 1, 1]);
   });
 
-  test('sends again what was not acknowledged by the second heartbeat', () => {
+  test('resends operations that are unacknowledged at the second heartbeat', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
     while (cluster.drop(0, 1) || cluster.drop(0, 2));
@@ -78,13 +78,13 @@ describe('the normal case', () => {
 });
 
 describe('a view change', () => {
-  test('keeps what the primary before had committed', () => {
+  test('preserves the operations that the previous primary committed', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.deliver(0, 2);
     cluster.deliver(2, 0);
     expect(cluster.answered).toHaveLength(1);
-    // n2, the next primary, has never seen the write; n3 brings it.
+    // n2, the next primary, has never seen the write and gets it from n3.
     cluster.drop(0, 1);
     cluster.crash(0);
     cluster.fire(1, 'view_change');
@@ -94,7 +94,7 @@ describe('a view change', () => {
     expect(cluster.answered.at(-1)).toMatchObject({ node: 1, response: { status: 'ok', value: 1 } });
   });
 
-  test('passes over a primary that is down', () => {
+  test('skips a view whose primary is down', () => {
     const cluster = clusterOf({ nodes: 5 });
     for (const node of [0, 1]) cluster.crash(node);
     cluster.fire(2, 'view_change');
@@ -145,14 +145,14 @@ state
   ).toMatchFileSnapshot('testdata/view-change.txt');
 });
 
-/** Whether `replicas agree`, and with it progress, is demanded no more. */
-function isExcused(cluster: ReturnType<typeof clusterOf>): boolean | undefined {
+/** Whether the failures exceed the fault tolerance, so that `replicas agree` and progress are no longer required. */
+function isBeyondTolerance(cluster: ReturnType<typeof clusterOf>): boolean | undefined {
   const property = vrProperties(configOf({ settings: DISKLESS })).find(({ name }) => name === 'replicas agree');
   return property?.kind === 'eventually' ? property.excuses?.(cluster) : undefined;
 }
 
 describe('recovery', () => {
-  test('takes the log from the primary, with f + 1 answers', () => {
+  test('takes the log from the primary after f + 1 responses', () => {
     const cluster = clusterOf({ settings: DISKLESS });
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.settle();
@@ -166,7 +166,7 @@ describe('recovery', () => {
     expect(cluster.states[2]).toMatchObject({ status: 'normal', commit: 1, store: [1], crashes: [0, 0, 1] });
   });
 
-  test('is for a lost disk as well', () => {
+  test('also handles a lost disk', () => {
     const cluster = clusterOf();
     cluster.request(0, 0, 1, { kind: 'write', key: 0, value: 1 });
     cluster.settle();
@@ -182,7 +182,7 @@ describe('recovery', () => {
     cluster.restart(0);
     cluster.settle();
     expect(cluster.states[0]?.status).toBe('recovering');
-    expect(isExcused(cluster)).toBe(false);
+    expect(isBeyondTolerance(cluster)).toBe(false);
     cluster.fire(1, 'view_change');
     cluster.settle();
     cluster.fire(0, 'recovery');
@@ -190,7 +190,7 @@ describe('recovery', () => {
     expect(cluster.states[0]).toMatchObject({ status: 'normal', view: 1 });
   });
 
-  test('never ends when more than f lost their memory: nobody knows what was promised', () => {
+  test('never completes if more than f replicas lost their state', () => {
     const cluster = clusterOf({ settings: DISKLESS });
     for (const node of [1, 2]) cluster.crash(node);
     for (const node of [1, 2]) cluster.restart(node);
@@ -199,31 +199,31 @@ describe('recovery', () => {
       for (const node of [1, 2]) cluster.fire(node, 'recovery');
     }
     expect(cluster.states.map(({ status }) => status)).toEqual(['normal', 'recovering', 'recovering']);
-    expect(isExcused(cluster)).toBe(true);
+    expect(isBeyondTolerance(cluster)).toBe(true);
   });
 });
 
 /** A monitor of `committed operations survive`. */
-function watch(config: VrConfig): Monitor<VrState> {
+function createMonitor(config: VrConfig): Monitor<VrState> {
   const property = vrProperties(config).find((each) => each.name === 'committed operations survive');
-  if (property?.kind !== 'always' || property.monitor === undefined) throw new Error('it has no monitor');
+  if (property?.kind !== 'always' || property.monitor === undefined) throw new Error('the property has no monitor');
   return property.monitor();
 }
 
 describe('crash vectors', () => {
-  /** The schedule by hand, since old messages must overtake younger ones. */
-  const play = (options: Options) => {
+  /** Scripts the schedule directly, because newer messages must overtake older ones. */
+  const runSchedule = (options: Options) => {
     const config = configOf(options);
-    const monitor = watch(config);
-    const complaints: string[] = [];
+    const monitor = createMonitor(config);
+    const violations: string[] = [];
     const cluster = createScriptedCluster({
       protocol: viewstampedReplication,
       config,
       nodeCount: config.nodes,
       onEvent: (event) => {
         if (event.kind !== 'state') return;
-        const complaint = monitor.changed?.(event.node, event.before, event.after, cluster);
-        if (complaint !== undefined) complaints.push(complaint);
+        const violation = monitor.changed?.(event.node, event.before, event.after, cluster);
+        if (violation !== undefined) violations.push(violation);
       },
     });
     const crashAndRecover = (node: number, other: number) => {
@@ -252,30 +252,30 @@ describe('crash vectors', () => {
     cluster.deliver(0, 2);
     cluster.deliver(2, 0);
     expect(cluster.answered).toHaveLength(1);
-    // n2 announces view 1 again, and what n3 sent before its crash arrives.
+    // n2 announces view 1 again, and the messages that n3 sent before its crash arrive.
     cluster.fire(1, 'view_change');
     while (cluster.deliver(2, 1));
-    return { cluster, complaints };
+    return { cluster, violations };
   };
 
-  test('keep a view from beginning with what a replica said before it forgot it', () => {
-    const { cluster, complaints } = play({ settings: DISKLESS });
+  test('stop a view from starting on messages that a replica sent before it lost its state', () => {
+    const { cluster, violations } = runSchedule({ settings: DISKLESS });
     expect(cluster.states[1]).toMatchObject({ status: 'view-change', view: 1 });
     cluster.settle();
     expect(cluster.states[1]).toMatchObject({ status: 'normal', view: 1, store: [1] });
-    expect(complaints).toEqual([]);
+    expect(violations).toEqual([]);
   });
 
-  test('are missing from the paper: a committed write is lost', () => {
-    const { cluster, complaints } = play({ variant: 'vr-diskless-recovery' });
+  test('are missing from the paper, so a committed write is lost', () => {
+    const { cluster, violations } = runSchedule({ variant: 'vr-diskless-recovery' });
     expect(cluster.states[1]).toMatchObject({ status: 'normal', view: 1, log: [] });
-    expect(complaints).toEqual([
-      'op-number 1 was committed as write 0=1 of client 0/1 by n1 in view 0, and n2 has nothing there in view 1',
+    expect(violations).toEqual([
+      'op-number 1 was committed as write 0=1 of client 0/1 by n1 in view 0, but n2 has nothing there in view 1',
     ]);
   });
 });
 
-test('a setup that cannot work is refused', () => {
+test('rejects conflicting settings', () => {
   expect(attempt(() => configOf({ nodes: 1, settings: DISKLESS }))).toMatchObject({
     ok: false,
     failure: { code: 'input/conflict' },
@@ -290,27 +290,27 @@ describe('random schedules', () => {
   test.each([
     { durability: 'disk', sizes: [1, 2, 3, 5] },
     { durability: 'diskless', sizes: [3, 5] },
-  ])('keep all properties with durability $durability, and settle', ({ durability, sizes }) => {
+  ])('satisfy all safety and liveness properties with durability $durability', ({ durability, sizes }) => {
     const reached = new Set<string>();
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(...sizes), (seed, nodes) => {
         const config = configOf({ nodes, settings: { durability } });
         const outcome = runRandomSchedule({ definition, config, seed, steps: 500 });
         for (const name of outcome.reached) reached.add(name);
-        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, unsettled: [] });
+        expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined, livenessViolations: [] });
       }),
       { seed: 42, numRuns: 60 },
     );
     expect([...reached].sort()).toEqual(['a view change completes', 'an operation commits']);
   });
 
-  test('keep all properties without a disk where no more than f forget', () => {
+  test('satisfy all safety properties without a disk if at most f replicas lose their state', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(3, 5), (seed, nodes) => {
         const config = configOf({ nodes, settings: DISKLESS });
-        const spared = Array.from({ length: config.quorum }, (_, node) => node);
-        // Not asked to settle: all timers fire in turn there, so each Recovery meets a view change that has just begun.
-        const outcome = runRandomSchedule({ definition, config, seed, steps: 500, spared });
+        const reliableNodes = Array.from({ length: config.quorum }, (_, node) => node);
+        // Liveness is not checked: settling fires all timers in turn, so each Recovery runs into a new view change.
+        const outcome = runRandomSchedule({ definition, config, seed, steps: 500, reliableNodes });
         expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined });
       }),
       { seed: 42, numRuns: 60 },

@@ -1,18 +1,18 @@
 /**
- * Viewstamped Replication: a replicated store of reads and writes (Liskov and Cowling, Viewstamped Replication
- * Revisited, MIT 2012).
+ * Viewstamped Replication: a replicated key-value store (Liskov and Cowling, Viewstamped Replication Revisited, MIT
+ * 2012).
  *
- * Views are numbered; the primary of view v is replica v mod n, so there is nothing to elect. A view begins with the
- * log of the latest view that a quorum knows of. The paper keeps nothing on disk and lets a replica that lost its
- * memory recover from others; with `durability` `disk` (standard) the view and the log are written before anyone hears
- * of them, and recovery is for replicas that lost their disk. A replica that restarts from disk as primary of its view
- * leaves that view: others may hold operations of it that it had not yet written. Reads go through the log. Not here:
- * checkpoints, reconfiguration, witnesses, leases for local reads.
+ * The primary of view v is replica v mod n, so there is no election. A view starts with the log of the latest normal
+ * view reported by a quorum. In the paper, nothing is written to disk and a restarted replica recovers from its peers.
+ * With the default `durability`, `disk`, the view and the log are persisted before they are sent, and recovery is
+ * needed only after disk loss. A primary that restarts from disk starts a view change, because its peers may hold
+ * operations that it had not yet persisted. Reads go through the log. Not modeled: checkpoints, reconfiguration,
+ * witnesses and leases for local reads.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect, refuse } from '../kit/answers.ts';
-import { answerTo, execute, isUnderWay, openStore, quorumAcked } from '../kit/register-store.ts';
-import { cancelTimer, send, sendToOthers, setTimer, stepBy, unchanged } from '../kit/steps.ts';
+import { cachedResponse, execute, isPending, mutableCopy, quorumAcked } from '../kit/register-store.ts';
+import { redirect, rejectRequest } from '../kit/responses.ts';
+import { cancelTimer, createStep, send, sendToOthers, setTimer, unchanged } from '../kit/steps.ts';
 import type { Protocol, Request } from '../protocol.ts';
 import { describeVr } from './vr-describe.ts';
 import { vrProperties } from './vr-properties.ts';
@@ -41,12 +41,12 @@ export const viewstampedReplication: Protocol<VrConfig, VrState, VrMessage, VrDu
   timers: [VIEW_CHANGE, HEARTBEAT, RECOVERY],
   initial: (config, self, durable, incarnation) => {
     if (durable !== undefined) return restart(config, self, durable);
-    return incarnation === 0 ? startFirst(config, self) : askToRecover(forgetful(config, self, incarnation));
+    return incarnation === 0 ? startFirst(config, self) : requestRecovery(recoveringState(config, self, incarnation));
   },
   step: (state, input) =>
     input.kind === 'message' && 'crashes' in input.message
-      ? onCounted(state, input.from, input.message)
-      : stepHeeded(state, input),
+      ? onMessageWithCrashVector(state, input.from, input.message)
+      : dispatch(state, input),
   properties: vrProperties,
   describe: describeVr,
 };
@@ -81,8 +81,8 @@ function startFirst(config: VrConfig, self: number): VrStep {
   return { state: { ...state, acked: state.crashes }, outputs: [...outputs, armHeartbeat(state)] };
 }
 
-/** Knows nothing but that it has been there before. */
-function forgetful(config: VrConfig, self: number, incarnation: number): VrState {
+/** The state after a restart with no durable state: only the incarnation is known. */
+function recoveringState(config: VrConfig, self: number, incarnation: number): VrState {
   const state = emptyState(config, self, 'recovering');
   return {
     ...state,
@@ -93,16 +93,21 @@ function forgetful(config: VrConfig, self: number, incarnation: number): VrState
 
 function restart(config: VrConfig, self: number, { view, normalView, log, crashes }: VrDurable): VrStep {
   const empty = emptyState(config, self, view === normalView ? 'normal' : 'view-change');
-  const nobody = crashes.map(() => null);
+  const noReports = crashes.map(() => null);
   const state: VrState = { ...empty, view, normalView, log, crashes };
   if (primaryOf(view, config) === self)
-    return onViewChangeTimer({ ...state, status: 'view-change', announced: nobody.map(() => false), reports: nobody });
-  const collecting = { ...state, announced: nobody.map((_, node) => node === self), reports: nobody };
+    return onViewChangeTimer({
+      ...state,
+      status: 'view-change',
+      announced: noReports.map(() => false),
+      reports: noReports,
+    });
+  const collecting = { ...state, announced: noReports.map((_, node) => node === self), reports: noReports };
   const next = state.status === 'normal' ? state : collecting;
   return { state: next, outputs: [armViewChange(next)] };
 }
 
-const stepHeeded = stepBy<VrState, VrMessage, VrStep>({
+const dispatch = createStep<VrState, VrMessage, VrStep>({
   messages: {
     prepare: onPrepare,
     prepare_ok: onPrepareOk,
@@ -115,39 +120,46 @@ const stepHeeded = stepBy<VrState, VrMessage, VrStep>({
     recovery: onRecovery,
     recovery_response: onRecoveryResponse,
   },
-  timers: { [VIEW_CHANGE]: onViewChangeTimer, [HEARTBEAT]: onHeartbeat, [RECOVERY]: askToRecover },
+  timers: { [VIEW_CHANGE]: onViewChangeTimer, [HEARTBEAT]: onHeartbeat, [RECOVERY]: requestRecovery },
   request: onRequest,
 });
 
-/** Crash vectors first: they decide whether the message is heeded at all. */
-function onCounted(state: VrState, from: number, message: VrMessage & { readonly crashes: readonly number[] }): VrStep {
+/** Checks and merges the crash vector first, because it determines whether the message is stale. */
+function onMessageWithCrashVector(
+  state: VrState,
+  from: number,
+  message: VrMessage & { readonly crashes: readonly number[] },
+): VrStep {
   if (isFromBeforeCrash(state, from, message.crashes)) return unchanged(state);
-  const informed = hearOfCrashes(state, message.crashes);
-  const result = stepHeeded(informed, { kind: 'message', from, message });
-  if (informed === state) return result;
+  const merged = mergeCrashVector(state, message.crashes);
+  const result = dispatch(merged, { kind: 'message', from, message });
+  if (merged === state) return result;
   const outputs: VrOutput[] = [];
-  persist(informed, outputs);
+  persist(merged, outputs);
   outputs.push(...result.outputs);
   return { state: result.state, outputs };
 }
 
-// The normal case (section 4.1): the primary orders requests, backups acknowledge them in order, f of them and the
-// primary commit. The commit-number comes with the next Prepare, or with the Commit that the primary sends as its
-// heartbeat. The heartbeat also sends again what was not acknowledged.
+// The normal case (section 4.1): the primary orders requests, backups acknowledge them in order, and an operation
+// commits once the primary and f backups have it. The commit-number is sent with the next Prepare, or with the Commit
+// that serves as the heartbeat. The heartbeat also resends unacknowledged operations.
 
 function onRequest(state: VrState, request: Request): VrStep {
   const { client, number, command } = request;
-  if (command.kind !== 'read' && command.kind !== 'write') return refuse(state, request, 'not a read or write');
+  if (command.kind !== 'read' && command.kind !== 'write') return rejectRequest(state, request, 'not a read or write');
   if (!isPrimary(state))
     return redirect(state, request, state.status === 'normal' ? primaryOf(state.view, state.config) : null);
   const session = state.sessions[client] ?? null;
-  if (session !== null && session.number >= number) return { state, outputs: answerTo(state.sessions, request) };
-  if (isUnderWay(state.log, state.commit, request)) return unchanged(state);
-  return order({ ...state, log: [...state.log, { client, number, command }] });
+  if (session !== null && session.number >= number) return { state, outputs: cachedResponse(state.sessions, request) };
+  if (isPending(state.log, state.commit, request)) return unchanged(state);
+  return prepareLast({ ...state, log: [...state.log, { client, number, command }] });
 }
 
-/** Prepares the last operation of the log. The backups write while the primary does. */
-function order(state: VrState): VrStep {
+/**
+ * Prepares the last operation in the log. The Prepare is sent before the local disk write, so all replicas write in
+ * parallel.
+ */
+function prepareLast(state: VrState): VrStep {
   const { view, log, commit } = state;
   const outputs: VrOutput[] = [];
   sendToOthers(state, { kind: 'prepare', view, after: log.length - 1, entries: log.slice(-1), commit }, outputs);
@@ -163,8 +175,8 @@ function prepareOk({ view, log, crashes }: VrState): VrMessage {
 function onPrepare(state: VrState, from: NodeIndex, message: MessageOf<'prepare'>): VrStep {
   const { view, after, entries, commit } = message;
   if (view < state.view || state.status === 'recovering') return unchanged(state);
-  if (view > state.view || state.status !== 'normal') return askForState(state, from, view, state.commit);
-  if (after > state.log.length) return askForState(state, from, view, state.log.length);
+  if (view > state.view || state.status !== 'normal') return requestState(state, from, view, state.commit);
+  if (after > state.log.length) return requestState(state, from, view, state.log.length);
   const outputs: VrOutput[] = [];
   const fresh = entries.slice(state.log.length - after);
   const appended = fresh.length === 0 ? state : { ...state, log: [...state.log, ...fresh] };
@@ -175,14 +187,16 @@ function onPrepare(state: VrState, from: NodeIndex, message: MessageOf<'prepare'
 
 function onCommit(state: VrState, from: NodeIndex, { view, commit }: MessageOf<'commit'>): VrStep {
   if (view < state.view || state.status === 'recovering') return unchanged(state);
-  if (view > state.view || state.status !== 'normal') return askForState(state, from, view, state.commit);
-  if (commit > state.log.length) return askForState(executeUpTo(state, commit), from, view, state.log.length);
+  if (view > state.view || state.status !== 'normal') return requestState(state, from, view, state.commit);
+  if (commit > state.log.length) return requestState(executeUpTo(state, commit), from, view, state.log.length);
   const next = executeUpTo(state, commit);
   return { state: next, outputs: [armViewChange(next)] };
 }
 
-/** State transfer (section 5.2): from a later view only what is committed here is kept, and the rest is asked for. */
-function askForState(state: VrState, to: NodeIndex, view: number, after: number): VrStep {
+/**
+ * State transfer (section 5.2). On moving to a later view, only the committed prefix is kept and the rest is requested.
+ */
+function requestState(state: VrState, to: NodeIndex, view: number, after: number): VrStep {
   const outputs: VrOutput[] = [send(to, { kind: 'get_state', view, after })];
   if (!isPrimary(state)) outputs.push(armViewChange(state));
   return { state, outputs };
@@ -194,7 +208,7 @@ function onPrepareOk(state: VrState, from: NodeIndex, { view, op }: MessageOf<'p
   acked[from] = op;
   const next = executeUpTo({ ...state, acked }, quorumAcked(acked, state.config.quorum));
   const outputs: VrOutput[] = [];
-  answerSince(next, state.commit, outputs);
+  respondSince(next, state.commit, outputs);
   return { state: next, outputs };
 }
 
@@ -215,38 +229,36 @@ function onHeartbeat(state: VrState): VrStep {
   return { state: state.retryBelow === log.length ? state : { ...state, retryBelow: log.length }, outputs };
 }
 
-// Executing committed operations in order of their op-numbers, each request of a client once (section 4.1: the client
-// table).
+// Execution: committed operations run in op-number order, and the client table deduplicates requests (section 4.1).
 
-/** Executes what is committed, as far as the log reaches. */
+/** Executes committed operations, up to the end of the log. */
 function executeUpTo(state: VrState, commit: number): VrState {
   const end = Math.min(commit, state.log.length);
   if (end <= state.commit) return state;
-  const open = openStore(state);
-  for (const operation of state.log.slice(state.commit, end)) execute(open, operation);
-  return { ...state, commit: end, ...open };
+  const machine = mutableCopy(state);
+  for (const operation of state.log.slice(state.commit, end)) execute(machine, operation);
+  return { ...state, commit: end, ...machine };
 }
 
-/** What the primary tells the clients of the operations that it has executed since `before`. */
-function answerSince({ log, sessions, commit }: VrState, before: number, outputs: VrOutput[]): void {
-  for (const operation of log.slice(before, commit)) outputs.push(...answerTo(sessions, operation));
+/** Responds to the clients of the operations executed after op-number `before`. */
+function respondSince({ log, sessions, commit }: VrState, before: number, outputs: VrOutput[]): void {
+  for (const operation of log.slice(before, commit)) outputs.push(...cachedResponse(sessions, operation));
 }
 
-// View changes (section 4.2). A replica that hears no primary announces the next view; when a quorum has announced it,
-// each sends its log to the new primary, which begins with the log of the latest normal view, the longest among these.
-// A replica in a view change takes part in no earlier view any more; with a disk, that is durable before anyone hears
-// of it.
+// View changes (section 4.2). A replica that times out on the primary announces the next view. Once a quorum has
+// announced it, each replica sends its log to the new primary, which picks the longest log from the latest normal view.
+// A replica in a view change ignores earlier views; with a disk, it persists the new view before announcing it.
 
 function onViewChangeTimer(state: VrState): VrStep {
   if (state.status === 'recovering' || isPrimary(state)) return unchanged(state);
-  return progress(announce(state, state.view + 1));
+  return advanceViewChange(announce(state, state.view + 1));
 }
 
-/** Leaves the view for a later one and says so. */
+/** Moves to a later view and broadcasts StartViewChange. */
 function announce(state: VrState, view: number): VrStep {
   const { config, self } = state;
   const outputs: VrOutput[] = isPrimary(state) ? [cancelTimer(HEARTBEAT)] : [];
-  const nobody = Array.from({ length: config.nodes }, () => null);
+  const noReports = Array.from({ length: config.nodes }, () => null);
   const next: VrState = {
     ...state,
     status: 'view-change',
@@ -254,8 +266,8 @@ function announce(state: VrState, view: number): VrStep {
     attempts: state.attempts + 1,
     acked: [],
     retryBelow: 0,
-    announced: nobody.map((_, node) => node === self),
-    reports: nobody,
+    announced: noReports.map((_, node) => node === self),
+    reports: noReports,
   };
   persist(next, outputs);
   sendToOthers(next, { kind: 'start_view_change', view, crashes: next.crashes }, outputs);
@@ -269,11 +281,11 @@ function onStartViewChange(state: VrState, from: NodeIndex, message: MessageOf<'
   if (view === state.view && state.status === 'normal') return repeatStartView(state, from);
   const joined = view > state.view ? announce(state, view) : unchanged(state);
   if (joined.state.announced[from] === true) return joined;
-  const announced = joined.state.announced.map((known, node) => known || node === from);
-  return progress({ state: { ...joined.state, announced }, outputs: joined.outputs });
+  const announced = joined.state.announced.map((previous, node) => previous || node === from);
+  return advanceViewChange({ state: { ...joined.state, announced }, outputs: joined.outputs });
 }
 
-/** The view has begun, and somebody missed it. */
+/** Resends StartView to a replica that missed it. */
 function repeatStartView(state: VrState, to: NodeIndex): VrStep {
   const { view, log, commit } = state;
   if (!isPrimary(state)) return unchanged(state);
@@ -282,18 +294,19 @@ function repeatStartView(state: VrState, to: NodeIndex): VrStep {
 
 function onDoViewChange(state: VrState, from: NodeIndex, message: MessageOf<'do_view_change'>): VrStep {
   const { view, report } = message;
-  const isOurs = primaryOf(view, state.config) === state.self;
-  if (!isOurs || view < state.view || state.status === 'recovering') return unchanged(state);
+  const isNewPrimary = primaryOf(view, state.config) === state.self;
+  if (!isNewPrimary || view < state.view || state.status === 'recovering') return unchanged(state);
   if (view === state.view && state.status === 'normal') return repeatStartView(state, from);
   const joined = view > state.view ? announce(state, view) : unchanged(state);
-  const reports = joined.state.reports.map((known, node) => (node === from ? report : known));
-  return progress({ state: { ...joined.state, reports }, outputs: joined.outputs });
+  const reports = joined.state.reports.map((previous, node) => (node === from ? report : previous));
+  return advanceViewChange({ state: { ...joined.state, reports }, outputs: joined.outputs });
 }
 
 /**
- * Reports to the new primary once a quorum has announced the view; there, begins the view once a quorum has reported.
+ * A backup sends DoViewChange once a quorum has announced the view. The new primary starts the view once a quorum has
+ * reported.
  */
-function progress({ state, outputs: before }: VrStep): VrStep {
+function advanceViewChange({ state, outputs: before }: VrStep): VrStep {
   const { config, self, view, announced, reports, normalView, log, commit } = state;
   const isAnnounced = announced.filter(Boolean).length >= config.quorum;
   const primary = primaryOf(view, config);
@@ -303,7 +316,7 @@ function progress({ state, outputs: before }: VrStep): VrStep {
     const message = { kind: 'do_view_change', view, report: own, crashes: state.crashes } as const;
     return { state, outputs: [...before, send(primary, message)] };
   }
-  // The new primary has left the earlier views as well: its own report counts at once.
+  // The new primary has left the earlier views too, so its own report counts immediately.
   const counted = reports.map((report, node) => (node === self ? own : report)).filter((report) => report !== null);
   return counted.length >= config.quorum ? startView(state, counted, before) : { state, outputs: before };
 }
@@ -316,7 +329,7 @@ function startView(state: VrState, reports: readonly ViewReport[], before: VrSte
   const outputs: VrOutput[] = [...before];
   persist(next, outputs);
   sendToOthers(next, { kind: 'start_view', view: next.view, log: next.log, commit: next.commit }, outputs);
-  answerSince(next, state.commit, outputs);
+  respondSince(next, state.commit, outputs);
   outputs.push(cancelTimer(VIEW_CHANGE), armHeartbeat(next));
   outputs.push(send(next.self, prepareOk(next)));
   return { state: next, outputs };
@@ -328,8 +341,8 @@ function isLater(a: ViewReport, b: ViewReport): boolean {
 
 function onStartView(state: VrState, from: NodeIndex, message: MessageOf<'start_view'>): VrStep {
   const { view, log, commit } = message;
-  const isNews = view > state.view || (view === state.view && state.status === 'view-change');
-  if (!isNews || state.status === 'recovering') return unchanged(state);
+  const isNewer = view > state.view || (view === state.view && state.status === 'view-change');
+  if (!isNewer || state.status === 'recovering') return unchanged(state);
   const outputs: VrOutput[] = [];
   if (isPrimary(state)) outputs.push(cancelTimer(HEARTBEAT));
   const next = executeUpTo(enterNormal(state, view, log), commit);
@@ -338,39 +351,39 @@ function onStartView(state: VrState, from: NodeIndex, message: MessageOf<'start_
   return { state: next, outputs };
 }
 
-// Recovery of a replica that lost its memory (section 4.3), state transfer (section 5.2), and crash vectors, which
-// recovery needs to be safe (Michael, Ports, Sharma, Szekeres, Recovering Shared Objects Without Stable Storage, DISC
-// 2017): a recovered replica does not know what it promised before the crash, so its earlier messages must count no
-// more for anyone who may be counting on the recovered one.
+// Recovery of a replica that lost its state (section 4.3), state transfer (section 5.2), and the crash vectors that
+// make recovery safe (Michael, Ports, Sharma, Szekeres, Recovering Shared Objects Without Stable Storage, DISC 2017). A
+// recovered replica has no record of its promises from before the crash, so its earlier messages must no longer count
+// toward a quorum.
 //
-// Each message that is counted carries its sender's crash vector. Receivers merge it, and what they hold of a replica
-// from before a crash that they hear of is dropped. So what is counted together is always crash-consistent. The number
-// of a start comes from outside, as the nonce of the paper does; the round that asks others for it is not needed.
+// Every message that counts toward a quorum carries its sender's crash vector. The receiver merges the vector and
+// discards what it had collected from any replica that has since crashed, so quorums are always crash-consistent. The
+// driver supplies the incarnation number, like the paper's nonce, so no extra round is needed to obtain it.
 
-/** Whether the message is from before a crash of its sender that this replica has heard of. */
+/** Whether the message was sent before a known crash of its sender. */
 function isFromBeforeCrash(state: VrState, from: NodeIndex, crashes: readonly number[]): boolean {
   return !state.config.ignoresCrashes && (crashes[from] ?? 0) < (state.crashes[from] ?? 0);
 }
 
-/** The same state when the vector says nothing new. */
-function hearOfCrashes(state: VrState, crashes: readonly number[]): VrState {
+/** Returns the same state if the vector has no new crashes. */
+function mergeCrashVector(state: VrState, crashes: readonly number[]): VrState {
   if (state.config.ignoresCrashes) return state;
-  const isNews = (node: NodeIndex): boolean => (crashes[node] ?? 0) > (state.crashes[node] ?? 0);
-  let hasNews = false;
-  for (let node = 0; node < state.config.nodes; node++) hasNews ||= isNews(node);
-  if (!hasNews) return state;
+  const hasCrashed = (node: NodeIndex): boolean => (crashes[node] ?? 0) > (state.crashes[node] ?? 0);
+  let hasNewCrash = false;
+  for (let node = 0; node < state.config.nodes; node++) hasNewCrash ||= hasCrashed(node);
+  if (!hasNewCrash) return state;
   return {
     ...state,
-    crashes: state.crashes.map((known, node) => Math.max(known, crashes[node] ?? 0)),
-    acked: state.acked.map((op, node) => (isNews(node) ? 0 : op)),
-    announced: state.announced.map((known, node) => known && !isNews(node)),
-    reports: state.reports.map((report, node) => (isNews(node) ? null : report)),
-    responses: state.responses.map((response, node) => (isNews(node) ? null : response)),
+    crashes: state.crashes.map((previous, node) => Math.max(previous, crashes[node] ?? 0)),
+    acked: state.acked.map((op, node) => (hasCrashed(node) ? 0 : op)),
+    announced: state.announced.map((previous, node) => previous && !hasCrashed(node)),
+    reports: state.reports.map((report, node) => (hasCrashed(node) ? null : report)),
+    responses: state.responses.map((response, node) => (hasCrashed(node) ? null : response)),
   };
 }
 
-/** At the start, and again until enough have answered. */
-function askToRecover(state: VrState): VrStep {
+/** Broadcasts Recovery on startup, and again until enough replicas have responded. */
+function requestRecovery(state: VrState): VrStep {
   if (state.status !== 'recovering') return unchanged(state);
   const { config, crashes, self } = state;
   const outputs: VrOutput[] = [];
@@ -379,7 +392,7 @@ function askToRecover(state: VrState): VrStep {
   return { state, outputs };
 }
 
-/** Only a replica that is normal answers: one in a view change does not know which log counts. */
+/** Only a replica in normal status responds, because during a view change the current log is undetermined. */
 function onRecovery(state: VrState, from: NodeIndex, { nonce }: MessageOf<'recovery'>): VrStep {
   if (state.status !== 'normal') return unchanged(state);
   const { view, log, commit, crashes } = state;
@@ -392,19 +405,19 @@ function onRecovery(state: VrState, from: NodeIndex, { nonce }: MessageOf<'recov
 
 function onRecoveryResponse(state: VrState, from: NodeIndex, message: MessageOf<'recovery_response'>): VrStep {
   const isCurrent = state.status === 'recovering' && message.nonce === state.crashes[state.self];
-  const known = state.responses[from] ?? null;
-  if (!isCurrent || (known !== null && known.view > message.report.view)) return unchanged(state);
+  const previous = state.responses[from] ?? null;
+  if (!isCurrent || (previous !== null && previous.view > message.report.view)) return unchanged(state);
   const responses = state.responses.map((each, node) => (node === from ? message.report : each));
-  return recoverWhenAnswered({ ...state, responses });
+  return tryRecover({ ...state, responses });
 }
 
-/** f + 1 answers, one of them from the primary of the latest view among them. */
-function recoverWhenAnswered(state: VrState): VrStep {
+/** Recovery needs f + 1 responses, including one from the primary of the latest view among them. */
+function tryRecover(state: VrState): VrStep {
   const { config, responses } = state;
-  const given = responses.filter((response) => response !== null);
-  const view = Math.max(...given.map((response) => response.view));
+  const received = responses.filter((response) => response !== null);
+  const view = Math.max(...received.map((response) => response.view));
   const primary = responses[primaryOf(view, config)] ?? null;
-  const isEnough = given.length >= config.nodes - config.quorum + 1;
+  const isEnough = received.length >= config.nodes - config.quorum + 1;
   if (!isEnough || primary === null || primary.view !== view || primary.log === null) return unchanged(state);
   const next = executeUpTo(enterNormal(state, view, primary.log), primary.commit);
   const outputs: VrOutput[] = [cancelTimer(RECOVERY)];
@@ -413,7 +426,7 @@ function recoverWhenAnswered(state: VrState): VrStep {
   return { state: next, outputs };
 }
 
-/** All at once: half of what a view began with would be less than its members promise. */
+/** Sends the whole suffix at once, because a replica must not join a view with only part of its initial log. */
 function onGetState(state: VrState, from: NodeIndex, { view, after }: MessageOf<'get_state'>): VrStep {
   if (state.status !== 'normal' || state.view < view) return unchanged(state);
   const { log, commit } = state;
@@ -429,7 +442,7 @@ function onNewState(state: VrState, _from: NodeIndex, message: MessageOf<'new_st
   if (view < state.view || state.status === 'recovering' || primaryOf(view, state.config) === state.self)
     return unchanged(state);
   const isSameView = view === state.view && state.status === 'normal';
-  // From another view only committed operations can stand before what comes.
+  // When the view differs, only committed operations may precede the transferred entries.
   if (after > (isSameView ? state.log.length : state.commit)) return unchanged(state);
   if (isSameView && after + entries.length <= state.log.length) return unchanged(executeUpTo(state, commit));
   const outputs: VrOutput[] = isPrimary(state) ? [cancelTimer(HEARTBEAT)] : [];

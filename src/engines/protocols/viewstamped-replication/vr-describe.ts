@@ -1,6 +1,4 @@
-/**
- * Viewstamped Replication in words, and its messages in bytes.
- */
+/** Human-readable descriptions and wire sizes for Viewstamped Replication. */
 import { byKind } from '../kit/messages.ts';
 import type { Descriptions, Request } from '../protocol.ts';
 import { isPrimary, type Log, type VrMessage, type VrState } from './vr-state.ts';
@@ -32,7 +30,7 @@ export const describeVr: Descriptions<VrState, VrMessage> = {
   messageBytes: (message, payloadBytes) => HEADER_BYTES + operationsIn(message) * (OPERATION_BYTES + payloadBytes),
 };
 
-/** `write 0=3 of client 1/2`. */
+/** Formats an operation, e.g. `write 0=3 of client 1/2`. */
 export function describeOperation({ client, number, command }: Request): string {
   const { kind, key, value } = command;
   return `${kind} ${key ?? 0}${value === undefined ? '' : `=${value}`} of client ${client}/${number}`;
@@ -49,12 +47,12 @@ function describeState({ status, view, normalView, log, commit, crashes, announc
   const collected =
     status === 'normal'
       ? ''
-      : `, announced by ${nodesText(announced)}, reported by ${nodesText(reports.map((report) => report !== null))}`;
+      : `, announced by ${formatNodes(announced)}, reported by ${formatNodes(reports.map((report) => report !== null))}`;
   const crashed = crashes.some((count) => count > 0) ? `, crash vector ${crashes.join(' ')}` : '';
   return `view ${view}${last}, log ${describeLog(log, 0)}, committed ${commit}${collected}${crashed}`;
 }
 
-function nodesText(members: readonly boolean[]): string {
+function formatNodes(members: readonly boolean[]): string {
   return members.flatMap((isIn, node) => (isIn ? [`n${node + 1}`] : [])).join(' ') || 'none';
 }
 

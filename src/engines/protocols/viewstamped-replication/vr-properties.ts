@@ -1,14 +1,12 @@
-/**
- * What Viewstamped Replication claims. An operation counts as committed from the moment that some replica executes it.
- */
+/** Properties of Viewstamped Replication. An operation counts as committed once any replica has executed it. */
 import {
   type ClusterView,
-  type Complaint,
-  firstComplaint,
-  judgedOnChanges,
-  judgedOnSteps,
+  checkedOnChanges,
+  checkedOnSteps,
+  firstViolation,
   type Monitor,
   type Property,
+  type ViolationMessage,
 } from '../property.ts';
 import type { Request } from '../protocol.ts';
 import { describeOperation } from './vr-describe.ts';
@@ -24,38 +22,38 @@ export function vrProperties(config: VrConfig): readonly Property<VrState>[] {
       kind: 'always',
       name: 'committed operations survive',
       statement:
-        'What was once committed under an op-number is what every replica commits there, and is in the log of every later primary.',
+        'An operation committed at an op-number is the only one that any replica commits there, and is in the log of every later primary.',
       source: SOURCE,
-      holds: ({ states }) => firstComplaint(states, (state) => lostFrom(state, states, 0)),
+      holds: ({ states }) => firstViolation(states, (state) => checkAgainstPeers(state, states, 0)),
       monitor: committedMonitor,
     },
     {
       kind: 'always',
       name: 'prefixes agree',
-      statement: 'No two replicas have committed different operations under one op-number.',
+      statement: 'No two replicas commit different operations at the same op-number.',
       source: SOURCE,
-      ...judgedOnChanges(oneOperationPerNumber, ({ commit }) => commit),
+      ...checkedOnChanges(oneOperationPerNumber, ({ commit }) => commit),
     },
     {
       kind: 'always',
       name: 'one order per view',
       statement:
-        'Two replicas that are normal in one view hold the same operation under an op-number: one primary ordered them.',
+        'Two replicas in normal status in the same view hold the same operation at each op-number, because one primary ordered them.',
       source: SOURCE,
-      ...judgedOnChanges(() => (_, before, after, { states }) => {
+      ...checkedOnChanges(() => (_, before, after, { states }) => {
         const isSameView = before !== undefined && before.status === 'normal' && before.view === after.view;
         return isSameView && before.log === after.log
           ? undefined
-          : twoOrders(after, states, isSameView ? before.log.length : 0);
+          : checkSameOrder(after, states, isSameView ? before.log.length : 0);
       }),
     },
     {
       kind: 'always',
       name: 'numbers only grow',
       statement:
-        'While a replica runs, its view and its commit-number never become smaller, nor does its op-number within a view.',
+        "A running replica's view and commit-number never decrease, and neither does its op-number within a view.",
       source: SOURCE,
-      ...judgedOnSteps(shrunk),
+      ...checkedOnSteps(checkMonotonic),
     },
     {
       kind: 'sometimes',
@@ -66,77 +64,95 @@ export function vrProperties(config: VrConfig): readonly Property<VrState>[] {
     {
       kind: 'sometimes',
       name: 'a view change completes',
-      statement: 'Some primary is normal in a view after the first.',
+      statement: 'Some primary reaches normal status in a view after the first.',
       reached: ({ states }) => states.some((state) => state.view > 0 && isPrimary(state)),
     },
     {
       kind: 'eventually',
       name: 'replicas agree',
       statement:
-        'All running replicas are normal in one view and have committed all of its log, unless more than f have lost their memory at once.',
+        'All running replicas are in normal status in one view and have committed its whole log, unless more than f lost their state at the same time.',
       source: SOURCE,
-      excuses: ({ states }) => hasForgottenTooMuch(states, config),
-      holds: (view) => disagreement(view, config),
+      excuses: ({ states }) => hasTooManyRecovering(states, config),
+      holds: (view) => checkConverged(view, config),
     },
   ];
 }
 
 const name = (node: number): string => `n${node + 1}`;
 
-interface Committed {
+interface CommittedOperation {
   readonly operation: Request;
   readonly node: number;
-  /** The view in which it was committed first. */
+  /** The view in which the operation was first committed. */
   readonly view: number;
 }
 
 function committedMonitor(): Monitor<VrState> {
-  const record: Committed[] = [];
+  const record: CommittedOperation[] = [];
   return {
     changed: (node, before, after, { states }) => {
-      const known = before?.commit ?? 0;
-      for (let index = known; index < after.commit; index++) {
+      const previousCommit = before?.commit ?? 0;
+      for (let index = previousCommit; index < after.commit; index++) {
         const operation = after.log[index];
-        if (operation === undefined) return `${name(node)} has committed ${index + 1}, which its log lacks`;
+        if (operation === undefined)
+          return `${name(node)} has committed op-number ${index + 1}, which is not in its log`;
         record[index] ??= { operation, node, view: after.view };
       }
-      const begins = isPrimary(after) && (before === undefined || !isPrimary(before) || before.view !== after.view);
-      return lost(record, after, begins ? undefined : known) ?? lostFrom(after, states, known);
+      const startsView = isPrimary(after) && (before === undefined || !isPrimary(before) || before.view !== after.view);
+      return (
+        checkAgainstRecord(record, after, startsView ? undefined : previousCommit) ??
+        checkAgainstPeers(after, states, previousCommit)
+      );
     },
   };
 }
 
-/** Operations that `state` has committed above `from` and another replica, or the primary of a later view, has not. */
-function lostFrom(state: VrState, states: readonly VrState[], from: number): Complaint {
+/**
+ * Checks the operations that `state` committed above `from` against other replicas' commits and later primaries' logs.
+ */
+function checkAgainstPeers(state: VrState, states: readonly VrState[], from: number): ViolationMessage {
   for (const other of states) {
     const end = isPrimary(other) && other.view > state.view ? state.commit : Math.min(state.commit, other.commit);
     for (let index = from; index < end; index++) {
       const operation = state.log[index];
-      if (operation === undefined) return `${name(state.self)} has committed ${index + 1}, which its log lacks`;
-      const complaint = missing({ operation, node: state.self, view: state.view }, index, other);
-      if (complaint !== undefined) return complaint;
+      if (operation === undefined)
+        return `${name(state.self)} has committed op-number ${index + 1}, which is not in its log`;
+      const violation = checkHasOperation({ operation, node: state.self, view: state.view }, index, other);
+      if (violation !== undefined) return violation;
     }
   }
   return undefined;
 }
 
-/** Compares what was committed above `from`; of a primary that begins a view (`from` undefined), all of the log. */
-function lost(record: readonly Committed[], state: VrState, from: number | undefined): Complaint {
+/**
+ * Checks commits above `from` against the record. For a primary that starts a view (`from` undefined), checks the whole
+ * log.
+ */
+function checkAgainstRecord(
+  record: readonly CommittedOperation[],
+  state: VrState,
+  from: number | undefined,
+): ViolationMessage {
   const end = from === undefined ? record.length : state.commit;
   for (let index = from ?? 0; index < end; index++) {
-    const known = record[index];
-    if (known === undefined || (index >= state.commit && known.view >= state.view)) continue;
-    const complaint = missing(known, index, state);
-    if (complaint !== undefined) return complaint;
+    const recorded = record[index];
+    if (recorded === undefined || (index >= state.commit && recorded.view >= state.view)) continue;
+    const violation = checkHasOperation(recorded, index, state);
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }
 
-function missing({ operation, node, view }: Committed, index: number, state: VrState): Complaint {
+function checkHasOperation(
+  { operation, node, view }: CommittedOperation,
+  index: number,
+  state: VrState,
+): ViolationMessage {
   const own = state.log[index];
   return own !== undefined && isSame(operation, own)
     ? undefined
-    : `op-number ${index + 1} was committed as ${describeOperation(operation)} by ${name(node)} in view ${view}, and ${name(state.self)} has ${own === undefined ? 'nothing' : describeOperation(own)} there in view ${state.view}`;
+    : `op-number ${index + 1} was committed as ${describeOperation(operation)} by ${name(node)} in view ${view}, but ${name(state.self)} has ${own === undefined ? 'nothing' : describeOperation(own)} there in view ${state.view}`;
 }
 
 function isSame(a: Request, b: Request): boolean {
@@ -149,16 +165,17 @@ function oneOperationPerNumber(): NonNullable<Monitor<VrState>['changed']> {
     for (let index = before?.commit ?? 0; index < after.commit; index++) {
       const operation = after.log[index];
       if (operation === undefined) continue;
-      const known = first[index] ?? { operation, node };
-      first[index] = known;
-      if (!isSame(known.operation, operation)) return differ(index, known.node, known.operation, node, operation);
+      const earliest = first[index] ?? { operation, node };
+      first[index] = earliest;
+      if (!isSame(earliest.operation, operation))
+        return describeConflict(index, earliest.node, earliest.operation, node, operation);
     }
     return undefined;
   };
 }
 
-/** Looks above `from`; the rest was compared before. */
-function twoOrders(state: VrState, states: readonly VrState[], from: number): Complaint {
+/** Checks only the entries above `from`; the earlier ones were already compared. */
+function checkSameOrder(state: VrState, states: readonly VrState[], from: number): ViolationMessage {
   if (state.status !== 'normal') return undefined;
   for (const other of states) {
     if (other.self === state.self || other.status !== 'normal' || other.view !== state.view) continue;
@@ -166,42 +183,42 @@ function twoOrders(state: VrState, states: readonly VrState[], from: number): Co
       const theirs = other.log[index];
       const own = state.log[index];
       if (theirs !== undefined && own !== undefined && !isSame(theirs, own))
-        return `${differ(index, other.self, theirs, state.self, own)} in view ${state.view}`;
+        return `${describeConflict(index, other.self, theirs, state.self, own)} in view ${state.view}`;
     }
   }
   return undefined;
 }
 
-function differ(index: number, a: number, left: Request, b: number, right: Request): string {
-  return `${name(a)} has ${describeOperation(left)} under op-number ${index + 1} and ${name(b)} ${describeOperation(right)}`;
+function describeConflict(index: number, a: number, left: Request, b: number, right: Request): string {
+  return `${name(a)} has ${describeOperation(left)} at op-number ${index + 1}, but ${name(b)} has ${describeOperation(right)}`;
 }
 
-function shrunk(node: number, before: VrState, after: VrState): Complaint {
+function checkMonotonic(node: number, before: VrState, after: VrState): ViolationMessage {
   if (after.view < before.view) return `${name(node)} went from view ${before.view} back to ${after.view}`;
   if (after.commit < before.commit)
-    return `${name(node)} had committed ${before.commit} operations and now ${after.commit}`;
+    return `${name(node)} went from commit-number ${before.commit} back to ${after.commit}`;
   const isSameView = before.status === 'normal' && after.status === 'normal' && before.view === after.view;
   return isSameView && after.log.length < before.log.length
-    ? `${name(node)} had op-number ${before.log.length} in view ${after.view} and now ${after.log.length}`
+    ? `${name(node)} went from op-number ${before.log.length} back to ${after.log.length} in view ${after.view}`
     : undefined;
 }
 
 /**
- * If more replicas fail than the protocol tolerates, a replica waits forever rather than start with less than it
- * promised.
+ * If more than f replicas lose their state, recovery blocks forever instead of risking the loss of committed
+ * operations.
  */
-function hasForgottenTooMuch(states: readonly VrState[], { nodes, quorum }: VrConfig): boolean {
+function hasTooManyRecovering(states: readonly VrState[], { nodes, quorum }: VrConfig): boolean {
   return states.filter(({ status }) => status === 'recovering').length > nodes - quorum;
 }
 
-function disagreement({ states, up }: View, config: VrConfig): Complaint {
-  if (hasForgottenTooMuch(states, config)) return undefined;
+function checkConverged({ states, up }: View, config: VrConfig): ViolationMessage {
+  if (hasTooManyRecovering(states, config)) return undefined;
   const running = states.filter(({ self }) => up[self] === true);
   const primary = running.find(isPrimary);
   if (primary === undefined) return 'no replica is a primary';
   const other = running.find(({ status, view }) => status !== 'normal' || view !== primary.view);
   if (other !== undefined)
-    return `${name(other.self)} is ${other.status} in view ${other.view} and ${name(primary.self)} is primary of view ${primary.view}`;
+    return `${name(other.self)} has status ${other.status} in view ${other.view}, but ${name(primary.self)} is primary of view ${primary.view}`;
   const behind = running.find(({ commit }) => commit < primary.log.length);
   return behind === undefined
     ? undefined

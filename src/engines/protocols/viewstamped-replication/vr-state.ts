@@ -1,9 +1,9 @@
 /**
- * Viewstamped Replication: what a replica holds and what it sends.
+ * Viewstamped Replication: settings, replica state and messages.
  *
- * The log is an array; op-number n stands at index n - 1, so the op-number of a replica is the length of its log.
- * `crashes` is the crash vector (Michael, Ports, Sharma, Szekeres, DISC 2017): for each replica the last start of it
- * without memory that this one has heard of.
+ * Op-number n is at index n - 1 of the log, so a replica's op-number is the length of its log. `crashes` is the crash
+ * vector (Michael, Ports, Sharma, Szekeres, DISC 2017): for each replica, the latest known incarnation that started
+ * without its state.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { MessagesOf } from '../kit/messages.ts';
@@ -14,43 +14,43 @@ import { choice, type DeclaredValues, integer, TEN_MINUTES_MS } from '../setting
 
 export const SETTINGS = {
   durability: choice('durability', ['disk', 'diskless'])(
-    'says whether replicas write to disk before they promise, or keep all in memory and recover from others after a crash; without a disk the cluster stops for good when more than f have lost their memory at once',
+    'selects whether replicas persist their state before replying, or keep it in memory and recover from their peers after a crash; a diskless cluster stops permanently if more than f replicas lose their state at the same time',
   ),
   viewChangeMinMs: integer('view_change_timeout_min_ms', 150, [1, TEN_MINUTES_MS])(
-    'is how long a backup hears no primary, at least, before it starts a view change; doubles with each that fails',
+    'is the minimum time without a message from the primary before a backup starts a view change; it doubles with each failed view change',
   ),
   viewChangeMaxMs: integer('view_change_timeout_max_ms', 300, [1, TEN_MINUTES_MS])(
-    'is the same at most; the timeout is drawn from the range',
+    'is the maximum view change timeout; the timeout is sampled from the range',
   ),
   heartbeatMs: integer('heartbeat_ms', 50, [1, TEN_MINUTES_MS])(
-    'is the time between Commit messages of the primary, which also sends again what was not acknowledged',
+    'is the interval between Commit messages from the primary, which also trigger retransmission of unacknowledged operations',
   ),
   recoveryRetryMs: integer('recovery_retry_ms', 100, [1, TEN_MINUTES_MS])(
-    'is the time after which a recovering replica asks again',
+    'is the time before a recovering replica resends its request',
   ),
 };
 
 export interface VrConfig extends DeclaredValues<typeof SETTINGS> {
   readonly nodes: number;
-  /** Replicas that commit an operation, and that change the view. */
+  /** The quorum size for commits and view changes. */
   readonly quorum: number;
-  /** Nothing is ever written to disk: memory is all there is. */
+  /** Whether all state is kept only in memory. */
   readonly isDiskless: boolean;
-  /** Known mistake: messages from before a recovery count. */
+  /** Seeded bug: crash vectors are ignored, so messages from before a recovery still count. */
   readonly ignoresCrashes: boolean;
 }
 
 export type Log = readonly Request[];
 
-/** What a DoViewChange says. */
+/** The payload of a DoViewChange. */
 export interface ViewReport {
-  /** The last view in which the replica was normal. */
+  /** The last view in which the replica had normal status. */
   readonly normalView: number;
   readonly log: Log;
   readonly commit: number;
 }
 
-/** What a RecoveryResponse says; only the primary of `view` gives its log. */
+/** The payload of a RecoveryResponse. Only the primary of `view` includes its log. */
 export interface RecoveryReport {
   readonly view: number;
   readonly log: Log | null;
@@ -67,24 +67,24 @@ export interface VrState extends NodeState<VrConfig> {
   readonly store: Store;
   /** The client table. */
   readonly sessions: Sessions;
-  /** Crash vector, by replica. */
+  /** The crash vector, indexed by replica. */
   readonly crashes: readonly number[];
-  /** View changes in a row without a primary: they back off. */
+  /** Consecutive failed view changes, for exponential backoff. */
   readonly attempts: number;
-  /** As primary: the op-number up to which each replica has acknowledged. */
+  /** On the primary: the highest op-number that each replica has acknowledged. */
   readonly acked: readonly number[];
-  /** As primary: operations up to this op-number were under way at the last heartbeat already. */
+  /** On the primary: operations up to this op-number were already pending at the last heartbeat. */
   readonly retryBelow: number;
-  /** In a view change: who has announced it, and what was reported, by replica. */
+  /** During a view change: whether each replica has announced the view. `reports` has their DoViewChange payloads. */
   readonly announced: readonly boolean[];
   readonly reports: readonly (ViewReport | null)[];
-  /** While recovering: what was answered, by replica. */
+  /** During recovery: the response from each replica. */
   readonly responses: readonly (RecoveryReport | null)[];
 }
 
 export type VrDurable = Pick<VrState, 'view' | 'normalView' | 'log' | 'crashes'>;
 
-/** Messages that are counted carry the crash vector of their sender. */
+/** Messages that count toward a quorum carry their sender's crash vector. */
 export type VrMessage = MessagesOf<{
   prepare: {
     view: number;
@@ -132,12 +132,12 @@ export function armHeartbeat({ config }: VrState): VrOutput {
   return setTimer(HEARTBEAT, config.heartbeatMs);
 }
 
-/** Nothing where there is no disk. */
+/** Does nothing in diskless mode. */
 export function persist({ config, view, normalView, log, crashes }: VrState, outputs: VrOutput[]): void {
   if (!config.isDiskless) outputs.push({ kind: 'persist', durable: { view, normalView, log, crashes } });
 }
 
-/** The replica becomes normal in `view` with that log; what it collected before is gone. */
+/** Enters normal status in `view` with the given log, and clears the view change and recovery state. */
 export function enterNormal(state: VrState, view: number, log: Log): VrState {
   return {
     ...state,

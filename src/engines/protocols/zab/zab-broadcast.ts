@@ -1,23 +1,23 @@
 /**
- * Broadcast (phase 3). The leader gives each request the next zxid of its epoch and proposes it; followers log
- * proposals in order and acknowledge them; what a quorum has logged is committed, in order, and delivered. Pings keep
- * leader and followers together. Zab has FIFO channels that lose nothing while a connection lasts; here a follower
- * passes over what does not follow on what it has, and pings and pongs carry what has been committed and logged, so
- * that what was lost is sent again.
+ * Broadcast (phase 3). The leader assigns each request the next zxid in its epoch and proposes it. Followers log and
+ * acknowledge proposals in order, and a transaction is committed and delivered, in order, once a quorum has logged it.
+ * Pings detect failures. Zab assumes reliable FIFO channels for the life of a connection. Here a follower ignores
+ * out-of-order proposals instead, and pings and pongs carry the committed and logged positions, so that lost messages
+ * are resent.
  *
- * Delivery, and the reads that are answered without a broadcast, stand below.
+ * This file also implements delivery and the reads that bypass the broadcast.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { redirect, refuse } from '../kit/answers.ts';
-import { answerTo, execute, isUnderWay, openStore, quorumAcked } from '../kit/register-store.ts';
+import { cachedResponse, execute, isPending, mutableCopy, quorumAcked } from '../kit/register-store.ts';
+import { redirect, rejectRequest } from '../kit/responses.ts';
 import { respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import type { Request } from '../protocol.ts';
 import {
   compacted,
+  indexOfZxid,
   lastCounter,
-  lastPlace,
+  lastIndex,
   logAfter,
-  placeOf,
   type Transaction,
   transactionAt,
 } from './zab-history.ts';
@@ -35,23 +35,23 @@ import {
   type ZabState,
   type ZabStep,
 } from './zab-state.ts';
-import { look } from './zab-voting.ts';
+import { startElection } from './zab-voting.ts';
 
 export function onRequest(state: ZabState, request: Request): ZabStep {
   const { client, number, command } = request;
-  if (command.kind !== 'read' && command.kind !== 'write') return refuse(state, request, 'not a read or write');
+  if (command.kind !== 'read' && command.kind !== 'write') return rejectRequest(state, request, 'not a read or write');
   if (state.phase !== 'broadcast' || state.leader === null) return redirect(state, request, null);
   if (command.kind === 'read' && state.config.reads !== 'log') return onRead(state, request);
   if (state.role !== 'leading') return redirect(state, request, state.leader);
   const session = state.database.sessions[client] ?? null;
   if (session !== null && session.number >= number)
-    return { state, outputs: answerTo(state.database.sessions, request) };
-  return isUnderWay(state.history.log, state.delivered - state.history.snapshot.index, request)
+    return { state, outputs: cachedResponse(state.database.sessions, request) };
+  return isPending(state.history.log, state.delivered - state.history.snapshot.index, request)
     ? unchanged(state)
     : propose(state, request);
 }
 
-/** The followers log while the leader does. */
+/** Sends the proposal before the local disk write, so that all servers log it in parallel. */
 function propose(state: ZabState, { client, number, command }: Request): ZabStep {
   const { history, currentEpoch: epoch, self } = state;
   const counter = lastCounter(history, epoch) + 1;
@@ -64,7 +64,7 @@ function propose(state: ZabState, { client, number, command }: Request): ZabStep
   return { state: next, outputs };
 }
 
-/** To those that have acknowledged NEWLEADER; the others get with UPTODATE what they miss. */
+/** Sends to the followers that have acknowledged NEWLEADER. The others catch up with UPTODATE. */
 function sendToSynced({ leadership, self }: ZabState, message: ZabMessage, outputs: ZabOutput[]): void {
   const acked = leadership?.acked ?? [];
   for (let to = 0; to < acked.length; to++) if (to !== self && (acked[to] ?? -1) >= 0) outputs.push(send(to, message));
@@ -92,14 +92,14 @@ function acknowledge(to: NodeIndex, epoch: number, counter: number): ZabOutput {
   return send(to, { kind: 'ack', epoch, counter });
 }
 
-/** Of `ack` and `pong` alike: the follower is there, and has logged that much of the epoch. */
+/** Handles both `ack` and `pong`: the follower is alive and has logged the epoch up to `counter`. */
 export function onAck(state: ZabState, from: NodeIndex, { epoch, counter }: MessageOf<'ack' | 'pong'>): ZabStep {
   const { leadership } = state;
   if (leadership === null || !isEstablished(state) || epoch !== leadership.epoch) return unchanged(state);
-  const isNews = counter > (leadership.acked[from] ?? -1);
-  if (!isNews && leadership.heard[from] === leadership.halfTicks) return unchanged(state);
+  const hasAdvanced = counter > (leadership.acked[from] ?? -1);
+  if (!hasAdvanced && leadership.heard[from] === leadership.halfTicks) return unchanged(state);
   const heard = leadership.heard.with(from, leadership.halfTicks);
-  if (!isNews) return unchanged({ ...state, leadership: { ...leadership, heard } });
+  if (!hasAdvanced) return unchanged({ ...state, leadership: { ...leadership, heard } });
   const acked = leadership.acked.with(from, counter);
   return commit(
     { ...state, leadership: { ...leadership, acked, heard } },
@@ -108,7 +108,7 @@ export function onAck(state: ZabState, from: NodeIndex, { epoch, counter }: Mess
   );
 }
 
-/** Delivers up to a counter of the epoch, one COMMIT for each transaction. */
+/** Delivers up to counter `upTo` of the epoch, and sends one COMMIT per transaction. */
 export function commit(state: ZabState, { epoch, initial }: Leadership, upTo: number): ZabStep {
   const outputs: ZabOutput[] = [];
   const next = deliverUpTo(state, initial + upTo, outputs);
@@ -120,7 +120,7 @@ export function commit(state: ZabState, { epoch, initial }: Leadership, upTo: nu
 export function onCommit(state: ZabState, from: NodeIndex, { epoch, counter }: MessageOf<'commit'>): ZabStep {
   if (!isFromLeader(state, from, epoch) || state.phase !== 'broadcast') return unchanged(state);
   const outputs: ZabOutput[] = [];
-  const next = deliverUpTo(state, placeOf(state.history, { epoch, counter }), outputs);
+  const next = deliverUpTo(state, indexOfZxid(state.history, { epoch, counter }), outputs);
   return { state: next, outputs };
 }
 
@@ -134,19 +134,19 @@ export function onPing(state: ZabState, from: NodeIndex, { epoch, committed }: M
   ];
   const next = isDelivered(state, committed)
     ? state
-    : deliverUpTo(state, placeOf(history, { epoch, counter: committed }), outputs);
+    : deliverUpTo(state, indexOfZxid(history, { epoch, counter: committed }), outputs);
   return { state: next, outputs };
 }
 
-/** Whether nothing up to that counter is left to deliver: the common case of a ping. */
+/** Whether everything up to the committed counter is already delivered, which is the common case for a ping. */
 function isDelivered({ history, delivered, currentEpoch }: ZabState, committed: number): boolean {
   const next = transactionAt(history, delivered + 1);
   return next === undefined || (next.epoch === currentEpoch && next.counter > committed);
 }
 
 /**
- * Twice a tick: pings, sends again what was proposed before the last ping and is not acknowledged, and counts who is
- * there.
+ * Runs twice per tick: checks for a quorum, pings the followers, and resends proposals that were already pending at the
+ * last ping.
  */
 export function onLeaderTick(state: ZabState): ZabStep {
   const { leadership, config, self, history, delivered } = state;
@@ -154,19 +154,18 @@ export function onLeaderTick(state: ZabState): ZabStep {
   const { acked, epoch, initial, retryBelow } = leadership;
   const halfTicks = leadership.halfTicks + 1;
   if (!isEstablished(state)) {
-    if (halfTicks > 2 * config.initLimit) return look(state);
+    if (halfTicks > 2 * config.initLimit) return startElection(state);
     return {
       state: { ...state, leadership: { ...leadership, halfTicks } },
       outputs: [setTimer(TICK, config.tickMs / 2)],
     };
   }
-  if (!hasQuorum(leadership, halfTicks, state)) return look(state);
+  if (!hasQuorum(leadership, halfTicks, state)) return startElection(state);
   const outputs: ZabOutput[] = [];
   const ping: ZabMessage = { kind: 'ping', epoch, committed: delivered - initial };
   for (let to = 0; to < acked.length; to++) {
     const counter = acked[to] ?? -1;
-    // A follower that lacks entries which are already compacted is dropped: he times out, and comes back for a
-    // snapshot.
+    // Skips a follower that lacks compacted entries. It times out and rejoins with a snapshot.
     if (to === self || counter < 0 || initial + counter < history.snapshot.index) continue;
     outputs.push(send(to, ping));
     if (counter < retryBelow)
@@ -177,7 +176,7 @@ export function onLeaderTick(state: ZabState): ZabStep {
   return { state: { ...state, leadership: next }, outputs };
 }
 
-/** Whether a quorum, the leader among it, was heard within the sync limit. */
+/** Whether a quorum, including the leader, has been active within the sync limit. */
 function hasQuorum({ acked, heard }: Leadership, halfTicks: number, { config, self }: ZabState): boolean {
   let present = 0;
   for (let node = 0; node < acked.length; node++) {
@@ -187,43 +186,43 @@ function hasQuorum({ acked, heard }: Leadership, halfTicks: number, { config, se
   return present >= config.quorum;
 }
 
-// Delivering committed transactions in the order of the history, each request of a client once. ZooKeeper leaves it to
-// clients whether they repeat a write whose answer was lost; here clients do, so the client table is part of what is
-// replicated.
+// Delivery: committed transactions are executed in history order, once per client request. ZooKeeper leaves retries of
+// unacknowledged writes to its clients. Here clients do retry, so the client table is part of the replicated state.
 
-/** Delivers up to `place`, as far as the history reaches; an established leader answers its clients. */
-export function deliverUpTo(state: ZabState, place: number, outputs: ZabOutput[]): ZabState {
+/** Delivers up to `index`, or to the end of the history. An established leader also responds to the clients. */
+export function deliverUpTo(state: ZabState, index: number, outputs: ZabOutput[]): ZabState {
   const { history, delivered, config } = state;
-  const end = Math.min(place, lastPlace(history));
+  const end = Math.min(index, lastIndex(history));
   if (end <= delivered) return state;
-  const database = openStore(state.database);
+  const database = mutableCopy(state.database);
   for (let each = delivered + 1; each <= end; each++) {
     const txn = transactionAt(history, each);
     if (txn === undefined) continue;
     execute(database, txn);
-    if (isEstablished(state)) outputs.push(...answerTo(database.sessions, txn));
+    if (isEstablished(state)) outputs.push(...cachedResponse(database.sessions, txn));
   }
-  // Folded away is only what was delivered before this step, so that every step still shows what it delivers.
+  // Compacts only transactions delivered before this step, so that monitors can still see the ones that a step
+  // delivers.
   const shorter = compacted(history, delivered, config.committedLogTxns);
-  return answerReads({ ...state, history: shorter, delivered: end, database }, outputs);
+  return serveReads({ ...state, history: shorter, delivered: end, database }, outputs);
 }
 
-// Reads that are not broadcast. A local read is answered from what the server has delivered, however old that is. After
-// a sync the server has delivered all that its leader had proposed when it was asked. ZooKeeper's sync asks no quorum,
-// so a leader that has been deposed and does not know it yet answers too: such a read is fresh while the leader is the
-// leader, and not linearizable.
+// Reads that bypass the broadcast. A local read returns the server's delivered state, however stale. After a sync, the
+// server has delivered everything that its leader had proposed when the sync arrived. ZooKeeper's sync involves no
+// quorum, so a deposed leader can still serve it. Such a read is fresh only while the leader is current, and is not
+// linearizable.
 
 function onRead(state: ZabState, { client, number, command }: Request): ZabStep {
   const { config, currentEpoch: epoch, leader, history } = state;
   const isLeading = isEstablished(state);
   const counter = isLeading ? lastCounter(history, epoch) : null;
   const read: PendingRead = { client, number, key: command.key ?? 0, counter };
-  if (config.reads === 'local') return { state, outputs: [answerRead(state, read)] };
-  // Repeated or given up: a client has one request open.
+  if (config.reads === 'local') return { state, outputs: [readResponse(state, read)] };
+  // Replaces any earlier read from this client, which has only one outstanding request.
   const others = state.pendingReads.filter((each) => each.client !== client);
   const outputs: ZabOutput[] = [];
   if (!isLeading && leader !== null) outputs.push(send(leader, { kind: 'sync', epoch, client, number }));
-  return { state: answerReads({ ...state, pendingReads: [...others, read] }, outputs), outputs };
+  return { state: serveReads({ ...state, pendingReads: [...others, read] }, outputs), outputs };
 }
 
 export function onSync(state: ZabState, from: NodeIndex, { epoch, client, number }: MessageOf<'sync'>): ZabStep {
@@ -235,30 +234,30 @@ export function onSync(state: ZabState, from: NodeIndex, { epoch, client, number
 export function onSynced(state: ZabState, from: NodeIndex, message: MessageOf<'synced'>): ZabStep {
   const { epoch, client, number, counter } = message;
   if (!isFromLeader(state, from, epoch)) return unchanged(state);
-  const isIt = (read: PendingRead): boolean => read.client === client && read.number === number;
-  if (!state.pendingReads.some((read) => isIt(read) && read.counter === null)) return unchanged(state);
-  const pendingReads = state.pendingReads.map((read) => (isIt(read) ? { ...read, counter } : read));
+  const matches = (read: PendingRead): boolean => read.client === client && read.number === number;
+  if (!state.pendingReads.some((read) => matches(read) && read.counter === null)) return unchanged(state);
+  const pendingReads = state.pendingReads.map((read) => (matches(read) ? { ...read, counter } : read));
   const outputs: ZabOutput[] = [];
-  return { state: answerReads({ ...state, pendingReads }, outputs), outputs };
+  return { state: serveReads({ ...state, pendingReads }, outputs), outputs };
 }
 
-/** Answers the waiting reads for which enough is delivered. */
-function answerReads(state: ZabState, outputs: ZabOutput[]): ZabState {
+/** Responds to the pending reads whose sync point has been delivered. */
+function serveReads(state: ZabState, outputs: ZabOutput[]): ZabState {
   const { pendingReads } = state;
   if (pendingReads.length === 0) return state;
   const delivered = deliveredCounter(state);
   const ready = pendingReads.filter(({ counter }) => counter !== null && counter <= delivered);
   if (ready.length === 0) return state;
-  for (const read of ready) outputs.push(answerRead(state, read));
+  for (const read of ready) outputs.push(readResponse(state, read));
   return { ...state, pendingReads: pendingReads.filter((read) => !ready.includes(read)) };
 }
 
-/** Last counter of the current epoch that is delivered. */
+/** The last delivered counter in the current epoch. */
 function deliveredCounter({ history, delivered, currentEpoch }: ZabState): number {
   const { epoch, counter } = transactionAt(history, delivered) ?? history.snapshot.zxid;
   return epoch === currentEpoch ? counter : 0;
 }
 
-function answerRead({ database }: ZabState, { client, number, key }: PendingRead): ZabOutput {
+function readResponse({ database }: ZabState, { client, number, key }: PendingRead): ZabOutput {
   return respond({ client, number }, { status: 'ok', value: database.store[key] ?? null });
 }

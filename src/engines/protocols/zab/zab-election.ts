@@ -1,9 +1,8 @@
 /**
- * Fast leader election (phase 0). A server that looks for a leader votes for the highest current epoch, then the
- * highest last zxid, then the highest id that it has heard of in this round, and tells all others each time that its
- * vote changes. When a quorum votes as it does and no better vote comes for a while, the election is over. Servers that
- * no longer look answer with whom they follow. Nothing of it is durable: that only one leader serves an epoch is up to
- * discovery.
+ * Fast leader election (phase 0). A looking server votes for the best candidate seen in this round, ranked by current
+ * epoch, last zxid and ID, and broadcasts each change of its vote. The election ends when a quorum agrees and no better
+ * vote arrives for a while. Servers that are no longer looking reply with their leader. No election state is durable,
+ * because discovery ensures one leader per epoch.
  */
 
 import type { NodeIndex } from '../../../kernel/units.ts';
@@ -13,14 +12,14 @@ import { beginFollowing, beginLeading } from './zab-new-epoch.ts';
 import {
   ELECTION,
   FINALIZE,
+  type LeaderReport,
   type MessageOf,
-  type Settled,
   type Vote,
   type ZabOutput,
   type ZabState,
   type ZabStep,
 } from './zab-state.ts';
-import { campaign, count, electionOf, look, notification, ownVote } from './zab-voting.ts';
+import { campaign, countVotes, electionOf, notification, ownVote, startElection } from './zab-voting.ts';
 
 const DOUBLINGS_MAX = 20;
 
@@ -45,9 +44,10 @@ export function onNotification(state: ZabState, from: NodeIndex, message: Messag
   if (state.role === 'looking')
     return message.role === 'looking' ? onVote(state, from, message) : onSettled(state, from, message);
   if (message.role !== 'looking') return unchanged(state);
-  // In a later round than that which elected it, the leader has given up: what TCP tells by closing the connection.
+  // A vote from the leader in a later round means that it has stepped down. ZooKeeper detects this from the closed TCP
+  // connection.
   if (from === state.leader && message.round > state.election.round) {
-    const looking = look(state);
+    const looking = startElection(state);
     const next = onVote(looking.state, from, message);
     return { state: next.state, outputs: [...looking.outputs, ...next.outputs] };
   }
@@ -65,18 +65,18 @@ function onVote(state: ZabState, from: NodeIndex, { round, vote }: MessageOf<'no
     const outputs: ZabOutput[] = election.isFinal ? [cancelTimer(FINALIZE)] : [];
     return campaign({ ...state, election: { ...joined, ballots, settled: election.settled } }, outputs);
   }
-  const heard = election.ballots.with(from, vote);
-  if (best === own) return count({ ...state, election: { ...election, ballots: heard } }, []);
-  const ballots = heard.with(state.self, best);
+  const received = election.ballots.with(from, vote);
+  if (best === own) return countVotes({ ...state, election: { ...election, ballots: received } }, []);
+  const ballots = received.with(state.self, best);
   const outputs: ZabOutput[] = election.isFinal ? [cancelTimer(FINALIZE)] : [];
   return campaign({ ...state, election: { ...election, vote: best, ballots, isFinal: false } }, outputs);
 }
 
-/** Joins a leader that a quorum follows and that says itself that it leads. */
+/** Joins a leader if a quorum follows it and the leader itself confirms that it is leading. */
 function onSettled(state: ZabState, from: NodeIndex, { role, round, vote }: MessageOf<'notification'>): ZabStep {
   const { election, config, self } = state;
-  const said: Settled = { leader: vote.leader, isLeading: role === 'leading' };
-  const settled = election.settled.with(from, said);
+  const report: LeaderReport = { leader: vote.leader, isLeading: role === 'leading' };
+  const settled = election.settled.with(from, report);
   const next = { ...state, election: { ...election, settled } };
   const followers = settled.filter((each) => each?.leader === vote.leader).length;
   const leads = settled[vote.leader]?.isLeading === true && settled[vote.leader]?.leader === vote.leader;

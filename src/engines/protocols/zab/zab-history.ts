@@ -1,10 +1,11 @@
 /**
- * Histories: transactions in the order of their zxids, the oldest ones folded into a snapshot.
+ * A history is a sequence of transactions in zxid order, with the oldest compacted into a snapshot.
  *
- * Two histories that hold the same zxid are equal up to it: one leader broadcast all of an epoch, upon one initial
- * history. So a leader that knows a follower's last zxid knows what the follower has, and what it has too much.
+ * Two histories that contain the same zxid are identical up to it, because a single leader broadcasts an epoch on top
+ * of one initial history. A follower's last zxid therefore determines which transactions it lacks and which it must
+ * truncate.
  */
-import { execute, openStore, type Sessions, type Store } from '../kit/register-store.ts';
+import { execute, mutableCopy, type Sessions, type Store } from '../kit/register-store.ts';
 import type { Command } from '../protocol.ts';
 
 export interface Zxid {
@@ -27,7 +28,7 @@ export interface Snapshot {
 
 export interface History {
   readonly snapshot: Snapshot;
-  /** What comes after the snapshot. */
+  /** The transactions after the snapshot. */
   readonly log: readonly Transaction[];
 }
 
@@ -42,7 +43,7 @@ export function compareZxids(a: Zxid, b: Zxid): number {
   return a.epoch - b.epoch || a.counter - b.counter;
 }
 
-export function lastPlace({ snapshot, log }: History): number {
+export function lastIndex({ snapshot, log }: History): number {
   return snapshot.index + log.length;
 }
 
@@ -57,64 +58,64 @@ export function lastCounter({ snapshot, log }: History, epoch: number): number {
   return last.epoch === epoch ? last.counter : 0;
 }
 
-/** The transaction at a place from 1; undefined where it is not there or in the snapshot. */
-export function transactionAt({ snapshot, log }: History, place: number): Transaction | undefined {
-  return log[place - snapshot.index - 1];
+/** The transaction at a 1-based index, or undefined if it is compacted or past the end. */
+export function transactionAt({ snapshot, log }: History, index: number): Transaction | undefined {
+  return log[index - snapshot.index - 1];
 }
 
-/** Place of the last transaction up to `zxid`; never before the snapshot. */
-export function placeOf({ snapshot, log }: History, zxid: Zxid): number {
+/** The index of the last transaction at or before `zxid`, but at least the snapshot index. */
+export function indexOfZxid({ snapshot, log }: History, zxid: Zxid): number {
   let length = log.length;
   for (let last = log[length - 1]; last !== undefined && compareZxids(last, zxid) > 0; last = log[length - 1]) length--;
   return snapshot.index + length;
 }
 
-/** The entries after a position, except those in the snapshot. */
-export function logAfter({ snapshot, log }: History, place: number): readonly Transaction[] {
-  return log.slice(Math.max(0, place - snapshot.index));
+/** The transactions after `index`, excluding those in the snapshot. */
+export function logAfter({ snapshot, log }: History, index: number): readonly Transaction[] {
+  return log.slice(Math.max(0, index - snapshot.index));
 }
 
-/** The history up to a place after the snapshot. */
-export function upTo({ snapshot, log }: History, place: number): History {
-  return { snapshot, log: log.slice(0, place - snapshot.index) };
+/** The history truncated to `index`, which must not precede the snapshot. */
+export function upTo({ snapshot, log }: History, index: number): History {
+  return { snapshot, log: log.slice(0, index - snapshot.index) };
 }
 
 /**
- * DIFF where the leader has the follower's last transaction, TRUNC where the follower has only more of an epoch that
- * the leader has as well, or than all of the leader's history, else SNAP: a TRUNC that crosses an epoch in the middle
- * is not tried, as in ZooKeeper.
+ * Chooses the sync mode. DIFF if the leader has the follower's last transaction. TRUNC if the follower's extra
+ * transactions extend an epoch that the leader has, or extend the leader's whole history. Otherwise SNAP: as in
+ * ZooKeeper, a TRUNC never crosses an epoch boundary in the middle of the history.
  */
 export function syncFrom(history: History, last: Zxid): Sync {
   const { snapshot, log } = history;
   if (compareZxids(last, snapshot.zxid) < 0) return { mode: 'snap', snapshot, txns: log };
-  const place = placeOf(history, last);
-  const to = zxidAt(history, place);
-  const txns = log.slice(place - snapshot.index);
+  const index = indexOfZxid(history, last);
+  const to = zxidAt(history, index);
+  const txns = log.slice(index - snapshot.index);
   if (compareZxids(to, last) === 0) return { mode: 'diff', txns };
   const isSafe = to.epoch === last.epoch || txns.length === 0;
   return isSafe ? { mode: 'trunc', to, txns } : { mode: 'snap', snapshot, txns: log };
 }
 
-function zxidAt(history: History, place: number): Zxid {
-  const { epoch, counter } = transactionAt(history, place) ?? history.snapshot.zxid;
+function zxidAt(history: History, index: number): Zxid {
+  const { epoch, counter } = transactionAt(history, index) ?? history.snapshot.zxid;
   return { epoch, counter };
 }
 
-/** The follower's history once it has done what the leader says. */
+/** The follower's history after applying a sync. */
 export function synchronized(history: History, sync: Sync): History {
   if (sync.mode === 'snap') return { snapshot: sync.snapshot, log: sync.txns };
-  const kept = sync.mode === 'trunc' ? upTo(history, placeOf(history, sync.to)) : history;
+  const kept = sync.mode === 'trunc' ? upTo(history, indexOfZxid(history, sync.to)) : history;
   return sync.txns.length === 0 ? kept : { snapshot: kept.snapshot, log: [...kept.log, ...sync.txns] };
 }
 
-/** Folds the oldest delivered transactions into the snapshot once there are twice as many as are to be kept. */
+/** Compacts all but the last `keep` delivered transactions into the snapshot, once twice that many have accumulated. */
 export function compacted(history: History, delivered: number, keep: number): History {
   const { snapshot, log } = history;
   if (delivered - snapshot.index < 2 * keep) return history;
   const folded = delivered - snapshot.index - keep;
   const last = log[folded - 1];
   if (last === undefined) return history;
-  const database = openStore(snapshot.database);
+  const database = mutableCopy(snapshot.database);
   for (const txn of log.slice(0, folded)) execute(database, txn);
   const zxid = { epoch: last.epoch, counter: last.counter };
   return {
@@ -123,7 +124,7 @@ export function compacted(history: History, delivered: number, keep: number): Hi
   };
 }
 
-/** What the transactions delivered so far have made. */
+/** The state produced by the delivered transactions. */
 export interface Database {
   /** Values by key. */
   readonly store: Store;
@@ -131,8 +132,8 @@ export interface Database {
 }
 
 /**
- * How a follower gets from its last zxid to the leader's history. TCP keeps this in order with NEWLEADER; here it is in
- * it.
+ * The changes that bring a follower from its last zxid to the leader's history. ZooKeeper sends them before NEWLEADER
+ * on the same TCP connection; here they are part of that message.
  */
 export type Sync =
   | { readonly mode: 'diff'; readonly txns: readonly Transaction[] }

@@ -1,13 +1,14 @@
 /**
- * How an epoch begins.
+ * Establishing a new epoch.
  *
- * Discovery (phase 1). The elected leader waits for a quorum to connect and proposes an epoch above all that these have
- * accepted. A server that accepts it writes it to disk before it answers, leaves all earlier epochs, and reports how up
- * to date it is. As in Zab 1.0 the leader goes on only with its own history: one that hears of a more recent one gives
- * up, and the election finds that server.
+ * Discovery (phase 1). The elected leader waits for a quorum to connect and proposes an epoch above any that they have
+ * accepted. A server persists the new epoch before acknowledging it, abandons earlier epochs, and reports how up to
+ * date it is. As in Zab 1.0, the leader only ever uses its own history: if a follower has a more recent one, the leader
+ * steps down so that the election can pick that server.
  *
- * A server counts for one leader of an epoch only. A later connection with a higher accepted epoch makes an established
- * leader give up as well: that server could not follow it, and ZooKeeper leaves it outside until the next election.
+ * A server counts toward only one leader per epoch. An established leader also steps down if a server connects with a
+ * higher accepted epoch, because that server could not follow it. ZooKeeper instead excludes that server until the next
+ * election.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { quorumAcked } from '../kit/register-store.ts';
@@ -15,11 +16,11 @@ import { cancelTimer, send, setTimer, unchanged } from '../kit/steps.ts';
 import { commit, deliverUpTo } from './zab-broadcast.ts';
 import {
   compareZxids,
+  indexOfZxid,
   lastCounter,
-  lastPlace,
+  lastIndex,
   lastZxid,
   logAfter,
-  placeOf,
   type Sync,
   syncFrom,
   synchronized,
@@ -40,7 +41,7 @@ import {
   type ZabState,
   type ZabStep,
 } from './zab-state.ts';
-import { look } from './zab-voting.ts';
+import { startElection } from './zab-voting.ts';
 
 const END_OF_ELECTION: readonly ZabOutput[] = [cancelTimer(ELECTION), cancelTimer(FINALIZE)];
 
@@ -49,7 +50,7 @@ export function beginFollowing(state: ZabState, leader: NodeIndex): ZabStep {
   const next: ZabState = { ...state, role: 'following', phase: 'discovery', leader, isSynced: false };
   const outputs: ZabOutput[] = [
     ...END_OF_ELECTION,
-    send(leader, waitedFor(next)),
+    send(leader, handshakeMessage(next)),
     setTimer(TICK, config.tickMs),
     setTimer(LIMIT, config.initLimit * config.tickMs),
   ];
@@ -58,13 +59,13 @@ export function beginFollowing(state: ZabState, leader: NodeIndex): ZabStep {
 
 export function beginLeading(state: ZabState): ZabStep {
   const { config, self, acceptedEpoch } = state;
-  const nobody = Array.from({ length: config.nodes }, () => null);
-  const zeros = nobody.map(() => 0);
+  const nulls = Array.from({ length: config.nodes }, () => null);
+  const zeros = nulls.map(() => 0);
   const leadership: Leadership = {
     epoch: 0,
-    connected: nobody,
-    epochAcks: nobody,
-    acked: nobody.map(() => -1),
+    connected: nulls,
+    epochAcks: nulls,
+    acked: nulls.map(() => -1),
     initial: 0,
     halfTicks: 0,
     heard: zeros,
@@ -78,8 +79,8 @@ export function beginLeading(state: ZabState): ZabStep {
   };
 }
 
-/** What a follower says until it is answered. */
-function waitedFor(state: ZabState): ZabMessage {
+/** The handshake message that a follower resends until the leader replies. */
+function handshakeMessage(state: ZabState): ZabMessage {
   const { phase, acceptedEpoch, isSynced, history, currentEpoch } = state;
   if (phase === 'discovery') return { kind: 'follower_info', acceptedEpoch };
   if (!isSynced) return { kind: 'ack_epoch', epoch: acceptedEpoch, ack: epochAck(state) };
@@ -93,7 +94,7 @@ function epochAck({ currentEpoch, history, acceptedFrom, leader }: ZabState): Ep
 
 export function onFollowerTick(state: ZabState): ZabStep {
   if (state.role !== 'following' || state.leader === null || state.phase === 'broadcast') return unchanged(state);
-  const message = waitedFor(state);
+  const message = handshakeMessage(state);
   return { state, outputs: [send(state.leader, message), setTimer(TICK, state.config.tickMs)] };
 }
 
@@ -102,7 +103,7 @@ export function onFollowerInfo(state: ZabState, from: NodeIndex, message: Messag
   if (leadership === null) return unchanged(state);
   const { epoch } = leadership;
   if (epoch === 0) return connect(state, leadership, from, message.acceptedEpoch);
-  if (message.acceptedEpoch > epoch) return look(state);
+  if (message.acceptedEpoch > epoch) return startElection(state);
   return { state, outputs: [send(from, { kind: 'new_epoch', epoch })] };
 }
 
@@ -130,15 +131,15 @@ function connect(state: ZabState, leadership: Leadership, from: NodeIndex, accep
 
 export function onNewEpoch(state: ZabState, from: NodeIndex, { epoch }: MessageOf<'new_epoch'>): ZabStep {
   const { role, leader, phase, acceptedEpoch, isSynced } = state;
-  const isAsked = role === 'following' && leader === from && !isSynced && phase !== 'broadcast';
-  if (!isAsked || epoch < acceptedEpoch) return unchanged(state);
+  const isExpected = role === 'following' && leader === from && !isSynced && phase !== 'broadcast';
+  if (!isExpected || epoch < acceptedEpoch) return unchanged(state);
   const outputs: ZabOutput[] = [];
   let next: ZabState = phase === 'synchronization' ? state : { ...state, phase: 'synchronization' };
   if (epoch > acceptedEpoch) {
     next = { ...next, acceptedEpoch: epoch, acceptedFrom: from };
     persist(next, outputs);
   }
-  outputs.push(send(from, waitedFor(next)));
+  outputs.push(send(from, handshakeMessage(next)));
   return { state: next, outputs };
 }
 
@@ -148,10 +149,10 @@ export function onAckEpoch(state: ZabState, from: NodeIndex, { epoch, ack }: Mes
   if (epoch < leadership.epoch) return { state, outputs: [send(from, { kind: 'new_epoch', epoch: leadership.epoch })] };
   if (phase !== 'discovery') {
     const outputs: ZabOutput[] = [];
-    bringUp(state, from, ack.last, outputs);
+    sendSync(state, from, ack.last, outputs);
     return { state, outputs };
   }
-  if (isMoreRecent(ack, state)) return look(state);
+  if (isMoreRecent(ack, state)) return startElection(state);
   const epochAcks = leadership.epochAcks.with(from, ack);
   const next: ZabState = { ...state, leadership: { ...leadership, epochAcks } };
   const counted = epochAcks.filter((each) => each?.isCounted === true).length;
@@ -162,12 +163,12 @@ function isMoreRecent({ currentEpoch, last }: EpochAck, state: ZabState): boolea
   return (currentEpoch - state.currentEpoch || compareZxids(last, lastZxid(state.history))) > 0;
 }
 
-// Synchronisation (phase 2). The leader takes its history into the new epoch and brings every follower to it: by a DIFF
-// of what it lacks, a TRUNC of what it has too much, or a SNAP. A follower has that history and the new current epoch
-// on disk before it acknowledges NEWLEADER. When a quorum has, all of the history is committed, and UPTODATE lets each
-// follower go on.
+// Synchronization (phase 2). The leader carries its history into the new epoch and synchronizes every follower with a
+// DIFF of missing transactions, a TRUNC of extra ones, or a SNAP. A follower persists that history and the new current
+// epoch before it acknowledges NEWLEADER. Once a quorum has acknowledged, the whole history is committed, and UPTODATE
+// moves each follower to the broadcast phase.
 
-/** A quorum has accepted the epoch: the leader begins it with its own history. */
+/** A quorum has accepted the epoch, so the leader starts it with its own history. */
 function establish(state: ZabState): ZabStep {
   const { leadership, history, self } = state;
   if (leadership === null) return unchanged(state);
@@ -176,29 +177,31 @@ function establish(state: ZabState): ZabStep {
     ...state,
     phase: 'synchronization',
     currentEpoch: epoch,
-    leadership: { ...leadership, initial: lastPlace(history) },
+    leadership: { ...leadership, initial: lastIndex(history) },
   };
   const outputs: ZabOutput[] = [];
   persist(next, outputs);
   for (const [node, ack] of epochAcks.entries())
-    if (ack !== null && node !== self) bringUp(next, node, ack.last, outputs);
+    if (ack !== null && node !== self) sendSync(next, node, ack.last, outputs);
   outputs.push(send(self, { kind: 'ack_new_leader', epoch, counter: 0 }));
   return { state: next, outputs };
 }
 
-/** Sends a follower what takes it from its last zxid to the leader's history. */
-function bringUp({ leadership, history }: ZabState, to: NodeIndex, after: Zxid, outputs: ZabOutput[]): void {
+/** Sends NEWLEADER with the sync that brings a follower from its last zxid to the leader's history. */
+function sendSync({ leadership, history }: ZabState, to: NodeIndex, after: Zxid, outputs: ZabOutput[]): void {
   if (leadership === null) return;
   const { epoch } = leadership;
   outputs.push(send(to, { kind: 'new_leader', epoch, after, sync: syncFrom(history, after) }));
 }
 
-/** One that was made for another last zxid is late: what was logged and acknowledged since would be lost by it. */
+/**
+ * Ignores a NEWLEADER computed for a different last zxid, because applying it could discard acknowledged transactions.
+ */
 export function onNewLeader(state: ZabState, from: NodeIndex, message: MessageOf<'new_leader'>): ZabStep {
   const { role, leader, phase, isSynced, acceptedEpoch, history, config } = state;
   const { epoch, after, sync } = message;
-  const isAsked = role === 'following' && leader === from && phase === 'synchronization' && !isSynced;
-  if (!isAsked || epoch !== acceptedEpoch || compareZxids(after, lastZxid(history)) !== 0) return unchanged(state);
+  const isExpected = role === 'following' && leader === from && phase === 'synchronization' && !isSynced;
+  if (!isExpected || epoch !== acceptedEpoch || compareZxids(after, lastZxid(history)) !== 0) return unchanged(state);
   const outputs: ZabOutput[] = [];
   const next = adopt(state, epoch, sync);
   if (config.writesEpochFirst || config.logsAfterUpToDate) persist({ ...state, currentEpoch: epoch }, outputs);
@@ -221,7 +224,7 @@ function adopt(state: ZabState, epoch: number, sync: Sync): ZabState {
   return index > state.delivered ? { ...next, delivered: index, database } : next;
 }
 
-/** A DIFF only appends to the log file; a TRUNC cuts it, and a snapshot takes the place of what is before it. */
+/** A DIFF only appends to the log file, a TRUNC truncates it, and a SNAP replaces its prefix. */
 function retainedAfter({ retained }: ZabState, sync: Sync): ZabState['retained'] {
   if (retained.length === 0 || sync.mode === 'diff') return retained;
   if (sync.mode === 'snap') return retained.filter((txn) => compareZxids(txn, sync.snapshot.zxid) > 0);
@@ -235,7 +238,7 @@ export function onAckNewLeader(state: ZabState, from: NodeIndex, message: Messag
   const heard = leadership.heard.with(from, leadership.halfTicks);
   const next: ZabState = { ...state, leadership: { ...leadership, acked, heard } };
   if (isEstablished(state)) {
-    // Its history held proposals as well, and it may be the one that completes a quorum.
+    // The follower's synced history includes pending proposals, so its acknowledgment may complete a quorum.
     const { state: after, outputs } = commit(next, leadership, quorumAcked(acked, config.quorum));
     return { state: after, outputs: [...upToDate(after, from), ...outputs] };
   }
@@ -243,7 +246,7 @@ export function onAckNewLeader(state: ZabState, from: NodeIndex, message: Messag
   return beginBroadcast(next, { ...leadership, acked, heard });
 }
 
-/** The initial history is committed, and the leader tells those that have acknowledged it. */
+/** Commits the initial history and sends UPTODATE to the followers that acknowledged it. */
 function beginBroadcast(state: ZabState, leadership: Leadership): ZabStep {
   const { acked, halfTicks, initial } = leadership;
   const heard = acked.map(() => halfTicks);
@@ -254,7 +257,7 @@ function beginBroadcast(state: ZabState, leadership: Leadership): ZabStep {
   return { state: next, outputs };
 }
 
-/** With what was proposed since the follower was brought up. */
+/** Sends UPTODATE, followed by any proposals made since the follower was synchronized. */
 function upToDate(state: ZabState, to: NodeIndex): ZabOutput[] {
   const { leadership, history, delivered } = state;
   if (leadership === null) return [];
@@ -272,5 +275,5 @@ export function onUpToDate(state: ZabState, from: NodeIndex, { epoch, committed 
   const outputs: ZabOutput[] = [cancelTimer(TICK), setTimer(LIMIT, config.syncLimit * config.tickMs)];
   const ready: ZabState = state.phase === 'broadcast' ? state : { ...state, phase: 'broadcast' };
   if (config.logsAfterUpToDate) persist(ready, outputs);
-  return { state: deliverUpTo(ready, placeOf(ready.history, { epoch, counter: committed }), outputs), outputs };
+  return { state: deliverUpTo(ready, indexOfZxid(ready.history, { epoch, counter: committed }), outputs), outputs };
 }

@@ -1,26 +1,26 @@
 /**
- * What Zab claims (DSN 2011, section III): integrity, total order and agreement make it an atomic broadcast, primary
- * order and primary integrity make it fit for primaries that send the outcome of requests. A server delivers a
- * transaction when it executes it, and the leader of an epoch broadcasts when it takes one into its history. After a
- * restart a server delivers again what follows its snapshot.
+ * Properties of Zab (DSN 2011, section III). Integrity, total order and agreement define atomic broadcast. Primary
+ * order and primary integrity make it suitable for primaries that broadcast state changes. A server delivers a
+ * transaction when it executes it, and a leader broadcasts one when it appends it to its history. After a restart, a
+ * server redelivers the transactions after its snapshot.
  */
 import {
   type AlwaysProperty,
   type ClusterView,
-  type Complaint,
-  firstComplaint,
-  judgedOnChanges,
-  judgedOnSteps,
+  checkedOnChanges,
+  checkedOnSteps,
+  firstViolation,
   type Monitor,
   oneLeaderPerEpoch,
   type Property,
+  type ViolationMessage,
 } from '../property.ts';
 import { describeTransaction, describeZxid } from './zab-describe.ts';
-import { lastCounter, lastPlace, lastZxid, placeOf, type Transaction, transactionAt } from './zab-history.ts';
+import { indexOfZxid, lastCounter, lastIndex, lastZxid, type Transaction, transactionAt } from './zab-history.ts';
 import { isEstablished, type ZabState } from './zab-state.ts';
 
 type View = ClusterView<ZabState>;
-type Changed = NonNullable<Monitor<ZabState>['changed']>;
+type ChangeHandler = NonNullable<Monitor<ZabState>['changed']>;
 
 const SOURCE = 'junqueira2011';
 
@@ -30,7 +30,7 @@ export const zabProperties: readonly Property<ZabState>[] = [
     name: 'integrity',
     statement: 'A server delivers only transactions that some primary broadcast.',
     source: SOURCE,
-    holds: deliveredWithoutPrimary,
+    holds: checkIntegrity,
     monitor: integrityMonitor,
   },
   {
@@ -39,36 +39,37 @@ export const zabProperties: readonly Property<ZabState>[] = [
     statement:
       'If a server delivers t before u, every server that delivers u delivers t before it: each transaction has one predecessor.',
     source: SOURCE,
-    ...judgedOnChanges(onePredecessorEach),
+    ...checkedOnChanges(onePredecessorEach),
   },
   {
     kind: 'always',
     name: 'agreement',
-    statement: 'Of two servers, one has delivered everything that the other has, in its place.',
+    statement:
+      'For any two servers, the transactions that one has delivered are a prefix of those that the other has delivered.',
     source: SOURCE,
-    ...judgedOnChanges(oneTransactionPerPlace, ({ delivered }) => delivered),
+    ...checkedOnChanges(oneTransactionPerIndex, ({ delivered }) => delivered),
   },
   {
     kind: 'always',
     name: 'local primary order',
-    statement:
-      'Transactions of one epoch are delivered in the order in which its primary broadcast them, none left out.',
+    statement: 'Transactions of one epoch are delivered in broadcast order, without gaps.',
     source: SOURCE,
-    ...judgedOnDeliveries(outOfPlaceInEpoch),
+    ...checkedOnDeliveries(checkLocalOrder),
   },
   {
     kind: 'always',
     name: 'global primary order',
     statement: 'A transaction of an earlier epoch is delivered before any of a later epoch.',
     source: SOURCE,
-    ...judgedOnDeliveries(afterLaterEpoch),
+    ...checkedOnDeliveries(checkGlobalOrder),
   },
   {
     kind: 'always',
     name: 'primary integrity',
-    statement: 'A primary broadcasts only after it has delivered everything of earlier epochs that is ever delivered.',
+    statement:
+      'A primary broadcasts only after delivering every transaction from earlier epochs that will ever be delivered.',
     source: SOURCE,
-    holds: missedByPrimary,
+    holds: checkPrimaryIntegrity,
     monitor: primaryIntegrityMonitor,
   },
   {
@@ -76,28 +77,28 @@ export const zabProperties: readonly Property<ZabState>[] = [
     name: 'what is delivered stays',
     statement: 'A server never truncates a transaction that it has delivered.',
     source: SOURCE,
-    ...judgedOnChanges(() => (_, _before, after) => truncated(after)),
+    ...checkedOnChanges(() => (_, _before, after) => checkNotTruncated(after)),
   },
   {
     kind: 'always',
     name: 'one leader per epoch',
-    statement: 'No two servers are established as leaders of one epoch.',
+    statement: 'No two servers are established as leaders of the same epoch.',
     source: SOURCE,
     ...oneLeaderPerEpoch((state) => (isEstablished(state) ? state.currentEpoch : undefined)),
   },
   {
     kind: 'always',
     name: 'epochs only grow',
-    statement: 'While a server runs, neither its accepted nor its current epoch becomes smaller.',
+    statement: "A running server's accepted epoch and current epoch never decrease.",
     source: SOURCE,
-    ...judgedOnSteps(shrunk),
+    ...checkedOnSteps(checkMonotonic),
   },
   {
     kind: 'always',
     name: 'an epoch is accepted before it is current',
-    statement: 'The current epoch of a server is never above the one that it has accepted.',
+    statement: "A server's current epoch never exceeds its accepted epoch.",
     source: SOURCE,
-    ...judgedOnChanges(() => (_, _before, after) => ahead(after)),
+    ...checkedOnChanges(() => (_, _before, after) => checkEpochAccepted(after)),
   },
   {
     kind: 'sometimes',
@@ -108,7 +109,7 @@ export const zabProperties: readonly Property<ZabState>[] = [
   {
     kind: 'sometimes',
     name: 'a later epoch takes over a history',
-    statement: 'Some leader of an epoch after the first is established with transactions of earlier ones.',
+    statement: 'Some leader of a later epoch is established with transactions from earlier epochs.',
     reached: ({ states }) =>
       states.some((state) => isEstablished(state) && state.currentEpoch > 1 && (state.leadership?.initial ?? 0) > 0),
   },
@@ -116,9 +117,9 @@ export const zabProperties: readonly Property<ZabState>[] = [
     kind: 'eventually',
     name: 'servers agree',
     statement:
-      'One leader is established, all running servers follow it in its epoch and have delivered all of its history.',
+      'One leader is established, and all running servers follow it in its epoch and have delivered its whole history.',
     source: SOURCE,
-    holds: disagreement,
+    holds: checkConverged,
   },
 ];
 
@@ -128,29 +129,34 @@ function isSame(a: Transaction, b: Transaction): boolean {
   return a === b || (a.epoch === b.epoch && a.counter === b.counter && a.client === b.client && a.number === b.number);
 }
 
-/** Judges a transaction by the one delivered before it; undefined where that is in the snapshot. */
-type Judge = (node: number, txn: Transaction, previous: Transaction | undefined, place: number) => Complaint;
+/** Checks one delivery. `previous` is the preceding transaction, or undefined if that is in the snapshot. */
+type DeliveryCheck = (
+  node: number,
+  txn: Transaction,
+  previous: Transaction | undefined,
+  index: number,
+) => ViolationMessage;
 
-/** Looks at what has been delivered since `before`; after a start, at all that follows the snapshot. */
-function newDeliveries(before: ZabState | undefined, after: ZabState, judge: Judge): Complaint {
+/** Checks the transactions delivered since `before` or, after a restart, all those after the snapshot. */
+function checkNewDeliveries(before: ZabState | undefined, after: ZabState, check: DeliveryCheck): ViolationMessage {
   const from = Math.max(before?.delivered ?? 0, after.history.snapshot.index);
-  for (let place = from + 1; place <= after.delivered; place++) {
-    const txn = transactionAt(after.history, place);
-    const complaint = txn && judge(after.self, txn, transactionAt(after.history, place - 1), place);
-    if (complaint !== undefined) return complaint;
+  for (let index = from + 1; index <= after.delivered; index++) {
+    const txn = transactionAt(after.history, index);
+    const violation = txn && check(after.self, txn, transactionAt(after.history, index - 1), index);
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }
 
-function everyDelivery({ states }: Pick<View, 'states'>, judge: Judge): Complaint {
-  return firstComplaint(states, (state) => newDeliveries(undefined, state, judge));
+function checkAllDeliveries({ states }: Pick<View, 'states'>, check: DeliveryCheck): ViolationMessage {
+  return firstViolation(states, (state) => checkNewDeliveries(undefined, state, check));
 }
 
-function judgedOnDeliveries(judge: Judge): Pick<AlwaysProperty<ZabState>, 'holds' | 'monitor'> {
-  return judgedOnChanges(() => (_, before, after) => newDeliveries(before, after, judge));
+function checkedOnDeliveries(check: DeliveryCheck): Pick<AlwaysProperty<ZabState>, 'holds' | 'monitor'> {
+  return checkedOnChanges(() => (_, before, after) => checkNewDeliveries(before, after, check));
 }
 
-function outOfPlaceInEpoch(node: number, txn: Transaction, previous: Transaction | undefined): Complaint {
+function checkLocalOrder(node: number, txn: Transaction, previous: Transaction | undefined): ViolationMessage {
   if (previous === undefined) return undefined;
   const expected = previous.epoch === txn.epoch ? previous.counter + 1 : 1;
   return txn.counter === expected || previous.epoch > txn.epoch
@@ -158,13 +164,12 @@ function outOfPlaceInEpoch(node: number, txn: Transaction, previous: Transaction
     : `${name(node)} has delivered ${describeZxid(txn)} right after ${describeZxid(previous)}`;
 }
 
-function afterLaterEpoch(node: number, txn: Transaction, previous: Transaction | undefined): Complaint {
+function checkGlobalOrder(node: number, txn: Transaction, previous: Transaction | undefined): ViolationMessage {
   return previous === undefined || previous.epoch <= txn.epoch
     ? undefined
     : `${name(node)} has delivered ${describeZxid(txn)} after ${describeZxid(previous)} of a later epoch`;
 }
 
-/** Transactions by their zxid, as one looks them up. */
 const keyOf = ({ epoch, counter }: Transaction): string => `${epoch},${counter}`;
 
 function integrityMonitor(): Monitor<ZabState> {
@@ -172,122 +177,126 @@ function integrityMonitor(): Monitor<ZabState> {
   return {
     changed: (_, before, after) => {
       for (const txn of broadcastSince(before, after)) broadcast.set(keyOf(txn), txn);
-      return newDeliveries(before, after, (node, txn) => {
-        const known = broadcast.get(keyOf(txn));
-        if (known !== undefined && isSame(known, txn)) return undefined;
-        return `${name(node)} has delivered ${describeTransaction(txn)}, and ${known === undefined ? 'nobody broadcast it' : `what was broadcast is ${describeTransaction(known)}`}`;
+      return checkNewDeliveries(before, after, (node, txn) => {
+        const recorded = broadcast.get(keyOf(txn));
+        if (recorded !== undefined && isSame(recorded, txn)) return undefined;
+        return `${name(node)} has delivered ${describeTransaction(txn)}, but ${recorded === undefined ? 'no primary broadcast it' : `the primary broadcast ${describeTransaction(recorded)}`}`;
       });
     },
   };
 }
 
-/** A leader that is established has all that was ever broadcast in its epoch. */
-function deliveredWithoutPrimary({ states }: View): Complaint {
+/** An established leader's history contains every transaction broadcast in its epoch. */
+function checkIntegrity({ states }: View): ViolationMessage {
   for (const { self, history, currentEpoch } of states.filter(isEstablished)) {
-    const judge: Judge = (node, txn) => {
+    const check: DeliveryCheck = (node, txn) => {
       if (txn.epoch !== currentEpoch) return undefined;
-      const known = transactionAt(history, placeOf(history, txn));
-      return known === undefined || isSame(known, txn)
+      const recorded = transactionAt(history, indexOfZxid(history, txn));
+      return recorded === undefined || isSame(recorded, txn)
         ? undefined
         : `${name(node)} has delivered ${describeTransaction(txn)}, which ${name(self)} has not broadcast`;
     };
-    const complaint = everyDelivery({ states }, judge);
-    if (complaint !== undefined) return complaint;
+    const violation = checkAllDeliveries({ states }, check);
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }
 
-/** What a leader has taken into its history as the next of its epoch. */
+/** The transactions that an established leader appended in this step. */
 function broadcastSince(before: ZabState | undefined, after: ZabState): readonly Transaction[] {
   if (before === undefined || !isEstablished(before) || !isEstablished(after)) return [];
-  const fresh = lastPlace(after.history) - lastPlace(before.history);
+  const fresh = lastIndex(after.history) - lastIndex(before.history);
   return fresh <= 0 ? [] : after.history.log.slice(-fresh);
 }
 
-function onePredecessorEach(): Changed {
+function onePredecessorEach(): ChangeHandler {
   const before = new Map<string, { readonly previous: Transaction; readonly node: number }>();
   return (_, earlier, after) =>
-    newDeliveries(earlier, after, (node, txn, previous) => {
+    checkNewDeliveries(earlier, after, (node, txn, previous) => {
       if (previous === undefined) return undefined;
-      const known = before.get(keyOf(txn)) ?? { previous, node };
-      before.set(keyOf(txn), known);
-      return isSame(known.previous, previous)
+      const recorded = before.get(keyOf(txn)) ?? { previous, node };
+      before.set(keyOf(txn), recorded);
+      return isSame(recorded.previous, previous)
         ? undefined
-        : `${name(known.node)} has delivered ${describeTransaction(known.previous)} right before ${describeZxid(txn)}, and ${name(node)} ${describeTransaction(previous)}`;
+        : `${name(recorded.node)} has delivered ${describeTransaction(recorded.previous)} right before ${describeZxid(txn)}, but ${name(node)} has delivered ${describeTransaction(previous)}`;
     });
 }
 
-function oneTransactionPerPlace(): Changed {
+function oneTransactionPerIndex(): ChangeHandler {
   const first: { readonly txn: Transaction; readonly node: number }[] = [];
   return (_, before, after) =>
-    newDeliveries(before, after, (node, txn, _previous, place) => {
-      const known = first[place] ?? { txn, node };
-      first[place] = known;
-      return isSame(known.txn, txn)
+    checkNewDeliveries(before, after, (node, txn, _previous, index) => {
+      const recorded = first[index] ?? { txn, node };
+      first[index] = recorded;
+      return isSame(recorded.txn, txn)
         ? undefined
-        : `${name(known.node)} has delivered ${describeTransaction(known.txn)} in place ${place} and ${name(node)} ${describeTransaction(txn)}`;
+        : `${name(recorded.node)} has delivered ${describeTransaction(recorded.txn)} at index ${index}, but ${name(node)} has delivered ${describeTransaction(txn)}`;
     });
 }
 
-/** For each epoch how much its primary had delivered when it broadcast first, and what is delivered in each place. */
+/**
+ * Records how many transactions each primary had delivered at its first broadcast, and the transaction delivered at
+ * each index.
+ */
 function primaryIntegrityMonitor(): Monitor<ZabState> {
   const delivered: Transaction[] = [];
-  const primaries: { readonly epoch: number; readonly node: number; readonly places: number }[] = [];
+  const primaries: { readonly epoch: number; readonly node: number; readonly deliveredCount: number }[] = [];
   return {
     changed: (_, before, after) => {
       const [broadcast] = broadcastSince(before, after);
       if (broadcast !== undefined && broadcast.counter === 1) {
-        primaries.push({ epoch: broadcast.epoch, node: after.self, places: after.delivered });
-        const missed = delivered.find((txn, place) => place > after.delivered && txn.epoch < broadcast.epoch);
-        if (missed !== undefined) return missedText(after.self, broadcast.epoch, missed);
+        primaries.push({ epoch: broadcast.epoch, node: after.self, deliveredCount: after.delivered });
+        const missed = delivered.find((txn, index) => index > after.delivered && txn.epoch < broadcast.epoch);
+        if (missed !== undefined) return describeMissed(after.self, broadcast.epoch, missed);
       }
-      return newDeliveries(before, after, (_node, txn, _previous, place) => {
-        delivered[place] ??= txn;
-        const primary = primaries.find(({ epoch, places }) => epoch > txn.epoch && place > places);
-        return primary === undefined ? undefined : missedText(primary.node, primary.epoch, txn);
+      return checkNewDeliveries(before, after, (_node, txn, _previous, index) => {
+        delivered[index] ??= txn;
+        const primary = primaries.find(({ epoch, deliveredCount }) => epoch > txn.epoch && index > deliveredCount);
+        return primary === undefined ? undefined : describeMissed(primary.node, primary.epoch, txn);
       });
     },
   };
 }
 
-/** A leader that has broadcast had delivered its initial history, and that was all of earlier epochs. */
-function missedByPrimary({ states }: View): Complaint {
+/**
+ * A leader that has broadcast had delivered its initial history, which must include every delivery from earlier epochs.
+ */
+function checkPrimaryIntegrity({ states }: View): ViolationMessage {
   for (const { self, history, currentEpoch, leadership } of states.filter(isEstablished)) {
     if (leadership === null || lastCounter(history, currentEpoch) === 0) continue;
-    const complaint = everyDelivery({ states }, (_node, txn, _previous, place) =>
-      txn.epoch < currentEpoch && place > leadership.initial ? missedText(self, currentEpoch, txn) : undefined,
+    const violation = checkAllDeliveries({ states }, (_node, txn, _previous, index) =>
+      txn.epoch < currentEpoch && index > leadership.initial ? describeMissed(self, currentEpoch, txn) : undefined,
     );
-    if (complaint !== undefined) return complaint;
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }
 
-function missedText(node: number, epoch: number, txn: Transaction): string {
+function describeMissed(node: number, epoch: number, txn: Transaction): string {
   return `${name(node)} broadcast in epoch ${epoch} without having delivered ${describeTransaction(txn)}`;
 }
 
-function truncated({ self, history, delivered }: ZabState): Complaint {
-  return lastPlace(history) >= delivered
+function checkNotTruncated({ self, history, delivered }: ZabState): ViolationMessage {
+  return lastIndex(history) >= delivered
     ? undefined
-    : `${name(self)} has delivered ${delivered} transactions and its history ends with ${describeZxid(lastZxid(history))} in place ${lastPlace(history)}`;
+    : `${name(self)} has delivered ${delivered} transactions but its history ends with ${describeZxid(lastZxid(history))} at index ${lastIndex(history)}`;
 }
 
-function shrunk(node: number, before: ZabState, after: ZabState): Complaint {
+function checkMonotonic(node: number, before: ZabState, after: ZabState): ViolationMessage {
   if (after.acceptedEpoch < before.acceptedEpoch)
-    return `${name(node)} had accepted epoch ${before.acceptedEpoch} and now ${after.acceptedEpoch}`;
+    return `${name(node)} went from accepted epoch ${before.acceptedEpoch} back to ${after.acceptedEpoch}`;
   return after.currentEpoch < before.currentEpoch
     ? `${name(node)} was in epoch ${before.currentEpoch} and is now in ${after.currentEpoch}`
     : undefined;
 }
 
-/** Whether a server is in an epoch that it has not accepted. */
-function ahead({ self, currentEpoch, acceptedEpoch }: ZabState): Complaint {
+function checkEpochAccepted({ self, currentEpoch, acceptedEpoch }: ZabState): ViolationMessage {
   return currentEpoch > acceptedEpoch
-    ? `${name(self)} is in epoch ${currentEpoch} and has accepted ${acceptedEpoch}`
+    ? `${name(self)} is in epoch ${currentEpoch} but has only accepted epoch ${acceptedEpoch}`
     : undefined;
 }
 
-function disagreement({ states, up }: View): Complaint {
+function checkConverged({ states, up }: View): ViolationMessage {
   const running = states.filter(({ self }) => up[self] === true);
   const leader = running.find(isEstablished);
   if (leader === undefined) return 'no leader is established';
@@ -296,8 +305,8 @@ function disagreement({ states, up }: View): Complaint {
       phase !== 'broadcast' || followed !== leader.self || currentEpoch !== leader.currentEpoch,
   );
   if (other !== undefined)
-    return `${name(other.self)} is ${other.role}, in ${other.phase}, epoch ${other.currentEpoch}, and ${name(leader.self)} leads epoch ${leader.currentEpoch}`;
-  const last = lastPlace(leader.history);
+    return `${name(other.self)} is ${other.role} in phase ${other.phase} of epoch ${other.currentEpoch}, but ${name(leader.self)} leads epoch ${leader.currentEpoch}`;
+  const last = lastIndex(leader.history);
   const behind = running.find(({ delivered }) => delivered < last);
   return behind === undefined
     ? undefined

@@ -1,9 +1,9 @@
 /**
- * Zab: what a server holds and what it sends.
+ * Zab: settings, server state and messages.
  *
- * A transaction is named by its zxid, the epoch of the leader that broadcast it and a counter from 1 in that epoch. Of
- * the history the oldest part is a snapshot: the state after its first `index` transactions. Places in a history are
- * counted from its beginning, so that they stay when the snapshot moves on.
+ * A transaction is identified by its zxid: the epoch of the leader that broadcast it, and a counter that starts at 1 in
+ * each epoch. The oldest part of a history is a snapshot of the state after its first `index` transactions. Indices
+ * count from the start of the history, so compaction does not change them.
  */
 
 import type { NodeIndex } from '../../../kernel/units.ts';
@@ -14,47 +14,52 @@ import type { Database, History, Sync, Transaction, Zxid } from './zab-history.t
 
 export const SETTINGS = {
   tickMs: integer('tick_ms', 100, [2, MINUTE_MS])(
-    "is ZooKeeper's tickTime, the unit of both limits; the leader pings twice a tick (ZooKeeper: 2000)",
+    "is ZooKeeper's tickTime, the unit of both limits; the leader pings twice per tick (ZooKeeper: 2000)",
   ),
   initLimit: integer(
     'init_limit',
     10,
     [1, 1000],
-  )('is the number of ticks that servers have to establish an epoch, or to join one'),
+  )('is the number of ticks that servers have to establish or join an epoch'),
   syncLimit: integer(
     'sync_limit',
     5,
     [1, 1000],
-  )('is the number of ticks that the leader, or a quorum of followers, may be silent'),
+  )('is the number of ticks without a message after which the leader, or a quorum of followers, is considered lost'),
   finalizeWaitMs: integer('finalize_wait_ms', 200, [1, MINUTE_MS])(
-    'is how long an election waits for a better vote once a quorum agrees, and the time before votes are sent again, which doubles',
+    'is how long an election waits for a better vote once a quorum agrees; it is also the initial interval for resending votes, which doubles',
   ),
   maxNotificationMs: integer('max_notification_ms', 1000, [1, TEN_MINUTES_MS])(
-    'is the longest time before votes are sent again (ZooKeeper: 60000)',
+    'is the maximum interval for resending votes (ZooKeeper: 60000)',
   ),
   committedLogTxns: integer(
     'committed_log_txns',
     500,
     [1, 100_000],
-  )("is ZooKeeper's commitLogCount: delivered transactions that are kept for a DIFF; who lacks older ones gets a SNAP"),
+  )(
+    "is ZooKeeper's commitLogCount, the number of delivered transactions kept for a DIFF; a follower that lacks older ones gets a SNAP",
+  ),
   reads: choice('reads', ['log', 'sync', 'local'])(
-    'says how reads are served: log broadcasts them as writes are; sync and local answer from the server that is asked, as ZooKeeper does: after it has caught up with its leader, or at once; neither is linearizable',
+    'selects how reads are served: log broadcasts them like writes; as in ZooKeeper, sync reads from the contacted server after it catches up with its leader, and local reads from it immediately; sync and local are not linearizable',
   ),
 };
 
 export interface ZabConfig extends DeclaredValues<typeof SETTINGS> {
   readonly nodes: number;
-  /** Servers that establish an epoch and commit a transaction. */
+  /** The quorum size for establishing an epoch and committing a transaction. */
   readonly quorum: number;
-  /** Known mistake: what is logged and not delivered is left on disk and left out of votes and of synchronisation. */
+  /** Seeded bug: logged but undelivered transactions stay on disk, yet are left out of votes and synchronization. */
   readonly retainsDatabase: boolean;
-  /** Known mistake: the history that comes with NEWLEADER is acknowledged, and written with UPTODATE. */
+  /** Seeded bug: the history from NEWLEADER is acknowledged immediately but persisted only at UPTODATE. */
   readonly logsAfterUpToDate: boolean;
-  /** Known mistake: the new current epoch is written before the history that belongs to it. */
+  /** Seeded bug: the new current epoch is persisted before its history. */
   readonly writesEpochFirst: boolean;
 }
 
-/** A read that waits until a counter of the current epoch is delivered; null until the leader has told which. */
+/**
+ * A read that waits for `counter` of the current epoch to be delivered. `counter` is null until the leader replies to
+ * the sync.
+ */
 export interface PendingRead {
   readonly client: number;
   readonly number: number;
@@ -62,7 +67,7 @@ export interface PendingRead {
   readonly counter: number | null;
 }
 
-/** The server it votes for, with the current epoch and last zxid of that server. */
+/** A vote for a server, with that server's current epoch and last zxid. */
 export interface Vote {
   readonly leader: NodeIndex;
   readonly epoch: number;
@@ -71,49 +76,49 @@ export interface Vote {
 
 export type Role = 'looking' | 'following' | 'leading';
 
-/** What a server that has finished its election says about the leader. */
-export interface Settled {
+/** The leader reported by a server that has finished its election. */
+export interface LeaderReport {
   readonly leader: NodeIndex;
   readonly isLeading: boolean;
 }
 
 export interface Election {
-  /** The logical clock: votes of one round are counted together. Kept when the election is over. */
+  /** The logical clock. Only votes of the same round are counted together. Kept after the election ends. */
   readonly round: number;
   readonly vote: Vote;
-  /** Votes of this round, by server. */
+  /** Each server's vote in this round. */
   readonly ballots: readonly (Vote | null)[];
-  /** Votes of servers that are in no election, by server. */
-  readonly settled: readonly (Settled | null)[];
-  /** A quorum agrees with the vote, and the wait for a better one has begun. */
+  /** Reports from servers that are not in an election, indexed by server. */
+  readonly settled: readonly (LeaderReport | null)[];
+  /** Whether a quorum agrees with the vote and the wait for a better one has begun. */
   readonly isFinal: boolean;
-  /** Notifications sent again in this election: they back off. */
+  /** Notifications resent in this election, for exponential backoff. */
   readonly resends: number;
 }
 
-/** How up to date a server was when it accepted the new epoch. */
+/** The history position of a server when it accepted the new epoch. */
 export interface EpochAck {
   readonly currentEpoch: number;
   readonly last: Zxid;
-  /** Not so when the epoch was accepted from another leader, or before a restart. */
+  /** False if the server accepted the epoch from another leader, or before a restart. */
   readonly isCounted: boolean;
 }
 
-/** What a leader knows of its followers, itself among them. */
+/** A leader's state about its followers. The lists include the leader itself. */
 export interface Leadership {
-  /** The epoch that it has proposed; 0 before a quorum has connected. */
+  /** The proposed epoch, or 0 until a quorum has connected. */
   readonly epoch: number;
-  /** Accepted epochs of those that have connected. */
+  /** The accepted epoch of each connected server. */
   readonly connected: readonly (number | null)[];
   readonly epochAcks: readonly (EpochAck | null)[];
-  /** Last counter of this epoch that each has logged; -1 before it has acknowledged NEWLEADER. */
+  /** The last counter of this epoch that each server has logged, or -1 until it acknowledges NEWLEADER. */
   readonly acked: readonly number[];
-  /** Place of the last transaction of the initial history. */
+  /** The index of the last transaction in the initial history. */
   readonly initial: number;
-  /** Half ticks since the election, and when each follower was heard last. */
+  /** Half ticks since the election. `heard` has the half tick of each follower's latest message. */
   readonly halfTicks: number;
   readonly heard: readonly number[];
-  /** Counters up to this one had been proposed by the last ping. */
+  /** Counters up to this one were already proposed at the last ping. */
   readonly retryBelow: number;
 }
 
@@ -125,23 +130,23 @@ export interface ZabState extends NodeState<ZabConfig> {
   /** Epoch of the last NEWLEADER accepted. */
   readonly currentEpoch: number;
   readonly history: History;
-  /** Place of the last transaction delivered. */
+  /** The index of the last delivered transaction. */
   readonly delivered: number;
   readonly database: Database;
   readonly election: Election;
-  /** While following or leading. */
+  /** Null while looking. */
   readonly leader: NodeIndex | null;
-  /** From whom the accepted epoch came; null after a restart. */
+  /** The leader that proposed the accepted epoch; null after a restart. */
   readonly acceptedFrom: NodeIndex | null;
-  /** As follower: NEWLEADER was acknowledged to this leader. */
+  /** Whether this follower has acknowledged its leader's NEWLEADER. */
   readonly isSynced: boolean;
-  /** In the broadcast phase, of reads after a sync. */
+  /** Reads that are waiting for a sync, in the broadcast phase. */
   readonly pendingReads: readonly PendingRead[];
-  /** While leading. */
+  /** Null unless leading. */
   readonly leadership: Leadership | null;
-  /** Place up to which memory was filled from disk at the start. */
+  /** The last index loaded from disk at startup. */
   readonly loaded: number;
-  /** Only by the mistake: what the disk holds and memory does not. */
+  /** Transactions that are on disk but not in memory. Nonempty only with the seeded bug. */
   readonly retained: readonly Transaction[];
 }
 
@@ -169,13 +174,13 @@ export type MessageOf<Kind extends ZabMessage['kind']> = ZabMessage & { readonly
 export type ZabOutput = Output<ZabMessage, ZabDurable>;
 export type ZabStep = Step<ZabState, ZabMessage, ZabDurable>;
 
-/** Notifications are sent again. */
+/** Timer for resending notifications. */
 export const ELECTION = 'election';
-/** No better vote has come. */
+/** Timer that ends the wait for a better vote. */
 export const FINALIZE = 'finalize';
-/** The leader pings, a follower repeats what it waits for an answer to. */
+/** Timer for a leader's pings and a follower's handshake retries. */
 export const TICK = 'tick';
-/** The leader is silent, or synchronisation takes too long. */
+/** Timer that fires if the leader is unresponsive or synchronization takes too long. */
 export const LIMIT = 'limit';
 
 export function persist(state: ZabState, outputs: ZabOutput[]): void {
@@ -184,7 +189,7 @@ export function persist(state: ZabState, outputs: ZabOutput[]): void {
   outputs.push({ kind: 'persist', durable: { acceptedEpoch, currentEpoch, history: onDisk } });
 }
 
-/** The log file as the mistake leaves it: in the order of zxids, with what memory has forgotten. */
+/** The log file under the seeded bug: the in-memory log plus the retained transactions, in zxid order. */
 function withRetained({ snapshot, log }: History, retained: readonly Transaction[]): History {
   const isLogged = (txn: Transaction): boolean =>
     log.some(({ epoch, counter }) => epoch === txn.epoch && counter === txn.counter);
@@ -192,12 +197,12 @@ function withRetained({ snapshot, log }: History, retained: readonly Transaction
   return { snapshot, log: all.sort((a, b) => a.epoch - b.epoch || a.counter - b.counter) };
 }
 
-/** Whether a message is of the epoch that this follower is synchronised in, by its leader. */
+/** Whether a message is from this follower's leader, in the epoch that the follower is synchronized with. */
 export function isFromLeader(state: ZabState, from: NodeIndex, epoch: number): boolean {
   return state.role === 'following' && state.leader === from && state.isSynced && epoch === state.currentEpoch;
 }
 
-/** A leader that is established with a quorum of followers and accepts writes. */
+/** Whether the server is a leader that has synchronized a quorum and accepts writes. */
 export function isEstablished({ role, phase }: ZabState): boolean {
   return role === 'leading' && phase === 'broadcast';
 }

@@ -1,8 +1,8 @@
 /**
- * Starts a round of fast leader election and counts its votes. Every phase of Zab can fall back to `look`.
+ * Starts a round of fast leader election and counts its votes. Every phase of Zab can fall back to `startElection`.
  */
 import { cancelTimer, sendToOthers, setTimer } from '../kit/steps.ts';
-import { compareZxids, lastPlace, lastZxid, upTo } from './zab-history.ts';
+import { compareZxids, lastIndex, lastZxid, upTo } from './zab-history.ts';
 import {
   ELECTION,
   type Election,
@@ -16,10 +16,10 @@ import {
   type ZabStep,
 } from './zab-state.ts';
 
-/** Gives up whom it follows or leads, and looks for a leader in a round of its own. */
-export function look(before: ZabState): ZabStep {
-  const left: ZabState = {
-    ...(before.config.retainsDatabase ? retaining(before) : before),
+/** Enters the looking state and starts a new election round. */
+export function startElection(before: ZabState): ZabStep {
+  const looking: ZabState = {
+    ...(before.config.retainsDatabase ? withRetainedDatabase(before) : before),
     role: 'looking',
     phase: 'election',
     leader: null,
@@ -27,16 +27,19 @@ export function look(before: ZabState): ZabStep {
     pendingReads: [],
     leadership: null,
   };
-  const election = electionOf(left, left.election.round + 1, ownVote(left));
+  const election = electionOf(looking, looking.election.round + 1, ownVote(looking));
   const outputs: ZabOutput[] = [cancelTimer(TICK), cancelTimer(LIMIT)];
-  return campaign({ ...left, election }, outputs);
+  return campaign({ ...looking, election }, outputs);
 }
 
-/** Known mistake, ZOOKEEPER-2845: memory ends with what was delivered or read at the start; the log file goes on. */
-function retaining(state: ZabState): ZabState {
+/**
+ * Seeded bug (ZOOKEEPER-2845): memory keeps only the transactions delivered or loaded at startup, while the log file
+ * keeps the rest.
+ */
+function withRetainedDatabase(state: ZabState): ZabState {
   const { history, delivered, loaded, retained } = state;
-  const end = Math.max(delivered, Math.min(loaded, lastPlace(history)));
-  if (end === lastPlace(history)) return state;
+  const end = Math.max(delivered, Math.min(loaded, lastIndex(history)));
+  if (end === lastIndex(history)) return state;
   const logged = history.log.slice(end - history.snapshot.index);
   return { ...state, history: upTo(history, end), retained: [...retained, ...logged] };
 }
@@ -46,30 +49,30 @@ export function ownVote({ self, currentEpoch, history }: ZabState): Vote {
 }
 
 export function electionOf({ config, self }: ZabState, round: number, vote: Vote): Election {
-  const nobody = Array.from({ length: config.nodes }, () => null);
+  const nulls = Array.from({ length: config.nodes }, () => null);
   return {
     round,
     vote,
-    ballots: nobody.map((_, node) => (node === self ? vote : null)),
-    settled: nobody,
+    ballots: nulls.map((_, node) => (node === self ? vote : null)),
+    settled: nulls,
     isFinal: false,
     resends: 0,
   };
 }
 
-/** Tells the vote to all, and sees whether a quorum agrees. */
+/** Broadcasts the vote and checks whether a quorum agrees. */
 export function campaign(state: ZabState, outputs: ZabOutput[]): ZabStep {
   sendToOthers(state, notification(state), outputs);
   outputs.push(setTimer(ELECTION, state.config.finalizeWaitMs));
-  return count(state, outputs);
+  return countVotes(state, outputs);
 }
 
 export function notification({ role, election }: ZabState): ZabMessage {
   return { kind: 'notification', role, round: election.round, vote: election.vote };
 }
 
-/** Begins to wait for a better vote when a quorum agrees, and stops waiting when it no longer does. */
-export function count(state: ZabState, outputs: ZabOutput[]): ZabStep {
+/** Starts the wait for a better vote when a quorum agrees, and cancels it when the quorum is lost. */
+export function countVotes(state: ZabState, outputs: ZabOutput[]): ZabStep {
   const { election, config } = state;
   const agreeing = election.ballots.filter((ballot) => ballot !== null && isSameVote(ballot, election.vote)).length;
   const isFinal = agreeing >= config.quorum;

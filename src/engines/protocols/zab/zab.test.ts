@@ -5,30 +5,30 @@ import {
   type Cluster,
   clusterOf,
   configOf,
+  crashAndDrop,
   definition,
   elect,
-  giveUp,
+  expireLeader,
   phases,
-  replace,
-  vanish,
-} from './testdata/zab-test-bed.ts';
+  replaceLeader,
+} from './testdata/zab-test-cluster.ts';
 import { zab } from './zab.ts';
 import { zabDefinition } from './zab-definition.ts';
 import type { ZabMessage, ZabState } from './zab-state.ts';
 
 describe('leader election', () => {
-  test('ends with the highest id where histories are equal', () => {
+  test('elects the highest ID if histories are equal', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     expect(phases(cluster)).toEqual(['following broadcast 1', 'following broadcast 1', 'leading broadcast 1']);
   });
 
-  test('prefers the highest last zxid to the highest id', () => {
+  test('prefers the highest last zxid to the highest ID', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.crash(2);
-    replace(cluster, [0, 1]);
-    // n1 logs what n2 proposes; n3 comes back without it, and n2 goes down.
+    replaceLeader(cluster, [0, 1]);
+    // n1 logs n2's proposal. n3 recovers without it, and n2 crashes.
     cluster.write(1, 7);
     cluster.settle();
     cluster.crash(1);
@@ -43,10 +43,10 @@ describe('leader election', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.partition([2], [0, 1]);
-    // n3 logs alone in epoch 1; the others go through epoch 2 without a transaction.
+    // Only n3 logs the write in epoch 1. The others go through epoch 2 without a transaction.
     cluster.write(2, 7);
-    replace(cluster, [0, 1]);
-    giveUp(cluster, 2);
+    replaceLeader(cluster, [0, 1]);
+    expireLeader(cluster, 2);
     cluster.crash(1);
     cluster.heal();
     cluster.fire(0, 'limit');
@@ -57,7 +57,7 @@ describe('leader election', () => {
 
   test('waits for a better vote before it decides', () => {
     const cluster = clusterOf();
-    vanish(cluster, 2);
+    crashAndDrop(cluster, 2);
     cluster.settle();
     expect(cluster.states[0]?.election).toMatchObject({ isFinal: true, vote: { leader: 1 } });
     cluster.restart(2);
@@ -66,16 +66,16 @@ describe('leader election', () => {
     expect(cluster.states[0]?.leader).toBe(2);
   });
 
-  test('lets a server join the leader that a quorum follows, whatever its id', () => {
+  test('lets a server join the leader that a quorum follows, regardless of its ID', () => {
     const cluster = clusterOf();
-    vanish(cluster, 2);
+    crashAndDrop(cluster, 2);
     elect(cluster, [0, 1]);
     cluster.restart(2);
     elect(cluster, [2]);
     expect(phases(cluster)).toEqual(['following broadcast 1', 'leading broadcast 1', 'following broadcast 1']);
   });
 
-  test('sends votes again, ever more seldom, so that lost ones do no harm', () => {
+  test('resends votes with backoff, so that lost votes are harmless', () => {
     const cluster = clusterOf();
     for (const from of ALL) for (const to of ALL) while (cluster.drop(from, to));
     for (const node of ALL) cluster.fire(node, 'election');
@@ -83,11 +83,11 @@ describe('leader election', () => {
     expect(phases(cluster)[2]).toBe('leading broadcast 1');
   });
 
-  test('is begun by the followers when their leader says that it looks for one itself', () => {
+  test('is started by the followers when their leader starts looking', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.partition([2], [0, 1]);
-    giveUp(cluster, 2);
+    expireLeader(cluster, 2);
     cluster.heal();
     cluster.fire(2, 'election');
     elect(cluster, ALL);
@@ -101,7 +101,7 @@ describe('discovery', () => {
     elect(cluster, ALL);
     for (const epoch of [2, 3]) {
       cluster.partition([2], [0, 1]);
-      giveUp(cluster, 2);
+      expireLeader(cluster, 2);
       cluster.heal();
       cluster.fire(2, 'election');
       elect(cluster, ALL);
@@ -109,7 +109,7 @@ describe('discovery', () => {
     }
   });
 
-  test('counts a server for one leader of an epoch only, also after a restart', () => {
+  test('counts a server toward only one leader per epoch, even after a restart', () => {
     const cluster = clusterOf();
     cluster.settle();
     for (const node of ALL) cluster.fire(node, 'finalize');
@@ -120,14 +120,14 @@ describe('discovery', () => {
     expect(cluster.states[0]).toMatchObject({ acceptedEpoch: 1, acceptedFrom: 2 });
     cluster.crash(0);
     cluster.restart(0);
-    // It no longer knows from whom it accepted epoch 1.
+    // The server has no record of which leader proposed epoch 1.
     cluster.settle();
     const acks = cluster.sent.flatMap((message) => (message.kind === 'ack_epoch' ? [message.ack.isCounted] : []));
     expect(acks[0]).toBe(true);
     expect(acks.slice(1)).toContain(false);
   });
 
-  test('is given up by a leader whose follower is more recent', () => {
+  test('makes a leader step down if a follower has a more recent history', () => {
     const cluster = clusterOf();
     cluster.settle();
     for (const node of ALL) cluster.fire(node, 'finalize');
@@ -140,7 +140,7 @@ describe('discovery', () => {
     expect(state.role).toBe('looking');
   });
 
-  test('makes an established leader give up that hears of a later epoch: else that server stays outside', () => {
+  test('makes an established leader step down for a server with a later epoch, which could otherwise never join', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     const leader = cluster.states[2] as ZabState;
@@ -153,11 +153,11 @@ describe('discovery', () => {
   });
 });
 
-describe('synchronisation', () => {
+describe('synchronization', () => {
   const syncModes = (cluster: Cluster) =>
     cluster.sent.flatMap((message) => (message.kind === 'new_leader' ? [message.sync.mode] : []));
 
-  test('sends a DIFF of what the follower lacks', () => {
+  test('sends a DIFF of the transactions that the follower lacks', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.crash(0);
@@ -171,15 +171,15 @@ describe('synchronisation', () => {
     expect(cluster.states[0]).toMatchObject({ phase: 'broadcast', delivered: 3, database: { store: [3] } });
   });
 
-  test('sends a TRUNC where the follower has logged what nobody else has', () => {
+  test('sends a TRUNC if the follower has logged a transaction that no other server has', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.write(2, 1);
     cluster.settle();
     cluster.partition([2], [0, 1]);
     cluster.write(2, 2);
-    replace(cluster, [0, 1]);
-    giveUp(cluster, 2);
+    replaceLeader(cluster, [0, 1]);
+    expireLeader(cluster, 2);
     cluster.heal();
     cluster.fire(2, 'election');
     elect(cluster, [2]);
@@ -188,7 +188,7 @@ describe('synchronisation', () => {
     expect(cluster.states[2]?.history.log).toHaveLength(1);
   });
 
-  test('sends a SNAP where the leader no longer has what the follower lacks, or cannot tell', () => {
+  test('sends a SNAP if the leader has compacted transactions that the follower lacks', () => {
     const cluster = clusterOf({ settings: { committed_log_txns: '2' } });
     elect(cluster, ALL);
     cluster.crash(0);
@@ -203,7 +203,7 @@ describe('synchronisation', () => {
     expect(cluster.states[0]).toMatchObject({ phase: 'broadcast', delivered: 10, database: { store: [10] } });
   });
 
-  test('has the epoch and the history on disk before NEWLEADER is acknowledged', () => {
+  test('persists the epoch and the history before acknowledging NEWLEADER', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.crash(0);
@@ -216,7 +216,7 @@ describe('synchronisation', () => {
     expect(cluster.states[0]).toMatchObject({ currentEpoch: 1, history: { log: [{ epoch: 1, counter: 1 }] } });
   });
 
-  test('passes over a NEWLEADER that was made for another last zxid', () => {
+  test('ignores a NEWLEADER computed for a different last zxid', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.write(2, 1);
@@ -231,7 +231,7 @@ describe('synchronisation', () => {
     expect(zab.step(state, { kind: 'message', from: 2, message: late }).state).toBe(state);
   });
 
-  test('commits with UPTODATE what the leader before had proposed and a quorum took over', () => {
+  test('commits the proposals of the previous leader once a quorum has synchronized them', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.write(2, 1);
@@ -239,13 +239,13 @@ describe('synchronisation', () => {
     cluster.crash(2);
     cluster.inFlight.length = 0;
     expect(cluster.answered).toEqual([]);
-    replace(cluster, [0, 1]);
+    replaceLeader(cluster, [0, 1]);
     expect(cluster.states.slice(0, 2).map(({ delivered }) => delivered)).toEqual([1, 1]);
   });
 });
 
 describe('broadcast', () => {
-  test('costs 3(n - 1) messages per write, and as many per read through the log', () => {
+  test('takes 3(n - 1) messages per write, and the same per read through the log', () => {
     for (const nodes of [1, 3, 5]) {
       const cluster = clusterOf({ nodes });
       elect(
@@ -260,7 +260,7 @@ describe('broadcast', () => {
     }
   });
 
-  test('commits once a quorum has logged, and delivers at followers with COMMIT', () => {
+  test('commits once a quorum has logged the proposal, and delivers on followers at COMMIT', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     cluster.write(2, 7);
@@ -273,7 +273,7 @@ describe('broadcast', () => {
     expect(cluster.states.map(({ delivered }) => delivered)).toEqual([1, 1, 1]);
   });
 
-  test('executes a repeated request once and answers it from the client table', () => {
+  test('executes a retried request once and responds from the client table', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     for (let times = 0; times < 2; times++) cluster.request(2, 0, 1, { kind: 'write', key: 0, value: 1 });
@@ -284,7 +284,7 @@ describe('broadcast', () => {
     expect(cluster.states[2]?.history.log).toHaveLength(1);
   });
 
-  test('logs nothing that does not follow on what is there; pings bring what was lost', () => {
+  test('ignores out-of-order proposals, and resends lost ones with pings', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     for (const value of [1, 2]) cluster.write(2, value);
@@ -299,14 +299,14 @@ describe('broadcast', () => {
     expect(cluster.states[0]).toMatchObject({ delivered: 3, database: { store: [3] } });
   });
 
-  test('commits what a follower brings that joins with proposals in its DIFF', () => {
+  test('commits proposals that a joining follower received in its DIFF', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     for (const node of [0, 1]) cluster.crash(node);
     cluster.write(2, 7);
     cluster.settle();
     expect(cluster.answered).toEqual([]);
-    // n1 has come back, and its DIFF held the proposal.
+    // n1 has recovered, and its DIFF included the proposal.
     const { state, outputs } = zab.step(cluster.states[2] as ZabState, {
       kind: 'message',
       from: 0,
@@ -316,7 +316,7 @@ describe('broadcast', () => {
     expect(outputs).toContainEqual({ kind: 'respond', client: 1, number: 1, response: { status: 'ok' } });
   });
 
-  test('ends for a leader without a quorum after the sync limit', () => {
+  test('makes a leader without a quorum step down after the sync limit', () => {
     const cluster = clusterOf();
     elect(cluster, ALL);
     for (const node of [0, 1]) cluster.crash(node);
@@ -326,7 +326,7 @@ describe('broadcast', () => {
     expect(cluster.states[2]?.role).toBe('looking');
   });
 
-  test('sends writes at a follower to the leader, and reads too unless they are local', () => {
+  test('redirects a read at a follower to the leader unless reads are local', () => {
     for (const [reads, response] of [
       ['log', { status: 'redirect', to: 2 }],
       ['local', { status: 'ok', value: null }],
@@ -342,7 +342,7 @@ describe('broadcast', () => {
     }
   });
 
-  test('answers after a sync with what the leader had proposed, once that is delivered', () => {
+  test('serves a sync read once the proposals of the leader have been delivered', () => {
     const cluster = clusterOf({ settings: { reads: 'sync' } });
     elect(cluster, ALL);
     cluster.write(2, 7);
@@ -356,18 +356,18 @@ describe('broadcast', () => {
     expect(cluster.answered.at(-1)).toMatchObject({ node: 0, response: { status: 'ok', value: 7 } });
   });
 
-  test('lets a sync be stale at a leader that does not know yet that it is none', () => {
+  test('allows a stale sync read at a deposed leader', () => {
     const cluster = clusterOf({ settings: { reads: 'sync' } });
     elect(cluster, ALL);
     cluster.partition([2], [0, 1]);
-    replace(cluster, [0, 1]);
+    replaceLeader(cluster, [0, 1]);
     cluster.write(1, 7);
     cluster.settle();
     cluster.request(2, 9, 1, { kind: 'read', key: 0 });
     expect(cluster.answered.map(({ response }) => response)).toEqual([{ status: 'ok' }, { status: 'ok', value: null }]);
   });
 
-  test('lets a local read be stale: a follower answers before COMMIT has reached it', () => {
+  test('allows a stale local read at a follower that has not received COMMIT', () => {
     const cluster = clusterOf({ settings: { reads: 'local' } });
     elect(cluster, ALL);
     cluster.write(2, 7);
@@ -379,7 +379,7 @@ describe('broadcast', () => {
   });
 });
 
-/** n3 leads epoch 1, is cut off with a proposal that only it has logged, and comes back to n2, which leads epoch 2. */
+/** n3 leads epoch 1, is partitioned with a proposal that only it has logged, and rejoins n2, which leads epoch 2. */
 const deposed = (afterwards: string): string => `settle
 fire n1 finalize
 fire n2 finalize
@@ -407,14 +407,14 @@ ${afterwards}state
 test('a deposed leader and its uncommitted proposal, step by step', async () => {
   const config = configOf({ settings: { sync_limit: '1' } });
   await expect(
-    `# Zab 1.0: elections by (epoch, zxid, id), NEWEPOCH, NEWLEADER, then broadcast; on its return the deposed leader is given a snapshot,\n# since its (1,1) and the (2,1) of the others are of different epochs.\n${runTranscript({ definition, config, script: deposed('') })}`,
+    `# Zab 1.0: elections by (epoch, zxid, id), NEWEPOCH, NEWLEADER, then broadcast; the deposed leader rejoins with a snapshot,\n# because its (1,1) and the (2,1) of the others are from different epochs.\n${runTranscript({ definition, config, script: deposed('') })}`,
   ).toMatchFileSnapshot('testdata/deposed-leader.txt');
 });
 
-test('the same with a database that is retained, step by step', async () => {
+test('a deposed leader with a retained database, step by step', async () => {
   const config = configOf({ variant: 'retains-database-across-election', settings: { sync_limit: '1' } });
   const script = deposed('crash n3\nrestart n3\nsettle\n');
   await expect(
-    `# ZOOKEEPER-2845: n3 has not delivered its (1,1), leaves it out of its votes, and is given a DIFF; after a restart (1,1) is there again,\n# before the (2,1) that the others have, and is delivered.\n${runTranscript({ definition, config, script })}`,
+    `# ZOOKEEPER-2845: n3 has not delivered its (1,1), leaves it out of its votes, and receives a DIFF; after a restart (1,1) reappears\n# before the (2,1) that the others have, and is delivered.\n${runTranscript({ definition, config, script })}`,
   ).toMatchFileSnapshot('testdata/retained-database.txt');
 });

@@ -1,26 +1,26 @@
 /**
- * Zab, the atomic broadcast of ZooKeeper, with a store of reads and writes on top (Junqueira, Reed, Serafini, Zab:
- * High-performance broadcast for primary-backup systems, DSN 2011; Reed, Junqueira, A simple totally ordered broadcast
- * protocol, LADIS 2008). Of the two forms this is the one that ZooKeeper runs, Zab 1.0: the leader is elected to be the
- * most recent and goes on with its own history.
+ * Zab, ZooKeeper's atomic broadcast, with a key-value store on top (Junqueira, Reed, Serafini, Zab: High-performance
+ * broadcast for primary-backup systems, DSN 2011; Reed, Junqueira, A simple totally ordered broadcast protocol, LADIS
+ * 2008). This is Zab 1.0, the version that ZooKeeper runs: the election picks the most up-to-date server, which keeps
+ * its own history.
  *
- * A server looks for a leader (fast leader election), then the elected one proposes a new epoch (discovery), brings a
- * quorum to its own history (synchronisation), and broadcasts. acceptedEpoch, the epoch last promised, and
- * currentEpoch, the epoch whose history was taken over, are durable with the history, each before it is acknowledged.
- * Two quorums meet, so an epoch has one leader, and a leader has all that was committed before it.
+ * Servers elect a leader (fast leader election), which proposes a new epoch (discovery), synchronizes a quorum with its
+ * history (synchronization), and then broadcasts. acceptedEpoch (the last epoch promised), currentEpoch (the epoch
+ * whose history was adopted) and the history are each persisted before they are acknowledged. Quorums intersect, so
+ * each epoch has one leader, and that leader has every previously committed transaction.
  *
- * The paper has FIFO channels, which TCP gives. Here messages may be lost, repeated and overtaken: what must not be
- * torn apart travels as one message, what is answered is repeated until it is, and what a message was made for is
- * checked where it arrives. Reads are broadcast like writes (standard), or answered by the server that is asked as in
- * ZooKeeper, with or without a sync before. Not here: observers, dynamic reconfiguration, sessions that expire.
+ * The paper assumes FIFO channels, as TCP provides. Here messages can be lost, duplicated and reordered, so data that
+ * must arrive together is sent in one message, requests are resent until answered, and receivers validate the context
+ * of each message. By default reads are broadcast like writes. As in ZooKeeper, they can instead be served by the
+ * contacted server, with or without a sync. Not modeled: observers, dynamic reconfiguration and session expiry.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import { stepBy, unchanged } from '../kit/steps.ts';
+import { createStep, unchanged } from '../kit/steps.ts';
 import type { Protocol } from '../protocol.ts';
 import { onAck, onCommit, onLeaderTick, onPing, onProposal, onRequest, onSync, onSynced } from './zab-broadcast.ts';
 import { describeZab } from './zab-describe.ts';
 import { onElectionTimer, onFinalizeTimer, onNotification } from './zab-election.ts';
-import { EMPTY_HISTORY, lastPlace, NO_ZXID } from './zab-history.ts';
+import { EMPTY_HISTORY, lastIndex, NO_ZXID } from './zab-history.ts';
 import {
   onAckEpoch,
   onAckNewLeader,
@@ -44,7 +44,7 @@ import {
   type ZabState,
   type ZabStep,
 } from './zab-state.ts';
-import { look } from './zab-voting.ts';
+import { startElection } from './zab-voting.ts';
 
 export const zab: Protocol<ZabConfig, ZabState, ZabMessage, ZabDurable> = {
   timers: [ELECTION, FINALIZE, TICK, LIMIT],
@@ -52,10 +52,10 @@ export const zab: Protocol<ZabConfig, ZabState, ZabMessage, ZabDurable> = {
     const state = stateFrom(config, self, durable ?? { acceptedEpoch: 0, currentEpoch: 0, history: EMPTY_HISTORY });
     const outputs: ZabOutput[] = [];
     if (durable === undefined) persist(state, outputs);
-    const looking = look(state);
+    const looking = startElection(state);
     return { state: looking.state, outputs: [...outputs, ...looking.outputs] };
   },
-  step: stepBy<ZabState, ZabMessage, ZabStep>({
+  step: createStep<ZabState, ZabMessage, ZabStep>({
     messages: {
       notification: onNotification,
       follower_info: onFollowerInfo,
@@ -76,7 +76,7 @@ export const zab: Protocol<ZabConfig, ZabState, ZabMessage, ZabDurable> = {
       [ELECTION]: onElectionTimer,
       [FINALIZE]: onFinalizeTimer,
       [TICK]: (state) => (state.role === 'leading' ? onLeaderTick(state) : onFollowerTick(state)),
-      [LIMIT]: (state) => (state.role === 'following' ? look(state) : unchanged(state)),
+      [LIMIT]: (state) => (state.role === 'following' ? startElection(state) : unchanged(state)),
     },
     request: onRequest,
   }),
@@ -84,7 +84,7 @@ export const zab: Protocol<ZabConfig, ZabState, ZabMessage, ZabDurable> = {
   describe: describeZab,
 };
 
-/** What a server knows that has just read its disk. Only the snapshot is known to be committed. */
+/** The state of a server that has just loaded its disk. Only the snapshot is known to be committed. */
 function stateFrom(config: ZabConfig, self: NodeIndex, durable: ZabDurable): ZabState {
   const { acceptedEpoch, currentEpoch, history } = durable;
   return {
@@ -110,7 +110,7 @@ function stateFrom(config: ZabConfig, self: NodeIndex, durable: ZabDurable): Zab
     isSynced: false,
     pendingReads: [],
     leadership: null,
-    loaded: lastPlace(history),
+    loaded: lastIndex(history),
     retained: [],
   };
 }

@@ -1,28 +1,26 @@
-/**
- * Known mistakes in ABD.
- */
+/** Seeded bugs for ABD. */
 import type { Mistake } from '../kit/mistake.ts';
-import { ONE_EACH, READ, UNRULY, WRITE } from '../kit/trouble.ts';
+import { ONE_MESSAGE_PER_LINK, READ, UNRELIABLE_NETWORK, WRITE } from '../kit/search-presets.ts';
 import type { AbdConfig } from './abd-register-state.ts';
 
-export const abdRegisterMistakes: readonly Mistake<AbdConfig>[] = [
+export const abdRegisterBugs: readonly Mistake<AbdConfig>[] = [
   {
     name: 'quorum-no-read-repair',
     statement:
-      'A reader answers without storing what it found at a majority, so a later read may find the value before it.',
+      'A read responds without writing its value back to a majority, so a later read may return an older value.',
     breaks: 'linearizability',
     source: 'Attiya, Bar-Noy, Dolev 1995; Kleppmann, Designing Data-Intensive Applications, Fig. 9-6',
-    changes: () => ({ writesBack: false }),
+    overrides: () => ({ writesBack: false }),
     search: {
       nodes: 3,
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       workload: { keys: 1 },
       durationMs: 1000,
     },
     check: {
       nodes: 3,
       settings: { gateways: '2' },
-      bounds: { ...ONE_EACH, timeoutsMax: 0, lateStepsMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, timeoutsMax: 0, lateStepsMax: 2 },
       operations: [[WRITE], [READ, READ]],
       judgesHistory: true,
       steps: 20,
@@ -32,10 +30,10 @@ export const abdRegisterMistakes: readonly Mistake<AbdConfig>[] = [
   {
     name: 'quorums-do-not-meet',
     statement:
-      'A phase ends after half of the servers, rounded down (at least one), so two quorums need not have a server in common.',
+      'A phase completes after replies from half of the servers, rounded down (at least one), so two quorums may not intersect.',
     breaks: 'stored by a quorum',
     source: 'Attiya, Bar-Noy, Dolev 1995: n > 2f is necessary',
-    changes: ({ servers }) => ({ quorum: Math.max(1, Math.floor(servers / 2)) }),
+    overrides: ({ servers }) => ({ quorum: Math.max(1, Math.floor(servers / 2)) }),
     search: {
       nodes: 2,
       scenario: 'none',

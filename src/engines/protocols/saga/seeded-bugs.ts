@@ -1,19 +1,17 @@
-/**
- * Known mistakes in sagas.
- */
+/** Seeded bugs for sagas. */
 import type { Mistake } from '../kit/mistake.ts';
-import { UNRULY } from '../kit/trouble.ts';
+import { UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
 import { ALL_OR_COMPENSATED, BALANCES_SUM } from './saga-properties.ts';
 import type { SagaConfig } from './saga-types.ts';
 
-export const sagaMistakes: readonly Mistake<SagaConfig>[] = [
+export const sagaBugs: readonly Mistake<SagaConfig>[] = [
   {
     name: 'saga-dirty-read-lost-update',
     statement:
-      'A compensation puts back the balance that its step had found, and with that overwrites what other sagas did since.',
+      'A compensation restores the balance from before its step, overwriting the updates that other sagas have made since.',
     breaks: BALANCES_SUM,
     source: 'Garcia-Molina, Salem 1987; Richardson, Microservices Patterns, section 4.3: countermeasures',
-    changes: () => ({ isolation: 'commutative', restoresBalance: true }),
+    overrides: () => ({ isolation: 'commutative', restoresBalance: true }),
     search: {
       nodes: 2,
       scenario: 'none',
@@ -29,27 +27,27 @@ export const sagaMistakes: readonly Mistake<SagaConfig>[] = [
   {
     name: 'saga-compensation-overtakes-step',
     statement:
-      'A compensation that arrives before its step leaves no mark, so the step is done afterwards and stays (a step is given up at the first retry).',
+      'A compensation that arrives before its step leaves no marker, so the step runs afterwards and is never undone (steps time out at the first retry).',
     breaks: ALL_OR_COMPENSATED,
     source: 'apache/incubator-seata: empty rollback and suspension',
-    changes: () => ({ stepRounds: 0, leavesMarks: false }),
+    overrides: () => ({ stepRounds: 0, leavesMarks: false }),
     search: {
       nodes: 2,
       scenario: 'none',
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       durationMs: 500,
     },
   },
   {
     name: 'saga-step-not-idempotent',
-    statement: 'A step that is requested again is done again.',
+    statement: 'A retried step is executed again.',
     breaks: BALANCES_SUM,
     source: 'Garcia-Molina, Salem 1987, section 4: restarted sagas repeat steps',
-    changes: () => ({ isIdempotent: false }),
+    overrides: () => ({ isIdempotent: false }),
     search: {
       nodes: 2,
       scenario: 'none',
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       durationMs: 500,
     },
   },

@@ -9,22 +9,22 @@ import {
   configOf,
   definition,
   elect,
-  giveUp,
+  expireLeader,
   onFailingDisk,
-  replace,
-} from './testdata/zab-test-bed.ts';
+  replaceLeader,
+} from './testdata/zab-test-cluster.ts';
 
-describe('known mistakes', () => {
-  /** ZOOKEEPER-2845: C logs T1 alone, A and B go on, C comes back with an empty DIFF and restarts. */
-  const retain = (variant?: string) => {
+describe('seeded bugs', () => {
+  /** ZOOKEEPER-2845: only C logs T1, A and B continue, and C rejoins with an empty DIFF and restarts. */
+  const runRetainedDatabase = (variant?: string) => {
     const cluster = clusterOf(variant === undefined ? {} : { variant });
     elect(cluster, ALL);
     cluster.write(2, 1);
     cluster.settle();
     cluster.partition([2], [0, 1]);
     cluster.write(2, 2);
-    replace(cluster, [0, 1]);
-    giveUp(cluster, 2);
+    replaceLeader(cluster, [0, 1]);
+    expireLeader(cluster, 2);
     cluster.heal();
     cluster.fire(2, 'election');
     elect(cluster, [2]);
@@ -36,21 +36,21 @@ describe('known mistakes', () => {
     return cluster;
   };
 
-  test('a retained database brings back, after a restart, what was never committed', () => {
-    const { broken, states } = retain('retains-database-across-election');
+  test('a retained database resurrects an uncommitted transaction after a restart', () => {
+    const { violations, states } = runRetainedDatabase('retains-database-across-election');
     expect(states[2]?.history.log.map(({ epoch, counter }) => [epoch, counter])).toEqual([
       [1, 1],
       [1, 2],
       [2, 1],
     ]);
-    expect(broken).toContain(
-      'agreement: n2 has delivered (2,1) write 0=3 of client 3/1 in place 2 and n3 (1,2) write 0=2 of client 2/1',
+    expect(violations).toContain(
+      'agreement: n2 has delivered (2,1) write 0=3 of client 3/1 at index 2, but n3 has delivered (1,2) write 0=2 of client 2/1',
     );
   });
 
-  test('without it the leader has that truncated', () => {
-    const { broken, states } = retain();
-    expect(broken).toEqual([]);
+  test('the correct protocol truncates the uncommitted transaction', () => {
+    const { violations, states } = runRetainedDatabase();
+    expect(violations).toEqual([]);
     expect(states[2]?.history.log.map(({ epoch, counter }) => [epoch, counter])).toEqual([
       [1, 1],
       [2, 1],
@@ -58,13 +58,13 @@ describe('known mistakes', () => {
     expect(states.map(({ delivered }) => delivered)).toEqual([2, 2, 2]);
   });
 
-  /** ZOOKEEPER-3911: a quorum acknowledges NEWLEADER, and crashes before UPTODATE comes. */
-  const acknowledge = (variant?: string) => {
+  /** ZOOKEEPER-3911: a quorum acknowledges NEWLEADER and crashes before UPTODATE arrives. */
+  const runCrashAfterAck = (variant?: string) => {
     const cluster = clusterOf(variant === undefined ? {} : { variant });
     elect(cluster, ALL);
     cluster.partition([2], [0, 1]);
     cluster.write(2, 1);
-    giveUp(cluster, 2);
+    expireLeader(cluster, 2);
     cluster.heal();
     cluster.fire(2, 'election');
     cluster.settle();
@@ -72,7 +72,7 @@ describe('known mistakes', () => {
     cluster.crash(0);
     const isDelivered = () => (cluster.states[2]?.delivered ?? 0) > 0;
     for (let steps = 0; !isDelivered() && steps < 100; steps++) if (cluster.settle(1) === 0) cluster.fire(1, 'tick');
-    // n3 has committed its transaction with n2's acknowledgement; UPTODATE is on its way.
+    // n3 has committed its transaction with n2's acknowledgment, and UPTODATE is in flight.
     for (const node of [1, 2]) cluster.crash(node);
     cluster.inFlight.length = 0;
     for (const node of [0, 1]) cluster.restart(node);
@@ -82,24 +82,26 @@ describe('known mistakes', () => {
     return cluster;
   };
 
-  test('a history acknowledged before it is logged is lost, though it was committed', () => {
-    const { broken, states } = acknowledge('acknowledges-newleader-before-logging');
+  test('a committed history is lost if it is acknowledged before it is logged', () => {
+    const { violations, states } = runCrashAfterAck('acknowledges-newleader-before-logging');
     expect(states[1]).toMatchObject({ role: 'leading', phase: 'broadcast', delivered: 1 });
-    expect(broken).toContain(
-      'agreement: n3 has delivered (1,1) write 0=1 of client 1/1 in place 1 and n2 (3,1) write 0=2 of client 2/1',
+    expect(violations).toContain(
+      'agreement: n3 has delivered (1,1) write 0=1 of client 1/1 at index 1, but n2 has delivered (3,1) write 0=2 of client 2/1',
     );
   });
 
-  test('logged first, it is there for the next leader', () => {
-    const { broken, states } = acknowledge();
-    expect(broken).toEqual([]);
+  test('a history that is logged first survives for the next leader', () => {
+    const { violations, states } = runCrashAfterAck();
+    expect(violations).toEqual([]);
     expect(states[1]).toMatchObject({ role: 'leading', phase: 'broadcast', delivered: 2 });
   });
 });
 
-describe('known mistakes on a disk that fails between two writes', () => {
-  /** ZOOKEEPER-4643: n3 and n2 have delivered a transaction; n1 learns of it in epoch 2 and crashes over it. */
-  const tear = (variant?: string) => {
+describe('seeded bugs with a crash between two disk writes', () => {
+  /**
+   * ZOOKEEPER-4643: n3 and n2 have delivered a transaction. n1 receives it in epoch 2 and crashes while persisting it.
+   */
+  const runCrashDuringSync = (variant?: string) => {
     let isFailing = false;
     const cluster = clusterOf(
       variant === undefined ? {} : { variant },
@@ -111,7 +113,7 @@ describe('known mistakes on a disk that fails between two writes', () => {
     cluster.settle();
     expect(cluster.states.map(({ delivered }) => delivered)).toEqual([0, 1, 1]);
     cluster.partition([2], [0], [1]);
-    giveUp(cluster, 2);
+    expireLeader(cluster, 2);
     cluster.partition([0, 2], [1]);
     isFailing = true;
     cluster.fire(2, 'election');
@@ -127,22 +129,22 @@ describe('known mistakes on a disk that fails between two writes', () => {
     return cluster;
   };
 
-  test('an epoch without its history wins the election, and what was delivered is truncated', () => {
-    const { broken, states } = tear('writes-epoch-before-history');
+  test('an epoch persisted without its history wins the election, and a delivered transaction is truncated', () => {
+    const { violations, states } = runCrashDuringSync('writes-epoch-before-history');
     expect(states[0]).toMatchObject({ role: 'leading', phase: 'broadcast', currentEpoch: 3, history: { log: [] } });
-    expect(broken[0]).toBe(
-      'what is delivered stays: n2 has delivered 1 transactions and its history ends with (0,0) in place 0',
+    expect(violations[0]).toBe(
+      'what is delivered stays: n2 has delivered 1 transactions but its history ends with (0,0) at index 0',
     );
   });
 
-  test('written in one, either both are there or none, and the transaction stays', () => {
-    const { broken, states } = tear();
-    expect(broken).toEqual([]);
+  test('the transaction survives if the epoch and the history are written atomically', () => {
+    const { violations, states } = runCrashDuringSync();
+    expect(violations).toEqual([]);
     expect(states.slice(0, 2).map(({ delivered }) => delivered)).toEqual([1, 1]);
   });
 });
 
-test('a setup that cannot work is refused', () => {
+test('rejects conflicting settings and unknown variants', () => {
   expect(attempt(() => configOf({ settings: { max_notification_ms: '100' } }))).toMatchObject({
     ok: false,
     failure: { code: 'input/conflict' },
@@ -153,7 +155,7 @@ test('a setup that cannot work is refused', () => {
   });
 });
 
-test('random schedules keep all properties', () => {
+test('random schedules satisfy all safety properties', () => {
   const reached = new Set<string>();
   fc.assert(
     fc.property(
@@ -163,7 +165,7 @@ test('random schedules keep all properties', () => {
       fc.constantFrom('log', 'sync'),
       (seed, nodes, committed, reads) => {
         const config = configOf({ nodes, settings: { committed_log_txns: committed, reads } });
-        // Not asked to settle: every round there fires the limits of all followers as well.
+        // Liveness is not checked, because each settling round also fires every follower's timeout.
         const outcome = runRandomSchedule({ definition, config, seed, steps: 1000 });
         for (const name of outcome.reached) reached.add(name);
         expect(outcome).toMatchObject({ byHolds: undefined, byMonitors: undefined });

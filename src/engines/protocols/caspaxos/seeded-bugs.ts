@@ -1,22 +1,26 @@
-/**
- * Known mistakes in CASPaxos.
- */
+/** Seeded bugs for CASPaxos. */
 import type { Mistake } from '../kit/mistake.ts';
 import { execute } from '../kit/register-store.ts';
-import { ONE_EACH, READ, UNRULY, WRITE } from '../kit/trouble.ts';
+import { ONE_MESSAGE_PER_LINK, READ, UNRELIABLE_NETWORK, WRITE } from '../kit/search-presets.ts';
 import type { CasConfig } from './caspaxos-state.ts';
 
-export const caspaxosMistakes: readonly Mistake<CasConfig>[] = [
+export const caspaxosBugs: readonly Mistake<CasConfig>[] = [
   {
     name: 'reads-skip-accept',
-    statement: 'A read is answered once a majority has reported, though what it found may be at one node only.',
+    statement: 'A read responds after phase 1, although the value that it found may be stored on only one node.',
     breaks: 'linearizability',
     source: 'Rystsov, arXiv:1802.07000, section 2.2: a read is a change as well',
-    changes: () => ({ isDecided: (requests) => requests.every(({ command }) => command.kind === 'read') }),
-    search: { nodes: 3, scenario: 'none', network: UNRULY, workload: { keys: 1, clients: 5 }, durationMs: 1000 },
+    overrides: () => ({ isDecided: (requests) => requests.every(({ command }) => command.kind === 'read') }),
+    search: {
+      nodes: 3,
+      scenario: 'none',
+      network: UNRELIABLE_NETWORK,
+      workload: { keys: 1, clients: 5 },
+      durationMs: 1000,
+    },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, timeoutsMax: 0, lateStepsMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, timeoutsMax: 0, lateStepsMax: 2 },
       operations: [[WRITE], [READ, READ]],
       judgesHistory: true,
       steps: 14,
@@ -25,10 +29,10 @@ export const caspaxosMistakes: readonly Mistake<CasConfig>[] = [
   },
   {
     name: 'repeats-requests',
-    statement: 'Without the client table, a write that comes twice takes effect twice.',
+    statement: 'Without the client table, a retried write takes effect twice.',
     breaks: 'linearizability',
     source: 'Ongaro dissertation, section 6.3: linearizable semantics need to filter duplicates',
-    changes: () => ({
+    overrides: () => ({
       apply: (cell, request) => {
         cell.sessions[request.client] = null;
         execute(cell, request);
@@ -37,7 +41,7 @@ export const caspaxosMistakes: readonly Mistake<CasConfig>[] = [
     search: {
       nodes: 3,
       scenario: 'none',
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       workload: { keys: 1, clients: 5, retry: { timeoutMs: 40, attempts: 10, initialDelayMs: 5, maxDelayMs: 20 } },
       durationMs: 1000,
     },

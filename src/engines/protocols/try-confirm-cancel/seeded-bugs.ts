@@ -1,19 +1,17 @@
-/**
- * Known mistakes in try-confirm-cancel.
- */
+/** Seeded bugs for try-confirm-cancel. */
 import type { Mistake } from '../kit/mistake.ts';
-import { UNRULY } from '../kit/trouble.ts';
+import { UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
 import { ALL_OR_NONE, EVERY_TRANSACTION_ENDS, OUTSIDE_CANCELLED } from './tcc-properties.ts';
 import type { TccConfig } from './tcc-types.ts';
 
-export const tryConfirmCancelMistakes: readonly Mistake<TccConfig>[] = [
+export const tryConfirmCancelBugs: readonly Mistake<TccConfig>[] = [
   {
     name: 'tcc-fence-same-local-txn',
     statement:
-      'The fence row is part of the local transaction of Try, so a Try that fails after an outside effect leaves no row, and Cancel takes it for an empty rollback.',
+      'The fence row is part of the local transaction of Try, so a Try that fails after an external side effect leaves no row, and Cancel treats it as an empty rollback.',
     breaks: OUTSIDE_CANCELLED,
     source: 'apache/incubator-seata#6374, #4530',
-    changes: () => ({ fencesFirst: false }),
+    overrides: () => ({ fencesFirst: false }),
     search: {
       nodes: 2,
       scenario: 'none',
@@ -29,29 +27,29 @@ export const tryConfirmCancelMistakes: readonly Mistake<TccConfig>[] = [
   {
     name: 'tcc-no-suspension',
     statement:
-      'A Cancel that finds no row leaves none, so the Try that comes after it reserves for good (a Try is given up at the first retry).',
+      'A Cancel that finds no row does not write one, so a later Try makes a reservation that is never released (a Try times out at the first retry).',
     breaks: ALL_OR_NONE,
     source: 'Apache Seata, fence status 4 (suspended)',
-    changes: () => ({ tryRounds: 0, suspends: false }),
+    overrides: () => ({ tryRounds: 0, suspends: false }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },
       scenario: 'none',
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       durationMs: 300,
     },
   },
   {
     name: 'tcc-no-empty-rollback',
-    statement: 'A Cancel of a transaction that was never tried is an error, and is repeated forever.',
+    statement: 'A Cancel for a transaction that was never tried fails, and is retried forever.',
     breaks: EVERY_TRANSACTION_ENDS,
     source: 'apache/incubator-seata-go#685',
-    changes: () => ({ allowsEmptyRollback: false }),
+    overrides: () => ({ allowsEmptyRollback: false }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },
       scenario: 'none',
-      // A Try is lost until it is given up; its Cancel then arrives at a branch that has never heard of it.
+      // A Try is lost until it times out, so its Cancel reaches a branch that has no record of it.
       network: { lossProbability: 0.2 },
       durationMs: 300,
       settleMs: 1000,

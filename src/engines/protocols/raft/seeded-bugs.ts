@@ -1,9 +1,17 @@
-/**
- * Known mistakes in Raft: each replaces one of the rules (`rules.ts`), or sets what no cluster should have.
- */
+/** Seeded bugs for Raft. Each replaces one of the rules in `rules.ts`, or forces an unsafe setting. */
 import type { Fault } from '../kit/fault.ts';
 import type { Mistake, SearchWorkload } from '../kit/mistake.ts';
-import { crash, cut, every, HASTY, ONE_EACH, READ, TWO_WRITES, UNRULY, WRITE } from '../kit/trouble.ts';
+import {
+  crash,
+  every,
+  ONE_MESSAGE_PER_LINK,
+  partition,
+  READ,
+  SHORT_TIMEOUTS,
+  TWO_WRITES,
+  UNRELIABLE_NETWORK,
+  WRITE,
+} from '../kit/search-presets.ts';
 import { changeTo, withVoters } from './membership.ts';
 import { emptyLog } from './raft.ts';
 import { lastIndexOf, type RaftLog, termAt } from './raft-log.ts';
@@ -11,19 +19,19 @@ import type { AppendEntries, RaftConfig, RaftRules } from './raft-state.ts';
 import { isStored, replaceFrom } from './replication.ts';
 import { RULES } from './rules.ts';
 
-/** The right protocol with other rules, and perhaps other settings. */
-const replacing =
+/** Builds the overrides that replace some rules and, optionally, settings. */
+const withRules =
   (rules: Partial<RaftRules>, settings: Partial<RaftConfig> = {}) =>
   (): Partial<RaftConfig> => ({ ...settings, rules: { ...RULES, ...rules } });
 
-/** Whatever follows `prevLogIndex` is thrown away, although the message may be an old one. */
-function appendCarelessly(log: RaftLog, { prevLogIndex, entries }: AppendEntries): RaftLog {
+/** Discards everything after `prevLogIndex`, even if the message is stale. */
+function appendAlwaysTruncating(log: RaftLog, { prevLogIndex, entries }: AppendEntries): RaftLog {
   const skip = Math.max(0, log.snapshotIndex - prevLogIndex);
   if (lastIndexOf(log) === prevLogIndex && entries.length === 0) return log;
   return replaceFrom(log, prevLogIndex + 1 + skip, entries.slice(skip));
 }
 
-/** Those that write give up a silent leader soon; those that read stay with one that answers. */
+/** Writers quickly abandon an unresponsive leader, while readers stay with a leader that still responds. */
 const STALE_READERS: SearchWorkload = {
   clients: 6,
   thinkMs: 15,
@@ -32,30 +40,30 @@ const STALE_READERS: SearchWorkload = {
   retry: { timeoutMs: 100, initialDelayMs: 5, maxDelayMs: 50 },
 };
 
-export const raftMistakes: readonly Mistake<RaftConfig>[] = [
+export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'commits-earlier-terms',
     statement: 'The leader commits an entry of an earlier term by counting replicas.',
     breaks: 'leader completeness',
     source: 'raft-fig8-commit-old-term: Raft paper, section 5.4.2 and Figure 8; logcabin issue 44',
-    changes: replacing({
+    overrides: withRules({
       beginTerm: (log) => log,
       mayCommit: ({ membership }, matchIndex, index) => isStored(membership, matchIndex, index),
     }),
     search: {
       nodes: 3,
-      // One entry at a time, or a leader's own entry travels with the older ones.
-      settings: { ...HASTY, max_entries: '1' },
-      network: { ...UNRULY, lossProbability: 0.2 },
+      // One entry per message; otherwise the leader's own entry would be replicated together with the older ones.
+      settings: { ...SHORT_TIMEOUTS, max_entries: '1' },
+      network: { ...UNRELIABLE_NETWORK, lossProbability: 0.2 },
       scenario: 'none',
-      faults: every(120, 7, (atMs) => cut(atMs, atMs + 110, 'leader')),
+      faults: every(120, 7, (atMs) => partition(atMs, atMs + 110, 'leader')),
       durationMs: 1000,
     },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 4, timeoutsMax: 5, lateStepsMax: 1 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 4, timeoutsMax: 5, lateStepsMax: 1 },
       operations: TWO_WRITES,
-      // A leader has a write that nobody else has.
+      // Starts from a leader with an unreplicated write.
       firstSteps: [
         'the timer election of n1 fires',
         'n1 receives vote term 1 from n2; what it sends is late',
@@ -67,77 +75,77 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
   },
   {
     name: 'forgets-vote',
-    statement: 'A restarted server has forgotten whom it voted for, and votes again in the same term.',
+    statement: 'A server does not persist its vote, so after a restart it can vote again in the same term.',
     breaks: 'election safety',
     source: 'raft-vote-amnesia: cornerstone issue 65; tikv issue 1610',
-    changes: replacing({ recall: (...start) => ({ ...RULES.recall(...start), votedFor: null }) }),
+    overrides: withRules({ restore: (...start) => ({ ...RULES.restore(...start), votedFor: null }) }),
     search: {
       nodes: 3,
-      settings: { ...HASTY, election_timeout_max_ms: '60' },
+      settings: { ...SHORT_TIMEOUTS, election_timeout_max_ms: '60' },
       scenario: 'none',
       faults: every(40, 24, (atMs) => crash(atMs, atMs + 1, (atMs / 40) % 3)),
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       durationMs: 1000,
     },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 1, timeoutsMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 1, timeoutsMax: 2 },
       faults: { crashes: 1 },
       steps: 8,
     },
   },
   {
     name: 'forgets-log',
-    statement: 'A restarted server has lost entries that it had acknowledged.',
+    statement: 'A restarted server loses entries that it had acknowledged.',
     breaks: 'leader completeness',
     source: 'raft-log-lost-on-restart: Raft paper, Figure 2, persistent state',
-    changes: replacing({
-      recall: (config, durable, incarnation) => ({
-        ...RULES.recall(config, durable, incarnation),
+    overrides: withRules({
+      restore: (config, durable, incarnation) => ({
+        ...RULES.restore(config, durable, incarnation),
         log: emptyLog(config),
       }),
     }),
     search: {
       nodes: 3,
-      settings: HASTY,
+      settings: SHORT_TIMEOUTS,
       durationMs: 1000,
     },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 2, timeoutsMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 2 },
       faults: { crashes: 1 },
       steps: 10,
     },
   },
   {
     name: 'commit-index-regresses',
-    statement: 'The commit index is set to what the leader says, even when that is less.',
+    statement: "A follower sets its commit index to the leader's value even if that is lower.",
     breaks: 'commit index is monotonic',
     source: 'raft-commit-index-regresses: SandTable, EuroSys 2024, Table 2',
-    changes: replacing({ commitIndexOf: (_own, told) => told }),
+    overrides: withRules({ commitIndexOf: (_current, leaderCommit) => leaderCommit }),
     search: {
       nodes: 2,
-      settings: HASTY,
-      network: UNRULY,
+      settings: SHORT_TIMEOUTS,
+      network: UNRELIABLE_NETWORK,
       durationMs: 1000,
     },
     check: {
       nodes: 2,
-      bounds: { ...ONE_EACH, termMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2 },
       operations: [[WRITE]],
       steps: 10,
     },
   },
   {
     name: 'truncates-matching-entries',
-    statement: 'A delayed AppendEntries makes a follower remove entries that match.',
+    statement: 'A delayed AppendEntries makes a follower remove matching entries.',
     breaks: 'committed entries stay',
     source: 'raft-stale-append-truncates: Raft paper, section 5.3; SandTable, EuroSys 2024, Table 2',
-    changes: replacing({ append: appendCarelessly }),
+    overrides: withRules({ append: appendAlwaysTruncating }),
     search: {
       nodes: 2,
-      settings: HASTY,
-      network: UNRULY,
+      settings: SHORT_TIMEOUTS,
+      network: UNRELIABLE_NETWORK,
       durationMs: 1000,
     },
     check: {
@@ -149,56 +157,57 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
   },
   {
     name: 'no-pre-vote',
-    statement: 'A server that was cut off comes back with a high term and deposes a healthy leader.',
+    statement: 'A partitioned server rejoins with a high term and deposes a healthy leader.',
     breaks: 'stable leader',
     source: 'raft-no-prevote-disruption: Ongaro dissertation, section 9.6',
-    changes: () => ({ preVote: false, checkQuorum: false, claimsStableLeader: true }),
+    overrides: () => ({ preVote: false, checkQuorum: false, claimsStableLeader: true }),
     search: {
       nodes: 3,
-      settings: { ...HASTY, pre_vote: 'true', check_quorum: 'true' },
+      settings: { ...SHORT_TIMEOUTS, pre_vote: 'true', check_quorum: 'true' },
       scenario: 'none',
-      faults: [cut(300, 800, 'follower')],
+      faults: [partition(300, 800, 'follower')],
       durationMs: 1000,
     },
-    check: 'availability: it is a matter of time, and the model has no clock',
+    check: 'this availability bug depends on timing, and the model has no clock',
   },
   {
     name: 'lease-trusts-clocks',
-    statement: 'A leader serves reads under a lease as long as the election timeout, whatever its clock does.',
+    statement:
+      'A leader serves reads under a lease as long as the election timeout, with no allowance for clock drift.',
     breaks: 'linearizability',
     source: 'raft-lease-read-clock-drift: Ongaro dissertation, section 6.4.1',
-    changes: replacing({ leaseMs: ({ electionTimeoutMinMs }) => electionTimeoutMinMs }, { reads: 'lease' }),
+    overrides: withRules({ leaseMs: ({ electionTimeoutMinMs }) => electionTimeoutMinMs }, { reads: 'lease' }),
     search: {
       nodes: 3,
-      // A leader keeps two leases, each renewed at a heartbeat: seldom heartbeats make them last.
+      // The leader's two leases are replaced at alternate heartbeats, so infrequent heartbeats let each run longer.
       settings: { reads: 'lease', max_clock_drift: '0.8', heartbeat_ms: '70', election_timeout_max_ms: '180' },
       scenario: 'none',
       faults: [
         { kind: 'clock', atMs: 250, untilMs: 800, nodes: ['leader'], rate: 0.5, jumpMs: 0 },
-        cut(350, 800, 'leader'),
+        partition(350, 800, 'leader'),
       ],
       workload: STALE_READERS,
       durationMs: 800,
     },
-    check: 'clocks: without any, a lease never protects, drift or not',
+    check: 'the bug depends on clocks: without them, a lease gives no protection even if there is no drift',
   },
   {
     name: 'local-reads',
-    statement: 'A leader answers reads from its own state without asking whether it still leads.',
+    statement: 'A leader serves reads from its local state without confirming that it is still the leader.',
     breaks: 'linearizability',
     source: 'raft-local-read-stale: Raft paper, section 8',
-    changes: () => ({ reads: 'local' }),
+    overrides: () => ({ reads: 'local' }),
     search: {
       nodes: 3,
-      settings: HASTY,
+      settings: SHORT_TIMEOUTS,
       scenario: 'none',
-      faults: [cut(200, 600, 'leader')],
+      faults: [partition(200, 600, 'leader')],
       workload: STALE_READERS,
       durationMs: 600,
     },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 2, timeoutsMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 2 },
       operations: [[WRITE], [READ]],
       judgesHistory: true,
       steps: 12,
@@ -207,23 +216,23 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
   },
   {
     name: 'reuses-identity',
-    statement: 'A server that lost its disk comes back under its old identity and votes.',
+    statement: 'A server that lost its disk rejoins under its old identity and votes.',
     breaks: 'leader completeness',
     source: 'raft-identity-reuse-after-removal: Ongaro dissertation, chapter 4',
-    changes: replacing({ recall: (...start) => ({ ...RULES.recall(...start), isWiped: false }) }),
+    overrides: withRules({ restore: (...start) => ({ ...RULES.restore(...start), isWiped: false }) }),
     search: {
       nodes: 3,
-      settings: HASTY,
+      settings: SHORT_TIMEOUTS,
       scenario: 'none',
       faults: [0, 1, 2].flatMap((node) => [
         crash(200 + 300 * node, 250 + 300 * node, node, true),
-        cut(150 + 300 * node, 350 + 300 * node, 'follower'),
+        partition(150 + 300 * node, 350 + 300 * node, 'follower'),
       ]),
       durationMs: 1100,
     },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 1, timeoutsMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 1, timeoutsMax: 2 },
       faults: { diskLosses: 1 },
       breaks: 'election safety',
       steps: 8,
@@ -231,21 +240,22 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
   },
   {
     name: 'swaps-configuration',
-    statement: 'A new configuration takes effect at once, though its majorities need not meet those of the old one.',
+    statement:
+      'A new configuration takes effect immediately, although its majorities may not intersect those of the old one.',
     breaks: 'election safety',
     source: 'raft-naive-config-swap: Raft paper, section 6 and Figure 10',
-    changes: replacing(
+    overrides: withRules(
       { changeTo: ({ membership }, voters) => withVoters(membership, voters, null) },
       { membership: 'joint', membershipChangesPercent: 10 },
     ),
     search: {
       nodes: 4,
-      settings: HASTY,
+      settings: SHORT_TIMEOUTS,
       right: { membership_changes_percent: '10' },
       scenario: 'none',
-      // n1, when it leads, becomes the only member while the others do not hear of it: one vote against three of four.
+      // If n1 leads, it makes itself the only member while partitioned, so one vote competes with three of four.
       faults: [
-        cut(250, 600, 'leader'),
+        partition(250, 600, 'leader'),
         { kind: 'command', atMs: 255, nodes: ['leader'], command: { kind: 'reconfigure', nodes: [0] } },
         crash(260, 270, 'leader'),
       ],
@@ -254,10 +264,10 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
   },
   {
     name: 'changes-before-commit',
-    statement: 'A leader changes a single server before it has committed an entry of its own term.',
+    statement: 'A leader starts a single-server change before it has committed an entry in its own term.',
     breaks: 'leader completeness',
     source: 'raft-dev, July 2015: bug in single-server membership changes',
-    changes: replacing(
+    overrides: withRules(
       { changeTo: (state, voters) => changeTo(state, voters, () => true) },
       { membership: 'single', membershipChangesPercent: 10 },
     ),
@@ -271,12 +281,12 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
         membership_changes_percent: '10',
       },
       scenario: 'none',
-      // A leader that is cut off takes n4 out. Its successor is cut off from half of the nodes at once, if a seed elects
-      // it just then, and takes n1 out: either change leaves a majority that needs nobody of the other's.
+      // A partitioned leader removes n4. If the seed elects a successor at the right moment, that successor is
+      // partitioned from half of the nodes and removes n1. The two new configurations then have disjoint majorities.
       faults: [
-        cut(200, 300, 'leader'),
+        partition(200, 300, 'leader'),
         { kind: 'command', atMs: 202, nodes: ['leader'], command: { kind: 'reconfigure', nodes: [0, 1, 2] } },
-        { ...cut(300, 700, 0), nodes: [0, 1] },
+        { ...partition(300, 700, 0), nodes: [0, 1] },
         ...[305, 320, 350].map(
           (atMs): Fault => ({
             kind: 'command',
@@ -296,20 +306,20 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
     statement: 'The leader acknowledges a write that only it has stored.',
     breaks: 'no acknowledged write is lost',
     source: 'mongo-w1-rollback: MongoDB manual, write concern w: 1',
-    changes: replacing({
+    overrides: withRules({
       mayCommit: ({ log, term, self }, matchIndex, index) =>
         termAt(log, index) === term && (matchIndex[self] ?? 0) >= index,
     }),
     search: {
       nodes: 3,
-      settings: HASTY,
+      settings: SHORT_TIMEOUTS,
       scenario: 'none',
-      faults: [cut(200, 500, 'leader')],
+      faults: [partition(200, 500, 'leader')],
       durationMs: 600,
     },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 2, timeoutsMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 2 },
       operations: [[WRITE]],
       breaks: 'leader completeness',
       steps: 6,
@@ -317,20 +327,20 @@ export const raftMistakes: readonly Mistake<RaftConfig>[] = [
   },
   {
     name: 'election-below-majority',
-    statement: 'One vote elects a leader.',
+    statement: 'A single vote is enough to elect a leader.',
     breaks: 'election safety',
     source: 'elasticsearch-min-master-nodes: minimum_master_nodes below a majority',
-    changes: replacing({ isElected: ({ votes }) => votes.includes(true) }),
+    overrides: withRules({ isElected: ({ votes }) => votes.includes(true) }),
     search: {
       nodes: 2,
-      settings: HASTY,
+      settings: SHORT_TIMEOUTS,
       scenario: 'none',
-      faults: [cut(100, 1000, 'leader')],
+      faults: [partition(100, 1000, 'leader')],
       durationMs: 1000,
     },
     check: {
       nodes: 2,
-      bounds: { ...ONE_EACH, termMax: 2 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2 },
       steps: 2,
     },
   },

@@ -1,35 +1,34 @@
-/**
- * Known mistakes in Paxos and Multi-Paxos: what they are, and how each shows in Paxos.
- */
+/** Seeded bugs shared by Paxos and Multi-Paxos, and the searches that find them in single-decree Paxos. */
 
 import type { Mistake, Texts } from '../kit/mistake.ts';
-import { ONE_EACH, UNRULY } from '../kit/trouble.ts';
+import { ONE_MESSAGE_PER_LINK, UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
 import type { Command } from '../protocol.ts';
 import type { PaxosConfig, PaxosSwitches } from './paxos-state.ts';
 
 /** The protocol as published. */
-export const RIGHT = { takesAnyReported: false, countsStalePromises: false, acceptKeepsPromise: false } as const;
+export const NO_BUGS = { takesAnyReported: false, countsStalePromises: false, acceptKeepsPromise: false } as const;
 
-type Known = Omit<Mistake<PaxosSwitches>, 'breaks' | 'search' | 'check'>;
+type SharedBug = Omit<Mistake<PaxosSwitches>, 'breaks' | 'search' | 'check'>;
 
-export const ANY_REPORTED: Omit<Known, 'statement'> = {
+export const ANY_REPORTED: Omit<SharedBug, 'statement'> = {
   name: 'paxos-any-reported-value',
   source: 'Lamport, Paxos Made Simple, 2001, P2c',
-  changes: () => ({ takesAnyReported: true }),
+  overrides: () => ({ takesAnyReported: true }),
 };
 
-export const STALE_PROMISE: Known = {
+export const STALE_PROMISE: SharedBug = {
   name: 'paxos-stale-promise-counted',
-  statement: 'A promise for an older ballot of the same proposer counts for its newer ballot.',
+  statement: 'A proposer counts a promise for one of its older ballots toward its current ballot.',
   source: 'github.com/luohaha/MyPaxos issue 18',
-  changes: () => ({ countsStalePromises: true }),
+  overrides: () => ({ countsStalePromises: true }),
 };
 
-export const KEPT_PROMISE: Known = {
+export const KEPT_PROMISE: SharedBug = {
   name: 'accept-keeps-promise',
-  statement: 'An acceptor that accepts in a higher ballot goes on to heed lower ballots.',
+  statement:
+    'An acceptor that accepts a higher ballot does not raise its promise, so it keeps accepting lower ballots.',
   source: 'Lamport, Paxos Made Simple, 2001, P1a',
-  changes: () => ({ acceptKeepsPromise: true }),
+  overrides: () => ({ acceptKeepsPromise: true }),
 };
 
 export const DISJOINT_QUORUMS = 'disjoint-quorums';
@@ -37,42 +36,43 @@ export const DISJOINT_QUORUMS = 'disjoint-quorums';
 /** `nodes` is in both configs. */
 export const DISJOINT: Omit<Mistake<PaxosSwitches & { readonly nodes: number }>, 'breaks' | 'search'> = {
   name: DISJOINT_QUORUMS,
-  statement: 'Both phases end after half of the nodes, rounded down (at least one), so that two quorums need not meet.',
+  statement:
+    'Each phase completes after replies from half of the nodes, rounded down (at least one), so two quorums may not intersect.',
   source: 'Howard, Malkhi, Spiegelman, Flexible Paxos, OPODIS 2016',
-  changes: ({ nodes }) => {
+  overrides: ({ nodes }) => {
     const half = Math.max(1, Math.floor(nodes / 2));
     return { quorums: { phase1: half, phase2: half } };
   },
 };
 
 /**
- * Two of five promise and four accept, so that most acceptors are asked to accept what they have promised nothing
- * about.
+ * With phase-1 quorums of two and phase-2 quorums of four among five nodes, most acceptors get accepts for ballots that
+ * they never promised.
  */
 export const FEW_PROMISES: Texts = { phase1_quorum: '2', phase2_quorum: '4' };
 
-const breaks = 'at most one value chosen';
+const PROPERTY = 'at most one value chosen';
 
 const TWO_PROPOSALS: readonly (readonly Command[])[] = [
   [{ kind: 'propose', value: 1 }],
   [{ kind: 'propose', value: 2 }],
 ];
 
-export const paxosMistakes: readonly Mistake<PaxosConfig>[] = [
+export const paxosBugs: readonly Mistake<PaxosConfig>[] = [
   {
     ...ANY_REPORTED,
-    statement: 'A proposer adopts the value reported last, not the one of the highest ballot.',
-    breaks,
+    statement: 'A proposer adopts the last value reported instead of the value with the highest ballot.',
+    breaks: PROPERTY,
     search: {
       nodes: 3,
       settings: { retry_min_ms: '20', retry_max_ms: '60' },
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       workload: { readFraction: 0, clients: 5 },
       durationMs: 1000,
     },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 3, timeoutsMax: 1 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 3, timeoutsMax: 1 },
       operations: TWO_PROPOSALS,
       steps: 13,
       isLarge: true,
@@ -80,11 +80,11 @@ export const paxosMistakes: readonly Mistake<PaxosConfig>[] = [
   },
   {
     ...STALE_PROMISE,
-    breaks,
-    search: { nodes: 3, network: UNRULY, workload: { readFraction: 0 }, durationMs: 2000 },
+    breaks: PROPERTY,
+    search: { nodes: 3, network: UNRELIABLE_NETWORK, workload: { readFraction: 0 }, durationMs: 2000 },
     check: {
       nodes: 3,
-      bounds: { ...ONE_EACH, termMax: 2, timeoutsMax: 1 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 1 },
       operations: TWO_PROPOSALS,
       steps: 10,
       isLarge: true,
@@ -92,7 +92,7 @@ export const paxosMistakes: readonly Mistake<PaxosConfig>[] = [
   },
   {
     ...KEPT_PROMISE,
-    breaks,
+    breaks: PROPERTY,
     search: {
       nodes: 5,
       runsMax: 1000,
@@ -105,7 +105,7 @@ export const paxosMistakes: readonly Mistake<PaxosConfig>[] = [
   },
   {
     ...DISJOINT,
-    breaks,
+    breaks: PROPERTY,
     search: { nodes: 2, scenario: 'none', workload: { readFraction: 0 }, durationMs: 500 },
   },
 ];

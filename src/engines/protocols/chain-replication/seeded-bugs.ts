@@ -1,17 +1,16 @@
-/**
- * Known mistakes in chain replication.
- */
+/** Seeded bugs for chain replication. */
 import type { Mistake } from '../kit/mistake.ts';
-import { crash } from '../kit/trouble.ts';
+import { crash } from '../kit/search-presets.ts';
 import type { ChainConfig } from './chain-state.ts';
 
-export const chainReplicationMistakes: readonly Mistake<ChainConfig>[] = [
+export const chainReplicationBugs: readonly Mistake<ChainConfig>[] = [
   {
     name: 'chain-middle-failure-drops-inflight',
-    statement: 'A server forgets an update once it has forwarded it, so it has nothing to send to a new successor.',
+    statement:
+      'A server does not keep forwarded updates in its Sent list, so it cannot resend them to a new successor.',
     breaks: 'update propagation',
     source: 'van Renesse and Schneider, OSDI 2004, section 3: Sent lists',
-    changes: () => ({ keepsSent: false }),
+    overrides: () => ({ keepsSent: false }),
     search: {
       nodes: 3,
       settings: { lease_ms: '100', heartbeat_ms: '20', retry_ms: '50' },
@@ -19,6 +18,6 @@ export const chainReplicationMistakes: readonly Mistake<ChainConfig>[] = [
       faults: [crash(200, 600, 1)],
       durationMs: 800,
     },
-    check: 'too large: not found among 2 million states; the simulator finds it',
+    check: 'the state space is too large: not found in 2 million states, but the simulator finds it',
   },
 ];

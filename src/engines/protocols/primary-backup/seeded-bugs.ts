@@ -1,18 +1,16 @@
-/**
- * Known mistakes in primary-backup replication.
- */
+/** Seeded bugs for primary-backup replication. */
 import type { Mistake } from '../kit/mistake.ts';
-import { crash, ONE_EACH, WRITE } from '../kit/trouble.ts';
+import { crash, ONE_MESSAGE_PER_LINK, WRITE } from '../kit/search-presets.ts';
 import { valuesOf } from '../settings.ts';
 import { type PrimaryBackupConfig, SETTINGS } from './primary-backup-state.ts';
 
-export const primaryBackupMistakes: readonly Mistake<PrimaryBackupConfig>[] = [
+export const primaryBackupBugs: readonly Mistake<PrimaryBackupConfig>[] = [
   {
     name: 'async-failover-loss',
-    statement: 'A write is acknowledged when the primary alone has it (the setting mode asynchronous).',
+    statement: 'A write is acknowledged as soon as the primary has it (mode asynchronous).',
     breaks: 'no acknowledged write is lost',
     source: 'MySQL 8.4 Reference Manual 19.4.10; PostgreSQL documentation 26.2.5 on asynchronous replication',
-    changes: () => ({ mode: 'asynchronous', acks: 0, fallbackMs: 0 }),
+    overrides: () => ({ mode: 'asynchronous', acks: 0, fallbackMs: 0 }),
     search: {
       nodes: 2,
       settings: { lease_ms: '100', heartbeat_ms: '20', poll_ms: '20', retry_ms: '50' },
@@ -24,7 +22,7 @@ export const primaryBackupMistakes: readonly Mistake<PrimaryBackupConfig>[] = [
     check: {
       nodes: 2,
       right: { mode: 'synchronous' },
-      bounds: { ...ONE_EACH, termMax: 2, timeoutsMax: 3 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 3 },
       faults: { crashes: 1 },
       operations: [[WRITE]],
       steps: 8,
@@ -34,10 +32,10 @@ export const primaryBackupMistakes: readonly Mistake<PrimaryBackupConfig>[] = [
   {
     name: 'semisync-recovered-extra-txn',
     statement:
-      'An old primary that returns keeps the writes that the new one lacks: they were in its log when it crashed, without an ack.',
+      'A recovered old primary keeps writes that the new primary lacks; they were in its log, unacknowledged, when it crashed.',
     breaks: 'replicas are prefix-consistent',
     source: 'bugs.mysql.com #99370; percona.community 2018-08-23',
-    changes: (_, settings) => {
+    overrides: (_, settings) => {
       const { acks, fallbackMs } = valuesOf(SETTINGS, settings);
       return { mode: 'semi_synchronous', acks, fallbackMs, keepsErrantTail: true };
     },
@@ -52,7 +50,7 @@ export const primaryBackupMistakes: readonly Mistake<PrimaryBackupConfig>[] = [
     check: {
       nodes: 2,
       settings: { mode: 'semi_synchronous' },
-      bounds: { ...ONE_EACH, termMax: 2, timeoutsMax: 3 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 3 },
       faults: { crashes: 1 },
       operations: [[WRITE]],
       steps: 9,

@@ -1,19 +1,17 @@
-/**
- * Known mistakes in PBFT.
- */
+/** Seeded bugs for PBFT. */
 import type { Mistake, Texts } from '../kit/mistake.ts';
-import { ONE_EACH, TWO_WRITES } from '../kit/trouble.ts';
+import { ONE_MESSAGE_PER_LINK, TWO_WRITES } from '../kit/search-presets.ts';
 import type { PbftConfig } from './pbft-state.ts';
 
-const HASTY_PBFT: Texts = { request_timeout_ms: '15', retransmit_ms: '50' };
+const SHORT_PBFT_TIMEOUTS: Texts = { request_timeout_ms: '15', retransmit_ms: '50' };
 
-export const pbftMistakes: readonly Mistake<PbftConfig>[] = [
+export const pbftBugs: readonly Mistake<PbftConfig>[] = [
   {
     name: 'pbft-too-few-replicas',
-    statement: 'f + 1 replicas lie where the quorums are made for f.',
+    statement: 'There are f + 1 Byzantine replicas, but the quorums are sized for f.',
     breaks: 'agreement',
-    source: 'Castro, Liskov 1999, §3: 3f + 1 replicas are the fewest',
-    changes: ({ byzantine, faults }) => ({ byzantine: Math.max(byzantine, faults + 1) }),
+    source: 'Castro, Liskov 1999, §3: 3f + 1 replicas are the minimum',
+    overrides: ({ byzantine, faults }) => ({ byzantine: Math.max(byzantine, faults + 1) }),
     search: {
       nodes: 4,
       right: { byzantine_nodes: '1' },
@@ -23,7 +21,7 @@ export const pbftMistakes: readonly Mistake<PbftConfig>[] = [
     check: {
       nodes: 4,
       right: { byzantine_nodes: '1' },
-      bounds: { ...ONE_EACH, termMax: 0, timeoutsMax: 0, lateStepsMax: 1 },
+      bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 0, timeoutsMax: 0, lateStepsMax: 1 },
       operations: TWO_WRITES,
       breaks: 'one prepared request',
       steps: 16,
@@ -31,13 +29,13 @@ export const pbftMistakes: readonly Mistake<PbftConfig>[] = [
   },
   {
     name: 'view-change-forgets-prepared',
-    statement: 'View changes do not report what was prepared, so the next view reuses its sequence numbers.',
+    statement: 'View changes omit prepared requests, so the next view reuses their sequence numbers.',
     breaks: 'agreement',
     source: 'Castro, Liskov 1999, §4.4: the set P',
-    changes: () => ({ reportsPrepared: false }),
+    overrides: () => ({ reportsPrepared: false }),
     search: {
       nodes: 4,
-      settings: HASTY_PBFT,
+      settings: SHORT_PBFT_TIMEOUTS,
       scenario: 'none',
       network: { lossProbability: 0.1 },
       workload: { clients: 2 },
@@ -46,13 +44,14 @@ export const pbftMistakes: readonly Mistake<PbftConfig>[] = [
   },
   {
     name: 'commit-quorum-f-plus-1',
-    statement: 'f + 1 commits commit, with one liar: a view change may then hear of it from nobody.',
+    statement:
+      'A request commits after only f + 1 commit messages, so with one Byzantine replica a view change may miss it.',
     breaks: 'agreement',
     source: 'Castro, Liskov 1999, §4.2: committed-local needs 2f + 1 commits',
-    changes: ({ byzantine, faults }) => ({ byzantine: Math.max(byzantine, 1), commitQuorum: faults + 1 }),
+    overrides: ({ byzantine, faults }) => ({ byzantine: Math.max(byzantine, 1), commitQuorum: faults + 1 }),
     search: {
       nodes: 4,
-      settings: HASTY_PBFT,
+      settings: SHORT_PBFT_TIMEOUTS,
       right: { byzantine_nodes: '1' },
       network: { lossProbability: 0.1 },
       workload: { clients: 2 },

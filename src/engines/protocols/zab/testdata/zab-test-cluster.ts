@@ -24,7 +24,10 @@ export function configOf({ nodes = 3, variant, settings = {} }: Options = {}) {
   });
 }
 
-/** The protocol on a disk that fails a server after its first write of a NEWLEADER, while `isFailing` says so. */
+/**
+ * Wraps the protocol so that, while `isFailing` returns true, a server stops after its first disk write for a
+ * NEWLEADER.
+ */
 export function onFailingDisk(isFailing: () => boolean): typeof zab {
   return {
     ...zab,
@@ -37,17 +40,17 @@ export function onFailingDisk(isFailing: () => boolean): typeof zab {
   };
 }
 
-/** A cluster whose every change and answer the monitors judge, and that keeps what was sent. */
+/** Creates a cluster that runs the monitors on every state change, and records violations and sent messages. */
 export function clusterOf(options: Options = {}, protocol = zab) {
   const config = configOf(options);
   const always = zabProperties.filter((each): each is AlwaysProperty<ZabState> => each.kind === 'always');
   const monitors = always.map((each) => ({ name: each.name, monitor: each.monitor?.() }));
-  const broken: string[] = [];
+  const violations: string[] = [];
   const sent: ZabMessage[] = [];
-  const judge = (node: number, before: ZabState | undefined, after: ZabState): void => {
+  const runMonitors = (node: number, before: ZabState | undefined, after: ZabState): void => {
     for (const { name, monitor } of monitors) {
-      const complaint = monitor?.changed?.(node, before, after, { states: [], up: [], answered: [] });
-      if (complaint !== undefined) broken.push(`${name}: ${complaint}`);
+      const violation = monitor?.changed?.(node, before, after, { states: [], up: [], answered: [] });
+      if (violation !== undefined) violations.push(`${name}: ${violation}`);
     }
   };
   const cluster = createScriptedCluster({
@@ -55,49 +58,49 @@ export function clusterOf(options: Options = {}, protocol = zab) {
     config,
     nodeCount: config.nodes,
     onEvent: (event) => {
-      if (event.kind === 'started') judge(event.node, undefined, event.state);
-      if (event.kind === 'state') judge(event.node, event.before, event.after);
+      if (event.kind === 'started') runMonitors(event.node, undefined, event.state);
+      if (event.kind === 'state') runMonitors(event.node, event.before, event.after);
       if (event.kind === 'sent') sent.push(event.message);
     },
   });
   let number = 0;
-  /** A write of a client of its own, so that none waits for another. */
+  /** Each write uses a new client, so that writes do not wait for each other. */
   const write = (node: number, value: number): void => {
     number += 1;
     cluster.request(node, number, 1, { kind: 'write', key: 0, value });
   };
-  return Object.assign(cluster, { broken, sent, write });
+  return Object.assign(cluster, { violations, sent, write });
 }
 
 export type Cluster = ReturnType<typeof clusterOf>;
 
-/** Ends the election under way among these, which all agree by now, and everything that follows from it. */
+/** Completes the current election among `nodes`, followed by discovery and synchronization. */
 export function elect(cluster: Cluster, nodes: readonly number[]): void {
   cluster.settle();
   for (const node of nodes) if (cluster.timers[node]?.has('finalize') === true) cluster.fire(node, 'finalize');
   cluster.settle();
-  // A node that decided before its leader did asked too early.
+  // A follower that decided before its leader sent FOLLOWERINFO too early, and must resend it.
   for (const node of nodes)
     if (cluster.states[node]?.role === 'following' && cluster.timers[node]?.has('tick') === true)
       cluster.fire(node, 'tick');
   cluster.settle();
 }
 
-/** The followers miss their leader, and a new one is established among them. */
-export function replace(cluster: Cluster, followers: readonly number[]): void {
+/** Times out the followers and establishes a new leader among them. */
+export function replaceLeader(cluster: Cluster, followers: readonly number[]): void {
   for (const node of followers) cluster.fire(node, 'limit');
   elect(cluster, followers);
 }
 
-/** A leader that is cut off gives up at last: its ticks pass. */
-export function giveUp(cluster: Cluster, leader: number): void {
+/** Fires a partitioned leader's ticks until it steps down. */
+export function expireLeader(cluster: Cluster, leader: number): void {
   for (let halfTick = 0; cluster.states[leader]?.role === 'leading' && halfTick < 100; halfTick++)
     cluster.fire(leader, 'tick');
-  invariant(cluster.states[leader]?.role === 'looking', 'a leader that heard nobody looks for another');
+  invariant(cluster.states[leader]?.role === 'looking', 'a leader without a quorum starts a new election');
 }
 
-/** Takes a server down together with what it has under way. */
-export function vanish(cluster: Cluster, node: number): void {
+/** Crashes a server and drops the messages that it has in flight. */
+export function crashAndDrop(cluster: Cluster, node: number): void {
   cluster.crash(node);
   for (const to of ALL) while (cluster.drop(node, to));
 }

@@ -1,20 +1,18 @@
-/**
- * Known mistakes in FaB Paxos.
- */
+/** Seeded bugs for FaB Paxos. */
 import type { Mistake } from '../kit/mistake.ts';
 import type { FabConfig } from './fab-paxos-state.ts';
 
-export const fabPaxosMistakes: readonly Mistake<FabConfig>[] = [
+export const fabPaxosBugs: readonly Mistake<FabConfig>[] = [
   {
     name: 'vouches-by-paper-rule',
     statement:
-      'A certificate vouches for a value only if no other is in ⌈(n - f + 1)/2⌉ of its reports or has a commit proof there; with one of each it vouches for none.',
+      'A certificate vouches for a value only if no other value appears in ⌈(n - f + 1)/2⌉ of its reports or has a commit proof. If two values qualify, it vouches for none.',
     breaks: 'eventual decision',
     source: 'Abraham, Gueta, Malkhi, Alvisi, Kotla, Martin, arXiv:1712.01367, §3',
-    changes: () => ({ vouching: 'no_other_value' }),
+    overrides: () => ({ vouching: 'no_other_value' }),
     search: {
       nodes: 4,
-      // Two leaders after the one that equivocates: without the mistake the first of them decides within some ten
+      // Allows two leaders after the equivocating one. Without the bug, the first of them decides in tens of
       // milliseconds.
       settings: { byzantine_nodes: '1', view_timeout_ms: '50' },
       scenario: 'none',
@@ -22,16 +20,14 @@ export const fabPaxosMistakes: readonly Mistake<FabConfig>[] = [
       durationMs: 250,
       settleMs: 100,
     },
-    check:
-      'it decides once the network is timely; without a clock a leader is replaced for ever, in the right form too',
+    check: 'progress requires a timely network; without a clock, even the correct protocol can replace leaders forever',
   },
   {
     name: 'vouches-without-commit-proofs',
-    statement:
-      'A certificate is read for its reports alone, as in FaB proper, where t = f; its commit proofs count for nothing.',
+    statement: 'The commit proofs in a certificate are ignored, as in basic FaB, where t = f.',
     breaks: 'at most one value chosen',
     source: 'Martin, Alvisi, TDSC 3(3), 2006, parameterized FaB Paxos: reports hold commit proofs',
-    changes: () => ({ vouching: 'reports_alone' }),
+    overrides: () => ({ vouching: 'reports_alone' }),
     search: {
       nodes: 4,
       settings: { byzantine_nodes: '1', view_timeout_ms: '10' },

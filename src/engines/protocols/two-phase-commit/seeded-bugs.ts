@@ -1,39 +1,38 @@
-/**
- * Known mistakes in atomic commit.
- */
+/** Seeded bugs for atomic commit. */
 import type { Mistake } from '../kit/mistake.ts';
-import { crash, every } from '../kit/trouble.ts';
+import { crash, every } from '../kit/search-presets.ts';
 import { AC1, AC3, AC5 } from './commit-properties.ts';
 import type { CommitConfig } from './commit-types.ts';
 
-export const twoPhaseCommitMistakes: readonly Mistake<CommitConfig>[] = [
+export const twoPhaseCommitBugs: readonly Mistake<CommitConfig>[] = [
   {
     name: '2pc-coordinator-crash-blocks',
     statement:
-      'Inherent: a coordinator that crashes after all voted yes, and stays down, leaves the participants waiting; the other two protocols do not wait.',
+      'Inherent in 2PC: if the coordinator crashes after all voted yes and stays down, the participants block. The other two protocols do not.',
     breaks: AC5,
     source:
       'Bernstein, Hadzilacos, Goodman 1987, section 7.4; Gray, Lamport, Consensus on Transaction Commit, TODS 2006',
-    changes: () => ({ coordinatorRecovers: false }),
+    overrides: () => ({ coordinatorRecovers: false }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },
       right: { protocol: 'non_blocking' },
       scenario: 'none',
-      // Down to the end, and then there is no time to make up for it. No transaction begins afterwards.
+      // The coordinator is down until the end, with no time to recover. No transaction begins after the crash.
       faults: [crash(50, 2000, 2)],
       workload: { readFraction: 0, operationsMax: 8 },
       durationMs: 2000,
       settleMs: 1,
     },
-    check: 'blocking: a property of what comes true after faults, which the simulator judges',
+    check: 'blocking violates a liveness property, which only the simulator checks',
   },
   {
     name: '2pc-decision-not-logged',
-    statement: 'The coordinator tells its commit without forcing it to the log, and after a restart presumes abort.',
+    statement:
+      'The coordinator sends its commit decision without forcing it to the log, and presumes abort after a restart.',
     breaks: AC1,
     source: 'Mohan, Lindsay, PODC 1983',
-    changes: () => ({ logsDecision: false }),
+    overrides: () => ({ logsDecision: false }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },
@@ -52,10 +51,10 @@ export const twoPhaseCommitMistakes: readonly Mistake<CommitConfig>[] = [
   {
     name: 'acp-deliver-before-forward',
     statement:
-      'Non-blocking commit in which a participant acts on the decision before it passes it on (sets protocol to non_blocking).',
+      'Non-blocking commit in which a participant acts on the decision before forwarding it (sets protocol to non_blocking).',
     breaks: AC1,
     source: 'tlaplus/Examples specifications/acp/ACP_NB_WRONG_TLC.tla',
-    changes: () => ({ kind: 'non_blocking', forwardsFirst: false }),
+    overrides: () => ({ kind: 'non_blocking', forwardsFirst: false }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },
@@ -64,21 +63,21 @@ export const twoPhaseCommitMistakes: readonly Mistake<CommitConfig>[] = [
       faults: [
         { kind: 'partition', atMs: 100, untilMs: 106, nodes: [2], direction: 'both', from: [1] },
         crash(105, 800, 2),
-        // Late enough that it has received what the coordinator sent: a link that loses messages between nodes that are
-        // up is not in this protocol's world.
+        // Crashes only after receiving the coordinator's message, because this protocol assumes reliable links between
+        // running nodes.
         crash(109, 800, 0),
       ],
       durationMs: 800,
     },
     check:
-      'timeouts mean a crash in this protocol; without a clock they come at any time, and the right form breaks too',
+      'this protocol treats a timeout as a crash; without a clock, timeouts fire at any time and the correct protocol fails too',
   },
   {
     name: '2pc-silence-means-yes',
     statement: 'The coordinator counts a missing vote as a yes.',
     breaks: AC3,
     source: 'Bernstein, Hadzilacos, Goodman 1987, section 7.4',
-    changes: () => ({ silenceIsYes: true }),
+    overrides: () => ({ silenceIsYes: true }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },

@@ -1,28 +1,24 @@
-/**
- * Known mistakes in Viewstamped Replication.
- */
+/** Seeded bugs for Viewstamped Replication. */
 import type { Fault } from '../kit/fault.ts';
 import type { Mistake } from '../kit/mistake.ts';
-import { crash, WRITE } from '../kit/trouble.ts';
+import { crash, WRITE } from '../kit/search-presets.ts';
 import type { VrConfig } from './vr-state.ts';
 
-/**
- * A node that the leader cannot reach, and all of whose messages are on their way for longer than its restart takes.
- */
+/** Partitions a node from the leader, and delays its messages until after it has restarted. */
 const slowUntilRestart = (atMs: number, restartMs: number, node: number): readonly Fault[] => [
   { kind: 'partition', atMs, untilMs: restartMs, nodes: [node], direction: 'both', from: ['leader'] },
   { kind: 'slow', atMs, untilMs: restartMs, nodes: [node], delayMs: 90 },
   crash(restartMs, restartMs + 2, node),
 ];
 
-export const viewstampedReplicationMistakes: readonly Mistake<VrConfig>[] = [
+export const viewstampedReplicationBugs: readonly Mistake<VrConfig>[] = [
   {
     name: 'vr-diskless-recovery',
     statement:
-      'Replicas recover without a disk as the paper has it, without crash vectors: what a replica sent before its crash still counts.',
+      "Replicas use the paper's diskless recovery without crash vectors, so messages that a replica sent before its crash still count.",
     breaks: 'committed operations survive',
     source: 'Michael, Ports, Sharma, Szekeres, Recovering Shared Objects Without Stable Storage, DISC 2017',
-    changes: () => ({ isDiskless: true, ignoresCrashes: true }),
+    overrides: () => ({ isDiskless: true, ignoresCrashes: true }),
     search: {
       nodes: 3,
       settings: {
@@ -33,8 +29,8 @@ export const viewstampedReplicationMistakes: readonly Mistake<VrConfig>[] = [
       },
       right: { durability: 'diskless' },
       scenario: 'none',
-      // The backups in turn lose the primary, leave its view, and have forgotten that when they are restarted; being
-      // slow, what they sent arrives only then.
+      // The backups take turns losing the primary, leaving its view and forgetting that in a restart. Their delayed
+      // messages arrive only after the restart.
       faults: [1, 2, 1, 2, 1, 2].flatMap((node, turn) => slowUntilRestart(90 * turn + 20, 90 * turn + 80, node)),
       durationMs: 700,
     },
@@ -44,7 +40,8 @@ export const viewstampedReplicationMistakes: readonly Mistake<VrConfig>[] = [
       bounds: { termMax: 1, messagesPerLinkMax: 3, timeoutsMax: 1, lateStepsMax: 3 },
       faults: { crashes: 2 },
       operations: [[WRITE]],
-      // A replica forgets that it announced a view. Without this the search finds the same, among 1.6 million states.
+      // A replica forgets that it announced a view. Without this prefix, the search needs 1.6 million states to find
+      // the same trace.
       firstSteps: ['the timer view_change of n2 fires; what it sends is late', 'n2 crashes', 'n2 restarts'],
       steps: 18,
     },

@@ -1,22 +1,20 @@
-/**
- * Known mistakes in gossip of replicated data types.
- */
+/** Seeded bugs for CRDT gossip. */
 import type { Mistake } from '../kit/mistake.ts';
-import { UNRULY } from '../kit/trouble.ts';
+import { UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
 import type { CrdtConfig } from './crdt-gossip-state.ts';
 
-export const crdtGossipMistakes: readonly Mistake<CrdtConfig>[] = [
+export const crdtGossipBugs: readonly Mistake<CrdtConfig>[] = [
   {
     name: 'crdt-op-counter-duplicate',
-    statement: 'A replica adds an increment as often as it arrives (operation-based g_counter, whatever is set).',
+    statement: 'A replica applies duplicate increments (forces an operation-based g_counter).',
     breaks: 'strong eventual consistency',
     source: 'sourcenetwork/defradb.rs#847',
-    changes: () => ({ dataType: 'g_counter', replication: 'operation_based', appliesDuplicates: true }),
+    overrides: () => ({ dataType: 'g_counter', replication: 'operation_based', appliesDuplicates: true }),
     search: {
       nodes: 2,
       right: { data_type: 'g_counter', replication: 'operation_based' },
       scenario: 'none',
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       durationMs: 400,
     },
     check: {
@@ -31,15 +29,15 @@ export const crdtGossipMistakes: readonly Mistake<CrdtConfig>[] = [
   {
     name: 'crdt-needs-causal-delivery',
     statement:
-      'A replica applies operations in the order they arrive: a removal may come before its addition (operation-based or_set, whatever is set).',
+      'A replica applies operations in arrival order, so a removal may precede its addition (forces an operation-based or_set).',
     breaks: 'strong eventual consistency',
     source: 'elem-azar-unis/CRDT-Redis#1, #2',
-    changes: () => ({ dataType: 'or_set', replication: 'operation_based', appliesOnArrival: true }),
+    overrides: () => ({ dataType: 'or_set', replication: 'operation_based', appliesOnArrival: true }),
     search: {
       nodes: 3,
       right: { data_type: 'or_set', replication: 'operation_based' },
       scenario: 'none',
-      network: UNRULY,
+      network: UNRELIABLE_NETWORK,
       durationMs: 500,
     },
     check: {
@@ -57,11 +55,10 @@ export const crdtGossipMistakes: readonly Mistake<CrdtConfig>[] = [
   },
   {
     name: 'merge-adds',
-    statement:
-      'A replica adds the counters of the other to its own; a sum is not idempotent (state-based g_counter, whatever is set).',
+    statement: 'A replica merges counters by adding them, which is not idempotent (forces a state-based g_counter).',
     breaks: 'increments are counted once',
     source: 'Shapiro et al. 2011, Definition 2.3: merge computes the least upper bound',
-    changes: () => ({ dataType: 'g_counter', replication: 'state_based', mergesByAdding: true }),
+    overrides: () => ({ dataType: 'g_counter', replication: 'state_based', mergesByAdding: true }),
     search: {
       nodes: 2,
       right: { data_type: 'g_counter', replication: 'state_based' },
