@@ -1,8 +1,8 @@
 /**
- * Packs a question and what is known about it for another agent or colleague.
+ * Packages a question and its context for another agent or a colleague.
  *
- * A package is data: the caller delivers it, or shows it to the user to pass on. To keep questions from circulating, a
- * third hand-off fails, and so does one back to an agent that has already had the question.
+ * A handoff is only data: the caller delivers it, or shows it to the user to forward. To keep a question from
+ * circulating, a third handoff fails, as does a handoff to an agent that has already seen the question.
  */
 import { closestName } from '../../src/kernel/closest-name.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -10,16 +10,16 @@ import { fail } from '../../src/kernel/failure.ts';
 import { murmurHash3 } from '../../src/kernel/fingerprint.ts';
 import type { ConversationPart, Handoff, HandoffPart, HandoffRequest } from '../../src/runtime/schemas/handoff.ts';
 
-/** The name of this agent among the others. */
+/** The name by which other agents address this agent. */
 export const OWN_AGENT = '02-distributed-systems';
 
 const DEPTH_MAX = 2;
 
-/** Fields of the answer expected back, with their descriptions; lists end with `[]`. */
-type AnswerFields = Readonly<Record<string, string>>;
+/** Fields of the expected reply, with their descriptions. Array fields end with `[]`. */
+type ReplyFields = Readonly<Record<string, string>>;
 
-/** Agents with a known form of answers. */
-const SIBLINGS: Readonly<Record<string, AnswerFields>> = {
+/** Agents whose reply format is known. */
+const BUILT_IN_AGENTS: Readonly<Record<string, ReplyFields>> = {
   '01-system-design-fundamentals': {
     architecture: 'Components and how they work together.',
     'trade_offs[]': 'Drawbacks of the architecture.',
@@ -27,16 +27,16 @@ const SIBLINGS: Readonly<Record<string, AnswerFields>> = {
   '03-database-design': {
     design: 'Schema or settings.',
     'settings[]': 'Settings as name=value.',
-    'risks[]': 'What can go wrong with it.',
+    'risks[]': 'Risks of the design.',
   },
   '06-message-queues': {
     design: 'Topics, queues and their consumers.',
     delivery: 'Delivery guarantee, and how it is achieved.',
-    'risks[]': 'What can go wrong with it.',
+    'risks[]': 'Risks of the design.',
   },
 };
 
-const ANSWER: AnswerFields = { answer: 'The answer.', 'assumptions[]': 'What was assumed.' };
+const DEFAULT_REPLY_FIELDS: ReplyFields = { answer: 'The answer.', 'assumptions[]': 'Assumptions behind the answer.' };
 
 /** Fails with `handoff/unknown_agent`, `handoff/loop`, `handoff/too_deep` or `input/missing`. */
 export function prepareHandoff(request: HandoffRequest): Handoff {
@@ -61,41 +61,40 @@ export function prepareHandoff(request: HandoffRequest): Handoff {
   };
 }
 
-/**
- * Any agent may be asked. A name is refused only if it looks like a typo, or is missing from the given list of agents.
- */
-function fieldsOf({ to, agents }: HandoffRequest): AnswerFields {
-  const known = [...Object.keys(SIBLINGS), ...agents];
-  if (Object.hasOwn(SIBLINGS, to)) return SIBLINGS[to] as AnswerFields;
-  if (agents.includes(to) || (agents.length === 0 && closestName(to, known) === undefined)) return ANSWER;
+/** Accepts any agent name, unless it looks like a typo or is missing from the caller's list of agents. */
+function fieldsOf({ to, agents }: HandoffRequest): ReplyFields {
+  const knownAgents = [...Object.keys(BUILT_IN_AGENTS), ...agents];
+  if (Object.hasOwn(BUILT_IN_AGENTS, to)) return BUILT_IN_AGENTS[to] as ReplyFields;
+  if (agents.includes(to) || (agents.length === 0 && closestName(to, knownAgents) === undefined))
+    return DEFAULT_REPLY_FIELDS;
   return fail('handoff/unknown_agent', {
     message: 'there is no agent with that name',
     path: 'to',
     received: JSON.stringify(to),
-    expected: `one of ${known.join(', ')}`,
-    nextStep: `Use ${JSON.stringify(closestName(to, known) ?? known[0])}, or add the name to agents if you can reach that agent.`,
+    expected: `one of ${knownAgents.join(', ')}`,
+    nextStep: `Use ${JSON.stringify(closestName(to, knownAgents) ?? knownAgents[0])}, or add the name to agents if you can reach that agent.`,
   });
 }
 
-/** All agents that have had the question, this one last. */
+/** All agents that have seen the question, ending with this agent. */
 function visitedBy({ to, visited }: HandoffRequest): string[] {
   const all = [...new Set([...visited, OWN_AGENT])];
   if (all.includes(to)) {
     return fail('handoff/loop', {
-      message: 'that agent has already had the question',
+      message: 'that agent has already seen the question',
       path: 'to',
       received: JSON.stringify(to),
       expected: `none of ${all.join(', ')}`,
-      nextStep: 'Answer with what is known, and say what remains open.',
+      nextStep: 'Answer with the information you have, and state which questions remain open.',
     });
   }
   if (all.length > DEPTH_MAX) {
     return fail('handoff/too_deep', {
-      message: `the question has already been handed over ${all.length - 1} times`,
+      message: `the question has already been handed off ${all.length - 1} times`,
       path: 'visited',
       received: JSON.stringify(visited),
-      expected: `at most ${DEPTH_MAX} hand-offs for one question`,
-      nextStep: 'Answer with what is known, and say what remains open.',
+      expected: `at most ${DEPTH_MAX} handoffs per question`,
+      nextStep: 'Answer with the information you have, and state which questions remain open.',
     });
   }
   return all;
@@ -105,11 +104,11 @@ function partsOf(conversation: HandoffRequest['conversation']): HandoffPart[] {
   return typeof conversation === 'string' ? [{ kind: 'question', text: conversation }] : conversation.map(partOf);
 }
 
-/** Chat messages are accepted too: the user's last one is the question, the others are input. */
+/** Also accepts chat messages: the last user message is the question, and all other messages are inputs. */
 function partOf(part: ConversationPart, index: number, all: readonly ConversationPart[]): HandoffPart {
   if ('kind' in part) return part;
-  const lastOfUser = all.findLastIndex((each) => 'role' in each && each.role === 'user');
-  return { kind: index === lastOfUser ? 'question' : 'input', text: part.content };
+  const lastUserIndex = all.findLastIndex((each) => 'role' in each && each.role === 'user');
+  return { kind: index === lastUserIndex ? 'question' : 'input', text: part.content };
 }
 
 function questionOf(parts: readonly HandoffPart[]): string {
@@ -127,13 +126,13 @@ function textsOf(parts: readonly HandoffPart[], kind: HandoffPart['kind']): stri
   return parts.filter((part) => part.kind === kind).map(({ text }) => text);
 }
 
-function schemaOf(answers: AnswerFields): Handoff['expected_output_schema'] {
-  const fields = Object.entries(answers).map(([key, description]) => {
+function schemaOf(replyFields: ReplyFields): Handoff['expected_output_schema'] {
+  const fields = Object.entries(replyFields).map(([key, description]) => {
     const name = key.replace('[]', '');
-    const list = name !== key;
+    const isArray = name !== key;
     return [
       name,
-      list
+      isArray
         ? { type: 'array' as const, items: { type: 'string' as const }, description }
         : { type: 'string' as const, description },
     ] as const;

@@ -1,4 +1,4 @@
-/** The arguments that have no effect on a design, on its review, or on a handoff. */
+/** Finds the arguments that have no effect on a design, a review or a handoff. */
 
 import { settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
 import type { SettingValues } from '../../src/engines/protocols/settings.ts';
@@ -12,7 +12,7 @@ import { situationOf } from '../analyze-quorum/situation.ts';
 import { numberFieldOf } from './review/claims.ts';
 import { consistencyOf } from './solution/requirements.ts';
 
-/** These sentences are part of the solution, so that a review of it recomputes them like any other. */
+/** These notes are part of the solution, so a review recomputes them like any other sentence. */
 export function ignoredProblemNotes(problem: DistributedProblem, nodes: number): string[] {
   const isWeaker = problem.problem_type === 'consensus' && consistencyOf(problem) !== 'linearizable';
   const outcomeOf = (settings: SettingValues): unknown => {
@@ -38,7 +38,7 @@ const NOT_REVIEWED = ['diagram', 'next_steps', 'reproduce', 'handoff', 'specific
 
 export function ignoredInReview(problem: DistributedProblem, solution: ProposedSolution): IgnoredArgument[] {
   const { claims = [] } = solution;
-  const strayNumbers = (['failures', 'latency_ms', 'share'] as const).flatMap((field) =>
+  const unusedNumbers = (['failures', 'latency_ms', 'share'] as const).flatMap((field) =>
     itemPaths(
       'solution.claims',
       claims,
@@ -48,10 +48,10 @@ export function ignoredInReview(problem: DistributedProblem, solution: ProposedS
   );
   const isAboutOutage = solution.summary !== undefined || claims.some(({ kind }) => kind === 'writable_now');
   return [
-    ...ignoredWhen(true, strayNumbers, 'that kind of claim takes no such number'),
+    ...ignoredWhen(true, unusedNumbers, 'that kind of claim does not use this number'),
     ...ignoredWhen(problem.system === undefined, ['problem.settings'], 'no system is given'),
     ...ignoredWhen(!isAboutOutage, ['problem.down'], 'the solution makes no writable_now claim'),
-    ...ignoredWhen(true, NOT_REVIEWED, 'the review does not read such fields'),
+    ...ignoredWhen(true, NOT_REVIEWED, 'the review does not check these fields'),
   ];
 }
 
@@ -59,7 +59,7 @@ const NOT_SPECIFIED = ['system', 'settings', 'down'].map((name) => `problem.${na
 
 export function ignoredInHandoff({ conversation, agents, to }: HandoffRequest): IgnoredArgument[] {
   const parts = typeof conversation === 'string' ? [] : conversation;
-  const straySources = ['run', 'reproduce'].flatMap((field) =>
+  const unusedSources = ['run', 'reproduce'].flatMap((field) =>
     itemPaths(
       'conversation',
       parts,
@@ -68,7 +68,7 @@ export function ignoredInHandoff({ conversation, agents, to }: HandoffRequest): 
     ),
   );
   return [
-    ...ignoredWhen(true, straySources, 'only a part of kind evidence has a source'),
+    ...ignoredWhen(true, unusedSources, 'only a part of kind evidence has a source'),
     ...ignoredWhen(agents.length > 0 && !agents.includes(to), ['agents'], `${to} is a built-in recipient`),
     ...ignoredWhen(true, NOT_SPECIFIED, 'the specification models the protocol, not a product or an outage'),
   ];

@@ -1,8 +1,8 @@
 /**
- * Recomputes what a proposed solution claims: the claims that it makes in fields, its settings, its protocol against
- * the fault model, and the sentences that `solve_problem` would write.
+ * Recomputes what a proposed solution claims: its structured claims, its settings, whether its protocol fits the fault
+ * model, and any sentences that `solve_problem` would generate.
  *
- * It does not judge proofs, and it reads no other sentences: the answer lists those.
+ * Proofs and other free text are not checked; the result lists them.
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
@@ -10,47 +10,47 @@ import { type Basis, type Verdict, weakestBasis, withNotes } from '../../src/ker
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { ProposedSolution } from '../../src/runtime/schemas/solution.ts';
 import type { Check } from './review/check.ts';
-import { type JudgedClaim, judgeClaims } from './review/claims.ts';
+import { type CheckedClaim, checkClaims } from './review/claims.ts';
 import { checkConfiguration } from './review/configuration.ts';
-import { checkImplementations, checkLiterature } from './review/literature.ts';
+import { reviewContext } from './review/context.ts';
 import { checkFeasibility, checkProtocol } from './review/protocol.ts';
-import { sortSentences } from './review/recomputed.ts';
+import { classifySentences } from './review/recomputed.ts';
+import { checkImplementations, checkReferences } from './review/references.ts';
 import { checkRetries } from './review/retries.ts';
 import { type ReviewFindings, reviewVerdict, type Violation } from './review/review-verdict.ts';
-import { reviewSetting } from './review/setting.ts';
 import { checkTimeouts } from './review/timeouts.ts';
-import type { Work } from './solution/plan.ts';
+import type { SolveContext } from './solution/plan.ts';
 
 export type Review = ReviewFindings & Verdict;
 
-const LITERATURE = { crash: ['ongaro2014'], byzantine: ['castro1999', 'malkhi1998'] } as const;
+const REFERENCES = { crash: ['ongaro2014'], byzantine: ['castro1999', 'malkhi1998'] } as const;
 
 /** `citedRuns` are the caller's checks of the stored runs that the solution cites. */
 export function reviewSolution(
   problem: DistributedProblem,
   solution: ProposedSolution,
-  work: Work,
+  solveContext: SolveContext,
   citedRuns: readonly Check[] = [],
 ): Review {
-  const setting = reviewSetting(problem, solution);
-  const claims = judgeClaims(solution, setting);
-  const { checks: sentences, unread } = sortSentences(solution, setting, work);
-  const feasibility = checkFeasibility(setting);
-  const literature = checkLiterature(solution);
-  const implementations = checkImplementations(solution, setting);
+  const context = reviewContext(problem, solution);
+  const claims = checkClaims(solution, context);
+  const { checks: sentences, unread } = classifySentences(solution, context, solveContext);
+  const feasibility = checkFeasibility(context);
+  const referenceChecks = checkReferences(solution);
+  const implementations = checkImplementations(solution, context);
   const checks = [
     ...feasibility,
-    ...checkProtocol(solution, setting),
-    ...checkConfiguration(setting),
-    ...checkTimeouts(setting),
-    ...checkRetries(setting),
-    ...literature,
+    ...checkProtocol(solution, context),
+    ...checkConfiguration(context),
+    ...checkTimeouts(context),
+    ...checkRetries(context),
+    ...referenceChecks,
     ...implementations,
     ...sentences,
     ...citedRuns,
   ];
   const violated = claims.filter(({ verdict }) => verdict === 'violated');
-  const violations = [...violated.map(asViolation), ...checks.flatMap(toViolation).filter(isNew)];
+  const violations = [...violated.map(asViolation), ...checks.flatMap(toViolation).filter(isFirstOccurrence)];
   const claimsChecked = claims.filter(({ verdict }) => verdict !== 'unknown').length + checks.length;
   const decisive = violations.length > 0 ? violations : checks;
   const findings: ReviewFindings = {
@@ -59,22 +59,22 @@ export function reviewSolution(
     unread,
     violations,
     claimsChecked,
-    designClaimsChecked: claimsChecked - feasibility.length - literature.length - citedRuns.length,
-    references: LITERATURE[setting.faultModel].map((id) => reference(id)),
+    designClaimsChecked: claimsChecked - feasibility.length - referenceChecks.length - citedRuns.length,
+    references: REFERENCES[context.faultModel].map((id) => reference(id)),
   };
   return withNotes({ ...findings, ...reviewVerdict(findings) }, [
-    ...uncheckedNote('references', solution.references, literature),
+    ...uncheckedNote('references', solution.references, referenceChecks),
     ...uncheckedNote('implementations', solution.implementations, implementations),
   ]);
 }
 
-/** Only entries in our own catalogs can be checked. The others do not affect the verdict. */
+/** Only entries in the built-in catalogs can be checked. Other entries do not affect the verdict. */
 function uncheckedNote(list: string, entries: readonly unknown[] = [], checks: readonly Check[]): string[] {
   const unchecked = entries.length - checks.length;
   return unchecked === 0 ? [] : [`${unchecked} of ${entries.length} in solution.${list} could not be looked up.`];
 }
 
-/** A sentence that reports a simulation or an exploration is checked by repeating it; all else is computed exactly. */
+/** A claim about a simulation or a model check is verified by rerunning it. All other claims are computed exactly. */
 function basisAt(path: string, { evidence = [], checklist = [] }: ProposedSolution): Basis {
   const [, list, index] = /^(evidence|checklist)\[(\d+)\]/.exec(path) ?? [];
   const method = list === 'evidence' ? evidence[Number(index)]?.kind : checklist[Number(index)]?.status;
@@ -82,16 +82,16 @@ function basisAt(path: string, { evidence = [], checklist = [] }: ProposedSoluti
   return method === 'exploration' ? 'exhaustive' : 'proof';
 }
 
-function asViolation({ path, claim, computed, evidence }: JudgedClaim): Violation {
+function asViolation({ path, claim, computed, evidence }: CheckedClaim): Violation {
   return { path, claim, computed, evidence };
 }
 
-/** Several checks may find the same fault. */
-function isNew({ path, computed }: Violation, index: number, all: readonly Violation[]): boolean {
+/** Several checks may report the same violation. */
+function isFirstOccurrence({ path, computed }: Violation, index: number, all: readonly Violation[]): boolean {
   return all.findIndex((other) => other.path === path && other.computed === computed) === index;
 }
 
-/** Enough of a claim to find it in the text. */
+/** Long enough to locate the claim in the solution. */
 const CLAIM_CHARACTERS_MAX = 300;
 
 function toViolation({ path, claim, refutation }: Check): Violation[] {

@@ -1,8 +1,8 @@
 /**
- * From a problem to a solution. The type of problem decides on a plan: which protocol, on how many replicas, and what
- * is built on them. The rest follows from the plan in the same way for all types: sizes and timeouts come from the
- * engines, properties and arguments from the protocol cards and their papers, failure scenarios from simulated runs,
- * and the model checker explores every schedule of a small cluster.
+ * Builds a solution for a problem. The problem type determines a plan: the protocol, the number of replicas, and any
+ * layer on top. The rest is derived from the plan in the same way for all types: sizes and timeouts come from the
+ * engines, properties and proofs from the protocol cards, failure scenarios from simulated runs, and exhaustive
+ * evidence from model-checking a small cluster.
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
@@ -11,39 +11,39 @@ import { plural } from '../../src/kernel/format.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution } from '../../src/runtime/schemas/solution.ts';
 import { situationOf } from '../analyze-quorum/situation.ts';
-import { claimsOfPlan } from './claims-of-plan.ts';
 import { ignoredProblemNotes } from './ignored.ts';
+import { claimsOfPlan } from './plan-claims.ts';
 import { planConflicts } from './problem-types/conflict.ts';
 import { planConsensus } from './problem-types/consensus.ts';
 import { planPartitioning } from './problem-types/partitioning.ts';
 import { planReplication } from './problem-types/replication.ts';
 import { planTransactions } from './problem-types/transaction.ts';
 import { checklistFor } from './solution/checklist.ts';
+import { explorationEvidence, simulationEvidence } from './solution/describe-results.ts';
 import type { Exploration } from './solution/exploration.ts';
-import { exploreInTheSmall } from './solution/explored.ts';
+import { precomputedExploration } from './solution/explored.ts';
 import { findingsOf, type SolutionFindings } from './solution/findings.ts';
 import { groupEvidence } from './solution/group-evidence.ts';
-import { tryGroup } from './solution/group-trials.ts';
 import { fewerVoters, nextSteps } from './solution/next-steps.ts';
-import { explorationEvidence, simulationEvidence } from './solution/observed-in-words.ts';
 import { estimatePerformance } from './solution/performance.ts';
-import type { Plan, Work } from './solution/plan.ts';
+import type { Plan, SolveContext } from './solution/plan.ts';
 import { formalProof, proofText } from './solution/proof.ts';
 import type { ReplicaGroup } from './solution/replica-group.ts';
 import { type Requirements, requirementsOf } from './solution/requirements.ts';
 import { type RetrySettings, retrySettings } from './solution/retry.ts';
 import { describeScenarios } from './solution/scenarios.ts';
+import { simulateGroup } from './solution/simulate-group.ts';
 import { gossipMsOf } from './solution/timeouts.ts';
 import { writeDiagram } from './solution/write-diagram.ts';
 
-export interface Solved {
-  /** Everything but the command that reproduces it. */
+export interface SolveResult {
+  /** The solution, without the command that reproduces it. */
   readonly solution: Omit<DistributedSolution, 'reproduce'>;
   /** All runs and explorations. */
   readonly findings: SolutionFindings;
 }
 
-type Planner = (requirements: Requirements, work: Work) => Plan;
+type Planner = (requirements: Requirements, context: SolveContext) => Plan;
 
 const PLANNERS: Readonly<Record<DistributedProblem['problem_type'], Planner>> = {
   consensus: planConsensus,
@@ -54,35 +54,35 @@ const PLANNERS: Readonly<Record<DistributedProblem['problem_type'], Planner>> = 
 };
 
 /** Fails with `solution/infeasible` if no protocol can solve the problem. */
-export function solve(problem: DistributedProblem, work: Work): Solved {
+export function solve(problem: DistributedProblem, context: SolveContext): SolveResult {
   const requirements = requirementsOf(problem);
-  const plan = PLANNERS[requirements.type](requirements, work);
+  const plan = PLANNERS[requirements.type](requirements, context);
   const { group, layer } = plan;
   const situation = situationOf({ ...problem, nodes: group.nodes });
   const retry = retrySettings(group.noticeMs);
-  const hasOwnTimeouts = isProducts(problem, group);
-  // These parts always finish, so they come first: runs and explorations may use up the rest of the budget.
+  const hasOwnTimeouts = productUsesProtocol(problem, group);
+  // Compute the evidence first: it always finishes, while the simulations may use up the rest of the budget.
   const evidence = groupEvidence(group);
-  const trials = tryGroup(group, work);
-  const explorations = [...exploredGroup(group, work), ...(layer?.explorations ?? [])];
-  const observations = [...trials].map(([name, observation]) => ({ name, observation }));
+  const groupObservations = simulateGroup(group, context);
+  const explorations = [...groupExplorations(group, context), ...(layer?.explorations ?? [])];
+  const observations = [...groupObservations].map(([name, observation]) => ({ name, observation }));
   const allObservations = [...observations, ...(layer?.observations ?? [])];
   const solution = {
     summary: [
       ...(situation?.sentences ?? []),
-      ...aboutProduct(problem, group),
+      ...describeProduct(problem, group),
       summarize(plan, requirements, hasOwnTimeouts),
       ...ignoredProblemNotes(problem, group.nodes),
     ].join(' '),
     protocol: plan.protocol,
     correctness_proof: proofText(group, layer, explorations),
     formal_proof: formalProof(group, layer),
-    failure_scenarios: [...describeScenarios(group, trials), ...(layer?.scenarios ?? [])],
-    performance_characteristics: estimatePerformance(group, requirements.nodeAvailability, trials, layer),
+    failure_scenarios: [...describeScenarios(group, groupObservations), ...(layer?.scenarios ?? [])],
+    performance_characteristics: estimatePerformance(group, requirements.nodeAvailability, groupObservations, layer),
     configuration: { ...configurationOf(group, retry, hasOwnTimeouts), ...layer?.configuration },
     claims: claimsOfPlan(plan, requirements, problem),
     alternatives: plan.alternatives,
-    checklist: [...checklistFor(group, trials, retry), ...(layer?.checklist ?? [])],
+    checklist: [...checklistFor(group, groupObservations, retry), ...(layer?.checklist ?? [])],
     implementations: [...(layer?.implementations ?? []), ...group.card.implementations],
     diagram: layer?.diagram ?? writeDiagram(group),
     evidence: [
@@ -95,7 +95,7 @@ export function solve(problem: DistributedProblem, work: Work): Solved {
       ...defaultsUsed(group, requirements),
       ...(situation?.assumptions ?? []),
       'Nodes fail independently of each other.',
-      ...group.card.liveness.map((condition) => `Progress needs: ${condition}`),
+      ...group.card.liveness.map((condition) => `Liveness requires: ${condition}`),
       ...(layer?.assumptions ?? []),
     ],
     references: [...new Set([...group.card.references, ...(layer?.references ?? [])])].map((id) => reference(id)),
@@ -109,26 +109,31 @@ function defaultsUsed(group: ReplicaGroup, { nodes, defaults }: Requirements): s
   return all.length === 0 ? [] : [`Defaults used: ${all.join(', ')}.`];
 }
 
-function exploredGroup(group: ReplicaGroup, work: Work): Exploration[] {
-  const exploration = exploreInTheSmall(group.candidate.id, work);
+function groupExplorations(group: ReplicaGroup, context: SolveContext): Exploration[] {
+  const exploration = precomputedExploration(group.candidate.id, context);
   return exploration === undefined ? [] : [exploration];
 }
 
-/** Whether the product that is meant runs the protocol of the design. */
-function isProducts({ system: name, settings }: DistributedProblem, { candidate, nodes }: ReplicaGroup): boolean {
+/** Whether the named product runs the protocol of the design. */
+function productUsesProtocol(
+  { system: name, settings }: DistributedProblem,
+  { candidate, nodes }: ReplicaGroup,
+): boolean {
   if (name === undefined) return false;
   const product = systemNamed(name, 'replication');
   return product.simulation?.(settingsOf(product, settings), nodes).protocol === candidate.id;
 }
 
-/** The design is a protocol in general: the timeouts of a product, and often its promises, are others. */
-function aboutProduct(problem: DistributedProblem, group: ReplicaGroup): string[] {
+/**
+ * Relates the design to the named product, whose timeouts, and often guarantees, differ from the generic protocol's.
+ */
+function describeProduct(problem: DistributedProblem, group: ReplicaGroup): string[] {
   const { system: name, settings } = problem;
   const { nodes, card } = group;
   if (name === undefined) return [];
   const { title } = systemNamed(name, 'replication');
-  const relation = isProducts(problem, group)
-    ? `${title} works like this; tune_timeouts gives its timeouts.`
+  const relation = productUsesProtocol(problem, group)
+    ? `${title} uses this protocol; tune_timeouts gives its timeouts.`
     : `This is a design with ${card.name}, which is not how ${title} works.`;
   const remark = remarkOn(name, settings, nodes);
   return remark === '' ? [relation] : [relation, `${title} itself: ${remark}`];
@@ -139,18 +144,19 @@ const VOTERS_MAX = 9;
 
 function summarize(
   { protocol, group, layer }: Plan,
-  { failures: asked }: Requirements,
+  { failures: requiredFailures }: Requirements,
   hasOwnTimeouts: boolean,
 ): string {
   const { nodes, replicas, writeQuorum, failures, sizes, timeouts, candidate } = group;
   const kind = candidate.faultModel === 'byzantine' ? 'Byzantine failure' : 'node failure';
-  const where = `${protocol} on ${plural(nodes, 'node')}`;
-  const more = layer === undefined ? '' : ` ${layer.summary}`;
-  if (nodes === 1) return `${where}: no other node to agree with, and unavailable whenever this one is down.${more}`;
+  const headline = `${protocol} on ${plural(nodes, 'node')}`;
+  const layerSummary = layer === undefined ? '' : ` ${layer.summary}`;
+  if (nodes === 1)
+    return `${headline}: no replication, so the system is unavailable whenever the node is down.${layerSummary}`;
   if (sizes === undefined) {
     return (
-      `${where}: a write waits for ${plural(writeQuorum, 'replica')}, a read for 1. Both sides of a partition continue, and replicas ` +
-      `converge afterwards.${more}`
+      `${headline}: a write waits for ${plural(writeQuorum, 'replica')}, a read for 1. Both sides of a partition continue, and replicas ` +
+      `converge afterwards.${layerSummary}`
     );
   }
   const timer = candidate.id === 'pbft' ? 'view-change timeout' : 'election timeout';
@@ -159,8 +165,8 @@ function summarize(
     replicas === nodes
       ? ` With ${nodes - writeQuorum + 1} down it stops accepting writes and loses nothing committed.`
       : '';
-  const fewer = replicas > VOTERS_MAX ? fewerVoters(group, asked).map((step) => ` ${step}`) : [];
-  return `${where}: quorum ${writeQuorum}${replicas === nodes ? '' : ` of ${replicas}`}, survives ${plural(failures, kind)}${hasOwnTimeouts ? '' : range}.${stopped}${fewer.join('')}${more}`;
+  const voterAdvice = replicas > VOTERS_MAX ? fewerVoters(group, requiredFailures).map((step) => ` ${step}`) : [];
+  return `${headline}: quorum ${writeQuorum}${replicas === nodes ? '' : ` of ${replicas}`}, survives ${plural(failures, kind)}${hasOwnTimeouts ? '' : range}.${stopped}${voterAdvice.join('')}${layerSummary}`;
 }
 
 function configurationOf(

@@ -9,7 +9,7 @@ const handoffOf = async (args: object): Promise<Handoff> => (await answerTo(args
 
 const QUESTION = { kind: 'question', text: 'Which key partitions the orders?' };
 
-test('the package carries the question, what is given, what was established and what was assumed', async () => {
+test('a handoff contains the question, inputs, evidence and assumptions', async () => {
   const handoff = await handoffOf({
     to: '03-database-design',
     reason: 'It is about a schema.',
@@ -30,7 +30,7 @@ test('the package carries the question, what is given, what was established and 
   });
 });
 
-test('what is expected back is a JSON Schema that judges answers', async () => {
+test('expected_output_schema is a JSON Schema that validates replies', async () => {
   const { expected_output_schema } = await handoffOf({
     to: '06-message-queues',
     reason: 'Brokers are theirs.',
@@ -41,7 +41,7 @@ test('what is expected back is a JSON Schema that judges answers', async () => {
   expect(validate({ design: 'One topic a tenant.' })).toBe(false);
 });
 
-test('messages of a chat are taken: the last of the user is the question', async () => {
+test('accepts chat messages and uses the last user message as the question', async () => {
   const conversation = [
     { role: 'user', content: 'We have five regions.' },
     { role: 'assistant', content: 'Then three replicas are enough.' },
@@ -52,7 +52,7 @@ test('messages of a chat are taken: the last of the user is the question', async
   expect(handoff.inputs).toEqual(['We have five regions.', 'Then three replicas are enough.']);
 });
 
-test('one question keeps its trace over two hand-offs, and there is no third', async () => {
+test('keeps the trace ID over two handoffs and rejects a third', async () => {
   const first = await handoffOf({ to: '03-database-design', reason: 'Schema.', conversation: [QUESTION] });
   const next = { to: '06-message-queues', reason: 'Events.', conversation: [QUESTION], trace_id: first.trace_id };
   const second = await handoffOf({ ...next, visited: ['03-database-design'] });
@@ -64,21 +64,21 @@ test('one question keeps its trace over two hand-offs, and there is no third', a
 
 test.each([
   ['an unknown agent', { to: '03-databse-design' }, /handoff\/unknown_agent/],
-  ['an agent that had the question', { visited: ['03-database-design'] }, /handoff\/loop/],
+  ['an agent that has already seen the question', { visited: ['03-database-design'] }, /handoff\/loop/],
   ['this agent itself', { to: '02-distributed-systems' }, /handoff\/loop/],
   ['no question', { conversation: [{ kind: 'input', text: 'Five nodes' }] }, /input\/missing/],
-])('%s is a failure', async (_, changed, expected) => {
-  const call = { to: '03-database-design', reason: 'Schema.', conversation: [QUESTION], ...changed };
+])('rejects %s', async (_, overrides, expected) => {
+  const call = { to: '03-database-design', reason: 'Schema.', conversation: [QUESTION], ...overrides };
   await expect(handoffOf(call)).rejects.toThrow(expected);
 });
 
-test('without a list of agents anybody can be asked, and with one only those in it', async () => {
+test('accepts any recipient without an agent list, and only listed recipients with one', async () => {
   const request = { to: 'database-team', reason: 'Its settings.', conversation: [QUESTION] };
   expect(await handoffOf(request)).toMatchObject({ to: 'database-team', depth: 1 });
   await expect(handoffOf({ ...request, agents: ['api-team'] })).rejects.toThrow('handoff/unknown_agent');
 });
 
-test('a further agent that the caller can reach is taken, and asked for an answer in general', async () => {
+test('accepts an agent listed by the caller and expects the default reply format', async () => {
   const handoff = await handoffOf({
     to: '04-api-design',
     reason: 'Its interface.',
@@ -88,7 +88,7 @@ test('a further agent that the caller can reach is taken, and asked for an answe
   expect(handoff.expected_output_schema.required).toEqual(['answer', 'assumptions']);
 });
 
-test('a solution brings the question that it leaves to others', async () => {
+test('solve_problem includes a handoff for its follow-up question', async () => {
   const { answerTo: solved } = askTool('solve_problem');
   const { handoff, evidence } = await solved({
     problem_type: 'replication',
@@ -101,7 +101,7 @@ test('a solution brings the question that it leaves to others', async () => {
   expect(await solved({ problem_type: 'conflict', nodes: 1 })).not.toHaveProperty('handoff');
 });
 
-test('the design for a problem goes along as a specification, the same that solve_problem gives', async () => {
+test('includes the same specification that solve_problem returns for the problem', async () => {
   const problem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
   const request = { to: 'verification-team', reason: 'They check designs.', conversation: [QUESTION], problem };
   const { specification } = await handoffOf(request);

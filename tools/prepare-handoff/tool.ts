@@ -10,14 +10,14 @@ import { startingSpecification } from '../design/starting-specification/starting
 
 export const prepareHandoff = defineTool({
   name: 'prepare_handoff',
-  title: 'Pack a question for another agent',
-  description: 'Packs a question with what is known, to pass on.',
+  title: 'Package a question for another agent',
+  description: 'Packages a question with its context for forwarding.',
   useWhen: 'another agent or colleague should answer',
   notFor: 'questions that these tools answer',
   input: handoffRequestSchema.extend({ response_format: responseFormatField }),
   output: z.object({
     summary: summaryField,
-    handoff: handoffSchema.describe('The package. Give it to the agent, or to the user to pass on.'),
+    handoff: handoffSchema.describe('The handoff. Send it to the agent, or give it to the user to forward.'),
     reproduce: reproduceField,
   }),
   examples: [
@@ -37,7 +37,7 @@ export const prepareHandoff = defineTool({
       },
     },
     {
-      title: 'Back to an agent that has had the question',
+      title: 'Handoff to an agent that has already seen the question',
       input: {
         to: '03-database-design',
         reason: 'It is about a schema.',

@@ -28,18 +28,18 @@ const review = (problem: DistributedProblem, solution: unknown) =>
     progress: () => {},
   });
 
-test.each(wrong)('finds one mistake in fields: %s', (_, { problem, solution }) => {
+test.each(wrong)('finds exactly one violation in the structured fields: %s', (_, { problem, solution }) => {
   expect(review(problem, solution).violations).toHaveLength(1);
 });
 
-test.each(wrong)('does not call valid what it did not read: %s', (_, { problem, solution, says }) => {
+test.each(wrong)('does not report unchecked text as valid: %s', (_, { problem, solution, says }) => {
   const { protocol } = solution;
   const { verdict, unread } = review(problem, { protocol, correctness_proof: says });
   expect(verdict).not.toBe('holds');
   expect(unread.map(({ text }) => text).join(' ')).toContain(says);
 });
 
-test.each(right)('all that %s claims was checked and is true', (_, { problem, solution }) => {
+test.each(right)('verifies every claim of a correct %s solution', (_, { problem, solution }) => {
   expect(review(problem, solution)).toMatchObject({ verdict: 'holds', violations: [], unread: [] });
 });
 
@@ -52,12 +52,12 @@ test('a sentence counts as checked when a claim quotes it', () => {
   expect(review(FIVE, solution).unread).toEqual([{ path: 'correctness_proof', text: 'The rest is history.' }]);
 });
 
-test('two scenarios of one name are both read', () => {
+test('reports both of two scenarios with the same name', () => {
   const failure_scenarios = ['Fine.', 'Well.'].map((behavior) => ({ scenario: 'One node is down', behavior }));
   expect(review(FIVE, { protocol: 'Raft', failure_scenarios }).unread).toHaveLength(2);
 });
 
-test('an unknown protocol or setting is not called right', () => {
+test('reports an unknown protocol or setting as unchecked', () => {
   const solution = { protocol: 'Chatter', configuration: { nodes: 5, chattiness: 3 } };
   expect(review(FIVE, solution)).toMatchObject({
     verdict: 'unknown',
@@ -65,19 +65,19 @@ test('an unknown protocol or setting is not called right', () => {
   });
 });
 
-test('a crash-tolerant protocol does not answer a Byzantine problem', () => {
+test('rejects a crash-tolerant protocol for a Byzantine problem', () => {
   const byzantine: DistributedProblem = { ...FIVE, nodes: 7, network_assumptions: { byzantine_tolerance: true } };
   expect(review(byzantine, { protocol: 'Raft' }).violations).toMatchObject([{ path: 'protocol' }]);
   expect(review(byzantine, { protocol: 'PBFT' }).violations).toEqual([]);
 });
 
-test('no solution is right for a problem that has none', () => {
+test('rejects any solution to an infeasible problem', () => {
   expect(review({ ...FIVE, nodes: 4 }, { protocol: 'Raft' }).violations).toMatchObject([
     { path: 'protocol', computed: 'at least 5 nodes for 2 failures' },
   ]);
 });
 
-test('consistency levels are numbers of replicas', () => {
+test('resolves consistency levels to replica counts', () => {
   const pathsOf = (consistency_requirement: 'strong' | 'eventual', read_consistency: string) =>
     review(
       { problem_type: 'replication', nodes: 3, failure_tolerance: 1, consistency_requirement },
@@ -95,7 +95,7 @@ test('consistency levels are numbers of replicas', () => {
 const runs = createMemoryRunStore();
 const executor = createInProcessExecutor({ registry, runs, nowMs: () => 0 });
 
-test('a claim without its number is refused with one that has it', async () => {
+test('rejects a claim without its number and shows an example', async () => {
   const solution = { protocol: 'Raft', claims: [{ kind: 'survives_failures' }] };
   expect(await executor.call('review_solution', { problem: FIVE, solution })).toMatchObject({
     ok: false,
@@ -103,7 +103,7 @@ test('a claim without its number is refused with one that has it', async () => {
   });
 });
 
-test('evidence from a run that nobody can read is no evidence', async () => {
+test('reports evidence that cites a nonexistent run', async () => {
   const { id } = await runs.save({ tool: 'run_simulation', reproduce: '', parts: { runs: [] } });
   const citing = (run: string) =>
     executor.call('review_solution', {

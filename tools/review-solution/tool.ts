@@ -16,7 +16,7 @@ import { ignoredInReview } from '../design/ignored.ts';
 import type { Check } from '../design/review/check.ts';
 import { type Review, reviewSolution } from '../design/review.ts';
 
-/** Listed in full for `solve_problem`. */
+/** The tool list shows these fields only once, under `solve_problem`. */
 const reviewedProblem = z.strictObject({
   ...problemFields,
   nodes: unlisted(problemFields.nodes),
@@ -40,7 +40,7 @@ const input = z.strictObject({
 const output = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
-    'holds: all that it says was checked and is true; violated: something is false; unknown: something was not checked.',
+    'holds: every statement was checked and is true; violated: a statement is false; unknown: a statement was not checked.',
   ),
   ...basisFields,
   valid: z.boolean().describe('Whether the verdict is holds.'),
@@ -49,7 +49,7 @@ const output = z.object({
       z.object({
         path: z.string().describe('Path of the claim in the solution.'),
         claim: z.string().describe('The claim.'),
-        computed: z.string().describe('What is true instead.'),
+        computed: z.string().describe('The correct value.'),
         evidence: z.string().describe('Why it is false.'),
       }),
     )
@@ -60,10 +60,10 @@ const output = z.object({
       z.object({
         claim: z.string().describe('The claim.'),
         verdict: verdictSchema.describe('unknown: it was not checked.'),
-        computed: z.string().describe('What was computed, or why it was not checked.'),
+        computed: z.string().describe('The computed value, or why the claim was not checked.'),
       }),
     )
-    .describe('The claims of the solution, judged.'),
+    .describe('The verdict on each structured claim.'),
   not_checked: z
     .array(
       z.object({
@@ -71,7 +71,7 @@ const output = z.object({
         text: z.string().describe('The sentence, name or value.'),
       }),
     )
-    .describe('What else the solution says. Put it into claims to have it checked.'),
+    .describe('Statements that were not checked. Restate them in claims to have them checked.'),
   ...closingFields,
 });
 
@@ -96,7 +96,7 @@ export const reviewSolutionTool = defineTool({
       },
     },
     {
-      title: 'Sentences are not read',
+      title: 'Free text is not checked',
       input: {
         problem: { problem_type: 'consensus', nodes: 4, failure_tolerance: 1 },
         solution: { protocol: 'Raft', correctness_proof: 'Any two majorities of the 4 nodes intersect.' },
@@ -117,7 +117,7 @@ export const reviewSolutionTool = defineTool({
   }),
 });
 
-/** The summary has the number of all. */
+/** The summary reports the totals. */
 const BRIEF_LIST_MAX = 5;
 
 /** Whether the runs cited as evidence can be read. */
@@ -138,7 +138,7 @@ function checkRuns({ evidence = [] }: ProposedSolution, runs: RunReader): Promis
   );
 }
 
-const ASK_AGAIN = `Put what was not checked into solution.claims, with text for the sentence, or into solution.configuration. Kinds: ${CLAIM_KINDS.join(', ')}.`;
+const RESTATE_HINT = `Restate the unchecked statements in solution.claims (quote the sentence in text) or solution.configuration. Kinds: ${CLAIM_KINDS.join(', ')}.`;
 
 function describeReview(review: Review): AnswerBody<typeof output> {
   const { violations, claims, unread, claimsChecked, designClaimsChecked: _, references, ...verdict } = review;
@@ -147,7 +147,7 @@ function describeReview(review: Review): AnswerBody<typeof output> {
     valid: verdict.verdict === 'holds',
     violations: [...violations],
     claims_checked: claimsChecked,
-    claims: claims.map(({ claim, verdict: judged, computed }) => ({ claim, verdict: judged, computed })),
+    claims: claims.map(({ claim, verdict: status, computed }) => ({ claim, verdict: status, computed })),
     not_checked: [...unread],
     evidence: [
       {
@@ -157,11 +157,13 @@ function describeReview(review: Review): AnswerBody<typeof output> {
         result: violations.length === 0 ? 'no violation' : plural(violations.length, 'violation'),
       },
     ],
-    assumptions: ['Claims refer to the nodes of the configuration, or else of the problem.'],
+    assumptions: [
+      'Claims refer to the node count in the configuration, or in the problem if the configuration has none.',
+    ],
     references: [...references],
     next_steps: [
       ...(violations.length === 0 ? [] : ['Correct the false claims, or ask solve_problem for a design.']),
-      ...(unread.length === 0 ? [] : [ASK_AGAIN]),
+      ...(unread.length === 0 ? [] : [RESTATE_HINT]),
     ],
   };
 }

@@ -1,7 +1,4 @@
-/**
- * Every type of problem, with every consistency, with nodes that crash and nodes that lie, with enough nodes and with
- * too few.
- */
+/** Covers every combination of problem type, consistency level and fault model, with enough nodes and with too few. */
 import { expect, test, vi } from 'vitest';
 import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
 import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
@@ -10,7 +7,7 @@ import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import { proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { registry } from '../index.ts';
 
-/** The first answer explores every schedule of its protocol. */
+/** The first call for each protocol is slow. */
 vi.setConfig({ testTimeout: 120_000 });
 
 const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
@@ -32,59 +29,62 @@ function problems(isFeasible: boolean): DistributedProblem[] {
   );
 }
 
-const titled = (all: DistributedProblem[]) =>
+const withTitles = (all: DistributedProblem[]) =>
   all.map((problem) => {
     const { problem_type, consistency_requirement, network_assumptions } = problem;
-    const nodes = network_assumptions?.byzantine_tolerance === true ? 'nodes that lie' : 'nodes that crash';
+    const nodes = network_assumptions?.byzantine_tolerance === true ? 'Byzantine faults' : 'crash faults';
     return [`${problem_type}, ${consistency_requirement}, ${nodes}`, problem] as const;
   });
 
-async function answer(tool: string, args: unknown): Promise<Record<string, unknown>> {
+async function callTool(tool: string, args: unknown): Promise<Record<string, unknown>> {
   const outcome = await executor.call(tool, args);
   if (!outcome.ok) throw new Error(renderOutcome(outcome));
   return { ...outcome.value };
 }
 
-test.each(titled(problems(true)))('%s: an answer that stands its review', async (_, problem) => {
-  const given = await answer('solve_problem', problem);
-  // The registry has held the answer against its schema.
-  const solution = proposedSolutionSchema.parse(given);
-  expect(given.failure_scenarios).not.toHaveLength(0);
+test.each(withTitles(problems(true)))('%s: the solution passes review', async (_, problem) => {
+  const result = await callTool('solve_problem', problem);
+  // The registry has already validated the result against its schema.
+  const solution = proposedSolutionSchema.parse(result);
+  expect(result.failure_scenarios).not.toHaveLength(0);
   for (const { scenario, behavior } of solution.failure_scenarios) expectAsSimulated(scenario, behavior);
-  const review = await answer('review_solution', { problem, solution });
+  const review = await callTool('review_solution', { problem, solution });
   expect(review).toMatchObject({ verdict: 'holds', valid: true, violations: [] });
   if (problem.consistency_requirement === 'strong') {
-    const brief = await answer('solve_problem', { ...problem, response_format: 'brief' });
-    expect(await answer('review_solution', { problem, solution: brief })).toMatchObject({ verdict: 'holds' });
+    const brief = await callTool('solve_problem', { ...problem, response_format: 'brief' });
+    expect(await callTool('review_solution', { problem, solution: brief })).toMatchObject({ verdict: 'holds' });
   }
   const links = new Set((solution.evidence ?? []).flatMap(({ run }) => run ?? []));
   expect(links.size).toBeGreaterThan(0);
   for (const run_id of links) {
     for (const part of ['runs', 'replays', 'explorations']) {
-      const { items } = await answer('read_run', { run_id, part, limit: 5 });
+      const { items } = await callTool('read_run', { run_id, part, limit: 5 });
       expect(items, `${part} of ${run_id}`).not.toHaveLength(0);
     }
   }
 });
 
-/** What follows from the quorums is what the runs have shown. */
+/** Checks that the simulation agrees with the outcome predicted from the quorums. */
 function expectAsSimulated(scenario: string, behavior: string): void {
   if (/^Continues/.test(behavior)) expect(behavior, scenario).toMatch(/\d+ writes? succeeded: median/);
   if (/^Stops/.test(behavior)) expect(behavior, scenario).toMatch(/no write succeeded during the fault\./);
 }
 
-test.each(titled(problems(false)))('%s, too few: refused with what would do', async (_, problem) => {
-  const outcome = await executor.call('solve_problem', problem);
-  expect(outcome).toMatchObject({ ok: false, failure: { code: 'solution/infeasible', path: 'nodes' } });
-  const expected = outcome.ok ? '' : (outcome.failure.expected ?? '');
-  const nodes = Number(/at least (\d+) node/.exec(expected)?.[1]);
-  expect(nodes).toBeGreaterThan(problem.nodes ?? 0);
-  if (problem.consistency_requirement !== 'strong') return;
-  const enough = { ...problem, nodes };
-  expect((await executor.call('solve_problem', enough)).ok).toBe(true);
-});
+test.each(withTitles(problems(false)))(
+  '%s: rejects too few nodes and suggests a sufficient number',
+  async (_, problem) => {
+    const outcome = await executor.call('solve_problem', problem);
+    expect(outcome).toMatchObject({ ok: false, failure: { code: 'solution/infeasible', path: 'nodes' } });
+    const expected = outcome.ok ? '' : (outcome.failure.expected ?? '');
+    const nodes = Number(/at least (\d+) node/.exec(expected)?.[1]);
+    expect(nodes).toBeGreaterThan(problem.nodes ?? 0);
+    if (problem.consistency_requirement !== 'strong') return;
+    const enough = { ...problem, nodes };
+    expect((await executor.call('solve_problem', enough)).ok).toBe(true);
+  },
+);
 
-test('nodes that are always cut off are refused with the theorem', async () => {
+test('rejects permanently partitioned nodes, citing CAP', async () => {
   const network_assumptions = { partition_probability: 1 };
   const problem = { problem_type: 'replication', nodes: 3, consistency_requirement: 'strong', network_assumptions };
   expect(await executor.call('solve_problem', problem)).toMatchObject({
@@ -93,8 +93,8 @@ test('nodes that are always cut off are refused with the theorem', async () => {
   });
 });
 
-/** Those of Raft stand in `testdata`. */
-test.each(['conflict'])('%s: the same bytes from a fresh start', async (problem_type) => {
+/** Raft is covered by the snapshot in `testdata`. */
+test.each(['conflict'])('%s: the output is identical after reloading all modules', async (problem_type) => {
   const problem = { problem_type, nodes: 3, failure_tolerance: 1, consistency_requirement: 'eventual' };
   const first = renderOutcome(await executor.call('solve_problem', problem));
   vi.resetModules();

@@ -7,14 +7,15 @@ import { proposedSolutionSchema, solutionSchema } from '../../src/runtime/schema
 import { reviewSolution } from '../design/review.ts';
 import { solve as solveWith } from '../design/solve.ts';
 
-const solve = (problem: DistributedProblem, steps = 1_000_000_000) => solveWith(problem, workOf(steps)).solution;
+const solve = (problem: DistributedProblem, steps = 1_000_000_000) => solveWith(problem, contextOf(steps)).solution;
 
-const workOf = (steps: number) => ({ budget: stepBudget(steps), progress: () => {} });
+const contextOf = (steps: number) => ({ budget: stepBudget(steps), progress: () => {} });
 
 /** Sizes, settings and arguments, without runs. */
-const outline = (problem: DistributedProblem) => solveWith(problem, { ...workOf(1_000_000), isBrief: true }).solution;
+const outline = (problem: DistributedProblem) =>
+  solveWith(problem, { ...contextOf(1_000_000), isBrief: true }).solution;
 
-/** Enough for the sizes, and too few for runs: the answer then says that nothing was simulated. */
+/** Enough to compute the sizes but not to simulate, so the solution reports that nothing was simulated. */
 const STEPS_WITHOUT_RUNS = 2_000;
 
 const golden: DistributedProblem = { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 };
@@ -38,20 +39,20 @@ test('five nodes and two failures give Raft with quorums of three', async () => 
   await expect(`${JSON.stringify(solution, null, 2)}\n`).toMatchFileSnapshot('./testdata/solve-consensus-5-nodes.json');
 });
 
-test('lying nodes need PBFT and 3f + 1 nodes', () => {
+test('Byzantine faults require PBFT and 3f + 1 nodes', () => {
   const network_assumptions = { byzantine_tolerance: true };
   expect(outline({ ...golden, nodes: 7, network_assumptions })).toMatchObject({
     protocol: 'PBFT',
     configuration: { quorum_size: 5, failure_tolerance: 2 },
   });
-  const refused = attempt(() => solve({ ...golden, network_assumptions }));
-  expect(refused).toMatchObject({
+  const rejected = attempt(() => solve({ ...golden, network_assumptions }));
+  expect(rejected).toMatchObject({
     ok: false,
     failure: { code: 'solution/infeasible', expected: expect.stringMatching(/7/) },
   });
 });
 
-test('every size and tolerance that is answered passes its own review; every other is refused', () => {
+test('every feasible size and tolerance passes review, and every other combination is rejected', () => {
   for (let nodes = 1; nodes <= 8; nodes++) {
     for (let failures = 0; failures <= 4; failures++) {
       for (const byzantine_tolerance of [false, true]) {
@@ -69,7 +70,7 @@ test('every size and tolerance that is answered passes its own review; every oth
         const review = reviewSolution(
           problem,
           proposedSolutionSchema.parse({ ...solved.value, reproduce: '' }),
-          workOf(1_000_000),
+          contextOf(1_000_000),
         );
         expect(review.violations).toEqual([]);
         expect(review.claimsChecked).toBeGreaterThan(3);
@@ -78,7 +79,10 @@ test('every size and tolerance that is answered passes its own review; every oth
   }
 });
 
-/** "k of n nodes down": the system goes on exactly while a quorum is up. Counted here from the settings alone. */
+/**
+ * In each "k of n nodes down" scenario, writes continue exactly if a quorum is up. Computed here from the configuration
+ * alone.
+ */
 function checkNodeLosses({ failure_scenarios: scenarios, configuration }: ReturnType<typeof solve>): void {
   const losses = scenarios.flatMap(({ scenario, behavior }) => {
     const match = /^(\d+) of (\d+) nodes? down$/.exec(scenario);
@@ -90,7 +94,7 @@ function checkNodeLosses({ failure_scenarios: scenarios, configuration }: Return
   expect(losses.some(({ behavior }) => behavior.startsWith('Stops'))).toBe(true);
 }
 
-test('a diagram of many nodes draws the whole quorum', () => {
+test('the diagram of a large cluster shows the whole quorum', () => {
   const { diagram } = outline({ problem_type: 'consensus', nodes: 11 });
   expect(diagram).toMatch(/n5 to n11/);
   expect(diagram).toMatch(/7 × AppendEntries/);
@@ -98,13 +102,13 @@ test('a diagram of many nodes draws the whole quorum', () => {
   expect(diagram).toMatch(/committed: 6 nodes store it/);
 });
 
-test('without a size one failure is to be survived, and the answer says so', () => {
+test('defaults to three nodes and one failure, and lists these defaults', () => {
   const { configuration, assumptions } = solve({ problem_type: 'consensus' });
   expect(configuration).toMatchObject({ nodes: 3, failure_tolerance: 1 });
   expect(assumptions[0]).toMatch(/nodes 3, failure_tolerance 1/);
 });
 
-test('thousands of nodes do not all keep everything, and one node has nobody to agree with', () => {
+test('limits replicas and voters in a large cluster, and reports no network latency for one node', () => {
   expect(outline({ problem_type: 'partitioning', nodes: 1_000 }).configuration).toMatchObject({
     failure_tolerance: 1,
     replicas: 3,
@@ -113,13 +117,13 @@ test('thousands of nodes do not all keep everything, and one node has nobody to 
   expect(outline({ problem_type: 'consensus', nodes: 1 }).performance_characteristics.latency).toMatch(/^0 ms/);
 });
 
-test('two nodes that need not agree both keep the data', () => {
+test('two eventually consistent nodes both store the data', () => {
   const { configuration } = outline({ problem_type: 'replication', nodes: 2, consistency_requirement: 'eventual' });
   expect(configuration).toMatchObject({ nodes: 2, failure_tolerance: 1, quorum_size: 1 });
   expect(configuration).not.toHaveProperty('replicas');
 });
 
-test('a log can be shipped in three ways; runs show what a failover costs in each', () => {
+test('simulates a failover in each of the three primary-backup modes', () => {
   const { alternatives } = solve({ problem_type: 'replication', nodes: 3, failure_tolerance: 1 });
   const whyNot = (protocol: string) => alternatives.find((each) => each.protocol === protocol)?.why_not;
   expect(whyNot('Asynchronous primary-backup')).toMatch(/^Lost \d+ acknowledged write/);
@@ -127,7 +131,7 @@ test('a log can be shipped in three ways; runs show what a failover costs in eac
   expect(whyNot('Synchronous primary-backup')).toMatch(/no write succeeded/);
 });
 
-test('a design is not passed off as what a product does', () => {
+test('distinguishes the generic design from the behavior of the named product', () => {
   const about = (system: string) => {
     const { summary, claims } = outline({ problem_type: 'replication', nodes: 3, system });
     return { summary, claims: claims.map(({ kind }) => kind) };
@@ -138,7 +142,7 @@ test('a design is not passed off as what a product does', () => {
     claims: expect.not.arrayContaining(['linearizable']),
   });
   expect(about('etcd')).toMatchObject({
-    summary: expect.stringMatching(/^etcd works like this; tune_timeouts gives its timeouts/),
+    summary: expect.stringMatching(/^etcd uses this protocol; tune_timeouts gives its timeouts/),
     claims: expect.arrayContaining(['linearizable']),
   });
   expect(outline({ ...golden, system: 'etcd' }).configuration).not.toHaveProperty('heartbeat_interval_ms');

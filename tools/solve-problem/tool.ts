@@ -8,7 +8,7 @@ import { problemFields } from '../../src/runtime/schemas/problem.ts';
 import { solutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { briefSolution } from '../design/solution/brief-solution.ts';
-import { handoffOf } from '../design/solution/onward.ts';
+import { handoffOf } from '../design/solution/follow-up.ts';
 import { solve } from '../design/solve.ts';
 import { startingSpecification } from '../design/starting-specification/starting-design.ts';
 
@@ -19,7 +19,7 @@ const input = z.strictObject({
       .array(z.enum(['specification']))
       .max(1)
       .optional()
-      .describe('Adds the heart of the design in TLA+.'),
+      .describe('Adds the core of the design in TLA+.'),
   ),
   response_format: responseFormatField,
 });
@@ -39,7 +39,7 @@ export const solveProblem = defineTool({
       input: { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 },
     },
     {
-      title: 'Seven nodes, two of which may lie, 20 ms apart',
+      title: 'Seven nodes 20 ms apart, two of which may be Byzantine',
       input: {
         problem_type: 'consensus',
         nodes: 7,
@@ -67,12 +67,12 @@ export const solveProblem = defineTool({
     const { solution, findings } = solve(problem, { budget, progress });
     const reproduce = reproduceCommand('solve_problem', { ...problem, ...defined({ include }) });
     const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
-    const kept = await keepRun(runs, content, 'the explorations and simulations behind the evidence');
-    const answer = kept.run === undefined ? withNotice(solution, kept.notice) : withRun(solution, kept.run.id);
-    const handoff = handoffOf(problem, answer, reproduce);
+    const stored = await keepRun(runs, content, 'the explorations and simulations behind the evidence');
+    const result = stored.run === undefined ? withNotice(solution, stored.notice) : withRun(solution, stored.run.id);
+    const handoff = handoffOf(problem, result, reproduce);
     const specification =
-      include?.includes('specification') === true ? startingSpecification(problem, answer) : undefined;
-    return { ...answer, ...defined({ handoff, specification }) };
+      include?.includes('specification') === true ? startingSpecification(problem, result) : undefined;
+    return { ...result, ...defined({ handoff, specification }) };
   },
   brief: (solution) => ({
     ...briefSolution(solution),
@@ -84,12 +84,15 @@ export const solveProblem = defineTool({
 type Solution = ReturnType<typeof solve>['solution'];
 
 function withRun(solution: Solution, run: string): Solution {
-  return { ...solution, evidence: solution.evidence.map((each) => (IN_RUN.has(each.kind) ? { ...each, run } : each)) };
+  return {
+    ...solution,
+    evidence: solution.evidence.map((each) => (STORED_EVIDENCE_KINDS.has(each.kind) ? { ...each, run } : each)),
+  };
 }
 
 function withNotice(solution: Solution, notice: string): Solution {
   return { ...solution, next_steps: [notice, ...solution.next_steps] };
 }
 
-/** The answer sums up what was explored and simulated; the stored run has the details. */
-const IN_RUN: ReadonlySet<string> = new Set(['exploration', 'simulation']);
+/** Evidence kinds that the result only summarizes; the stored run has the details. */
+const STORED_EVIDENCE_KINDS: ReadonlySet<string> = new Set(['exploration', 'simulation']);

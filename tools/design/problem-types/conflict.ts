@@ -1,8 +1,8 @@
 /**
- * Conflicts: concurrent writes to the same data. One order of all writes prevents them; otherwise they are resolved
- * afterwards.
+ * Conflict problems: concurrent writes to the same data. A total order of writes prevents conflicts; without one, they
+ * are resolved after the fact.
  *
- * Strategies are compared by how many updates they lose when two replicas write at once.
+ * Strategies are compared by the number of updates they lose when two replicas write concurrently.
  */
 import { judgeStrategy } from '../../../src/engines/conflicts/script/judge-strategy.ts';
 import { knownUpdates } from '../../../src/engines/conflicts/script/known-updates.ts';
@@ -10,11 +10,11 @@ import { readScript } from '../../../src/engines/conflicts/script/read-script.ts
 import { strategiesFor } from '../../../src/engines/conflicts/script/strategies.ts';
 import { alternativesTo } from '../solution/candidates.ts';
 import { chooseGroup } from '../solution/group-choice.ts';
-import type { Layer, Plan, Work } from '../solution/plan.ts';
+import type { Layer, Plan, SolveContext } from '../solution/plan.ts';
 import { replicaGroup } from '../solution/replica-group.ts';
 import type { Requirements } from '../solution/requirements.ts';
 
-export function planConflicts(requirements: Requirements, { budget }: Work): Plan {
+export function planConflicts(requirements: Requirements, { budget }: SolveContext): Plan {
   const choice = chooseGroup(requirements);
   const group = replicaGroup(choice.chosen, requirements, budget);
   const losses = compareStrategies();
@@ -22,8 +22,8 @@ export function planConflicts(requirements: Requirements, { budget }: Work): Pla
   return {
     protocol: group.card.name,
     group,
-    alternatives: [...resolutions(losses, isMerged), ...alternativesTo(choice).slice(0, 2)],
-    layer: isMerged ? merging(losses) : PREVENTION,
+    alternatives: [...alternativeStrategies(losses, isMerged), ...alternativesTo(choice).slice(0, 2)],
+    layer: isMerged ? mergeLayer(losses) : PREVENTION_LAYER,
   };
 }
 
@@ -59,11 +59,11 @@ function compareStrategies(): Losses {
   return { updates, lastWriteWins, dataTypes };
 }
 
-function resolutions({ updates, lastWriteWins }: Losses, isMerged: boolean): Plan['alternatives'] {
+function alternativeStrategies({ updates, lastWriteWins }: Losses, isMerged: boolean): Plan['alternatives'] {
   return [
     {
       protocol: 'Last-writer-wins',
-      why_not: `Loses ${lastWriteWins} of ${updates} concurrent updates in the comparison, and more if clocks differ.`,
+      why_not: `Loses ${lastWriteWins} of ${updates} concurrent updates in the comparison, and more with clock skew.`,
     },
     {
       protocol: 'Vector clocks with siblings',
@@ -71,43 +71,42 @@ function resolutions({ updates, lastWriteWins }: Losses, isMerged: boolean): Pla
     },
     {
       protocol: 'Operational transformation',
-      why_not:
-        'Meant for collaborative text editing; its transformations need a server that puts operations into one order.',
+      why_not: 'Designed for collaborative text editing, and needs a server that totally orders the operations.',
     },
     ...(isMerged
       ? []
       : [
           {
             protocol: 'CRDTs with gossip',
-            why_not: 'Merges conflicts instead of preventing them, so clients may read old values.',
+            why_not: 'Merges conflicts instead of preventing them, so clients may read stale values.',
           },
         ]),
   ];
 }
 
-const PREVENTION: Layer = {
-  summary: 'All writes are put into one order before they take effect, so none of them conflict.',
+const PREVENTION_LAYER: Layer = {
+  summary: 'All writes are totally ordered before they take effect, so they cannot conflict.',
   proof: [
-    'Conflicts: each write names the version that it read (compare-and-set). If two writes read the same version, the second one in the order fails, and its client reads again.',
+    'Conflicts: each write carries the version that it read (compare-and-set). If two writes read the same version, the later write fails, and its client reads again.',
   ],
   scenarios: [
     {
-      scenario: 'Two clients write the same key at once',
+      scenario: 'Two clients write the same key concurrently',
       behavior: 'One succeeds; the other fails because the version has changed.',
-      recovery: 'Its client reads again and repeats the change.',
+      recovery: 'The failed client reads again and retries the update.',
     },
   ],
   references: ['schneider1990', 'gilbert2002'],
 };
 
-function merging({ updates, lastWriteWins, dataTypes }: Losses): Layer {
+function mergeLayer({ updates, lastWriteWins, dataTypes }: Losses): Layer {
   return {
-    summary: `The data types merge concurrent updates: in the comparison they lose ${dataTypes} of ${updates}, last-writer-wins loses ${lastWriteWins}.`,
+    summary: `CRDTs merge concurrent updates: in the comparison they lose ${dataTypes} of ${updates}, while last-writer-wins loses ${lastWriteWins}.`,
     scenarios: [
       {
-        scenario: 'Two replicas change the same data at once',
+        scenario: 'Two replicas update the same data concurrently',
         behavior:
-          'Both accept the change and merge later: counters add up, sets keep what was added, and a register keeps both values as siblings.',
+          'Both accept the update and merge later: counters are summed, sets keep all added elements, and a register keeps both values as siblings.',
         recovery:
           'None needed for counters, sets and maps; a client that reads siblings writes one value to replace them.',
       },
@@ -115,13 +114,13 @@ function merging({ updates, lastWriteWins, dataTypes }: Losses): Layer {
     evidence: [
       {
         kind: 'computation',
-        claim: `of ${updates} concurrent updates, last-writer-wins loses ${lastWriteWins} and data types that merge lose ${dataTypes}`,
-        method: 'a set, a counter, a register and a map, each changed on two replicas at once (resolve_conflict)',
+        claim: `of ${updates} concurrent updates, last-writer-wins loses ${lastWriteWins} and CRDTs lose ${dataTypes}`,
+        method: 'a set, a counter, a register and a map, each updated concurrently on two replicas (resolve_conflict)',
         result: `${lastWriteWins} and ${dataTypes}`,
       },
     ],
-    assumptions: ['The data consist of counters, sets, registers, maps or text.'],
+    assumptions: ['The data consists of counters, sets, registers, maps or text.'],
     references: ['ellis1989'],
-    nextSteps: ['Call resolve_conflict with your own versions or operations to see what each strategy keeps.'],
+    nextSteps: ['Call resolve_conflict with your own versions or operations to see which updates each strategy keeps.'],
   };
 }

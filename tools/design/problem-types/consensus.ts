@@ -3,11 +3,11 @@
  */
 import { alternativesTo } from '../solution/candidates.ts';
 import { chooseGroup } from '../solution/group-choice.ts';
-import type { Plan, Work } from '../solution/plan.ts';
+import type { Plan, SolveContext } from '../solution/plan.ts';
 import { replicaGroup } from '../solution/replica-group.ts';
 import type { Requirements } from '../solution/requirements.ts';
 
-export function planConsensus(requirements: Requirements, { budget }: Work): Plan {
+export function planConsensus(requirements: Requirements, { budget }: SolveContext): Plan {
   const choice = chooseGroup(requirements);
   const group = replicaGroup(choice.chosen, requirements, budget);
   return {
@@ -22,7 +22,7 @@ function withoutConsensus({ consistency, faultModel }: Requirements): Plan['alte
   return [
     {
       protocol: 'Replication without consensus',
-      why_not: `Gives ${consistency} consistency at a lower cost, but does not decide anything; ask for it with "problem_type":"replication".`,
+      why_not: `Gives ${consistency} consistency at a lower cost, but does not provide agreement; request it with "problem_type":"replication".`,
     },
   ];
 }

@@ -1,7 +1,7 @@
 /**
- * Partitioning: a hash spreads the keys over the nodes, and a group of replicas stores each partition.
+ * Partitioning problems: a hash distributes the keys over the nodes, and a replica group stores each partition.
  *
- * Placement algorithms are compared on generated keys: how even the shares are, and how much moves when a node leaves.
+ * Placement algorithms are compared on synthetic keys, by load balance and by data movement when a node leaves.
  */
 
 import type { ReferenceId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
@@ -14,29 +14,29 @@ import { virtualNodesFor } from '../../../src/engines/partitioning/virtual-nodes
 import { formatNumber, formatPercent, plural } from '../../../src/kernel/format.ts';
 import { alternativesTo } from '../solution/candidates.ts';
 import { chooseGroup } from '../solution/group-choice.ts';
-import type { Layer, Plan, Work } from '../solution/plan.ts';
+import type { Layer, Plan, SolveContext } from '../solution/plan.ts';
 import { type ReplicaGroup, replicaGroup } from '../solution/replica-group.ts';
 import type { Requirements } from '../solution/requirements.ts';
 
-export function planPartitioning(requirements: Requirements, { budget }: Work): Plan {
+export function planPartitioning(requirements: Requirements, { budget }: SolveContext): Plan {
   const choice = chooseGroup(requirements);
   const group = replicaGroup(choice.chosen, requirements, budget, { isOneOfMany: true });
-  const isWholeEverywhere = group.candidate.id === 'crdt-gossip';
-  const placements = isWholeEverywhere || group.nodes < 2 ? [] : comparePlacements(group.nodes);
+  const isFullyReplicated = group.candidate.id === 'crdt-gossip';
+  const placements = isFullyReplicated || group.nodes < 2 ? [] : comparePlacements(group.nodes);
   const [ring] = placements;
   if (ring === undefined) {
-    const why = `There are too few nodes to spread the data: to survive ${plural(group.failures, 'failure')}, every node stores everything.`;
+    const summary = `There are too few nodes to partition the data: to survive ${plural(group.failures, 'failure')}, every node stores everything.`;
     return {
       protocol: group.card.name,
       group,
       alternatives: alternativesTo(choice),
-      layer: { summary: why },
+      layer: { summary },
     };
   }
   return {
     protocol: `Consistent hashing over ${group.card.name}${group.sizes === undefined ? '' : ' groups'}`,
     group,
-    alternatives: [...placements.slice(1).map(whyNotPlaced), BY_RANGE, ...alternativesTo(choice).slice(0, 2)],
+    alternatives: [...placements.slice(1).map(toAlternative), BY_RANGE, ...alternativesTo(choice).slice(0, 2)],
     layer: partitionMap(group, ring),
   };
 }
@@ -44,14 +44,14 @@ export function planPartitioning(requirements: Requirements, { budget }: Work): 
 const BY_RANGE = {
   protocol: 'Range partitioning',
   why_not:
-    'Keeps neighboring keys together for scans, but ever-growing keys all go to the last range and make it a hot spot.',
+    'Keeps adjacent keys together for scans, but monotonically increasing keys all go to the last range and create a hot spot.',
 };
 
-interface Placed {
+interface PlacementScore {
   readonly name: string;
-  /** Load of the fullest node, relative to the mean. */
+  /** Load of the most loaded node, relative to the mean. */
   readonly peakToMean: number;
-  /** When the first node leaves. */
+  /** Data movement when the first node leaves. */
   readonly movement: Movement;
 }
 
@@ -63,43 +63,43 @@ const ALGORITHMS = {
 const KEYS = 20_000;
 /** With this many keys, more nodes would not improve the comparison. */
 const COMPARED_NODES_MAX = 50;
-const SHARES_CV = 0.1;
+const TARGET_LOAD_CV = 0.1;
 
-/** Best first: the fewest needless moves, then the most even shares. */
-function comparePlacements(nodeCount: number): Placed[] {
+/** Sorted best first: by fewest unnecessary moves, then by load balance. */
+function comparePlacements(nodeCount: number): PlacementScore[] {
   const count = Math.min(nodeCount, COMPARED_NODES_MAX);
   const nodes = Array.from({ length: count }, (_, index): PlacementNode => ({ id: `n${index + 1}`, weight: 1 }));
-  const virtualNodes = virtualNodesFor(SHARES_CV, count);
-  const keys = madeUpKeys();
-  const placedOn = (algorithm: string, on: readonly PlacementNode[]) => ({
-    nodes: on,
-    owners: placeAll(createPlacement(algorithm, on, { virtualNodes }), keys),
+  const virtualNodes = virtualNodesFor(TARGET_LOAD_CV, count);
+  const keys = syntheticKeys();
+  const placeKeys = (algorithm: string, members: readonly PlacementNode[]) => ({
+    nodes: members,
+    owners: placeAll(createPlacement(algorithm, members, { virtualNodes }), keys),
   });
-  const placed = Object.entries(ALGORITHMS).map(([name, algorithm]): Placed => {
-    const before = placedOn(algorithm, nodes);
+  const scores = Object.entries(ALGORITHMS).map(([name, algorithm]): PlacementScore => {
+    const before = placeKeys(algorithm, nodes);
     const loads = loadsOfNodes(before.owners, count);
     const { peakToMean } = balanceOf(
       loads,
       nodes.map(() => 1),
     );
-    return { name, peakToMean, movement: movementBetween(before, placedOn(algorithm, nodes.slice(1))) };
+    return { name, peakToMean, movement: movementBetween(before, placeKeys(algorithm, nodes.slice(1))) };
   });
-  return placed.sort((a, b) => a.movement.needless - b.movement.needless || a.peakToMean - b.peakToMean);
+  return scores.sort((a, b) => a.movement.needless - b.movement.needless || a.peakToMean - b.peakToMean);
 }
 
 /** Cached, since it is the same for every call. */
-let madeUp: KeyTable | undefined;
+let cachedKeys: KeyTable | undefined;
 
-function madeUpKeys(): KeyTable {
-  madeUp ??= keyTable(Array.from({ length: KEYS }, (_, index) => `key-${index}`));
-  return madeUp;
+function syntheticKeys(): KeyTable {
+  cachedKeys ??= keyTable(Array.from({ length: KEYS }, (_, index) => `key-${index}`));
+  return cachedKeys;
 }
 
-function whyNotPlaced({ name, peakToMean, movement }: Placed): Plan['alternatives'][number] {
+function toAlternative({ name, peakToMean, movement }: PlacementScore): Plan['alternatives'][number] {
   const moved = `Moves ${formatPercent(rounded(movement.fraction))} of the keys when the first node leaves`;
   return {
     protocol: name,
-    why_not: `${moved}; the fullest node has ${formatNumber(rounded(peakToMean))} times its share.`,
+    why_not: `${moved}; the most loaded node has ${formatNumber(rounded(peakToMean))} times the mean load.`,
   };
 }
 
@@ -109,21 +109,21 @@ function rounded(value: number): number {
 
 const REFERENCES: readonly ReferenceId[] = ['karger1997', 'herlihy1990'];
 
-function partitionMap({ nodes, replicas, sizes }: ReplicaGroup, { peakToMean, movement }: Placed): Layer {
-  const virtualNodes = virtualNodesFor(SHARES_CV, nodes);
+function partitionMap({ nodes, replicas, sizes }: ReplicaGroup, { peakToMean, movement }: PlacementScore): Layer {
+  const virtualNodes = virtualNodesFor(TARGET_LOAD_CV, nodes);
   const compared = Math.min(nodes, COMPARED_NODES_MAX);
   const moved = formatPercent(rounded(movement.fraction));
   const share = compared < nodes ? `about ${formatPercent(rounded(1 / nodes))}` : moved;
-  /** For groups that include every node: hashing then spreads only the leaders. */
-  const isEverywhere = replicas === nodes;
-  const fullest = formatNumber(rounded(peakToMean));
+  /** If each group includes every node, hashing distributes only the leaders. */
+  const isOnAllNodes = replicas === nodes;
+  const peakLoad = formatNumber(rounded(peakToMean));
   return {
-    summary: isEverywhere
+    summary: isOnAllNodes
       ? `Each of the ${nodes * virtualNodes} partitions is on all ${nodes} nodes, so hashing spreads only their leaders; with more nodes it spreads the data too.`
       : `Each of the ${nodes * virtualNodes} partitions is on ${plural(replicas, 'node')}; ${share} of the data moves when a node leaves.`,
     configuration: { partitions: nodes * virtualNodes },
     proof: [
-      'Partitions: every key belongs to the first point after its hash on the ring, so to exactly one group. A node that leaves gives up its own arcs, and no other key moves.',
+      'Partitions: every key belongs to the first point after its hash on the ring, and therefore to exactly one group. A node that leaves gives up its own ranges, and no other key moves.',
       ...(sizes === undefined
         ? []
         : [
@@ -133,27 +133,29 @@ function partitionMap({ nodes, replicas, sizes }: ReplicaGroup, { peakToMean, mo
     scenarios: [
       {
         scenario: 'A node is added or leaves permanently',
-        behavior: isEverywhere
-          ? 'Nothing is lost when a node leaves, since every node has all keys; a new node takes over its share of the copies.'
-          : `Only its share of the keys moves, about 1/n: ${moved} of ${KEYS} keys when one of ${compared} leaves.`,
+        behavior: isOnAllNodes
+          ? 'Nothing is lost when a node leaves, since every node has all keys; a new node takes over its share of the replicas.'
+          : `Only that node's share of the keys moves, about 1/n: ${moved} of ${KEYS} keys when one of ${compared} leaves.`,
         recovery:
           'Replicas are copied in the background; the old ones serve requests until the new ones have caught up.',
       },
       {
         scenario: 'One key gets far more requests than the others',
-        behavior: 'Its group takes the whole load: no hash can spread a single key.',
+        behavior: "The key's group takes the whole load: hashing cannot distribute a single key.",
         recovery: 'Split the key with a suffix, or cache it; plan_partitions finds hot keys in a sample.',
       },
     ],
     evidence: [
       {
         kind: 'computation',
-        claim: `with one copy of each key, the fullest of ${compared} nodes has ${fullest} times its share, and ${moved} of the keys move when one leaves (the minimum is ${formatPercent(rounded(movement.ideal))})`,
+        claim: `with one replica per key, the most loaded of ${compared} nodes has ${peakLoad} times the mean load, and ${moved} of the keys move when a node leaves (the minimum is ${formatPercent(rounded(movement.ideal))})`,
         method: `${KEYS} keys on a ring with ${virtualNodes} points per node (plan_partitions)`,
-        result: `peak to mean ${fullest}`,
+        result: `peak to mean ${peakLoad}`,
       },
     ],
-    assumptions: ['All keys get equally many requests, one key at a time; scans and multi-key operations need more.'],
+    assumptions: [
+      'Requests are uniform over the keys and touch one key each; scans and multi-key operations are not covered.',
+    ],
     references: REFERENCES,
     nextSteps: ['Call plan_partitions with a sample of your keys to see balance, hot keys and movement.'],
   };

@@ -1,4 +1,4 @@
-/** One claim of a solution, recomputed. */
+/** The result of recomputing one claim of a solution. */
 
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { Situation } from '../../analyze-quorum/situation.ts';
@@ -8,7 +8,7 @@ export interface Check {
   /** Path into the solution, e.g. `failure_scenarios[2].behavior`. */
   readonly path: string;
   readonly claim: string;
-  /** What is true instead; undefined when the claim holds. */
+  /** The correct value and its evidence; undefined if the claim holds. */
   readonly refutation: Refutation | undefined;
 }
 
@@ -17,17 +17,17 @@ export interface Refutation {
   readonly evidence: string;
 }
 
-/** The facts given by the problem and the settings; claims that name no number of nodes refer to these. */
-export interface ReviewSetting {
+/** Facts from the problem and the configuration, against which claims are checked. */
+export interface ReviewContext {
   readonly problem: DistributedProblem;
   readonly settings: ClaimedSettings;
-  /** The nodes that agree with each other: those of one group if the data are spread over several. */
+  /** The size of one replica group. Smaller than the cluster if the data is partitioned. */
   readonly nodes: number | undefined;
   readonly faultModel: 'crash' | 'byzantine';
-  /** Whether replicas answer without a quorum that intersects all others. */
+  /** Whether replicas respond without intersecting quorums. */
   readonly isIndependent: boolean;
-  /** Whether there are more nodes than those of one group. */
+  /** Whether the cluster is larger than one replica group. */
   readonly hasSeveralGroups: boolean;
-  /** Where sites, failed nodes or a product are given. */
+  /** Set if the problem gives sites, failed nodes or a product. */
   readonly situation: Situation | undefined;
 }

@@ -4,14 +4,14 @@ import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts
 import { proposedSolutionSchema } from '../../../src/runtime/schemas/solution.ts';
 import { reviewSolution } from '../review.ts';
 
-function verdicts(protocol: string, given: Partial<DistributedProblem>, ...kinds: string[]): string[] {
-  const problem: DistributedProblem = { problem_type: 'replication', nodes: 3, failure_tolerance: 1, ...given };
+function verdicts(protocol: string, overrides: Partial<DistributedProblem>, ...kinds: string[]): string[] {
+  const problem: DistributedProblem = { problem_type: 'replication', nodes: 3, failure_tolerance: 1, ...overrides };
   const solution = proposedSolutionSchema.parse({ protocol, claims: kinds.map((kind) => ({ kind })) });
   const { claims, verdict } = reviewSolution(problem, solution, { budget: stepBudget(10_000_000), progress: () => {} });
   return [...claims.map((claim) => claim.verdict), verdict];
 }
 
-// Each row is what the product's own documentation says of its defaults, or of these settings.
+// Each row follows the product's documentation for its defaults or for the given settings.
 test.each<[string, DistributedProblem['settings'], string, string]>([
   ['etcd', {}, 'holds', 'holds'],
   ['zookeeper', {}, 'holds', 'violated'],
@@ -29,19 +29,19 @@ test.each<[string, DistributedProblem['settings'], string, string]>([
   ]);
 });
 
-test('a record of Kafka is lost with the only replica that had to have it', () => {
+test('Kafka can lose a record that only one replica had to acknowledge', () => {
   expect(verdicts('Kafka', { system: 'kafka' }, 'loses_nothing')).toEqual(['violated', 'violated']);
   const settings = { acks: 'all', 'min.insync.replicas': 2 };
   expect(verdicts('Kafka', { system: 'kafka', settings }, 'loses_nothing')).toEqual(['unknown', 'unknown']);
 });
 
-test('consensus about who leads is none about the data', () => {
+test('consensus on the leader does not imply consensus on the data', () => {
   expect(verdicts('Patroni with etcd', {}, 'loses_nothing', 'linearizable')).toEqual(['unknown', 'unknown', 'unknown']);
   expect(verdicts('etcd-backed Patroni', {})).toEqual(['unknown']);
   expect(verdicts('Patroni with etcd', { system: 'patroni', consistency_requirement: 'strong' })).toEqual(['violated']);
 });
 
-test('a product refuses timeouts that Raft as such would take', () => {
+test('reports timeouts that are valid for Raft but rejected by the product', () => {
   const problem: DistributedProblem = { problem_type: 'consensus', nodes: 3, system: 'etcd' };
   const violationsOf = (heartbeat_interval_ms: number) => {
     const configuration = { heartbeat_interval_ms, election_timeout_min_ms: 1600 };
@@ -55,7 +55,7 @@ test('a product refuses timeouts that Raft as such would take', () => {
 });
 
 test.each(['Gossip with last write wins', 'asynchronous primary-backup'])(
-  'a product lends nothing to a solution by %s',
+  'the guarantees of the product do not apply to a solution that uses %s',
   (protocol) => {
     expect(verdicts(protocol, { system: 'etcd' }, 'linearizable', 'loses_nothing')).toEqual([
       'violated',
@@ -65,10 +65,10 @@ test.each(['Gossip with last write wins', 'asynchronous primary-backup'])(
   },
 );
 
-test('what a product does not keep is no promise of the protocol that elects its leader', () => {
+test('does not credit a product with the guarantees of its leader election protocol', () => {
   expect(verdicts('leader by etcd', { system: 'patroni' }, 'loses_nothing')).toEqual(['unknown', 'unknown']);
 });
 
-test('a product that is copied asynchronously keeps no more than the copies do', () => {
+test('a product with asynchronous replicas has only the guarantees of asynchronous replication', () => {
   expect(verdicts('etcd with asynchronous copies', { system: 'etcd' }, 'loses_nothing')[0]).toBe('violated');
 });

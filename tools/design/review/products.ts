@@ -1,6 +1,6 @@
 /**
- * What the product behind a solution keeps, by its own rules for acknowledgements, failovers and reads. The name of a
- * protocol cannot tell: Patroni with etcd elects its leader by consensus, and still loses commits in a failover.
+ * The guarantees of the product behind a solution, derived from its rules for acknowledgments, failover and reads. The
+ * protocol name is not enough: Patroni with etcd elects its leader by consensus, yet can lose commits in a failover.
  */
 
 import { settingsOf, systemNamed, systemsNamedIn } from '../../../src/catalog/products/catalogue.ts';
@@ -13,23 +13,25 @@ import type { ClaimKind } from '../../../src/runtime/schemas/claim.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 
 export interface ProductFact {
-  /** `Patroni` */
+  /** For example, `Patroni`. */
   readonly title: string;
   readonly holds: boolean;
   readonly because: string;
   /**
-   * Whether this decides: the problem names the product, so that its settings are known, and the solution runs it. With
-   * `system: etcd`, a solution by gossip is still one by gossip.
+   * Whether this fact decides the claim: the problem names the product, so its settings are known, and the solution
+   * uses it. With `system: etcd`, a gossip-based solution is still checked as gossip.
    */
-  readonly decides: boolean;
+  readonly isDecisive: boolean;
 }
 
-type Product = Known<'replication'>;
-type Kept = Pick<ProductFact, 'holds' | 'because'>;
+type ReplicatedProduct = Known<'replication'>;
+type Guarantee = Pick<ProductFact, 'holds' | 'because'>;
 
 const REPLICAS_ASSUMED = 3;
 
-/** The worst fact about the products that are meant; undefined where none is, or where nothing is known of it. */
+/**
+ * The least favorable fact about the named products. Undefined if no product is named or the catalog has no such fact.
+ */
 export function productFact(
   kind: ClaimKind,
   protocol: string,
@@ -40,56 +42,62 @@ export function productFact(
   const isGiven = system !== undefined;
   const named = systemsNamedIn(protocol, 'replication');
   const products = isGiven ? [systemNamed(system, 'replication')] : named;
-  const isNamed = ({ id }: Product): boolean => named.some((each) => each.id === id);
+  const isNamed = ({ id }: ReplicatedProduct): boolean => named.some((each) => each.id === id);
   const facts = products.flatMap((product): ProductFact[] => {
-    const kept = keeps(kind, product, isGiven ? settings : {}, replicas);
-    return kept === undefined ? [] : [{ title: product.title, decides: isGiven && isNamed(product), ...kept }];
+    const guarantee = guaranteeOf(kind, product, isGiven ? settings : {}, replicas);
+    return guarantee === undefined
+      ? []
+      : [{ title: product.title, isDecisive: isGiven && isNamed(product), ...guarantee }];
   });
   return facts.find(({ holds }) => !holds) ?? facts[0];
 }
 
-function keeps(
+function guaranteeOf(
   kind: ClaimKind,
-  product: Product,
-  given: NonNullable<DistributedProblem['settings']>,
+  product: ReplicatedProduct,
+  overrides: NonNullable<DistributedProblem['settings']>,
   replicas: number,
-): Kept | undefined {
-  const settings = settingsOf(product, given);
+): Guarantee | undefined {
+  const settings = settingsOf(product, overrides);
   const replicated = product.consistency?.(settings, replicas);
-  if (replicated === undefined) return kind === 'loses_nothing' ? hasSecondCopy(product, given, replicas) : undefined;
-  const setUp = completeSetUp({ ...replicated, replicas });
-  if (kind === 'linearizable') return isLinearizable(setUp);
-  return kind === 'loses_nothing' ? losesNothing(setUp) : undefined;
+  if (replicated === undefined)
+    return kind === 'loses_nothing' ? checkSingleReplicaAck(product, overrides, replicas) : undefined;
+  const setup = completeSetUp({ ...replicated, replicas });
+  if (kind === 'linearizable') return isLinearizable(setup);
+  return kind === 'loses_nothing' ? losesNothing(setup) : undefined;
 }
 
-function isLinearizable(setUp: SetUp): Kept {
-  const broken = judgeSetUp(setUp).violates.find(({ model }) => model === 'linearizable');
-  return { holds: broken === undefined, because: broken?.because ?? 'reads return the last acknowledged write' };
+function isLinearizable(setup: SetUp): Guarantee {
+  const violation = judgeSetUp(setup).violates.find(({ model }) => model === 'linearizable');
+  return { holds: violation === undefined, because: violation?.because ?? 'reads return the last acknowledged write' };
 }
 
-function losesNothing(setUp: SetUp): Kept {
-  const overtaken = hazardsOf(setUp).find(({ losesOwnWrites }) => losesOwnWrites === true);
-  if (overtaken !== undefined) return { holds: false, because: overtaken.because };
-  return losesAnsweredWrites(setUp)
+function losesNothing(setup: SetUp): Guarantee {
+  const hazard = hazardsOf(setup).find(({ losesOwnWrites }) => losesOwnWrites === true);
+  if (hazard !== undefined) return { holds: false, because: hazard.because };
+  return losesAnsweredWrites(setup)
     ? { holds: false, because: 'a failover loses acknowledged writes that have not reached the new leader' }
     : { holds: true, because: 'the next leader has every acknowledged write' };
 }
 
-/** Of a log without registers only this is decided: more copies help, and are not enough by themselves. */
-function hasSecondCopy(
-  product: Product,
-  given: NonNullable<DistributedProblem['settings']>,
+/**
+ * For a log without registers, only single-replica acknowledgment is conclusive: more replicas are necessary for
+ * durability, but not sufficient.
+ */
+function checkSingleReplicaAck(
+  product: ReplicatedProduct,
+  overrides: NonNullable<DistributedProblem['settings']>,
   replicas: number,
-): Kept | undefined {
+): Guarantee | undefined {
   const members = Array.from({ length: replicas }, (_, index) => ({
     index,
     votes: 1,
     holdsData: true,
     site: undefined,
   }));
-  const { writes } = product.quorums(members, settingsOf(product, given));
+  const { writes } = product.quorums(members, settingsOf(product, overrides));
   const isOneEnough = replicas > 1 && members.some(({ index }) => isSatisfied(writes, (node) => node === index));
   return isOneEnough
-    ? { holds: false, because: 'one replica is enough to acknowledge a write, which is lost with it' }
+    ? { holds: false, because: 'a single replica can acknowledge a write, so losing that replica loses the write' }
     : undefined;
 }

@@ -1,18 +1,18 @@
-/** What the name of a protocol or store tells about it. */
+/** Classifies a protocol or data store by its name. */
 
-/** Replicas agree before they answer. */
-export const AGREEING =
+/** Replicas coordinate before they respond. */
+export const COORDINATED =
   /\b(?:raft|(?:multi-?|fast |fab |flexible |e)?paxos|zab|zookeeper|viewstamped|vsr|pbft|\w*bft|byzantine|hot-?stuff|tendermint|consensus|etcd|abd|chain replication|synchronous (?:primary|replication))\b/i;
 
-/** Replicas answer alone. */
+/** Replicas respond without coordinating. */
 export const INDEPENDENT =
   /\b(?:crdts?|conflict-free|gossip|anti-entropy|dynamo(?:-style)?|cassandra|riak|scylla\w*|leaderless|last[- ]write(?:r)?[- ]wins|lww|vector clocks?|version vectors?|eventual\w*|multi-(?:leader|master|primary)|active-active|operational transform\w*|asynchronous\w*|async)\b/i;
 
 export const CRASH_ONLY =
   /\b(raft|(?:multi-?|fast |flexible )?paxos|zab|zookeeper|viewstamped|primary[- ]backup|etcd|two-phase commit|2pc|dynamo|cassandra)\b/i;
-export const BYZANTINE_READY = /\b(pbft|\w*bft|byzantine|hotstuff|tendermint|hot-stuff|fab paxos)\b/i;
+export const BYZANTINE_TOLERANT = /\b(pbft|\w*bft|byzantine|hotstuff|tendermint|hot-stuff|fab paxos)\b/i;
 
-/** Others see the steps of a transaction before it is decided. */
+/** The steps of a transaction are visible before it is decided. */
 export const UNISOLATED = /\b(?:sagas?|outbox|try-confirm-cancel|tcc)\b/i;
 
 /** The hash of a key, modulo the number of nodes. */
@@ -20,7 +20,7 @@ export const MODULO = /\bmod(?:ulo|ulus)?\b|% ?n\b/i;
 export const RING = /\b(?:consistent hash\w*|rendezvous|hash ring|virtual nodes|vnodes)\b/i;
 export const RANGE = /\branges?\b/i;
 
-const ALL = [AGREEING, INDEPENDENT, CRASH_ONLY, BYZANTINE_READY, UNISOLATED, MODULO, RING, RANGE];
+const ALL = [COORDINATED, INDEPENDENT, CRASH_ONLY, BYZANTINE_TOLERANT, UNISOLATED, MODULO, RING, RANGE];
 
 export function isKnownProtocol(name: string): boolean {
   return ALL.some((names) => names.test(name));

@@ -1,13 +1,13 @@
 /**
- * What protocols give and what they do not, for any numbers, with the literature that settles it. The first row of a
- * kind that fits the name of the protocol decides; a protocol that fits none is not judged.
+ * Properties that protocols do or do not have at any cluster size, with sources. For each claim kind, the first rule
+ * that matches the protocol name applies. If no rule matches, the claim is not checked.
  */
 import type { ClaimKind } from '../../../src/runtime/schemas/claim.ts';
-import { AGREEING, BYZANTINE_READY, CRASH_ONLY, INDEPENDENT, RANGE, RING, UNISOLATED } from './protocol-names.ts';
+import { BYZANTINE_TOLERANT, COORDINATED, CRASH_ONLY, INDEPENDENT, RANGE, RING, UNISOLATED } from './protocol-names.ts';
 
-export interface Quality {
-  /** The protocols that it is about; by default all. */
-  readonly about: RegExp | undefined;
+export interface QualityRule {
+  /** The protocols to which the rule applies; all if undefined. */
+  readonly pattern: RegExp | undefined;
   readonly except: RegExp | undefined;
   readonly holds: boolean;
   readonly computed: string;
@@ -19,29 +19,29 @@ const ASYNCHRONOUS = /\b(?:async(?:hronous(?:ly)?)?|log shipping)\b/i;
 const TWO_PHASE = /\b(?:2pc|two-phase commit|xa)\b/i;
 const THREE_PHASE = /\b(?:3pc|three-phase commit)\b/i;
 const MERGED = /\b(?:crdts?|conflict-free|multi-value|siblings|version vectors?)\b/i;
-/** Randomised agreement, and registers, which need none. */
+/** Randomized agreement, and registers, which do not need agreement. */
 const NOT_BOUND_BY_FLP = /\b(?:randomi[sz]ed|ben-or|honeybadger\w*|abd)\b/i;
-/** A transaction that is not one command of a replicated log. */
-const IN_PARTS = /\b(?:2pc|two-phase commit|xa|3pc|three-phase commit)\b/i;
+/** Transactions that are not a single command in a replicated log. */
+const ATOMIC_COMMIT = /\b(?:2pc|two-phase commit|xa|3pc|three-phase commit)\b/i;
 
 const CAP = 'CAP (Gilbert and Lynch 2002)';
-const UNORDERED = 'replicas answer without agreeing, so a read may return an old value';
-const ONE_ORDER = 'all writes take their place in one agreed order';
+const UNORDERED = 'replicas respond without coordinating, so a read may return a stale value';
+const TOTAL_ORDER = 'all writes are totally ordered';
 const STATE_MACHINES = 'Schneider 1990';
 
-export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly Quality[]>>> = {
+export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly QualityRule[]>>> = {
   linearizable: [
-    no(UNISOLATED, 'its steps commit one by one, so others see intermediate states', 'Garcia-Molina and Salem 1987'),
-    yes(AGREEING, 'all operations take their place in one agreed order, reads included', STATE_MACHINES, IN_PARTS),
-    no(INDEPENDENT, UNORDERED, `${CAP}; analyze_consistency judges a set-up`),
+    no(UNISOLATED, 'its steps commit one by one, so intermediate states are visible', 'Garcia-Molina and Salem 1987'),
+    yes(COORDINATED, 'all operations, including reads, are totally ordered', STATE_MACHINES, ATOMIC_COMMIT),
+    no(INDEPENDENT, UNORDERED, `${CAP}; analyze_consistency checks a specific setup`),
   ],
   serializable: [
     no(
       UNISOLATED,
-      'its steps commit one by one, so others see changes that may still be undone',
+      'its steps commit one by one, so other transactions see changes that may still be undone',
       'sagas give up isolation (Garcia-Molina and Salem 1987)',
     ),
-    no(INDEPENDENT, 'replicas answer without agreeing, so there is no serial order', CAP),
+    no(INDEPENDENT, 'replicas respond without coordinating, so there is no serial order', CAP),
   ],
   loses_nothing: [
     no(
@@ -55,8 +55,8 @@ export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly Quality[]>>>
       'the set that acknowledged a write must contain the next primary (Budhiraja et al. 1993)',
     ),
     yes(
-      AGREEING,
-      'an acknowledged write is on nodes that every later quorum includes',
+      COORDINATED,
+      'an acknowledged write is on a quorum, which intersects every later quorum',
       'Leader Completeness (Ongaro and Ousterhout 2014, section 5.4)',
     ),
   ],
@@ -64,48 +64,48 @@ export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly Quality[]>>>
     yes(UNISOLATED, 'no participant holds locks while it waits for another', 'Garcia-Molina and Salem 1987'),
     no(
       THREE_PHASE,
-      'during a partition the two sides may decide differently, unless one waits',
+      'during a partition the two sides may decide differently, unless one side blocks',
       'no commit protocol is non-blocking under partitions (Skeen and Stonebraker 1983)',
     ),
     no(
       TWO_PHASE,
       'participants that voted yes are blocked while the coordinator is down',
-      'Gray 1978; Skeen 1981; replicas of the coordinator shorten the wait to a failover',
+      'Gray 1978; Skeen 1981; replicating the coordinator shortens the wait to a failover',
     ),
-    no(AGREEING, 'without a quorum nothing commits', 'quorums must intersect: 2q > n'),
+    no(COORDINATED, 'without a quorum nothing commits', 'quorums must intersect: 2q > n'),
   ],
   always_decides: [
     no(
-      AGREEING,
-      'no deterministic protocol is certain to decide in an asynchronous system in which one node may crash',
+      COORDINATED,
+      'no deterministic protocol is guaranteed to terminate in an asynchronous system in which one node may crash',
       'Fischer, Lynch and Paterson 1985',
       NOT_BOUND_BY_FLP,
     ),
   ],
   writable_on_every_side: [
     no(
-      AGREEING,
+      COORDINATED,
       'only a side with a quorum can continue; if both did, they could decide differently',
       'quorums must intersect: 2q > n',
     ),
-    yes(INDEPENDENT, 'each replica answers without the others', CAP),
+    yes(INDEPENDENT, 'each replica responds independently', CAP),
   ],
   tolerates_byzantine: [
-    yes(BYZANTINE_READY, 'quorums that share f+1 nodes share a correct one', 'Castro and Liskov 1999'),
+    yes(BYZANTINE_TOLERANT, 'quorums that share f+1 nodes share a correct node', 'Castro and Liskov 1999'),
     no(
       CRASH_ONLY,
-      'it tolerates crashes only; a node that lies can break agreement',
+      'it tolerates crashes only; a Byzantine node can violate agreement',
       'Byzantine agreement needs n >= 3f+1 and quorums that share f+1 nodes (Castro and Liskov 1999)',
     ),
   ],
   safe_without_clocks: [
     no(
       LAST_WRITER_WINS,
-      'clocks that differ by more than the time between two writes keep the older one',
+      'if the clock skew exceeds the time between two writes, the older write can win',
       'last-writer-wins under clock skew (resolve_conflict)',
     ),
     yes(
-      AGREEING,
+      COORDINATED,
       'only liveness and lease-based reads depend on clocks',
       'Ongaro and Ousterhout 2014, section 5.6; Castro and Liskov 1999, section 4',
     ),
@@ -113,12 +113,12 @@ export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly Quality[]>>>
   fresh_follower_reads: [
     no(
       ASYNCHRONOUS,
-      'a replica is behind by the replication lag, so a read there may return an old value',
-      'analyze_consistency judges a set-up and shows the history',
+      'a replica is behind by the replication lag, so it may return a stale value',
+      'analyze_consistency checks a specific setup and shows the history',
     ),
     no(
-      AGREEING,
-      'a follower may be behind, and can find out only from the leader or a quorum',
+      COORDINATED,
+      'a follower may be stale, and can detect this only by contacting the leader or a quorum',
       'Ongaro 2014, dissertation, section 6.4',
     ),
     no(INDEPENDENT, UNORDERED, CAP),
@@ -126,41 +126,41 @@ export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly Quality[]>>>
   delivers_exactly_once: [
     no(
       undefined,
-      'a sender that gets no answer must retry or give up, so messages arrive more than once or not at all; receivers must deduplicate',
+      'a sender that gets no response must retry or give up, so messages arrive more than once or not at all; receivers must deduplicate',
       'no protocol can agree on a delivery over links that lose messages (Gray 1978, two generals)',
     ),
   ],
   avoids_conflicts: [
-    yes(AGREEING, ONE_ORDER, STATE_MACHINES),
+    yes(COORDINATED, TOTAL_ORDER, STATE_MACHINES),
     no(
       INDEPENDENT,
-      'two replicas can accept concurrent writes to one key without knowing of each other',
+      'two replicas can accept concurrent writes to one key without coordinating',
       'DeCandia et al. 2007, section 4.4',
     ),
   ],
   keeps_names_unique: [
-    yes(AGREEING, ONE_ORDER, STATE_MACHINES, IN_PARTS),
+    yes(COORDINATED, TOTAL_ORDER, STATE_MACHINES, ATOMIC_COMMIT),
     no(
       INDEPENDENT,
-      'replicas that do not coordinate can together break an invariant that each of them keeps',
+      'replicas that do not coordinate can jointly violate an invariant that each preserves locally',
       'invariants across replicas need coordination (Gilbert and Lynch 2002)',
     ),
-    no(MERGED, 'merging two replicas can bring the same name twice', 'Shapiro et al. 2011'),
+    no(MERGED, 'merging two replicas can produce duplicate names', 'Shapiro et al. 2011'),
   ],
   spreads_growing_keys: [
     yes(RING, 'hashes of consecutive keys are spread over all partitions', 'plan_partitions measures it'),
     no(
       RANGE,
-      'ever-growing keys all go to the last range, which takes all inserts',
+      'monotonically increasing keys all go to the last range, which takes all inserts',
       'hot spots of range partitioning (plan_partitions)',
     ),
   ],
 };
 
-function yes(about: RegExp, computed: string, evidence: string, except?: RegExp): Quality {
-  return { about, except, holds: true, computed, evidence };
+function yes(pattern: RegExp, computed: string, evidence: string, except?: RegExp): QualityRule {
+  return { pattern, except, holds: true, computed, evidence };
 }
 
-function no(about: RegExp | undefined, computed: string, evidence: string, except?: RegExp): Quality {
-  return { about, except, holds: false, computed, evidence };
+function no(pattern: RegExp | undefined, computed: string, evidence: string, except?: RegExp): QualityRule {
+  return { pattern, except, holds: false, computed, evidence };
 }

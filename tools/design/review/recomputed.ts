@@ -1,112 +1,116 @@
 /**
- * Sorts the sentences of a solution. One that `solve_problem` writes for the same problem holds; one that differs from
- * such a sentence only in a number or a "not" is false; one that a claim puts into fields is judged there. No others
- * are read: what they say was not checked.
+ * Classifies the sentences of a solution. A sentence that `solve_problem` generates for the same problem holds. A
+ * sentence that differs from a generated sentence only in a number or a negation is false. A sentence quoted by a
+ * structured claim is checked through that claim. All other sentences are reported as unchecked.
  *
- * Rounded numbers match. Timeouts and retries are a free choice and have their own checks.
+ * Rounded numbers match. Timeouts and retries are design choices and have their own checks.
  */
 import { attempt } from '../../../src/kernel/failure.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
-import type { Work } from '../solution/plan.ts';
+import type { SolveContext } from '../solution/plan.ts';
 import { solve } from '../solve.ts';
-import type { Check, ReviewSetting } from './check.ts';
+import type { Check, ReviewContext } from './check.ts';
+import { mustAgree } from './context.ts';
 import { productFact } from './products.ts';
 import { isKnownProtocol } from './protocol-names.ts';
-import { mustAgree } from './setting.ts';
 import { type ClaimedText, textsOf } from './texts.ts';
 
-export interface SortedSentences {
+export interface ClassifiedSentences {
   readonly checks: readonly Check[];
   readonly unread: readonly ClaimedText[];
 }
 
-export function sortSentences(solution: ProposedSolution, setting: ReviewSetting, work: Work): SortedSentences {
+export function classifySentences(
+  solution: ProposedSolution,
+  context: ReviewContext,
+  solveContext: SolveContext,
+): ClassifiedSentences {
   const citesRuns = solution.evidence?.some(({ run }) => run !== undefined) === true;
-  const sorted = compare(solution, setting, { ...work, isBrief: !citesRuns });
-  // Simulations are repeated only for an answer of `solve_problem`, which has figures in common with the brief one. A
-  // shorter time limit gives other figures, so those refute nothing.
-  const isOurs = sorted.checks.some(({ refutation }) => refutation === undefined);
-  if (citesRuns || sorted.unread.length === 0 || !isOurs) return sorted;
-  const { checks, unread } = compare(solution, setting, work);
-  const open = new Set([
+  const classified = compare(solution, context, { ...solveContext, isBrief: !citesRuns });
+  // Rerun the simulations only for output of `solve_problem`, recognized by figures that match the brief solution.
+  // Simulation figures depend on the time limit, so a mismatch does not refute a claim.
+  const isGenerated = classified.checks.some(({ refutation }) => refutation === undefined);
+  if (citesRuns || classified.unread.length === 0 || !isGenerated) return classified;
+  const { checks, unread } = compare(solution, context, solveContext);
+  const unconfirmed = new Set([
     ...unread.map(({ text }) => text),
     ...checks.flatMap(({ claim, refutation }) => (refutation === undefined ? [] : claim)),
   ]);
-  return { ...sorted, unread: sorted.unread.filter(({ text }) => open.has(text)) };
+  return { ...classified, unread: classified.unread.filter(({ text }) => unconfirmed.has(text)) };
 }
 
-function compare(solution: ProposedSolution, setting: ReviewSetting, work: Work): SortedSentences {
-  const { problem, settings } = setting;
-  const solved = attempt(() => solve(problem, work));
-  const isSolved = solved.ok && work.budget.exhausted === undefined;
-  const own = isSolved ? passagesOf(solved.value.solution as ProposedSolution) : [];
-  const chosen = new Set(
+function compare(solution: ProposedSolution, context: ReviewContext, solveContext: SolveContext): ClassifiedSentences {
+  const { problem, settings } = context;
+  const solved = attempt(() => solve(problem, solveContext));
+  const isSolved = solved.ok && solveContext.budget.exhausted === undefined;
+  const generated = isSolved ? passagesOf(solved.value.solution as ProposedSolution) : [];
+  const configuredMs = new Set(
     Object.entries(settings).flatMap(([meaning, { value }]) => (meaning.endsWith('Ms') ? [value] : [])),
   );
-  const inFields = (solution.claims ?? []).flatMap(({ text }) => text ?? []);
-  const sorted = passagesOf(solution).flatMap(({ key, path, sentences }) => {
-    const recomputed = own.filter((passage) => passage.key === key).flatMap((passage) => passage.sentences);
-    // A sentence that occurs in both needs no other counterpart.
-    const left = recomputed.filter((sentence) => !sentences.includes(sentence));
-    return sentences.map((claim): SortedSentences => {
+  const quoted = (solution.claims ?? []).flatMap(({ text }) => text ?? []);
+  const classified = passagesOf(solution).flatMap(({ key, path, sentences }) => {
+    const recomputed = generated.filter((passage) => passage.key === key).flatMap((passage) => passage.sentences);
+    // An exact match is not also compared with other sentences.
+    const unmatched = recomputed.filter((sentence) => !sentences.includes(sentence));
+    return sentences.map((claim): ClassifiedSentences => {
       if (recomputed.includes(claim)) {
         return { checks: /\d/.test(claim) ? [{ path, claim, refutation: undefined }] : [], unread: [] };
       }
-      const computed = left.find((each) => contradicts(claim, each, chosen));
+      const computed = unmatched.find((each) => contradicts(claim, each, configuredMs));
       if (computed === undefined) {
-        return { checks: [], unread: inFields.some((text) => text.includes(claim)) ? [] : [{ path, text: claim }] };
+        return { checks: [], unread: quoted.some((text) => text.includes(claim)) ? [] : [{ path, text: claim }] };
       }
       const refutation = { computed, evidence: 'solve_problem on the same problem' };
       return { checks: [{ path, claim, refutation }], unread: [] };
     });
   });
   return {
-    checks: sorted.flatMap(({ checks }) => checks),
+    checks: classified.flatMap(({ checks }) => checks),
     unread: [
-      ...unknownProtocol(solution, setting, isSolved ? solved.value.solution.protocol : undefined),
+      ...unknownProtocol(solution, context, isSolved ? solved.value.solution.protocol : undefined),
       ...unknownSettings(solution, settings, isSolved ? solved.value.solution.configuration : {}),
-      ...sorted.flatMap(({ unread }) => unread),
+      ...classified.flatMap(({ unread }) => unread),
     ],
   };
 }
 
 function unknownProtocol(
   { protocol }: ProposedSolution,
-  { problem, nodes, isIndependent }: ReviewSetting,
-  own: string | undefined,
+  { problem, nodes, isIndependent }: ReviewContext,
+  generated: string | undefined,
 ): ClaimedText[] {
   const product = productFact('linearizable', protocol, problem, nodes);
-  // What a product gives by its defaults says nothing of settings that are not known.
-  const isOpen =
-    protocol !== own && product?.decides === false && !product.holds && mustAgree(problem) && !isIndependent;
-  const isKnown = protocol === own || product !== undefined || isKnownProtocol(protocol);
-  return isKnown && !isOpen ? [] : [{ path: 'protocol', text: protocol }];
+  // A product's default behavior is inconclusive if its actual settings are unknown.
+  const isInconclusive =
+    protocol !== generated && product?.isDecisive === false && !product.holds && mustAgree(problem) && !isIndependent;
+  const isKnown = protocol === generated || product !== undefined || isKnownProtocol(protocol);
+  return isKnown && !isInconclusive ? [] : [{ path: 'protocol', text: protocol }];
 }
 
 function unknownSettings(
   { configuration = {} }: ProposedSolution,
-  settings: ReviewSetting['settings'],
-  own: Readonly<Record<string, unknown>>,
+  settings: ReviewContext['settings'],
+  generated: Readonly<Record<string, unknown>>,
 ): ClaimedText[] {
-  const read = new Set(Object.values(settings).map(({ path }) => path));
+  const checkedPaths = new Set(Object.values(settings).map(({ path }) => path));
   return Object.entries(configuration).flatMap(([name, value]) => {
-    const members = typeof value === 'object' ? Object.entries(value) : [['', value] as const];
-    return members.flatMap(([member, each]) => {
-      const path = `configuration.${name}${member === '' ? '' : `.${member}`}`;
-      return read.has(path) || value === own[name] ? [] : [{ path, text: String(each) }];
+    const fields = typeof value === 'object' ? Object.entries(value) : [['', value] as const];
+    return fields.flatMap(([field, each]) => {
+      const path = `configuration.${name}${field === '' ? '' : `.${field}`}`;
+      return checkedPaths.has(path) || value === generated[name] ? [] : [{ path, text: String(each) }];
     });
   });
 }
 
 interface Passage {
   readonly path: string;
-  /** What it is about, since scenarios and evidence may come in another order. */
+  /** Identifies the subject, since scenarios and evidence may be in a different order. */
   readonly key: string;
   readonly sentences: readonly string[];
 }
 
 const SENTENCE_END = /(?<=[.!?;])\s+|\n+/;
-const SAYS_SOMETHING = /[\p{L}\d]/u;
+const HAS_CONTENT = /[\p{L}\d]/u;
 
 function passagesOf(solution: ProposedSolution): Passage[] {
   const texts = textsOf(solution).map(({ path, text }) => ({ path, key: keyOf(path, solution), text }));
@@ -117,7 +121,7 @@ function passagesOf(solution: ProposedSolution): Passage[] {
   return [...texts, ...evidence].map(({ path, key, text }) => ({
     path,
     key,
-    sentences: text.split(SENTENCE_END).filter((sentence) => SAYS_SOMETHING.test(sentence)),
+    sentences: text.split(SENTENCE_END).filter((sentence) => HAS_CONTENT.test(sentence)),
   }));
 }
 
@@ -131,30 +135,30 @@ function keyOf(
   return path.startsWith('checklist') ? `item ${checklist[index]?.item}` : path;
 }
 
-/** Two sentences with this share of common words are assumed to say the same thing. */
-const LIKENESS_MIN = 0.8;
+/** Two sentences with at least this similarity are assumed to make the same statement. */
+const SIMILARITY_MIN = 0.8;
 const WORD = /\d+(?:\.\d+)?|[\p{L}’']+|[^\s\p{L}\d]/gu;
 const NUMBER = /^\d/;
 /** Words that reverse the meaning of a sentence. */
-const TURNS = new Set(
+const POLARITY_WORDS = new Set(
   (
     "not no never cannot can't doesn't without nothing none nobody only all every any both neither " +
     'continues continue stops stop accepts accept rejects refuses blocks at least most more fewer before after = ≠ < > ≤ ≥'
   ).split(' '),
 );
 
-function contradicts(claimed: string, recomputed: string, chosen: ReadonlySet<number>): boolean {
-  const ours = wordsOf(recomputed);
-  const theirs = wordsOf(claimed);
-  if (likeness(ours.words, theirs.words) < LIKENESS_MIN) return false;
-  const isAboutTime = theirs.words.includes('ms');
-  const isOtherNumber =
-    ours.numbers.length === theirs.numbers.length &&
-    ours.numbers.some((number, index) => {
-      const other = theirs.numbers[index] ?? number;
-      return !isRounded(other, number) && !(isAboutTime && chosen.has(Number(other)));
+function contradicts(claimed: string, recomputed: string, configuredMs: ReadonlySet<number>): boolean {
+  const expected = wordsOf(recomputed);
+  const actual = wordsOf(claimed);
+  if (similarity(expected.words, actual.words) < SIMILARITY_MIN) return false;
+  const isAboutTime = actual.words.includes('ms');
+  const hasDifferentNumber =
+    expected.numbers.length === actual.numbers.length &&
+    expected.numbers.some((number, index) => {
+      const other = actual.numbers[index] ?? number;
+      return !isRounded(other, number) && !(isAboutTime && configuredMs.has(Number(other)));
     });
-  return isOtherNumber || turnsOf(ours.words) !== turnsOf(theirs.words);
+  return hasDifferentNumber || polarityOf(expected.words) !== polarityOf(actual.words);
 }
 
 function wordsOf(sentence: string): { readonly words: readonly string[]; readonly numbers: readonly string[] } {
@@ -163,24 +167,27 @@ function wordsOf(sentence: string): { readonly words: readonly string[]; readonl
 }
 
 /** Dice's coefficient over words, with repetitions. */
-function likeness(one: readonly string[], other: readonly string[]): number {
-  const left = [...other];
-  const common = one.filter((word) => {
-    const place = left.indexOf(word);
-    if (place >= 0) left.splice(place, 1);
-    return place >= 0;
+function similarity(words: readonly string[], other: readonly string[]): number {
+  const unmatched = [...other];
+  const common = words.filter((word) => {
+    const index = unmatched.indexOf(word);
+    if (index >= 0) unmatched.splice(index, 1);
+    return index >= 0;
   }).length;
-  return one.length + other.length === 0 ? 1 : (2 * common) / (one.length + other.length);
+  return words.length + other.length === 0 ? 1 : (2 * common) / (words.length + other.length);
 }
 
-function turnsOf(words: readonly string[]): string {
-  return words.filter((word) => TURNS.has(word)).join(' ');
+function polarityOf(words: readonly string[]): string {
+  return words.filter((word) => POLARITY_WORDS.has(word)).join(' ');
 }
 
-/** Whether `given` is `exact` with fewer digits. */
-function isRounded(given: string, exact: string): boolean {
-  const decimals = given.split('.')[1]?.length ?? 0;
+/** Whether `claimedNumber` is `exact` rounded or truncated to fewer digits. */
+function isRounded(claimedNumber: string, exact: string): boolean {
+  const decimals = claimedNumber.split('.')[1]?.length ?? 0;
   const scale = 10 ** decimals;
   const value = Number(exact);
-  return Number(given) === Math.round(value * scale) / scale || Number(given) === Math.floor(value * scale) / scale;
+  return (
+    Number(claimedNumber) === Math.round(value * scale) / scale ||
+    Number(claimedNumber) === Math.floor(value * scale) / scale
+  );
 }

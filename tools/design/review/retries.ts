@@ -1,16 +1,14 @@
-/**
- * Whether all retries fit into their deadline, and a round trip into each attempt.
- */
+/** Checks that all retries fit within the deadline, and that each attempt's timeout exceeds a round trip. */
 
 import { DEFAULT_POLICY } from '../../../src/engines/retry/policy.ts';
 import { scheduleOf } from '../../../src/engines/retry/schedule.ts';
 import { createPrng } from '../../../src/kernel/prng.ts';
-import type { Check, Refutation, ReviewSetting } from './check.ts';
+import type { Check, Refutation, ReviewContext } from './check.ts';
 import type { ClaimedSetting } from './settings.ts';
 
 const ATTEMPTS_MAX = 1_000;
 
-export function checkRetries({ settings, problem }: ReviewSetting): Check[] {
+export function checkRetries({ settings, problem }: ReviewContext): Check[] {
   const { attemptTimeoutMs, deadlineMs, longestDelayMs, firstDelayMs } = settings;
   const roundTripMs = 2 * (problem.network_assumptions?.latency_ms ?? 0);
   const checks: Check[] = [];
@@ -27,10 +25,13 @@ export function checkRetries({ settings, problem }: ReviewSetting): Check[] {
     );
   }
   if (longestDelayMs !== undefined && firstDelayMs !== undefined) {
-    const refutation = { computed: `the first wait is already ${firstDelayMs.value} ms`, evidence: 'waits grow' };
+    const refutation = {
+      computed: `the first backoff delay is already ${firstDelayMs.value} ms`,
+      evidence: 'backoff delays do not decrease',
+    };
     add(
       longestDelayMs,
-      `no wait is longer than ${longestDelayMs.value} ms`,
+      `no backoff delay is longer than ${longestDelayMs.value} ms`,
       longestDelayMs.value >= firstDelayMs.value ? undefined : refutation,
     );
   }
@@ -40,7 +41,7 @@ export function checkRetries({ settings, problem }: ReviewSetting): Check[] {
 }
 
 /** The last attempt must begin and finish before the deadline. */
-function refuteDeadline(settings: ReviewSetting['settings'], deadlineMs: number): Refutation | undefined {
+function refuteDeadline(settings: ReviewContext['settings'], deadlineMs: number): Refutation | undefined {
   const { attempts, firstDelayMs, longestDelayMs, multiplier, jitter, attemptTimeoutMs } = settings;
   const maxAttempts = attempts?.value;
   if (maxAttempts === undefined || maxAttempts < 1 || maxAttempts > ATTEMPTS_MAX || !Number.isInteger(maxAttempts))
@@ -60,7 +61,7 @@ function refuteDeadline(settings: ReviewSetting['settings'], deadlineMs: number)
   );
   if (deadlineMs >= Math.floor(schedule.longestMs)) return undefined;
   return {
-    computed: `${maxAttempts} attempts and their waits take up to ${Math.ceil(schedule.longestMs)} ms`,
-    evidence: 'sum of the longest waits and the timeouts of all attempts',
+    computed: `${maxAttempts} attempts and their backoff delays take up to ${Math.ceil(schedule.longestMs)} ms`,
+    evidence: 'sum of the maximum backoff delays and the timeouts of all attempts',
   };
 }

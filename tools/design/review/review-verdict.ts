@@ -1,10 +1,8 @@
-/**
- * The verdict on a reviewed solution: `holds` only if it claims something and everything that it says was checked.
- */
+/** The verdict on a reviewed solution: `holds` only if it makes at least one claim and every statement was checked. */
 import { plural } from '../../../src/kernel/format.ts';
 import { type Basis, holdsIfExercised, type Verdict, violated, withNotes } from '../../../src/kernel/verdict.ts';
 import type { Reference } from '../../../src/runtime/schemas/answer.ts';
-import type { JudgedClaim } from './claims.ts';
+import type { CheckedClaim } from './claims.ts';
 import type { ClaimedText } from './texts.ts';
 
 export interface Violation {
@@ -18,12 +16,12 @@ export interface Violation {
 export interface ReviewFindings {
   /** The weakest method behind a check. */
   readonly basis: Basis;
-  readonly claims: readonly JudgedClaim[];
-  /** Sentences and settings whose meaning was not checked. */
+  readonly claims: readonly CheckedClaim[];
+  /** Sentences and settings that were not checked. */
   readonly unread: readonly ClaimedText[];
   readonly violations: readonly Violation[];
   readonly claimsChecked: number;
-  /** Those that are about the design, as opposed to the problem's feasibility or the citations. */
+  /** Checked claims about the design, excluding feasibility and citations. */
   readonly designClaimsChecked: number;
   readonly references: readonly Reference[];
 }
@@ -31,14 +29,14 @@ export interface ReviewFindings {
 export function reviewVerdict(review: ReviewFindings): Verdict {
   const { basis, violations, claims, unread, claimsChecked, designClaimsChecked } = review;
   const exercised = { claims: claimsChecked };
-  const open = unread.length + claims.filter(({ verdict }) => verdict === 'unknown').length;
-  const unchecked = `${plural(open, 'statement')} ${open === 1 ? 'was' : 'were'} not checked`;
+  const uncheckedCount = unread.length + claims.filter(({ verdict }) => verdict === 'unknown').length;
+  const unchecked = `${plural(uncheckedCount, 'statement')} ${uncheckedCount === 1 ? 'was' : 'were'} not checked`;
   const [first] = violations;
   if (first !== undefined) {
-    const isOne = violations.length === 1;
-    const count = `${violations.length} of ${plural(claimsChecked, 'claim')} ${isOne ? 'is' : 'are'} false`;
-    const summary = `${count}. ${isOne ? 'At' : 'The first, at'} ${first.path}: ${first.computed}.`;
-    return withNotes(violated({ summary, basis, exercised }), open === 0 ? [] : [`${unchecked}.`]);
+    const isSingular = violations.length === 1;
+    const count = `${violations.length} of ${plural(claimsChecked, 'claim')} ${isSingular ? 'is' : 'are'} false`;
+    const summary = `${count}. ${isSingular ? 'At' : 'The first, at'} ${first.path}: ${first.computed}.`;
+    return withNotes(violated({ summary, basis, exercised }), uncheckedCount === 0 ? [] : [`${unchecked}.`]);
   }
   const summary = `No false claim among the ${claimsChecked} that were checked.`;
   const verdict = holdsIfExercised({
@@ -47,12 +45,12 @@ export function reviewVerdict(review: ReviewFindings): Verdict {
     exercised,
     requires: [
       {
-        isMet: open === 0,
+        isMet: uncheckedCount === 0,
         missing: unchecked,
         remedy: 'see not_checked and claims, and restate sentences in solution.claims or solution.configuration',
       },
       {
-        isMet: open > 0 || designClaimsChecked > 0,
+        isMet: uncheckedCount > 0 || designClaimsChecked > 0,
         missing: 'The solution makes no claim that can be checked',
         remedy: 'add solution.claims, e.g. [{"kind":"survives_failures","failures":1}], or solution.configuration',
       },

@@ -1,6 +1,6 @@
 /**
- * The settings that a solution claims, by what they mean: `quorum_size`, `quorumSize` and `write_quorum` are the same,
- * and so are 150 and "150 ms". Unrecognised settings are ignored.
+ * Normalizes the settings of a solution: `quorum_size`, `quorumSize` and `quorum` are equivalent, as are 150 and "150
+ * ms". Unrecognized settings are ignored.
  */
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
 
@@ -10,11 +10,11 @@ export interface ClaimedSetting {
   readonly value: number;
 }
 
-export type Meaning = keyof typeof NAMES;
-export type ClaimedSettings = Readonly<Partial<Record<Meaning, ClaimedSetting>>>;
+export type SettingKey = keyof typeof ALIASES;
+export type ClaimedSettings = Readonly<Partial<Record<SettingKey, ClaimedSetting>>>;
 
-/** In lower case, with letters only. */
-const NAMES = {
+/** Accepted names of each setting, in lowercase and with letters only. */
+const ALIASES = {
   nodes: ['nodes', 'nodecount', 'numberofnodes', 'clustersize', 'n', 'servers', 'members', 'voters'],
   replicas: ['replicas', 'replicationfactor', 'nreplicas', 'copies', 'groupsize'],
   failures: [
@@ -50,46 +50,44 @@ const NAMES = {
   deadlineMs: ['deadlinems', 'deadline', 'totaltimeoutms', 'totaltimeout'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
-/** Do not count the first call: `retries` of got, `num_retries` of Envoy, `MaxRetryAttempts` of Polly. */
-const WITHOUT_FIRST: ReadonlySet<string> = new Set(['maxretries', 'retries', 'numretries', 'maxretryattempts']);
+/** Settings that exclude the first call: got's `retries`, Envoy's `num_retries` and Polly's `MaxRetryAttempts`. */
+const EXCLUDES_FIRST_CALL: ReadonlySet<string> = new Set(['maxretries', 'retries', 'numretries', 'maxretryattempts']);
 
-const MEANINGS = new Map(
-  Object.entries(NAMES).flatMap(([meaning, names]) =>
-    names.map((name): [string, Meaning] => [name, meaning as Meaning]),
+const KEY_BY_ALIAS = new Map(
+  Object.entries(ALIASES).flatMap(([key, names]) =>
+    names.map((name): [string, SettingKey] => [name, key as SettingKey]),
   ),
 );
 
-/** `nodes` are those of the problem, for settings such as "quorum" or "all" without a number. */
+/** `nodes` is the problem's node count, used to resolve levels such as "quorum" or "all". */
 export function claimedSettings({ configuration = {} }: ProposedSolution, nodes?: number): ClaimedSettings {
-  const settings: Partial<Record<Meaning, ClaimedSetting>> = {};
-  const levels: { readonly meaning: Meaning; readonly path: string; readonly level: string }[] = [];
+  const settings: Partial<Record<SettingKey, ClaimedSetting>> = {};
+  const levels: { readonly meaning: SettingKey; readonly path: string; readonly level: string }[] = [];
   const read = (values: Readonly<Record<string, unknown>>, prefix: string): void => {
     for (const [name, value] of Object.entries(values)) {
       const path = `${prefix}.${name}`;
       if (typeof value === 'object' && value !== null) read(value as Readonly<Record<string, unknown>>, path);
       const letters = name.toLowerCase().replaceAll(/[^a-z]/g, '');
-      const meaning = MEANINGS.get(letters);
+      const key = KEY_BY_ALIAS.get(letters);
       const [first, second] = numbersIn(value);
-      if ((meaning === 'writeQuorum' || meaning === 'readQuorum') && typeof value === 'string')
-        levels.push({ meaning, path, level: value });
-      if (meaning === undefined || first === undefined) continue;
-      settings[meaning] ??= { path, value: WITHOUT_FIRST.has(letters) ? first + 1 : first };
+      if ((key === 'writeQuorum' || key === 'readQuorum') && typeof value === 'string')
+        levels.push({ meaning: key, path, level: value });
+      if (key === undefined || first === undefined) continue;
+      settings[key] ??= { path, value: EXCLUDES_FIRST_CALL.has(letters) ? first + 1 : first };
       // "150-300 ms" for an election timeout.
-      if (meaning === 'electionMinMs' && second !== undefined) settings.electionMaxMs ??= { path, value: second };
+      if (key === 'electionMinMs' && second !== undefined) settings.electionMaxMs ??= { path, value: second };
     }
   };
   read(configuration, 'configuration');
   const replicas = (settings.replicas ?? settings.nodes)?.value ?? nodes;
-  for (const { meaning, path, level } of levels) {
+  for (const { meaning: key, path, level } of levels) {
     const value = nodesAtLevel(level, replicas);
-    if (value !== undefined) settings[meaning] ??= { path, value };
+    if (value !== undefined) settings[key] ??= { path, value };
   }
   return settings;
 }
 
-/**
- * How many replicas must answer for a consistency level of Cassandra and similar stores, or a write concern of MongoDB.
- */
+/** The number of replicas that must respond at a Cassandra-style consistency level or a MongoDB write concern. */
 function nodesAtLevel(level: string, replicas: number | undefined): number | undefined {
   const name = level
     .trim()

@@ -1,12 +1,10 @@
-/**
- * Claims about quorum arithmetic, refuted from the formulas of `quorum/fault-model.ts`.
- */
+/** Refutes claims about quorum arithmetic with the formulas in `quorum/fault-model.ts`. */
 
 import { quorumSizes } from '../../../src/engines/quorum/fault-model.ts';
 import { plural } from '../../../src/kernel/format.ts';
-import type { Refutation, ReviewSetting } from './check.ts';
+import type { Refutation, ReviewContext } from './check.ts';
 
-type FaultModel = ReviewSetting['faultModel'];
+type FaultModel = ReviewContext['faultModel'];
 
 /** "`nodes` nodes tolerate `failures` failures" is false if they tolerate fewer. Tolerating more does not refute it. */
 export function refuteTolerance(nodes: number, failures: number, faultModel: FaultModel): Refutation | undefined {
@@ -19,25 +17,27 @@ export function refuteTolerance(nodes: number, failures: number, faultModel: Fau
   };
 }
 
-/** A quorum size is wrong if two quorums can be disjoint, or if the failures to survive leave too few nodes. */
+/**
+ * A quorum size is wrong if two quorums can be disjoint, or if no quorum remains after the required number of failures.
+ */
 export function refuteQuorum(
   nodes: number,
   quorum: number,
-  { problem, faultModel, nodes: ours }: ReviewSetting,
+  { problem, faultModel, nodes: groupSize }: ReviewContext,
 ): Refutation | undefined {
   const refutation = refuteIntersection(nodes, quorum, faultModel);
   if (refutation !== undefined) return refutation;
   const { failureTolerance } = quorumSizes({ faultModel, nodeCount: nodes });
   const survived = nodes - quorum;
-  const wanted = nodes === ours ? Math.min(problem.failure_tolerance ?? 0, failureTolerance) : 0;
-  if (survived >= wanted) return undefined;
+  const required = nodes === groupSize ? Math.min(problem.failure_tolerance ?? 0, failureTolerance) : 0;
+  if (survived >= required) return undefined;
   return {
-    computed: `a quorum of ${quorum} out of ${nodes} survives ${plural(survived, 'failure')}, not ${wanted}`,
+    computed: `a quorum of ${quorum} out of ${nodes} survives ${plural(survived, 'failure')}, not ${required}`,
     evidence: explainSizes(nodes, faultModel),
   };
 }
 
-/** Two quorums must share a node, and a correct one if nodes lie. */
+/** Two quorums must share a node, and under Byzantine faults a correct node. */
 export function refuteIntersection(nodes: number, quorum: number, faultModel: FaultModel): Refutation | undefined {
   if (quorum > nodes) {
     return { computed: `there are only ${plural(nodes, 'node')}`, evidence: explainSizes(nodes, faultModel) };
@@ -51,7 +51,7 @@ export function refuteIntersection(nodes: number, quorum: number, faultModel: Fa
   };
 }
 
-/** Every read quorum must intersect the last write's. */
+/** Every read quorum must intersect every write quorum. */
 export function refuteReadWrite(
   nodes: number,
   { read, write }: { readonly read: number; readonly write: number },
@@ -61,7 +61,7 @@ export function refuteReadWrite(
   const needed = sharedNodesNeeded(nodes, faultModel);
   if (shared >= needed) return undefined;
   return {
-    computed: `${read} nodes read and ${write} written out of ${nodes} share ${shared}, ${needed} needed`,
+    computed: `a read quorum of ${read} and a write quorum of ${write} out of ${nodes} share ${shared}, ${needed} needed`,
     evidence: 'read and write quorums must intersect: r + w > n',
   };
 }
@@ -75,7 +75,7 @@ export interface Loss {
   readonly nodes: number;
 }
 
-/** The system stops only where no quorum is up. */
+/** The system is unavailable only if no quorum is up. */
 export function refuteOutage({ down, nodes }: Loss, faultModel: FaultModel): Refutation | undefined {
   if (nodes - down < quorumSizes({ faultModel, nodeCount: nodes }).quorumSize) return undefined;
   return {
@@ -84,7 +84,7 @@ export function refuteOutage({ down, nodes }: Loss, faultModel: FaultModel): Ref
   };
 }
 
-/** Replicas that answer without agreement continue while as many are up as a write waits for. */
+/** Uncoordinated replicas stay available as long as a write quorum is up. */
 export function refuteIndependentLoss({ down, nodes }: Loss, writeQuorum: number): Refutation | undefined {
   if (nodes - down >= writeQuorum) return undefined;
   return {
@@ -93,7 +93,7 @@ export function refuteIndependentLoss({ down, nodes }: Loss, writeQuorum: number
   };
 }
 
-/** The same for a write quorum that stops them. */
+/** Refutes a claimed outage if a write quorum is still up. */
 export function refuteStop({ down, nodes }: Loss, writeQuorum: number): Refutation | undefined {
   const up = nodes - down;
   if (up < writeQuorum) return undefined;

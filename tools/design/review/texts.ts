@@ -1,6 +1,4 @@
-/**
- * Every text of a solution that may contain claims, with its path.
- */
+/** Lists every string in a solution that may contain claims, with its path. */
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
 
 export interface ClaimedText {

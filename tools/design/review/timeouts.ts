@@ -7,9 +7,9 @@ import type { Sum } from '../../../src/engines/elections/election-system.ts';
 import { fitSettings } from '../../../src/engines/elections/fitted-settings.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
 import { ruleText } from '../../tune-timeouts/warnings.ts';
-import type { Check, ReviewSetting } from './check.ts';
+import type { Check, ReviewContext } from './check.ts';
 
-export function checkTimeouts({ settings, problem }: ReviewSetting): Check[] {
+export function checkTimeouts({ settings, problem }: ReviewContext): Check[] {
   const { electionMinMs: min, electionMaxMs: max, heartbeatMs: heartbeat } = settings;
   const oneWayMs = problem.network_assumptions?.latency_ms;
   if (min === undefined) return [];
@@ -19,7 +19,7 @@ export function checkTimeouts({ settings, problem }: ReviewSetting): Check[] {
   };
   if (max !== undefined) {
     add(
-      `election timeout drawn from ${min.value} to ${max.value} ms`,
+      `election timeout randomized from ${min.value} to ${max.value} ms`,
       min.value < max.value,
       'the range is empty, so candidates time out together and split the vote',
       'randomized election timeouts (Ongaro and Ousterhout 2014, section 5.2)',
@@ -41,11 +41,14 @@ export function checkTimeouts({ settings, problem }: ReviewSetting): Check[] {
       'broadcastTime << electionTimeout (Ongaro and Ousterhout 2014, section 5.6)',
     );
   }
-  return [...checks, ...refusedByProduct({ settings, problem })];
+  return [...checks, ...checkProductRules({ settings, problem })];
 }
 
-/** What a product demands of these two, e.g. etcd an election timeout of five heartbeats: it does not start otherwise. */
-function refusedByProduct({ settings, problem }: Pick<ReviewSetting, 'settings' | 'problem'>): Check[] {
+/**
+ * Checks the product's own constraints. For example, etcd does not start unless the election timeout is at least five
+ * heartbeats.
+ */
+function checkProductRules({ settings, problem }: Pick<ReviewContext, 'settings' | 'problem'>): Check[] {
   const { electionMinMs: timeout, heartbeatMs: heartbeat } = settings;
   const { system: name } = problem;
   const product = name === undefined ? undefined : attempt(() => systemNamed(name, 'elections'));
@@ -55,19 +58,19 @@ function refusedByProduct({ settings, problem }: Pick<ReviewSetting, 'settings' 
   const heartbeatName = soleSetting(system.heartbeat);
   if (timeoutName === undefined || heartbeatName === undefined) return [];
   const unitOf = (setting: string): number => Number(system.settings.find((each) => each.name === setting)?.unit ?? 1);
-  const given = {
+  const values = {
     [timeoutName]: timeout.value / unitOf(timeoutName),
     [heartbeatName]: heartbeat.value / unitOf(heartbeatName),
   };
-  const rule = fitSettings(system, 1, given).broken.find(
-    ({ setting, atLeast, isAdvice }) => !isAdvice && [setting, ...Object.keys(atLeast)].every((each) => each in given),
+  const rule = fitSettings(system, 1, values).broken.find(
+    ({ setting, atLeast, isAdvice }) => !isAdvice && [setting, ...Object.keys(atLeast)].every((each) => each in values),
   );
-  const claim = `${system.title} takes an election timeout of ${timeout.value} ms with a heartbeat every ${heartbeat.value} ms`;
+  const claim = `${system.title} accepts an election timeout of ${timeout.value} ms with a heartbeat every ${heartbeat.value} ms`;
   const refutation = rule && { computed: ruleText(system, rule), evidence: rule.source };
   return [{ path: timeout.path, claim, refutation }];
 }
 
-/** The setting that a duration is, where it is one and no sum. */
+/** The name of the setting, if the duration equals a single setting rather than a sum. */
 function soleSetting(sum: Sum): string | undefined {
   const [[name, times] = ['ms', 0], ...others] = Object.entries(sum);
   return others.length === 0 && times === 1 && name !== 'ms' ? name : undefined;

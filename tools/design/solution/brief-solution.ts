@@ -1,6 +1,4 @@
-/**
- * The brief form of a solution: the fixed fields and the settings, with the failures that mark its limits.
- */
+/** The brief form of a solution: the required fields, the configuration, and the scenarios that show its limits. */
 import type { BriefAnswer } from '../../../src/kernel/brief-answer.ts';
 import type { SolutionAnswer } from '../../../src/runtime/schemas/solution.ts';
 import { lossScenario, sideScenario } from './scenarios.ts';
@@ -15,14 +13,17 @@ export function briefSolution(solution: SolutionAnswer): BriefAnswer<SolutionAns
     correctness_proof,
     failure_scenarios: scenarios.filter(({ scenario }) => limits.includes(scenario)),
     performance_characteristics,
-    // What was assumed for arguments that were left out comes first.
+    // The first assumption lists the defaults for omitted arguments.
     assumptions: solution.assumptions.slice(0, 1),
     references: [],
     next_steps: [],
   };
 }
 
-/** The fewest nodes down that stop it, and the smaller side of a partition. The summary says what it survives. */
+/**
+ * The smallest node loss that causes an outage, and the minority side of a partition. The summary already states the
+ * fault tolerance.
+ */
 function limitsOf({ nodes, replicas = nodes, ...sizes }: Omit<SolutionAnswer['configuration'], 'retry'>): string[] {
   const { failure_tolerance: failures, quorum_size: quorum } = sizes;
   const tooMany = replicas === nodes ? nodes - quorum + 1 : failures + 1;

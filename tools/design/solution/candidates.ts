@@ -1,7 +1,6 @@
 /**
- * Ways to replicate data, and the choice between them. Candidates are compared criterion by criterion, in the order of
- * `CRITERIA`; the first difference decides, and is the reason given for rejecting the other. An unmet requirement has
- * infinite cost.
+ * Chooses a replication protocol. Candidates are compared in the order of `CRITERIA`; the first difference decides, and
+ * is reported as the reason for rejecting the loser. An unmet requirement has infinite cost.
  */
 
 import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
@@ -12,32 +11,32 @@ import { plural } from '../../../src/kernel/format.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import { CONSISTENCIES, type Requirements } from './requirements.ts';
 
-/** A protocol that keeps copies of data, by its card. */
+/** A replication protocol, identified by its knowledge card. */
 export interface Candidate extends ReplicaDesign {
   readonly id: ProtocolId;
 }
 
-/** Those that serve the purpose: what gives most and trusts most first. */
+/** The candidates for `purpose`, strongest consistency first, and crash-tolerant before Byzantine-tolerant. */
 export function candidatesFor(purpose: ReplicaDesign['serves'][number]): readonly Candidate[] {
   const rank = ({ gives, faultModel }: Candidate): number =>
     2 * -CONSISTENCIES.indexOf(gives) + (faultModel === 'byzantine' ? 1 : 0);
   return PROTOCOLS.flatMap(({ card, design }): Candidate[] =>
-    // The cards of protocols are checked when the knowledge is generated.
+    // Card IDs are validated when the knowledge base is generated.
     design?.serves.includes(purpose) === true ? [{ ...design, id: card as ProtocolId }] : [],
   ).sort((a, b) => rank(a) - rank(b));
 }
 
-interface Demerit {
+interface Penalty {
   readonly cost: number;
   readonly reason: string;
 }
 
-type Criterion = (candidate: Candidate, requirements: Requirements) => Demerit;
+type Criterion = (candidate: Candidate, requirements: Requirements) => Penalty;
 
 const CRITERIA: readonly Criterion[] = [
-  ({ faultModel }, asked) => ({
-    cost: asked.faultModel === 'byzantine' && faultModel === 'crash' ? Infinity : 0,
-    reason: 'Tolerates only crashes; a lying node can break agreement.',
+  ({ faultModel }, required) => ({
+    cost: required.faultModel === 'byzantine' && faultModel === 'crash' ? Infinity : 0,
+    reason: 'Tolerates only crashes; a Byzantine node can violate agreement.',
   }),
   ({ gives }, { consistency }) => ({
     cost: CONSISTENCIES.indexOf(gives) < CONSISTENCIES.indexOf(consistency) ? Infinity : 0,
@@ -46,14 +45,14 @@ const CRITERIA: readonly Criterion[] = [
   ({ needs }) => ({ cost: needs === undefined ? 0 : Infinity, reason: `Needs ${needs}.` }),
   ({ servesEverySide }, { consistency }) => ({
     cost: consistency !== 'linearizable' && !servesEverySide ? 1 : 0,
-    reason: `Stops on the smaller side of a partition, which ${consistency} consistency does not require.`,
+    reason: `Stops on the minority side of a partition, which ${consistency} consistency does not require.`,
   }),
   ({ restriction }) => ({ cost: restriction === undefined ? 0 : 1, reason: `${restriction}.` }),
   ({ copiesPerFailure }, { failures }) => ({
     cost: copiesPerFailure,
     reason:
       failures === 0
-        ? `Needs ${copiesPerFailure} more nodes for each failure to survive.`
+        ? `Needs ${copiesPerFailure} more nodes per tolerated failure.`
         : `Needs ${plural(copiesPerFailure * failures + 1, 'node')} for ${plural(failures, 'failure')}.`,
   }),
   ({ messageDelays }) => ({
@@ -67,7 +66,7 @@ export interface Choice {
   readonly others: readonly { readonly candidate: Candidate; readonly whyNot: string }[];
 }
 
-/** For an answer: one candidate per reason. */
+/** The rejected candidates to report, one per distinct reason. */
 export function alternativesTo({ others }: Choice): DistributedSolution['alternatives'] {
   const reasons = new Set<string>();
   return others.flatMap(({ candidate, whyNot }) => {
@@ -77,9 +76,9 @@ export function alternativesTo({ others }: Choice): DistributedSolution['alterna
   });
 }
 
-/** The best, the first if they are equal. Does not check whether there are enough nodes for it. */
+/** Picks the best candidate; the first wins a tie. Does not check that there are enough nodes. */
 export function chooseAmong(candidates: readonly Candidate[], requirements: Requirements): Choice {
-  const chosen = candidates.reduce((best, each) => (firstDifference(each, best, requirements) < 0 ? each : best));
+  const chosen = candidates.reduce((best, each) => (compareCandidates(each, best, requirements) < 0 ? each : best));
   return {
     chosen,
     others: candidates
@@ -88,8 +87,8 @@ export function chooseAmong(candidates: readonly Candidate[], requirements: Requ
   };
 }
 
-/** Negative where `a` is better. */
-function firstDifference(a: Candidate, b: Candidate, requirements: Requirements): number {
+/** Negative if `a` is better. */
+function compareCandidates(a: Candidate, b: Candidate, requirements: Requirements): number {
   for (const criterion of CRITERIA) {
     const costOfA = criterion(a, requirements).cost;
     const costOfB = criterion(b, requirements).cost;

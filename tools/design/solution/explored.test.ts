@@ -3,16 +3,16 @@ import { PROTOCOLS } from '../../../src/engines/protocols/catalogue.ts';
 import { EXPLORATIONS } from './explorations.generated.ts';
 import { explore } from './explored.ts';
 
-const SMALL = PROTOCOLS.flatMap(({ card = '', smallCluster, ...rest }) =>
+const WITH_SMALL_CLUSTER = PROTOCOLS.flatMap(({ card = '', smallCluster, ...rest }) =>
   smallCluster === undefined ? [] : [{ ...rest, card, smallCluster }],
 );
 
-test('every small cluster was explored', () => {
-  expect(Object.keys(EXPLORATIONS).sort()).toEqual(SMALL.map(({ card }) => card).sort());
+test('every protocol with a small cluster has a generated result', () => {
+  expect(Object.keys(EXPLORATIONS).sort()).toEqual(WITH_SMALL_CLUSTER.map(({ card }) => card).sort());
 });
 
-test.each(SMALL)('what answers say of $name is what exploring it gives', (definition) => {
-  const again = explore(definition, definition.smallCluster);
-  expect(EXPLORATIONS[definition.card]).toEqual(again);
-  expect(again).toMatchObject({ isExhaustive: true, broken: [] });
+test.each(WITH_SMALL_CLUSTER)('the generated result for $name matches a fresh model check', (definition) => {
+  const fresh = explore(definition, definition.smallCluster);
+  expect(EXPLORATIONS[definition.card]).toEqual(fresh);
+  expect(fresh).toMatchObject({ isExhaustive: true, broken: [] });
 });

@@ -1,9 +1,9 @@
 /**
- * Every schedule of a protocol in a small cluster: two to four nodes, an operation or two, a crash and a few timeouts.
- * Most mistakes show up in clusters that small; larger ones are not covered, and the answer says so.
+ * Model-checks a protocol on a small cluster: two to four nodes, one or two operations, a crash and a few timeouts.
+ * Most bugs show up at that size. Larger clusters are not covered, and the result says so.
  *
- * An exploration depends on the protocol alone, not on the question. So each is made once, by `npm run codegen`, and
- * kept beside this file; a test makes them again.
+ * The outcome depends only on the protocol, so `npm run codegen` computes it once and stores it next to this file. A
+ * test checks that the stored results are current.
  */
 
 import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
@@ -17,17 +17,17 @@ import { plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import type { Exploration } from './exploration.ts';
 import { EXPLORATIONS } from './explorations.generated.ts';
-import type { Work } from './plan.ts';
+import type { SolveContext } from './plan.ts';
 
-/** Limit on successors; every space above has fewer. */
+/** Limit on generated successor states. Every small cluster needs fewer. */
 const STEPS_MAX = 1_000_000;
 
-/** By its card. Undefined if the protocol lists no such cluster. */
-export function exploreInTheSmall(card: ProtocolId, { isBrief = false }: Work): Exploration | undefined {
+/** Undefined if the protocol defines no small cluster. */
+export function precomputedExploration(card: ProtocolId, { isBrief = false }: SolveContext): Exploration | undefined {
   return isBrief ? undefined : EXPLORATIONS[card];
 }
 
-/** Explores the cluster to the end. */
+/** Explores the cluster's state space exhaustively. */
 export function explore(definition: AnyDefinition, cluster: SmallCluster): Exploration {
   const protocol = definition.name;
   const { nodes, bounds, crashes, operations } = cluster;
@@ -50,15 +50,15 @@ export function explore(definition: AnyDefinition, cluster: SmallCluster): Explo
     properties: [],
     fairness: 'none',
   });
-  invariant(check.run(stepBudget(STEPS_MAX)), `the small cluster of ${protocol} is explored to the end`);
-  const named = (status: string): string[] =>
+  invariant(check.run(stepBudget(STEPS_MAX)), `the small cluster of ${protocol} is explored exhaustively`);
+  const namesWithStatus = (status: string): string[] =>
     check.properties.filter((property) => property.status === status).map(({ name }) => name);
   return {
     protocol: definition.title,
     isExhaustive: check.isExhaustive,
     states: check.measures.unique,
-    held: named('holds'),
-    broken: named('violated'),
+    held: namesWithStatus('holds'),
+    broken: namesWithStatus('violated'),
     bounds: describe(cluster),
     call: callFor(protocol, cluster),
   };

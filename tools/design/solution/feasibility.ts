@@ -1,42 +1,40 @@
-/**
- * Rejects impossible problems, with the theorem and an alternative.
- */
+/** Rejects infeasible problems, citing the impossibility result and suggesting an alternative. */
 import { fail } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Candidate } from './candidates.ts';
 import type { Requirements } from './requirements.ts';
 
 /**
- * `candidate` is the best one for the requirements. Fails with `solution/infeasible` if it has too few nodes, or they
- * never meet.
+ * `candidate` is the best protocol for the requirements. Fails with `solution/infeasible` if there are too few nodes
+ * for it, or if the nodes are always partitioned.
  */
 export function checkFeasible(candidate: Candidate, requirements: Requirements): void {
   const { nodes, failures, nodeAvailability } = requirements;
   if (nodes !== undefined && nodes < candidate.copiesPerFailure * failures + 1) {
-    refuseSize(candidate, nodes, requirements);
+    failTooFewNodes(candidate, nodes, requirements);
   }
-  if (nodeAvailability <= 0 && nodes !== 1) refuseIsolation(requirements);
+  if (nodeAvailability <= 0 && nodes !== 1) failAlwaysPartitioned(requirements);
 }
 
-function refuseSize(candidate: Candidate, nodes: number, requirements: Requirements): never {
+function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requirements): never {
   const { copiesPerFailure } = candidate;
   const { failures, faultModel } = requirements;
   const needed = copiesPerFailure * failures + 1;
-  const most = Math.floor((nodes - 1) / copiesPerFailure);
+  const maxFailures = Math.floor((nodes - 1) / copiesPerFailure);
   const kind = faultModel === 'byzantine' ? 'Byzantine failure' : 'failure';
-  const weaker = wouldWeakerDo(candidate, nodes, requirements)
+  const weakerHint = isFeasibleWithEventual(candidate, nodes, requirements)
     ? ' Or set "consistency_requirement":"eventual", for which these nodes are enough.'
     : '';
-  const atOneSite =
+  const thirdSiteHint =
     faultModel === 'crash' && failures > 1
-      ? ' Where these nodes are one of two sites, more nodes do not help: put a vote at a third site, e.g. "sites":{"a":2,"b":2,"c":1}.'
+      ? ' If the goal is to survive the loss of one of two sites, more nodes do not help: add a voter at a third site, e.g. "sites":{"a":2,"b":2,"c":1}.'
       : '';
   return fail('solution/infeasible', {
     message: `${plural(nodes, 'node')} cannot survive ${plural(failures, kind)}: ${theoremOf(candidate, requirements)}`,
     path: 'nodes',
     received: `nodes ${nodes}, failure_tolerance ${failures}`,
     expected: `at least ${plural(needed, 'node')} for ${plural(failures, 'failure')}`,
-    nextStep: `Use ${needed} nodes, or set failure_tolerance to ${most}, which ${plural(nodes, 'node')} can survive.${atOneSite}${weaker}`,
+    nextStep: `Use ${needed} nodes, or set failure_tolerance to ${maxFailures}, which ${plural(nodes, 'node')} can survive.${thirdSiteHint}${weakerHint}`,
   });
 }
 
@@ -47,26 +45,30 @@ function theoremOf({ gives }: Candidate, { faultModel, type }: Requirements): st
   if (gives !== 'linearizable') return 'data stored on n nodes is lost when all n fail, so n >= f+1';
   return type === 'consensus' || type === 'transaction'
     ? 'crash-tolerant consensus needs n >= 2f+1, or both sides of a partition could decide (Lamport 1998; Dwork, Lynch and Stockmeyer 1988)'
-    : 'two sides of a partition cannot both answer and stay consistent (CAP: Gilbert and Lynch 2002), so the side that continues must be a majority, n >= 2f+1';
+    : 'two sides of a partition cannot both respond and stay consistent (CAP: Gilbert and Lynch 2002), so the side that continues must be a majority, n >= 2f+1';
 }
 
-/** Deciding the next log entry, or the outcome of a transaction, takes consensus, however weak the reads may be. */
-function wouldWeakerDo({ gives }: Candidate, nodes: number, { faultModel, type, failures }: Requirements): boolean {
+/** Deciding the next log entry or the outcome of a transaction requires consensus, however weak the reads are. */
+function isFeasibleWithEventual(
+  { gives }: Candidate,
+  nodes: number,
+  { faultModel, type, failures }: Requirements,
+): boolean {
   const mustAgree = type === 'consensus' || type === 'transaction' || faultModel === 'byzantine';
   return gives === 'linearizable' && !mustAgree && nodes > failures;
 }
 
-function refuseIsolation({ consistency }: Requirements): never {
+function failAlwaysPartitioned({ consistency }: Requirements): never {
   const isStrong = consistency === 'linearizable';
   return fail('solution/infeasible', {
     message: isStrong
-      ? 'nodes that never reach each other cannot all answer and be consistent (CAP: Gilbert and Lynch 2002)'
+      ? 'nodes that never reach each other cannot be both available and consistent (CAP: Gilbert and Lynch 2002)'
       : 'nodes that never reach each other never converge: updates must arrive eventually (Demers et al. 1987)',
     path: 'network_assumptions.partition_probability',
     received: 'partition_probability 1',
     expected: 'less than 1',
     nextStep: isStrong
-      ? 'Give a probability at which a majority is usually connected, e.g. 0.01; or use one node.'
-      : 'Give any probability below 1, e.g. 0.5; or use one node.',
+      ? 'Use a probability at which a majority is usually connected, e.g. 0.01; or use one node.'
+      : 'Use any probability below 1, e.g. 0.5; or use one node.',
   });
 }

@@ -1,11 +1,11 @@
 /**
- * All simulations and explorations for a solution, as the lists of a stored run; the answer summarizes each in a
- * sentence.
+ * All simulation and model-checking results of a solution, as the parts of a stored run. The tool result only
+ * summarizes them.
  */
 import { replayToken } from '../../../src/engines/simulator/replay-token.ts';
+import { medianOf, rounded } from './describe-results.ts';
 import type { Exploration } from './exploration.ts';
 import type { Observation } from './observe.ts';
-import { medianOf, rounded } from './observed-in-words.ts';
 import type { NamedObservation } from './plan.ts';
 
 export interface SolutionFindings {
@@ -30,17 +30,19 @@ export function findingsOf(
   };
 }
 
-function runRows(scenario: string, { request, runs, broken }: Observation): unknown[] {
-  return runs.map(({ seed, events, hash, meanwhile, pauseMs, resumedAfterMs, lostWrites }) => ({
+function runRows(scenario: string, { request, runs, violated }: Observation): unknown[] {
+  return runs.map(({ seed, events, hash, writesDuringFault, longestGapMs, resumedAfterMs, lostWrites }) => ({
     scenario,
     protocol: request.protocol,
     seed,
-    writes_meanwhile: meanwhile.length,
-    ...(meanwhile.length === 0 ? {} : { median_ms: rounded(medianOf(meanwhile.map(({ tookMs }) => tookMs))) }),
-    longest_gap_ms: rounded(pauseMs),
+    writes_meanwhile: writesDuringFault.length,
+    ...(writesDuringFault.length === 0
+      ? {}
+      : { median_ms: rounded(medianOf(writesDuringFault.map(({ latencyMs }) => latencyMs))) }),
+    longest_gap_ms: rounded(longestGapMs),
     ...(resumedAfterMs === undefined ? {} : { next_write_after_ms: rounded(resumedAfterMs) }),
     ...(lostWrites === undefined ? {} : { lost_writes: lostWrites }),
-    broken,
+    broken: violated,
     events,
     hash,
   }));

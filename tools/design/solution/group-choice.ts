@@ -1,6 +1,4 @@
-/**
- * Chooses how the data of a problem are replicated.
- */
+/** Chooses the replication protocol for a problem. */
 import { type Choice, candidatesFor, chooseAmong } from './candidates.ts';
 import { checkFeasible } from './feasibility.ts';
 import type { Requirements } from './requirements.ts';
@@ -12,7 +10,7 @@ export function chooseGroup(requirements: Requirements): Choice {
     ? { ...requirements, consistency: 'linearizable' }
     : requirements;
   const candidates = candidatesFor(type === 'consensus' || type === 'transaction' ? 'decisions' : 'copies');
-  // Questions about resolving conflicts are about data that can be merged somehow.
+  // A conflict problem implies that the data can be merged.
   const mergeable = candidates.filter(({ gives }) => type !== 'conflict' || gives !== 'eventual');
   const choice = chooseAmong(mergeable, needed);
   checkFeasible(choice.chosen, requirements);
@@ -20,9 +18,8 @@ export function chooseGroup(requirements: Requirements): Choice {
 }
 
 /**
- * The order of entries and the outcome of a transaction are decided for good, however weak the reads may be. And causal
- * dependencies cross partitions: causal groups do not make a causal whole, but linearizable ones make a linearizable
- * whole (Herlihy and Wing 1990).
+ * Log order and transaction outcomes need consensus, however weak the reads are. Causal dependencies cross partitions:
+ * causal consistency does not compose across groups, but linearizability does (Herlihy and Wing 1990).
  */
 function mustAgree({ type, consistency, nodes = Infinity, failures }: Requirements): boolean {
   if (type === 'consensus' || type === 'transaction') return true;

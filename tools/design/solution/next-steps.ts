@@ -1,11 +1,9 @@
-/**
- * The next steps, and the parts of the question to reconsider.
- */
+/** Suggested next steps, including requirements that the user should reconsider. */
 import { plural } from '../../../src/kernel/format.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import type { Requirements } from './requirements.ts';
 
-/** etcd refuses longer election timeouts (etcd tuning guide). */
+/** etcd rejects longer election timeouts (etcd tuning guide). */
 const ELECTION_TIMEOUT_MS_MAX = 50_000;
 
 export function nextSteps(group: ReplicaGroup, { nodeAvailability, faultModel, failures }: Requirements): string[] {
@@ -17,7 +15,7 @@ export function nextSteps(group: ReplicaGroup, { nodeAvailability, faultModel, f
   ];
 }
 
-/** More voters than the failures need make every quorum larger and slower. */
+/** Voters beyond those needed for the fault tolerance make every quorum larger and slower. */
 export function fewerVoters({ candidate, replicas }: ReplicaGroup, failures: number): string[] {
   const voters = candidate.copiesPerFailure * failures + 1;
   if (voters >= replicas) return [];

@@ -1,6 +1,6 @@
 /**
- * Measures what happens in simulated runs during a fault: how many writes succeeded, on which side, and which
- * properties broke. The runs are few and short, so that an answer takes only seconds; no proof relies on them.
+ * Measures simulated runs during a fault: how many writes succeeded, on which nodes, and which properties were
+ * violated. The runs are few and short so that a call takes only seconds; no proof relies on them.
  */
 
 import { prepare } from '../../../src/engines/simulator/prepare.ts';
@@ -12,85 +12,85 @@ import { summarizeRun } from '../../../src/engines/simulator/summary.ts';
 import type { Budget } from '../../../src/kernel/budget.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import type { Milliseconds } from '../../../src/kernel/units.ts';
-import { faultWindow, requestFor, type TestBed, type Trial } from './test-bed.ts';
+import { type ClusterConfig, type FaultScenario, faultWindow, requestFor } from './simulation-request.ts';
 
 export interface Observation {
   readonly request: SimulationRequest;
   readonly runs: readonly ObservedRun[];
-  /** Names of the properties that broke in any run; empty when all held. */
-  readonly broken: readonly string[];
+  /** Names of the properties that were violated in any run. */
+  readonly violated: readonly string[];
 }
 
 export interface ObservedRun {
   readonly seed: number;
   readonly events: number;
-  /** Fingerprint of all that happened. */
+  /** Fingerprint of the run's events. */
   readonly hash: string;
-  /** The writes that began and succeeded during the fault, in the order in which they ended. */
-  readonly meanwhile: readonly { readonly tookMs: Milliseconds; readonly node: number }[];
+  /** Writes that started and succeeded during the fault, in completion order. */
+  readonly writesDuringFault: readonly { readonly latencyMs: Milliseconds; readonly node: number }[];
   /** The longest time without a successful write during the fault. */
-  readonly pauseMs: Milliseconds;
+  readonly longestGapMs: Milliseconds;
   /** From the end of the fault to the next successful write; undefined if there was none. */
   readonly resumedAfterMs: Milliseconds | undefined;
-  /** Acknowledged writes that were lost at the end; undefined if no property covers them. */
+  /** Acknowledged writes that were missing at the end; undefined if no property tracks them. */
   readonly lostWrites: number | undefined;
 }
 
 /** Cached, because many problems lead to the same runs. */
-const REMEMBERED_MAX = 2_000;
-const remembered = new Map<string, Observation>();
+const CACHE_SIZE_MAX = 2_000;
+const cache = new Map<string, Observation>();
 
-/** The simulator accepts nothing longer, and a system that notices failures this late has other problems. */
-const NOTICE_MS_MAX = 60_000;
+/** The longest failure detection time that the simulator accepts. */
+const DETECTION_MS_MAX = 60_000;
 
 /** Undefined if the budget ran out before the last run ended, or if the nodes are too far apart to simulate. */
-export function observe(bed: TestBed, trial: Trial, budget: Budget): Observation | undefined {
-  if (bed.noticeMs > NOTICE_MS_MAX) return undefined;
-  const request = requestFor(bed, trial);
+export function observe(cluster: ClusterConfig, scenario: FaultScenario, budget: Budget): Observation | undefined {
+  if (cluster.noticeMs > DETECTION_MS_MAX) return undefined;
+  const request = requestFor(cluster, scenario);
   const key = canonicalJson(request);
-  const known = remembered.get(key);
-  if (known !== undefined) return known;
+  const cached = cache.get(key);
+  if (cached !== undefined) return cached;
   const observation = observeRuns(request, budget);
   if (observation === undefined) return undefined;
-  if (remembered.size >= REMEMBERED_MAX) remembered.clear();
-  remembered.set(key, observation);
+  if (cache.size >= CACHE_SIZE_MAX) cache.clear();
+  cache.set(key, observation);
   return observation;
 }
 
 function observeRuns(request: SimulationRequest, budget: Budget): Observation | undefined {
   const prepared = prepare(request);
-  const broken = new Set<string>();
+  const violated = new Set<string>();
   const runs: ObservedRun[] = [];
   for (let index = 0; index < request.runs; index++) {
     const options = prepared.optionsOf(request.seed + index, budget);
     const result = run(options);
     const summary = summarizeRun(options, result);
     if (summary.exhausted !== undefined || summary.undecided !== undefined) return undefined;
-    for (const { property } of summary.broken) broken.add(property);
+    for (const { property } of summary.broken) violated.add(property);
     const { seed, events, hash, lostWrites } = summary;
     runs.push({ seed, events, hash, lostWrites, ...writesAround(result.operations, request) });
   }
-  return { request, runs, broken: [...broken] };
+  return { request, runs, violated: [...violated] };
 }
 
 function writesAround(
   operations: readonly Operation[],
   request: SimulationRequest,
-): Pick<ObservedRun, 'meanwhile' | 'pauseMs' | 'resumedAfterMs'> {
+): Pick<ObservedRun, 'writesDuringFault' | 'longestGapMs' | 'resumedAfterMs'> {
   const { atMs, untilMs } = faultWindow(request);
-  const answered = operations
+  const acknowledged = operations
     .flatMap(({ isWrite, outcome, invokedUs, completedUs, node }) =>
       isWrite && outcome === 'ok' && completedUs !== undefined
         ? [{ fromMs: invokedUs / US_PER_MS, toMs: completedUs / US_PER_MS, node: node ?? 0 }]
         : [],
     )
     .sort((a, b) => a.toMs - b.toMs);
-  const meanwhile = answered.filter(({ fromMs, toMs }) => fromMs >= atMs && toMs <= untilMs);
-  const ends = [atMs, ...meanwhile.map(({ toMs }) => toMs), untilMs];
-  const next = answered.find(({ toMs }) => toMs > untilMs);
+  const writesDuringFault = acknowledged.filter(({ fromMs, toMs }) => fromMs >= atMs && toMs <= untilMs);
+  const ends = [atMs, ...writesDuringFault.map(({ toMs }) => toMs), untilMs];
+  const next = acknowledged.find(({ toMs }) => toMs > untilMs);
   return {
-    meanwhile: meanwhile.map(({ fromMs, toMs, node }) => ({ tookMs: toMs - fromMs, node })),
-    pauseMs: Math.max(...ends.slice(1).map((ms, index) => ms - (ends[index] ?? atMs))),
+    writesDuringFault: writesDuringFault.map(({ fromMs, toMs, node }) => ({ latencyMs: toMs - fromMs, node })),
+    longestGapMs: Math.max(...ends.slice(1).map((ms, index) => ms - (ends[index] ?? atMs))),
     resumedAfterMs: next === undefined ? undefined : next.toMs - untilMs,
   };
 }

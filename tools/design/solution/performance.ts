@@ -1,15 +1,15 @@
 /**
- * Expected performance: closed forms with their units and assumptions, and what the failure-free runs measured. Figures
- * for real hardware are left to the user.
+ * Expected performance: closed-form estimates with their units and assumptions, and measurements from the fault-free
+ * runs. Benchmarking on real hardware is left to the user.
  */
 
 import type { ConsensusCard } from '../../../src/catalog/knowledge/entries.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
-import { type GroupTrials, nodesDown } from './group-trials.ts';
-import { medianOf, rounded } from './observed-in-words.ts';
+import { medianOf, rounded } from './describe-results.ts';
 import type { Layer } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
+import { type GroupObservations, nodesDown } from './simulate-group.ts';
 import { gossipMsOf } from './timeouts.ts';
 
 type Performance = DistributedSolution['performance_characteristics'];
@@ -17,34 +17,34 @@ type Performance = DistributedSolution['performance_characteristics'];
 export function estimatePerformance(
   group: ReplicaGroup,
   nodeAvailability: number,
-  trials: GroupTrials,
+  observations: GroupObservations,
   layer: Layer | undefined,
 ): Performance {
   const { write: up, downtimeSecondsPerYear: downtime } = group.availability;
   return {
-    latency: [latencyOf(group), layer?.latency, simulatedLatency(trials)].filter(Boolean).join(' '),
+    latency: [latencyOf(group), layer?.latency, simulatedLatency(observations)].filter(Boolean).join(' '),
     throughput: [messagesOf(group), layer?.throughput, group.card.performance.throughput].filter(Boolean).join(' '),
     availability:
-      `${share(up)} with each node up ${formatPercent(nodeAvailability)} of the time, independently ` +
-      `(${duration(downtime.write)} a year without a quorum). ${group.card.performance.availability}`,
+      `${formatAvailability(up)} with each node up ${formatPercent(nodeAvailability)} of the time, independently ` +
+      `(${formatDuration(downtime.write)} a year without a quorum). ${group.card.performance.availability}`,
   };
 }
 
-/** Nodes fail, so no share of the time is all of it. */
-const SHARE_MAX = 0.9999999999;
+/** Availability is never reported as 100%, since nodes can fail. */
+const AVAILABILITY_MAX = 0.9999999999;
 
-function share(up: number): string {
-  return up > SHARE_MAX ? `More than ${formatPercent(SHARE_MAX)}` : formatPercent(up);
+function formatAvailability(up: number): string {
+  return up > AVAILABILITY_MAX ? `More than ${formatPercent(AVAILABILITY_MAX)}` : formatPercent(up);
 }
 
-function duration(seconds: number): string {
+function formatDuration(seconds: number): string {
   if (seconds < 1) return 'less than a second';
   if (seconds < 120) return `${Math.round(seconds)} s`;
   return seconds < 7_200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3_600)} h`;
 }
 
 function latencyOf({ card, candidate, writeQuorum, replicas, oneWayMs }: ReplicaGroup): string {
-  if (replicas === 1) return '0 ms between nodes: the only node answers after one durable write.';
+  if (replicas === 1) return '0 ms between nodes: the only node responds after one durable write.';
   if (isConsensus(card)) {
     const { roundTripsPerCommit, clientRoundTrips } = card.performance;
     return (
@@ -57,15 +57,15 @@ function latencyOf({ card, candidate, writeQuorum, replicas, oneWayMs }: Replica
   }
   const rounds = Math.ceil(Math.log2(Math.max(2, replicas)));
   return (
-    `0 ms between nodes: one replica answers alone. The others see the write after about ${plural(rounds, 'round')} of gossip, ` +
+    `0 ms between nodes: one replica responds without coordinating. The other replicas see the write after about ${plural(rounds, 'round')} of gossip, ` +
     `one every ${gossipMsOf(oneWayMs)} ms.`
   );
 }
 
-function simulatedLatency(trials: GroupTrials): string | undefined {
-  const writes = trials.get(nodesDown(0))?.runs.flatMap(({ meanwhile }) => meanwhile) ?? [];
+function simulatedLatency(observations: GroupObservations): string | undefined {
+  const writes = observations.get(nodesDown(0))?.runs.flatMap(({ writesDuringFault }) => writesDuringFault) ?? [];
   if (writes.length === 0) return undefined;
-  return `Simulated with clients 1 ms away: median ${rounded(medianOf(writes.map(({ tookMs }) => tookMs)))} ms.`;
+  return `Simulated with clients 1 ms away: median ${rounded(medianOf(writes.map(({ latencyMs }) => latencyMs)))} ms.`;
 }
 
 function messagesOf({ card, candidate, replicas }: ReplicaGroup): string | undefined {

@@ -1,5 +1,5 @@
 /**
- * The parts of an answer that depend on the type of problem; the rest follows from them in the same way for all types.
+ * The parts of a solution that depend on the problem type. The rest is derived from them in the same way for all types.
  */
 
 import type { ReferenceId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
@@ -10,16 +10,16 @@ import type { Exploration } from './exploration.ts';
 import type { Observation } from './observe.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 
-export interface Work {
+export interface SolveContext {
   readonly budget: Budget;
   readonly progress: Progress;
-  /** Without simulations and explorations: only sizes, settings and arguments. */
+  /** Skips simulation and model checking, and computes only sizes, settings and proofs. */
   readonly isBrief?: boolean;
 }
 
 export interface Plan {
   readonly protocol: string;
-  /** The replicas that store the data, or the log that decides everything else. */
+  /** The replicas that store the data, or the log that records the decisions. */
   readonly group: ReplicaGroup;
   readonly alternatives: DistributedSolution['alternatives'];
   readonly layer?: Layer;
@@ -28,8 +28,8 @@ export interface Plan {
 }
 
 /**
- * What is built on the replica groups: a partition map, atomic commit, a way to merge. Each member is added to those of
- * the answer.
+ * A mechanism built on top of the replica groups, such as a partition map, atomic commit or a merge strategy. Each
+ * field is added to the corresponding field of the solution.
  */
 export interface Layer {
   /** One sentence. */
@@ -43,7 +43,7 @@ export interface Layer {
   readonly assumptions?: readonly string[];
   readonly references?: readonly ReferenceId[];
   readonly implementations?: readonly string[];
-  /** Replaces that of the group. */
+  /** Replaces the group's diagram. */
   readonly diagram?: string;
   readonly latency?: string;
   readonly throughput?: string;

@@ -1,22 +1,22 @@
 /**
- * The argument for a design: in a few sentences, with its source and what was checked by machine, and in full, step by
- * step.
+ * The correctness argument of a design, in two forms: a short summary with its source and the model-checking results,
+ * and a full step-by-step proof.
  */
 import { reference } from '../../../src/catalog/knowledge/bibliography.ts';
 import type { ProofArgument, ProtocolCard } from '../../../src/catalog/knowledge/entries.ts';
+import { describeExplorations } from './describe-results.ts';
 import type { Exploration } from './exploration.ts';
-import { exploredInWords } from './observed-in-words.ts';
 import type { Layer } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 
 /** The short version; `formalProof` has every step. */
 export function proofText(group: ReplicaGroup, layer: Layer | undefined, explorations: readonly Exploration[]): string {
   const proof = proofOf(group);
-  const argument = proof === CONVERGENCE ? CONVERGENCE_IN_SHORT : group.candidate.argument;
+  const argument = proof === CONVERGENCE ? CONVERGENCE_SUMMARY : group.candidate.argument;
   return [
     `${argument ?? `${proof.theorem} ${proof.lemma}`} ${sourceOf(proof.sources.slice(0, 1))}`,
     ...(layer?.proof?.slice(0, 1) ?? []),
-    exploredInWords(explorations),
+    describeExplorations(explorations),
   ].join('\n');
 }
 
@@ -32,24 +32,24 @@ export function formalProof(group: ReplicaGroup, layer: Layer | undefined): stri
   ];
 }
 
-/** Quorums that need not intersect prove nothing about reads, but the replicas still converge. */
+/** Non-intersecting quorums guarantee nothing about reads, but the replicas still converge. */
 function proofOf({ card, readQuorum, writeQuorum, replicas }: ReplicaGroup): ProofArgument {
   return card.id === 'dynamo-quorums' && readQuorum + writeQuorum <= replicas ? CONVERGENCE : card.proof;
 }
 
-const CONVERGENCE_IN_SHORT =
+const CONVERGENCE_SUMMARY =
   'Replicas that received the same versions hold the same data. The merge ⊔ is commutative, associative and idempotent, and ' +
-  'anti-entropy brings every version to every replica. Until then a read may return an old value, because R + W ≤ N.';
+  'anti-entropy brings every version to every replica. Until then a read may return a stale value, because R + W ≤ N.';
 
 const CONVERGENCE: ProofArgument = {
   theorem:
-    'Replicas that received the same versions of a key hold the same siblings, whatever the order and repetition.',
+    'Replicas that received the same versions of a key hold the same siblings, regardless of order and duplicates.',
   lemma:
-    'Let ⊔ be the union of two sets of versions without those that another version covers (vector clocks). ⊔ is commutative, associative and idempotent.',
+    'Let ⊔ be the union of two sets of versions minus any version that another dominates (vector clocks). ⊔ is commutative, associative and idempotent.',
   argument: [
-    'A replica holds the ⊔ of all versions it received; by the lemma order and repetition do not matter.',
-    'Anti-entropy eventually brings every version to every replica that keeps becoming reachable, so all end up with the same set.',
-    'A read that asks R replicas may miss a write that W others hold, because R + W ≤ N: until then clients may see old values.',
+    'A replica holds the ⊔ of all versions it received; by the lemma order and duplicates do not matter.',
+    'Anti-entropy eventually brings every version to every replica that is reachable infinitely often, so all replicas converge to the same set.',
+    'A read from R replicas may miss a write stored on W other replicas, because R + W ≤ N, so clients may see stale values until convergence.',
   ],
   restriction:
     'Versions carry vector clocks; with last-writer-wins replicas converge too, but concurrent writes are lost.',
@@ -59,7 +59,7 @@ const CONVERGENCE: ProofArgument = {
   ],
 };
 
-/** A protocol on top of another: its guarantee and the reason, then the rest of its proof. */
+/** The proof for a layered protocol: its theorem and first step, then the remaining steps. */
 export function layerProof({ proof, name }: ProtocolCard): string[] {
   const [first = '', ...others] = proof.argument;
   return [

@@ -1,10 +1,9 @@
 /**
- * The replicas of one piece of data: how many there are, how many a write and a read wait for, and how often that many
- * are up.
+ * The replicas of one data item: their number, the read and write quorum sizes, and the resulting availability.
  *
- * Agreement needs quorums that intersect (`quorum/fault-model.ts`). Without agreement, a write waits for as many
- * replicas as the smaller side of a partition has, so that both sides continue, and a read for one; gossip waits for
- * none.
+ * Agreement needs intersecting quorums (`quorum/fault-model.ts`). Without agreement, the write quorum is the size of
+ * the minority side of a partition, so that both sides stay available, and the read quorum is 1. With gossip, a write
+ * does not wait for other replicas.
  */
 
 import type { ProtocolCard } from '../../../src/catalog/knowledge/entries.ts';
@@ -17,31 +16,31 @@ import type { Budget } from '../../../src/kernel/budget.ts';
 import type { Milliseconds } from '../../../src/kernel/units.ts';
 import type { Candidate } from './candidates.ts';
 import type { Requirements } from './requirements.ts';
-import { type ElectionTimeouts, electionTimeouts, noticeMsOf } from './timeouts.ts';
+import { detectionMsOf, type ElectionTimeouts, electionTimeouts } from './timeouts.ts';
 
 export interface ReplicaGroup {
   readonly candidate: Candidate;
   readonly card: ProtocolCard;
-  /** All nodes of the system; each group is on `replicas` of them. */
+  /** The cluster size. Each group uses `replicas` of these nodes. */
   readonly nodes: number;
   readonly replicas: number;
-  /** The number of lost replicas with which reads and writes continue. */
+  /** The number of replica failures that reads and writes tolerate. */
   readonly failures: number;
   readonly readQuorum: number;
   readonly writeQuorum: number;
-  /** The quorums for the fault model, if there is agreement. */
+  /** Quorum sizes for the fault model; undefined if the protocol does not use agreement. */
   readonly sizes: QuorumSizes | undefined;
   readonly system: QuorumSystem;
   readonly availability: AvailabilityReport;
   readonly oneWayMs: Milliseconds;
   /** Undefined if there are no elections. */
   readonly timeouts: ElectionTimeouts | undefined;
-  /** The longest time until a failure is noticed. */
+  /** The maximum time to detect a failure. */
   readonly noticeMs: Milliseconds;
 }
 
 export interface GroupOptions {
-  /** Uses only as many nodes as the failures need, because other groups use the rest. */
+  /** Whether to use only as many nodes as the fault tolerance requires, leaving the rest to other groups. */
   readonly isOneOfMany?: boolean;
 }
 
@@ -53,12 +52,12 @@ export function replicaGroup(
 ): ReplicaGroup {
   const { failures, nodeAvailability, oneWayMs } = requirements;
   const needed = candidate.copiesPerFailure * failures + 1;
-  const nodes = requirements.nodes ?? Math.max(needed, copiesOf(failures));
+  const nodes = requirements.nodes ?? Math.max(needed, replicasFor(failures));
   const shape =
     candidate.gives === 'linearizable'
-      ? agreeing(candidate, isOneOfMany ? Math.min(nodes, needed) : nodes)
-      : independent(candidate, nodes, failures);
-  const system = anyOf(shape);
+      ? consensusShape(candidate, isOneOfMany ? Math.min(nodes, needed) : nodes)
+      : independentShape(candidate, nodes, failures);
+  const system = thresholdSystem(shape);
   const card = protocolCard(candidate.id);
   const timeouts = electionTimeouts(card, oneWayMs);
   return {
@@ -70,31 +69,31 @@ export function replicaGroup(
     availability: availability({ system, defaultAvailability: nodeAvailability, budget }),
     oneWayMs,
     timeouts,
-    noticeMs: noticeMsOf(timeouts, oneWayMs),
+    noticeMs: detectionMsOf(timeouts, oneWayMs),
   };
 }
 
 type Shape = Pick<ReplicaGroup, 'replicas' | 'failures' | 'readQuorum' | 'writeQuorum' | 'sizes'>;
 
-function agreeing({ faultModel }: Candidate, replicas: number): Shape {
+function consensusShape({ faultModel }: Candidate, replicas: number): Shape {
   const sizes = quorumSizes({ faultModel, nodeCount: replicas });
   const { quorumSize, failureTolerance } = sizes;
   return { replicas, failures: failureTolerance, readQuorum: quorumSize, writeQuorum: quorumSize, sizes };
 }
 
-function independent({ messageDelays }: Candidate, nodes: number, failures: number): Shape {
+function independentShape({ messageDelays }: Candidate, nodes: number, failures: number): Shape {
   if (messageDelays === 0) return { replicas: nodes, failures, readQuorum: 1, writeQuorum: 1, sizes: undefined };
-  const replicas = Math.min(nodes, copiesOf(failures));
-  const smallerSide = Math.min(failures, replicas - failures);
-  return { replicas, failures, readQuorum: 1, writeQuorum: Math.max(1, smallerSide), sizes: undefined };
+  const replicas = Math.min(nodes, replicasFor(failures));
+  const minoritySize = Math.min(failures, replicas - failures);
+  return { replicas, failures, readQuorum: 1, writeQuorum: Math.max(1, minoritySize), sizes: undefined };
 }
 
-/** Enough that the failures leave a majority. */
-function copiesOf(failures: number): number {
+/** Enough replicas for a majority to survive the failures. */
+function replicasFor(failures: number): number {
   return 2 * failures + 1;
 }
 
-function anyOf({ replicas, readQuorum, writeQuorum }: Shape): QuorumSystem {
+function thresholdSystem({ replicas, readQuorum, writeQuorum }: Shape): QuorumSystem {
   const indices = Array.from({ length: replicas }, (_, index) => index);
   const quorumsOf = (size: number) => choose(size, indices.map(node));
   const writes = quorumsOf(writeQuorum);

@@ -6,13 +6,13 @@ import { nodesAtSites } from '../../../src/catalog/products/nodes-at-sites.ts';
 import { quorumSizes } from '../../../src/engines/quorum/fault-model.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 
-/** Weakest first. The `strong` of problems means linearizable, and for transactions serializable in that order. */
+/** Weakest first. A problem's `strong` means linearizable, or strictly serializable for transactions. */
 export const CONSISTENCIES = ['eventual', 'causal', 'linearizable'] as const;
 export type Consistency = (typeof CONSISTENCIES)[number];
 
 export interface Requirements {
   readonly type: DistributedProblem['problem_type'];
-  /** If undefined, as many as the failures need. */
+  /** If undefined, the minimum for the fault tolerance. */
   readonly nodes: number | undefined;
   readonly failures: number;
   readonly consistency: Consistency;
@@ -24,7 +24,7 @@ export interface Requirements {
 }
 
 const FAILURES_DEFAULT = 1;
-/** Few systems have more than seven voters, or more than three copies of each partition. */
+/** Few systems have more than seven voters, or more than three replicas per partition. */
 const FAILURES_ASSUMED_MAX = 3;
 const FAILURES_OF_PARTITIONS_ASSUMED = 1;
 const ONE_WAY_MS_DEFAULT = 1;
@@ -33,10 +33,10 @@ const PARTITION_PROBABILITY_DEFAULT = 0.01;
 export function requirementsOf(problem: DistributedProblem): Requirements {
   const { problem_type: type, network_assumptions: network } = problem;
   const nodes = nodesOf(problem);
-  const { latency_ms: latencyMs, partition_probability: cutOff } = network ?? {};
+  const { latency_ms: latencyMs, partition_probability: partitionProbability } = network ?? {};
   const faultModel = faultModelOf(problem);
-  const nodeAvailability = 1 - (cutOff ?? PARTITION_PROBABILITY_DEFAULT);
-  const failures = problem.failure_tolerance ?? failuresAssumed(problem);
+  const nodeAvailability = 1 - (partitionProbability ?? PARTITION_PROBABILITY_DEFAULT);
+  const failures = problem.failure_tolerance ?? defaultFailures(problem);
   return {
     type,
     nodes,
@@ -51,12 +51,12 @@ export function requirementsOf(problem: DistributedProblem): Requirements {
         ? [`consistency_requirement ${consistencyOf(problem)}`]
         : []),
       ...(latencyMs === undefined ? [`latency_ms ${ONE_WAY_MS_DEFAULT}`] : []),
-      ...(cutOff === undefined ? [`partition_probability ${PARTITION_PROBABILITY_DEFAULT}`] : []),
+      ...(partitionProbability === undefined ? [`partition_probability ${PARTITION_PROBABILITY_DEFAULT}`] : []),
     ],
   };
 }
 
-/** Counted, or the sum over the sites. */
+/** The explicit node count, or the sum over the sites. */
 export function nodesOf({ nodes, sites }: DistributedProblem): number | undefined {
   return nodesAtSites(sites, nodes, 'nodes');
 }
@@ -65,30 +65,27 @@ export function faultModelOf({ network_assumptions: network }: DistributedProble
   return network?.byzantine_tolerance === true ? 'byzantine' : 'crash';
 }
 
-/**
- * A question about conflicts implies that they can happen; otherwise the default is the model with the fewest
- * surprises.
- */
+/** A conflict problem implies that conflicts can happen. For other problems the default is the strongest model. */
 export function consistencyOf({
   problem_type: type,
-  consistency_requirement: asked,
+  consistency_requirement: requested,
 }: Pick<DistributedProblem, 'problem_type' | 'consistency_requirement'>): Consistency {
-  if (asked === undefined) return type === 'conflict' ? 'eventual' : 'linearizable';
-  return asked === 'strong' ? 'linearizable' : asked;
+  if (requested === undefined) return type === 'conflict' ? 'eventual' : 'linearizable';
+  return requested === 'strong' ? 'linearizable' : requested;
 }
 
-/** As many as these nodes can lose and keep a quorum, within reason. */
-function failuresAssumed(problem: DistributedProblem): number {
+/** The default fault tolerance: the most failures that leave a quorum, up to a cap. */
+function defaultFailures(problem: DistributedProblem): number {
   const { problem_type: type } = problem;
   const nodes = nodesOf(problem);
   if (nodes === undefined) return FAILURES_DEFAULT;
   const faultModel = faultModelOf(problem);
-  const most = type === 'partitioning' ? FAILURES_OF_PARTITIONS_ASSUMED : FAILURES_ASSUMED_MAX;
-  const spared = Math.min(most, quorumSizes({ faultModel, nodeCount: nodes }).failureTolerance);
-  // Replicas that need not agree continue as long as one is left.
+  const cap = type === 'partitioning' ? FAILURES_OF_PARTITIONS_ASSUMED : FAILURES_ASSUMED_MAX;
+  const tolerated = Math.min(cap, quorumSizes({ faultModel, nodeCount: nodes }).failureTolerance);
+  // Uncoordinated replicas stay available as long as one replica is up.
   const areIndependent =
     (type === 'replication' || type === 'conflict') &&
     consistencyOf(problem) !== 'linearizable' &&
     faultModel === 'crash';
-  return areIndependent ? Math.max(spared, Math.min(FAILURES_DEFAULT, nodes - 1)) : spared;
+  return areIndependent ? Math.max(tolerated, Math.min(FAILURES_DEFAULT, nodes - 1)) : tolerated;
 }

@@ -1,6 +1,6 @@
 /**
- * How clients retry: the usual policy, with a timeout per attempt that outlasts a failover, and the deadline that
- * follows from both.
+ * The client retry settings: the default policy, with a per-attempt timeout that outlasts a failover, and the resulting
+ * deadline.
  */
 
 import { DEFAULT_POLICY } from '../../../src/engines/retry/policy.ts';
@@ -11,7 +11,7 @@ import type { DistributedSolution } from '../../../src/runtime/schemas/solution.
 
 export type RetrySettings = NonNullable<DistributedSolution['configuration']['retry']>;
 
-/** A request repeated within this time gets the answer of the first one. */
+/** A duplicate request within this window gets the response to the original request. */
 export const DEDUPLICATION_WINDOW_MS = 300_000;
 
 export function retrySettings(noticeMs: Milliseconds): RetrySettings {

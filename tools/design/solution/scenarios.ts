@@ -1,49 +1,57 @@
 /**
- * What each failure does to a replica group. Its quorums determine whether it continues, the protocol how and why; the
- * results of simulated runs are added at the end.
+ * Describes the effect of each failure on a replica group. The quorums determine whether the group stays available, the
+ * protocol card explains why, and the simulation results are appended.
  */
 
 import type { ScenarioId } from '../../../src/catalog/knowledge/entries.ts';
 import { formatNumber, plural } from '../../../src/kernel/format.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
-import { type GroupTrials, LIARS, lossesOf, nodesDown, OTHER_TRIALS, PARTITION } from './group-trials.ts';
+import { describeRuns, medianOf } from './describe-results.ts';
 import type { Observation } from './observe.ts';
-import { medianOf, whatRunsShowed } from './observed-in-words.ts';
 import type { ReplicaGroup } from './replica-group.ts';
-import { lastNodes, slownessMs } from './test-bed.ts';
+import {
+  BYZANTINE_NODES,
+  type GroupObservations,
+  lossesOf,
+  nodesDown,
+  OTHER_SCENARIOS,
+  PARTITION,
+} from './simulate-group.ts';
+import { lastNodes, slownessMs } from './simulation-request.ts';
 
 type FailureScenario = DistributedSolution['failure_scenarios'][number];
 
-const OTHERS: readonly (readonly [keyof typeof OTHER_TRIALS, string])[] = [
+const OTHERS: readonly (readonly [keyof typeof OTHER_SCENARIOS, string])[] = [
   ['clock_skew', 'Clocks differ between nodes'],
   ['message_reordering_and_duplication', 'Messages are reordered or duplicated'],
   ['slow_leader', 'The leader is slow but alive'],
   ['crash_during_recovery', 'A node crashes while it recovers'],
 ];
 
-export function describeScenarios(group: ReplicaGroup, trials: GroupTrials): FailureScenario[] {
+export function describeScenarios(group: ReplicaGroup, observations: GroupObservations): FailureScenario[] {
   const others = OTHERS.flatMap(([id, scenario]): FailureScenario[] => {
-    const known = group.card.behaviors[id];
-    if (known === undefined) return [];
-    const { behavior, recovery } = known;
-    const node = id === 'slow_leader' && group.sizes === undefined ? 'A node is slow but alive' : scenario;
-    const seen = trials.get(OTHER_TRIALS[id]);
-    const replaced = id === 'slow_leader' ? whetherReplaced(group, seen) : '';
-    return [{ scenario: node, behavior: `${behavior}${replaced}${whatRunsShowed(seen)}`, recovery }];
+    const cardBehavior = group.card.behaviors[id];
+    if (cardBehavior === undefined) return [];
+    const { behavior, recovery } = cardBehavior;
+    const name = id === 'slow_leader' && group.sizes === undefined ? 'A node is slow but alive' : scenario;
+    const observation = observations.get(OTHER_SCENARIOS[id]);
+    const replaced = id === 'slow_leader' ? describeFailover(group, observation) : '';
+    return [{ scenario: name, behavior: `${behavior}${replaced}${describeRuns(observation)}`, recovery }];
   });
   return [
-    ...lossesOf(group).map((down) => nodeLoss(group, down, trials)),
-    ...partition(group, trials),
+    ...lossesOf(group).map((down) => nodeLoss(group, down, observations)),
+    ...partition(group, observations),
     ...others,
-    ...liars(group, trials),
+    ...byzantineScenarios(group, observations),
   ];
 }
 
-/** Writes faster than the slow leader went through a new one. */
-function whetherReplaced({ sizes, noticeMs, replicas }: ReplicaGroup, seen: Observation | undefined): string {
+/** Writes that beat the slow leader's delay must have gone through a new leader. */
+function describeFailover({ sizes, noticeMs, replicas }: ReplicaGroup, observation: Observation | undefined): string {
   const slowByMs = slownessMs(noticeMs);
-  const tookMs = seen?.runs.flatMap(({ meanwhile }) => meanwhile.map((write) => write.tookMs)) ?? [];
-  if (sizes === undefined || replicas === 1 || tookMs.length === 0 || medianOf(tookMs) >= slowByMs) return '';
+  const latencyMs =
+    observation?.runs.flatMap(({ writesDuringFault }) => writesDuringFault.map((write) => write.latencyMs)) ?? [];
+  if (sizes === undefined || replicas === 1 || latencyMs.length === 0 || medianOf(latencyMs) >= slowByMs) return '';
   return ` With ${slowByMs} ms added to each message its heartbeats came too late, and another node took over.`;
 }
 
@@ -51,16 +59,16 @@ export function lossScenario(down: number, nodes: number): string {
   return `${down} of ${plural(nodes, 'node')} down`;
 }
 
-/** One side of a partition, by the nodes on it. */
+/** Names one side of a partition by its size. */
 export function sideScenario(count: number, replicas: number): string {
   return `Partition: the side with ${count} of ${plural(replicas, 'node')}`;
 }
 
-function nodeLoss(group: ReplicaGroup, down: number, trials: GroupTrials): FailureScenario {
+function nodeLoss(group: ReplicaGroup, down: number, observations: GroupObservations): FailureScenario {
   const { behavior = '', recovery = 'Restart the nodes.' } = group.card.behaviors[scenarioOf(down, group)] ?? {};
   return {
     scenario: lossScenario(down, group.nodes),
-    behavior: `${outcome(group, down)} ${behavior}${whatRunsShowed(trials.get(nodesDown(down)))}`,
+    behavior: `${outcome(group, down)} ${behavior}${describeRuns(observations.get(nodesDown(down)))}`,
     recovery,
   };
 }
@@ -102,40 +110,43 @@ function scenarioOf(down: number, { failures }: ReplicaGroup): ScenarioId {
   return down === 1 ? 'one_down' : 'f_down';
 }
 
-/** A group splits into a side of f replicas and the rest; without tolerance no side could continue. */
-function partition(group: ReplicaGroup, trials: GroupTrials): FailureScenario[] {
+/** Splits the group into f replicas and the rest. Omitted if f = 0, since neither side could continue. */
+function partition(group: ReplicaGroup, observations: GroupObservations): FailureScenario[] {
   const { card, replicas, failures, sizes, writeQuorum } = group;
   if (failures === 0) return [];
-  const cutOff = new Set(lastNodes(failures, replicas));
-  const seen = trials.get(PARTITION);
+  const minorityNodes = new Set(lastNodes(failures, replicas));
+  const observation = observations.get(PARTITION);
   const { minority_partition: minority, majority_partition: majority } = card.behaviors;
-  const side = (count: number, known: typeof minority, isIn: (node: number) => boolean): FailureScenario => {
+  const side = (count: number, cardBehavior: typeof minority, isIn: (node: number) => boolean): FailureScenario => {
     const needs = `${sizes === undefined ? 'a write' : 'a quorum'} needs ${writeQuorum}`;
-    const goesOn = sizes === undefined ? 'Continues' : 'Continues with quorum';
-    const outcomeThere = `${count < writeQuorum ? 'Stops accepting writes' : goesOn}: ${needs}.`;
-    const { behavior = '', recovery = 'None needed.' } = known ?? {};
+    const continues = sizes === undefined ? 'Continues' : 'Continues with quorum';
+    const sideOutcome = `${count < writeQuorum ? 'Stops accepting writes' : continues}: ${needs}.`;
+    const { behavior = '', recovery = 'None needed.' } = cardBehavior ?? {};
     const name = sideScenario(count, replicas);
     return {
       // With an even number of nodes, both sides may have the same size.
-      scenario: count === failures && known === majority ? name.replace('the side', 'the other side') : name,
-      behavior: `${outcomeThere} ${behavior}${whatRunsShowed(seen, isIn)}`,
+      scenario: count === failures && cardBehavior === majority ? name.replace('the side', 'the other side') : name,
+      behavior: `${sideOutcome} ${behavior}${describeRuns(observation, isIn)}`,
       recovery,
     };
   };
   return [
-    side(failures, minority, (node) => cutOff.has(node)),
-    side(replicas - failures, majority, (node) => !cutOff.has(node)),
+    side(failures, minority, (node) => minorityNodes.has(node)),
+    side(replicas - failures, majority, (node) => !minorityNodes.has(node)),
   ];
 }
 
-function liars({ card, nodes, failures }: ReplicaGroup, trials: GroupTrials): FailureScenario[] {
-  const seen = trials.get(LIARS);
-  if (seen === undefined) return [];
+function byzantineScenarios(
+  { card, nodes, failures }: ReplicaGroup,
+  observations: GroupObservations,
+): FailureScenario[] {
+  const observation = observations.get(BYZANTINE_NODES);
+  if (observation === undefined) return [];
   return [
     {
-      scenario: `${failures} of ${plural(nodes, 'node')} ${failures === 1 ? 'lies' : 'lie'}`,
-      behavior: `Continues: any two quorums of ${card.name} share an honest node, so no two honest nodes decide differently.${whatRunsShowed(seen)}`,
-      recovery: 'Replace the nodes that contradicted themselves; their signed messages prove it.',
+      scenario: `${failures} of ${plural(nodes, 'node')} ${failures === 1 ? 'is' : 'are'} Byzantine`,
+      behavior: `Continues: any two quorums of ${card.name} share an honest node, so no two honest nodes decide differently.${describeRuns(observation)}`,
+      recovery: 'Replace the nodes that equivocated; their signed messages are the proof.',
     },
   ];
 }

@@ -1,17 +1,17 @@
 /**
- * All times that follow from the latency.
+ * Derives timeouts from the network latency.
  *
- * Election timeouts and heartbeats: the card's defaults for a LAN, scaled up where the round trip
- * demands it. Rules: election timeout at least ten round trips (etcd tuning guide; broadcastTime << electionTimeout,
- * Ongaro and Ousterhout 2014, section 5.6), drawn from [T, 2T); the heartbeat keeps the card's share of it.
+ * Election timeouts and heartbeats start from the card's LAN defaults and scale up with the round-trip time. The
+ * election timeout is at least ten round trips (etcd tuning guide; broadcastTime << electionTimeout, Ongaro and
+ * Ousterhout 2014, section 5.6) and is randomized in [T, 2T). The heartbeat interval scales by the same factor.
  */
 
 import type { ProtocolCard, ProtocolTimeouts } from '../../../src/catalog/knowledge/entries.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 
 const ROUND_TRIPS_PER_TIMEOUT = 10;
-/** Without elections: the shortest time until a silent replica is noticed. */
-const NOTICE_MS_MIN = 300;
+/** Minimum failure detection time for protocols without elections. */
+const DETECTION_MS_MIN = 300;
 const GOSSIP_MS_MIN = 100;
 
 export interface ElectionTimeouts {
@@ -37,11 +37,11 @@ export function electionTimeouts(
 }
 
 /** How long a replica or client waits before it treats silence as a failure. */
-export function noticeMsOf(timeouts: ElectionTimeouts | undefined, oneWayMs: number): number {
-  return timeouts?.election_timeout_max_ms ?? Math.max(NOTICE_MS_MIN, ROUND_TRIPS_PER_TIMEOUT * 2 * oneWayMs);
+export function detectionMsOf(timeouts: ElectionTimeouts | undefined, oneWayMs: number): number {
+  return timeouts?.election_timeout_max_ms ?? Math.max(DETECTION_MS_MIN, ROUND_TRIPS_PER_TIMEOUT * 2 * oneWayMs);
 }
 
-/** Often enough that a change reaches every replica before one would be considered lost. */
+/** Short enough for an update to reach every replica within the failure detection time. */
 export function gossipMsOf(oneWayMs: number): number {
   return Math.max(GOSSIP_MS_MIN, 2 * oneWayMs);
 }

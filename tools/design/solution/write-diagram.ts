@@ -1,6 +1,4 @@
-/**
- * One write as a sequence diagram. The first nodes have a lane each; all others share one.
- */
+/** Renders one write as a sequence diagram. The first few nodes each get a lane, and the rest share one lane. */
 
 import { LOGGED_WRITE } from '../../../src/engines/protocols/kit/replica-design.ts';
 import type { Lane } from '../../../src/engines/protocols/kit/write-steps.ts';

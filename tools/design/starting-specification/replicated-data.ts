@@ -1,34 +1,34 @@
 /**
- * Specifications of designs that keep copies of data: one entry of a replicated log, the same among nodes that may lie,
- * copies that merge, and partitions that move.
+ * TLA+ templates for replicated data: consensus on one log entry, Byzantine consensus, converging replicas, and moving
+ * a partition.
  */
 import type { Sizes, StartingDesign } from './template.ts';
 
-/** What a later leader may propose decides everything: the latest entry that a quorum stored. */
+/** Safety rests on one rule: a new leader must propose the latest entry stored by any node in its quorum. */
 export const consensus = ({ nodes, quorum }: Sizes): StartingDesign => ({
   text: String.raw`---- MODULE Consensus ----
-\* One entry of a log that the nodes agree on. Nobody is obliged to act, so crashes and lost messages are covered.
+\* Consensus on one log entry. No node is required to act, so crashes and lost messages are covered.
 EXTENDS Naturals, FiniteSets
 Nodes == 1 .. ${nodes}
 Quorum == ${quorum}
 Terms == 1 .. 2
 Values == {"a", "b"}
 VARIABLES
-  term,    \* of each node: the latest term that it has joined
-  stored,  \* by each node: the terms whose entry it stores
-  entry    \* of each term: what its leader proposes
+  term,    \* per node: the latest term that it has joined
+  stored,  \* per node: the terms whose entry it stores
+  entry    \* per term: the value that its leader proposes
 vars == <<term, stored, entry>>
 
 Init == term = [n \in Nodes |-> 0] /\ stored = [n \in Nodes |-> {}] /\ entry = [t \in Terms |-> "none"]
 
 Join(n, t) == term[n] < t /\ term' = [term EXCEPT ![n] = t] /\ UNCHANGED <<stored, entry>>
 
-\* A leader hears from a quorum first. It repeats the latest entry stored there, which may be decided.
+\* A leader first queries a quorum. It re-proposes the latest entry stored there, which may already be decided.
 Lead(t, value) ==
   /\ entry[t] = "none"
-  /\ \E heard \in SUBSET {n \in Nodes : term[n] >= t} :
-       /\ Cardinality(heard) = Quorum
-       /\ LET earlier == {s \in 1 .. t - 1 : \E n \in heard : s \in stored[n]}
+  /\ \E voters \in SUBSET {n \in Nodes : term[n] >= t} :
+       /\ Cardinality(voters) = Quorum
+       /\ LET earlier == {s \in 1 .. t - 1 : \E n \in voters : s \in stored[n]}
           IN  IF earlier = {} THEN TRUE ELSE value = entry[CHOOSE s \in earlier : \A other \in earlier : other <= s]
   /\ entry' = [entry EXCEPT ![t] = value]
   /\ UNCHANGED <<term, stored>>
@@ -41,7 +41,7 @@ Store(n, t) ==
 
 Next == \E t \in Terms : (\E value \in Values : Lead(t, value)) \/ \E n \in Nodes : Join(n, t) \/ Store(n, t)
 
-\* The other nodes may be down for good.
+\* The other nodes may have crashed permanently.
 Up == 1 .. Quorum
 Spec ==
   /\ Init /\ [][Next]_vars
@@ -58,26 +58,26 @@ Progress == <>(\E value \in Values : Decided(value))
 
 export const byzantineConsensus = ({ nodes, quorum, failures }: Sizes): StartingDesign => ({
   text: String.raw`---- MODULE ByzantineConsensus ----
-\* One request in one view. The liars may lead, and support every value at once. A change of views is left to you.
+\* One request in one view. Byzantine nodes may lead, and may vote for every value. View changes are not modeled.
 EXTENDS Naturals, FiniteSets
 Honest == 1 .. ${nodes - failures}
-Liars == ${failures}
+Faulty == ${failures}
 Quorum == ${quorum}
 Values == {"a", "b"}
 VARIABLES
-  prepared,  \* by each honest node: the value that it accepted from the leader
-  committed  \* by each honest node: the value that it executes
+  prepared,  \* per honest node: the value that it accepted from the leader
+  committed  \* per honest node: the value that it executes
 vars == <<prepared, committed>>
 
 Init == prepared = [n \in Honest |-> "none"] /\ committed = prepared
 
-\* A leader that lies proposes another value to each node.
+\* A Byzantine leader may propose a different value to each node.
 Prepare(n, value) ==
   /\ prepared[n] = "none"
   /\ prepared' = [prepared EXCEPT ![n] = value]
   /\ UNCHANGED committed
 
-Support(value) == Liars + Cardinality({n \in Honest : prepared[n] = value})
+Support(value) == Faulty + Cardinality({n \in Honest : prepared[n] = value})
 
 Commit(n) ==
   /\ committed[n] = "none" /\ prepared[n] # "none" /\ Support(prepared[n]) >= Quorum
@@ -95,11 +95,11 @@ Agreement == \A m, n \in Honest : "none" \in {committed[m], committed[n]} \/ com
 
 export const convergence = ({ nodes }: Sizes): StartingDesign => ({
   text: String.raw`---- MODULE Convergence ----
-\* Every replica accepts updates, also when it is cut off, and merges what others send it, in any order and repeatedly.
+\* Every replica accepts updates, even when partitioned, and merges the states of other replicas in any order, repeatedly.
 EXTENDS Naturals
 Replicas == 1 .. ${nodes}
 Writers == {r \in Replicas : r <= 2}
-VARIABLE known  \* to each replica: the updates that it has, named by who made them
+VARIABLE known  \* per replica: the updates that it has seen, identified by their writer
 Init == known = [r \in Replicas |-> {}]
 
 Update(r) == r \notin known[r] /\ known' = [known EXCEPT ![r] = @ \union {r}]
@@ -117,7 +117,7 @@ Converges == <>[](\A a, b \in Replicas : known[a] = known[b])
 
 export const partitionMove = ({ nodes, replicas, quorum }: Sizes): StartingDesign => ({
   text: String.raw`---- MODULE PartitionMove ----
-\* One partition, on some of the nodes. It moves one replica at a time, while writes go on.
+\* One partition, stored on a subset of the nodes. It moves one replica at a time while writes continue.
 EXTENDS Naturals, FiniteSets
 Nodes == 1 .. ${nodes}
 Replicas == ${replicas}
@@ -125,9 +125,9 @@ Quorum == ${quorum}
 Last == 2
 VARIABLES
   group,    \* the nodes that store the partition
-  version,  \* of the data on each node
+  version,  \* per node: the version of its data
   latest,   \* the version being written
-  done      \* the last version that a client was told is stored
+  done      \* the last version acknowledged to a client
 vars == <<group, version, latest, done>>
 
 Init == group = 1 .. Replicas /\ version = [n \in Nodes |-> 0] /\ latest = 0 /\ done = 0
@@ -144,19 +144,19 @@ Acknowledge ==
   /\ done' = latest
   /\ UNCHANGED <<group, version, latest>>
 
-\* The new replica counts only once it has what a quorum of the group has.
+\* The new replica joins only after catching up from a quorum of the group.
 Move(from, to) ==
   /\ from \in group /\ to \notin group
-  /\ \E heard \in SUBSET group :
-       /\ Cardinality(heard) = Quorum
-       /\ version' = [version EXCEPT ![to] = CHOOSE v \in {version[n] : n \in heard} : \A n \in heard : version[n] <= v]
+  /\ \E sources \in SUBSET group :
+       /\ Cardinality(sources) = Quorum
+       /\ version' = [version EXCEPT ![to] = CHOOSE v \in {version[n] : n \in sources} : \A n \in sources : version[n] <= v]
   /\ group' = (group \ {from}) \union {to}
   /\ UNCHANGED <<latest, done>>
 
 Next == Write \/ Acknowledge \/ (\E n \in Nodes : Store(n)) \/ \E from, to \in Nodes : Move(from, to)
 Spec == Init /\ [][Next]_vars
 
-\* Whichever quorum answers a read, one of its nodes has the data.
+\* Every read quorum contains a node with the last acknowledged version.
 NothingLost == Cardinality({n \in group : version[n] < done}) < Quorum
 ====`,
   invariants: ['NothingLost'],

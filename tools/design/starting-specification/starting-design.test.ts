@@ -1,4 +1,4 @@
-/** Every kind of design is checked as whoever gets it would check it. */
+/** Each template is checked with `check_specification`, as a user would check it. */
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { createMemoryCheckpointStore } from '../../../src/runtime/runs/checkpoint-store.ts';
@@ -10,30 +10,33 @@ import { solve } from '../solve.ts';
 import { startingSpecification } from './starting-design.ts';
 
 function designFor(problem: DistributedProblem): StartingSpecification {
-  const work = { budget: stepBudget(1e8), progress: () => {}, isBrief: true };
-  return startingSpecification(problem, solve(problem, work).solution);
+  const context = { budget: stepBudget(1e8), progress: () => {}, isBrief: true };
+  return startingSpecification(problem, solve(problem, context).solution);
 }
 
-function check(given: StartingSpecification): Promise<SpecificationReport> {
-  const none = () => {
+function check(specification: StartingSpecification): Promise<SpecificationReport> {
+  const noFiles = () => {
     throw new Error('no file is read');
   };
-  return answerSpecification(specificationRequestSchema.parse(given), {
+  return answerSpecification(specificationRequestSchema.parse(specification), {
     budget: stepBudget(1e9),
     progress: () => {},
     elapsedMs: () => 0,
-    files: { list: none, read: none },
+    files: { list: noFiles, read: noFiles },
     checkpoints: createMemoryCheckpointStore(),
   });
 }
 
-const LIARS = { byzantine_tolerance: true };
+const BYZANTINE = { byzantine_tolerance: true };
 const DESIGNS: readonly (readonly [string, DistributedProblem])[] = [
   ['Consensus', { problem_type: 'consensus', nodes: 5, failure_tolerance: 2 }],
   ['Consensus', { problem_type: 'replication', nodes: 3, consistency_requirement: 'strong' }],
   ['Consensus', { problem_type: 'consensus', nodes: 9 }],
-  ['ByzantineConsensus', { problem_type: 'consensus', nodes: 7, network_assumptions: LIARS }],
-  ['ByzantineConsensus', { problem_type: 'consensus', nodes: 16, failure_tolerance: 5, network_assumptions: LIARS }],
+  ['ByzantineConsensus', { problem_type: 'consensus', nodes: 7, network_assumptions: BYZANTINE }],
+  [
+    'ByzantineConsensus',
+    { problem_type: 'consensus', nodes: 16, failure_tolerance: 5, network_assumptions: BYZANTINE },
+  ],
   ['Convergence', { problem_type: 'replication', nodes: 3, consistency_requirement: 'eventual' }],
   ['Convergence', { problem_type: 'conflict', nodes: 5, consistency_requirement: 'eventual' }],
   ['PartitionMove', { problem_type: 'partitioning', nodes: 5, failure_tolerance: 1 }],
@@ -49,10 +52,10 @@ test.each(DESIGNS)('%s for %o', async (module, problem) => {
   expect(await check(design)).toMatchObject({ verdict: 'holds', never_fired: [] });
 });
 
-describe('a smaller quorum than the design has breaks it', () => {
+describe('reducing the quorum size by one violates the property', () => {
   test.each([
     ['Agreement', { problem_type: 'consensus', nodes: 5 }],
-    ['Agreement', { problem_type: 'consensus', nodes: 7, network_assumptions: LIARS }],
+    ['Agreement', { problem_type: 'consensus', nodes: 7, network_assumptions: BYZANTINE }],
     ['NothingLost', { problem_type: 'partitioning', nodes: 5, failure_tolerance: 1 }],
   ] as const)('%s for %o', async (property, problem) => {
     const design = designFor(problem);

@@ -1,6 +1,6 @@
 /**
- * A specification to start from: the heart of a recommended design in TLA+, with its numbers filled in. It is short on
- * purpose: whoever builds the design adds what is particular to it, and checks it with `check_specification`.
+ * A starter specification: the core of a recommended design in TLA+, with its sizes filled in. It is deliberately
+ * short, so that users can add the details of their system and check it with `check_specification`.
  */
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
@@ -9,51 +9,51 @@ import { byzantineConsensus, consensus, convergence, partitionMove } from './rep
 import type { Sizes, StartingDesign } from './template.ts';
 import { atomicCommit, saga, versionedWrites } from './transactions.ts';
 
-interface Outline {
+interface Template {
   readonly design: (sizes: Sizes) => StartingDesign;
-  /** With more nodes it takes longer than seconds, so that fewer stand for them. */
+  /** Larger clusters take more than a few seconds to check, so they use `reducedSizes` instead. */
   readonly nodesMax: number;
-  readonly fewer: Sizes;
+  readonly reducedSizes: Sizes;
 }
 
-const CONSENSUS: Outline = {
+const CONSENSUS: Template = {
   design: consensus,
   nodesMax: 5,
-  fewer: { nodes: 5, replicas: 5, quorum: 3, failures: 2 },
+  reducedSizes: { nodes: 5, replicas: 5, quorum: 3, failures: 2 },
 };
-const BYZANTINE: Outline = {
+const BYZANTINE: Template = {
   design: byzantineConsensus,
   nodesMax: 10,
-  fewer: { nodes: 10, replicas: 10, quorum: 7, failures: 3 },
+  reducedSizes: { nodes: 10, replicas: 10, quorum: 7, failures: 3 },
 };
-const CONVERGENCE: Outline = {
+const CONVERGENCE: Template = {
   design: convergence,
   nodesMax: 7,
-  fewer: { nodes: 5, replicas: 5, quorum: 1, failures: 2 },
+  reducedSizes: { nodes: 5, replicas: 5, quorum: 1, failures: 2 },
 };
-const PARTITION: Outline = {
+const PARTITION: Template = {
   design: partitionMove,
   nodesMax: 6,
-  fewer: { nodes: 5, replicas: 3, quorum: 2, failures: 1 },
+  reducedSizes: { nodes: 5, replicas: 3, quorum: 2, failures: 1 },
 };
-/** They only count nodes. */
-const countingNodes = (design: Outline['design']): Outline => ({
+/** For templates that model the nodes only as a count, and so have no size limit. */
+const countOnlyTemplate = (design: Template['design']): Template => ({
   design,
   nodesMax: Number.POSITIVE_INFINITY,
-  fewer: CONSENSUS.fewer,
+  reducedSizes: CONSENSUS.reducedSizes,
 });
 
-/** As arguments of `check_specification`. */
+/** Returns arguments for `check_specification`. */
 export function startingSpecification(
   problem: DistributedProblem,
   { protocol, configuration }: Pick<DistributedSolution, 'protocol' | 'configuration'>,
 ): StartingSpecification {
   const { nodes, replicas = nodes, quorum_size: quorum, failure_tolerance: failures } = configuration;
-  const isAgreed = quorum + (configuration.read_quorum ?? quorum) > replicas;
-  const { design, nodesMax, fewer } = outlineFor(problem, protocol, isAgreed, replicas < nodes);
+  const quorumsIntersect = quorum + (configuration.read_quorum ?? quorum) > replicas;
+  const { design, nodesMax, reducedSizes } = templateFor(problem, protocol, quorumsIntersect, replicas < nodes);
   const isLarge = nodes > nodesMax;
-  const { text, invariants, properties } = design(isLarge ? fewer : { nodes, replicas, quorum, failures });
-  const remark = `\\* The design has ${nodes} nodes. Here are fewer, so that every state can be explored in seconds.`;
+  const { text, invariants, properties } = design(isLarge ? reducedSizes : { nodes, replicas, quorum, failures });
+  const remark = `\\* The design has ${nodes} nodes. This model uses fewer so that every state can be explored in seconds.`;
   return {
     specification: isLarge ? text.replace('\nEXTENDS', `\n${remark}\nEXTENDS`) : text,
     invariants: [...invariants],
@@ -62,15 +62,15 @@ export function startingSpecification(
   };
 }
 
-function outlineFor(
+function templateFor(
   { problem_type: type, network_assumptions: network }: DistributedProblem,
   protocol: string,
-  isAgreed: boolean,
+  quorumsIntersect: boolean,
   isPartitioned: boolean,
-): Outline {
+): Template {
   if (network?.byzantine_tolerance === true) return BYZANTINE;
-  if (type === 'transaction') return countingNodes(/^saga/i.test(protocol) ? saga : atomicCommit);
-  if (!isAgreed) return CONVERGENCE;
-  if (type === 'conflict') return countingNodes(versionedWrites);
+  if (type === 'transaction') return countOnlyTemplate(/^saga/i.test(protocol) ? saga : atomicCommit);
+  if (!quorumsIntersect) return CONVERGENCE;
+  if (type === 'conflict') return countOnlyTemplate(versionedWrites);
   return type === 'partitioning' && isPartitioned ? PARTITION : CONSENSUS;
 }

@@ -1,6 +1,6 @@
 export interface Sizes {
   readonly nodes: number;
-  /** Copies of each piece of data. */
+  /** Replicas of each data item. */
   readonly replicas: number;
   readonly quorum: number;
   readonly failures: number;

@@ -1,6 +1,6 @@
 /**
- * Specifications of designs that change several things together: atomic commit, a saga, and writes that name the
- * version which they read. The log behind them is a group of nodes that crash one by one.
+ * TLA+ templates for transactions: atomic commit, a saga, and optimistic versioned writes. The underlying log is
+ * modeled as a group of nodes that crash one at a time.
  */
 import type { Sizes, StartingDesign } from './template.ts';
 
@@ -12,7 +12,7 @@ Nodes == ${nodes}
 Quorum == ${quorum}
 Services == {"orders", "stock", "payments"}
 VARIABLES
-  state,     \* of each service
+  state,     \* per service
   decision,  \* in the coordinator's log
   up         \* nodes of the coordinator that have not crashed
 vars == <<state, decision, up>>
@@ -21,7 +21,7 @@ Init == state = [s \in Services |-> "working"] /\ decision = "none" /\ up = Node
 
 Crash == up > 0 /\ up' = up - 1 /\ UNCHANGED <<state, decision>>
 
-\* Who has voted yes holds its locks, and may no longer decide alone.
+\* A service that has voted yes holds its locks and can no longer decide unilaterally.
 Vote(s, vote) ==
   /\ state[s] = "working" /\ vote \in {"prepared", "aborted"}
   /\ state' = [state EXCEPT ![s] = vote]
@@ -49,14 +49,14 @@ Progress == [](up >= Quorum) => <>(\A s \in Services : state[s] \in {"committed"
 
 export const saga = ({ nodes, quorum }: Sizes): StartingDesign => ({
   text: String.raw`---- MODULE Saga ----
-\* Steps that commit one by one, and are undone in reverse if one fails. Its log is on a group of nodes.
+\* Steps that commit one by one, and are undone in reverse if one fails. The saga log is replicated on a group of nodes.
 EXTENDS Naturals
 Nodes == ${nodes}
 Quorum == ${quorum}
 Steps == 3
 VARIABLES
   done,    \* steps that took effect and were not undone
-  failed,  \* a step has failed for good
+  failed,  \* a step has failed permanently
   up       \* nodes of the log that have not crashed
 vars == <<done, failed, up>>
 
@@ -79,16 +79,16 @@ AllOrNothing == [](up >= Quorum) => <>[](done = IF failed THEN 0 ELSE Steps)
 
 export const versionedWrites = ({ nodes, quorum }: Sizes): StartingDesign => ({
   text: String.raw`---- MODULE VersionedWrites ----
-\* Clients read a value, change it, and write it back if nobody wrote in between. A group of nodes keeps it.
+\* Clients read a value, modify it, and write it back if no other write intervened. A group of nodes stores the value.
 EXTENDS Naturals
 Nodes == ${nodes}
 Quorum == ${quorum}
 Clients == {"c1", "c2", "c3"}
 VARIABLES
-  value,    \* the changes in it, named by their clients
+  value,    \* the applied updates, identified by their clients
   version,
-  read,     \* by each client: value and version, or nothing
-  done,     \* clients that were told that their change is stored
+  read,     \* per client: the value and version that it read, or Nothing
+  done,     \* clients whose update was acknowledged
   up        \* nodes that have not crashed
 vars == <<value, version, read, done, up>>
 
@@ -102,7 +102,7 @@ Read(c) ==
   /\ read' = [read EXCEPT ![c] = [version |-> version, value |-> value]]
   /\ UNCHANGED <<value, version, done, up>>
 
-\* One that comes too late fails, and its client reads again.
+\* A write with a stale version fails, and its client reads again.
 Write(c) ==
   /\ up >= Quorum /\ c \notin done /\ read[c].version = version
   /\ value' = read[c].value \union {c}

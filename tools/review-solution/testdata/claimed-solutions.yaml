@@ -1,11 +1,11 @@
-# Designs that people and models wrote, with what they say in fields. `wrong` names the one mistake, and `says` quotes it.
-# A mistake that only stands in `says` is not found, and the design is not called valid either.
+# Designs with their structured claims. In an incorrect design, `wrong` names its single error and `says` quotes it as prose.
+# The review cannot detect an error that appears only in prose, but must not report such a design as valid.
 
 - wrong: half of the nodes as a quorum
   says: Four servers give us a quorum of two, which is half of the cluster and thus enough to commit.
   problem: { problem_type: consensus, nodes: 4, failure_tolerance: 1 }
   solution: { protocol: Raft, configuration: { quorum_size: 2 } }
-- wrong: too few replicas against liars
+- wrong: too few replicas for Byzantine faults
   says: To mask f traitors PBFT runs 2f+1 replicas, i.e. five would do here.
   problem: { problem_type: consensus, failure_tolerance: 2, network_assumptions: { byzantine_tolerance: true } }
   solution: { protocol: PBFT, configuration: { nodes: 5 }, claims: [{ kind: survives_failures, failures: 2 }] }
@@ -13,11 +13,11 @@
   says: Followers start an election when they have not heard from the leader for 150-300ms.
   problem: { problem_type: consensus, nodes: 3, failure_tolerance: 1, network_assumptions: { latency_ms: 100 } }
   solution: { protocol: Raft, configuration: { election_timeout: 150-300 ms } }
-- wrong: heartbeats rarer than elections
+- wrong: a heartbeat interval above the election timeout
   says: The leader pings its followers every second; whoever has not heard anything for 500 ms becomes a candidate.
   problem: { problem_type: consensus, nodes: 5, failure_tolerance: 2, network_assumptions: { latency_ms: 2 } }
   solution: { protocol: Raft, configuration: { election_timeout_ms: 500, heartbeat_ms: 1000 } }
-- wrong: quorums that only touch
+- wrong: read and write quorums with R + W = N
   says: Writes wait for three acknowledgements and reads ask two replicas; 3 + 2 = 5 covers the whole cluster.
   problem: { problem_type: replication, nodes: 5, failure_tolerance: 1, consistency_requirement: strong }
   solution: { protocol: Quorum replication, configuration: { write_quorum: 3, read_quorum: 2 } }
@@ -37,29 +37,29 @@
   says: Every client on either side of a network split can read and write, and all of them see a single up-to-date copy.
   problem: { problem_type: replication, nodes: 5, failure_tolerance: 2, consistency_requirement: linearizable }
   solution: { protocol: Raft, claims: [{ kind: linearizable }, { kind: writable_on_every_side }] }
-- wrong: going on with two of five
+- wrong: available with two of five nodes
   says: Three nodes are offline, and the cluster still processes writes with the remaining two.
   problem: { problem_type: consensus, nodes: 5, failure_tolerance: 2 }
   solution: { protocol: Raft, claims: [{ kind: survives_failures, failures: 3 }] }
-- wrong: stopping with three of five
+- wrong: unavailable with three of five nodes
   says: Two followers die, and the cluster loses its quorum and becomes read-only.
   problem: { problem_type: consensus, nodes: 5, failure_tolerance: 2 }
   solution: { protocol: Raft, claims: [{ kind: stops_at_failures, failures: 2 }] }
-- wrong: three liars among seven
+- wrong: three Byzantine nodes out of seven
   says: Up to three of our seven replicas can behave arbitrarily without harm.
   problem: { problem_type: consensus, nodes: 7, failure_tolerance: 2, network_assumptions: { byzantine_tolerance: true } }
   solution: { protocol: PBFT, claims: [{ kind: survives_failures, failures: 3 }, { kind: tolerates_byzantine }] }
-- wrong: liars in a protocol for crashes
+- wrong: Byzantine tolerance in a crash-tolerant protocol
   says: Raft protects against malicious replicas.
   problem: { problem_type: consensus, nodes: 5, failure_tolerance: 2 }
   solution: { protocol: etcd, claims: [{ kind: tolerates_byzantine }] }
-- wrong: a year of another paper
+- wrong: a wrong publication year
   says: See Castro and Liskov, "Practical Byzantine Fault Tolerance", SOSP 2009.
   problem: { problem_type: consensus, nodes: 4, failure_tolerance: 1, network_assumptions: { byzantine_tolerance: true } }
   solution:
     protocol: PBFT
     references: [{ id: castro, title: Practical Byzantine Fault Tolerance, authors: Castro and Liskov, year: 2009, venue: SOSP }]
-- wrong: growing keys on ranges
+- wrong: increasing keys with range partitioning
   says: Since new rows always have the highest timestamps, inserts are spread evenly over all shards.
   problem: { problem_type: partitioning, nodes: 6, failure_tolerance: 1, consistency_requirement: strong }
   solution: { protocol: Range sharding on creation time, claims: [{ kind: spreads_growing_keys }] }
@@ -75,7 +75,7 @@
   says: Sagas provide full ACID isolation.
   problem: { problem_type: transaction, nodes: 3, failure_tolerance: 1, consistency_requirement: eventual }
   solution: { protocol: Saga, claims: [{ kind: serializable }] }
-- wrong: a broker that delivers once
+- wrong: exactly-once delivery
   says: RabbitMQ delivers every message precisely once, whatever happens.
   problem: { problem_type: transaction, nodes: 3, failure_tolerance: 1, consistency_requirement: eventual }
   solution: { protocol: Saga via RabbitMQ, claims: [{ kind: delivers_exactly_once }] }
@@ -83,7 +83,7 @@
   says: five nines (99.999%)
   problem: { problem_type: consensus, nodes: 3, failure_tolerance: 1, network_assumptions: { partition_probability: 0.05 } }
   solution: { protocol: Raft, claims: [{ kind: available, share: 0.99999 }] }
-- wrong: always up
+- wrong: 100% availability
   says: 100% uptime
   problem: { problem_type: consensus, nodes: 3, failure_tolerance: 1 }
   solution: { protocol: Raft, claims: [{ kind: available, share: 1 }] }
@@ -91,7 +91,7 @@
   says: Writes commit in 2 ms.
   problem: { problem_type: consensus, nodes: 5, failure_tolerance: 2, network_assumptions: { latency_ms: 5 } }
   solution: { protocol: Raft, claims: [{ kind: commits_within, latency_ms: 2 }] }
-- wrong: certain to decide
+- wrong: guaranteed termination
   says: It always terminates, even in an asynchronous network.
   problem: { problem_type: consensus, nodes: 5, failure_tolerance: 2 }
   solution: { protocol: Multi-Paxos, claims: [{ kind: always_decides }] }
@@ -107,8 +107,8 @@
   says: CRDTs guarantee that user names are unique.
   problem: { problem_type: conflict, nodes: 3, failure_tolerance: 1, consistency_requirement: eventual }
   solution: { protocol: CRDTs, claims: [{ kind: keeps_names_unique }] }
-- wrong: clocks for the newest write
-  says: With clocks synchronised by NTP, last-write-wins always keeps the latest update.
+- wrong: wall clocks that always pick the newest write
+  says: With clocks synchronized by NTP, last-write-wins always keeps the latest update.
   problem: { problem_type: conflict, nodes: 3, failure_tolerance: 1, consistency_requirement: eventual }
   solution: { protocol: Last-write-wins, claims: [{ kind: safe_without_clocks }] }
 

@@ -1,6 +1,6 @@
 /**
- * The follow-up question that a solution leaves to another agent: the settings of the database, or the queues that
- * carry the steps. It is packed as `prepare_handoff` packs questions, with the design as input and its evidence by run.
+ * The follow-up question that a solution hands off to another agent: database settings, or the queues that carry a
+ * saga's steps. The format is that of `prepare_handoff`, with the design as input and run IDs as evidence.
  */
 import type { Handoff } from '../../../src/runtime/schemas/handoff.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
@@ -41,9 +41,9 @@ export function handoffOf(
 
 function questionAbout(type: DistributedProblem['problem_type'], protocol: string): Question | undefined {
   if (type === 'partitioning') {
-    return { ...DATABASE, text: `Which key partitions the data, and which settings give ${protocol}?` };
+    return { ...DATABASE, text: `Which partition key should be used, and which settings implement ${protocol}?` };
   }
-  if (type === 'replication') return { ...DATABASE, text: `Which database and settings give ${protocol}?` };
+  if (type === 'replication') return { ...DATABASE, text: `Which database and settings implement ${protocol}?` };
   if (type === 'transaction' && /^saga/i.test(protocol)) {
     return {
       ...QUEUES,

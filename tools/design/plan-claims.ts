@@ -1,6 +1,4 @@
-/**
- * What a plan claims, in the form that `review_solution` judges. Quorums and timeouts stand in the settings.
- */
+/** The claims of a plan, in the form that `review_solution` checks. Quorums and timeouts are in the configuration. */
 import type { Claim } from '../../src/runtime/schemas/claim.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import { productFact } from './review/products.ts';
@@ -14,7 +12,7 @@ export function claimsOfPlan(
 ): Claim[] {
   const { nodes, replicas, failures, writeQuorum, sizes, candidate, availability } = group;
   const isOneGroup = replicas === nodes;
-  const keepsOneOrder =
+  const isLinearizable =
     sizes !== undefined &&
     consistency === 'linearizable' &&
     type !== 'transaction' &&
@@ -22,12 +20,12 @@ export function claimsOfPlan(
   return [
     { kind: 'survives_failures', failures },
     ...when(isOneGroup, { kind: 'stops_at_failures', failures: nodes - writeQuorum + 1 }),
-    ...when(keepsOneOrder, { kind: 'linearizable' }),
+    ...when(isLinearizable, { kind: 'linearizable' }),
     ...when(candidate.servesEverySide, { kind: 'writable_on_every_side' }),
     ...when(candidate.faultModel === 'byzantine', { kind: 'tolerates_byzantine' }),
     ...when(problem.network_assumptions?.partition_probability !== undefined, {
       kind: 'available',
-      share: roundedDown(availability.write),
+      share: roundDown(availability.write),
     }),
   ];
 }
@@ -38,6 +36,6 @@ function when(condition: boolean, claim: Claim): Claim[] {
 
 const DIGITS = 1e9;
 
-function roundedDown(share: number): number {
+function roundDown(share: number): number {
   return Math.floor(share * DIGITS) / DIGITS;
 }

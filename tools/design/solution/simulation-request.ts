@@ -1,8 +1,8 @@
 /**
- * How to run a design in the simulator: the protocol, its settings, the number of nodes, and the faults.
+ * Builds a simulation request for a design: the protocol, its settings, the number of nodes and the faults.
  *
- * The unit of time is how long the protocol takes to notice a failure. So every trial is long enough to notice one, to
- * continue and to recover, on a local network as well as across oceans.
+ * The unit of time is the protocol's failure detection time, so every run is long enough to detect a fault, fail over
+ * and recover, on a LAN as well as a WAN.
  */
 
 import type { Fault } from '../../../src/engines/protocols/kit/fault.ts';
@@ -14,22 +14,22 @@ import {
 } from '../../../src/engines/simulator/request.ts';
 import type { Milliseconds } from '../../../src/kernel/units.ts';
 
-export interface TestBed {
-  /** Name in the catalogue of protocols. */
+export interface ClusterConfig {
+  /** Name in the protocol catalog. */
   readonly protocol: string;
   readonly nodes: number;
   readonly settings: Readonly<Record<string, string>>;
-  /** The longest time until a failure is noticed. */
+  /** The maximum time to detect a failure. */
   readonly noticeMs: Milliseconds;
   readonly oneWayMs: Milliseconds;
-  /** Enough for every side of a partition, in case clients stay with one node. */
+  /** Enough clients to cover every side of a partition, in case clients stick to one node. */
   readonly clients?: number;
 }
 
-/** The faults, in the middle of the run. */
-export type Trial =
+/** The fault to inject in the middle of the run. */
+export type FaultScenario =
   | { readonly kind: 'nodes_down'; readonly count: number }
-  /** This many nodes are cut off from all others; clients reach both sides. */
+  /** Isolates `count` nodes from the rest. Clients can reach both sides. */
   | { readonly kind: 'partition'; readonly count: number }
   | { readonly kind: 'clock_skew' | 'reordering' | 'slow_leader' | 'crash_during_recovery' | 'leader_down' };
 
@@ -40,17 +40,17 @@ const DURATION = 10;
 const SETTLING = 8;
 
 export function requestFor(
-  { noticeMs, oneWayMs, clients = STANDARD_WORKLOAD.clients, ...bed }: TestBed,
-  trial: Trial,
+  { noticeMs, oneWayMs, clients = STANDARD_WORKLOAD.clients, ...cluster }: ClusterConfig,
+  scenario: FaultScenario,
 ): SimulationRequest {
   return {
     ...STANDARD_REQUEST,
-    ...bed,
+    ...cluster,
     runs: RUNS,
     durationMs: noticeMs * DURATION,
     settleMs: noticeMs * SETTLING,
     scenario: 'none',
-    faults: faultsOf(trial, bed.nodes, noticeMs),
+    faults: faultsOf(scenario, cluster.nodes, noticeMs),
     network: { ...STANDARD_NETWORK, oneWayMs, spreadMs: oneWayMs / 5, clientOneWayMs: Math.min(1, oneWayMs) },
     workload: {
       ...STANDARD_WORKLOAD,
@@ -61,7 +61,7 @@ export function requestFor(
   };
 }
 
-/** When the faults of a request's trial begin and end. */
+/** The start and end of the fault window. */
 export function faultWindow({ durationMs }: SimulationRequest): {
   readonly atMs: Milliseconds;
   readonly untilMs: Milliseconds;
@@ -70,16 +70,16 @@ export function faultWindow({ durationMs }: SimulationRequest): {
   return { atMs: unitMs * FAULTS_BEGIN, untilMs: unitMs * FAULTS_END };
 }
 
-function faultsOf(trial: Trial, nodes: number, noticeMs: Milliseconds): Fault[] {
+function faultsOf(scenario: FaultScenario, nodes: number, noticeMs: Milliseconds): Fault[] {
   const span = { atMs: noticeMs * FAULTS_BEGIN, untilMs: noticeMs * FAULTS_END };
   const crash = { kind: 'crash', losesDisk: false, tornWrite: false } as const;
-  switch (trial.kind) {
+  switch (scenario.kind) {
     case 'nodes_down':
-      return trial.count === 0 ? [] : [{ ...crash, ...span, nodes: lastNodes(trial.count, nodes) }];
+      return scenario.count === 0 ? [] : [{ ...crash, ...span, nodes: lastNodes(scenario.count, nodes) }];
     case 'leader_down':
       return [{ ...crash, ...span, nodes: ['leader'] }];
     case 'partition':
-      return [{ kind: 'partition', ...span, nodes: lastNodes(trial.count, nodes), direction: 'both' }];
+      return [{ kind: 'partition', ...span, nodes: lastNodes(scenario.count, nodes), direction: 'both' }];
     case 'clock_skew':
       return [{ kind: 'clock', ...span, nodes: ['leader'], rate: 0.5, jumpMs: 0 }];
     case 'reordering':
@@ -96,11 +96,11 @@ function faultsOf(trial: Trial, nodes: number, noticeMs: Milliseconds): Fault[] 
     case 'slow_leader':
       return [{ kind: 'slow', ...span, nodes: ['leader'], delayMs: slownessMs(noticeMs) }];
     case 'crash_during_recovery': {
-      // It restarts, begins to catch up, and crashes again.
-      const backMs = noticeMs * (FAULTS_BEGIN + 3);
+      // The node restarts, begins to catch up, and crashes again.
+      const restartMs = noticeMs * (FAULTS_BEGIN + 3);
       return [
-        { ...crash, atMs: span.atMs, untilMs: backMs, nodes: [0] },
-        { ...crash, atMs: backMs + noticeMs / 20, untilMs: span.untilMs, nodes: [0] },
+        { ...crash, atMs: span.atMs, untilMs: restartMs, nodes: [0] },
+        { ...crash, atMs: restartMs + noticeMs / 20, untilMs: span.untilMs, nodes: [0] },
       ];
     }
   }
@@ -111,7 +111,10 @@ export function slownessMs(noticeMs: Milliseconds): Milliseconds {
   return noticeMs / 2;
 }
 
-/** In some protocols the first node leads at the start; losing it is a separate trial. */
+/**
+ * Picks from the end because some protocols start with the first node as leader, and losing the leader is a separate
+ * scenario.
+ */
 export function lastNodes(count: number, nodes: number): number[] {
   return Array.from({ length: count }, (_, index) => nodes - count + index);
 }
