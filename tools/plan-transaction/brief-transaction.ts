@@ -1,13 +1,13 @@
 /**
- * The brief form of a plan for a transaction: the pattern and why, the mistakes in its steps, and when it blocks.
- * Definitions are long, so it includes only requested ones.
+ * The brief result: the pattern and its trade-offs, lint findings, and when the transaction blocks. Definitions are
+ * long, so they are included only on request.
  */
 import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
 import type { TransactionReport, TransactionRequest } from './schema.ts';
 
-/** Limit for each list; the worst or best come first. */
+/** Limit for each list. The lists are sorted by importance. */
 const ROWS_MAX = 2;
-/** Crashes that block a transaction need much the same repair. */
+/** Recovery is nearly the same for every blocking crash, so one row is enough. */
 const REPAIRS_MAX = 1;
 
 export function briefTransaction(

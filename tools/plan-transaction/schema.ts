@@ -1,21 +1,21 @@
 /**
- * Input and answer of `plan_transaction`. Callers describe steps, participants and requirements in their own words;
- * `reading` interprets them.
+ * Input and output schemas of `plan_transaction`. Steps, participants and requirements are free-form; the `parsing`
+ * folder interprets them.
  */
 import * as z from 'zod';
 import { UNLISTED } from '../../src/kernel/unlisted.ts';
 import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
 
 const TEXT_LENGTH_MAX = 200;
-const MEMBERS_MAX = 25;
+const ITEMS_MAX = 25;
 const TARGETS_MAX = 20;
 
 const text = z.string().max(TEXT_LENGTH_MAX);
 const flag = z.boolean();
 const number = z.number();
-const texts = z.array(text).max(MEMBERS_MAX);
+const texts = z.array(text).max(ITEMS_MAX);
 const action = z.record(text, z.union([text, flag]));
-/** Alternative forms of a member, which the list of tools leaves open. */
+/** Marks alternative forms of a field that the tool list omits. */
 const unlisted = { $comment: UNLISTED };
 
 export const transactionRequestSchema = z.strictObject({
@@ -26,14 +26,14 @@ export const transactionRequestSchema = z.strictObject({
         z.record(text, z.union([text, number, flag, z.null(), texts, action].map((form) => form.meta(unlisted)))),
       ]),
     )
-    .max(MEMBERS_MAX)
+    .max(ITEMS_MAX)
     .default([])
     .describe(
       'Names, or name, participant, type compensatable|pivot|retriable, compensation, idempotent, timeout_ms, confirm, cancel, fence.',
     ),
   participants: z
     .array(z.union([text.min(1), z.record(text, z.union([text, flag].map((form) => form.meta(unlisted))))]))
-    .max(MEMBERS_MAX)
+    .max(ITEMS_MAX)
     .default([])
     .describe('Names, or name, system, xa.'),
   requirements: z
@@ -44,12 +44,12 @@ export const transactionRequestSchema = z.strictObject({
     ])
     .default({})
     .describe('isolation, non_blocking, partitions, latency_ms.'),
-  pattern: text.optional().describe('To judge, e.g. "saga".'),
+  pattern: text.optional().describe('To check, e.g. "saga".'),
   targets: z
     .array(text)
     .max(TARGETS_MAX)
     .default([])
-    .describe('Write for postgresql, step-functions, temporal, bpmn, serverless-workflow.'),
+    .describe('Generate for postgresql, step-functions, temporal, bpmn, serverless-workflow.'),
   response_format: responseFormatField,
 });
 
@@ -57,23 +57,23 @@ const names = z.array(z.string());
 
 export const transactionReportSchema = z.object({
   summary: summaryField,
-  pattern: z.string().describe('The pattern chosen, or the one you asked about.'),
+  pattern: z.string().describe('The chosen or requested pattern.'),
   unmet: names.describe(
-    'Requirements that it does not meet. If you did not name the pattern, no pattern meets them all.',
+    'Requirements that the pattern does not meet. If you did not name the pattern, no pattern meets them all.',
   ),
-  gives_up: z.string().describe('What it costs you.'),
+  gives_up: z.string().describe('The trade-offs of the pattern.'),
   plan: z
     .array(
       z.object({
         step: z.string().describe('Name, unique in the plan.'),
-        participant: z.string().describe('The participant that does it.'),
+        participant: z.string().describe('The participant that performs the step.'),
         kind: z
           .enum(['compensatable', 'pivot', 'retriable'])
-          .describe('compensatable: can be undone; pivot: decides; retriable: repeated until it succeeds.'),
+          .describe('compensatable: can be undone; pivot: decides; retriable: retried until it succeeds.'),
         action: z.string().describe('The operation called.'),
-        compensation: z.string().optional().describe('The operation that undoes it.'),
+        compensation: z.string().optional().describe('The operation that undoes the step.'),
         timeout_ms: z.number().describe('Timeout of one attempt, milliseconds.'),
-        max_attempts: z.number().optional().describe('Attempts before giving up; absent: repeated until it succeeds.'),
+        max_attempts: z.number().optional().describe('Attempts before giving up; absent: retried until it succeeds.'),
         idempotency_key: z.string().describe('Key that all attempts share.'),
       }),
     )
@@ -85,12 +85,12 @@ export const transactionReportSchema = z.object({
         rule: z.string().describe('Stable name of the rule.'),
         severity: z
           .enum(['error', 'warning', 'advice'])
-          .describe('error: will go wrong; warning: may go wrong; advice: you did not say.'),
-        why: z.string().describe('What goes wrong.'),
-        fix: z.string().describe('How to fix it.'),
+          .describe('error: will cause a failure; warning: may cause a failure; advice: something is unspecified.'),
+        why: z.string().describe('The problem.'),
+        fix: z.string().describe('The suggested fix.'),
       }),
     )
-    .describe('Mistakes in the steps, worst first.'),
+    .describe('Problems in the steps, most severe first.'),
   crash_matrix: z
     .array(
       z.object({
@@ -100,29 +100,27 @@ export const transactionReportSchema = z.object({
         who: z
           .enum(['coordinator', 'participant'])
           .optional()
-          .describe('The node it hit; absent for faults of messages.'),
-        at: names.describe(
-          'Where it struck, one entry per run: the participant or message, and the message before it.',
-        ),
+          .describe('The role of the affected node; absent for message faults.'),
+        at: names.describe('The injection point of each run: the participant or message, and the preceding message.'),
         outcome: z
           .enum(['committed', 'aborted', 'compensated', 'blocked', 'inconsistent'])
           .describe('Outcome of the transaction.'),
         ends: z
           .enum(['committed', 'aborted', 'compensated'])
           .optional()
-          .describe('How it ends after the repair; absent: it never does.'),
+          .describe('The final state after the fault is repaired; absent if the transaction never finishes.'),
         in_doubt: names.describe('Participants that held locks or reservations during the outage.'),
         open_ms: z.number().describe('Longest time from the fault to the end.'),
-        recovery: z.string().describe('How it recovers, or what to do.'),
+        recovery: z.string().describe('How the transaction recovers, or what the operator must do.'),
       }),
     )
     .describe('One fault per run, at every message; runs with the same outcome share a row.'),
   blocking: z
     .object({
-      possible: z.boolean().describe('Whether a crash leaves others waiting with locks or reservations.'),
-      when: names.describe('The crashes that cause it.'),
+      possible: z.boolean().describe('Whether a crash leaves participants waiting with locks or reservations.'),
+      when: names.describe('The crashes that cause blocking.'),
       in_doubt: names.describe('Participants that wait.'),
-      window: z.string().describe('How long they wait.'),
+      window: z.string().describe('How long the participants wait.'),
     })
     .describe('When the protocol blocks.'),
   definitions: z
@@ -132,7 +130,7 @@ export const transactionReportSchema = z.object({
         format: z.string().describe('Language of the content.'),
         content: z.string().describe('The whole file.'),
         validated_by: z.string().describe('Parser or run that accepts such definitions in our tests.'),
-        warnings: names.describe('What the target cannot express, or leaves to you.'),
+        warnings: names.describe('Features that the target cannot express, or that you must implement.'),
       }),
     )
     .describe('The plan as a file for each target.'),
@@ -140,8 +138,10 @@ export const transactionReportSchema = z.object({
     .array(
       z.object({
         pattern: z.string().describe('Name.'),
-        gives_up: z.string().describe('What it would cost you.'),
-        why_not: names.describe('Requirements that it does not meet; empty: it would do, but costs more.'),
+        gives_up: z.string().describe('The trade-offs of the pattern.'),
+        why_not: names.describe(
+          'Requirements that the pattern does not meet; empty if it meets them all but costs more.',
+        ),
       }),
     )
     .describe('The other patterns, best first.'),

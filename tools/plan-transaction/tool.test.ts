@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DEFINITION_TARGETS } from '../../src/engines/transactions/definitions/catalogue.ts';
+import { DEFINITION_TARGETS } from '../../src/engines/transactions/definitions/catalog.ts';
 import { askTool } from '../testdata/ask-tool.ts';
 import { type TransactionReport, transactionRequestSchema } from './schema.ts';
 
@@ -8,34 +8,42 @@ const { answerTo, refusalOf } = askTool<TransactionReport>('plan_transaction');
 const rulesOf = ({ lint }: TransactionReport, severity = 'error'): string[] =>
   lint.flatMap((each) => (each.severity === severity ? [`${each.rule} ${each.step}`] : []));
 
-const DONE = { idempotent: true, timeout_ms: 1000 };
-const RESERVE = { name: 'reserve', compensation: 'release', type: 'compensatable', ...DONE };
-const CHARGE = { name: 'charge', type: 'pivot', ...DONE };
-const BOOK = { name: 'book', type: 'retriable', ...DONE };
+const DEFAULTS = { idempotent: true, timeout_ms: 1000 };
+const RESERVE = { name: 'reserve', compensation: 'release', type: 'compensatable', ...DEFAULTS };
+const CHARGE = { name: 'charge', type: 'pivot', ...DEFAULTS };
+const BOOK = { name: 'book', type: 'retriable', ...DEFAULTS };
 
-describe('the choice', () => {
+describe('pattern selection', () => {
   test.each([
-    ['a saga where nothing has to be isolated', { steps: [RESERVE, CHARGE, BOOK] }, 'saga'],
+    ['steps that need no isolation', { steps: [RESERVE, CHARGE, BOOK] }, 'saga'],
     ['one database', { steps: ['debit', 'credit'], participants: ['bank'] }, 'local'],
-    ['an outbox where only the first step can refuse', { steps: [CHARGE, BOOK] }, 'outbox'],
+    ['steps where only the first can be rejected', { steps: [CHARGE, BOOK] }, 'outbox'],
     ['databases that can prepare', { steps: ['debit', 'credit'], participants: ['postgresql', 'mysql'] }, '2pc'],
     ['isolation', { steps: ['a', 'b'], requirements: { isolation: 'serializable' } }, '2pc'],
     ['isolation without blocking', { steps: ['a', 'b'], requirements: ['atomic', 'non-blocking'] }, 'paxos_commit'],
     ['reservations', { steps: ['a', 'b'], requirements: { isolation: 'reservation' } }, 'tcc'],
-    ['operations of reservations', { steps: [{ name: 'a', try: 't', confirm: 'c', cancel: 'x' }] }, 'tcc'],
+    ['try, confirm and cancel operations', { steps: [{ name: 'a', try: 't', confirm: 'c', cancel: 'x' }] }, 'tcc'],
     ['a table and a topic', { steps: ['insert the order into postgres', 'publish OrderCreated to kafka'] }, 'outbox'],
-    ['deletions, which nobody refuses', { steps: ['delete from crm', 'delete from billing', 'notify user'] }, 'outbox'],
     [
-      'databases that agree, and a mail afterwards',
+      'deletions, which cannot be rejected',
+      { steps: ['delete from crm', 'delete from billing', 'notify user'] },
+      'outbox',
+    ],
+    [
+      'strong consistency followed by an email',
       { steps: ['a', 'b', 'send mail'], requirements: 'strong consistency' },
       '2pc',
     ],
-    ['a wish for events', { steps: [RESERVE, CHARGE], requirements: { choreography: true } }, 'choreographed_saga'],
-  ])('for %s', async (_, input, pattern) => {
+    [
+      'a choreography requirement',
+      { steps: [RESERVE, CHARGE], requirements: { choreography: true } },
+      'choreographed_saga',
+    ],
+  ])('chooses the pattern for %s', async (_, input, pattern) => {
     expect(await answerTo(input)).toMatchObject({ pattern, unmet: [] });
   });
 
-  test('says that nothing is atomic, non-blocking and at home in partitions', async () => {
+  test('reports that no pattern is atomic, non-blocking and partition-tolerant', async () => {
     const requirements = { atomic: true, non_blocking: true, partitions: true };
     const { summary, unmet, references } = await answerTo({ steps: ['debit', 'credit'], requirements });
     expect(summary).toMatch(/^No pattern meets all requirements/);
@@ -43,10 +51,10 @@ describe('the choice', () => {
     expect(references.map(({ id }) => id)).toContain('skeen1983');
   });
 
-  test('never proposes what is impossible', async () => {
+  test('never proposes an impossible pattern', async () => {
     const participants = ['REST API of bank A', 'REST API of bank B'];
     const { pattern, unmet } = await answerTo({ participants, requirements: ['atomic'] });
-    expect([pattern, unmet]).toEqual(['tcc', ['others see reservations']]);
+    expect([pattern, unmet]).toEqual(['tcc', ['other transactions see reservations']]);
   });
 
   test.each([
@@ -55,11 +63,11 @@ describe('the choice', () => {
     ['the saga pattern', 'saga'],
     ['choreography-based saga', 'choreographed_saga'],
     ['try_confirm_cancel', 'tcc'],
-  ])('understands %s', async (asked, pattern) => {
-    expect((await answerTo({ steps: ['a', 'b'], pattern: asked })).pattern).toBe(pattern);
+  ])('recognizes %s', async (name, pattern) => {
+    expect((await answerTo({ steps: ['a', 'b'], pattern: name })).pattern).toBe(pattern);
   });
 
-  test('says who cannot prepare', async () => {
+  test('names the participants that cannot prepare', async () => {
     const participants = [
       { name: 'orders', system: 'PostgreSQL' },
       { name: 'cards', system: 'Stripe' },
@@ -68,7 +76,7 @@ describe('the choice', () => {
     expect(unmet).toEqual(['cards cannot prepare a transaction and commit it later']);
   });
 
-  test('counts round trips against the latency', async () => {
+  test('checks round trips against the latency limit', async () => {
     const requirements = { latency_ms: 100, rtt_ms: 60 };
     const { alternatives } = await answerTo({ steps: [RESERVE, CHARGE, BOOK], requirements, pattern: 'saga' });
     expect(alternatives.find(({ pattern }) => pattern === 'tcc')?.why_not).toEqual([
@@ -77,21 +85,21 @@ describe('the choice', () => {
   });
 });
 
-test('a latency without a round trip is judged as far as it can be', async () => {
+test('reports the maximum round-trip time if only a latency limit is given', async () => {
   const { assumptions } = await answerTo({ steps: ['a', 'b'], pattern: '2pc', requirements: { latency_ms: 50 } });
   expect(assumptions.join()).toMatch(/at most 25 ms.*50 ms.*rtt_ms/);
 });
 
-describe('the lint', () => {
-  test('has nothing against a sound saga', async () => {
-    const answer = await answerTo({ steps: [RESERVE, CHARGE, BOOK] });
-    expect([rulesOf(answer), rulesOf(answer, 'warning')]).toEqual([[], []]);
+describe('lint', () => {
+  test('reports nothing for a valid saga', async () => {
+    const report = await answerTo({ steps: [RESERVE, CHARGE, BOOK] });
+    expect([rulesOf(report), rulesOf(report, 'warning')]).toEqual([[], []]);
   });
 
   test.each([
     ['compensatable-after-pivot late', [RESERVE, CHARGE, { ...RESERVE, name: 'late' }]],
     ['several-pivots again', [RESERVE, CHARGE, { ...CHARGE, name: 'again' }]],
-    ['missing-compensation open', [{ name: 'open', type: 'compensatable', ...DONE }, CHARGE]],
+    ['missing-compensation open', [{ name: 'open', type: 'compensatable', ...DEFAULTS }, CHARGE]],
     ['compensation-not-idempotent reserve', [{ ...RESERVE, compensation: { name: 'u', idempotent: false } }, CHARGE]],
     ['retriable-not-idempotent book', [RESERVE, CHARGE, { ...BOOK, idempotent: false }]],
     ['step-not-idempotent charge', [RESERVE, { ...CHARGE, idempotent: false }]],
@@ -100,8 +108,8 @@ describe('the lint', () => {
     [
       'compensation-order b',
       [
-        { name: 'a', type: 'compensatable', ...DONE },
-        { name: 'b', type: 'compensatable', ...DONE },
+        { name: 'a', type: 'compensatable', ...DEFAULTS },
+        { name: 'b', type: 'compensatable', ...DEFAULTS },
         { name: 'undo a', compensates: 'a' },
         { name: 'undo b', compensates: 'b' },
       ],
@@ -110,35 +118,38 @@ describe('the lint', () => {
     expect(rulesOf(await answerTo({ steps, pattern: 'saga' }))).toEqual([finding]);
   });
 
-  test('shows an order that is sound, unless dependencies forbid it', async () => {
+  test('suggests a safe order unless dependencies prevent it', async () => {
     const late = { ...RESERVE, name: 'late' };
     const { next_steps: next } = await answerTo({ steps: [BOOK, RESERVE, CHARGE, late], pattern: 'saga' });
     expect(next.join()).toContain('always continue or compensate: reserve, late, charge, book.');
-    const bound = await answerTo({ steps: [RESERVE, CHARGE, { ...late, depends_on: ['charge'] }], pattern: 'saga' });
-    expect(bound.next_steps.join()).not.toContain('always');
+    const constrained = await answerTo({
+      steps: [RESERVE, CHARGE, { ...late, depends_on: ['charge'] }],
+      pattern: 'saga',
+    });
+    expect(constrained.next_steps.join()).not.toContain('always');
   });
 
-  test('puts a mail behind the pivot, whoever forgot to', async () => {
-    const answer = await answerTo({ steps: [RESERVE, { name: 'send mail', ...DONE }, CHARGE], pattern: 'saga' });
-    expect(rulesOf(answer)).toEqual(['effect-before-pivot send mail']);
-    expect(answer.next_steps.join()).toContain('always continue or compensate: reserve, charge, send mail.');
+  test('suggests moving an email after the pivot', async () => {
+    const report = await answerTo({ steps: [RESERVE, { name: 'send mail', ...DEFAULTS }, CHARGE], pattern: 'saga' });
+    expect(rulesOf(report)).toEqual(['effect-before-pivot send mail']);
+    expect(report.next_steps.join()).toContain('always continue or compensate: reserve, charge, send mail.');
   });
 
-  test('misses what was not said, once where it is missing everywhere', async () => {
-    const answer = await answerTo({ steps: [{ ...RESERVE, timeout_ms: null }, CHARGE, BOOK] });
-    expect(rulesOf(answer, 'warning')).toEqual(['missing-timeout reserve']);
-    const nothing = await answerTo({ steps: ['a', 'b'], pattern: 'saga' });
-    expect(rulesOf(nothing, 'warning')).toEqual(['missing-timeout all steps']);
-    expect(rulesOf(nothing)).toEqual(['missing-compensation a']);
+  test('reports missing settings, once if all steps lack them', async () => {
+    const report = await answerTo({ steps: [{ ...RESERVE, timeout_ms: null }, CHARGE, BOOK] });
+    expect(rulesOf(report, 'warning')).toEqual(['missing-timeout reserve']);
+    const bare = await answerTo({ steps: ['a', 'b'], pattern: 'saga' });
+    expect(rulesOf(bare, 'warning')).toEqual(['missing-timeout all steps']);
+    expect(rulesOf(bare)).toEqual(['missing-compensation a']);
   });
 
-  test('wants a fence, a confirm and a cancel of each participant of try-confirm-cancel', async () => {
-    const seat = { name: 'seat', confirm: 'book', cancel: 'free', fence: true, ...DONE };
-    const answer = await answerTo({
-      steps: [seat, { name: 'card', confirm: 'take', fence: false, ...DONE }],
+  test('requires a fence, a confirm and a cancel for each try-confirm-cancel participant', async () => {
+    const seat = { name: 'seat', confirm: 'book', cancel: 'free', fence: true, ...DEFAULTS };
+    const report = await answerTo({
+      steps: [seat, { name: 'card', confirm: 'take', fence: false, ...DEFAULTS }],
       pattern: 'tcc',
     });
-    expect(rulesOf(answer)).toEqual([
+    expect(rulesOf(report)).toEqual([
       'missing-cancel card',
       'hanging card',
       'empty-rollback card',
@@ -147,7 +158,7 @@ describe('the lint', () => {
   });
 });
 
-test('the blocking case of two-phase commit is in the answer, with who waits and what to do', async () => {
+test('reports when two-phase commit blocks, which participants wait, and how it ends', async () => {
   const { blocking, crash_matrix: rows } = await answerTo({ participants: ['orders', 'payments'], pattern: '2pc' });
   expect(blocking).toMatchObject({ possible: true, in_doubt: ['orders', 'payments'] });
   expect(blocking.when).toEqual([
@@ -168,17 +179,20 @@ describe('definitions', () => {
     ['tcc', 'step-functions'],
     ['outbox', 'postgresql'],
     ['2pc', 'postgresql'],
-  ])('%s is written for %s, unless something else is asked for', async (pattern, target) => {
+  ])('%s defaults to the target %s', async (pattern, target) => {
     const { definitions } = await answerTo({ steps: [RESERVE, CHARGE], pattern });
     expect(definitions.map((each) => each.target)).toEqual([target]);
   });
 
-  test.each(['paxos_commit', 'choreographed_saga'])('%s has none, and the answer says why', async (pattern) => {
-    const { definitions, next_steps: next } = await answerTo({ steps: [RESERVE, CHARGE], pattern });
-    expect([definitions, next.at(-1)]).toEqual([[], expect.stringMatching(/^There (is|are) no definition/)]);
-  });
+  test.each(['paxos_commit', 'choreographed_saga'])(
+    '%s has no definition, and the result explains why',
+    async (pattern) => {
+      const { definitions, next_steps: next } = await answerTo({ steps: [RESERVE, CHARGE], pattern });
+      expect([definitions, next.at(-1)]).toEqual([[], expect.stringMatching(/^There (is|are) no definition/)]);
+    },
+  );
 
-  test('the input names all targets, and so does the refusal of an unknown one', async () => {
+  test('lists all targets in the input description and in the error for an unknown target', async () => {
     const names = [...new Set(DEFINITION_TARGETS.map(({ name }) => name))];
     const { expected } = await refusalOf({ steps: [CHARGE, BOOK], pattern: 'outbox', targets: ['bpml'] });
     expect(expected).toBe(`one of ${names.join(', ')}`);
@@ -186,7 +200,7 @@ describe('definitions', () => {
     expect(names.filter((name) => !described.includes(name))).toEqual([]);
   });
 
-  test('a step that stays done for want of a compensation is told with each definition', async () => {
+  test('every definition warns about a step without a compensation', async () => {
     const steps = [{ ...RESERVE, compensation: null }, CHARGE];
     const { definitions } = await answerTo({ steps, pattern: 'saga', targets: ['temporal', 'BPMN'] });
     for (const { warnings } of definitions) expect(warnings[0]).toMatch(/^Nothing undoes "reserve"/);
@@ -196,12 +210,12 @@ describe('definitions', () => {
 describe('bad input', () => {
   test.each([
     ['no steps', { steps: [] }, 'input/missing', 'steps'],
-    ['two steps of one name', { steps: ['a', 'a'] }, 'input/conflict', 'steps[1].name'],
+    ['two steps with the same name', { steps: ['a', 'a'] }, 'input/conflict', 'steps[1].name'],
     ['an unknown pattern', { steps: ['a'], pattern: 'sage' }, 'input/invalid', 'pattern'],
     ['an unknown kind', { steps: [{ name: 'a', type: 'pivotal' }] }, 'input/invalid', 'steps[0].type'],
     ['an unknown target', { steps: ['a', 'b'], pattern: 'saga', targets: ['bpml'] }, 'input/invalid', 'targets[0]'],
     [
-      'a compensation of nothing',
+      'a compensation for an unknown step',
       { steps: ['a', { name: 'u', compensates: 'b' }] },
       'input/invalid',
       'steps[1].compensates',
@@ -223,7 +237,7 @@ describe('bad input', () => {
     expect(await refusalOf(input)).toMatchObject({ code, path });
   });
 
-  test('a typo in the name of a member is reported', async () => {
+  test('reports a misspelled field name', async () => {
     const { assumptions } = await answerTo({ steps: [{ ...RESERVE, tiemout: 5 }, CHARGE] });
     expect(assumptions.join()).toContain('ignored: steps[0].tiemout');
   });

@@ -7,7 +7,7 @@ export const planTransaction = defineTool({
   name: 'plan_transaction',
   title: 'Plan a transaction',
   description:
-    'Chooses 2PC, Paxos Commit, saga, TCC or outbox, finds mistakes in the steps, simulates crashes, writes the workflow.',
+    'Chooses 2PC, Paxos Commit, saga, TCC or outbox, finds errors in the steps, simulates crashes, writes the workflow.',
   useWhen: 'work spans services or databases',
   notFor: 'one database',
   input: transactionRequestSchema,
@@ -28,7 +28,7 @@ export const planTransaction = defineTool({
       input: { participants: ['orders', 'payments'], pattern: '2pc' },
     },
     {
-      title: 'Reservations that are later confirmed or cancelled',
+      title: 'Reservations that are later confirmed or canceled',
       input: { steps: [{ name: 'seat', try: 'hold', confirm: 'book', cancel: 'free' }, 'payment'], pattern: 'tcc' },
     },
     {

@@ -1,21 +1,21 @@
-/** Sentences for the summary about parts of the description that the plan does not use, or has to assume. */
+/** Summary notes about input that the plan ignores, and about assumptions that it has to make. */
 
 import { decidedSituation, type Situation } from '../../src/engines/transactions/choice/situation.ts';
 import { isAtomicCommit, titleOf } from '../../src/engines/transactions/pattern.ts';
 import type { TransactionPlan } from '../../src/engines/transactions/plan.ts';
 import type { Step } from '../../src/engines/transactions/step.ts';
 import { listed } from '../../src/kernel/format.ts';
-import type { Asked } from './reading/read-asked.ts';
+import type { ParsedRequest } from './parsing/parse-request.ts';
 
-export function unusedInputNotes({ situation, idleParticipants }: Asked, plan: TransactionPlan): string[] {
+export function unusedInputNotes({ situation, idleParticipants }: ParsedRequest, plan: TransactionPlan): string[] {
   const { latencyMs, roundTripMs } = situation.requirements;
   return [
     ...assumedToPrepare(situation, plan),
     idleParticipants.length > 0 &&
       `The participant list had no effect for ${listed(idleParticipants)}: no step names that participant.`,
     ...unusedStepFields(situation.steps, plan),
-    latencyMs !== undefined && roundTripMs === undefined && 'latency_ms was not checked: give rtt_ms too.',
-    latencyMs === undefined && roundTripMs !== undefined && 'rtt_ms had no effect: give latency_ms too.',
+    latencyMs !== undefined && roundTripMs === undefined && 'latency_ms was not checked: set rtt_ms too.',
+    latencyMs === undefined && roundTripMs !== undefined && 'rtt_ms had no effect: set latency_ms too.',
   ].filter((sentence) => sentence !== false);
 }
 
@@ -24,19 +24,17 @@ function assumedToPrepare(situation: Situation, { pattern }: TransactionPlan): s
   const { participants } = decidedSituation(pattern, situation);
   const names = participants.filter(({ canPrepare }) => canPrepare === undefined).map(({ name }) => name);
   if (names.length === 0) return [];
-  return [
-    `It is assumed, not known, that ${listed(names)} can prepare transactions: check that, and set xa to true or false.`,
-  ];
+  return [`The plan assumes that ${listed(names)} can prepare transactions: verify this, and set xa to true or false.`];
 }
 
 function unusedStepFields(steps: readonly Step[], { pattern, activities }: TransactionPlan): string[] {
-  const partsOf = ({ name }: Step) => activities.filter(({ step }) => step === name);
+  const activitiesOf = ({ name }: Step) => activities.filter(({ step }) => step === name);
   const fields: Readonly<Record<string, (step: Step) => boolean>> = {
     compensation: (step) =>
       step.compensation !== undefined &&
-      partsOf(step).every(({ compensation }) => compensation !== step.compensation?.name),
+      activitiesOf(step).every(({ compensation }) => compensation !== step.compensation?.name),
     max_attempts: (step) =>
-      step.maxAttempts !== undefined && partsOf(step).every(({ retry }) => retry.maxAttempts === undefined),
+      step.maxAttempts !== undefined && activitiesOf(step).every(({ retry }) => retry.maxAttempts === undefined),
     confirm: ({ confirmation }) => confirmation !== undefined && pattern !== 'tcc',
     fence: ({ hasFence }) => hasFence === true && pattern !== 'tcc',
   };

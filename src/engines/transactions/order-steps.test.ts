@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { attempt } from '../../kernel/failure.ts';
 import { orderSteps } from './order-steps.ts';
 
-/** Steps 0 to n - 1 in any order, each after some with a smaller number. */
+/** Steps 0 to n - 1 in random order, each depending only on lower-numbered steps. */
 const acyclic = fc
   .integer({ min: 1, max: 8 })
   .chain((count) =>
@@ -13,7 +13,7 @@ const acyclic = fc
     ),
   );
 
-test('every step comes after those it depends on, and the order stays as given where it can', () => {
+test('orders steps after their dependencies, and otherwise keeps the input order', () => {
   fc.assert(
     fc.property(acyclic, ([order, pairs]) => {
       const steps = order.map((name) => {
@@ -21,17 +21,17 @@ test('every step comes after those it depends on, and the order stays as given w
         return { name: String(name), dependsOn: before };
       });
       const ordered = orderSteps(steps);
-      const place = new Map(ordered.map(({ name }, index) => [name, index]));
-      expect([...place.keys()].sort()).toEqual(steps.map(({ name }) => name).sort());
+      const position = new Map(ordered.map(({ name }, index) => [name, index]));
+      expect([...position.keys()].sort()).toEqual(steps.map(({ name }) => name).sort());
       for (const { name, dependsOn } of steps)
-        for (const each of dependsOn) expect(place.get(each)).toBeLessThan(place.get(name) ?? 0);
+        for (const each of dependsOn) expect(position.get(each)).toBeLessThan(position.get(name) ?? 0);
       if (steps.every(({ dependsOn }) => dependsOn.length === 0)) expect(ordered).toEqual(steps);
     }),
     { seed: 5, numRuns: 200 },
   );
 });
 
-test('a cycle is named, without the steps that only wait for it', () => {
+test('reports a cycle without the steps that only depend on it', () => {
   const steps = [
     { name: 'waits', dependsOn: ['a'] },
     { name: 'a', dependsOn: ['b'] },

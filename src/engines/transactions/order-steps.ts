@@ -1,6 +1,6 @@
 /**
- * The order in which steps run: as given, except that a step waits for those that it depends on (A. Kahn, "Topological
- * sorting of large networks", CACM 1962). O(steps · dependencies).
+ * Sorts steps topologically, keeping the input order where the dependencies allow it (A. Kahn, "Topological sorting of
+ * large networks", CACM 1962). O(steps · dependencies).
  */
 import { fail } from '../../kernel/failure.ts';
 import type { Step } from './step.ts';
@@ -19,7 +19,7 @@ export function orderSteps<T extends Dependent>(steps: readonly T[]): readonly T
   return ordered;
 }
 
-/** Every waiting step waits for another waiting one, so following the dependencies leads into a cycle. */
+/** Every remaining step depends on another remaining step, so following the dependencies leads into a cycle. */
 function failCyclic(waiting: readonly Dependent[]): never {
   const path: Dependent[] = [];
   let step = waiting[0];

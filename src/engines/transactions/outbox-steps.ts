@@ -1,4 +1,6 @@
-/** With an outbox the first step decides, and messages to the others are repeated until they are done. */
+/**
+ * With an outbox the first step is the pivot, and messages to the other participants are retried until they succeed.
+ */
 import type { Step } from './step.ts';
 
 export function outboxSteps(steps: readonly Step[]): readonly Step[] {

@@ -1,22 +1,19 @@
-/**
- * A participant of a transaction, and whether it can promise to commit later: without that promise no atomic commit can
- * include it.
- */
+/** A participant in a transaction. An atomic commit can include it only if it can prepare. */
 import { defined } from '../../kernel/defined.ts';
 
 export interface Participant {
   readonly name: string;
-  /** Its technology as words, e.g. `kafka`; by default its name. */
+  /** The technology as lowercase words, e.g. `kafka`. Defaults to the name. */
   readonly system?: string;
-  /** Can vote yes and keep that promise across a crash; undefined: unknown. */
+  /** Whether a yes vote is durable across a crash; undefined if unknown. */
   readonly canPrepare?: boolean;
-  /** Can make reservations and release them. */
+  /** Whether the participant can make and release reservations. */
   readonly canReserve?: boolean;
 }
 
 /**
- * From the manuals: whether an external coordinator can prepare transactions (XA, PREPARE TRANSACTION). Kafka will
- * support it with KIP-939. The caller's own statement takes precedence.
+ * Whether an external coordinator can prepare transactions (XA, PREPARE TRANSACTION), according to each product's
+ * manual. Kafka will support this with KIP-939. An explicit value in the input takes precedence.
  */
 const SYSTEMS: readonly { readonly pattern: RegExp; readonly canPrepare: boolean }[] = [
   {
@@ -30,12 +27,12 @@ const SYSTEMS: readonly { readonly pattern: RegExp; readonly canPrepare: boolean
   },
 ];
 
-/** `system` is its technology; otherwise the name may reveal it. */
+/** `system` is the technology. If absent, the technology is inferred from the name. */
 export function participantOf(
   name: string,
   { system = name, canPrepare, canReserve }: Partial<Omit<Participant, 'name'>> = {},
 ): Participant {
   const words = system.toLowerCase().replaceAll(/[^a-z0-9]+/g, ' ');
-  const known = SYSTEMS.find(({ pattern }) => pattern.test(words));
-  return { name, system: words.trim(), ...defined({ canPrepare: canPrepare ?? known?.canPrepare, canReserve }) };
+  const match = SYSTEMS.find(({ pattern }) => pattern.test(words));
+  return { name, system: words.trim(), ...defined({ canPrepare: canPrepare ?? match?.canPrepare, canReserve }) };
 }

@@ -1,11 +1,9 @@
-/**
- * The ways to carry out a transaction across several participants, with the names that callers use.
- */
+/** The patterns for running a transaction across several participants, and the names that users give them. */
 
 export interface Pattern {
   readonly name: PatternName;
   readonly title: string;
-  /** Matches its names. */
+  /** Matches the pattern's names. */
   readonly words: RegExp;
 }
 
@@ -23,8 +21,8 @@ export const PATTERNS: readonly Pattern[] = [
 ];
 
 /**
- * The pattern that `text` names, e.g. `Two-Phase Commit (2PC)`. A saga consists of local transactions, so the first
- * match counts.
+ * The pattern that `text` names, e.g. `Two-Phase Commit (2PC)`. The first match wins, since a description of a saga may
+ * also mention local transactions.
  */
 export function findPattern(text: string): Pattern | undefined {
   const words = text.toLowerCase().replaceAll(/[^a-z0-9]+/g, ' ');

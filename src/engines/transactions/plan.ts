@@ -1,15 +1,14 @@
 /**
- * The plan of a transaction, with the same structure for every pattern: activities that can be undone, then a pivot,
- * then activities that are repeated until they succeed.
+ * The plan of a transaction. Every pattern has the same structure: compensatable activities, then a pivot, then
+ * activities that are retried until they succeed.
  *
- * - A saga has it by definition (C. Richardson, Microservices Patterns, 2018, section 4.3).
- * - Try-confirm-cancel tries with cancels as compensations, and confirms when all have tried.
- * - Two-phase commit prepares with rollbacks as compensations; the commit record is the pivot; the commits are
- *   repeated.
- * - With an outbox the first local transaction is the pivot, and messages to the others are repeated until they have
- *   done their part.
+ * - A saga has this structure by definition (C. Richardson, Microservices Patterns, 2018, section 4.3).
+ * - In try-confirm-cancel, the tries are compensated by cancels, and the confirms follow once all tries succeed.
+ * - In two-phase commit, the prepares are compensated by rollbacks, the commit record is the pivot, and the commits are
+ * retried.
+ * - With an outbox, the first local transaction is the pivot, and messages to the other participants are retried.
  *
- * A workflow definition needs nothing else. The plan also fills in defaults for missing settings.
+ * The plan fills in defaults for missing settings, and is the only input to a workflow definition.
  */
 import { decidedPart } from './decided-part.ts';
 import { outboxSteps } from './outbox-steps.ts';
@@ -26,22 +25,22 @@ export interface TransactionPlan {
 
 export interface Activity {
   readonly name: string;
-  /** The step that it is a part of; compensations and confirmations refer to it. */
+  /** The step that this activity belongs to. Compensations and confirmations refer to it. */
   readonly step: string;
   readonly participant: string;
   readonly kind: StepKind;
   /** The operation called. */
   readonly action: string;
-  /** The operation that undoes it, repeated until it succeeds; absent if it cannot be undone. */
+  /** The undo operation, retried until it succeeds; absent if the activity cannot be undone. */
   readonly compensation?: string;
   readonly timeoutMs: number;
   readonly retry: RetryRule;
-  /** The same for all attempts; `{transaction}` stands for the id of the transaction. */
+  /** The same for all attempts. `{transaction}` is a placeholder for the transaction ID. */
   readonly idempotencyKey: string;
 }
 
 export interface RetryRule {
-  /** Including the first; absent if it is repeated until it succeeds. */
+  /** Includes the first attempt; absent if retries are unlimited. */
   readonly maxAttempts?: number;
   readonly initialDelayMs: number;
   readonly maxDelayMs: number;
@@ -64,11 +63,11 @@ export function planTransaction(name: string, pattern: PatternName, steps: reado
 function activitiesOf(pattern: PatternName, steps: readonly Step[]): Activity[] {
   switch (pattern) {
     case 'tcc':
-      return [...steps.map(tried), ...steps.map(confirmed)];
+      return [...steps.map(tryActivity), ...steps.map(confirmActivity)];
     case '2pc':
     case '3pc':
     case 'paxos_commit':
-      return [...steps.map(prepared), decided(steps), ...steps.map(committed)];
+      return [...steps.map(prepareActivity), decisionActivity(steps), ...steps.map(commitActivity)];
     case 'outbox':
       return outboxSteps(steps).map((step) => activity(step));
     case 'local':
@@ -78,46 +77,46 @@ function activitiesOf(pattern: PatternName, steps: readonly Step[]): Activity[] 
   }
 }
 
-function tried(step: Step): Activity {
+function tryActivity(step: Step): Activity {
   const compensation = step.compensation ?? { name: `cancel ${step.name}` };
   const name = `try ${step.name}`;
   const action = step.action === step.name ? name : step.action;
   return activity({ ...step, name, action, kind: 'compensatable', compensation }, step.name);
 }
 
-function confirmed(step: Step): Activity {
+function confirmActivity(step: Step): Activity {
   const action = step.confirmation?.name ?? `confirm ${step.name}`;
   return activity({ ...step, name: `confirm ${step.name}`, action, kind: 'retriable' }, step.name);
 }
 
-function prepared(step: Step): Activity {
+function prepareActivity(step: Step): Activity {
   const compensation = { name: `roll back ${step.name}` };
   return activity({ ...step, name: `prepare ${step.name}`, kind: 'compensatable', compensation }, step.name);
 }
 
-function decided([first]: readonly Step[]): Activity {
+function decisionActivity([first]: readonly Step[]): Activity {
   const name = 'log the commit';
   const coordinator = { participant: 'coordinator', action: name, dependsOn: [], isOutside: false, isKindGiven: true };
   return activity({ ...coordinator, name, kind: 'pivot', ...(first?.timeoutMs && { timeoutMs: first.timeoutMs }) });
 }
 
-function committed(step: Step): Activity {
+function commitActivity(step: Step): Activity {
   const name = `commit ${step.name}`;
   return activity({ ...step, name, action: name, kind: 'retriable' }, step.name);
 }
 
-function activity(step: Step, partOf = step.name): Activity {
+function activity(step: Step, stepName = step.name): Activity {
   const { name, participant, kind, action, compensation, timeoutMs = TIMEOUT_MS_DEFAULT } = step;
   const { maxAttempts = ATTEMPTS_DEFAULT } = step;
   return {
     name,
-    step: partOf,
+    step: stepName,
     participant,
     kind,
     action,
     ...(kind === 'compensatable' && compensation !== undefined ? { compensation: compensation.name } : {}),
     timeoutMs,
-    // After the pivot nothing is undone, so the only way is to keep trying.
+    // Nothing is undone after the pivot, so retries are unlimited.
     retry: kind === 'compensatable' ? { maxAttempts, ...BACKOFF } : BACKOFF,
     idempotencyKey: `{transaction}:${name}`,
   };

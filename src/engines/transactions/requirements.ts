@@ -2,26 +2,26 @@
 
 export interface Requirements {
   /**
-   * How much of a running transaction others may see: everything (`none`), reservations (`reservation`), or nothing
-   * (`strict`).
+   * The intermediate state that other transactions may see: all of it (`none`), only reservations (`reservation`), or
+   * none of it (`strict`).
    */
   readonly isolation: 'none' | 'reservation' | 'strict';
   /** No participant waits for a crashed coordinator. */
   readonly isNonBlocking: boolean;
-  /** Partitions happen. With `isNonBlocking`, a transaction has to end on every side during a partition. */
+  /** Whether partitions can occur. With `isNonBlocking`, a transaction must terminate on every side of a partition. */
   readonly hasPartitions: boolean;
   /** Message delays have a known bound. */
   readonly isSynchronous: boolean;
-  /** People or slow services take part, so it runs for minutes or more. */
+  /** Whether the transaction runs for minutes or more, because it involves people or slow services. */
   readonly isLong: boolean;
   readonly isChoreographed: boolean;
   /** Some step has an external effect that cannot be undone. */
-  readonly hasOutsideEffects: boolean;
+  readonly hasExternalEffects: boolean;
   /** Every effect happens once, however often a message is sent. */
   readonly isExactlyOnce: boolean;
-  /** The longest that a client may wait. */
+  /** The maximum latency for a client. */
   readonly latencyMs?: number;
-  /** Between the participants. */
+  /** Round-trip time between the participants. */
   readonly roundTripMs?: number;
 }
 
@@ -32,6 +32,6 @@ export const NO_REQUIREMENTS: Requirements = {
   isSynchronous: false,
   isLong: false,
   isChoreographed: false,
-  hasOutsideEffects: false,
+  hasExternalEffects: false,
   isExactlyOnce: false,
 };

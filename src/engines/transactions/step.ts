@@ -1,44 +1,41 @@
 /**
- * A step of a business transaction, as described by the caller. Missing details stay undefined, so that the lint can
- * ask for them.
+ * A step of a business transaction, as described by the user. Missing details stay undefined so that the linter can
+ * report them.
  */
 
 export type StepKind =
-  /** A later failure undoes it. */
+  /** Undone if a later step fails. */
   | 'compensatable'
-  /** Go or no-go: once it is done, the transaction is completed. */
+  /** The go/no-go step: once it succeeds, the transaction runs to completion. */
   | 'pivot'
-  /** After the pivot: repeated until it succeeds. */
+  /** Follows the pivot, and is retried until it succeeds. */
   | 'retriable';
 
 export interface Step {
   readonly name: string;
-  /** The service, database or system that does it. */
+  /** The service, database or system that performs the step. */
   readonly participant: string;
   readonly action: string;
   readonly kind: StepKind;
-  /** Whether the caller gave the kind; otherwise it is inferred. */
+  /** Whether the kind was explicit rather than inferred. */
   readonly isKindGiven: boolean;
   /** Undoes the action; `cancel` in try-confirm-cancel. */
   readonly compensation?: Action;
-  /** Uses what the action has reserved (try-confirm-cancel). */
+  /** Consumes the action's reservation (try-confirm-cancel). */
   readonly confirmation?: Action;
   readonly isIdempotent?: boolean;
   readonly timeoutMs?: number;
-  /** Attempts in all. */
+  /** Includes the first attempt. */
   readonly maxAttempts?: number;
-  /** Steps that come before it. */
+  /** Names of the steps that must run first. */
   readonly dependsOn: readonly string[];
-  /** It has an external effect that cannot be undone: an e-mail, a parcel. */
+  /** Whether the step has an irreversible external effect, such as sending an email or a parcel. */
   readonly isOutside: boolean;
-  /** How other transactions are protected between the step and its compensation. */
+  /** Protects other transactions between the step and its compensation. */
   readonly countermeasure?: Countermeasure;
-  /** Position of its compensation among those listed as steps. */
+  /** The index of the compensation, if it was listed as a separate step. */
   readonly undoneAt?: number;
-  /**
-   * Whether the participant has a fence table: a record of what was tried, confirmed and cancelled
-   * (try-confirm-cancel).
-   */
+  /** Whether the participant has a fence table, which records tries, confirms and cancels (try-confirm-cancel). */
   readonly hasFence?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Names as words, so that `reserveStock`, `reserve-stock` and `RESERVE_STOCK` are the same. */
+/** Splits a name into lowercase words, so that `reserveStock`, `reserve-stock` and `RESERVE_STOCK` are equal. */
 
 export function wordsOf(name: string): string {
   return name

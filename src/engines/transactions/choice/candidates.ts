@@ -5,39 +5,39 @@
  *   Lamport, 2006).
  * - Three-phase commit does not block, but is atomic only in a synchronous network (D. Skeen, 1981).
  * - No atomic commit protocol terminates on every side of a partition (D. Skeen, M. Stonebraker, 1983).
- * - Sagas isolate nothing (H. Garcia-Molina, K. Salem, 1987); reservations show what is set aside (P. Helland, 2007).
+ * - Sagas provide no isolation (H. Garcia-Molina, K. Salem, 1987); reservations show what is set aside (P. Helland, 2007).
  */
 import type { PatternName } from '../pattern.ts';
 import type { Situation } from './situation.ts';
 
 export interface Candidate {
   readonly pattern: PatternName;
-  /** The price of this pattern. */
+  /** The trade-off that this pattern makes. */
   readonly givesUp: string;
-  /** Round trips between participants before the client gets its answer. */
+  /** Round trips between participants before the client gets a response. */
   roundTrips(this: void, situation: Situation): number;
-  /** Why it is impossible, as a clause. */
+  /** A clause that says why the pattern is impossible; undefined if it is possible. */
   obstacle(this: void, situation: Situation): string | undefined;
-  /** Requirements that it does not meet, each as a clause. */
+  /** One clause per unmet requirement. */
   objections(this: void, situation: Situation): readonly string[];
 }
 
 type Objection = (situation: Situation) => string | undefined;
 
-/** With more services it is hard to follow which one reacts to what. */
+/** With more steps, the event flow between services becomes hard to follow. */
 const CHOREOGRAPHED_STEPS_MAX = 4;
 
-const possible: Objection = () => undefined;
+const alwaysPossible: Objection = () => undefined;
 
-const notPreparing: Objection = ({ participants }) => {
+const cannotPrepare: Objection = ({ participants }) => {
   const unable = participants.filter(({ canPrepare }) => canPrepare === false);
   return unable.length === 0 ? undefined : `${namesOf(unable)} cannot prepare a transaction and commit it later`;
 };
 
-const outside: Objection = ({ steps, requirements }) => {
-  const seen = steps.filter(({ isOutside }) => isOutside);
-  if (seen.length === 0 && !requirements.hasOutsideEffects) return undefined;
-  return `${namesOf(seen) || 'a step'} has an external effect, which cannot be prepared or rolled back`;
+const externalEffect: Objection = ({ steps, requirements }) => {
+  const external = steps.filter(({ isOutside }) => isOutside);
+  if (external.length === 0 && !requirements.hasExternalEffects) return undefined;
+  return `${namesOf(external) || 'a step'} has an external effect, which cannot be prepared or rolled back`;
 };
 
 const tooLong: Objection = ({ requirements }) =>
@@ -48,10 +48,10 @@ const partitioned: Objection = ({ requirements }) =>
     ? 'during a partition one side has to wait: no atomic commit terminates on every side (Skeen, Stonebraker 1983)'
     : undefined;
 
-const unisolated =
-  (offered: 'none' | 'reservation', what: string): Objection =>
+const insufficientIsolation =
+  (offered: 'none' | 'reservation', objection: string): Objection =>
   ({ requirements: { isolation } }) =>
-    isolation === 'none' || isolation === offered ? undefined : what;
+    isolation === 'none' || isolation === offered ? undefined : objection;
 
 const tooSlow =
   (roundTrips: Candidate['roundTrips']): Objection =>
@@ -80,7 +80,7 @@ function candidate(
   };
 }
 
-const SEEN_HALFWAY = 'others see intermediate states that may still be undone';
+const DIRTY_READS = 'other transactions see intermediate states that may still be undone';
 
 export const CANDIDATES: readonly Candidate[] = [
   candidate(
@@ -91,29 +91,29 @@ export const CANDIDATES: readonly Candidate[] = [
   ),
   candidate(
     'outbox',
-    'The other steps follow later and cannot refuse; messages arrive at least once, so each participant needs an inbox.',
+    'The other steps run later and cannot be rejected; delivery is at least once, so each participant needs an inbox.',
     () => 0,
-    possible,
+    alwaysPossible,
     [
       ({ steps }) => {
-        const refusing = steps.slice(1).filter(({ kind }) => kind !== 'retriable');
-        return refusing.length === 0
+        const rejectable = steps.slice(1).filter(({ kind }) => kind !== 'retriable');
+        return rejectable.length === 0
           ? undefined
-          : `${namesOf(refusing)} may still refuse after the first step has committed`;
+          : `${namesOf(rejectable)} may still be rejected after the first step has committed`;
       },
       (situation) =>
         situation.steps.slice(1).every(({ isOutside }) => isOutside)
           ? undefined
-          : unisolated('none', SEEN_HALFWAY)(situation),
+          : insufficientIsolation('none', DIRTY_READS)(situation),
     ],
   ),
   candidate(
     '2pc',
     'Locks are held for two round trips, and for as long as a crashed coordinator is down.',
     () => 2,
-    notPreparing,
+    cannotPrepare,
     [
-      outside,
+      externalEffect,
       tooLong,
       ({ requirements }) =>
         requirements.isNonBlocking ? 'it blocks when the coordinator crashes after the votes' : undefined,
@@ -124,8 +124,8 @@ export const CANDIDATES: readonly Candidate[] = [
     'paxos_commit',
     'It takes 2F + 1 acceptors to survive F crashes, and a majority of them must be reachable.',
     () => 2,
-    notPreparing,
-    [outside, tooLong, partitioned],
+    cannotPrepare,
+    [externalEffect, tooLong, partitioned],
   ),
   candidate(
     'tcc',
@@ -137,27 +137,27 @@ export const CANDIDATES: readonly Candidate[] = [
     },
     [
       ({ steps }) => {
-        const seen = steps.filter(({ isOutside }) => isOutside);
-        return seen.length === 0 ? undefined : `${namesOf(seen)} cannot be reserved in advance`;
+        const external = steps.filter(({ isOutside }) => isOutside);
+        return external.length === 0 ? undefined : `${namesOf(external)} cannot be reserved in advance`;
       },
-      unisolated('reservation', 'others see reservations'),
+      insufficientIsolation('reservation', 'other transactions see reservations'),
       partitioned,
     ],
   ),
   candidate(
     'saga',
-    'There is no isolation: others see each step before the saga is decided, and each step needs a compensation.',
+    'There is no isolation: other transactions see each step before the saga is decided, and each step needs a compensation.',
     ({ steps }) => steps.length,
-    possible,
-    [unisolated('none', SEEN_HALFWAY)],
+    alwaysPossible,
+    [insufficientIsolation('none', DIRTY_READS)],
   ),
   candidate(
     'choreographed_saga',
-    'No single place knows the state of a transaction, and there is no isolation.',
+    'No single component tracks the state of a transaction, and there is no isolation.',
     ({ steps }) => steps.length / 2,
-    possible,
+    alwaysPossible,
     [
-      unisolated('none', SEEN_HALFWAY),
+      insufficientIsolation('none', DIRTY_READS),
       ({ steps }) =>
         steps.length > CHOREOGRAPHED_STEPS_MAX
           ? `with ${steps.length} steps it is hard to follow which service reacts to which event`
@@ -168,9 +168,9 @@ export const CANDIDATES: readonly Candidate[] = [
     '3pc',
     'One more round trip, and no atomicity when a message is late or a link fails.',
     () => 3,
-    notPreparing,
+    cannotPrepare,
     [
-      outside,
+      externalEffect,
       tooLong,
       ({ requirements }) =>
         requirements.isSynchronous ? undefined : 'if a message is late, some participants commit and others abort',
@@ -179,6 +179,6 @@ export const CANDIDATES: readonly Candidate[] = [
   ),
 ];
 
-function namesOf(named: readonly { readonly name: string }[]): string {
-  return named.map(({ name }) => name).join(', ');
+function namesOf(items: readonly { readonly name: string }[]): string {
+  return items.map(({ name }) => name).join(', ');
 }

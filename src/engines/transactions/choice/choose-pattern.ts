@@ -1,60 +1,64 @@
 /**
- * Chooses the first pattern that meets every requirement, in order of cost for the required isolation. If none does, it
- * chooses the one that misses the fewest, and says what it misses.
+ * Chooses the cheapest pattern that meets every requirement, where the cost order depends on the required isolation. If
+ * no pattern meets them all, chooses the pattern with the fewest unmet requirements and reports them.
  */
 import type { PatternName } from '../pattern.ts';
 import { CANDIDATES, type Candidate } from './candidates.ts';
 import { decidedSituation, type Situation } from './situation.ts';
 
 export interface Choice {
-  readonly chosen: JudgedPattern;
-  readonly others: readonly JudgedPattern[];
+  readonly chosen: EvaluatedPattern;
+  readonly others: readonly EvaluatedPattern[];
   /** Whether some pattern meets all requirements. */
   readonly isFeasible: boolean;
 }
 
-export interface JudgedPattern {
+export interface EvaluatedPattern {
   readonly pattern: PatternName;
   readonly givesUp: string;
   readonly roundTrips: number;
-  /** Objections; one that makes the pattern impossible comes first. */
+  /** Unmet requirements. An objection that makes the pattern impossible comes first. */
   readonly objections: readonly string[];
   readonly isPossible: boolean;
 }
 
-/** Isolation costs waiting, so the order prefers patterns with no more of it than required. */
+/** Isolation costs latency, so each order prefers patterns that isolate no more than required. */
 const PREFERENCE = {
   none: ['local', 'outbox', 'saga', 'choreographed_saga', 'tcc', '2pc', 'paxos_commit', '3pc'],
   reservation: ['local', 'tcc', '2pc', 'paxos_commit', '3pc', 'saga', 'choreographed_saga', 'outbox'],
   strict: ['local', '2pc', 'paxos_commit', '3pc', 'tcc', 'saga', 'choreographed_saga', 'outbox'],
 } as const satisfies Record<Situation['requirements']['isolation'], readonly PatternName[]>;
 
-/** `wanted` is chosen despite any objections. */
-export function choosePattern(situation: Situation, wanted?: PatternName): Choice {
+/** If `requested` is set, that pattern is chosen despite any objections. */
+export function choosePattern(situation: Situation, requested?: PatternName): Choice {
   const { isolation, isChoreographed } = situation.requirements;
   const order: readonly PatternName[] = PREFERENCE[isolation];
   const rank = (pattern: PatternName): number =>
     isChoreographed && pattern === 'choreographed_saga' ? order.indexOf('saga') - 0.5 : order.indexOf(pattern);
-  const judged = CANDIDATES.map((each) => judge(each, situation)).sort((a, b) => rank(a.pattern) - rank(b.pattern));
-  const possible = judged.filter(({ isPossible }) => isPossible);
+  const evaluated = CANDIDATES.map((each) => evaluate(each, situation)).sort(
+    (a, b) => rank(a.pattern) - rank(b.pattern),
+  );
+  const possible = evaluated.filter(({ isPossible }) => isPossible);
   const fewest = Math.min(...possible.map(({ objections }) => objections.length));
-  const best = possible.find(({ objections }) => objections.length === fewest) as JudgedPattern;
-  const chosen = judged.find(({ pattern }) => pattern === wanted) ?? best;
-  return { chosen, others: judged.filter((each) => each !== chosen), isFeasible: fewest === 0 };
+  const best = possible.find(({ objections }) => objections.length === fewest) as EvaluatedPattern;
+  const chosen = evaluated.find(({ pattern }) => pattern === requested) ?? best;
+  return { chosen, others: evaluated.filter((each) => each !== chosen), isFeasible: fewest === 0 };
 }
 
-function judge({ pattern, givesUp, ...of }: Candidate, whole: Situation): JudgedPattern {
-  const situation = decidedSituation(pattern, whole);
+function evaluate({ pattern, givesUp, ...candidate }: Candidate, fullSituation: Situation): EvaluatedPattern {
+  const situation = decidedSituation(pattern, fullSituation);
   const { steps } = situation;
-  const obstacle = of.obstacle(situation);
+  const obstacle = candidate.obstacle(situation);
   return {
     pattern,
     givesUp,
-    roundTrips: of.roundTrips(situation),
+    roundTrips: candidate.roundTrips(situation),
     objections: [
       ...(obstacle === undefined ? [] : [obstacle]),
-      ...of.objections(situation),
-      ...(steps.length === 1 && whole.steps.length > 1 ? [`${steps[0]?.name} would be the only participant`] : []),
+      ...candidate.objections(situation),
+      ...(steps.length === 1 && fullSituation.steps.length > 1
+        ? [`${steps[0]?.name} would be the only participant`]
+        : []),
     ],
     isPossible: obstacle === undefined,
   };

@@ -11,11 +11,11 @@ export interface Situation {
   readonly requirements: Requirements;
 }
 
-/** Without the steps that follow the decision, and the participants that have no other step. */
+/** Omits the steps that run after the commit decision, and the participants that have no other step. */
 export function decidedSituation(pattern: PatternName, { steps, participants, requirements }: Situation): Situation {
   const { decided, afterwards } = decidedPart(pattern, steps);
-  const isLater = (name: string): boolean =>
+  const isOnlyAfterDecision = (name: string): boolean =>
     afterwards.some(({ participant }) => participant === name) &&
     decided.every(({ participant }) => participant !== name);
-  return { steps: decided, participants: participants.filter(({ name }) => !isLater(name)), requirements };
+  return { steps: decided, participants: participants.filter(({ name }) => !isOnlyAfterDecision(name)), requirements };
 }

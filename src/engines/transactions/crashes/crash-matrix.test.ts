@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import type { Step, StepKind } from '../step.ts';
-import { runOrders } from './branch-orders.ts';
-import { commitSubject } from './commit-subject.ts';
+import { commitModel } from './commit-model.ts';
 import { crashMatrix, type MatrixRow, type Outcome } from './crash-matrix.ts';
-import { sagaSubject } from './saga-subject.ts';
-import type { AnySubject } from './subject.ts';
-import { tccSubject } from './tcc-subject.ts';
+import type { AnyModel } from './model.ts';
+import { runSequence } from './request-sequences.ts';
+import { sagaModel } from './saga-model.ts';
+import { tccModel } from './tcc-model.ts';
 
 const FAULTS = ['refusal', 'crash', 'loss', 'duplicate', 'delay'] as const;
 
-const matrixOf = (subject: AnySubject): MatrixRow[] => crashMatrix(subject, FAULTS);
+const matrixOf = (model: AnyModel): MatrixRow[] => crashMatrix(model, FAULTS);
 
-/** The places of faults with this outcome. */
-function runsThat(rows: readonly MatrixRow[], outcome: Outcome): string[] {
+/** Describes the injection point of every run with this outcome. */
+function runsWith(rows: readonly MatrixRow[], outcome: Outcome): string[] {
   return rows.flatMap((row) =>
     row.outcome === outcome ? row.at.map((at) => `${row.fault} ${row.who ?? ''}: ${at}`) : [],
   );
@@ -26,44 +26,47 @@ function step(name: string, kind: StepKind, flaws: Partial<Step> = {}): Step {
 
 describe('two-phase commit', () => {
   /**
-   * Bernstein, Hadzilacos, Goodman 1987, section 7.4: a participant is uncertain from its vote until it hears the
-   * decision, and databases cannot ask each other for it.
+   * Bernstein, Hadzilacos, Goodman 1987, section 7.4: a participant is uncertain from its vote until it receives the
+   * decision, and databases cannot query each other for it.
    */
   test.each([1, 2, 4])(
-    'of %i participants blocks exactly when the coordinator dies while somebody is uncertain',
+    'with %i participants, blocks exactly when the coordinator crashes while a participant is uncertain',
     (count) => {
       const names = Array.from({ length: count }, (_, index) => `p${index}`);
-      const rows = matrixOf(commitSubject(names, 'two_phase'));
-      // The last one refuses in the second series of runs.
-      const told = [
+      const rows = matrixOf(commitModel(names, 'two_phase'));
+      // In the second series of runs, the last participant votes no.
+      const decisionMessages = [
         ...names.slice(0, -1).map((name) => `commit → ${name}`),
         ...(count > 1 ? [`vote no ← ${names.at(-1)}`] : []),
         ...names.slice(0, -2).map((name) => `abort → ${name}`),
       ];
-      const uncertain = [...names.flatMap((name) => [`prepare → ${name}`, `vote yes ← ${name}`]), ...told];
-      expect(runsThat(rows, 'blocked').sort()).toEqual(
+      const uncertain = [...names.flatMap((name) => [`prepare → ${name}`, `vote yes ← ${name}`]), ...decisionMessages];
+      expect(runsWith(rows, 'blocked').sort()).toEqual(
         uncertain.map((last) => `crash coordinator: after ${last}`).sort(),
       );
-      expect(runsThat(rows, 'inconsistent')).toEqual([]);
+      expect(runsWith(rows, 'inconsistent')).toEqual([]);
       expect(new Set(rows.flatMap(({ inDoubt }) => inDoubt))).toEqual(new Set(names));
     },
   );
 
-  test('meets every fault at each of its 4n messages', () => {
-    const rows = matrixOf(commitSubject(['a', 'b'], 'two_phase'));
-    const struck = (fault: string): number => rows.flatMap((row) => (row.fault === fault ? row.at : [])).length;
-    // For a refused transaction: abort and ack of the other participant.
-    for (const fault of ['loss', 'duplicate', 'delay']) expect(struck(fault)).toBe(4 * 2 + 2);
+  test('injects every message fault at each of the 4n messages', () => {
+    const rows = matrixOf(commitModel(['a', 'b'], 'two_phase'));
+    const runCount = (fault: string): number => rows.flatMap((row) => (row.fault === fault ? row.at : [])).length;
+    // The extra 2 are the abort and the ack of the other participant in a rejected transaction.
+    for (const fault of ['loss', 'duplicate', 'delay']) expect(runCount(fault)).toBe(4 * 2 + 2);
   });
 });
 
-/** Skeen 1981: it continues without the coordinator; Skeen and Stonebraker 1983: but not in a partition. */
+/**
+ * 3PC makes progress without the coordinator (Skeen 1981), but is unsafe under a partition (Skeen and Stonebraker
+ * 1983).
+ */
 test('three-phase commit never blocks, but a partition makes it commit on one side and abort on the other', () => {
-  const rows = crashMatrix(commitSubject(['a', 'b', 'c'], 'three_phase'), [...FAULTS, 'partition']);
-  expect(runsThat(rows, 'blocked')).toEqual([]);
-  const broken = runsThat(rows, 'inconsistent');
-  expect(broken.length).toBeGreaterThan(0);
-  expect(broken.filter((run) => !run.startsWith('partition'))).toEqual([]);
+  const rows = crashMatrix(commitModel(['a', 'b', 'c'], 'three_phase'), [...FAULTS, 'partition']);
+  expect(runsWith(rows, 'blocked')).toEqual([]);
+  const inconsistent = runsWith(rows, 'inconsistent');
+  expect(inconsistent.length).toBeGreaterThan(0);
+  expect(inconsistent.filter((run) => !run.startsWith('partition'))).toEqual([]);
 });
 
 describe('a saga', () => {
@@ -71,14 +74,14 @@ describe('a saga', () => {
   const charge = step('charge', 'pivot');
   const ship = step('ship', 'retriable');
 
-  test('ends in every run, completed or compensated', () => {
-    const rows = matrixOf(sagaSubject([reserve, charge, ship]));
+  test('completes or compensates in every run', () => {
+    const rows = matrixOf(sagaModel([reserve, charge, ship]));
     expect(new Set(rows.map(({ outcome }) => outcome))).toEqual(new Set(['committed', 'compensated']));
   });
 
-  test('is stuck when a compensatable step after the pivot refuses, and only then', () => {
-    const rows = matrixOf(sagaSubject([reserve, charge, step('ship', 'compensatable')]));
-    expect(runsThat(rows, 'blocked')).toEqual(['refusal participant: ship']);
+  test('gets stuck exactly when a compensatable step after the pivot is rejected', () => {
+    const rows = matrixOf(sagaModel([reserve, charge, step('ship', 'compensatable')]));
+    expect(runsWith(rows, 'blocked')).toEqual(['refusal participant: ship']);
   });
 
   test.each([
@@ -91,7 +94,7 @@ describe('a saga', () => {
     ],
   ])('ends inconsistent when %s', (_, flaws, run) => {
     const flawed = { ...reserve, ...flaws } as Step;
-    expect(runsThat(matrixOf(sagaSubject([flawed, charge, ship])), 'inconsistent')).toContain(run);
+    expect(runsWith(matrixOf(sagaModel([flawed, charge, ship])), 'inconsistent')).toContain(run);
   });
 });
 
@@ -99,15 +102,15 @@ describe('try-confirm-cancel', () => {
   const seat = step('seat', 'compensatable');
   const payment = step('payment', 'compensatable');
 
-  test('keeps its promises in every run, and reservations while the coordinator is away', () => {
-    const rows = matrixOf(tccSubject([seat, payment]));
-    expect(runsThat(rows, 'inconsistent')).toEqual([]);
-    for (const run of runsThat(rows, 'blocked')) expect(run).toMatch(/^crash coordinator/);
+  test('stays consistent in every run, and blocks only while the coordinator is down', () => {
+    const rows = matrixOf(tccModel([seat, payment]));
+    expect(runsWith(rows, 'inconsistent')).toEqual([]);
+    for (const run of runsWith(rows, 'blocked')) expect(run).toMatch(/^crash coordinator/);
   });
 
-  test('breaks them without a fence', () => {
-    const rows = matrixOf(tccSubject([seat, { ...payment, hasFence: false }]));
-    expect(runsThat(rows, 'inconsistent')).toEqual(
+  test('becomes inconsistent without a fence table', () => {
+    const rows = matrixOf(tccModel([seat, { ...payment, hasFence: false }]));
+    expect(runsWith(rows, 'inconsistent')).toEqual(
       expect.arrayContaining(['duplicate : try → payment', 'duplicate : confirm → payment']),
     );
   });
@@ -117,9 +120,13 @@ describe('try-confirm-cancel', () => {
     [['cancel', 'try'], { free: 99, reserved: 1, used: 0 }],
     [['try', 'confirm', 'confirm'], { free: 99, reserved: -1, used: 2 }],
     [['cancel', 'cancel', 'try'], { free: 99, reserved: 1, used: 0 }],
-  ] as const)('a branch handles %j with its fence table, and not without', (orders, stock) => {
-    const used = orders.includes('confirm' as never) ? 1 : 0;
-    expect(runOrders(orders, true)).toEqual({ orders, stock: { free: 100 - used, reserved: 0, used }, isRight: true });
-    expect(runOrders(orders, false)).toEqual({ orders, stock, isRight: false });
+  ] as const)('a branch handles %j correctly only with a fence table', (requests, stock) => {
+    const used = requests.includes('confirm' as never) ? 1 : 0;
+    expect(runSequence(requests, true)).toEqual({
+      requests,
+      stock: { free: 100 - used, reserved: 0, used },
+      isCorrect: true,
+    });
+    expect(runSequence(requests, false)).toEqual({ requests, stock, isCorrect: false });
   });
 });

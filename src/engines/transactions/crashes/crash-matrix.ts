@@ -1,48 +1,48 @@
 /**
- * The outcome of a transaction under each single fault: every participant and the coordinator crash after every message
- * that concerns them; every message is lost, duplicated, or delayed until the end; and every participant that may
- * refuse does. Each case is a run of the protocol itself; cases with the same outcome share a row.
+ * Computes the outcome of a transaction under each single fault. Every participant and the coordinator crash after each
+ * message that they send or receive; every message is lost, duplicated, or delayed until the end; and every rejectable
+ * step is rejected. Each case is a run of the actual protocol, and cases with the same outcome share a row.
  *
- * The faults hit a transaction that would commit, and the compensation of one that is refused. Each run has one fault;
- * two at once may have other effects. Cost: for n participants some 30n runs of 4n messages.
+ * Faults are injected into a transaction that would commit, and into the rollback of a rejected transaction. Each run
+ * has one fault; combinations may behave differently. Cost: about 30n runs of 4n messages for n participants.
  */
 import { defined } from '../../../kernel/defined.ts';
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { InFlight } from '../../protocols/scripted-cluster.ts';
 import { type Fault, type FaultRun, messagesOf, runFault } from './fault-run.ts';
-import { type AnySubject, coordinatorOf, type Ending } from './subject.ts';
+import { type AnyModel, coordinatorOf, type FinalState } from './model.ts';
 
-export type Outcome = Ending | 'blocked' | 'inconsistent';
+export type Outcome = FinalState | 'blocked' | 'inconsistent';
 
 export interface MatrixRow {
   readonly fault: Fault['kind'];
-  /** The node that crashes, is cut off or refuses; absent for faults of messages. */
+  /** The role of the node that crashes, is partitioned or rejects; absent for message faults. */
   readonly who?: 'coordinator' | 'participant';
-  /** `payment: after prepare → stock`, one for each run; the coordinator is not named. */
+  /** The injection point of each run, e.g. `payment: after prepare → stock`. The coordinator has no name prefix. */
   readonly at: readonly string[];
   readonly outcome: Outcome;
-  /** How it ended after the repair; absent if it never did. */
-  readonly ending?: Ending;
+  /** The final state after the fault is repaired; absent if the transaction never finished. */
+  readonly ending?: FinalState;
   /** Participants that held locks or reservations during the outage. */
   readonly inDoubt: readonly string[];
   /** Longest time from the fault to the end of the transaction. */
   readonly openMs: number;
-  /** Name of the protocol's property that was broken. */
-  readonly broken?: string;
+  /** Name of the violated protocol property. */
+  readonly violated?: string;
 }
 
 /** The worst outcomes come first. */
-export function crashMatrix(subject: AnySubject, faultKinds: readonly Fault['kind'][]): MatrixRow[] {
+export function crashMatrix(model: AnyModel, faultKinds: readonly Fault['kind'][]): MatrixRow[] {
   const rows = new Map<string, MatrixRow>();
-  for (const { fault, at } of casesOf(subject)) {
+  for (const { fault, at } of casesOf(model)) {
     if (!faultKinds.includes(fault.kind)) continue;
-    const row = rowOf(subject, fault, at, runFault(subject, fault));
-    const key = JSON.stringify([row.fault, row.who, row.outcome, row.ending, row.broken]);
-    const known = rows.get(key);
-    rows.set(key, known === undefined ? row : merged(known, row));
+    const row = rowOf(model, fault, at, runFault(model, fault));
+    const key = JSON.stringify([row.fault, row.who, row.outcome, row.ending, row.violated]);
+    const existing = rows.get(key);
+    rows.set(key, existing === undefined ? row : mergeRows(existing, row));
   }
-  const badness = ({ outcome }: MatrixRow): number => ['blocked', 'inconsistent'].indexOf(outcome);
-  return [...rows.values()].sort((a, b) => badness(b) - badness(a));
+  const severity = ({ outcome }: MatrixRow): number => ['blocked', 'inconsistent'].indexOf(outcome);
+  return [...rows.values()].sort((a, b) => severity(b) - severity(a));
 }
 
 interface Case {
@@ -50,78 +50,78 @@ interface Case {
   readonly at: string;
 }
 
-function casesOf(subject: AnySubject): Case[] {
-  const refusals = subject.mayRefuse.map((node): Case => {
-    return { fault: { kind: 'refusal', after: 0, refusedBy: node }, at: nameOf(subject, node) };
+function casesOf(model: AnyModel): Case[] {
+  const rejections = model.mayReject.map((node): Case => {
+    return { fault: { kind: 'refusal', after: 0, rejectedBy: node }, at: nameOf(model, node) };
   });
-  const turned = subject.mayRefuse.findLast((node) => wayBack(subject, node) !== -1);
+  const rejecting = model.mayReject.findLast((node) => rollbackStart(model, node) !== -1);
   return [
-    ...refusals,
-    ...faultsFrom(subject, 0),
-    ...(turned === undefined ? [] : faultsFrom(subject, wayBack(subject, turned), turned)),
+    ...rejections,
+    ...faultsFrom(model, 0),
+    ...(rejecting === undefined ? [] : faultsFrom(model, rollbackStart(model, rejecting), rejecting)),
   ];
 }
 
 /** The number of messages before the first compensating one. */
-function wayBack(subject: AnySubject, refusedBy: NodeIndex): number {
-  return messagesOf(subject, refusedBy).findIndex(({ message }) => subject.isBackward(message));
+function rollbackStart(model: AnyModel, rejectedBy: NodeIndex): number {
+  return messagesOf(model, rejectedBy).findIndex(({ message }) => model.isRollback(message));
 }
 
-function faultsFrom(subject: AnySubject, start: number, refusedBy?: NodeIndex): Case[] {
-  const messages = messagesOf(subject, refusedBy);
-  const nodes = Array.from({ length: coordinatorOf(subject) + 1 }, (_, node) => node);
-  const refusal = refusedBy === undefined ? {} : { refusedBy };
+function faultsFrom(model: AnyModel, start: number, rejectedBy?: NodeIndex): Case[] {
+  const messages = messagesOf(model, rejectedBy);
+  const nodes = Array.from({ length: coordinatorOf(model) + 1 }, (_, node) => node);
+  const refusal = rejectedBy === undefined ? {} : { rejectedBy };
   return messages.flatMap((message, after) => {
     if (after < start) return [];
     const before = messages[after - 1];
-    const moment = before === undefined ? 'at the start' : `after ${labelOf(subject, before)}`;
-    const struck = nodes.filter((node) => after === start || before?.from === node || before?.to === node);
+    const point = before === undefined ? 'at the start' : `after ${labelOf(model, before)}`;
+    const targets = nodes.filter((node) => after === start || before?.from === node || before?.to === node);
     return [
-      ...struck.flatMap((node) =>
+      ...targets.flatMap((node) =>
         (['crash', 'partition'] as const).map((kind) => {
-          const who = node === coordinatorOf(subject) ? '' : `${nameOf(subject, node)}: `;
-          return { fault: { kind, node, after, ...refusal }, at: who + moment };
+          const prefix = node === coordinatorOf(model) ? '' : `${nameOf(model, node)}: `;
+          return { fault: { kind, node, after, ...refusal }, at: prefix + point };
         }),
       ),
       ...(['loss', 'duplicate', 'delay'] as const).map((kind) => {
-        return { fault: { kind, after, ...refusal }, at: labelOf(subject, message) };
+        return { fault: { kind, after, ...refusal }, at: labelOf(model, message) };
       }),
     ];
   });
 }
 
 /** `prepare → payment`, `vote yes ← payment`: the coordinator is on the left. */
-function labelOf(subject: AnySubject, { from, to, message }: InFlight<unknown>): string {
-  const text = subject.protocol.describe.message(message).replace(/ \w\d+\.\d+\S*$/, '');
-  return from === coordinatorOf(subject) ? `${text} → ${nameOf(subject, to)}` : `${text} ← ${nameOf(subject, from)}`;
+function labelOf(model: AnyModel, { from, to, message }: InFlight<unknown>): string {
+  const text = model.protocol.describe.message(message).replace(/ \w\d+\.\d+\S*$/, '');
+  return from === coordinatorOf(model) ? `${text} → ${nameOf(model, to)}` : `${text} ← ${nameOf(model, from)}`;
 }
 
-function nameOf({ participants }: AnySubject, node: NodeIndex): string {
+function nameOf({ participants }: AnyModel, node: NodeIndex): string {
   return participants[node] ?? `participant ${node + 1}`;
 }
 
-function rowOf(subject: AnySubject, fault: Fault, at: string, run: FaultRun): MatrixRow {
-  const { ending, broken, inDoubt, openMs } = run;
-  const { kind, node = fault.refusedBy } = fault;
+function rowOf(model: AnyModel, fault: Fault, at: string, run: FaultRun): MatrixRow {
+  const { ending, violated, inDoubt, openMs } = run;
+  const { kind, node = fault.rejectedBy } = fault;
   const isBlocked = inDoubt.length > 0 || ending === undefined;
-  const isAboutNode = kind === 'crash' || kind === 'partition' || kind === 'refusal';
+  const isNodeFault = kind === 'crash' || kind === 'partition' || kind === 'refusal';
   return {
     fault: kind,
-    ...(isAboutNode ? { who: node === coordinatorOf(subject) ? 'coordinator' : 'participant' } : {}),
+    ...(isNodeFault ? { who: node === coordinatorOf(model) ? 'coordinator' : 'participant' } : {}),
     at: [at],
-    outcome: broken === undefined ? (isBlocked ? 'blocked' : ending) : 'inconsistent',
+    outcome: violated === undefined ? (isBlocked ? 'blocked' : ending) : 'inconsistent',
     ...defined({ ending }),
-    inDoubt: inDoubt.map((each) => nameOf(subject, each)),
+    inDoubt: inDoubt.map((each) => nameOf(model, each)),
     openMs,
-    ...defined({ broken }),
+    ...defined({ violated }),
   };
 }
 
-function merged(known: MatrixRow, row: MatrixRow): MatrixRow {
+function mergeRows(existing: MatrixRow, row: MatrixRow): MatrixRow {
   return {
-    ...known,
-    at: [...known.at, ...row.at],
-    inDoubt: [...new Set([...known.inDoubt, ...row.inDoubt])],
-    openMs: Math.max(known.openMs, row.openMs),
+    ...existing,
+    at: [...existing.at, ...row.at],
+    inDoubt: [...new Set([...existing.inDoubt, ...row.inDoubt])],
+    openMs: Math.max(existing.openMs, row.openMs),
   };
 }

@@ -1,48 +1,48 @@
 /**
- * One run of a transaction with a single fault, at one point of its failure-free course.
+ * Runs a transaction with a single fault injected at one point of its fault-free execution.
  *
- * Messages arrive in the order in which they were sent. A crash loses the messages from and to the node that are still
- * in flight; the node stays down for longer than any timeout, then restarts from its disk. Time passes in rounds, in
- * which every armed timer fires once.
+ * Messages are delivered in the order sent. A crash drops the node's in-flight messages in both directions; the node
+ * stays down for longer than any timeout, then restarts from its durable state. Time advances in rounds, and every
+ * armed timer fires once per round.
  */
 import { defined } from '../../../kernel/defined.ts';
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { NodeState } from '../../protocols/protocol.ts';
 import { createScriptedCluster, type InFlight, type ScriptedCluster } from '../../protocols/scripted-cluster.ts';
-import { type AnySubject, coordinatorOf, type Ending } from './subject.ts';
+import { type AnyModel, coordinatorOf, type FinalState } from './model.ts';
 
 export interface Fault {
   readonly kind: 'refusal' | 'crash' | 'partition' | 'loss' | 'duplicate' | 'delay';
-  /** The node that crashes or is cut off. */
+  /** The node that crashes or is partitioned. */
   readonly node?: NodeIndex;
   /** Number of messages delivered before the fault. */
   readonly after: number;
-  /** Index of the participant that refuses its part; absent if none does. */
-  readonly refusedBy?: NodeIndex;
+  /** Index of the participant that rejects its step, if any. */
+  readonly rejectedBy?: NodeIndex;
 }
 
 export interface FaultRun {
-  /** Undefined if it is still open long after the repair. */
-  readonly ending: Ending | undefined;
-  /** Name of the protocol's property that was broken first. */
-  readonly broken?: string;
+  /** Undefined if the transaction is still undecided long after the fault is repaired. */
+  readonly ending: FinalState | undefined;
+  /** Name of the first violated protocol property. */
+  readonly violated?: string;
   /** Participants that are up and still in doubt when an outage ends. */
   readonly inDoubt: readonly NodeIndex[];
-  /** From the fault until the transaction is over. */
+  /** Time from the fault to the end of the transaction. */
   readonly openMs: number;
 }
 
-/** Longer than any timeout of the protocols, which is at most 7 rounds. */
+/** Longer than every protocol timeout (at most 7 rounds). */
 const OUTAGE_ROUNDS = 12;
 const ROUNDS_MAX = 40;
 
-export function outageMs({ retryMs }: AnySubject): number {
+export function outageMs({ retryMs }: AnyModel): number {
   return OUTAGE_ROUNDS * retryMs;
 }
 
-/** The messages of a run without faults, in which `refusedBy` refuses its part. */
-export function messagesOf(subject: AnySubject, refusedBy?: NodeIndex): InFlight<unknown>[] {
-  const cluster = begin(subject, refusedBy);
+/** The messages of a fault-free run in which `rejectedBy` rejects its step. */
+export function messagesOf(model: AnyModel, rejectedBy?: NodeIndex): InFlight<unknown>[] {
+  const cluster = begin(model, rejectedBy);
   const messages: InFlight<unknown>[] = [];
   for (let next = cluster.inFlight[0]; next !== undefined; next = cluster.inFlight[0]) {
     messages.push(next);
@@ -51,17 +51,17 @@ export function messagesOf(subject: AnySubject, refusedBy?: NodeIndex): InFlight
   return messages;
 }
 
-export function runFault(subject: AnySubject, fault: Fault): FaultRun {
-  const cluster = begin(subject, fault.refusedBy);
-  const watch = new Watch(subject, cluster);
-  for (let arrived = 0; arrived < fault.after; arrived++) deliverNext(cluster);
+export function runFault(model: AnyModel, fault: Fault): FaultRun {
+  const cluster = begin(model, fault.rejectedBy);
+  const monitor = new Monitor(model, cluster);
+  for (let delivered = 0; delivered < fault.after; delivered++) deliverNext(cluster);
   const [next] = cluster.inFlight;
   switch (fault.kind) {
     case 'refusal':
       break;
     case 'crash':
     case 'partition':
-      outage(cluster, watch, fault.kind, fault.node ?? coordinatorOf(subject));
+      outage(cluster, monitor, fault.kind, fault.node ?? coordinatorOf(model));
       break;
     case 'loss':
       if (next !== undefined) cluster.drop(next.from, next.to);
@@ -73,22 +73,22 @@ export function runFault(subject: AnySubject, fault: Fault): FaultRun {
     case 'delay':
       if (next !== undefined) cluster.drop(next.from, next.to);
   }
-  watch.untilOver();
-  // The copy, or the message itself, arrives after the end of the transaction.
+  monitor.runToCompletion();
+  // The duplicate or delayed message arrives after the transaction has ended.
   if (next !== undefined && (fault.kind === 'duplicate' || fault.kind === 'delay')) {
     cluster.hand(next.from, next.to, next.message);
-    watch.untilOver();
+    monitor.runToCompletion();
   }
-  return watch.result();
+  return monitor.result();
 }
 
 type Cluster = ScriptedCluster<NodeState<unknown>, unknown>;
 
-function begin(subject: AnySubject, refusedBy: NodeIndex | undefined): Cluster {
-  const { protocol, config, command } = subject;
-  const coordinator = coordinatorOf(subject);
+function begin(model: AnyModel, rejectedBy: NodeIndex | undefined): Cluster {
+  const { protocol, config, command } = model;
+  const coordinator = coordinatorOf(model);
   const cluster = createScriptedCluster({ protocol, config, nodeCount: coordinator + 1 });
-  cluster.request(coordinator, 1, 1, { kind: command, key: 0, value: refusedBy === undefined ? 0 : refusedBy + 1 });
+  cluster.request(coordinator, 1, 1, { kind: command, key: 0, value: rejectedBy === undefined ? 0 : rejectedBy + 1 });
   return cluster;
 }
 
@@ -97,62 +97,62 @@ function deliverNext(cluster: Cluster): void {
   if (next !== undefined) cluster.deliver(next.from, next.to);
 }
 
-function outage(cluster: Cluster, watch: Watch, kind: 'crash' | 'partition', node: NodeIndex): void {
+function outage(cluster: Cluster, monitor: Monitor, kind: 'crash' | 'partition', node: NodeIndex): void {
   const others = cluster.states.flatMap((_, each) => (each === node ? [] : [each]));
   for (const other of others) {
     while (cluster.drop(node, other) || cluster.drop(other, node));
   }
   if (kind === 'crash') cluster.crash(node);
   else cluster.partition([node], others);
-  for (let round = 0; round < OUTAGE_ROUNDS; round++) watch.pass();
-  watch.noteDoubt();
+  for (let round = 0; round < OUTAGE_ROUNDS; round++) monitor.runRound();
+  monitor.recordInDoubt();
   if (kind === 'crash') cluster.restart(node);
   else cluster.heal();
 }
 
-/** Lets time pass and records what happens. */
-class Watch {
-  private readonly subject: AnySubject;
+/** Advances time and records the outcome. */
+class Monitor {
+  private readonly model: AnyModel;
   private readonly cluster: Cluster;
-  private broken: string | undefined;
+  private violated: string | undefined;
   private inDoubt: readonly NodeIndex[] = [];
   private openRounds = 0;
 
-  constructor(subject: AnySubject, cluster: Cluster) {
-    this.subject = subject;
+  constructor(model: AnyModel, cluster: Cluster) {
+    this.model = model;
     this.cluster = cluster;
   }
 
   /** One round: messages in flight arrive, then the timers fire. */
-  pass(): void {
+  runRound(): void {
     const { cluster } = this;
     cluster.settle();
-    this.judge();
+    this.checkProperties();
     if (this.ending() === undefined) this.openRounds++;
     for (const [node, timers] of cluster.timers.entries()) {
       for (const timer of [...timers]) cluster.fire(node, timer);
     }
   }
 
-  untilOver(): void {
+  runToCompletion(): void {
     this.cluster.settle();
-    for (let round = 0; round < ROUNDS_MAX && !this.isQuiet(); round++) this.pass();
+    for (let round = 0; round < ROUNDS_MAX && !this.isQuiet(); round++) this.runRound();
     this.cluster.settle();
-    this.judge();
+    this.checkProperties();
   }
 
-  noteDoubt(): void {
+  recordInDoubt(): void {
     const { states, up } = this.cluster;
-    this.inDoubt = states.flatMap((state, node) => (up[node] === true && this.subject.isInDoubt(state) ? [node] : []));
+    this.inDoubt = states.flatMap((state, node) => (up[node] === true && this.model.isInDoubt(state) ? [node] : []));
   }
 
   result(): FaultRun {
-    const { broken, inDoubt, openRounds, subject } = this;
-    return { ending: this.ending(), inDoubt, openMs: openRounds * subject.retryMs, ...defined({ broken }) };
+    const { violated, inDoubt, openRounds, model } = this;
+    return { ending: this.ending(), inDoubt, openMs: openRounds * model.retryMs, ...defined({ violated }) };
   }
 
-  private ending(): Ending | undefined {
-    return this.subject.outcome(this.cluster);
+  private ending(): FinalState | undefined {
+    return this.model.outcome(this.cluster);
   }
 
   private isQuiet(): boolean {
@@ -160,10 +160,10 @@ class Watch {
     return inFlight.length === 0 && timers.every(({ size }) => size === 0);
   }
 
-  private judge(): void {
-    const { subject, cluster } = this;
-    this.broken ??= subject.protocol
-      .properties(subject.config)
+  private checkProperties(): void {
+    const { model, cluster } = this;
+    this.violated ??= model.protocol
+      .properties(model.config)
       .find((property) => property.kind === 'always' && property.holds?.(cluster) !== undefined)?.name;
   }
 }

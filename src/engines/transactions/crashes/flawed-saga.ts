@@ -1,7 +1,6 @@
 /**
- * The saga protocol with services that have the flaws of the given steps: a step or compensation that is not idempotent
- * takes effect again when it is requested again, and a step without a compensation stays done while the orchestrator
- * continues.
+ * The saga protocol with the defects of the given steps. A non-idempotent step or compensation takes effect again on
+ * every retry, and a step without a compensation stays applied while the orchestrator continues.
  */
 import type { Input } from '../../protocols/protocol.ts';
 import { saga } from '../../protocols/saga/saga.ts';
@@ -17,7 +16,7 @@ export function flawedSaga(steps: readonly Step[]): typeof saga {
       const step = steps[state.self];
       if (state.role === 'orchestrator' || step === undefined || !isUndo(input)) return saga.step(state, input);
       if (step.compensation === undefined) return undoNothing(state, input.message);
-      return saga.step(step.compensation.isIdempotent === false ? forgetful(state) : state, input);
+      return saga.step(step.compensation.isIdempotent === false ? withoutUndoRecord(state) : state, input);
     },
   };
 }
@@ -35,8 +34,8 @@ function undoNothing(state: ServiceState, { saga: { client, number } }: Undo): S
   return { state, outputs: [{ kind: 'send', to: orchestratorOf(state.config), message }] };
 }
 
-/** The service does not remember that it has undone the step. */
-function forgetful(state: ServiceState): ServiceState {
+/** Models a non-idempotent compensation by discarding the record that the step was undone. */
+function withoutUndoRecord(state: ServiceState): ServiceState {
   const records = state.records.map((each) => (each.status === 'undone' ? { ...each, status: 'done' as const } : each));
   return { ...state, records };
 }

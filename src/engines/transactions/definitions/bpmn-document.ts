@@ -1,6 +1,6 @@
 /**
- * A process as a BPMN 2.0 file, with the diagram that modelers need to display it. Each activity has a column; the rows
- * are, from the top, the path back, the steps, and their compensations.
+ * Serializes a process as BPMN 2.0, including the diagram that modeling tools need to display it. Each activity gets a
+ * column. From the top, the rows are the rollback path, the steps and their compensations.
  */
 
 export interface Node {
@@ -13,14 +13,14 @@ export interface Node {
     | 'serviceTask'
     | 'exclusiveGateway';
   readonly attributes: Attributes;
-  /** Elements for the engine. */
+  /** Engine-specific extension elements. */
   readonly extension?: readonly string[];
-  /** Of an event. */
+  /** The event definition, for event nodes. */
   readonly definition?: string;
   readonly column: number;
   readonly row: keyof typeof ROWS;
-  /** Offset to the right from the middle of the column. */
-  readonly isBeside?: boolean;
+  /** Whether the node is offset to the right of the column's center. */
+  readonly isOffset?: boolean;
 }
 
 export interface Flow {
@@ -43,12 +43,12 @@ interface Box {
 }
 
 const COLUMN_WIDTH = 240;
-const BESIDE = 110;
+const OFFSET_X = 110;
 const TASK = { width: 100, height: 80 };
 const GATEWAY = { width: 50, height: 50 };
 const EVENT = { width: 36, height: 36 };
-/** Middles. */
-const ROWS = { 'way back': 80, steps: 220, boundaries: 220 + TASK.height / 2, compensations: 380 };
+/** The y coordinate of each row's center. */
+const ROWS = { rollback: 80, steps: 220, boundaries: 220 + TASK.height / 2, compensations: 380 };
 
 const NAMESPACES = {
   'xmlns:bpmn': 'http://www.omg.org/spec/BPMN/20100524/MODEL',
@@ -64,7 +64,7 @@ export function writeBpmn(id: string, documentation: string, nodes: readonly Nod
   const process = xml(
     'bpmn:process',
     { id, name: id, isExecutable: true },
-    textual('bpmn:documentation', {}, documentation),
+    textElement('bpmn:documentation', {}, documentation),
     ...nodes.map((node) => nodeElement(node, flows)),
     ...flows.filter(({ isAssociation }) => !isAssociation).map(sequenceFlow),
     ...flows.filter(({ isAssociation }) => isAssociation).map(association),
@@ -88,8 +88,8 @@ function nodeElement({ id, tag, attributes, extension, definition }: Node, flows
     `bpmn:${tag}`,
     { id, ...attributes },
     ...(extension === undefined ? [] : [xml('bpmn:extensionElements', {}, ...extension)]),
-    ...sequence.filter(({ target }) => target === id).map((flow) => textual('bpmn:incoming', {}, flow.id)),
-    ...sequence.filter(({ source }) => source === id).map((flow) => textual('bpmn:outgoing', {}, flow.id)),
+    ...sequence.filter(({ target }) => target === id).map((flow) => textElement('bpmn:incoming', {}, flow.id)),
+    ...sequence.filter(({ source }) => source === id).map((flow) => textElement('bpmn:outgoing', {}, flow.id)),
     ...(definition === undefined ? [] : [definition]),
   );
 }
@@ -102,23 +102,25 @@ function sequenceFlow({ id, source, target, name, condition }: Flow): string {
   return xml(
     'bpmn:sequenceFlow',
     { id, sourceRef: source, targetRef: target, ...(name && { name }) },
-    ...(condition ? [textual('bpmn:conditionExpression', { 'xsi:type': 'bpmn:tFormalExpression' }, condition)] : []),
+    ...(condition
+      ? [textElement('bpmn:conditionExpression', { 'xsi:type': 'bpmn:tFormalExpression' }, condition)]
+      : []),
   );
 }
 
-function boxOf({ tag, column, row, isBeside }: Node): Box {
+function boxOf({ tag, column, row, isOffset }: Node): Box {
   const size = tag === 'serviceTask' ? TASK : tag === 'exclusiveGateway' ? GATEWAY : EVENT;
-  const middle = COLUMN_WIDTH * (column + 0.5) + (isBeside ? BESIDE : 0);
-  return { x: middle - size.width / 2, y: ROWS[row] - size.height / 2, ...size };
+  const centerX = COLUMN_WIDTH * (column + 0.5) + (isOffset ? OFFSET_X : 0);
+  return { x: centerX - size.width / 2, y: ROWS[row] - size.height / 2, ...size };
 }
 
 function edge({ id, source, target }: Flow, boxes: ReadonlyMap<string, Box>): string {
-  const way = route(boxes.get(source) as Box, boxes.get(target) as Box);
+  const waypoints = route(boxes.get(source) as Box, boxes.get(target) as Box);
   const attributes = { id: `${id}_edge`, bpmnElement: id };
-  return xml('bpmndi:BPMNEdge', attributes, ...way.map(([x, y]) => xml('di:waypoint', { x, y })));
+  return xml('bpmndi:BPMNEdge', attributes, ...waypoints.map(([x, y]) => xml('di:waypoint', { x, y })));
 }
 
-/** Up or down first, then to the side. */
+/** Routes vertically first, then horizontally. */
 function route(from: Box, to: Box): [number, number][] {
   const fromX = from.x + from.width / 2;
   const fromY = from.y + from.height / 2;
@@ -139,8 +141,8 @@ export function xml(tag: string, attributes: Attributes, ...children: readonly s
   return `<${opening.join(' ')}>\n${children.join('\n').replaceAll(/^/gm, '  ')}\n</${tag}>`;
 }
 
-function textual(tag: string, attributes: Attributes, text: string): string {
-  return xml(tag, attributes, escaped(text)).replaceAll(/>\n {2}|\n(?=<)/g, (found) => found.trim());
+function textElement(tag: string, attributes: Attributes, text: string): string {
+  return xml(tag, attributes, escaped(text)).replaceAll(/>\n {2}|\n(?=<)/g, (match) => match.trim());
 }
 
 /** Characters that XML 1.0 does not allow are left out. */

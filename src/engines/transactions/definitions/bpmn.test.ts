@@ -21,7 +21,7 @@ interface Element {
   readonly artifacts?: readonly Element[];
 }
 
-// None of them has types.
+// These packages have no type declarations.
 const require = createRequire(import.meta.url);
 const zeebe: unknown = require('zeebe-bpmn-moddle/resources/zeebe.json');
 const { BpmnModdle } = require('bpmn-moddle') as {
@@ -41,7 +41,7 @@ const resolver = new NodeResolver();
 async function readProcess(plan: TransactionPlan): Promise<Element> {
   const { rootElement, warnings } = await new BpmnModdle({ zeebe }).fromXML(BPMN.emit(plan));
   expect(warnings).toEqual([]);
-  // Its rules keep state, so each file gets new ones.
+  // The lint rules are stateful, so each file gets a new linter.
   const linter = new Linter({ config: { extends: 'bpmnlint:recommended' }, resolver });
   expect(await linter.lint(rootElement)).toEqual({});
   return rootElement.rootElements[0];
@@ -50,34 +50,34 @@ async function readProcess(plan: TransactionPlan): Promise<Element> {
 const typeOf = (task: Element | undefined): string => task?.extensionElements?.values[0]?.type ?? 'nothing';
 
 /** Jobs in the order in which workers get them. */
-function run({ flowElements, artifacts = [] }: Element, refusing?: string): string[] {
+function run({ flowElements, artifacts = [] }: Element, rejected?: string): string[] {
   const jobs: string[] = [];
   let node = flowElements.find(({ $type }) => $type === 'bpmn:StartEvent');
   while (node !== undefined) {
-    const { $type, outgoing = [], default: usual, eventDefinitions } = node;
+    const { $type, outgoing = [], default: defaultFlow, eventDefinitions } = node;
     if ($type === 'bpmn:ServiceTask') jobs.push(typeOf(node));
     const undone = eventDefinitions?.[0]?.activityRef;
     if (undone !== undefined) {
       expect(jobs).toContain(typeOf(undone));
       jobs.push(typeOf(artifacts.find(({ sourceRef }) => sourceRef.attachedToRef === undone)?.targetRef));
     }
-    const isRefused = usual !== undefined && jobs.at(-1) === refusing;
-    node = (isRefused ? outgoing.find((flow) => flow !== usual) : (usual ?? outgoing[0]))?.targetRef;
+    const isRejected = defaultFlow !== undefined && jobs.at(-1) === rejected;
+    node = (isRejected ? outgoing.find((flow) => flow !== defaultFlow) : (defaultFlow ?? outgoing[0]))?.targetRef;
   }
   return jobs;
 }
 
-test('a saga runs to its end, or is undone in reverse from the step that refuses', async () => {
+test('a saga completes, or compensates in reverse order from the rejected step', async () => {
   await fc.assert(
     fc.asyncProperty(sagas, async (kinds) => {
       const process = await readProcess(sagaOf(kinds));
-      await expectSagaRuns(kinds, (refusing) => run(process, refusing));
+      await expectSagaRuns(kinds, (rejected) => run(process, rejected));
     }),
     { seed: 3, numRuns: 20 },
   );
 });
 
-test('steps with any names get separate jobs, which receive the names', async () => {
+test('arbitrary step names get distinct job types and keep their display names', async () => {
   const plan = oddSaga();
   const process = await readProcess(plan);
   const jobs = run(process);

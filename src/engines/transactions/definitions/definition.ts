@@ -1,12 +1,12 @@
 /**
- * What a workflow engine, a framework or a database needs to carry out a plan. Each target has its own file beside this
- * one and is listed in `catalogue.ts`.
+ * A workflow engine, framework or database for which a plan can be generated. Each target has its own file in this
+ * folder and is listed in `catalog.ts`.
  */
 import type { PatternName } from '../pattern.ts';
 import type { Activity, TransactionPlan } from '../plan.ts';
 
 export interface DefinitionTarget {
-  /** The name for callers, e.g. `step-functions`. */
+  /** The name used in `targets`, e.g. `step-functions`. */
   readonly name: string;
   readonly title: string;
   readonly format: 'json' | 'yaml' | 'xml' | 'typescript' | 'sql';
@@ -14,31 +14,31 @@ export interface DefinitionTarget {
   readonly patterns: readonly PatternName[];
   /** The parser or engine that checks the output in the tests, e.g. `asl-validator 4.0`. */
   readonly validatedBy: string;
-  /** The whole file. */
+  /** Generates the complete file. */
   emit(this: void, plan: TransactionPlan): string;
-  /** What the target cannot express, or expresses differently. */
+  /** Warnings about features that the target cannot express, or expresses differently. */
   warn(this: void, plan: TransactionPlan): readonly string[];
 }
 
 /** Patterns in which one orchestrator calls the activities in sequence, which every workflow engine supports. */
 export const ORCHESTRATED: readonly PatternName[] = ['saga', 'tcc', 'outbox'];
 
-/** What every engine expects of the participants. */
+/** The contract that participants must follow, for every engine. */
 export const CONTRACT =
-  'Each call names the transaction, the step and an idempotency key. Participants record them in the local transaction that does the work: ' +
-  'a repeated call is answered but has no effect, undoing a step that never ran has no effect, and a step that arrives after its undo is refused.';
+  'Each call carries the transaction ID, the step name and an idempotency key. Participants record them in the local transaction that does the work: ' +
+  'a duplicate call succeeds but has no effect, undoing a step that never ran has no effect, and a step that arrives after its undo is rejected.';
 
-/** Some services refuse a key that was used for another request (Stripe), so a compensation has its own. */
+/** Some services (Stripe) reject a key that was used for a different request, so a compensation gets its own key. */
 export function undoKey({ idempotencyKey }: Activity): string {
   return `${idempotencyKey}:undo`;
 }
 
-/** Names the activities that stay done if a later one fails. */
-export function warnOfLeftovers({ activities }: TransactionPlan): string[] {
-  const lastRefusable = activities.findLastIndex(({ kind }) => kind !== 'retriable');
-  const left = activities.filter(({ kind, compensation }, index) => {
-    return compensation === undefined && (index < lastRefusable || kind === 'compensatable');
+/** Warns about activities that stay applied if a later activity fails. */
+export function warnUncompensated({ activities }: TransactionPlan): string[] {
+  const lastRejectable = activities.findLastIndex(({ kind }) => kind !== 'retriable');
+  const uncompensated = activities.filter(({ kind, compensation }, index) => {
+    return compensation === undefined && (index < lastRejectable || kind === 'compensatable');
   });
-  const names = left.map(({ name }) => JSON.stringify(name)).join(', ');
-  return left.length === 0 ? [] : [`Nothing undoes ${names} if the transaction fails; see lint.`];
+  const names = uncompensated.map(({ name }) => JSON.stringify(name)).join(', ');
+  return uncompensated.length === 0 ? [] : [`Nothing undoes ${names} if the transaction fails; see lint.`];
 }

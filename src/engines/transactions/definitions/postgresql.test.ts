@@ -20,16 +20,16 @@ const FOLLOWERS = ['ship', ODD_NAME];
 
 let database: PGlite;
 beforeAll(async () => {
-  // It lives for seconds: optimizing its code takes longer than that saves.
+  // The database is short-lived, so optimizing its WebAssembly costs more time than it saves.
   setFlagsFromString('--liftoff-only');
   database = await PGlite.create();
   await database.exec(POSTGRESQL.emit(planTransaction('order', 'outbox', ['charge', ...FOLLOWERS].map(stepNamed))));
-  // Nobody waits here.
+  // Retry without delay.
   await database.exec("UPDATE outbox_route SET first_delay = '0'");
   await database.exec('CREATE TABLE effect (number serial, aggregate_id text, event_id uuid, consumer text)');
 }, 300_000);
-const forget = () => database.exec('SET search_path = public; TRUNCATE outbox, inbox, effect RESTART IDENTITY');
-beforeEach(forget);
+const resetTables = () => database.exec('SET search_path = public; TRUNCATE outbox, inbox, effect RESTART IDENTITY');
+beforeEach(resetTables);
 afterAll(() => database.close());
 
 const announce = (aggregate: string) => database.query('SELECT announce($1, $2)', [aggregate, {}]);
@@ -40,7 +40,7 @@ async function nextMessage(): Promise<Message | undefined> {
 }
 
 /** The participant's transaction. */
-function act({ event_id: event, consumer, aggregate_id: aggregate }: Message): Promise<void> {
+function consume({ event_id: event, consumer, aggregate_id: aggregate }: Message): Promise<void> {
   return database.transaction(async (transaction) => {
     const { rows } = await transaction.query<{ is_new: boolean }>('SELECT is_new($1, $2)', [consumer, event]);
     if (!rows[0]?.is_new) return;
@@ -50,20 +50,20 @@ function act({ event_id: event, consumer, aggregate_id: aggregate }: Message): P
 }
 
 test('every step takes effect once and in order, however often it is delivered', async () => {
-  const deliveries = fc.constantFrom('answered', 'answer lost', 'message lost', 'relay died');
+  const deliveries = fc.constantFrom('acknowledged', 'ack lost', 'message lost', 'relay died');
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.constantFrom('a', 'b'), { maxLength: 3 }),
       fc.array(deliveries, { maxLength: 6 }),
-      async (aggregates, fates) => {
-        await forget();
+      async (aggregates, outcomes) => {
+        await resetTables();
         for (const aggregate of aggregates) await announce(aggregate);
-        const queue = fates.values();
+        const queue = outcomes.values();
         for (let message = await nextMessage(); message !== undefined; message = await nextMessage()) {
-          const fate = queue.next().value ?? 'answered';
-          if (fate !== 'message lost') await act(message);
-          if (fate === 'relay died') continue;
-          await database.query(`SELECT ${fate === 'answered' ? 'delivered' : 'postponed'}($1)`, [message.id]);
+          const outcome = queue.next().value ?? 'acknowledged';
+          if (outcome !== 'message lost') await consume(message);
+          if (outcome === 'relay died') continue;
+          await database.query(`SELECT ${outcome === 'acknowledged' ? 'delivered' : 'postponed'}($1)`, [message.id]);
         }
         for (const aggregate of ['a', 'b']) {
           const done = await database.query<{ consumer: string }>(
@@ -80,7 +80,7 @@ test('every step takes effect once and in order, however often it is delivered',
   );
 });
 
-test('an undeliverable message holds back only its own aggregate', async () => {
+test('an undeliverable message blocks only its own aggregate', async () => {
   for (const aggregate of ['a', 'a', 'b']) await announce(aggregate);
   await database.exec("UPDATE outbox SET due_at = 'infinity' WHERE id = 1");
   expect(await nextMessage()).toMatchObject({ aggregate_id: 'b', consumer: 'ship' });
@@ -91,7 +91,7 @@ test('a transaction that is rolled back sends no messages', async () => {
   expect(await nextMessage()).toBeUndefined();
 });
 
-test('any names of steps arrive unchanged', async () => {
+test('arbitrary step names are preserved', async () => {
   await database.exec('CREATE SCHEMA odd; SET search_path = odd, pg_catalog');
   const { activities } = oddSaga();
   await database.exec(POSTGRESQL.emit({ name: 'odd', pattern: 'outbox', activities }));
@@ -100,7 +100,7 @@ test('any names of steps arrive unchanged', async () => {
   expect(rows.map(({ consumer }) => consumer)).toEqual(names.slice(1));
 });
 
-test('if two processes decide about a two-phase commit, the first decision counts for both', async () => {
+test('the first decision on a two-phase commit wins', async () => {
   await database.exec('CREATE SCHEMA commit; SET search_path = commit, pg_catalog');
   const steps = ['debit', "credit\n; it's"].map(stepNamed);
   await database.exec(PREPARED_TRANSACTIONS.emit(planTransaction('transfer', '2pc', steps)));

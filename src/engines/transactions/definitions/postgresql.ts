@@ -1,10 +1,10 @@
 /**
- * PostgreSQL, an outbox and an inbox (C. Richardson, Microservices Patterns, 2018, chapter 3): the first activity and
- * the messages to all others are one local transaction, and each participant records a message in the transaction that
- * acts on it. So no message is lost, and one that is delivered twice takes effect once.
+ * Generates a PostgreSQL outbox and inbox (C. Richardson, Microservices Patterns, 2018, chapter 3). The first activity
+ * and the messages to all other participants commit in one local transaction, and each participant records a message in
+ * the transaction that handles it. No message is lost, and a redelivered message takes effect once.
  *
- * Messages about one aggregate are delivered one at a time, in the order of the transactions and of the plan: an
- * undelivered one holds back only those behind it. Any number of relays may run. The transport is left open.
+ * Messages for one aggregate are delivered one at a time, in transaction order and then plan order. An undelivered
+ * message blocks only later messages for its aggregate. Any number of relays may run. The transport is up to the user.
  */
 import type { Activity } from '../plan.ts';
 import type { DefinitionTarget } from './definition.ts';
@@ -14,7 +14,7 @@ export const POSTGRESQL: DefinitionTarget = {
   title: 'PostgreSQL',
   format: 'sql',
   patterns: ['outbox'],
-  validatedBy: 'PGlite 0.6 (PostgreSQL 19), which runs it, and PostgreSQL 15 with several relays at once',
+  validatedBy: 'PGlite 0.6 (PostgreSQL 19), which runs it, and PostgreSQL 15 with concurrent relays',
   emit: ({ activities: [first, ...others] }) => `${first === undefined ? '' : heading(first)}
 ${OUTBOX}${others.length === 0 ? '' : routes(others)}
 ${INBOX}`,
@@ -22,19 +22,19 @@ ${INBOX}`,
 };
 
 function heading({ action, participant }: Activity): string {
-  const [what, where] = [action, participant].map((text) => text.replaceAll(/[\s\0]+/g, ' '));
+  const [actionName, participantName] = [action, participant].map((text) => text.replaceAll(/[\s\0]+/g, ' '));
   return `-- For PostgreSQL 13 or newer.
 
--- 1. In the database of ${where}. The transaction that does ${what} ends with announce(aggregate_id, payload).
--- It must have written the row of the aggregate by then: that row lock keeps the messages of later transactions behind these.
+-- 1. In the database of ${participantName}. The transaction that does ${actionName} ends with announce(aggregate_id, payload).
+-- It must have written the row of the aggregate by then: that row lock orders these messages before those of later transactions.
 `;
 }
 
 function routes(activities: readonly Activity[]): string {
   const rows = activities.map(({ name, participant, action, timeoutMs, retry }, index) => {
-    const texts = [name, participant, action].map(quoted);
+    const literals = [name, participant, action].map(quoted);
     const times = [timeoutMs, retry.initialDelayMs, retry.maxDelayMs].map((ms) => `'${ms} ms'`);
-    return `  (${[index + 1, ...texts, ...times, retry.multiplier].join(', ')})`;
+    return `  (${[index + 1, ...literals, ...times, retry.multiplier].join(', ')})`;
   });
   return `\nINSERT INTO outbox_route VALUES\n${rows.join(',\n')};\n`;
 }
@@ -75,9 +75,9 @@ CREATE FUNCTION announce(aggregate_id text, payload jsonb) RETURNS void LANGUAGE
   ORDER BY route.step;
 $$;
 
--- A relay repeats this loop, at READ COMMITTED: BEGIN; SELECT * FROM next_message(); send it to the participant and wait for the answer,
+-- A relay repeats this loop, at READ COMMITTED: BEGIN; SELECT * FROM next_message(); send it to the participant and wait for the response,
 -- up to the timeout; SELECT delivered(id) on success, else SELECT postponed(id); COMMIT.
--- The row lock keeps other relays away from the message. If this relay dies, the next one takes over.
+-- The row lock stops other relays from taking the message. If this relay crashes, another relay takes over.
 CREATE FUNCTION next_message()
 RETURNS TABLE (id bigint, event_id uuid, consumer text, participant text, action text, timeout interval,
   aggregate_id text, payload jsonb)
@@ -108,8 +108,8 @@ $$;
 `;
 
 const INBOX = `-- 2. In the database of each participant. Its transaction begins with is_new(consumer, event_id). If that is false, the action is
--- already done: give the same answer again. A concurrent duplicate waits there until the first one finishes.
--- Rows may be deleted once no relay can repeat the message.
+-- already done: return the same response. A concurrent duplicate blocks until the first delivery finishes.
+-- Rows may be deleted once no relay can redeliver the message.
 
 CREATE TABLE inbox (
   consumer text,
@@ -119,9 +119,9 @@ CREATE TABLE inbox (
 );
 
 CREATE FUNCTION is_new(consumer text, event_id uuid) RETURNS boolean LANGUAGE sql AS $$
-  WITH noted AS (
+  WITH inserted AS (
     INSERT INTO inbox VALUES (is_new.consumer, is_new.event_id) ON CONFLICT DO NOTHING RETURNING true
   )
-  SELECT EXISTS (SELECT FROM noted);
+  SELECT EXISTS (SELECT FROM inserted);
 $$;
 `;

@@ -1,15 +1,17 @@
 /**
- * PostgreSQL, two-phase commit with prepared transactions: the coordinator's decision is a row, and a view shows what
- * each participant has in doubt (J. Gray, Notes on data base operating systems, 1978, section 5.8.3).
+ * Generates two-phase commit for PostgreSQL with prepared transactions. The coordinator's decision is a row, and a view
+ * lists each participant's in-doubt transactions (J. Gray, Notes on data base operating systems, 1978, section 5.8.3).
  *
- * The first decision is final. So any process can finish the transactions of a crashed coordinator by requesting an
- * abort, which takes effect unless the commit was already decided.
+ * The first decision is final, so any process can resolve a crashed coordinator's transactions by requesting an abort,
+ * which takes effect unless commit was already decided.
  */
 import type { Activity } from '../plan.ts';
 import type { DefinitionTarget } from './definition.ts';
 
-/** The coordinator probably still ends younger ones itself, since it waits for one participant after another. */
-const PATIENCE_FACTOR = 2;
+/**
+ * Safety margin on the sum of the timeouts. A live coordinator is probably still working on any younger transaction.
+ */
+const TIMEOUT_FACTOR = 2;
 
 export const PREPARED_TRANSACTIONS: DefinitionTarget = {
   name: 'postgresql',
@@ -17,19 +19,19 @@ export const PREPARED_TRANSACTIONS: DefinitionTarget = {
   format: 'sql',
   patterns: ['2pc'],
   validatedBy: 'PostgreSQL 15, with a coordinator that crashes after each statement',
-  emit: ({ activities }) => written(activities.filter(({ kind }) => kind === 'compensatable')),
+  emit: ({ activities }) => generateSql(activities.filter(({ kind }) => kind === 'compensatable')),
   warn: ({ activities }) => {
     const followers = activities.filter(({ kind, name, step }) => kind === 'retriable' && name === step);
     const names = followers.map(({ name }) => JSON.stringify(name)).join(', ');
     return [
       'Other databases use other commands, e.g. XA PREPARE, XA COMMIT and XA RECOVER in MySQL.',
-      ...(followers.length === 0 ? [] : [`After the decision an outbox takes care of ${names}: see pattern "outbox".`]),
+      ...(followers.length === 0 ? [] : [`After the decision an outbox handles ${names}: see pattern "outbox".`]),
     ];
   },
 };
 
-function written(participants: readonly Activity[]): string {
-  const patienceMs = PATIENCE_FACTOR * participants.reduce((sum, { timeoutMs }) => sum + timeoutMs, 0);
+function generateSql(participants: readonly Activity[]): string {
+  const inDoubtAfterMs = TIMEOUT_FACTOR * participants.reduce((sum, { timeoutMs }) => sum + timeoutMs, 0);
   return `-- For PostgreSQL with max_prepared_transactions set to at least the number of concurrent transactions (default: 0).
 
 -- 1. In the database of the coordinator. A row may be deleted once no participant has that transaction prepared.
@@ -48,21 +50,21 @@ CREATE FUNCTION decide(transaction_id text, is_commit boolean) RETURNS boolean L
 $$;
 
 -- 2. How a transaction runs, with a new id T:
-${participants.map(preparation).join('')}--   coordinator: SELECT decide('T', true), or decide('T', false) if a participant has failed or does not answer; COMMIT
+${participants.map(preparation).join('')}--   coordinator: SELECT decide('T', true), or decide('T', false) if a participant has failed or does not respond; COMMIT
 --   all participants: COMMIT PREPARED if that returned true, else ROLLBACK PREPARED; retry until it succeeds or the name is unknown
 
--- 3. In the database of each participant: transactions that a crashed coordinator left behind. They hold their locks until they are ended.
+-- 3. In the database of each participant: transactions that a crashed coordinator left behind. They hold their locks until they are resolved.
 -- Every minute or so, run the command in to_commit if decide(transaction_id, false) returns true, else the one in to_abort.
 
 CREATE VIEW in_doubt AS
 SELECT substring(gid FROM '^(.*):\\d+$') AS transaction_id, prepared,
   format('COMMIT PREPARED %L', gid) AS to_commit, format('ROLLBACK PREPARED %L', gid) AS to_abort
 FROM pg_prepared_xacts
-WHERE database = current_database() AND gid ~ ':\\d+$' AND prepared < clock_timestamp() - interval '${patienceMs} ms';
+WHERE database = current_database() AND gid ~ ':\\d+$' AND prepared < clock_timestamp() - interval '${inDoubtAfterMs} ms';
 `;
 }
 
 function preparation({ step, participant }: Activity, index: number): string {
-  const [what, where] = [step, participant].map((text) => text.replaceAll(/[\s\0]+/g, ' '));
-  return `--   ${where}: BEGIN; ${what === where ? 'its work' : what}; PREPARE TRANSACTION 'T:${index + 1}'\n`;
+  const [stepName, participantName] = [step, participant].map((text) => text.replaceAll(/[\s\0]+/g, ' '));
+  return `--   ${participantName}: BEGIN; ${stepName === participantName ? 'its work' : stepName}; PREPARE TRANSACTION 'T:${index + 1}'\n`;
 }

@@ -21,7 +21,7 @@ function tasksOf(plan: TransactionPlan): TaskList {
 }
 
 /** Actions in the order in which they are called; false if the workflow ends with an error. */
-function run(tasks: TaskList, refusing: string | undefined, called: string[]): boolean {
+function run(tasks: TaskList, rejected: string | undefined, called: string[]): boolean {
   return tasks
     .flatMap((each) => Object.values(each))
     .every((task) => {
@@ -29,22 +29,22 @@ function run(tasks: TaskList, refusing: string | undefined, called: string[]): b
       if (task.try === undefined) {
         const action = task.with?.endpoint.split('/').at(-1) ?? 'nothing';
         called.push(action);
-        return action !== refusing;
+        return action !== rejected;
       }
-      if (run(task.try, refusing, called)) return true;
-      // If refusals were caught for another attempt, they would be repeated forever.
+      if (run(task.try, rejected, called)) return true;
+      // A rejection must be excluded from retries, or it would be retried forever.
       if (task.catch?.retry !== undefined) expect(task.catch.exceptWhen).toContain('$error.status == 409');
-      return task.catch?.do !== undefined && run(task.catch.do, refusing, called);
+      return task.catch?.do !== undefined && run(task.catch.do, rejected, called);
     });
 }
 
-test('a saga runs to its end, or is undone in reverse from the step that refuses', async () => {
+test('a saga completes, or compensates in reverse order from the rejected step', async () => {
   await fc.assert(
     fc.asyncProperty(sagas, async (kinds) => {
       const tasks = tasksOf(sagaOf(kinds));
-      await expectSagaRuns(kinds, (refusing) => {
+      await expectSagaRuns(kinds, (rejected) => {
         const called: string[] = [];
-        expect(run(tasks, refusing, called)).toBe(refusing === undefined);
+        expect(run(tasks, rejected, called)).toBe(rejected === undefined);
         return called;
       });
     }),
@@ -52,12 +52,12 @@ test('a saga runs to its end, or is undone in reverse from the step that refuses
   );
 });
 
-test('the SDK rejects a mistake in the language', () => {
+test('the SDK rejects an invalid workflow', () => {
   const text = SERVERLESS_WORKFLOW.emit(sagaOf(['compensatable', 'pivot']));
   expect(() => Classes.Workflow.deserialize(text.replace('exceptWhen', 'unless')).validate()).toThrow('unless');
 });
 
-test('steps with any names get valid, separate addresses, and no part of a name is evaluated', () => {
+test('arbitrary step names get valid, distinct URLs and are never evaluated as expressions', () => {
   const plan = oddSaga();
   const text = JSON.stringify(tasksOf(plan));
   const addresses = [...text.matchAll(/"endpoint":"(.*?)"/g)].map(([, address]) => `${address}`);

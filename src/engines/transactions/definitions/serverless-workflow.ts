@@ -1,28 +1,29 @@
 /**
- * CNCF Serverless Workflow 1.0 (https://serverlessworkflow.io): an HTTP call for each activity. A `try` encloses it and
- * all that follows; its `catch` undoes the activity and raises the error again, so that the one before is undone next.
+ * Generates CNCF Serverless Workflow 1.0 (https://serverlessworkflow.io): one HTTP call per activity. A `try` encloses
+ * the call and all later tasks; its `catch` undoes the activity and re-raises the error, so that the previous activity
+ * is undone next.
  *
- * A participant refuses with status 409 Conflict; every other error is retried. Attempts have their own `try`, because
- * the language leaves open whether a `catch` with both runs its tasks before or after the last attempt. It has no
- * maximum delay, so unlimited retries come at even intervals. The context keeps what participants return, for those
- * after them.
+ * A participant rejects a step with status 409 Conflict; every other error is retried. Retries get their own `try`,
+ * because the language does not specify whether a `catch` with both `retry` and `do` runs its tasks before or after the
+ * last attempt. The language has no maximum delay, so unlimited retries use a constant interval. Results are exported
+ * to the context for later steps.
  */
 import type { Activity, RetryRule } from '../plan.ts';
-import { CONTRACT, type DefinitionTarget, ORCHESTRATED, undoKey, warnOfLeftovers } from './definition.ts';
-import { type Spelling, spellNames } from './operation-names.ts';
+import { CONTRACT, type DefinitionTarget, ORCHESTRATED, undoKey, warnUncompensated } from './definition.ts';
+import { type NameFormat, sanitizeNames } from './operation-names.ts';
 
-const REFUSED_STATUS = 409;
-/** As a label of a host name. */
-const LABEL: Spelling = { separator: '-', lengthMax: 63 };
+const REJECTED_STATUS = 409;
+/** Names must be valid DNS labels. */
+const LABEL: NameFormat = { separator: '-', lengthMax: 63 };
 const COMPENSATED = {
   type: 'https://serverlessworkflow.io/spec/1.0.0/errors/runtime',
-  status: REFUSED_STATUS,
+  status: REJECTED_STATUS,
   title: 'Compensated',
-  detail: 'A step was refused or failed permanently; all earlier steps were undone.',
+  detail: 'A step was rejected or failed permanently; all earlier steps were undone.',
 };
 
 type Task = Readonly<Record<string, unknown>>;
-/** Each object has a single member, the task under its name. */
+/** Each object has a single field, which maps the task name to the task. */
 type TaskList = readonly Readonly<Record<string, Task>>[];
 
 export const SERVERLESS_WORKFLOW: DefinitionTarget = {
@@ -32,14 +33,14 @@ export const SERVERLESS_WORKFLOW: DefinitionTarget = {
   patterns: ORCHESTRATED,
   validatedBy: '@serverlessworkflow/sdk 1.0, with the schema of the language',
   emit: ({ name, activities }) => {
-    const summary = `${CONTRACT} To refuse a step, a participant answers with status ${REFUSED_STATUS}.`;
+    const summary = `${CONTRACT} To reject a step, a participant responds with status ${REJECTED_STATUS}.`;
     const document = { dsl: '1.0.0', namespace: 'default', name, version: '1.0.0', summary };
     return `${JSON.stringify({ document, do: tasksFrom(activities, addressesOf(activities)) }, null, 2)}\n`;
   },
   warn: (plan) => [
-    ...warnOfLeftovers(plan),
-    'The language has no maximum delay, so steps that are retried until they succeed are retried at even intervals.',
-    'The URLs are made up from the names of participants and actions; replace them with yours.',
+    ...warnUncompensated(plan),
+    'The language has no maximum delay, so steps that are retried until they succeed are retried at a constant interval.',
+    'The URLs are placeholders derived from participant and action names; replace them with your own.',
   ],
 };
 
@@ -48,7 +49,7 @@ type Addresses = (activity: Activity, action: string) => string;
 function addressesOf(activities: readonly Activity[]): Addresses {
   const participants = [...new Set(activities.map(({ participant }) => participant))];
   const actions = [...new Set(activities.flatMap(({ action, compensation = action }) => [action, compensation]))];
-  const [hosts, paths] = [participants, actions].map((names) => spellNames(names, LABEL)) as [string[], string[]];
+  const [hosts, paths] = [participants, actions].map((names) => sanitizeNames(names, LABEL)) as [string[], string[]];
   return ({ participant }, action) =>
     `http://${hosts[participants.indexOf(participant)]?.toLowerCase()}/${paths[actions.indexOf(action)]}`;
 }
@@ -56,25 +57,25 @@ function addressesOf(activities: readonly Activity[]): Addresses {
 function tasksFrom([activity, ...later]: readonly Activity[], addresses: Addresses): TaskList {
   if (activity === undefined) return [];
   const { name, action, compensation, retry, kind, idempotencyKey } = activity;
-  const doing = call(activity, addresses(activity, action), idempotencyKey);
-  const kept = { ...doing, export: { as: `\${ $context + { ${JSON.stringify(name)}: . } }` } };
-  const tasks = [{ [name]: repeated(name, kept, retry, kind !== 'retriable') }, ...tasksFrom(later, addresses)];
+  const actionCall = call(activity, addresses(activity, action), idempotencyKey);
+  const exported = { ...actionCall, export: { as: `\${ $context + { ${JSON.stringify(name)}: . } }` } };
+  const tasks = [{ [name]: withRetry(name, exported, retry, kind !== 'retriable') }, ...tasksFrom(later, addresses)];
   if (compensation === undefined) return tasks;
   const undo = `undo ${name}`;
-  const { maxAttempts: _, ...untilDone } = retry;
-  const undoing = call(activity, addresses(activity, compensation), undoKey(activity));
-  const way = [
-    { [undo]: repeated(undo, undoing, untilDone, false) },
+  const { maxAttempts: _, ...unlimited } = retry;
+  const undoCall = call(activity, addresses(activity, compensation), undoKey(activity));
+  const rollback = [
+    { [undo]: withRetry(undo, undoCall, unlimited, false) },
     { [`${name} is undone`]: { raise: { error: COMPENSATED } } },
   ];
-  return [{ [`${name} or undo`]: { try: tasks, catch: { do: way } } }];
+  return [{ [`${name} or undo`]: { try: tasks, catch: { do: rollback } } }];
 }
 
-function repeated(name: string, task: Task, retry: RetryRule, mayRefuse: boolean): Task {
+function withRetry(name: string, task: Task, retry: RetryRule, mayReject: boolean): Task {
   return {
     try: [{ [`call for ${name}`]: task }],
     catch: {
-      ...(mayRefuse ? { exceptWhen: `\${ $error.status == ${REFUSED_STATUS} }` } : {}),
+      ...(mayReject ? { exceptWhen: `\${ $error.status == ${REJECTED_STATUS} }` } : {}),
       retry: retryPolicy(retry),
     },
   };
@@ -108,7 +109,7 @@ function retryPolicy({ maxAttempts, initialDelayMs, maxDelayMs }: RetryRule): Ta
   };
 }
 
-/** In jq, whose strings are written like those of JSON. */
+/** A jq expression. jq string literals use JSON syntax. */
 function keyExpression(key: string): string {
   return `$workflow.id + ${JSON.stringify(key.replace('{transaction}', ''))}`;
 }

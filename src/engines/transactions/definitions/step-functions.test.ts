@@ -1,6 +1,4 @@
-/**
- * The output is checked by asl-validator and by rules that it lacks, and run by a small interpreter of the language.
- */
+/** The output is checked by asl-validator and by additional rules, and run by a small interpreter of the language. */
 import { createRequire } from 'node:module';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -27,14 +25,14 @@ interface Machine {
 
 const machineOf = (plan: TransactionPlan): Machine => JSON.parse(STEP_FUNCTIONS.emit(plan));
 
-/** Functions called when `refusing` says no: then it has to end as a failure. */
-function run({ StartAt, States }: Machine, refusing?: string): string[] {
+/** The functions called, in order. If a step is rejected, the execution must end in a Fail state. */
+function run({ StartAt, States }: Machine, rejected?: string): string[] {
   const called: string[] = [];
   let name: string | undefined = StartAt;
   while (name !== undefined) {
     const state: Task | undefined = States[name];
     if (state?.Type !== 'Task') {
-      expect([state?.Type, refusing]).toEqual(['Fail', expect.any(String)]);
+      expect([state?.Type, rejected]).toEqual(['Fail', expect.any(String)]);
       return called;
     }
     const action: string = state.Parameters.FunctionName;
@@ -42,23 +40,23 @@ function run({ StartAt, States }: Machine, refusing?: string): string[] {
     const catcher: { readonly Next: string } | undefined = state.Catch?.find(
       ({ ErrorEquals }) => ErrorEquals.includes('Refused') || ErrorEquals.includes('States.ALL'),
     );
-    name = action === refusing ? catcher?.Next : state.Next;
+    name = action === rejected ? catcher?.Next : state.Next;
   }
   return called;
 }
 
-test('a saga runs to its end, or is undone in reverse from the step that refuses', async () => {
+test('a saga completes, or compensates in reverse order from the rejected step', async () => {
   await fc.assert(
     fc.asyncProperty(sagas, async (kinds) => {
       const machine = machineOf(sagaOf(kinds));
-      await expectSagaRuns(kinds, (refusing) => run(machine, refusing));
+      await expectSagaRuns(kinds, (rejected) => run(machine, rejected));
     }),
     { seed: 3, numRuns: 100 },
   );
 });
 
-/** The validator takes a seventh of a second for each. */
-test('asl-validator and the service accept it', () => {
+/** Few runs, because the validator takes about 140 ms per state machine. */
+test('the output passes asl-validator and the service limits', () => {
   fc.assert(
     fc.property(sagas, (kinds) => {
       const machine = machineOf(sagaOf(kinds));
@@ -73,7 +71,7 @@ test('asl-validator and the service accept it', () => {
   );
 });
 
-/** https://states-language.net/#errors: what asl-validator does not look at. */
+/** Rules from https://states-language.net/#errors that asl-validator does not check. */
 function checkRetrier(retrier: Task['Retry'][number], isLast: boolean): void {
   const { ErrorEquals, IntervalSeconds = 1, MaxDelaySeconds = 2, BackoffRate = 2, MaxAttempts = 3 } = retrier;
   if (ErrorEquals.includes('States.ALL')) expect([ErrorEquals.length, isLast]).toEqual([1, true]);
@@ -83,7 +81,7 @@ function checkRetrier(retrier: Task['Retry'][number], isLast: boolean): void {
   expect(MaxAttempts).toBeLessThanOrEqual(99_999_999);
 }
 
-test('steps with any names get valid, separate functions, keys and results', () => {
+test('arbitrary step names get valid, distinct function names, keys and result paths', () => {
   const plan = oddSaga();
   const machine = machineOf(plan);
   expect(validate(machine).errors).toEqual([]);
@@ -93,5 +91,5 @@ test('steps with any names get valid, separate functions, keys and results', () 
   const tasks = Object.values(machine.States).filter(({ Type }) => Type === 'Task');
   expect(new Set(tasks.map(({ Parameters }) => Parameters.Payload['idempotency_key.$'])).size).toBe(functions.length);
   expect(new Set(tasks.map(({ ResultPath }) => ResultPath)).size).toBe(plan.activities.length + 1);
-  expect(STEP_FUNCTIONS.warn(plan)).toContain('"支付" is called operation');
+  expect(STEP_FUNCTIONS.warn(plan)).toContain('"支付" was renamed to operation');
 });

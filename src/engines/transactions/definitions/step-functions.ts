@@ -1,26 +1,26 @@
 /**
- * AWS Step Functions, in the Amazon States Language (https://states-language.net): a task for each activity, and one
- * for each compensation, which leads to the compensation before it.
+ * Generates AWS Step Functions in the Amazon States Language (https://states-language.net): a task per activity, and a
+ * task per compensation that continues with the previous compensation.
  *
  * A task that fails or times out permanently may or may not have taken effect, so its own compensation runs first. The
- * pivot and what follows it are repeated until they succeed, except that the pivot may refuse: then everything before
- * it is undone. Every task gets the input of the execution, with the output of earlier tasks under `results`.
+ * pivot and later steps are retried until they succeed, except that the pivot may be rejected, which undoes all earlier
+ * steps. Every task receives the execution input, with the output of earlier tasks under `results`.
  */
 import type { Activity, RetryRule } from '../plan.ts';
-import { CONTRACT, type DefinitionTarget, ORCHESTRATED, undoKey, warnOfLeftovers } from './definition.ts';
-import { nameOperations, type OperationNames, type Spelling, spellNames } from './operation-names.ts';
+import { CONTRACT, type DefinitionTarget, ORCHESTRATED, undoKey, warnUncompensated } from './definition.ts';
+import { type NameFormat, nameOperations, type OperationNames, sanitizeNames } from './operation-names.ts';
 
 /** The largest value that Step Functions accepts. */
 const MAX_ATTEMPTS = 99_999_999;
 const NAME_LENGTH_MAX = 80;
-const FUNCTIONS: Spelling = { separator: '-', lengthMax: 64 };
+const FUNCTIONS: NameFormat = { separator: '-', lengthMax: 64 };
 /**
- * An execution ends after 25,000 events, and an attempt takes three: delays of seconds would cover hours of outage,
- * these cover weeks.
+ * An execution is limited to 25,000 events, and an attempt uses three. Delays of seconds would cover only hours of
+ * outage; this delay covers weeks.
  */
-const ENDLESS_DELAY_MIN_S = 600;
+const UNLIMITED_RETRY_DELAY_S = 600;
 const COMPENSATED = 'Compensated';
-/** The error that an action throws to refuse; every other error is retried. */
+/** The error that an action throws to reject its step; every other error is retried. */
 const REFUSED = 'Refused';
 
 type State = Readonly<Record<string, unknown>>;
@@ -30,58 +30,64 @@ export const STEP_FUNCTIONS: DefinitionTarget = {
   title: 'AWS Step Functions',
   format: 'json',
   patterns: ORCHESTRATED,
-  validatedBy: 'asl-validator 4.0 and the rules of the language that it lacks',
+  validatedBy: 'asl-validator 4.0, plus language rules that it does not check',
   emit: ({ activities }) => {
     const functions = nameOperations(activities, FUNCTIONS);
     const states = activities.map((activity, index): [string, State] => [
       stateName(activity, index),
-      forward(activities, index, functions),
+      actionState(activities, index, functions),
     ]);
-    const undoing = activities.flatMap((activity, index): [string, State][] =>
-      activity.compensation === undefined ? [] : [[undoName(activity, index), backward(activities, index, functions)]],
+    const undoStates = activities.flatMap((activity, index): [string, State][] =>
+      activity.compensation === undefined
+        ? []
+        : [[undoName(activity, index), compensationState(activities, index, functions)]],
     );
     const failed: State = {
       Type: 'Fail',
       Error: COMPENSATED,
-      Cause: 'A step was refused or failed permanently; all earlier steps were undone.',
+      Cause: 'A step was rejected or failed permanently; all earlier steps were undone.',
     };
     const mayFail = activities.some(({ kind }) => kind !== 'retriable');
     const machine = {
-      Comment: `${CONTRACT} To refuse a step, a function throws an error named ${REFUSED}. Results of earlier steps are in input.results.`,
+      Comment: `${CONTRACT} To reject a step, a function throws an error named ${REFUSED}. Results of earlier steps are in input.results.`,
       StartAt: states[0]?.[0],
-      States: Object.fromEntries([...states, ...undoing.reverse(), ...(mayFail ? [[COMPENSATED, failed]] : [])]),
+      States: Object.fromEntries([...states, ...undoStates.reverse(), ...(mayFail ? [[COMPENSATED, failed]] : [])]),
     };
     return `${JSON.stringify(machine, null, 2)}\n`;
   },
   warn: (plan) => [
-    ...warnOfLeftovers(plan),
-    ...nameOperations(plan.activities, FUNCTIONS).surprises,
+    ...warnUncompensated(plan),
+    ...nameOperations(plan.activities, FUNCTIONS).warnings,
     ...plan.activities
       .filter(({ kind }) => kind === 'pivot')
       .map(
         ({ name }) =>
-          `${name} is repeated until it succeeds or throws ${REFUSED}: after any other error, nobody knows whether it was done.`,
+          `${name} is retried until it succeeds or throws ${REFUSED}, because after any other error its outcome is unknown.`,
       ),
-    'Delays are whole seconds. For calls that are retried until they succeed they grow to minutes, because an execution has at most 25,000 events.',
+    'Delays are rounded to seconds. For calls that are retried until they succeed they grow to minutes, because an execution has at most 25,000 events.',
   ],
 };
 
-function forward(activities: readonly Activity[], index: number, functions: OperationNames): State {
+function actionState(activities: readonly Activity[], index: number, functions: OperationNames): State {
   const activity = activities[index] as Activity;
   const names = activities.map(({ name }) => name);
   const next = activities[index + 1];
-  const mayRefuse = activity.kind !== 'retriable';
-  const isUndone = activity.kind === 'compensatable';
-  const errors = isUndone ? ['States.ALL'] : [REFUSED];
+  const mayReject = activity.kind !== 'retriable';
+  const isCompensatable = activity.kind === 'compensatable';
+  const errors = isCompensatable ? ['States.ALL'] : [REFUSED];
   return {
     ...task(functions.of(activity, activity.action), activity, activity.idempotencyKey),
     ResultSelector: { 'output.$': '$.Payload' },
-    ResultPath: `$.results['${spellNames(names, FUNCTIONS)[index]}']`,
-    Retry: [...(mayRefuse ? [{ ErrorEquals: [REFUSED], MaxAttempts: 0 }] : []), retrier(activity.retry)],
-    ...(mayRefuse
+    ResultPath: `$.results['${sanitizeNames(names, FUNCTIONS)[index]}']`,
+    Retry: [...(mayReject ? [{ ErrorEquals: [REFUSED], MaxAttempts: 0 }] : []), retrier(activity.retry)],
+    ...(mayReject
       ? {
           Catch: [
-            { ErrorEquals: errors, Next: undoFrom(activities, isUndone ? index : index - 1), ResultPath: '$.error' },
+            {
+              ErrorEquals: errors,
+              Next: undoFrom(activities, isCompensatable ? index : index - 1),
+              ResultPath: '$.error',
+            },
           ],
         }
       : {}),
@@ -89,18 +95,18 @@ function forward(activities: readonly Activity[], index: number, functions: Oper
   };
 }
 
-function backward(activities: readonly Activity[], index: number, functions: OperationNames): State {
+function compensationState(activities: readonly Activity[], index: number, functions: OperationNames): State {
   const activity = activities[index] as Activity;
-  const { maxAttempts: _, ...untilDone } = activity.retry;
+  const { maxAttempts: _, ...unlimited } = activity.retry;
   return {
     ...task(functions.of(activity, activity.compensation ?? ''), activity, undoKey(activity)),
     ResultPath: null,
-    Retry: [retrier(untilDone)],
+    Retry: [retrier(unlimited)],
     Next: undoFrom(activities, index - 1),
   };
 }
 
-/** The compensation of the last activity up to `index` that has one. */
+/** The undo state of the last activity up to `index` that has a compensation. */
 function undoFrom(activities: readonly Activity[], index: number): string {
   const last = activities.findLastIndex(({ compensation }, at) => at <= index && compensation !== undefined);
   const activity = activities[last];
@@ -125,8 +131,8 @@ function task(functionName: string, { step, timeoutMs }: Activity, idempotencyKe
 }
 
 /**
- * `{}` stands for the name of the execution. Backslashes could be escaped too, but not every parser of the language
- * supports it.
+ * `{}` is replaced with the execution name. Backslashes are substituted rather than escaped, because not every parser
+ * of the language supports the escape.
  */
 function keyFormat(key: string): string {
   return key
@@ -137,7 +143,10 @@ function keyFormat(key: string): string {
 
 function retrier({ maxAttempts, initialDelayMs, maxDelayMs, multiplier }: RetryRule): State {
   const intervalSeconds = Math.max(1, Math.round(initialDelayMs / 1000));
-  const longestSeconds = Math.max(Math.round(maxDelayMs / 1000), maxAttempts === undefined ? ENDLESS_DELAY_MIN_S : 0);
+  const longestSeconds = Math.max(
+    Math.round(maxDelayMs / 1000),
+    maxAttempts === undefined ? UNLIMITED_RETRY_DELAY_S : 0,
+  );
   return {
     ErrorEquals: ['States.ALL'],
     IntervalSeconds: intervalSeconds,
@@ -150,15 +159,15 @@ function retrier({ maxAttempts, initialDelayMs, maxDelayMs, multiplier }: RetryR
 
 /** Numbered, since names of states must be unique and short. */
 function stateName({ name }: Activity, index: number): string {
-  return shortened(`${index + 1} ${name}`);
+  return truncateName(`${index + 1} ${name}`);
 }
 
 function undoName({ name }: Activity, index: number): string {
-  return shortened(`undo ${index + 1} ${name}`);
+  return truncateName(`undo ${index + 1} ${name}`);
 }
 
-/** On one line, and without splitting the last character. */
-function shortened(name: string): string {
+/** Truncates to one line without splitting a surrogate pair. */
+function truncateName(name: string): string {
   return name
     .replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ')
     .slice(0, NAME_LENGTH_MAX)

@@ -1,6 +1,6 @@
 /**
- * The output is type-checked against Temporal's SDK, whose retry policies are compiled, and run with activities that
- * only record their calls.
+ * The output is type-checked against Temporal's SDK and run with stub activities that record their calls. Retry
+ * policies are validated by the SDK's compiler.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -23,7 +23,7 @@ interface Call {
 }
 type Workflow = (input: unknown) => Promise<Call['results']>;
 
-/** The workflow, with a Temporal that calls `activity` instead of a worker. */
+/** Loads the workflow with a mock Temporal SDK that calls `activity` instead of a worker. */
 function load(plan: TransactionPlan, activity: (name: string, call: Call) => unknown): Workflow {
   const temporal = {
     workflowInfo: () => ({ workflowId: 'w1', runId: 'r2', firstExecutionRunId: 'r1' }),
@@ -39,16 +39,16 @@ function load(plan: TransactionPlan, activity: (name: string, call: Call) => unk
   return Object.values(module.exports)[0] as Workflow;
 }
 
-test('a saga runs to its end, or is undone in reverse from the step that refuses', async () => {
+test('a saga completes, or compensates in reverse order from the rejected step', async () => {
   await fc.assert(
     fc.asyncProperty(sagas, async (kinds) => {
-      await expectSagaRuns(kinds, async (refusing) => {
+      await expectSagaRuns(kinds, async (rejected) => {
         const called: string[] = [];
         const workflow = load(sagaOf(kinds), (name) => {
           called.push(name);
-          if (name === refusing) throw new Error('Refused');
+          if (name === rejected) throw new Error('Refused');
         });
-        if (refusing === undefined) await workflow({});
+        if (rejected === undefined) await workflow({});
         else await expect(workflow({})).rejects.toThrow('Refused');
         return called;
       });
@@ -57,7 +57,7 @@ test('a saga runs to its end, or is undone in reverse from the step that refuses
   );
 });
 
-test('steps with any names get separate activities, with the name, a key and earlier results', async () => {
+test('arbitrary step names get distinct activities, which receive the name, a key and earlier results', async () => {
   const plan = oddSaga();
   const calls: [string, Call][] = [];
   const last = plan.activities.at(-1)?.name;
@@ -76,19 +76,19 @@ test('steps with any names get separate activities, with the name, a key and ear
   expect(Object.keys(calls.at(-1)?.[1].results ?? {})).toHaveLength(steps.length - 1);
 });
 
-/** One run of the compiler for all of them, and for one with a mistake, to show that it finds it. */
-test('TypeScript accepts it with the types of the SDK', () => {
-  const texts = [...fc.sample(sagas, { seed: 4, numRuns: 8 }).map(sagaOf), oddSaga()].map(TEMPORAL.emit);
-  const slip = texts[0]?.replace('startToCloseTimeout', 'startToCloseLimit') ?? '';
-  const complaints = complaintsOf({
-    ...Object.fromEntries(texts.map((text, index) => [`saga${index}.ts`, text])),
-    'slip.ts': slip,
+/** One compiler run checks all samples, plus a deliberately invalid file to show that errors are detected. */
+test('the output type-checks against the SDK', () => {
+  const sources = [...fc.sample(sagas, { seed: 4, numRuns: 8 }).map(sagaOf), oddSaga()].map(TEMPORAL.emit);
+  const invalid = sources[0]?.replace('startToCloseTimeout', 'startToCloseLimit') ?? '';
+  const diagnostics = diagnosticsOf({
+    ...Object.fromEntries(sources.map((text, index) => [`saga${index}.ts`, text])),
+    'invalid.ts': invalid,
   });
-  expect(complaints.match(/^\S+\.ts\b/gm)).toEqual(['slip.ts']);
-  expect(complaints).toContain('startToCloseLimit');
+  expect(diagnostics.match(/^\S+\.ts\b/gm)).toEqual(['invalid.ts']);
+  expect(diagnostics).toContain('startToCloseLimit');
 });
 
-function complaintsOf(files: Readonly<Record<string, string>>): string {
+function diagnosticsOf(files: Readonly<Record<string, string>>): string {
   const root = fileURLToPath(new URL('../../../../', import.meta.url));
   const folder = mkdtempSync(join(tmpdir(), 'quorate-temporal-'));
   const options = {

@@ -8,17 +8,17 @@ export function commitRules(participants: readonly Participant[]): readonly Rule
     {
       rule: 'effect-before-commit',
       severity: 'error',
-      isBroken: ({ isOutside }) => isOutside,
-      why: 'It has an external effect before the transaction is decided, and no rollback can undo that.',
-      fix: 'Write it to an outbox within the transaction, and do it after the commit.',
+      isViolated: ({ isOutside }) => isOutside,
+      why: 'The step has an external effect before the transaction is decided, and a rollback cannot undo that effect.',
+      fix: 'Write the effect to an outbox within the transaction, and perform it after the commit.',
     },
     {
       rule: 'cannot-prepare',
       severity: 'error',
-      judge: ({ participant }) =>
+      check: ({ participant }) =>
         canPrepare(participant) === false
           ? {
-              why: `${participant} cannot vote yes and keep that promise across a crash.`,
+              why: `${participant} cannot prepare, so its yes vote would not survive a crash.`,
               fix: 'Use a saga, or write to it through an outbox after the commit.',
             }
           : undefined,
@@ -26,9 +26,9 @@ export function commitRules(participants: readonly Participant[]): readonly Rule
     {
       rule: 'prepare-not-stated',
       severity: 'advice',
-      isBroken: ({ participant }) => canPrepare(participant) === undefined,
-      why: 'Each participant must be able to prepare (XA, PREPARE TRANSACTION), and you did not say whether it can.',
-      fix: 'Check that it can, and enable it: PostgreSQL has max_prepared_transactions = 0 by default.',
+      isViolated: ({ participant }) => canPrepare(participant) === undefined,
+      why: 'Each participant must be able to prepare (XA, PREPARE TRANSACTION), and this is not specified.',
+      fix: 'Check that the participant supports it, and enable it: PostgreSQL has max_prepared_transactions = 0 by default.',
     },
   ];
 }

@@ -16,8 +16,8 @@ const SEVERITIES: readonly Finding['severity'][] = ['error', 'warning', 'advice'
 export function lintSteps(pattern: PatternName, { steps, participants, requirements }: Situation): readonly Finding[] {
   const all = pattern === 'outbox' ? outboxSteps(steps) : steps;
   const { decided } = decidedPart(pattern, all);
-  const wished = requirements.isExactlyOnce ? [exactlyOnceRule(participants)] : [];
-  return [...wished, ...rulesOf(pattern, participants)]
+  const optionalRules = requirements.isExactlyOnce ? [exactlyOnceRule(participants)] : [];
+  return [...optionalRules, ...rulesOf(pattern, participants)]
     .flatMap((rule) => findingsOf(rule, DELIVERY_RULES.includes(rule) ? all : decided))
     .sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
 }

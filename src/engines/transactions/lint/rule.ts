@@ -1,19 +1,19 @@
 /** A rule checks one step at a time, given the others. */
 import type { Step } from '../step.ts';
 
-interface Named {
+interface RuleInfo {
   /** Stable name. */
   readonly rule: string;
-  /** `error`: it will go wrong. `warning`: it may go wrong. `advice`: the caller did not say. */
+  /** `error`: will cause a failure. `warning`: may cause a failure. `advice`: the input does not specify something. */
   readonly severity: 'error' | 'warning' | 'advice';
 }
 
-/** Gives the same advice for every step that breaks it, or judges each step by itself. */
-export type Rule = Named &
+/** A rule has either fixed advice and a predicate, or a function that computes the advice for each step. */
+export type Rule = RuleInfo &
   (
-    | (Advice & { isBroken(this: void, step: Step): boolean })
-    /** Undefined if the step is fine. */
-    | { judge(this: void, step: Step, steps: readonly Step[], index: number): Advice | undefined }
+    | (Advice & { isViolated(this: void, step: Step): boolean })
+    /** Undefined if the step passes. */
+    | { check(this: void, step: Step, steps: readonly Step[], index: number): Advice | undefined }
   );
 
 export interface Advice {
@@ -21,7 +21,7 @@ export interface Advice {
   readonly fix: string;
 }
 
-export interface Finding extends Advice, Named {
+export interface Finding extends Advice, RuleInfo {
   /** Names of the steps concerned, or `all steps`. */
   readonly step: string;
 }
@@ -30,18 +30,18 @@ const ALL_STEPS = 'all steps';
 
 /** Steps that need the same fix share a finding. */
 export function findingsOf(rule: Rule, steps: readonly Step[]): Finding[] {
-  const found = new Map<string, { readonly advice: Advice; readonly names: string[] }>();
+  const groups = new Map<string, { readonly advice: Advice; readonly names: string[] }>();
   for (const [index, step] of steps.entries()) {
-    const advice = 'judge' in rule ? rule.judge(step, steps, index) : rule.isBroken(step) ? rule : undefined;
+    const advice = 'check' in rule ? rule.check(step, steps, index) : rule.isViolated(step) ? rule : undefined;
     if (advice === undefined) continue;
     const { why, fix } = advice;
-    const known = found.get(why + fix);
-    if (known === undefined) found.set(why + fix, { advice: { why, fix }, names: [step.name] });
-    else known.names.push(step.name);
+    const group = groups.get(why + fix);
+    if (group === undefined) groups.set(why + fix, { advice: { why, fix }, names: [step.name] });
+    else group.names.push(step.name);
   }
-  return [...found.values()].map(({ advice, names }) => {
-    const isEverywhere = names.length === steps.length && steps.length > 1;
-    const step = isEverywhere ? ALL_STEPS : names.join(', ');
+  return [...groups.values()].map(({ advice, names }) => {
+    const affectsAllSteps = names.length === steps.length && steps.length > 1;
+    const step = affectsAllSteps ? ALL_STEPS : names.join(', ');
     return { rule: rule.rule, severity: rule.severity, step, ...advice };
   });
 }

@@ -1,12 +1,13 @@
 /**
- * The order in which a saga can always continue or compensate: compensatable, pivot, retriable, and otherwise as given.
+ * A saga can always continue or compensate if its steps are ordered compensatable, pivot, retriable. Steps of the same
+ * kind keep their order.
  */
 import { orderSteps } from '../order-steps.ts';
 import type { Step, StepKind } from '../step.ts';
 
 const KINDS: readonly StepKind[] = ['compensatable', 'pivot', 'retriable'];
 
-/** Undefined if the steps already have such an order, or if their dependencies forbid it. */
+/** Undefined if the steps are already in such an order, or if their dependencies prevent it. */
 export function soundOrder(steps: readonly Step[]): readonly Step[] | undefined {
   if (isSound(steps)) return undefined;
   const sorted = orderSteps([...steps].sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind)));

@@ -5,12 +5,12 @@
 import type { Rule } from './rule.ts';
 
 const FENCE =
-  'Keep a fence table with a row per transaction and branch, written before the try: a cancel that finds no row writes one, a try that finds a row is refused, and repeated requests are answered from it.';
+  'Keep a fence table with a row per transaction and branch, written before the try: a cancel that finds no row writes one, a try that finds a row is rejected, and duplicate requests are answered from the table.';
 
 const unfenced = (rule: string, why: string): Rule => ({
   rule,
   severity: 'error',
-  isBroken: ({ hasFence }) => hasFence === false,
+  isViolated: ({ hasFence }) => hasFence === false,
   why,
   fix: FENCE,
 });
@@ -19,23 +19,23 @@ export const TCC_RULES: readonly Rule[] = [
   {
     rule: 'missing-confirm',
     severity: 'error',
-    isBroken: ({ confirmation }) => confirmation === undefined,
-    why: 'Its reservation is never used.',
+    isViolated: ({ confirmation }) => confirmation === undefined,
+    why: "The step's reservation is never consumed.",
     fix: 'Add a confirm operation.',
   },
   {
     rule: 'missing-cancel',
     severity: 'error',
-    isBroken: ({ compensation }) => compensation === undefined,
-    why: 'Its reservation is never released.',
+    isViolated: ({ compensation }) => compensation === undefined,
+    why: "The step's reservation is never released.",
     fix: 'Add a cancel operation.',
   },
   {
     rule: 'effect-in-try',
     severity: 'error',
-    isBroken: ({ isOutside }) => isOutside,
-    why: 'It has an external effect that cannot be cancelled.',
-    fix: 'Do it through an outbox after the transaction is confirmed.',
+    isViolated: ({ isOutside }) => isOutside,
+    why: 'The step has an external effect that cannot be canceled.',
+    fix: 'Perform the effect through an outbox after the transaction is confirmed.',
   },
   unfenced('hanging', 'A try that arrives after its cancel leaves a permanent reservation.'),
   unfenced('empty-rollback', 'A cancel may arrive although the try never did, and must succeed.'),
@@ -43,7 +43,7 @@ export const TCC_RULES: readonly Rule[] = [
   {
     rule: 'fence-not-stated',
     severity: 'warning',
-    isBroken: ({ hasFence }) => hasFence === undefined,
+    isViolated: ({ hasFence }) => hasFence === undefined,
     why: 'Requests may arrive twice, and a cancel may overtake its try.',
     fix: `${FENCE} Then set fence: true.`,
   },

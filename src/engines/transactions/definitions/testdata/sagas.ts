@@ -1,4 +1,4 @@
-/** Sagas as they should be, and how each has to run: what every definition of them is held against. */
+/** Valid sagas and their expected executions, against which every generated definition is tested. */
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { planTransaction, type TransactionPlan } from '../../plan.ts';
@@ -23,10 +23,10 @@ const ODD_NAMES = [
   ...['${process.exit()}', '`;process.exit();`', '${ $secrets }', '\\(1 + 1)', '{}', '{transaction}', 'a\\', 'x'.repeat(200)],
 ];
 
-/** What no engine would call a step, 60 times, and all of them undone by `cancel`. */
+/** A saga of 60 steps with names that no engine accepts as is, all compensated by `cancel`. */
 export function oddSaga(): TransactionPlan {
-  const anything = fc.sample(fc.string({ unit: 'binary', minLength: 1 }), { seed: 6, numRuns: 100 });
-  const names = [...new Set([...ODD_NAMES, ...anything])].filter((name) => /[^\p{C}\p{Z}]/u.test(name)).slice(0, 60);
+  const randomNames = fc.sample(fc.string({ unit: 'binary', minLength: 1 }), { seed: 6, numRuns: 100 });
+  const names = [...new Set([...ODD_NAMES, ...randomNames])].filter((name) => /[^\p{C}\p{Z}]/u.test(name)).slice(0, 60);
   const steps = names.map((name): Step => ({ ...stepNamed(name), kind: 'compensatable', compensation: { name: 'cancel' } }));
   return planTransaction('order', 'saga', steps);
 }
@@ -44,10 +44,10 @@ export const sagas: fc.Arbitrary<readonly StepKind[]> = fc
     ...Array<StepKind>(after).fill('retriable'),
   ]);
 
-/** Calls `run` with and without a step that refuses; it gives what was called. */
+/** Calls `run` once without a rejection and once per rejectable step. `run` returns the operations that were called. */
 export async function expectSagaRuns(
   kinds: readonly StepKind[],
-  run: (refusing?: string) => readonly string[] | Promise<readonly string[]>,
+  run: (rejected?: string) => readonly string[] | Promise<readonly string[]>,
 ): Promise<void> {
   const all = kinds.map((_, index) => `s${index}`);
   expect(await run()).toEqual(all);

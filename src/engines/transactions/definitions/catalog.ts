@@ -1,6 +1,4 @@
-/**
- * All targets for definitions. If the caller names none, the first that supports the pattern is used.
- */
+/** All workflow definition targets. The default is the first target that supports the pattern. */
 import { BPMN } from './bpmn.ts';
 import type { DefinitionTarget } from './definition.ts';
 import { POSTGRESQL } from './postgresql.ts';

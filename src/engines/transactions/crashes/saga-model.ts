@@ -4,9 +4,9 @@ import { sagaDefinition } from '../../protocols/saga/saga-definition.ts';
 import type { SagaConfig, SagaDurable, SagaMessage, SagaState } from '../../protocols/saga/saga-types.ts';
 import type { Step } from '../step.ts';
 import { flawedSaga } from './flawed-saga.ts';
-import type { Subject } from './subject.ts';
+import type { TransactionModel } from './model.ts';
 
-export function sagaSubject(steps: readonly Step[]): Subject<SagaConfig, SagaState, SagaMessage, SagaDurable> {
+export function sagaModel(steps: readonly Step[]): TransactionModel<SagaConfig, SagaState, SagaMessage, SagaDurable> {
   const config = configFrom(sagaDefinition, { nodes: steps.length, settings: { pivot: String(pivotOf(steps)) } });
   return {
     protocol: flawedSaga(steps),
@@ -14,7 +14,7 @@ export function sagaSubject(steps: readonly Step[]): Subject<SagaConfig, SagaSta
     participants: steps.map(({ name }) => name),
     command: 'saga',
     retryMs: config.retryMs,
-    mayRefuse: steps.flatMap(({ kind }, index) => (kind === 'retriable' ? [] : [index])),
+    mayReject: steps.flatMap(({ kind }, index) => (kind === 'retriable' ? [] : [index])),
     outcome: ({ states }) => {
       const last = states.at(-1);
       const phase = last?.role === 'orchestrator' ? last.sagas[0]?.phase : undefined;
@@ -22,11 +22,11 @@ export function sagaSubject(steps: readonly Step[]): Subject<SagaConfig, SagaSta
       return phase === 'compensated' ? 'compensated' : undefined;
     },
     isInDoubt: () => false,
-    isBackward: ({ kind }) => kind === 'undo',
+    isRollback: ({ kind }) => kind === 'undo',
   };
 }
 
-/** Counted from 1. Without a pivot, the saga can no longer be undone from the first step that cannot refuse. */
+/** The 1-based index of the pivot. Without a pivot, the first retriable step is the point of no return. */
 function pivotOf(steps: readonly Step[]): number {
   const pivot = steps.findIndex(({ kind }) => kind === 'pivot');
   return 1 + (pivot === -1 ? steps.findIndex(({ kind }) => kind === 'retriable') : pivot);

@@ -1,6 +1,6 @@
 /**
- * The members of an object that callers write in their own words: each is looked up under all of its names, in any
- * spelling. Members that were never looked up are reported, so that no typo goes unnoticed.
+ * Lenient access to the fields of a free-form object. Each field is looked up under all of its aliases, in any case
+ * style. Fields that were never looked up are reported, so that typos do not go unnoticed.
  */
 
 import { wordsOf } from '../../../src/engines/transactions/words.ts';
@@ -12,43 +12,43 @@ export interface LooseRecord {
   readonly [name: string]: string | number | boolean | null;
 }
 
-/** By their first letters: `s`, `sec` and `seconds` are the same unit. */
+/** Units match by prefix: `s`, `sec` and `seconds` are equivalent. */
 const DURATION = /^([\d.]+) ?(?:(ms|milli\w*)|(s|sec\w*)|(m|min\w*)|(h|hr?s?|hours?)|(d|days?))$/i;
 const UNITS_MS = [1, 1000, 60_000, 3_600_000, 86_400_000];
 
 export class LooseFields {
-  private readonly members: ReadonlyMap<string, { readonly name: string; readonly value: LooseValue }>;
-  private readonly asked = new Set<string>();
+  private readonly fields: ReadonlyMap<string, { readonly name: string; readonly value: LooseValue }>;
+  private readonly accessed = new Set<string>();
   private readonly children: LooseFields[] = [];
   private readonly path: string;
 
   constructor(object: Readonly<Record<string, LooseValue>>, path: string) {
     this.path = path;
-    this.members = new Map(Object.entries(object).map(([name, value]) => [wordsOf(name), { name, value }]));
+    this.fields = new Map(Object.entries(object).map(([name, value]) => [wordsOf(name), { name, value }]));
   }
 
-  /** The first one that is present; null counts as absent. `names` are words in lower case. */
+  /** The value of the first alias that is present; null counts as absent. `names` are lowercase words. */
   value(names: readonly string[]): LooseValue | undefined {
-    const valueNamed = (name: string): LooseValue | undefined => this.members.get(name)?.value ?? undefined;
+    const valueNamed = (name: string): LooseValue | undefined => this.fields.get(name)?.value ?? undefined;
     const value = names.map(valueNamed).find((each) => each !== undefined);
-    // A second name with another value stays unread, since the first one overrides it.
+    // A second alias with a different value stays unread, since the first alias overrides it.
     this.skip(names.filter((name) => (valueNamed(name) ?? value) === value));
     return value;
   }
 
-  /** Marks members as read that carry no meaning, such as comments. */
+  /** Marks fields as read without using them, such as comments. */
   skip(names: readonly string[]): void {
-    for (const name of names) this.asked.add(name);
+    for (const name of names) this.accessed.add(name);
   }
 
-  /** The fields of the object under one of these names; its unread members count as unread here. */
+  /** Wraps a nested object. Its unread fields are included in this object's `unread()`. */
   nested(names: readonly string[], object: LooseRecord): LooseFields {
     const child = new LooseFields(object, `${this.path}.${this.nameOf(names, object)}`);
     this.children.push(child);
     return child;
   }
 
-  text(names: readonly string[]): string | undefined {
+  string(names: readonly string[]): string | undefined {
     const value = this.value(names);
     if (value === undefined || value === '') return undefined;
     return typeof value === 'string' ? value : this.fail(names, value, 'a string');
@@ -62,7 +62,7 @@ export class LooseFields {
     return ['false', 'no', 'none'].includes(word) ? false : this.fail(names, value, 'true or false');
   }
 
-  /** Above zero. */
+  /** A positive number. */
   number(names: readonly string[]): number | undefined {
     const value = this.value(names);
     if (value === undefined) return undefined;
@@ -70,7 +70,7 @@ export class LooseFields {
     return typeof number === 'number' && number > 0 ? number : this.fail(names, value, 'a number above 0');
   }
 
-  /** In milliseconds, unless the text has a unit: `5s`, `2 days`. */
+  /** Returns milliseconds. A bare number is in milliseconds; a string may have a unit: `5s`, `2 days`. */
   durationMs(names: readonly string[]): number | undefined {
     const value = this.value(names);
     const [, count, ...units] = typeof value === 'string' ? (DURATION.exec(value.trim()) ?? []) : [];
@@ -78,17 +78,17 @@ export class LooseFields {
     return unitMs === undefined ? this.number(names) : Number(count) * unitMs;
   }
 
-  texts(names: readonly string[]): readonly string[] {
+  strings(names: readonly string[]): readonly string[] {
     const value = this.value(names);
     if (value === undefined) return [];
     if (typeof value === 'string') return [value];
     return Array.isArray(value) ? value : this.fail(names, value, 'a list of strings');
   }
 
-  /** Paths of members that were never looked up. */
+  /** Paths of the fields that were never looked up. */
   unread(): string[] {
-    const own = [...this.members].flatMap(([words, { name }]) =>
-      this.asked.has(words) ? [] : [`${this.path}.${name}`],
+    const own = [...this.fields].flatMap(([words, { name }]) =>
+      this.accessed.has(words) ? [] : [`${this.path}.${name}`],
     );
     return [...own, ...this.children.flatMap((child) => child.unread())];
   }
@@ -99,12 +99,12 @@ export class LooseFields {
       path: `${this.path}.${this.nameOf(names, value)}`,
       received: renderReceived(value),
       expected,
-      nextStep: 'Correct it, or leave it out.',
+      nextStep: 'Correct the value, or omit it.',
     });
   }
 
-  /** The caller's spelling of the member that has this value. */
+  /** The field's name as spelled in the input. */
   private nameOf(names: readonly string[], value: LooseValue): string | undefined {
-    return names.map((each) => this.members.get(each)).find((each) => each?.value === value)?.name ?? names[0];
+    return names.map((each) => this.fields.get(each)).find((each) => each?.value === value)?.name ?? names[0];
   }
 }

@@ -1,41 +1,41 @@
-/** Reads participants in the forms that callers use, and those that only the steps name. */
+/** Parses the participant list, and derives participants that appear only in steps. */
 
 import { type Participant, participantOf } from '../../../src/engines/transactions/participant.ts';
 import type { Step } from '../../../src/engines/transactions/step.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail } from '../../../src/kernel/failure.ts';
+import { TECHNOLOGY } from './field-aliases.ts';
 import { LooseFields, type LooseValue } from './loose-fields.ts';
-import { TECHNOLOGY } from './member-names.ts';
 
-export type GivenParticipant = string | Readonly<Record<string, LooseValue>>;
+export type ParticipantInput = string | Readonly<Record<string, LooseValue>>;
 
-export function readParticipants(given: readonly GivenParticipant[]): {
+export function readParticipants(inputs: readonly ParticipantInput[]): {
   readonly participants: readonly Participant[];
   readonly unread: readonly string[];
 } {
   const unread: string[] = [];
-  const participants = given.flatMap((each, index) => {
+  const participants = inputs.flatMap((each, index) => {
     if (typeof each === 'string') return participantOf(each);
     const fields = new LooseFields(each, `participants[${index}]`);
-    // The coordinator decides, but does none of the work.
+    // The coordinator has no step, so it is not a participant.
     if (fields.value(['role']) === 'coordinator') return [];
-    const read = readParticipant(fields, index);
+    const participant = readParticipant(fields, index);
     unread.push(...fields.unread());
-    return read;
+    return participant;
   });
   return { participants, unread };
 }
 
-/** The participants that the steps name; if none does, those that are listed. */
-export function participantsOf(steps: readonly Step[], known: readonly Participant[]): readonly Participant[] {
-  if (known.length > 0 && steps.every(({ name, participant }) => name === participant)) return known;
+/** The participants that the steps name, or the listed participants if no step names one. */
+export function participantsOf(steps: readonly Step[], listed: readonly Participant[]): readonly Participant[] {
+  if (listed.length > 0 && steps.every(({ name, participant }) => name === participant)) return listed;
   const names = [...new Set(steps.map(({ participant }) => participant))];
-  return names.map((name) => known.find((each) => each.name === name) ?? participantOf(name));
+  return names.map((name) => listed.find((each) => each.name === name) ?? participantOf(name));
 }
 
 function readParticipant(fields: LooseFields, index: number): Participant {
-  const system = fields.text(TECHNOLOGY);
-  const name = fields.text(['name', 'id', 'service', 'participant']) ?? system ?? failNameless(index);
+  const system = fields.string(TECHNOLOGY);
+  const name = fields.string(['name', 'id', 'service', 'participant']) ?? system ?? failMissingName(index);
   fields.value(['description']);
   return participantOf(
     name,
@@ -58,11 +58,11 @@ function readParticipant(fields: LooseFields, index: number): Participant {
   );
 }
 
-function failNameless(index: number): never {
+function failMissingName(index: number): never {
   return fail('input/missing', {
     message: 'a participant has no name',
     path: `participants[${index}].name`,
     expected: 'a name, e.g. "orders"',
-    nextStep: 'Give e.g. {"name":"orders","system":"postgresql"}.',
+    nextStep: 'Use e.g. {"name":"orders","system":"postgresql"}.',
   });
 }

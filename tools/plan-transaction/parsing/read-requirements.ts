@@ -1,16 +1,16 @@
-/** Reads requirements in the forms that callers use: an object, or a list of words. */
+/** Parses requirements given as an object or as a list of phrases. */
 
 import type { Requirements } from '../../../src/engines/transactions/requirements.ts';
 import { wordsOf } from '../../../src/engines/transactions/words.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { LooseFields, type LooseValue } from './loose-fields.ts';
 
-export type GivenRequirements = string | readonly string[] | Readonly<Record<string, LooseValue>>;
+export type RequirementsInput = string | readonly string[] | Readonly<Record<string, LooseValue>>;
 
-/** Locks held for longer than this hold up other transactions. */
+/** A transaction that takes longer than this is too long to hold locks. */
 const LONG_MS = 10_000;
 
-/** The words for each level; the first match counts. */
+/** Keywords for each isolation level; the first match wins. */
 const ISOLATIONS = [
   ['none', /^no\b(?! dirty)|\b(none|not|false|low|relaxed|weak|eventual(ly)?|uncommitted|base)\b/],
   ['reservation', /\b(reserv\w*|semantic|partial|medium|tentative)\b/],
@@ -20,8 +20,8 @@ const ISOLATIONS = [
   ],
 ] as const;
 
-/** Requirements in other words. */
-const WISHES: readonly (readonly [RegExp, string])[] = [
+/** Maps phrases to requirement names. */
+const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/\b(atomic\w*|all or nothing)\b/, 'atomic'],
   [/\b(consisten\w*|isolat\w*|acid|seriali[sz]\w*|lineariz\w*)\b/, 'isolation'],
   [/\b(non ?blocking|availab\w*)\b/, 'non blocking'],
@@ -31,17 +31,17 @@ const WISHES: readonly (readonly [RegExp, string])[] = [
   [/\b(choreograph\w*|event driven|events?)\b/, 'choreography'],
 ];
 
-export function readRequirements(given: GivenRequirements): {
+export function readRequirements(input: RequirementsInput): {
   readonly requirements: Requirements;
   readonly isIsolationGiven: boolean;
   readonly unread: readonly string[];
 } {
-  const fields = new LooseFields(asObject(given), 'requirements');
+  const fields = new LooseFields(asObject(input), 'requirements');
   const flag = (...names: string[]): boolean => fields.flag(names) === true;
   const isolation = readIsolation(fields, ['isolation', 'isolation level', 'consistency']);
   const isAtomic = readIsolation(fields, ['atomic', 'atomicity', 'atomic commit', 'all or nothing']) === 'strict';
   const isAvailable = flag('available under partitions', 'always available', 'available');
-  const style = fields.text(['style', 'coordination'])?.toLowerCase() ?? '';
+  const style = fields.string(['style', 'coordination'])?.toLowerCase() ?? '';
   const durationMs = fields.durationMs(['duration ms', 'duration']) ?? 0;
   const effects = fields.value(['external effects', 'external effect', 'side effects', 'irreversible effects']);
   const requirements: Requirements = {
@@ -57,7 +57,7 @@ export function readRequirements(given: GivenRequirements): {
     isSynchronous: flag('synchronous network', 'synchronous', 'bounded delays'),
     isLong: flag('long running', 'long lived', 'long') || durationMs > LONG_MS,
     isChoreographed: flag('choreography', 'choreographed', 'no coordinator') || /choreo|event/.test(style),
-    hasOutsideEffects: effects !== undefined && effects !== false && effects !== 'none',
+    hasExternalEffects: effects !== undefined && effects !== false && effects !== 'none',
     isExactlyOnce: flag('exactly once', 'no duplicates'),
     ...defined({
       latencyMs: fields.durationMs(['latency ms', 'max latency ms', 'latency budget ms']),
@@ -67,20 +67,20 @@ export function readRequirements(given: GivenRequirements): {
   return { requirements, isIsolationGiven: isAtomic || isolation !== undefined, unread: fields.unread() };
 }
 
-/** `strong consistency` asks for isolation, and says how much. */
-function asObject(given: GivenRequirements): Readonly<Record<string, LooseValue>> {
-  const wishes = typeof given === 'string' ? given.split(/[,;]| and /) : given;
-  if (!isList(wishes)) return wishes;
+/** Converts phrases to fields. A phrase such as `strong consistency` sets both the field (isolation) and its level. */
+function asObject(input: RequirementsInput): Readonly<Record<string, LooseValue>> {
+  const phrases = typeof input === 'string' ? input.split(/[,;]| and /) : input;
+  if (!isList(phrases)) return phrases;
   return Object.fromEntries(
-    wishes.map((wish) => {
-      const name = WISHES.find(([words]) => words.test(wordsOf(wish)))?.[1];
-      return [name ?? wish, name === 'isolation' && levelOf(wish) !== undefined ? wish : true];
+    phrases.map((phrase) => {
+      const name = SYNONYMS.find(([words]) => words.test(wordsOf(phrase)))?.[1];
+      return [name ?? phrase, name === 'isolation' && levelOf(phrase) !== undefined ? phrase : true];
     }),
   );
 }
 
-function isList(given: Exclude<GivenRequirements, string>): given is readonly string[] {
-  return Array.isArray(given);
+function isList(input: Exclude<RequirementsInput, string>): input is readonly string[] {
+  return Array.isArray(input);
 }
 
 function readIsolation(fields: LooseFields, names: readonly string[]): Requirements['isolation'] | undefined {

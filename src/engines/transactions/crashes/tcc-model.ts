@@ -3,10 +3,10 @@ import { configFrom } from '../../protocols/config-from.ts';
 import type { TccConfig, TccDurable, TccMessage, TccState } from '../../protocols/try-confirm-cancel/tcc-types.ts';
 import { tryConfirmCancelDefinition } from '../../protocols/try-confirm-cancel/try-confirm-cancel-definition.ts';
 import type { Step } from '../step.ts';
-import type { Subject } from './subject.ts';
+import type { TransactionModel } from './model.ts';
 import { partlyFenced } from './unfenced-branch.ts';
 
-export function tccSubject(steps: readonly Step[]): Subject<TccConfig, TccState, TccMessage, TccDurable> {
+export function tccModel(steps: readonly Step[]): TransactionModel<TccConfig, TccState, TccMessage, TccDurable> {
   const config = configFrom(tryConfirmCancelDefinition, { nodes: steps.length });
   return {
     protocol: partlyFenced(steps.map(isFenced)),
@@ -14,7 +14,7 @@ export function tccSubject(steps: readonly Step[]): Subject<TccConfig, TccState,
     participants: steps.map(({ name }) => name),
     command: 'reserve',
     retryMs: config.retryMs,
-    mayRefuse: steps.map((_, index) => index),
+    mayReject: steps.map((_, index) => index),
     outcome: ({ states }) => {
       const last = states.at(-1);
       const phase = last?.role === 'coordinator' ? last.transactions[0]?.phase : undefined;
@@ -22,11 +22,11 @@ export function tccSubject(steps: readonly Step[]): Subject<TccConfig, TccState,
       return phase === 'cancelled' ? 'aborted' : undefined;
     },
     isInDoubt: (state) => state.role === 'branch' && state.rows[0]?.status === 'tried',
-    isBackward: ({ kind }) => kind === 'cancel',
+    isRollback: ({ kind }) => kind === 'cancel',
   };
 }
 
-/** A branch has a fence table unless the caller said otherwise. */
+/** A branch is assumed to have a fence table unless the input says otherwise. */
 export function isFenced({ hasFence, isIdempotent }: Step): boolean {
   return hasFence ?? isIdempotent !== false;
 }

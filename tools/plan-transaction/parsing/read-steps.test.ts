@@ -1,6 +1,6 @@
-/** The same step in many forms. */
+/** Every entry of `SPELLINGS` must parse to this step. */
 import { expect, test } from 'vitest';
-import { type GivenStep, readSteps } from './read-steps.ts';
+import { readSteps, type StepInput } from './read-steps.ts';
 
 const CHARGE = {
   name: 'charge',
@@ -13,7 +13,7 @@ const CHARGE = {
   maxAttempts: 4,
 };
 
-const written: readonly GivenStep[] = [
+const SPELLINGS: readonly StepInput[] = [
   {
     name: 'charge',
     participant: 'bank',
@@ -47,13 +47,13 @@ const written: readonly GivenStep[] = [
   },
 ];
 
-test.each(written.map((step) => [JSON.stringify(step), step] as const))('%s', (_, step) => {
+test.each(SPELLINGS.map((step) => [JSON.stringify(step), step] as const))('%s', (_, step) => {
   const { steps, unread } = readSteps([step, 'pack']);
   expect(steps[0]).toMatchObject(CHARGE);
   expect(unread).toEqual([]);
 });
 
-test('compensations may be steps that another names, or that name another', () => {
+test('a listed compensation can be linked from either the step or the compensation', () => {
   const linked = readSteps([{ name: 'charge', compensation: 'refund' }, 'pack', { name: 'refund', idempotent: false }]);
   const linking = readSteps(['charge', 'pack', { name: 'refund', compensates: 'charge', idempotent: false }]);
   expect(linked).toEqual(linking);
@@ -62,18 +62,22 @@ test('compensations may be steps that another names, or that name another', () =
 });
 
 test.each([
-  ['what comes last and cannot be undone decides', [{ name: 'a', undo: 'b' }, 'c'], ['compensatable', 'pivot']],
+  ['the last step without a compensation is the pivot', [{ name: 'a', undo: 'b' }, 'c'], ['compensatable', 'pivot']],
   [
-    'messages to people come after the decision',
+    'notifications are retriable',
     [{ name: 'a', undo: 'b' }, 'c', 'sendEmail'],
     ['compensatable', 'pivot', 'retriable'],
   ],
-  ['compensations were forgotten', ['a', 'b', 'c'], ['compensatable', 'compensatable', 'pivot']],
   [
-    'what stands around a pivot follows from it',
+    'without any compensation, only the last step is the pivot',
+    ['a', 'b', 'c'],
+    ['compensatable', 'compensatable', 'pivot'],
+  ],
+  [
+    'steps around an explicit pivot get their kind from their position',
     ['a', { name: 'b', pivot: true }, 'c'],
     ['compensatable', 'pivot', 'retriable'],
   ],
-] as const)('kinds that were not said: %s', (_, given, kinds) => {
-  expect(readSteps(given).steps.map(({ kind }) => kind)).toEqual(kinds);
+] as const)('infers kinds: %s', (_, steps, kinds) => {
+  expect(readSteps(steps).steps.map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -1,8 +1,8 @@
-/** The sentences of an answer about a transaction. */
+/** Builds the prose fields of a `plan_transaction` result. */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generated.ts';
-import type { Choice, JudgedPattern } from '../../src/engines/transactions/choice/choose-pattern.ts';
+import type { Choice, EvaluatedPattern } from '../../src/engines/transactions/choice/choose-pattern.ts';
 import { decidedPart } from '../../src/engines/transactions/decided-part.ts';
 import type { Finding } from '../../src/engines/transactions/lint/rule.ts';
 import { soundOrder } from '../../src/engines/transactions/lint/sound-order.ts';
@@ -12,46 +12,46 @@ import type { Requirements } from '../../src/engines/transactions/requirements.t
 import type { Step } from '../../src/engines/transactions/step.ts';
 import { formatNumber, plural } from '../../src/kernel/format.ts';
 import { COMMIT_PARTICIPANTS_MAX } from './fault-report.ts';
-import type { Asked } from './reading/read-asked.ts';
+import { targetsFor } from './generate-definitions.ts';
+import type { ParsedRequest } from './parsing/parse-request.ts';
 import type { TransactionReport } from './schema.ts';
-import { targetsFor } from './written-definitions.ts';
 
-interface Answer extends Asked {
+interface Analysis extends ParsedRequest {
   readonly choice: Choice;
   readonly matrix: TransactionReport['crash_matrix'];
   readonly lint: readonly Finding[];
   readonly plan: TransactionPlan;
 }
 
-export function summaryOf({ choice, wanted, matrix, lint, situation, unread }: Answer): string {
+export function summaryOf({ choice, requestedPattern, matrix, lint, situation, unread }: Analysis): string {
   const { pattern, objections } = choice.chosen;
   const title = titleOf(pattern);
   const errors = lint.filter(({ severity }) => severity === 'error').length;
   const opening =
     objections.length === 0
-      ? `${title} ${metBy(situation.requirements)}.`
-      : wanted !== undefined
+      ? `${title} ${describeMet(situation.requirements)}.`
+      : requestedPattern !== undefined
         ? `${title} does not meet all requirements: ${objections.join('; ')}.`
         : `No pattern meets all requirements. ${title} comes closest: ${objections.join('; ')}.`;
-  const mistakes = errors === 0 ? 'The steps have no errors' : `The steps have ${plural(errors, 'error')}`;
+  const errorSummary = errors === 0 ? 'The steps have no errors' : `The steps have ${plural(errors, 'error')}`;
   const notChecked =
     unread.length === 0 ? '' : `Not checked: ${unread.map((path) => path.replace(/^requirements\./, '')).join(', ')}. `;
   const faults = matrix.length === 0 ? '.' : `; ${runsOf(matrix)}.`;
-  const once = lint.find(({ rule }) => rule === 'exactly-once');
-  return `${notChecked}${opening} ${mistakes}${faults}${matrix.length === 0 ? '' : (MEANWHILE[pattern] ?? '')}${once === undefined ? '' : ` ${once.why} ${once.fix}`}`;
+  const exactlyOnce = lint.find(({ rule }) => rule === 'exactly-once');
+  return `${notChecked}${opening} ${errorSummary}${faults}${matrix.length === 0 ? '' : (PITFALLS[pattern] ?? '')}${exactlyOnce === undefined ? '' : ` ${exactlyOnce.why} ${exactlyOnce.fix}`}`;
 }
 
-/** What surprises those who have not seen it happen. */
-const MEANWHILE: Partial<Record<PatternName, string>> = {
+/** Common pitfalls of each pattern. */
+const PITFALLS: Partial<Record<PatternName, string>> = {
   '2pc':
     ' While participants commit one after another, or one of them is down, readers see some of the changes without the others.',
   outbox:
-    ' Ids are drawn before the commit, so a relay that remembers only the last one skips rows that commit late: mark each row as sent.',
-  saga: ' A compensation that fails is repeated until it succeeds, and those that follow it wait.',
+    ' IDs are assigned before commit, so a relay that tracks only the last ID skips rows that commit late: mark each row as sent.',
+  saga: ' A failed compensation is retried until it succeeds, and later compensations wait for it.',
 };
 
-/** Only what was asked for is met. */
-function metBy(requirements: Requirements): string {
+/** Mentions only the requirements that were specified. */
+function describeMet(requirements: Requirements): string {
   const { isolation, latencyMs, roundTripMs } = requirements;
   const met = [
     isolation !== 'none' && `${isolation} isolation`,
@@ -61,14 +61,13 @@ function metBy(requirements: Requirements): string {
     requirements.isChoreographed && 'choreography',
     latencyMs !== undefined && roundTripMs !== undefined && `${formatNumber(latencyMs)} ms of latency`,
   ].filter((each) => each !== false);
-  return met.length === 0 ? 'fits these steps' : `meets what was asked: ${met.join(', ')}`;
+  return met.length === 0 ? 'fits these steps' : `meets the requirements: ${met.join(', ')}`;
 }
 
 /**
- * `of 92 runs with a fault, 4 blocked and none ended inconsistent`. Runs of a single branch do not count as
- * transactions.
+ * For example, `of 92 runs with a fault, 4 blocked and none ended inconsistent`. Single-branch runs are not counted.
  */
-function runsOf(matrix: Answer['matrix']): string {
+function runsOf(matrix: Analysis['matrix']): string {
   const transactions = matrix.filter(({ fault }) => fault !== 'reordering');
   const count = (outcome?: string): number =>
     transactions.reduce((sum, row) => sum + (outcome === undefined || row.outcome === outcome ? row.at.length : 0), 0);
@@ -88,14 +87,14 @@ const PROTOCOLS: Readonly<Record<PatternName, string>> = {
   outbox: 'the orchestrated saga with the first step as its pivot',
 };
 
-export function evidenceOf({ choice, matrix, situation, wanted }: Answer): TransactionReport['evidence'] {
+export function evidenceOf({ choice, matrix, situation, requestedPattern }: Analysis): TransactionReport['evidence'] {
   const { chosen, others } = choice;
   const rejected = others.filter(({ objections }) => objections.length > 0).length;
   return [
     {
       kind: 'computation',
       claim:
-        wanted === undefined
+        requestedPattern === undefined
           ? `${titleOf(chosen.pattern)} is the cheapest of the patterns that leave the fewest requirements unmet.`
           : `${titleOf(chosen.pattern)} leaves ${plural(chosen.objections.length, 'requirement')} unmet.`,
       method: 'each pattern checked against the steps, participants and requirements',
@@ -115,62 +114,62 @@ export function evidenceOf({ choice, matrix, situation, wanted }: Answer): Trans
 }
 
 /** How the simulated runs differ from the pattern. */
-const STAND_INS: Partial<Record<PatternName, string>> = {
+const MODEL_NOTES: Partial<Record<PatternName, string>> = {
   paxos_commit:
     'The runs use two-phase commit, which is Paxos Commit with F = 0: read "coordinator" as a majority of the 2F + 1 acceptors.',
-  choreographed_saga: 'The runs use an orchestrator, whose log stands for the outboxes of the services.',
+  choreographed_saga: 'The runs use an orchestrator, whose log represents the outboxes of the services.',
   outbox: 'In the runs, the relay is the coordinator and the outbox is its log.',
-  '2pc': 'To participants that are cut off, a partition looks like a crash of the coordinator.',
+  '2pc': 'To isolated participants, a partition is indistinguishable from a coordinator crash.',
 };
 
-export function assumptionsOf({ concluded, unread, situation, choice, matrix }: Answer): string[] {
+export function assumptionsOf({ inferences, unread, situation, choice, matrix }: Analysis): string[] {
   const { steps, participants } = situation;
   const { pattern } = choice.chosen;
-  const standIn = STAND_INS[pattern];
+  const modelNote = MODEL_NOTES[pattern];
   const hasRuns = matrix.length > 0;
   const isCommit = isAtomicCommit(pattern);
   return [
-    ...concluded,
-    ...latencyUnjudged(situation.requirements, choice.chosen),
-    ...(isSaga(pattern) || pattern === 'outbox' ? kindsConcluded(steps) : []),
-    ...leftForLater(pattern, steps),
+    ...inferences,
+    ...latencyAssumption(situation.requirements, choice.chosen),
+    ...(isSaga(pattern) || pattern === 'outbox' ? inferredKindsNote(steps) : []),
+    ...deferredStepsNote(pattern, steps),
     steps.some(({ timeoutMs }) => timeoutMs === undefined) && `Steps without a timeout get ${TIMEOUT_MS_DEFAULT} ms.`,
     pattern !== 'local' && !hasRuns && 'A single step is a local transaction, so no faults were simulated.',
     !isCommit &&
       hasRuns &&
       steps.some(({ isIdempotent }) => isIdempotent === undefined) &&
-      'In the runs, steps are idempotent unless you said otherwise.',
-    hasRuns && 'Each run has one fault; two at once may have other effects.',
-    standIn !== undefined && standIn,
+      'The runs assume that steps are idempotent unless specified otherwise.',
+    hasRuns && 'Each run has one fault; combinations may behave differently.',
+    modelNote !== undefined && modelNote,
     isCommit &&
       participants.length > COMMIT_PARTICIPANTS_MAX &&
-      `The runs include the first ${COMMIT_PARTICIPANTS_MAX} of ${participants.length} participants; all behave alike.`,
+      `The runs include the first ${COMMIT_PARTICIPANTS_MAX} of ${participants.length} participants; the rest behave the same way.`,
     unread.length > 0 && `Not recognized, so ignored: ${unread.join(', ')}.`,
   ].filter((sentence) => sentence !== false);
 }
 
-/** A latency means nothing without the round-trip time between the participants. */
-function latencyUnjudged({ latencyMs, roundTripMs }: Requirements, { roundTrips }: JudgedPattern): string[] {
+/** A latency limit cannot be checked without the round-trip time between the participants. */
+function latencyAssumption({ latencyMs, roundTripMs }: Requirements, { roundTrips }: EvaluatedPattern): string[] {
   if (latencyMs === undefined || roundTripMs !== undefined || roundTrips === 0) return [];
   const longestMs = formatNumber(Math.floor((10 * latencyMs) / roundTrips) / 10);
   return [
-    `A round trip takes at most ${longestMs} ms, so that ${roundTrips} fit into ${latencyMs} ms. Give rtt_ms to check this.`,
+    `A round trip takes at most ${longestMs} ms, so that ${roundTrips} fit into ${latencyMs} ms. Set rtt_ms to check this.`,
   ];
 }
 
-function leftForLater(pattern: PatternName, steps: readonly Step[]): string[] {
+function deferredStepsNote(pattern: PatternName, steps: readonly Step[]): string[] {
   const names = decidedPart(pattern, steps).afterwards.map(({ name }) => name);
-  return names.length === 0 ? [] : [`Done through an outbox once the rest is decided: ${names.join(', ')}.`];
+  return names.length === 0 ? [] : [`Performed through an outbox after the commit decision: ${names.join(', ')}.`];
 }
 
 function isSaga(pattern: PatternName): boolean {
   return pattern === 'saga' || pattern === 'choreographed_saga';
 }
 
-function kindsConcluded(steps: readonly Step[]): string[] {
-  const concluded = steps.filter(({ isKindGiven }) => !isKindGiven);
-  if (concluded.length === 0) return [];
-  return [`Step types inferred: ${concluded.map(({ name, kind }) => `${name} ${kind}`).join(', ')}.`];
+function inferredKindsNote(steps: readonly Step[]): string[] {
+  const inferences = steps.filter(({ isKindGiven }) => !isKindGiven);
+  if (inferences.length === 0) return [];
+  return [`Step types inferred: ${inferences.map(({ name, kind }) => `${name} ${kind}`).join(', ')}.`];
 }
 
 const SAGA: readonly ReferenceId[] = ['garciamolina1987', 'richardson2018'];
@@ -190,7 +189,7 @@ export function referencesOf(pattern: PatternName): TransactionReport['reference
   return REFERENCES[pattern].map((id) => reference(id));
 }
 
-export function nextStepsOf({ lint, plan, choice, wanted, situation }: Answer): string[] {
+export function nextStepsOf({ lint, plan, choice, requestedPattern, situation }: Analysis): string[] {
   const [worst] = lint;
   const sound = isSaga(plan.pattern) ? soundOrder(situation.steps) : undefined;
   const targets = targetsFor(plan).map(({ name }) => name);
@@ -198,14 +197,14 @@ export function nextStepsOf({ lint, plan, choice, wanted, situation }: Answer): 
     worst?.severity === 'error' && `Fix ${worst.step} first. ${worst.fix}`,
     sound !== undefined &&
       `In this order the saga can always continue or compensate: ${sound.map(({ name }) => name).join(', ')}.`,
-    !choice.isFeasible && wanted === undefined && 'Drop one of the requirements listed in unmet.',
-    targets.length === 0 && plan.pattern !== 'local' && undefinedBecause(plan.pattern),
+    !choice.isFeasible && requestedPattern === undefined && 'Drop one of the requirements listed in unmet.',
+    targets.length === 0 && plan.pattern !== 'local' && explainNoDefinition(plan.pattern),
     targets.length > 1 && `Set targets to get a definition for ${targets.join(', ')}.`,
   ].filter((sentence) => sentence !== false);
 }
 
-function undefinedBecause(pattern: PatternName): string {
+function explainNoDefinition(pattern: PatternName): string {
   return pattern === 'choreographed_saga'
-    ? 'There is no definition of the whole saga: each service has an outbox and an inbox. Ask for pattern "outbox" to get them.'
+    ? 'There is no definition of the whole saga: each service has an outbox and an inbox. Use pattern "outbox" to generate them.'
     : 'There are no definitions: distributed databases have this built in, and workflow engines do not support it.';
 }

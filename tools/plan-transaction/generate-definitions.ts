@@ -1,6 +1,6 @@
-/** The plan as definitions for the requested targets, or for the first target that supports it. */
+/** Generates a definition for each requested target, or for the first target that supports the pattern. */
 
-import { DEFINITION_TARGETS } from '../../src/engines/transactions/definitions/catalogue.ts';
+import { DEFINITION_TARGETS } from '../../src/engines/transactions/definitions/catalog.ts';
 import type { DefinitionTarget } from '../../src/engines/transactions/definitions/definition.ts';
 import { titleOf } from '../../src/engines/transactions/pattern.ts';
 import type { TransactionPlan } from '../../src/engines/transactions/plan.ts';
@@ -8,9 +8,10 @@ import { closestName } from '../../src/kernel/closest-name.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import type { TransactionReport } from './schema.ts';
 
-export function writtenDefinitions(names: readonly string[], plan: TransactionPlan): TransactionReport['definitions'] {
-  const fitting = targetsFor(plan);
-  const targets = names.length === 0 ? fitting.slice(0, 1) : names.map((name, index) => findTarget(name, index, plan));
+export function generateDefinitions(names: readonly string[], plan: TransactionPlan): TransactionReport['definitions'] {
+  const supported = targetsFor(plan);
+  const targets =
+    names.length === 0 ? supported.slice(0, 1) : names.map((name, index) => findTarget(name, index, plan));
   return [...new Set(targets)].map(({ name, format, validatedBy, emit, warn }) => {
     return { target: name, format, content: emit(plan), validated_by: validatedBy, warnings: [...warn(plan)] };
   });
@@ -20,21 +21,21 @@ export function targetsFor({ pattern }: TransactionPlan): readonly DefinitionTar
   return DEFINITION_TARGETS.filter(({ patterns }) => patterns.includes(pattern));
 }
 
-function findTarget(given: string, index: number, plan: TransactionPlan): DefinitionTarget {
-  const name = given
+function findTarget(input: string, index: number, plan: TransactionPlan): DefinitionTarget {
+  const name = input
     .trim()
     .toLowerCase()
     .replaceAll(/[\s_]+/g, '-');
-  const own = targetsFor(plan).find((each) => each.name === name);
-  if (own !== undefined) return own;
+  const match = targetsFor(plan).find((each) => each.name === name);
+  if (match !== undefined) return match;
   const target = DEFINITION_TARGETS.find((each) => each.name === name);
-  const fitting = targetsFor(plan).map((each) => each.name);
+  const supported = targetsFor(plan).map((each) => each.name);
   return fail(target === undefined ? 'input/invalid' : 'input/conflict', {
     message: target === undefined ? 'unknown target' : 'this target does not support the pattern',
     path: `targets[${index}]`,
-    received: target === undefined ? JSON.stringify(given) : `${target.title} with ${titleOf(plan.pattern)}`,
-    expected: fitting.length === 0 ? `no targets for ${titleOf(plan.pattern)}` : `one of ${fitting.join(', ')}`,
+    received: target === undefined ? JSON.stringify(input) : `${target.title} with ${titleOf(plan.pattern)}`,
+    expected: supported.length === 0 ? `no targets for ${titleOf(plan.pattern)}` : `one of ${supported.join(', ')}`,
     nextStep:
-      fitting.length === 0 ? 'Leave out targets.' : `Try {"targets":["${closestName(name, fitting) ?? fitting[0]}"]}.`,
+      supported.length === 0 ? 'Omit targets.' : `Try {"targets":["${closestName(name, supported) ?? supported[0]}"]}.`,
   });
 }

@@ -9,13 +9,13 @@ import type {
 } from '../../protocols/two-phase-commit/commit-types.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/two-phase-commit.ts';
 import { twoPhaseCommitDefinition } from '../../protocols/two-phase-commit/two-phase-commit-definition.ts';
-import type { Subject } from './subject.ts';
+import type { TransactionModel } from './model.ts';
 
-export function commitSubject(
+export function commitModel(
   participants: readonly string[],
   phases: 'two_phase' | 'three_phase',
-): Subject<CommitConfig, CommitState, CommitMessage, CommitDurable> {
-  // Databases with XA or PREPARE TRANSACTION cannot ask each other for the outcome.
+): TransactionModel<CommitConfig, CommitState, CommitMessage, CommitDurable> {
+  // Databases with XA or PREPARE TRANSACTION cannot query each other for the outcome.
   const settings = { protocol: phases, cooperative_termination: 'false' };
   const config = configFrom(twoPhaseCommitDefinition, { nodes: participants.length, settings });
   return {
@@ -24,7 +24,7 @@ export function commitSubject(
     participants,
     command: 'transaction',
     retryMs: config.retryMs,
-    mayRefuse: participants.map((_, node) => node),
+    mayReject: participants.map((_, node) => node),
     outcome: ({ states, up }) => {
       const isOpen = states.some((state, node) => up[node] === true && !isDecided(state));
       if (isOpen) return undefined;
@@ -33,11 +33,11 @@ export function commitSubject(
         : 'aborted';
     },
     isInDoubt: (state) => state.role === 'participant' && !isDecided(state),
-    isBackward: (message) => message.kind === 'decide' && !message.isCommit,
+    isRollback: (message) => message.kind === 'decide' && !message.isCommit,
   };
 }
 
-/** A participant that never heard of the transaction has nothing to decide. */
+/** A participant that never received the transaction has nothing to decide. */
 function isDecided(state: CommitState): boolean {
   const phase = phaseOf(state);
   return phase === undefined || phase === 'committed' || phase === 'aborted';

@@ -1,4 +1,4 @@
-/** The names that callers give to the members of a step, as words in lower case. */
+/** Accepted aliases for the fields of a step, as lowercase words. */
 
 export const NAMES = ['name', 'id', 'step', 'title'];
 export const ACTIONS = ['action', 'operation', 'command', 'call', 'do', 'execute', 'try', 'transaction', 'forward'];

@@ -1,6 +1,4 @@
-/**
- * The whole question: steps, participants and requirements, and what had to be inferred because the caller left it out.
- */
+/** Parses the steps, participants and requirements of a request, and records which values had to be inferred. */
 
 import type { Situation } from '../../../src/engines/transactions/choice/situation.ts';
 import type { Participant } from '../../../src/engines/transactions/participant.ts';
@@ -12,59 +10,67 @@ import { participantsOf, readParticipants } from './read-participants.ts';
 import { readRequirements } from './read-requirements.ts';
 import { readSteps } from './read-steps.ts';
 
-export interface Asked {
+export interface ParsedRequest {
   readonly situation: Situation;
-  readonly wanted: PatternName | undefined;
-  /** What was inferred, as sentences. */
-  readonly concluded: readonly string[];
+  readonly requestedPattern: PatternName | undefined;
+  /** Sentences that describe the inferred values. */
+  readonly inferences: readonly string[];
   readonly unread: readonly string[];
   /** The names of listed participants that no step uses. */
   readonly idleParticipants: readonly string[];
 }
 
-export function readAsked(request: TransactionRequest): Asked {
+export function parseRequest(request: TransactionRequest): ParsedRequest {
   const listed = readParticipants(request.participants);
-  const wishes = readRequirements(request.requirements);
+  const parsedRequirements = readRequirements(request.requirements);
   const names = listed.participants.map(({ name }) => name);
-  const asked = request.pattern === undefined ? undefined : patternNamed(request.pattern);
+  const explicitPattern = request.pattern === undefined ? undefined : patternNamed(request.pattern);
   // The steps of a saga need names; in an atomic commit the participants are enough.
-  const isSaga = asked === 'saga' || asked === 'choreographed_saga';
+  const isSaga = explicitPattern === 'saga' || explicitPattern === 'choreographed_saga';
   const { steps, unread } = readSteps(request.steps.length > 0 || isSaga ? request.steps : names, names);
   if (steps.length === 0) return failEmpty();
   const participants = participantsOf(steps, listed.participants);
-  const isTcc = asked === undefined && steps.some(({ confirmation }) => confirmation !== undefined);
-  const isAtomic = asked === undefined && !isTcc && !wishes.isIsolationGiven && wantsCommit(steps, participants);
-  const requirements = isAtomic ? { ...wishes.requirements, isolation: 'strict' as const } : wishes.requirements;
+  const isTcc = explicitPattern === undefined && steps.some(({ confirmation }) => confirmation !== undefined);
+  const isAtomic =
+    explicitPattern === undefined &&
+    !isTcc &&
+    !parsedRequirements.isIsolationGiven &&
+    impliesAtomicCommit(steps, participants);
+  const requirements = isAtomic
+    ? { ...parsedRequirements.requirements, isolation: 'strict' as const }
+    : parsedRequirements.requirements;
   return {
     situation: { steps, participants, requirements },
-    wanted: isTcc ? 'tcc' : asked,
-    concluded: [
-      ...(isTcc ? ['The steps have a confirm operation, so this is taken to be try-confirm-cancel.'] : []),
+    requestedPattern: isTcc ? 'tcc' : explicitPattern,
+    inferences: [
+      ...(isTcc ? ['The steps have a confirm operation, so this is treated as try-confirm-cancel.'] : []),
       ...(isAtomic
         ? ['Isolation is assumed to be required, because all participants can prepare and no step has a compensation.']
         : []),
     ],
-    unread: [...listed.unread, ...wishes.unread, ...unread],
+    unread: [...listed.unread, ...parsedRequirements.unread, ...unread],
     idleParticipants: names.filter((name) => participants.every((each) => each.name !== name)),
   };
 }
 
-/** No step has a compensation, and none needs one. */
-function wantsCommit(steps: readonly Step[], participants: readonly Participant[]): boolean {
+/**
+ * Whether to infer an atomic commit: every participant can prepare, and no step has a compensation or an explicit kind.
+ */
+function impliesAtomicCommit(steps: readonly Step[], participants: readonly Participant[]): boolean {
   const isPlain = steps.every(({ compensation, isKindGiven }) => compensation === undefined && !isKindGiven);
   return isPlain && participants.every(({ canPrepare }) => canPrepare === true);
 }
 
 function patternNamed(text: string): PatternName {
-  const known = PATTERNS.map(({ name }) => name);
+  const names = PATTERNS.map(({ name }) => name);
   return (
     findPattern(text)?.name ??
     fail('input/invalid', {
       message: 'unknown pattern',
       path: 'pattern',
       received: JSON.stringify(text),
-      expected: `one of ${known.join(', ')}`,
-      nextStep: 'Use one of these, or leave out pattern to have one chosen.',
+      expected: `one of ${names.join(', ')}`,
+      nextStep: 'Use one of these, or omit pattern to have one chosen automatically.',
     })
   );
 }
@@ -75,6 +81,6 @@ function failEmpty(): never {
     path: 'steps',
     received: '[]',
     expected: 'step names, or objects with a name',
-    nextStep: 'Give e.g. {"steps":[{"name":"reserve","compensation":"release"},{"name":"charge","type":"pivot"}]}.',
+    nextStep: 'Use e.g. {"steps":[{"name":"reserve","compensation":"release"},{"name":"charge","type":"pivot"}]}.',
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Reads steps in the forms that callers use: names alone, or objects whose members have many possible names. A
- * compensation may be a member of its step, or a separate step that names it.
+ * Parses steps given as bare names or as objects whose fields have many aliases. A compensation may be a field of its
+ * step, or a separate step that names it.
  */
 
 import { orderSteps } from '../../../src/engines/transactions/order-steps.ts';
@@ -10,51 +10,51 @@ import { wordsOf } from '../../../src/engines/transactions/words.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail } from '../../../src/kernel/failure.ts';
+import { ACTIONS, COMPENSATIONS, DEPENDS_ON, IDEMPOTENT, NAMES, PARTICIPANT, TECHNOLOGY } from './field-aliases.ts';
 import { listedCompensations, nameOf } from './listed-compensations.ts';
 import { LooseFields, type LooseRecord, type LooseValue } from './loose-fields.ts';
-import { ACTIONS, COMPENSATIONS, DEPENDS_ON, IDEMPOTENT, NAMES, PARTICIPANT, TECHNOLOGY } from './member-names.ts';
-import { concludeKinds, type KindlessStep, readKind } from './step-kinds.ts';
+import { inferKinds, type KindlessStep, readKind } from './step-kinds.ts';
 
-export type GivenStep = string | Readonly<Record<string, LooseValue>>;
+export type StepInput = string | Readonly<Record<string, LooseValue>>;
 
-export interface ReadSteps {
+export interface ParsedSteps {
   readonly steps: readonly Step[];
-  /** Paths of members that were not recognized. */
+  /** Paths of unrecognized fields. */
   readonly unread: readonly string[];
 }
 
-/** `places` are separately listed participants: one for all steps, or one for each. */
-export function readSteps(given: readonly GivenStep[], places: readonly string[] = []): ReadSteps {
-  const fields = given.map((step, index) => {
+/** `participants` are listed separately, and apply if there is either one for all steps or one per step. */
+export function readSteps(inputs: readonly StepInput[], participants: readonly string[] = []): ParsedSteps {
+  const fields = inputs.map((step, index) => {
     return new LooseFields(typeof step === 'string' ? { name: step } : step, `steps[${index}]`);
   });
   const compensations = listedCompensations(fields);
-  const listed = new Set(compensations.map(({ place }) => place));
+  const listed = new Set(compensations.map(({ index }) => index));
   const steps = fields.flatMap((each, index) =>
-    listed.has(index) ? [] : [readStep(each, index, placeOf(index, given.length, places))],
+    listed.has(index) ? [] : [readStep(each, index, participantAt(index, inputs.length, participants))],
   );
   checkNames(steps);
-  for (const compensation of compensations) checkKnown(compensation.of, steps, compensation.path);
+  for (const compensation of compensations) checkStepExists(compensation.stepName, steps, compensation.path);
   for (const [index, each] of fields.entries())
-    for (const name of each.texts(DEPENDS_ON)) checkKnown(name, steps, `steps[${index}].depends_on`);
-  const areInOrder = compensations.every(({ place }) => place >= steps.length);
-  const whole = steps.map((step): KindlessStep => {
-    const own = compensations.find(({ of }) => of === step.name);
+    for (const name of each.strings(DEPENDS_ON)) checkStepExists(name, steps, `steps[${index}].depends_on`);
+  const areInOrder = compensations.every(({ index }) => index >= steps.length);
+  const linked = steps.map((step): KindlessStep => {
+    const own = compensations.find(({ stepName }) => stepName === step.name);
     if (own === undefined) return step;
-    return { ...step, compensation: own.action, ...(areInOrder ? { undoneAt: own.place } : {}) };
+    return { ...step, compensation: own.action, ...(areInOrder ? { undoneAt: own.index } : {}) };
   });
-  return { steps: concludeKinds(orderSteps(whole)), unread: fields.flatMap((each) => each.unread()) };
+  return { steps: inferKinds(orderSteps(linked)), unread: fields.flatMap((each) => each.unread()) };
 }
 
-const MEANINGLESS = ['description', 'comment', 'notes', 'order', 'index'];
+const IGNORED_FIELDS = ['description', 'comment', 'notes', 'order', 'index'];
 
-function placeOf(index: number, steps: number, places: readonly string[]): string | undefined {
-  return places.length === steps ? places[index] : places.length === 1 ? places[0] : undefined;
+function participantAt(index: number, steps: number, participants: readonly string[]): string | undefined {
+  return participants.length === steps ? participants[index] : participants.length === 1 ? participants[0] : undefined;
 }
 
-function readStep(fields: LooseFields, index: number, place: string | undefined): KindlessStep {
+function readStep(fields: LooseFields, index: number, defaultParticipant: string | undefined): KindlessStep {
   const name = nameOf(fields, index);
-  const action = fields.text(ACTIONS) ?? name;
+  const action = fields.string(ACTIONS) ?? name;
   const kind = readKind(fields);
   const compensation = readAction(fields, COMPENSATIONS, `undo ${name}`, [
     'compensation idempotent',
@@ -64,12 +64,12 @@ function readStep(fields: LooseFields, index: number, place: string | undefined)
   ]);
   const idempotent = fields.value(IDEMPOTENT);
   const isKey = typeof idempotent === 'string' && !['true', 'false', 'yes', 'no', 'none'].includes(idempotent);
-  fields.skip(MEANINGLESS);
+  fields.skip(IGNORED_FIELDS);
   return {
     name,
     action,
-    participant: readPlace(fields) ?? place ?? name,
-    dependsOn: fields.texts(DEPENDS_ON),
+    participant: readParticipantName(fields) ?? defaultParticipant ?? name,
+    dependsOn: fields.strings(DEPENDS_ON),
     isOutside: isOutside(fields, `${name} ${action}`, compensation),
     ...defined({
       kind,
@@ -77,7 +77,7 @@ function readStep(fields: LooseFields, index: number, place: string | undefined)
       confirmation: readAction(fields, ['confirm', 'confirmation'], `confirm ${name}`, ['confirm idempotent']),
       isIdempotent: isKey ? true : fields.flag(IDEMPOTENT),
       timeoutMs:
-        fields.durationMs(['timeout ms', 'timeout']) ?? seconds(fields.number(['timeout s', 'timeout seconds'])),
+        fields.durationMs(['timeout ms', 'timeout']) ?? secondsToMs(fields.number(['timeout s', 'timeout seconds'])),
       maxAttempts: readAttempts(fields),
       countermeasure: readCountermeasure(fields),
       hasFence: fields.flag(['fence', 'fenced', 'has fence', 'fence table']),
@@ -85,42 +85,42 @@ function readStep(fields: LooseFields, index: number, place: string | undefined)
   };
 }
 
-/** A name, or an object that also gives its technology. */
-function readPlace(fields: LooseFields): string | undefined {
+/** Accepts a name, or an object with a name and a technology. */
+function readParticipantName(fields: LooseFields): string | undefined {
   const value = fields.value(PARTICIPANT);
-  if (typeof value !== 'object' || Array.isArray(value)) return fields.text(PARTICIPANT);
+  if (typeof value !== 'object' || Array.isArray(value)) return fields.string(PARTICIPANT);
   const own = fields.nested(PARTICIPANT, value as LooseRecord);
-  const name = own.text(NAMES);
-  const system = own.text(TECHNOLOGY);
+  const name = own.string(NAMES);
+  const system = own.string(TECHNOLOGY);
   return name !== undefined && system !== undefined ? `${name} (${system})` : (name ?? system);
 }
 
-/** A name, `true` for an unnamed one, or an object with more details. */
+/** Accepts a name, `true` for the default name, or an object with more details. */
 function readAction(
   fields: LooseFields,
   names: readonly string[],
-  standard: string,
+  defaultName: string,
   idempotentNames: readonly string[],
 ): Action | undefined {
-  const given = fields.value(names);
-  const value = Array.isArray(given) && given.length === 1 ? given[0] : given;
+  const inputs = fields.value(names);
+  const value = Array.isArray(inputs) && inputs.length === 1 ? inputs[0] : inputs;
   const isIdempotent = fields.flag(idempotentNames);
   if (value === undefined || value === false || value === '' || value === 'none') return undefined;
-  if (value === true) return { name: standard, ...defined({ isIdempotent }) };
+  if (value === true) return { name: defaultName, ...defined({ isIdempotent }) };
   if (typeof value === 'string') return { name: value, ...defined({ isIdempotent }) };
   if (typeof value === 'number' || Array.isArray(value)) return fields.fail(names, value, 'the name of an action');
   const own = fields.nested(names, value as LooseRecord);
-  own.skip(MEANINGLESS);
-  const name = own.text([...NAMES, ...ACTIONS]) ?? standard;
+  own.skip(IGNORED_FIELDS);
+  const name = own.string([...NAMES, ...ACTIONS]) ?? defaultName;
   return { name, ...defined({ isIdempotent: own.flag(IDEMPOTENT) ?? isIdempotent }) };
 }
 
-/** Messages to people cannot be undone; other external effects can if they have a compensation. */
-const TO_PEOPLE = /\b(e ?mails?|mail|sms|notify|notification|push|newsletter|tweet)\b/;
-const LEAVES = /\b(ship|dispatch|print|webhook|launch)\b/;
+/** Notifications cannot be undone. Other external effects can be undone if they have a compensation. */
+const NOTIFICATION = /\b(e ?mails?|mail|sms|notify|notification|push|newsletter|tweet)\b/;
+const EXTERNAL_ACTION = /\b(ship|dispatch|print|webhook|launch)\b/;
 
 function isOutside(fields: LooseFields, text: string, compensation: Action | undefined): boolean {
-  const said = fields.value([
+  const explicit = fields.value([
     'external effect',
     'external effects',
     'external',
@@ -128,14 +128,14 @@ function isOutside(fields: LooseFields, text: string, compensation: Action | und
     'irreversible',
     'effect',
   ]);
-  if (said !== undefined) return said !== false && said !== 'none';
+  if (explicit !== undefined) return explicit !== false && explicit !== 'none';
   const words = wordsOf(text);
-  return TO_PEOPLE.test(words) || (LEAVES.test(words) && compensation === undefined);
+  return NOTIFICATION.test(words) || (EXTERNAL_ACTION.test(words) && compensation === undefined);
 }
 
 const RETRY = ['retry', 'retry policy'];
 
-/** `retries` do not count the first attempt; `retry` may be their number, or an object that contains it. */
+/** `retries` excludes the first attempt. `retry` may be a number of retries, or an object that contains one. */
 function readAttempts(fields: LooseFields): number | undefined {
   const retry = fields.value(RETRY);
   const isObject = typeof retry === 'object' && !Array.isArray(retry);
@@ -147,28 +147,28 @@ function readAttempts(fields: LooseFields): number | undefined {
 
 function readCountermeasure(fields: LooseFields): Step['countermeasure'] {
   const names = ['countermeasure', 'isolation'];
-  const text = fields.text(names);
+  const text = fields.string(names);
   if (text === undefined || text === 'none') return undefined;
   const words = wordsOf(text);
-  const found = COUNTERMEASURES.find((each) => wordsOf(each) === words);
-  return found ?? fields.fail(names, text, `one of ${COUNTERMEASURES.join(', ')}`);
+  const match = COUNTERMEASURES.find((each) => wordsOf(each) === words);
+  return match ?? fields.fail(names, text, `one of ${COUNTERMEASURES.join(', ')}`);
 }
 
-const seconds = (count: number | undefined): number | undefined => (count === undefined ? undefined : 1000 * count);
+const secondsToMs = (count: number | undefined): number | undefined => (count === undefined ? undefined : 1000 * count);
 
 function checkNames(steps: readonly KindlessStep[]): void {
-  const twice = steps.find(({ name }, index) => steps.findIndex((each) => each.name === name) !== index);
-  if (twice === undefined) return;
+  const duplicate = steps.find(({ name }, index) => steps.findIndex((each) => each.name === name) !== index);
+  if (duplicate === undefined) return;
   fail('input/conflict', {
     message: 'two steps have the same name',
-    path: `steps[${steps.lastIndexOf(twice)}].name`,
-    received: JSON.stringify(twice.name),
+    path: `steps[${steps.lastIndexOf(duplicate)}].name`,
+    received: JSON.stringify(duplicate.name),
     expected: 'a unique name for each step',
-    nextStep: `Rename one of them, e.g. to "${twice.name} again".`,
+    nextStep: `Rename one of them, e.g. to "${duplicate.name} again".`,
   });
 }
 
-function checkKnown(name: string, steps: readonly KindlessStep[], path: string): void {
+function checkStepExists(name: string, steps: readonly KindlessStep[], path: string): void {
   const names = steps.map((step) => step.name);
   if (names.includes(name)) return;
   fail('input/invalid', {
