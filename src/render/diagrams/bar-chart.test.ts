@@ -19,26 +19,26 @@ const RING = {
   arcs: Array.from({ length: 24 }, (_, index) => ({ owner: `node-${(7 * index) % 11}`, share: 1 / 24 })),
 };
 
-test('the charts are those in testdata, and well-formed', async () => {
+test('the charts match their snapshots and are well-formed', async () => {
   await expect(renderBarChart(LOADS)).toMatchFileSnapshot('testdata/bar-chart.svg');
   await expect(renderRing(RING)).toMatchFileSnapshot('testdata/ring-diagram.svg');
   for (const svg of [renderBarChart(LOADS), renderRing(RING)]) expect(markupFaults(svg)).toEqual([]);
 });
 
-test('bars are as long as their values, and only the longest of too many are drawn', () => {
+test('bar lengths are proportional to values, and only the longest bars are kept', () => {
   const widths = (svg: string): number[] =>
     [...svg.matchAll(/<rect [^>]*width="([\d.]+)" height="14"/g)].map(([, width]) => Number(width));
   const [first = 0, second = 0, third = 0] = widths(renderBarChart(LOADS));
   expect(first / second).toBeCloseTo(2, 2);
   expect(third / first).toBeCloseTo(58 / 28, 2);
   const bars = Array.from({ length: 200 }, (_, index) => ({ name: `n${index}`, value: index }));
-  const drawn = renderBarChart({ ...LOADS, bars });
-  expect(widths(drawn).length).toBe(BARS_MAX);
-  expect(drawn).toContain('n199');
-  expect(drawn).not.toContain('n149<');
+  const truncated = renderBarChart({ ...LOADS, bars });
+  expect(widths(truncated).length).toBe(BARS_MAX);
+  expect(truncated).toContain('n199');
+  expect(truncated).not.toContain('n149<');
 });
 
-test('a ring of one owner is drawn whole, and small owners share a colour', () => {
+test('renders a full ring for a single owner, and groups small owners under one color', () => {
   expect(renderRing({ title: '', arcs: [{ owner: 'all', share: 1 }] }).match(/Z/g)).toHaveLength(2);
   expect(renderRing(RING)).toMatch(/others [\d.]+%/);
 });

@@ -1,10 +1,10 @@
 /**
- * Named values as horizontal bars, each with a mark where it should end. One file without outside resources, for light
- * and dark screens; the same chart gives the same bytes.
+ * A horizontal bar chart with an optional target marker per bar. The SVG is self-contained, deterministic, and supports
+ * light and dark themes.
  */
 import { type Axis, scaleAxis, valueText } from './chart/axis-scale.ts';
 import { frameChart, MARGIN_PX, type Titles, TOP_PX, WIDTH_PX } from './chart/chart-frame.ts';
-import { oneLine } from './event-words.ts';
+import { oneLine } from './describe-event.ts';
 import { element, hoverText, px, textElement, textWidthPx } from './xml.ts';
 
 export interface BarChart extends Titles {
@@ -15,45 +15,45 @@ export interface BarChart extends Titles {
 export interface Bar {
   readonly name: string;
   readonly value: number;
-  /** Where the bar would end if all were well. */
+  /** The target value, shown as a marker. */
   readonly fair?: number;
 }
 
 const ROW_PX = 22;
 const BAR_PX = 14;
 const NAME_LENGTH_MAX = 32;
-/** More bars would be a wall: the longest are kept, and the subtitle should say so. */
+/** Beyond this limit only the longest bars are kept, which the caller should mention in the subtitle. */
 export const BARS_MAX = 50;
 
 export function renderBarChart(chart: BarChart): string {
   const { value, bars } = chart;
-  const shown = bars.length <= BARS_MAX ? bars : [...bars].sort((a, b) => b.value - a.value).slice(0, BARS_MAX);
-  const names = shown.map(({ name }) => oneLine(name, NAME_LENGTH_MAX));
+  const visible = bars.length <= BARS_MAX ? bars : [...bars].sort((a, b) => b.value - a.value).slice(0, BARS_MAX);
+  const names = visible.map(({ name }) => oneLine(name, NAME_LENGTH_MAX));
   const scale = scaleAxis(
     value,
-    shown.flatMap((bar) => [bar.value, bar.fair ?? 0]),
+    visible.flatMap((bar) => [bar.value, bar.fair ?? 0]),
   );
   const leftPx = MARGIN_PX + 8 + Math.max(...names.map((name) => textWidthPx(name, 12)), 0);
   const widthPx = WIDTH_PX - MARGIN_PX - 44 - leftPx;
-  const bottomPx = TOP_PX + shown.length * ROW_PX;
+  const bottomPx = TOP_PX + visible.length * ROW_PX;
   const at = (amount: number): number => leftPx + scale.fraction(amount) * widthPx;
   const grid = scale.ticks.map(({ fraction, text }) => {
     const x = leftPx + fraction * widthPx;
     const line = element('path', { d: `M${px(x)} ${TOP_PX}V${px(bottomPx)}`, class: 'ch-grid' });
-    return line + textElement(text, { x, y: bottomPx + 16, class: 'ch-quiet', 'text-anchor': 'middle' });
+    return line + textElement(text, { x, y: bottomPx + 16, class: 'ch-muted', 'text-anchor': 'middle' });
   });
-  const rows = shown.map((bar, index) => {
+  const rows = visible.map((bar, index) => {
     const y = TOP_PX + index * ROW_PX + (ROW_PX - BAR_PX) / 2;
-    const words = valueText(bar.value, value.isPercent === true);
-    const place = { x: leftPx, y, width: Math.max(0, at(bar.value) - leftPx), height: BAR_PX, class: 'ch-p0' };
+    const valueLabel = valueText(bar.value, value.isPercent === true);
+    const rect = { x: leftPx, y, width: Math.max(0, at(bar.value) - leftPx), height: BAR_PX, class: 'ch-p0' };
     const end = Math.max(at(bar.value), at(bar.fair ?? 0)) + 6;
     return [
       textElement(names[index] ?? '', { x: leftPx - 8, y: y + 11, class: 'ch-label', 'text-anchor': 'end' }),
-      element('rect', place, hoverText(`${bar.name}: ${words}`)),
+      element('rect', rect, hoverText(`${bar.name}: ${valueLabel}`)),
       bar.fair === undefined
         ? ''
         : element('rect', { x: at(bar.fair) - 1, y: y - 3, width: 2, height: BAR_PX + 6, class: 'ch-p7' }),
-      textElement(words, { x: end, y: y + 11, class: 'ch-quiet' }),
+      textElement(valueLabel, { x: end, y: y + 11, class: 'ch-muted' }),
     ].join('');
   });
   const label = { x: leftPx + widthPx / 2, y: bottomPx + 34, class: 'ch-label', 'text-anchor': 'middle' };

@@ -27,19 +27,19 @@ const CHART: Chart = {
   ],
 };
 
-test('the chart is the one in testdata', async () => {
+test('the chart matches its snapshot', async () => {
   await expect(renderChart(CHART)).toMatchFileSnapshot('testdata/chart.svg');
 });
 
-test('points stand where their values are, and the pointer tells them', () => {
+test('plots points at their values, with the values as tooltips', () => {
   const svg = renderChart(CHART);
   const dots = [...svg.matchAll(/<circle cx="([\d.]+)" cy="([\d.]+)"[^>]*><title>no budget: ([\d.]+) at (\d+)%/g)];
-  const read = dots.map(([, cx, cy, y, x]) => [Number(cx), Number(cy), Number(y), Number(x)] as const);
-  const first = read[0];
-  const last = read[4];
+  const points = dots.map(([, cx, cy, y, x]) => [Number(cx), Number(cy), Number(y), Number(x)] as const);
+  const first = points[0];
+  const last = points[4];
   if (first === undefined || last === undefined) throw new Error('there are five dots');
   expect([first[2], last[2]]).toEqual([1, 4]);
-  for (const [cx, cy, y, x] of read) {
+  for (const [cx, cy, y, x] of points) {
     expect(cx).toBeCloseTo(first[0] + ((last[0] - first[0]) * x) / 100, 0);
     expect(cy).toBeCloseTo(first[1] + ((last[1] - first[1]) * (y - 1)) / 3, 0);
   }
@@ -55,16 +55,16 @@ test('ticks are few, round and in order, on either scale', () => {
   fc.assert(
     fc.property(fc.constantFrom('linear' as const, 'log' as const), fc.array(value, { maxLength: 5 }), (scale, all) => {
       const { ticks } = scaleAxis({ label: '', scale }, all);
-      const places = ticks.map(({ fraction }) => fraction);
-      expect(places).toEqual([...places].sort((a, b) => a - b));
-      expect(places.every((place) => place > -1e-6 && place < 1 + 1e-6)).toBe(true);
+      const fractions = ticks.map(({ fraction }) => fraction);
+      expect(fractions).toEqual([...fractions].sort((a, b) => a - b));
+      expect(fractions.every((fraction) => fraction > -1e-6 && fraction < 1 + 1e-6)).toBe(true);
       expect(ticks.length).toBeLessThanOrEqual(12);
     }),
     { seed: 42, numRuns: 200 },
   );
 });
 
-test('whatever the numbers and names are, the picture is well-formed', () => {
+test('produces well-formed SVG for any numbers and names', () => {
   const size = fc.double({ min: 1e-100, max: 1e100, noNaN: true });
   const number = fc.oneof(
     size,

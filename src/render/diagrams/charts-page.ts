@@ -1,8 +1,8 @@
-/** A page of charts, one under the other. */
+/** A page of vertically stacked charts. */
 import { renderHtmlPage } from './page/html-page.ts';
 import { escapeXml } from './xml.ts';
 
-/** `charts` are SVG of this folder. */
+/** `charts` are SVG strings from the renderers in this folder. */
 export function renderChartsPage(title: string, charts: readonly string[]): string {
   const figures = charts.map((svg) => `<figure class="chart">${svg.trimEnd()}</figure>`);
   return renderHtmlPage({ title, style: STYLE, body: [`<h1>${escapeXml(title)}</h1>`, ...figures], scripts: [] });

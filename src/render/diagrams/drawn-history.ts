@@ -1,18 +1,18 @@
 /**
- * A history and the findings of its checker as a drawing needs them, so that diagrams do not depend on checkers.
- * Operations go by their `id`, clients by index into `processes`.
+ * The input of history diagrams: a history and its checker's findings. These types keep the renderers independent of
+ * the checkers. Operations are referenced by `id`, and clients by their index in `processes`.
  */
 
 export interface DrawnHistory {
   readonly processes: readonly string[];
-  /** In the order of their invocations. */
+  /** In invocation order. */
   readonly operations: readonly DrawnOperation[];
   readonly finding: DrawnFinding;
 }
 
 /** Keys, inputs and outputs are plain JSON. */
 export interface DrawnOperation {
-  /** Its place among the operations. */
+  /** Index in `operations`. */
   readonly id: number;
   readonly process: number;
   readonly f: string;
@@ -20,7 +20,7 @@ export interface DrawnOperation {
   readonly input: unknown;
   readonly output: unknown;
   readonly outcome: 'ok' | 'failed' | 'open';
-  /** Numbers of events, in the order in which they happened; Infinity while it is open. */
+  /** Event sequence numbers. `completed` is Infinity for a pending operation. */
   readonly invoked: number;
   readonly completed: number;
   readonly invokedNs?: number;
@@ -31,39 +31,39 @@ export interface DrawnOperation {
 
 export interface DrawnFinding {
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** Why, in a sentence. */
+  /** One sentence that explains the verdict. */
   readonly sentence: string;
-  /** The operation that has no place in any order. */
+  /** The operation that cannot be linearized. */
   readonly culprit?: number;
-  /** The few operations that are in the wrong by themselves, with the names that the texts give them. */
+  /** A small set of operations that suffices to show the violation, with the names used in the explanation. */
   readonly proof: readonly { readonly operation: number; readonly name?: string }[];
-  /** Nothing can be left out of the proof. */
+  /** Whether every operation in the proof is necessary. */
   readonly isMinimal: boolean;
-  /** For each object an order that explains what was returned, up to the culprit where there is one. */
+  /** For each object, an order that explains the returned values, up to the culprit if there is one. */
   readonly orders: readonly (readonly DrawnEffect[])[];
-  /** What the object could be when the culprit completed. */
-  readonly states: readonly DrawnPossibility[];
-  /** What makes one operation of the proof come before another; together they form a cycle. */
-  readonly edges: readonly DrawnEdge[];
-  /** What else was found, each with a name. */
+  /** The possible states of the object when the culprit completed. */
+  readonly states: readonly CandidateState[];
+  /** Dependencies between the operations of the proof, which form a cycle. */
+  readonly edges: readonly DiagramEdge[];
+  /** Additional named findings. */
   readonly notes: readonly { readonly name: string; readonly text: string }[];
 }
 
 export interface DrawnEffect {
   readonly operation: number;
-  /** What the object is after it took effect. */
+  /** The state of the object after the operation took effect. */
   readonly state?: string;
 }
 
-export interface DrawnPossibility {
+export interface CandidateState {
   readonly state: string;
-  /** Why the culprit could not take effect there. */
+  /** The reason why the culprit could not take effect in this state. */
   readonly why: string;
-  /** Operations that may have left it so. */
+  /** Operations that may have produced this state. */
   readonly leftBy: readonly number[];
 }
 
-export interface DrawnEdge {
+export interface DiagramEdge {
   readonly from: number;
   readonly to: number;
   /** `ww`, `wr`, `rw`, `process`, `realtime`. */

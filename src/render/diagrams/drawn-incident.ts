@@ -1,68 +1,68 @@
 /**
- * What an incident must tell to be drawn. Nodes go by number; times are in ms since 1970, by corrected clocks.
+ * The input of incident diagrams. Nodes are referenced by index. Times are Unix milliseconds, corrected for clock skew.
  */
 export interface DrawnIncident {
-  /** What went wrong, in a sentence. */
+  /** One sentence that describes the cause. */
   readonly sentence: string;
   readonly isFailure: boolean;
-  /** The part of the incident that is drawn, and all that the logs cover. */
+  /** The displayed time range, and the full range that the logs cover. */
   readonly fromMs: number;
   readonly untilMs: number;
   readonly wholeFromMs: number;
   readonly wholeUntilMs: number;
-  /** Where the drawn part is more than what matters: that. */
+  /** The relevant range, if it is smaller than the displayed range. */
   readonly focus?: { readonly fromMs: number; readonly untilMs: number };
   readonly nodes: readonly DrawnLogNode[];
-  readonly reigns: readonly DrawnReign[];
-  readonly troubles: readonly DrawnTrouble[];
-  /** By time. */
-  readonly events: readonly DrawnLogEvent[];
-  /** More events that are not drawn. */
+  readonly reigns: readonly DiagramLeadership[];
+  readonly troubles: readonly IncidentFault[];
+  /** Sorted by time. */
+  readonly events: readonly DiagramLogEvent[];
+  /** The number of omitted events. */
   readonly eventsLeftOut: number;
-  /** Lines that show what went wrong, the most telling first. */
-  readonly evidence: readonly DrawnEvidence[];
+  /** Log lines that show the cause, most informative first. */
+  readonly evidence: readonly DiagramEvidence[];
 }
 
 export interface DrawnLogNode {
   readonly name: string;
-  /** When its log begins and ends; undefined for a node that others only speak of. */
+  /** The time range of the node's log; undefined if the node appears only in other nodes' logs. */
   readonly log?: { readonly fromMs: number; readonly untilMs: number };
-  /** The offset subtracted from its times, and its uncertainty. */
+  /** The offset subtracted from the node's timestamps, and its uncertainty. */
   readonly clock?: { readonly offsetMs: number; readonly uncertaintyMs: number };
 }
 
-export interface DrawnReign {
+export interface DiagramLeadership {
   readonly node: number;
   readonly fromMs: number;
   readonly untilMs: number;
   /** `term 3`, or the group. */
   readonly label: string;
-  /** Reigns over several groups may overlap. */
+  /** Leadership periods of different groups may overlap. */
   readonly group: string;
 }
 
-export type TroubleKind = 'crash' | 'stop' | 'standstill' | 'cut' | 'gone';
+export type IncidentFaultKind = 'crash' | 'stop' | 'standstill' | 'cut' | 'gone';
 
-export interface DrawnTrouble {
+export interface IncidentFault {
   readonly node: number;
-  readonly kind: TroubleKind;
+  readonly kind: IncidentFaultKind;
   readonly fromMs: number;
   readonly untilMs: number;
   readonly text: string;
 }
 
-export interface DrawnLine {
+export interface DiagramLogLine {
   readonly node: number;
   readonly atMs: number;
   readonly text: string;
 }
 
-export interface DrawnLogEvent extends DrawnLine {
-  /** It tells the story; others are only drawn on a page. */
+export interface DiagramLogEvent extends DiagramLogLine {
+  /** Whether this is a key event. Other events appear only on the interactive page. */
   readonly isDecisive: boolean;
 }
 
-export interface DrawnEvidence extends DrawnLine {
+export interface DiagramEvidence extends DiagramLogLine {
   /** `node1.log:71` */
   readonly place: string;
 }

@@ -4,13 +4,13 @@ import { renderHistoryPage } from './history-page.ts';
 import { STALE_READ, WRITE_SKEW } from './testdata/small-histories.ts';
 import { markupFaults, pageMarkup } from './testdata/xml-checker.ts';
 
-test('the page says what was found, by which operations, and which states were possible', () => {
+test('shows the verdict, the operations involved and the possible states', () => {
   const html = renderHistoryPage({ title: 'A <stale> read', history: STALE_READ, reproduce: 'quorate check a.edn' });
   for (const part of [
     '<title>A &#60;stale&#62; read</title>',
     '<b>Violated.</b> Process 1 read 1 (line 10), but',
-    'every one is needed',
-    '<strong><a href="#op-4">process 1: read 1</a></strong>, which has no place in any order</td><td>30 ms, line 8</td><td>34 ms, line 10</td>',
+    'and all of them are needed',
+    '<strong><a href="#op-4">process 1: read 1</a></strong>, which cannot be linearized</td><td>30 ms, line 8</td><td>34 ms, line 10</td>',
     '<tr><td>3</td><td>it would have returned 3</td><td><a href="#op-2">process 2: write 3</a></td></tr>',
     '<code>quorate check a.edn</code>',
     'id="op-4"',
@@ -20,15 +20,15 @@ test('the page says what was found, by which operations, and which states were p
   expect(markupFaults(pageMarkup(html))).toEqual([]);
 });
 
-test('a cycle is told edge by edge', () => {
+test('lists a cycle edge by edge', () => {
   const html = renderHistoryPage({ title: 'Write skew', history: WRITE_SKEW });
   expect(html).toContain('<td>rw</td><td>T1 &#60; T2, because T1 read x = 0 and did not observe');
   expect(html).toContain('<a href="#op-0">T1, process a: r(x) = 0 · w(y, 1)</a>');
-  expect(html).not.toContain('Repeat this check');
+  expect(html).not.toContain('Reproduce this check');
   expect(markupFaults(pageMarkup(html))).toEqual([]);
 });
 
-test('it loads nothing, and its policy lets exactly its own scripts run', () => {
+test('loads no external resources, and its CSP allows only its own scripts', () => {
   const html = renderHistoryPage({ title: 'A stale read', history: STALE_READ });
   const digests = [...html.matchAll(/<script>([\s\S]*?)<\/script>/g)].map(([, text = '']) =>
     createHash('sha256').update(text).digest('base64'),

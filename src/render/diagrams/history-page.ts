@@ -1,12 +1,18 @@
 /**
- * A page around the timeline of a history that somebody opens from a file: the sentence, the picture with pan, zoom and
- * search, the few operations that are in the wrong by themselves, the states that were possible and why each fails.
- * Everything is there without the scripts too.
+ * A standalone HTML page for a history: the verdict, the timeline with pan, zoom and search, the operations that prove
+ * the violation, and the possible states with the reason why each is ruled out. All content is also readable without
+ * JavaScript.
  */
+
+import { oneLine } from './describe-event.ts';
 import type { DrawnHistory } from './drawn-history.ts';
-import { oneLine } from './event-words.ts';
-import { fullSentence, momentWords, operationFacts, operationWords } from './history-timeline/operation-words.ts';
-import { type ShownHistory, shownHistory } from './history-timeline/selection.ts';
+import {
+  describeOperation,
+  formatMoment,
+  fullSentence,
+  operationDetails,
+} from './history-timeline/describe-operation.ts';
+import { type VisibleHistory, visibleHistory } from './history-timeline/selection.ts';
 import { historyLanes } from './history-timeline.ts';
 import { markupTable, renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
@@ -18,9 +24,9 @@ import { escapeXml } from './xml.ts';
 export interface HistoryPage {
   readonly title: string;
   readonly history: DrawnHistory;
-  /** Markup above the picture; by default the verdict of the history. */
+  /** Markup above the diagram. Defaults to the history's verdict. */
   readonly opening?: string;
-  /** The command that repeats the check. */
+  /** The command that reproduces the check. */
   readonly reproduce?: string;
 }
 
@@ -30,69 +36,69 @@ const TEXT_LENGTH_MAX = 2000;
 
 export function renderHistoryPage({ title, history, opening, reproduce }: HistoryPage): string {
   const { finding } = history;
-  const shown = shownHistory(history, PAGE_EVENTS_MAX);
-  const drawn = new Set(shown.operations.map(({ id }) => id));
-  const link = (id: number): string => operationLink(id, history, drawn);
+  const visible = visibleHistory(history, PAGE_EVENTS_MAX);
+  const visibleIds = new Set(visible.operations.map(({ id }) => id));
+  const link = (id: number): string => operationLink(id, history, visibleIds);
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
     opening ?? verdictBanner({ verdict: finding.verdict, summary: fullSentence(finding.sentence) }),
     lanesFigure({
-      scene: { kind: 'history', drawn: pictured(shown, drawn) },
-      still: historyLanes(history, { title }),
+      scene: { kind: 'history', data: trimForDiagram(visible, visibleIds) },
+      staticDiagram: historyLanes(history, { title }),
       label: 'Operations by client',
       searchFor: 'key:x value:2 process:3 read',
-      detail: detailOf(history, shown),
+      detail: detailOf(history, visible),
     }),
     reasonSection(history, link),
     proofSection(history, link),
     stateSection(history, link),
     noteSection(history),
-    reproduce === undefined ? '' : section('Repeat this check', `<pre><code>${escapeXml(reproduce)}</code></pre>`),
+    reproduce === undefined ? '' : section('Reproduce this check', `<pre><code>${escapeXml(reproduce)}</code></pre>`),
   ];
   return renderHtmlPage({ title, style: STYLE, body, scripts: [LANES_SCRIPT] });
 }
 
-/** The picture needs nothing that stands in the tables, and shows no long list whole. */
-function pictured(shown: ShownHistory, drawn: ReadonlySet<number>): ShownHistory {
-  const { finding } = shown;
-  const orders = finding.orders.map((order) => order.filter(({ operation }) => drawn.has(operation)));
-  const operations = shown.operations.map((operation) => ({
+/** Drops data that only the tables need, and truncates long lists. */
+function trimForDiagram(visible: VisibleHistory, visibleIds: ReadonlySet<number>): VisibleHistory {
+  const { finding } = visible;
+  const orders = finding.orders.map((order) => order.filter(({ operation }) => visibleIds.has(operation)));
+  const operations = visible.operations.map((operation) => ({
     ...operation,
-    input: shortened(operation.input),
-    output: shortened(operation.output),
+    input: truncateLists(operation.input),
+    output: truncateLists(operation.output),
   }));
-  return { ...shown, operations, finding: { ...finding, orders, states: [], notes: [] } };
+  return { ...visible, operations, finding: { ...finding, orders, states: [], notes: [] } };
 }
 
 const ITEMS_MAX = 20;
 
-function shortened(value: unknown): unknown {
+function truncateLists(value: unknown): unknown {
   if (!Array.isArray(value)) return value;
-  return [...value.slice(0, ITEMS_MAX).map(shortened), ...(value.length > ITEMS_MAX ? ['…'] : [])];
+  return [...value.slice(0, ITEMS_MAX).map(truncateLists), ...(value.length > ITEMS_MAX ? ['…'] : [])];
 }
 
 const STYLE = [FIGURE_STYLE, VERDICT_STYLE].join('\n');
 
-/** Where the text of the operation will stand that the reader chooses: that of the culprit, to begin with. */
-function detailOf({ operations, finding }: DrawnHistory, shown: ShownHistory): string {
+/** The initial content of the detail pane, which describes the culprit. */
+function detailOf({ operations, finding }: DrawnHistory, visible: VisibleHistory): string {
   const operation = operations[finding.culprit ?? finding.proof[0]?.operation ?? -1];
-  return operation === undefined ? '' : operationFacts(operation, shown);
+  return operation === undefined ? '' : operationDetails(operation, visible);
 }
 
 type Link = (id: number) => string;
 
-/** Leads to the operation in the picture, where it is drawn. */
+/** Links to the operation in the diagram, if it is rendered there. */
 function operationLink(
   id: number,
   { operations, processes, finding }: DrawnHistory,
-  drawn: ReadonlySet<number>,
+  visibleIds: ReadonlySet<number>,
 ): string {
   const operation = operations[id];
   if (operation === undefined) return `operation ${id}`;
   const name = finding.proof.find(({ operation: proven }) => proven === id)?.name;
   const client = `process ${processes[operation.process] ?? operation.process}`;
-  const words = oneLine(`${name === undefined ? '' : `${name}, `}${client}: ${operationWords(operation)}`);
-  return drawn.has(id) ? `<a href="#op-${id}">${escapeXml(words)}</a>` : escapeXml(words);
+  const label = oneLine(`${name === undefined ? '' : `${name}, `}${client}: ${describeOperation(operation)}`);
+  return visibleIds.has(id) ? `<a href="#op-${id}">${escapeXml(label)}</a>` : escapeXml(label);
 }
 
 function reasonSection({ finding: { edges } }: DrawnHistory, link: Link): string {
@@ -111,12 +117,12 @@ function proofSection(history: DrawnHistory, link: Link): string {
   const rows = proof.slice(0, ROWS_MAX).map(({ operation: id }) => {
     const { outcome, invokedNs, completedNs, invokedLine, completedLine } = operations[id] ?? {};
     return [
-      id === culprit ? `<strong>${link(id)}</strong>, which has no place in any order` : link(id),
-      momentWords(invokedNs, invokedLine, startNs),
-      outcome === 'open' ? 'never' : momentWords(completedNs, completedLine, startNs),
+      id === culprit ? `<strong>${link(id)}</strong>, which cannot be linearized` : link(id),
+      formatMoment(invokedNs, invokedLine, startNs),
+      outcome === 'open' ? 'never' : formatMoment(completedNs, completedLine, startNs),
     ];
   });
-  const heading = isMinimal ? 'These operations alone prove it, and every one is needed' : 'These operations prove it';
+  const heading = `These operations prove the violation${isMinimal ? ', and all of them are needed' : ''}`;
   return section(heading, markupTable(['Operation', 'Invoked', 'Completed'], rows));
 }
 
@@ -127,8 +133,8 @@ function stateSection({ finding: { states } }: DrawnHistory, link: Link): string
     const writers = [...leftBy.slice(0, LINKS_MAX).map(link), ...more];
     return [escapeXml(oneLine(state)), escapeXml(oneLine(why)), writers.join('<br/>')];
   });
-  const heads = ['State', 'Why it does not fit', 'Possibly set by'];
-  return section('Possible states when it completed', markupTable(heads, rows));
+  const heads = ['State', 'Why it is ruled out', 'Possibly set by'];
+  return section('Possible states when the operation completed', markupTable(heads, rows));
 }
 
 function noteSection({ finding: { notes } }: DrawnHistory): string {

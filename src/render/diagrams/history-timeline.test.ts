@@ -8,31 +8,31 @@ import { stepBudget } from '../../kernel/budget.ts';
 import { createPrng } from '../../kernel/prng.ts';
 import type { DrawnHistory, DrawnOperation } from './drawn-history.ts';
 import { layOutHistory } from './history-timeline/layout.ts';
-import { shownHistory } from './history-timeline/selection.ts';
+import { visibleHistory } from './history-timeline/selection.ts';
 import { historyLanes, renderHistoryTimeline, TIMELINE_OPERATIONS_MAX } from './history-timeline.ts';
 import { STALE_READ, WRITE_SKEW } from './testdata/small-histories.ts';
 import { markupFaults } from './testdata/xml-checker.ts';
 
-test('a stale read stands out among the operations, with the states between them', () => {
+test('highlights a stale read and shows the intermediate states', () => {
   const { lanes, spans, marks, moments } = historyLanes(STALE_READ);
-  const labelled = (tone: string) =>
-    spans.filter(({ look }) => look.tone === tone).map(({ lane, labels }) => [lane, ...(labels ?? [])]);
+  const labeled = (tone: string) =>
+    spans.filter(({ style }) => style.tone === tone).map(({ lane, labels }) => [lane, ...(labels ?? [])]);
   expect(lanes.map(({ name }) => name)).toEqual(['state', '0', '1', '2']);
-  expect(labelled('alarm')).toEqual([[2, 'read 1']]);
-  expect(labelled('strong')).toEqual([
+  expect(labeled('alarm')).toEqual([[2, 'read 1']]);
+  expect(labeled('strong')).toEqual([
     [1, 'write 1'],
     [1, 'write 2'],
   ]);
-  expect(labelled('state')).toEqual([
+  expect(labeled('state')).toEqual([
     [0, '1'],
     [0, '2'],
   ]);
   expect(spans.filter(({ isOpen }) => isOpen)).toMatchObject([{ labels: ['write 3'] }]);
   expect(marks.map(({ lane }) => lane)).toEqual([1, 2, 1]);
-  expect(moments).toMatchObject([{ xPx: spans.find(({ look }) => look.tone === 'alarm')?.toPx, isEnd: true }]);
+  expect(moments).toMatchObject([{ xPx: spans.find(({ style }) => style.tone === 'alarm')?.toPx, isEnd: true }]);
 });
 
-test('a write skew is a cycle of two arrows, which do not meet', () => {
+test('renders write skew as a cycle of two arrows that do not cross', () => {
   const { arrows } = historyLanes(WRITE_SKEW);
   expect(arrows).toMatchObject([
     { from: { lane: 0 }, to: { lane: 1 } },
@@ -43,20 +43,20 @@ test('a write skew is a cycle of two arrows, which do not meet', () => {
   expect(Math.max(...(down ?? []))).toBeLessThan(Math.min(...(up ?? [])));
 });
 
-function drawn(history: History, object: (typeof RANDOM_OBJECTS)[number]): DrawnHistory {
+function toDiagramHistory(history: History, object: (typeof RANDOM_OBJECTS)[number]): DrawnHistory {
   const result = checkLinearizability(history, object.spec, { linearize: true }, stepBudget(1e7));
   return drawnLinearizability(history, result, object.spec);
 }
 
-/** What a picture says that is not so; every pair of operations is compared, whatever the layout does. */
-function untruths(history: DrawnHistory): string[] {
-  const { bars, orders, rightPx } = layOutHistory(shownHistory(history, 100));
+/** Finds layout errors by comparing every pair of operations, independently of the layout algorithm. */
+function layoutErrors(history: DrawnHistory): string[] {
+  const { bars, orders, rightPx } = layOutHistory(visibleHistory(history, 100));
   const pairs = bars.flatMap((a) => bars.map((b) => [a, b] as const));
   const misplaced = pairs.filter(([a, b]) => {
     const isBefore = a.operation.completed < b.operation.invoked;
     return a.operation.completed !== Infinity && isBefore !== a.rightPx < b.leftPx;
   });
-  const untimely = orders.flatMap((order) =>
+  const misplacedEffects = orders.flatMap((order) =>
     order.filter(({ bar, xPx }, index) => {
       const endPx = bar.operation.completed === Infinity ? rightPx : bar.rightPx;
       return xPx <= Math.max(bar.leftPx, order[index - 1]?.xPx ?? 0) || xPx >= endPx;
@@ -64,22 +64,22 @@ function untruths(history: DrawnHistory): string[] {
   );
   return [
     ...misplaced.map(([a, b]) => `${a.label} and ${b.label}`),
-    ...untimely.map(({ bar }) => `the effect of ${bar.label}`),
+    ...misplacedEffects.map(({ bar }) => `the effect of ${bar.label}`),
   ];
 }
 
-test('one operation stands before another exactly if it was, and takes effect within its bar and in order', () => {
-  const prng = createPrng(42);
+test('bars respect real-time order, and effects lie in order within their bars', () => {
+  const rng = createPrng(42);
   const shape = { operations: 10, processes: 4, openOneIn: 6, spoiltOneIn: 2 };
   const histories = RANDOM_OBJECTS.flatMap((object) =>
-    Array.from({ length: 12 }, () => drawn(randomHistory(prng, object, shape), object)),
+    Array.from({ length: 12 }, () => toDiagramHistory(randomHistory(rng, object, shape), object)),
   );
-  expect(histories.flatMap(untruths)).toEqual([]);
+  expect(histories.flatMap(layoutErrors)).toEqual([]);
   expect(histories.filter(({ finding }) => finding.verdict === 'violated').length).toBeGreaterThan(20);
   expect(histories.flatMap(({ finding }) => finding.orders.flat()).length).toBeGreaterThan(1000);
 });
 
-test('of a long history the proof and its surroundings are drawn, and the picture says so', () => {
+test('renders only the operations near the proof of a long history, and reports the omission', () => {
   const operations = Array.from({ length: 50_000 }, (_, id): DrawnOperation => {
     const at = { invoked: 2 * id, completed: 2 * id + 1, invokedLine: 2 * id + 1, completedLine: 2 * id + 2 };
     return { id, process: id % 5, f: 'write', key: `k${id % 3}`, input: id, output: null, outcome: 'ok', ...at };
@@ -92,15 +92,15 @@ test('of a long history the proof and its surroundings are drawn, and the pictur
   };
   const history = { processes: ['0', '1', '2', '3', '4'], operations, finding };
   const { svg } = renderHistoryTimeline(history);
-  const drawn = new Set(shownHistory(history, TIMELINE_OPERATIONS_MAX).operations.map(({ id }) => id));
-  expect(drawn.size).toBe(TIMELINE_OPERATIONS_MAX);
-  expect([3, 30_000, 29_997, 30_003].every((id) => drawn.has(id) && svg.includes(`id="op-${id}"`))).toBe(true);
-  expect(svg).toContain('Not drawn: 49,400 farther away from the violation.');
-  expect(svg).toMatch(/>[\d,]+ events not drawn</);
+  const visibleIds = new Set(visibleHistory(history, TIMELINE_OPERATIONS_MAX).operations.map(({ id }) => id));
+  expect(visibleIds.size).toBe(TIMELINE_OPERATIONS_MAX);
+  expect([3, 30_000, 29_997, 30_003].every((id) => visibleIds.has(id) && svg.includes(`id="op-${id}"`))).toBe(true);
+  expect(svg).toContain('Not shown: 49,400 farther from the violation.');
+  expect(svg).toMatch(/>[\d,]+ events not shown</);
   expect(svg.length).toBeLessThan(500_000);
 });
 
-test('whatever a history says, it stays text, and the picture is the same twice', () => {
+test('escapes any text in a history, and renders deterministically', () => {
   const value = fc.oneof(fc.string({ unit: 'binary' }), fc.jsonValue(), fc.constant('"></g><script>alert(1)</script>'));
   const text = fc.record({ f: fc.oneof(fc.string(), fc.constant('txn')), key: value, input: value, output: value });
   fc.assert(

@@ -1,36 +1,36 @@
 /**
- * A history as lanes: clients as lanes, operations as spans, the few that are in the wrong by themselves in colour among
- * all the others, and what the checker found: linearization points with the states between them, the operation that has
- * no place, or the cycle of transactions.
+ * Renders a history as a timeline: clients are lanes and operations are spans. It highlights the operations that prove
+ * a violation, and shows the checker's findings: linearization points with the states between them, the operation that
+ * cannot be linearized, or the transaction cycle.
  *
- * At most 600 operations are drawn still, and 100,000 on a page; it says what is left out. It decides nothing about the
- * history.
+ * A static diagram shows at most 600 operations and an interactive page 100,000; omissions are reported. This module
+ * does no checking of its own.
  */
 import { grouped } from '../../kernel/time-text.ts';
+import { oneLine } from './describe-event.ts';
 import type { DrawnHistory } from './drawn-history.ts';
-import { oneLine } from './event-words.ts';
-import { type Bar, type Effect, type Layout, layOutHistory } from './history-timeline/layout.ts';
 import {
+  formatMoment,
+  formatValue,
   fullSentence,
   isKeyed,
-  momentWords,
-  operationFacts,
+  operationDetails,
   searchFields,
-  valueWords,
-} from './history-timeline/operation-words.ts';
-import { keyOf, type ShownHistory, shownHistory } from './history-timeline/selection.ts';
+} from './history-timeline/describe-operation.ts';
+import { type Bar, type Effect, type Layout, layOutHistory } from './history-timeline/layout.ts';
+import { keyOf, type VisibleHistory, visibleHistory } from './history-timeline/selection.ts';
 import type {
   Arrow,
   Focus,
   HeadLine,
   Lane,
-  LanePicture,
+  LaneDiagram,
+  LanePoint,
   Mark,
-  Place,
+  PxRange,
   Span,
-  Stretch,
   Tick,
-} from './lanes/lane-picture.ts';
+} from './lanes/lane-diagram.ts';
 import { type RenderedLanes, renderLanes } from './lanes/render-lanes.ts';
 import { PALETTE } from './palette.ts';
 
@@ -53,13 +53,13 @@ export function renderHistoryTimeline(history: DrawnHistory, options: HistoryTim
   return renderLanes(historyLanes(history, options));
 }
 
-export function historyLanes(history: DrawnHistory, options: HistoryTimelineOptions = {}): LanePicture {
+export function historyLanes(history: DrawnHistory, options: HistoryTimelineOptions = {}): LaneDiagram {
   const { title = 'History', operationsMax = TIMELINE_OPERATIONS_MAX } = options;
-  return shownHistoryLanes(shownHistory(history, operationsMax), title);
+  return visibleHistoryLanes(visibleHistory(history, operationsMax), title);
 }
 
-interface Drawing extends Layout {
-  readonly history: ShownHistory;
+interface Timeline extends Layout {
+  readonly history: VisibleHistory;
   readonly finding: DrawnHistory['finding'];
   readonly lanes: readonly Lane[];
   /** Whether the first lane shows the states of the object. */
@@ -68,7 +68,7 @@ interface Drawing extends Layout {
   readonly stripes: ReadonlyMap<unknown, Span['stripe']>;
 }
 
-function drawingOf(history: ShownHistory): Drawing {
+function timelineOf(history: VisibleHistory): Timeline {
   const layout = layOutHistory(history);
   const { orders, rows, bars, cyclicRows } = layout;
   const hasStates = orders.length === 1 && orders[0]?.[0]?.state !== undefined;
@@ -81,54 +81,54 @@ function drawingOf(history: ShownHistory): Drawing {
     ...layout,
     history,
     finding: history.finding,
-    lanes: [...(hasStates ? [{ name: 'state', heightPx: STATE_ROW_PX, staysUp: true } as const] : []), ...clients],
+    lanes: [...(hasStates ? [{ name: 'state', heightPx: STATE_ROW_PX, isPinned: true } as const] : []), ...clients],
     hasStates,
     culprit,
     stripes: stripesOf(layout, culprit),
   };
 }
 
-export function shownHistoryLanes(history: ShownHistory, titleText: string): LanePicture {
-  const drawing = drawingOf(history);
-  const { lanes, rightPx, culprit, bars, orders } = drawing;
+export function visibleHistoryLanes(history: VisibleHistory, titleText: string): LaneDiagram {
+  const timeline = timelineOf(history);
+  const { lanes, rightPx, culprit, bars, orders } = timeline;
   const title = oneLine(titleText);
   const isProof = new Set(history.finding.proof.map(({ operation }) => operation));
-  const proven = bars.filter(({ operation }) => isProof.has(operation.id));
-  const told = culprit ?? proven[0];
+  const proofBars = bars.filter(({ operation }) => isProof.has(operation.id));
+  const focusBar = culprit ?? proofBars[0];
   return {
     title,
-    head: [...headOf(title, history), { text: subtitleOf(drawing), tone: 'quiet' }],
+    head: [...headOf(title, history), { text: subtitleOf(timeline), tone: 'muted' }],
     lanes,
     lengthPx: rightPx,
-    ticksOf: (stretch, gapPx) => ticksOf(drawing, stretch, gapPx),
-    // The proof lies above everything else.
+    ticksOf: (range, gapPx) => ticksOf(timeline, range, gapPx),
+    // The proof is rendered on top.
     spans: [
-      ...bars.filter((bar) => !isProof.has(bar.operation.id)).map((bar) => barSpan(bar, false, drawing)),
-      ...proven.map((bar) => barSpan(bar, true, drawing)),
-      ...stateSpans(drawing),
+      ...bars.filter((bar) => !isProof.has(bar.operation.id)).map((bar) => barSpan(bar, false, timeline)),
+      ...proofBars.map((bar) => barSpan(bar, true, timeline)),
+      ...stateSpans(timeline),
     ],
-    arrows: [...dropsOf(drawing), ...reasonArrows(drawing)],
-    marks: orders.flatMap((order) => order.map((effect, index) => effectMark(effect, index, drawing))),
-    // From the culprit's completion on there is no order.
+    arrows: [...stateLinks(timeline), ...dependencyArrows(timeline)],
+    marks: orders.flatMap((order) => order.map((effect, index) => effectMark(effect, index, timeline))),
+    // No valid order exists after the culprit completes.
     moments: culprit === undefined ? [] : [{ xPx: culprit.rightPx, isEnd: true }],
     foot: [],
-    ...(told === undefined ? {} : { focus: focusOn(told, proven, drawing) }),
+    ...(focusBar === undefined ? {} : { focus: focusOn(focusBar, proofBars, timeline) }),
   };
 }
 
-function focusOn(bar: Bar, proven: readonly Bar[], drawing: Drawing): Focus {
-  const fromPx = Math.min(bar.leftPx, ...proven.map(({ leftPx }) => leftPx));
-  const toPx = Math.max(bar.rightPx, ...proven.map(({ rightPx }) => rightPx));
-  return { fromPx, toPx, lane: laneOf(bar, drawing) };
+function focusOn(bar: Bar, proofBars: readonly Bar[], timeline: Timeline): Focus {
+  const fromPx = Math.min(bar.leftPx, ...proofBars.map(({ leftPx }) => leftPx));
+  const toPx = Math.max(bar.rightPx, ...proofBars.map(({ rightPx }) => rightPx));
+  return { fromPx, toPx, lane: laneOf(bar, timeline) };
 }
 
-function headOf(title: string, { finding }: ShownHistory): HeadLine[] {
+function headOf(title: string, { finding }: VisibleHistory): HeadLine[] {
   const tone = finding.verdict === 'violated' ? 'alarm' : 'plain';
   const lines = wrap(fullSentence(finding.sentence), SENTENCE_LENGTH_MAX, SENTENCE_LINES_MAX);
   return [{ text: title, tone: 'title' }, ...lines.map((text) => ({ text, tone }) as const)];
 }
 
-/** Breaks between words; what is longer than the last line ends in an ellipsis. */
+/** Wraps at word boundaries, and truncates the last line with an ellipsis. */
 function wrap(text: string, lengthMax: number, linesMax: number): readonly string[] {
   const lines: string[] = [];
   let rest = oneLine(text, lengthMax * linesMax);
@@ -141,21 +141,21 @@ function wrap(text: string, lengthMax: number, linesMax: number): readonly strin
   return [...lines, oneLine(rest, lengthMax)];
 }
 
-function subtitleOf({ rows, history: { operations, later, farther } }: Drawing): string {
-  const leftOut = [
-    ...(later > 0 ? [`${grouped(later)} of clients that started after the violation`] : []),
-    ...(farther > 0 ? [`${grouped(farther)} farther away from the violation`] : []),
+function subtitleOf({ rows, history: { operations, omittedLate, omittedDistant } }: Timeline): string {
+  const omissions = [
+    ...(omittedLate > 0 ? [`${grouped(omittedLate)} from clients that started after the violation`] : []),
+    ...(omittedDistant > 0 ? [`${grouped(omittedDistant)} farther from the violation`] : []),
   ];
   return [
-    `${grouped(operations.length)} operations of ${rows.length} clients.`,
-    ...(leftOut.length > 0 ? [`Not drawn: ${leftOut.join(', ')}.`] : []),
+    `${grouped(operations.length)} operations from ${rows.length} clients.`,
+    ...(omissions.length > 0 ? [`Not shown: ${omissions.join(', ')}.`] : []),
     'Time runs to the right, not to scale.',
   ].join(' ');
 }
 
 /**
- * By key: the culprit's first, then in the order of appearance, as far as there are colours. None when there is one key
- * at most.
+ * Assigns a color to each key: the culprit's key first, then in order of appearance until the palette runs out. Empty
+ * if there is at most one key.
  */
 function stripesOf({ bars }: Layout, culprit: Bar | undefined): ReadonlyMap<unknown, Span['stripe']> {
   const first = culprit?.operation.key;
@@ -164,14 +164,17 @@ function stripesOf({ bars }: Layout, culprit: Bar | undefined): ReadonlyMap<unkn
     if (keys.size > PALETTE.length) break;
     if (isKeyed(operation.key)) keys.set(keyOf(operation.key), operation.key);
   }
-  const stripeOf = (key: unknown, place: number) =>
-    ({ colour: PALETTE[place] ?? '', means: `key ${oneLine(valueWords(key), 24)}` }) as const;
-  const shown = keys.size < 2 ? [] : [...keys].slice(0, PALETTE.length);
-  return new Map(shown.map(([name, key], place) => [name, stripeOf(key, place)]));
+  const stripeOf = (key: unknown, index: number) =>
+    ({ color: PALETTE[index] ?? '', legend: `key ${oneLine(formatValue(key), 24)}` }) as const;
+  const coloredKeys = keys.size < 2 ? [] : [...keys].slice(0, PALETTE.length);
+  return new Map(coloredKeys.map(([name, key], index) => [name, stripeOf(key, index)]));
 }
 
-/** Times or, where the source has none, lines; and how much is left out where events are not drawn. */
-function ticksOf({ moments, history }: Drawing, { fromPx, toPx }: Stretch, gapPx: number): readonly Tick[] {
+/**
+ * Tick labels are times, or line numbers if the source has no times. At a gap, the label is the number of omitted
+ * events.
+ */
+function ticksOf({ moments, history }: Timeline, { fromPx, toPx }: PxRange, gapPx: number): readonly Tick[] {
   let last = -Infinity;
   const ticks: Tick[] = [];
   for (const { xPx, skipped, bar, isEnd } of moments) {
@@ -180,8 +183,8 @@ function ticksOf({ moments, history }: Drawing, { fromPx, toPx }: Stretch, gapPx
     const { invokedNs, completedNs, invokedLine, completedLine } = bar.operation;
     const ns = isEnd ? completedNs : invokedNs;
     const line = isEnd ? completedLine : invokedLine;
-    const words = momentWords(ns, ns === undefined ? line : undefined, history.startNs);
-    const text = skipped > 0 ? `${grouped(skipped)} events not drawn` : words;
+    const label = formatMoment(ns, ns === undefined ? line : undefined, history.startNs);
+    const text = skipped > 0 ? `${grouped(skipped)} events not shown` : label;
     if (text === '') continue;
     last = xPx;
     ticks.push({ xPx: skipped > 0 ? xPx - 20 : xPx, text });
@@ -189,107 +192,110 @@ function ticksOf({ moments, history }: Drawing, { fromPx, toPx }: Stretch, gapPx
   return ticks;
 }
 
-function laneOf({ row }: Pick<Bar, 'row'>, { hasStates }: Pick<Drawing, 'hasStates'>): number {
+function laneOf({ row }: Pick<Bar, 'row'>, { hasStates }: Pick<Timeline, 'hasStates'>): number {
   return row + (hasStates ? 1 : 0);
 }
 
-function topOf(bar: Bar, { lanes, hasStates }: Drawing): number {
+function topOf(bar: Bar, { lanes, hasStates }: Timeline): number {
   return ((lanes[laneOf(bar, { hasStates })]?.heightPx ?? 0) - BAR_PX) / 2;
 }
 
-const CULPRIT = { tone: 'alarm', means: 'has no place in any order' } as const;
-const PROOF = { tone: 'strong', means: 'enough to prove it' } as const;
-const CYCLE = { tone: 'strong', means: 'the cycle' } as const;
-const OPEN = { tone: 'plain', means: 'never completed' } as const;
-const OTHER = { tone: 'plain', means: 'other operations' } as const;
+const CULPRIT = { tone: 'alarm', legend: 'cannot be linearized' } as const;
+const PROOF = { tone: 'strong', legend: 'proves the violation' } as const;
+const CYCLE = { tone: 'strong', legend: 'the cycle' } as const;
+const OPEN = { tone: 'plain', legend: 'never completed' } as const;
+const OTHER = { tone: 'plain', legend: 'other operations' } as const;
 
-function barSpan(bar: Bar, isProof: boolean, drawing: Drawing): Span {
-  const { operation, label, isElsewhere, leftPx, rightPx } = bar;
-  const { finding, history, stripes } = drawing;
+function barSpan(bar: Bar, isProof: boolean, timeline: Timeline): Span {
+  const { operation, label, isOtherKey, leftPx, rightPx } = bar;
+  const { finding, history, stripes } = timeline;
   const isOpen = operation.outcome === 'open';
-  const proves = finding.edges.length > 0 ? CYCLE : PROOF;
+  const proofStyle = finding.edges.length > 0 ? CYCLE : PROOF;
   return {
-    lane: laneOf(bar, drawing),
+    lane: laneOf(bar, timeline),
     fromPx: leftPx,
     toPx: rightPx,
-    topPx: topOf(bar, drawing),
+    topPx: topOf(bar, timeline),
     heightPx: BAR_PX,
-    look: operation.id === finding.culprit ? CULPRIT : isProof ? proves : isOpen ? OPEN : OTHER,
-    labels: isElsewhere ? NO_LABELS : [label],
-    hover: () => operationFacts(operation, history),
+    style: operation.id === finding.culprit ? CULPRIT : isProof ? proofStyle : isOpen ? OPEN : OTHER,
+    labels: isOtherKey ? NO_LABELS : [label],
+    hover: () => operationDetails(operation, history),
     fields: () => searchFields(operation, history.processes),
     stripe: stripes.get(keyOf(operation.key)),
     isOpen,
     id: `op-${operation.id}`,
-    singled: isElsewhere ? 'ln-elsewhere' : operation.outcome === 'failed' ? 'ln-failed' : undefined,
+    highlight: isOtherKey ? 'ln-other-key' : operation.outcome === 'failed' ? 'ln-failed' : undefined,
   };
 }
 
 const NO_LABELS: readonly string[] = [];
 
-/** On the lower edge of the bar, so that its label stays free; on the line of an open operation that takes effect late. */
-function effectPlace({ bar, xPx }: Effect, drawing: Drawing): Place {
-  const yPx = topOf(bar, drawing) + (xPx > bar.rightPx ? BAR_PX / 2 : BAR_PX);
-  return { lane: laneOf(bar, drawing), xPx, yPx };
+/**
+ * On the lower edge of the bar, clear of its label, or on the dotted line of a pending operation that takes effect
+ * late.
+ */
+function effectPosition({ bar, xPx }: Effect, timeline: Timeline): LanePoint {
+  const yPx = topOf(bar, timeline) + (xPx > bar.rightPx ? BAR_PX / 2 : BAR_PX);
+  return { lane: laneOf(bar, timeline), xPx, yPx };
 }
 
-function effectMark(effect: Effect, index: number, drawing: Drawing): Mark {
+function effectMark(effect: Effect, index: number, timeline: Timeline): Mark {
   const { state } = effect;
-  const after = (): string => (state === undefined ? '' : `; the object is then ${oneLine(state)}`);
+  const after = (): string => (state === undefined ? '' : `; resulting state: ${oneLine(state)}`);
   return {
-    ...effectPlace(effect, drawing),
-    look: { tone: 'effect', means: 'takes effect, in one possible order' },
-    hover: () => `takes effect as number ${index + 1} in this order${after()}`,
+    ...effectPosition(effect, timeline),
+    style: { tone: 'effect', legend: 'linearization point (one possible order)' },
+    hover: () => `position ${index + 1} in this order${after()}`,
   };
 }
 
 /** The effects that change the object. */
-function changesOf({ orders, hasStates }: Drawing): Effect[] {
+function changesOf({ orders, hasStates }: Timeline): Effect[] {
   return hasStates ? (orders[0] ?? []).filter(({ state }, index, order) => state !== order[index - 1]?.state) : [];
 }
 
-/** Each lasts until the next operation that changes the object. */
-function stateSpans(drawing: Drawing): Span[] {
-  const endPx = drawing.culprit?.rightPx ?? drawing.rightPx;
-  return changesOf(drawing).map(({ state = '', xPx }, index, changes) => ({
+/** Each state lasts until the next operation that changes the object. */
+function stateSpans(timeline: Timeline): Span[] {
+  const endPx = timeline.culprit?.rightPx ?? timeline.rightPx;
+  return changesOf(timeline).map(({ state = '', xPx }, index, changes) => ({
     lane: 0,
     fromPx: xPx,
     toPx: changes[index + 1]?.xPx ?? endPx,
     topPx: 3,
     heightPx: 18,
-    look: { tone: 'state' },
+    style: { tone: 'state' },
     labels: [oneLine(state)],
     hover: () => oneLine(state),
   }));
 }
 
-/** From a state down to the operation that made it. */
-function dropsOf(drawing: Drawing): Arrow[] {
-  return changesOf(drawing).map((effect) => ({
+/** Links each state to the operation that produced it. */
+function stateLinks(timeline: Timeline): Arrow[] {
+  return changesOf(timeline).map((effect) => ({
     from: { lane: 0, xPx: effect.xPx, yPx: 21 },
-    to: effectPlace(effect, drawing),
-    look: { tone: 'link' },
-    end: 'under way',
+    to: effectPosition(effect, timeline),
+    style: { tone: 'link' },
+    end: 'in flight',
   }));
 }
 
 /**
- * Why one operation comes before another. Arrows down leave and arrive in the left part of the bars and arrows up in the
- * right part, so that two between the same bars stay apart.
+ * The dependency edges between operations. Downward arrows attach to the left part of the bars and upward arrows to the
+ * right part, so that two arrows between the same bars do not overlap.
  */
-function reasonArrows(drawing: Drawing): Arrow[] {
-  const bars = new Map(drawing.bars.map((bar) => [bar.operation.id, bar]));
-  return drawing.finding.edges.flatMap((edge): Arrow[] => {
+function dependencyArrows(timeline: Timeline): Arrow[] {
+  const bars = new Map(timeline.bars.map((bar) => [bar.operation.id, bar]));
+  return timeline.finding.edges.flatMap((edge): Arrow[] => {
     const from = bars.get(edge.from);
     const to = bars.get(edge.to);
     if (from === undefined || to === undefined) return [];
-    const part = from.row < to.row ? 0.3 : 0.7;
-    const place = (bar: Bar, isBelow: boolean): Place => ({
-      lane: laneOf(bar, drawing),
-      xPx: bar.leftPx + (bar.rightPx - bar.leftPx) * part,
-      yPx: topOf(bar, drawing) + (isBelow ? BAR_PX : 0),
+    const fraction = from.row < to.row ? 0.3 : 0.7;
+    const anchor = (bar: Bar, isBelow: boolean): LanePoint => ({
+      lane: laneOf(bar, timeline),
+      xPx: bar.leftPx + (bar.rightPx - bar.leftPx) * fraction,
+      yPx: topOf(bar, timeline) + (isBelow ? BAR_PX : 0),
     });
-    const ends = { from: place(from, from.row < to.row), to: place(to, from.row > to.row) };
-    return [{ ...ends, look: { tone: 'reason' }, label: () => edge.kind, hover: () => edge.reason, end: 'arrived' }];
+    const ends = { from: anchor(from, from.row < to.row), to: anchor(to, from.row > to.row) };
+    return [{ ...ends, style: { tone: 'reason' }, label: () => edge.kind, hover: () => edge.reason, end: 'arrived' }];
   });
 }

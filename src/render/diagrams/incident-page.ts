@@ -1,10 +1,11 @@
 /**
- * A page around the timeline of an incident that somebody opens from a file: the cause, the picture with pan and zoom,
- * the lines that show it, what happened in a few words, and what to do. Everything is there without the script too.
+ * A standalone HTML page for an incident: the cause, the timeline with pan and zoom, the supporting log lines, a short
+ * narrative, and recovery steps. All content is also readable without JavaScript.
  */
+
+import { oneLine } from './describe-event.ts';
 import type { DrawnIncident } from './drawn-incident.ts';
-import { oneLine } from './event-words.ts';
-import { decisiveOf, incidentLanes, wholeOf } from './incident-timeline.ts';
+import { incidentLanes, withFullRange, withKeyEventsOnly } from './incident-timeline.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
@@ -13,11 +14,11 @@ import { escapeXml } from './xml.ts';
 export interface IncidentPage {
   readonly title: string;
   readonly incident: DrawnIncident;
-  /** What happened, a line for each thing. */
+  /** The narrative, one line per event. */
   readonly story: readonly string[];
   readonly recovery: readonly string[];
   readonly resolution: readonly string[];
-  /** Other causes that are possible. */
+  /** Other possible causes. */
   readonly others: readonly string[];
 }
 
@@ -35,13 +36,13 @@ export function renderIncidentPage(page: IncidentPage): string {
     `<p class="cause${incident.isFailure ? ' failure' : ''}">${escapeXml(oneLine(incident.sentence, TEXT_LENGTH_MAX))}</p>`,
     listSection('What to do now', recovery, 'ol'),
     lanesFigure({
-      scene: { kind: 'incident', drawn: wholeOf(incident) },
-      still: incidentLanes(decisiveOf(incident), title),
-      label: 'Who led and what was down over time',
+      scene: { kind: 'incident', data: withFullRange(incident) },
+      staticDiagram: incidentLanes(withKeyEventsOnly(incident), title),
+      label: 'Leadership and faults over time',
     }),
-    lines.length === 0 ? '' : section('Lines that show it', table(['', 'Line', 'Text'], lines)),
+    lines.length === 0 ? '' : section('Evidence', table(['', 'Line', 'Text'], lines)),
     listSection('What happened', story, 'ul'),
-    listSection('Also possible', others, 'ul'),
+    listSection('Other possible causes', others, 'ul'),
     listSection('How to prevent it', resolution, 'ul'),
   ];
   return renderHtmlPage({ title, style: STYLE, body, scripts: [LANES_SCRIPT] });

@@ -7,7 +7,7 @@ import { LANES_SCRIPT } from './page/page-script.generated.ts';
 
 const HOSTILE = '</title><script>alert(1)</script>" onload="x\u0000';
 
-/** Ten seconds on 1000 px and 40 more: what lies at half the time lies in the middle. */
+/** Ten seconds map to 1040 px, so the 5 s mark is in the middle. */
 const incident: DrawnIncident = {
   sentence: `${HOSTILE} died`,
   isFailure: true,
@@ -29,28 +29,24 @@ const incident: DrawnIncident = {
   ],
 };
 
-test('time is to scale: a reign ends where the crash begins, which lasts to the edge', () => {
+test('time is to scale: leadership ends where the crash begins, and the crash extends to the edge', () => {
   const { spans, lengthPx } = incidentLanes(incident, 'Incident');
-  const reign = spans.find(({ look }) => look.means === 'leads');
-  const crash = spans.find(({ look }) => look.means === 'down');
-  expect([reign?.toPx, crash?.fromPx, crash?.toPx]).toEqual([lengthPx / 2, lengthPx / 2, lengthPx]);
+  const leadership = spans.find(({ style }) => style.legend === 'leader');
+  const crash = spans.find(({ style }) => style.legend === 'down');
+  expect([leadership?.toPx, crash?.fromPx, crash?.toPx]).toEqual([lengthPx / 2, lengthPx / 2, lengthPx]);
 });
 
-test('lines of one moment do not cover each other', () => {
-  const picture = incidentLanes(incident, 'Incident');
-  const { lanes, lengthPx } = picture;
-  const { marks } = viewsOf(picture)(
-    { stretch: { fromPx: 0, toPx: lengthPx }, widthPx: lengthPx },
-    lengthPx,
-    () => true,
-  );
-  const [first, second] = marks.filter(({ look }) => look.tone === 'number');
+test('evidence markers with the same time do not overlap', () => {
+  const diagram = incidentLanes(incident, 'Incident');
+  const { lanes, lengthPx } = diagram;
+  const { marks } = viewsOf(diagram)({ range: { fromPx: 0, toPx: lengthPx }, widthPx: lengthPx }, lengthPx, () => true);
+  const [first, second] = marks.filter(({ style }) => style.tone === 'number');
   expect((second?.xPx ?? 0) - (first?.xPx ?? 0)).toBeGreaterThanOrEqual(16);
-  expect([first?.ofPx, second?.ofPx]).toEqual([first?.xPx, first?.xPx]);
+  expect([first?.originalXPx, second?.originalXPx]).toEqual([first?.xPx, first?.xPx]);
   expect(lanes[0]?.note).toBe('clock 2.0 s ahead ± 500 ms');
 });
 
-test('texts of logs are escaped and bounded, in the picture and on the page', () => {
+test('log text is escaped and truncated in the diagram and on the page', () => {
   const { svg } = renderIncidentTimeline(incident, HOSTILE);
   const page = renderIncidentPage({
     title: HOSTILE,

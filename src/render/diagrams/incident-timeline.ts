@@ -1,22 +1,22 @@
 /**
- * An incident as lanes: for each node its reigns, with crashes, standstills and cuts below, decisive events as dots, and
- * the lines that show the cause as numbers. Time runs to the right, to scale, by corrected clocks.
+ * Renders an incident as lanes: each node's leadership periods, with crashes, pauses and partitions below them, key
+ * events as dots, and evidence lines as numbers. Time runs to the right, to scale, corrected for clock skew.
  *
- * All texts come from logs, and are bounded.
+ * All text comes from logs and is truncated.
  */
 import { momentText } from '../../kernel/calendar.ts';
 import { grouped } from '../../kernel/time-text.ts';
-import type { DrawnIncident, DrawnLogNode, TroubleKind } from './drawn-incident.ts';
-import { oneLine } from './event-words.ts';
-import { FAULT_COLOURS, type FaultName } from './fault-colours.ts';
-import type { LanePicture, Mark, Span } from './lanes/lane-picture.ts';
+import { oneLine } from './describe-event.ts';
+import type { DrawnIncident, DrawnLogNode, IncidentFaultKind } from './drawn-incident.ts';
+import { FAULT_COLORS, type FaultName } from './fault-colors.ts';
+import type { LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
 import { type RenderedLanes, renderLanes } from './lanes/render-lanes.ts';
 
-const TROUBLES: Readonly<Record<TroubleKind, FaultName>> = {
+const FAULT_NAMES: Readonly<Record<IncidentFaultKind, FaultName>> = {
   crash: 'down',
   stop: 'stopped',
   standstill: 'paused',
-  cut: 'cut off',
+  cut: 'partitioned',
   gone: 'unreachable',
 };
 
@@ -27,52 +27,52 @@ const GROUPS_MAX = 4;
 const LENGTH_PX = 1040;
 const BAR_PX = 16;
 const BAR_GAP_PX = 3;
-/** Under the reigns: the life of a node and its troubles, and the numbers of evidence. */
-const LIFE_PX = 44;
+/** Height of the area below the leadership bars, for the log coverage line, faults and evidence numbers. */
+const COVERAGE_PX = 44;
 
 interface IncidentLane {
   readonly groups: readonly string[];
-  /** Middle of the node's life. */
-  readonly lifePx: number;
+  /** The y coordinate of the node's log coverage line. */
+  readonly coveragePx: number;
 }
 
-/** What tells the story, without a script. */
+/** A static diagram with only the key events. */
 export function renderIncidentTimeline(incident: DrawnIncident, title: string): RenderedLanes {
-  return renderLanes(incidentLanes(decisiveOf(incident), title));
+  return renderLanes(incidentLanes(withKeyEventsOnly(incident), title));
 }
 
-/** For a page, which can be moved: all that the logs cover, in the same size. */
-export function wholeOf(incident: DrawnIncident): DrawnIncident {
+/** Expands the range to all of the logs at the same scale, for the interactive page. */
+export function withFullRange(incident: DrawnIncident): DrawnIncident {
   const { fromMs, untilMs, wholeFromMs, wholeUntilMs } = incident;
   return { ...incident, fromMs: wholeFromMs, untilMs: wholeUntilMs, focus: { fromMs, untilMs } };
 }
 
-export function decisiveOf(incident: DrawnIncident): DrawnIncident {
+export function withKeyEventsOnly(incident: DrawnIncident): DrawnIncident {
   return { ...incident, events: incident.events.filter(({ isDecisive }) => isDecisive), eventsLeftOut: 0 };
 }
 
-export function incidentLanes(whole: DrawnIncident, title: string): LanePicture {
-  const incident = { ...whole, nodes: whole.nodes.slice(0, NODES_MAX) };
-  const { nodes, reigns, evidence, fromMs, untilMs } = incident;
+export function incidentLanes(fullIncident: DrawnIncident, title: string): LaneDiagram {
+  const incident = { ...fullIncident, nodes: fullIncident.nodes.slice(0, NODES_MAX) };
+  const { nodes, reigns: leadershipPeriods, evidence, fromMs, untilMs } = incident;
   const lanes = nodes.map((_, node): IncidentLane => {
-    const groups = [...new Set(reigns.filter((reign) => reign.node === node).map(({ group }) => group))];
+    const groups = [...new Set(leadershipPeriods.filter((period) => period.node === node).map(({ group }) => group))];
     const bars = Math.max(1, Math.min(groups.length, GROUPS_MAX));
-    return { groups: groups.slice(0, GROUPS_MAX), lifePx: 20 + bars * (BAR_PX + BAR_GAP_PX) };
+    return { groups: groups.slice(0, GROUPS_MAX), coveragePx: 20 + bars * (BAR_PX + BAR_GAP_PX) };
   });
   const { focus = incident } = incident;
   const scale = LENGTH_PX / Math.max(1, focus.untilMs - focus.fromMs);
   const xOf = (ms: number): number => (Math.min(untilMs, Math.max(fromMs, ms)) - fromMs) * scale;
   const sentence = {
     text: oneLine(incident.sentence, EVIDENCE_LENGTH_MAX),
-    tone: whole.isFailure ? 'alarm' : 'plain',
+    tone: fullIncident.isFailure ? 'alarm' : 'plain',
   } as const;
   return {
     title: oneLine(title),
-    head: [{ text: oneLine(title), tone: 'title' }, sentence, { text: subtitleOf(whole), tone: 'quiet' }],
+    head: [{ text: oneLine(title), tone: 'title' }, sentence, { text: subtitleOf(fullIncident), tone: 'muted' }],
     lanes: nodes.map((node, index) => ({
       name: oneLine(node.name, NAME_LENGTH_MAX),
       ...noteOf(node),
-      heightPx: (lanes[index]?.lifePx ?? 0) + LIFE_PX - 14,
+      heightPx: (lanes[index]?.coveragePx ?? 0) + COVERAGE_PX - 14,
     })),
     lengthPx: Math.max(1, untilMs - fromMs) * scale,
     focus: { ...between(focus, xOf), isWhole: true },
@@ -81,7 +81,9 @@ export function incidentLanes(whole: DrawnIncident, title: string): LanePicture 
         xPx: (ms - fromMs) * scale,
         text,
       })),
-    spans: [lifeSpans, reignSpans, troubleSpans, doubtSpans].flatMap((spansOf) => spansOf(incident, lanes, xOf)),
+    spans: [coverageSpans, leadershipSpans, faultSpans, uncertaintySpans].flatMap((spansOf) =>
+      spansOf(incident, lanes, xOf),
+    ),
     arrows: [],
     marks: [...eventMarks(incident, lanes, xOf), ...evidenceMarks(incident, lanes, xOf)],
     moments: [],
@@ -96,18 +98,18 @@ function subtitleOf(incident: DrawnIncident): string {
   const isWhole = fromMs <= wholeFromMs && untilMs >= wholeUntilMs;
   const timeOf = (ms: number): string => momentText(ms).slice(0, 19).replace('T', ' ');
   const logs = `The logs cover ${timeOf(wholeFromMs)} to ${timeOf(wholeUntilMs)} UTC.`;
-  const left = [
-    ...(nodes.length > NODES_MAX ? [` Nodes not drawn: ${nodes.length - NODES_MAX}.`] : []),
-    ...(eventsLeftOut > 0 ? [` Events not drawn: ${grouped(eventsLeftOut)}.`] : []),
+  const omitted = [
+    ...(nodes.length > NODES_MAX ? [` Nodes not shown: ${nodes.length - NODES_MAX}.`] : []),
+    ...(eventsLeftOut > 0 ? [` Events not shown: ${grouped(eventsLeftOut)}.`] : []),
   ].join('');
-  return isWhole ? `${logs}${left}` : `${logs} The drawing shows the time around the cause.${left}`;
+  return isWhole ? `${logs}${omitted}` : `${logs} The diagram shows the time around the cause.${omitted}`;
 }
 
 function noteOf({ log, clock }: DrawnLogNode): { readonly note?: string } {
   if (log === undefined) return { note: 'no log' };
   if (clock === undefined || clock.offsetMs === 0) return {};
-  const side = clock.offsetMs > 0 ? 'ahead' : 'behind';
-  return { note: `clock ${secondsText(Math.abs(clock.offsetMs))} ${side} ± ${secondsText(clock.uncertaintyMs)}` };
+  const direction = clock.offsetMs > 0 ? 'ahead' : 'behind';
+  return { note: `clock ${secondsText(Math.abs(clock.offsetMs))} ${direction} ± ${secondsText(clock.uncertaintyMs)}` };
 }
 
 function secondsText(ms: number): string {
@@ -116,11 +118,19 @@ function secondsText(ms: number): string {
 
 type XOf = (ms: number) => number;
 
-function lifeSpans({ nodes }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
+function coverageSpans({ nodes }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
   return nodes.flatMap(({ log }, lane) =>
     log === undefined
       ? []
-      : [{ lane, ...between(log, xOf), topPx: lifeOf(lanes, lane) - 3, heightPx: 6, look: { tone: 'life' } as const }],
+      : [
+          {
+            lane,
+            ...between(log, xOf),
+            topPx: coverageYOf(lanes, lane) - 3,
+            heightPx: 6,
+            style: { tone: 'coverage' } as const,
+          },
+        ],
   );
 }
 
@@ -128,73 +138,81 @@ function between({ fromMs, untilMs }: { readonly fromMs: number; readonly untilM
   return { fromPx: xOf(fromMs), toPx: xOf(untilMs) };
 }
 
-function lifeOf(lanes: readonly IncidentLane[], node: number): number {
-  return lanes[node]?.lifePx ?? 0;
+function coverageYOf(lanes: readonly IncidentLane[], node: number): number {
+  return lanes[node]?.coveragePx ?? 0;
 }
 
-function reignSpans({ reigns, fromMs, untilMs }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
-  return reigns.flatMap((reign) => {
-    const place = lanes[reign.node]?.groups.indexOf(reign.group) ?? -1;
-    const words = oneLine(`leads${reign.label === '' ? '' : `, ${reign.label}`}`, 60);
-    const topPx = 6 + place * (BAR_PX + BAR_GAP_PX);
-    const look = { tone: 'strong', means: 'leads' } as const;
-    return place < 0 || reign.fromMs > untilMs || reign.untilMs < fromMs
+function leadershipSpans(
+  { reigns: leadershipPeriods, fromMs, untilMs }: DrawnIncident,
+  lanes: readonly IncidentLane[],
+  xOf: XOf,
+): Span[] {
+  return leadershipPeriods.flatMap((period) => {
+    const row = lanes[period.node]?.groups.indexOf(period.group) ?? -1;
+    const label = oneLine(`leader${period.label === '' ? '' : `, ${period.label}`}`, 60);
+    const topPx = 6 + row * (BAR_PX + BAR_GAP_PX);
+    const style = { tone: 'strong', legend: 'leader' } as const;
+    return row < 0 || period.fromMs > untilMs || period.untilMs < fromMs
       ? []
       : [
           {
-            lane: reign.node,
-            ...between(reign, xOf),
+            lane: period.node,
+            ...between(period, xOf),
             topPx,
             heightPx: BAR_PX,
-            look,
-            labels: [words],
-            hover: () => words,
+            style,
+            labels: [label],
+            hover: () => label,
           },
         ];
   });
 }
 
-function troubleSpans({ troubles, fromMs, untilMs }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
-  return troubles
-    .filter((trouble) => trouble.node < lanes.length && trouble.fromMs <= untilMs && trouble.untilMs >= fromMs)
-    .map((trouble) => {
-      const means = TROUBLES[trouble.kind];
+function faultSpans(
+  { troubles: faults, fromMs, untilMs }: DrawnIncident,
+  lanes: readonly IncidentLane[],
+  xOf: XOf,
+): Span[] {
+  return faults
+    .filter((fault) => fault.node < lanes.length && fault.fromMs <= untilMs && fault.untilMs >= fromMs)
+    .map((fault) => {
+      const legend = FAULT_NAMES[fault.kind];
       return {
-        lane: trouble.node,
-        ...between(trouble, xOf),
-        topPx: lifeOf(lanes, trouble.node) - 9,
+        lane: fault.node,
+        ...between(fault, xOf),
+        topPx: coverageYOf(lanes, fault.node) - 9,
         heightPx: 18,
-        look: { tone: 'trouble', colour: FAULT_COLOURS[means], means },
-        labels: [means],
-        hover: () => oneLine(trouble.text),
+        style: { tone: 'outage', color: FAULT_COLORS[legend], legend },
+        labels: [legend],
+        hover: () => oneLine(fault.text),
       };
     });
 }
 
-/** How far the clock of a line may be off, where that can be seen. */
-function doubtSpans({ evidence, nodes }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
+/** The clock uncertainty of each evidence line, if it is wide enough to be visible. */
+function uncertaintySpans({ evidence, nodes }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
   return evidence.flatMap(({ node, atMs }) => {
-    const doubtMs = nodes[node]?.clock?.uncertaintyMs ?? 0;
-    const span = between({ fromMs: atMs - doubtMs, untilMs: atMs + doubtMs }, xOf);
-    const look = { tone: 'doubt' } as const;
-    return span.toPx - span.fromPx < DOUBT_MIN_PX
+    const uncertaintyMs = nodes[node]?.clock?.uncertaintyMs ?? 0;
+    const span = between({ fromMs: atMs - uncertaintyMs, untilMs: atMs + uncertaintyMs }, xOf);
+    const style = { tone: 'uncertainty' } as const;
+    return span.toPx - span.fromPx < UNCERTAINTY_MIN_PX
       ? []
-      : [{ lane: node, ...span, topPx: lifeOf(lanes, node) - 2, heightPx: 4, look }];
+      : [{ lane: node, ...span, topPx: coverageYOf(lanes, node) - 2, heightPx: 4, style }];
   });
 }
 
-const DOUBT_MIN_PX = 6;
+const UNCERTAINTY_MIN_PX = 6;
 
 function eventMarks({ events, fromMs, untilMs }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
-  const dot = { tone: 'dot', means: 'decisive event' } as const;
-  const small = { tone: 'small', means: 'other event' } as const;
+  const dot = { tone: 'dot', legend: 'key event' } as const;
+  const small = { tone: 'small', legend: 'other event' } as const;
   return events
     .filter(({ node, atMs }) => node < lanes.length && atMs >= fromMs && atMs <= untilMs)
     .map(({ node, atMs, text, isDecisive }) => ({
       lane: node,
       xPx: xOf(atMs),
-      yPx: lifeOf(lanes, node) + (isDecisive ? 0 : 8),
-      look: isDecisive ? dot : small,
+      yPx: coverageYOf(lanes, node) + (isDecisive ? 0 : 8),
+      style: isDecisive ? dot : small,
       hover: () => `${timeOf(atMs)}: ${oneLine(text)}`,
     }));
 }
@@ -203,9 +221,9 @@ function evidenceMarks({ evidence }: DrawnIncident, lanes: readonly IncidentLane
   return evidence.map(({ node, atMs, place, text }, index) => ({
     lane: node,
     xPx: xOf(atMs),
-    yPx: lifeOf(lanes, node) + 20,
+    yPx: coverageYOf(lanes, node) + 20,
     label: `${index + 1}`,
-    look: { tone: 'number', means: 'line that shows the cause' },
+    style: { tone: 'number', legend: 'evidence line' },
     hover: () => `${place}\n${oneLine(text, 400)}`,
   }));
 }
@@ -234,9 +252,9 @@ const STEPS_MS = [
   ...[1, 2, 3, 6, 12].map((hours) => hours * HOUR_MS),
 ];
 
-/** Times of day at round steps. */
-function ticksOf(fromMs: number, untilMs: number, least: number): { readonly ms: number; readonly text: string }[] {
-  const stepMs = STEPS_MS.find((step) => step >= least) ?? Math.ceil(least / DAY_MS) * DAY_MS;
+/** Time-of-day ticks at round intervals. */
+function ticksOf(fromMs: number, untilMs: number, minStepMs: number): { readonly ms: number; readonly text: string }[] {
+  const stepMs = STEPS_MS.find((step) => step >= minStepMs) ?? Math.ceil(minStepMs / DAY_MS) * DAY_MS;
   const first = Math.ceil(fromMs / stepMs);
   return Array.from({ length: Math.max(0, Math.floor(untilMs / stepMs) - first + 1) }, (_, index) => {
     const ms = (first + index) * stepMs;

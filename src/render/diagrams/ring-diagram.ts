@@ -1,27 +1,27 @@
 /**
- * Which node owns which part of a hash ring, clockwise from the top. The largest owners have colours of their own, the
- * others share a quiet one.
+ * Shows which node owns each arc of a hash ring, clockwise from the top. The largest owners get their own colors, and
+ * the rest share gray.
  */
 
 import { valueText } from './chart/axis-scale.ts';
 import { frameChart, MARGIN_PX, type Titles, TOP_PX, WIDTH_PX } from './chart/chart-frame.ts';
-import { oneLine } from './event-words.ts';
-import { renderLegend, SIGN_PX } from './legend.ts';
+import { oneLine } from './describe-event.ts';
+import { renderLegend, SYMBOL_PX } from './legend.ts';
 import { element, hoverText, px } from './xml.ts';
 
 export interface RingDiagram extends Titles {
-  /** In the order of the ring, which they fill. */
+  /** In ring order. The shares sum to 1. */
   readonly arcs: readonly Arc[];
 }
 
 export interface Arc {
   readonly owner: string;
-  /** Part of the ring, above 0 and at most 1. */
+  /** Fraction of the ring, in (0, 1]. */
   readonly share: number;
 }
 
-const COLOURS = 6;
-/** The colour for all others is the seventh, which is grey. */
+const COLORS = 6;
+/** The remaining owners share the seventh color, gray. */
 const OTHERS = 'others';
 const OUTER_PX = 170;
 const INNER_PX = 110;
@@ -29,31 +29,31 @@ const INNER_PX = 110;
 export function renderRing(diagram: RingDiagram): string {
   const shares = new Map<string, number>();
   for (const { owner, share } of diagram.arcs) shares.set(owner, (shares.get(owner) ?? 0) + share);
-  const largest = [...shares].sort(([, a], [, b]) => b - a).slice(0, COLOURS);
-  const colours = new Map(largest.map(([owner], index) => [owner, index]));
+  const largest = [...shares].sort(([, a], [, b]) => b - a).slice(0, COLORS);
+  const colors = new Map(largest.map(([owner], index) => [owner, index]));
   const wedges = new Map<string, string[]>();
   let from = 0;
   for (const { owner, share } of diagram.arcs) {
-    const name = colours.has(owner) ? owner : OTHERS;
+    const name = colors.has(owner) ? owner : OTHERS;
     wedges.set(name, [...(wedges.get(name) ?? []), wedge(from, from + share)]);
     from += share;
   }
   const rest = 1 - largest.reduce((sum, [, share]) => sum + share, 0);
-  const named = shares.size > COLOURS ? [...largest, [OTHERS, rest] as const] : largest;
-  const labels = named.map(([owner, share]) => `${oneLine(owner, 40)} ${valueText(Number(share.toFixed(4)), true)}`);
-  const parts = named.map(([owner], index) =>
+  const entries = shares.size > COLORS ? [...largest, [OTHERS, rest] as const] : largest;
+  const labels = entries.map(([owner, share]) => `${oneLine(owner, 40)} ${valueText(Number(share.toFixed(4)), true)}`);
+  const parts = entries.map(([owner], index) =>
     element('path', { d: wedges.get(owner)?.join('') ?? '', class: `ch-p${index}` }, hoverText(labels[index] ?? '')),
   );
   const legend = renderLegend(
-    labels.map((label, index) => ({ label, sign: (x, y) => swatch(x, y, index) })),
-    { leftPx: MARGIN_PX, rightPx: WIDTH_PX - MARGIN_PX, topPx: TOP_PX + 2 * OUTER_PX + 16, textClass: 'ch-quiet' },
+    labels.map((label, index) => ({ label, symbol: (x, y) => swatch(x, y, index) })),
+    { leftPx: MARGIN_PX, rightPx: WIDTH_PX - MARGIN_PX, topPx: TOP_PX + 2 * OUTER_PX + 16, textClass: 'ch-muted' },
   );
   return frameChart(diagram, legend.bottomPx + 12, [...parts, legend.svg]);
 }
 
 /**
- * A piece of the ring between two parts of a turn. A full turn would begin and end at one point and vanish, so it is
- * drawn as two halves.
+ * A ring segment between two fractions of a turn. An SVG arc with identical endpoints is not rendered, so a full turn
+ * is split in two.
  */
 function wedge(from: number, to: number): string {
   if (to - from > 0.999) return wedge(from, from + 0.5) + wedge(from + 0.5, to);
@@ -68,5 +68,5 @@ function point(turn: number, radiusPx: number): string {
 }
 
 function swatch(x: number, y: number, index: number): string {
-  return element('rect', { x, y: y - 5, width: SIGN_PX, height: 10, class: `ch-p${index}` });
+  return element('rect', { x, y: y - 5, width: SYMBOL_PX, height: 10, class: `ch-p${index}` });
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { VOTE_AMNESIA } from '../../engines/simulator/testdata/vote-amnesia-trace.ts';
-import type { DrawnEvent, DrawnTrace } from './drawn-trace.ts';
 import { renderRunSequence } from './run-sequence.ts';
 import { randomTrace } from './testdata/random-trace.ts';
+import type { DiagramEvent, DiagramTrace } from './trace-data.ts';
 
 const ARROW = /^ {2}p\d+(?:->>|-x)p\d+: \S/;
 const LINE =
@@ -13,7 +13,7 @@ function arrows(source: string): string[] {
   return source.split('\n').filter((line) => ARROW.test(line));
 }
 
-test('the sequence of a run is the one in testdata', async () => {
+test('the diagram matches its snapshot', async () => {
   await expect(`${renderRunSequence(VOTE_AMNESIA)}\n`).toMatchFileSnapshot('testdata/vote-amnesia.mermaid.txt');
 });
 
@@ -28,8 +28,8 @@ test('a violation is noted where it happened, and lost messages end in a cross',
   expect(lines).toContain('  p1-xp2: AppendEntries term 1, empty (lost: the receiver is down)');
 });
 
-describe('in a long run', () => {
-  const heartbeat = (index: number): DrawnEvent => ({
+describe('a long run', () => {
+  const heartbeat = (index: number): DiagramEvent => ({
     kind: 'message',
     atUs: index * 1000,
     id: index,
@@ -38,7 +38,7 @@ describe('in a long run', () => {
     text: 'Heartbeat 7',
     deliveredUs: index * 1000 + 300,
   });
-  const vote: DrawnEvent = {
+  const vote: DiagramEvent = {
     kind: 'message',
     atUs: 2_000_100,
     id: -1,
@@ -47,7 +47,7 @@ describe('in a long run', () => {
     text: 'Vote',
     deliveredUs: 2_000_200,
   };
-  const leads: DrawnEvent = {
+  const leads: DiagramEvent = {
     kind: 'state',
     atUs: 2_000_200,
     node: 2,
@@ -59,9 +59,9 @@ describe('in a long run', () => {
   };
   const beats = Array.from({ length: 4000 }, (_, index) => heartbeat(index));
   const events = [...beats.slice(0, 2001), vote, leads, ...beats.slice(2001)];
-  const trace: DrawnTrace = { names: ['n1', 'n2', 'n3'], events, endUs: 4_000_000, omitted: 0 };
+  const trace: DiagramTrace = { names: ['n1', 'n2', 'n3'], events, endUs: 4_000_000, omitted: 0 };
 
-  test('sixty messages are drawn around the first leader and the rest is counted', () => {
+  test('shows sixty messages around the first leader election and counts the rest', () => {
     const source = renderRunSequence(trace);
     expect(arrows(source)).toHaveLength(60);
     expect(source).toContain('p2->>p3: Vote\n  Note over p3: 2,000.2 ms: leader (receives Vote from n2)');
@@ -69,21 +69,21 @@ describe('in a long run', () => {
     expect(source).toMatch(/after this 1,9\d\d messages: Heartbeat ×1,9\d\d$/);
   });
 
-  test('every message is drawn or counted', () => {
+  test('every message is either shown or counted', () => {
     const source = renderRunSequence(trace);
     const counted = [...source.matchAll(/(?:before this|meanwhile|after this) ([\d,]+) message/g)];
     const total = counted.reduce((sum, [, count = '']) => sum + Number(count.replaceAll(',', '')), 0);
     expect(total + arrows(source).length).toBe(4001);
   });
 
-  test('what changed its receiver is preferred to what is near', () => {
-    const later: DrawnEvent = { kind: 'violation', atUs: 3_999_000, property: 'p', text: 't' };
+  test("prefers messages that changed their receiver's state to nearer messages", () => {
+    const later: DiagramEvent = { kind: 'violation', atUs: 3_999_000, property: 'p', text: 't' };
     const source = renderRunSequence({ ...trace, events: [...events, later] });
     expect(source).toContain('p2->>p3: Vote');
   });
 });
 
-test('whatever the trace, the source is bounded, each line is of a known form, and every lane that is used is declared', () => {
+test('for any trace, the source is bounded and syntactically valid, and declares every lane that it uses', () => {
   fc.assert(
     fc.property(randomTrace(), (trace) => {
       const source = renderRunSequence(trace);
@@ -102,9 +102,9 @@ test('whatever the trace, the source is bounded, each line is of a known form, a
   );
 });
 
-test('a source that Mermaid would refuse is drawn smaller', () => {
+test('shrinks a diagram that would exceed the Mermaid size limit', () => {
   const text = '#;'.repeat(200);
-  const events = Array.from({ length: 300 }, (_, index): DrawnEvent[] => [
+  const events = Array.from({ length: 300 }, (_, index): DiagramEvent[] => [
     { kind: 'message', atUs: index, id: index, from: 0, to: 1, text, deliveredUs: index },
     { kind: 'violation', atUs: index, property: text, text },
   ]).flat();

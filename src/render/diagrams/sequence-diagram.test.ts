@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderSequenceDiagram } from './sequence-diagram.ts';
 
-test('a diagram names its lanes once and escapes what Mermaid would interpret', () => {
+test('declares each lane once and escapes Mermaid syntax', () => {
   const text = renderSequenceDiagram({
     participants: ['client', 'node 1; #2'],
     steps: [

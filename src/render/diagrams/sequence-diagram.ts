@@ -1,6 +1,4 @@
-/**
- * Mermaid sequence diagrams (mermaid.js.org), which GitHub and most hosts draw in place.
- */
+/** Mermaid sequence diagrams (mermaid.js.org), which GitHub and most MCP hosts render inline. */
 
 export interface SequenceDiagram {
   /** Lanes, left to right. */
@@ -18,7 +16,7 @@ export type SequenceStep =
     }
   | { readonly kind: 'note'; readonly over: readonly string[]; readonly text: string };
 
-/** The Mermaid source of the diagram. Names and labels may hold any text; what Mermaid would interpret is escaped. */
+/** Returns Mermaid source. Names and labels may contain any text; Mermaid syntax is escaped. */
 export function renderSequenceDiagram({ participants, steps }: SequenceDiagram): string {
   const alias = new Map(participants.map((name, index) => [name, `p${index + 1}`]));
   const aliasOf = (name: string): string => alias.get(name) ?? escapeLabel(name);
@@ -33,5 +31,5 @@ export function renderSequenceDiagram({ participants, steps }: SequenceDiagram):
 
 /** Mermaid reads `;` and line breaks as ends of statements and `#` as the start of an entity. */
 function escapeLabel(text: string): string {
-  return text.replaceAll(/[#;]/g, (sign) => (sign === '#' ? '#35;' : '#59;')).replaceAll(/\s+/g, ' ');
+  return text.replaceAll(/[#;]/g, (character) => (character === '#' ? '#35;' : '#59;')).replaceAll(/\s+/g, ' ');
 }

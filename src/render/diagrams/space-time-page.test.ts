@@ -14,14 +14,14 @@ const PAGE = {
   reproduce: `quorate call run_simulation '{"seed":42}'`,
 };
 
-test('the page holds the picture, the explanation, the timeline, the faults and the command', () => {
+test('the page contains the diagram, the explanation, the timeline, the faults and the command', () => {
   const html = renderSpaceTimePage(PAGE);
   for (const part of [
     '<title>Raft &#38; friends</title>',
     '<h2>election safety is violated</h2>',
     '<li><b>208 ms</b> n3 leads</li>',
     '<tr><td>68 ms</td><td>n1 leads</td></tr>',
-    '7 minor events are left out',
+    '7 minor events are omitted',
     '<tr><td>122 ms</td><td>170 ms</td><td>n2</td><td>n2 crashes and loses its disk</td></tr>',
     '<code>quorate call run_simulation &#39;{&#34;seed&#34;:42}&#39;</code>',
     'class="ln-moment"',
@@ -31,16 +31,16 @@ test('the page holds the picture, the explanation, the timeline, the faults and 
   expect(markupFaults(pageMarkup(html))).toEqual([]);
 });
 
-test('it loads nothing and links to nothing', () => {
+test('the page has no external resources or links', () => {
   const html = pageMarkup(renderSpaceTimePage(PAGE)).replaceAll('http://www.w3.org/2000/svg', '');
   expect(html).not.toMatch(/https?:|src=|href=|@import|url\((?!#)/);
   expect(html).toContain("default-src 'none'");
 });
 
-/** The facts, and what draws them, which speaks of no element of that name. */
+/** The embedded data and the page script, whose source must not contain `<script`. */
 const SCRIPTS = 2;
 
-test('whatever the run says, it stays text', () => {
+test('escapes any text in a run', () => {
   fc.assert(
     fc.property(randomTrace(), fc.string({ unit: 'binary' }), (trace, text) => {
       const hostile = `${text}</code></script><script>alert(1)</script>`;

@@ -1,33 +1,33 @@
 /**
- * A page around a space-time diagram that somebody opens from a file: the picture with pan and zoom, why a property was
- * violated, the timeline and the faults as tables, and the command that repeats the run. Everything is there without
- * the script too.
+ * A standalone HTML page for a simulated run: the space-time diagram with pan and zoom, the explanation of any
+ * violation, tables of the timeline and faults, and the command that reproduces the run. All content is also readable
+ * without JavaScript.
  */
 
 import { grouped, timeText } from '../../kernel/time-text.ts';
-import type { DrawnFault, DrawnTrace } from './drawn-trace.ts';
-import { faultWords, nameOf } from './event-words.ts';
+import { describeFault, nameOf } from './describe-event.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { PAGE_EVENTS_MAX } from './page/scene.ts';
 import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
-import { type ShownTrace, shownTrace, type TimeWindow } from './space-time/window.ts';
+import { type TimeWindow, type VisibleTrace, visibleTrace } from './space-time/window.ts';
 import { spaceTimeLanes } from './space-time.ts';
+import type { DiagramFault, DiagramTrace } from './trace-data.ts';
 import { escapeXml } from './xml.ts';
 
 export interface SpaceTimePage {
   readonly title: string;
-  /** The verdict of the whole simulation, of which the page draws one run. */
+  /** The verdict of the whole simulation. The page shows one of its runs. */
   readonly verdict?: VerdictBanner;
-  readonly trace: DrawnTrace;
-  /** The decisive moments, in order. */
+  readonly trace: DiagramTrace;
+  /** The key events, in order. */
   readonly timeline: readonly PageRow[];
-  /** Decisive moments that are not in the timeline. */
+  /** The number of events omitted from the timeline. */
   readonly timelineLeftOut?: number;
-  /** Why a property was violated. */
+  /** The explanation of a violation. */
   readonly explanation?: { readonly summary: string; readonly steps: readonly PageRow[] };
-  /** The command that repeats the run. */
+  /** The command that reproduces the run. */
   readonly reproduce: string;
   readonly window?: TimeWindow;
 }
@@ -38,37 +38,43 @@ export interface PageRow {
 }
 
 const FAULTS_MAX = 200;
-const STILL_EVENTS_MAX = 600;
+const STATIC_EVENTS_MAX = 600;
 
 export function renderSpaceTimePage(page: SpaceTimePage): string {
   const { title, trace, timeline, timelineLeftOut = 0, explanation, reproduce, window } = page;
-  const left = timelineLeftOut > 0 ? `<p>${grouped(timelineLeftOut)} minor events are left out.</p>` : '';
+  const omittedNote = timelineLeftOut > 0 ? `<p>${grouped(timelineLeftOut)} minor events are omitted.</p>` : '';
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
     ...(page.verdict === undefined ? [] : [verdictBanner(page.verdict)]),
     explanation === undefined ? '' : explanationSection(explanation),
     lanesFigure({
-      scene: { kind: 'run', drawn: pictured(shownTrace(trace, window, PAGE_EVENTS_MAX)) },
-      still: spaceTimeLanes(trace, { title, eventsMax: STILL_EVENTS_MAX, ...(window === undefined ? {} : { window }) }),
+      scene: { kind: 'run', data: trimForDiagram(visibleTrace(trace, window, PAGE_EVENTS_MAX)) },
+      staticDiagram: spaceTimeLanes(trace, {
+        title,
+        eventsMax: STATIC_EVENTS_MAX,
+        ...(window === undefined ? {} : { window }),
+      }),
       label: 'Messages, roles and faults over time',
     }),
     section(
       'Timeline',
       timeline.length === 0
-        ? '<p>No decisive events.</p>'
+        ? '<p>No key events.</p>'
         : table(
             ['Time', 'What happened'],
             timeline.map(({ atUs, text }) => [timeText(atUs), text]),
-          ) + left,
+          ) + omittedNote,
     ),
     section('Faults', faultTable(trace)),
-    section('Repeat this run', `<pre><code>${escapeXml(reproduce)}</code></pre>`),
+    section('Reproduce this run', `<pre><code>${escapeXml(reproduce)}</code></pre>`),
   ];
   return renderHtmlPage({ title, style: `${FIGURE_STYLE}\n${VERDICT_STYLE}`, body, scripts: [LANES_SCRIPT] });
 }
 
-/** The state before a change is the largest part of a long run, and stands in no picture: only whether there was one. */
-function pictured(trace: ShownTrace): ShownTrace {
+/**
+ * Blanks the previous state of each change. It makes up most of a long run, and the diagram only needs its presence.
+ */
+function trimForDiagram(trace: VisibleTrace): VisibleTrace {
   const events = trace.events.map((event) =>
     event.kind === 'state' && event.before !== undefined ? { ...event, before: '' } : event,
   );
@@ -80,16 +86,16 @@ function explanationSection({ summary, steps }: NonNullable<SpaceTimePage['expla
   return `<section class="violation"><h2>${escapeXml(summary)}</h2>\n<ol>\n${items.join('\n')}\n</ol></section>`;
 }
 
-function faultTable({ events, names, endUs }: DrawnTrace): string {
-  const faults = events.filter((event): event is DrawnFault => event.kind === 'fault');
+function faultTable({ events, names, endUs }: DiagramTrace): string {
+  const faults = events.filter((event): event is DiagramFault => event.kind === 'fault');
   if (faults.length === 0) return '<p>None.</p>';
   const lines = faults.slice(0, FAULTS_MAX).map((fault) => {
     const { atUs, untilUs, nodes } = fault;
     const until = untilUs === undefined || untilUs > endUs ? '' : timeText(untilUs);
     const where = nodes.length === 0 ? 'the network' : nodes.map((node) => nameOf(node, names)).join(', ');
-    return [timeText(atUs), until, where, faultWords(fault, names)];
+    return [timeText(atUs), until, where, describeFault(fault, names)];
   });
   const more =
-    faults.length > FAULTS_MAX ? `<p>${grouped(faults.length - FAULTS_MAX)} more faults are left out.</p>` : '';
+    faults.length > FAULTS_MAX ? `<p>${grouped(faults.length - FAULTS_MAX)} more faults are omitted.</p>` : '';
   return table(['From', 'Until', 'Where', 'Fault'], lines) + more;
 }

@@ -1,24 +1,25 @@
 /**
- * A space-time diagram of a run (L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", CACM
- * 21(7), 1978, turned so that time runs to the right): a lane per node with its roles and terms, arrows by real delay,
- * crosses for what was lost, faults over the lanes that they met, a red line where a property broke.
+ * Renders a run as a space-time diagram (L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed
+ * System", CACM 21(7), 1978, rotated so that time runs to the right): a lane per node with its roles and terms, arrows
+ * that reflect actual delays, crosses for lost messages, faults over the affected lanes, and a red line at each
+ * violation.
  *
- * At most 10,000 events are drawn still, and 100,000 on a page; it says what is left out. It decides nothing about the
- * run: what matters in it is said by the timeline and the explanation of a violation.
+ * A static diagram shows at most 10,000 events and an interactive page 100,000; omissions are reported. This module
+ * does no analysis: the timeline and the violation's explanation identify the relevant events.
  */
 import { grouped, millisecondsText, timeText } from '../../kernel/time-text.ts';
-import type { DrawnEvent, DrawnMessage, DrawnTrace, DrawnViolation } from './drawn-trace.ts';
-import { eventWords, nameOf, oneLine } from './event-words.ts';
-import type { Arrow, HeadLine, LanePicture, Mark, Span } from './lanes/lane-picture.ts';
+import { describeEvent, nameOf, oneLine } from './describe-event.ts';
+import type { Arrow, HeadLine, LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
 import { renderLanes } from './lanes/render-lanes.ts';
 import { periodsOf } from './space-time/node-spans.ts';
-import { roleColours } from './space-time/role-colours.ts';
-import { eventsWithin, type ShownTrace, shownTrace, type TimeWindow } from './space-time/window.ts';
+import { roleColors } from './space-time/role-colors.ts';
+import { eventsWithin, type TimeWindow, type VisibleTrace, visibleTrace } from './space-time/window.ts';
+import type { DiagramEvent, DiagramMessage, DiagramTrace, DiagramViolation } from './trace-data.ts';
 
 export interface SpaceTimeOptions {
   /** `Raft, 3 nodes, seed 42`. */
   readonly title?: string;
-  /** The part of the run to show; all of it unless given. */
+  /** The time range to show. Defaults to the whole run. */
   readonly window?: TimeWindow;
   readonly eventsMax?: number;
 }
@@ -28,26 +29,26 @@ const BANNERS_MAX = 3;
 const LENGTH_MIN_PX = 1100;
 const MESSAGE_PX = 6;
 
-export function renderSpaceTime(trace: DrawnTrace, options: SpaceTimeOptions = {}): string {
+export function renderSpaceTime(trace: DiagramTrace, options: SpaceTimeOptions = {}): string {
   return renderLanes(spaceTimeLanes(trace, options)).svg;
 }
 
-/** Where times and nodes lie. */
+/** Maps times and nodes to coordinates. */
 interface Scale {
-  readonly trace: ShownTrace;
+  readonly trace: VisibleTrace;
   readonly xOf: (us: number) => number;
   readonly laneHeightPx: number;
   readonly bandHeightPx: number;
-  /** The usual delay of a message: how far a lost one is drawn. */
-  readonly usualDelayUs: number;
+  /** The median message delay, which determines the length of a lost message's arrow. */
+  readonly medianDelayUs: number;
 }
 
-export function spaceTimeLanes(whole: DrawnTrace, options: SpaceTimeOptions = {}): LanePicture {
+export function spaceTimeLanes(fullTrace: DiagramTrace, options: SpaceTimeOptions = {}): LaneDiagram {
   const { title = 'Space-time diagram', window, eventsMax = SPACE_TIME_EVENTS_MAX } = options;
-  return shownTraceLanes(shownTrace(whole, window, eventsMax), title);
+  return visibleTraceLanes(visibleTrace(fullTrace, window, eventsMax), title);
 }
 
-export function shownTraceLanes(trace: ShownTrace, titleText: string): LanePicture {
+export function visibleTraceLanes(trace: VisibleTrace, titleText: string): LaneDiagram {
   const { fromUs, toUs, names } = trace;
   const events = eventsWithin(trace.events, trace);
   const messages = events.filter((event) => event.kind === 'message');
@@ -59,11 +60,11 @@ export function shownTraceLanes(trace: ShownTrace, titleText: string): LanePictu
     xOf: (us) => ((us - fromUs) / (toUs - fromUs)) * lengthPx,
     laneHeightPx,
     bandHeightPx: Math.min(20, laneHeightPx / 2),
-    usualDelayUs: usualDelay(messages, toUs - fromUs),
+    medianDelayUs: medianDelay(messages, toUs - fromUs),
   };
   const title = oneLine(titleText);
-  const colours = roleColours(trace);
-  const lasting = { ...trace, events: trace.events.filter(({ kind }) => LASTING.has(kind)) };
+  const colors = roleColors(trace);
+  const periodEvents = { ...trace, events: trace.events.filter(({ kind }) => PERIOD_EVENT_KINDS.has(kind)) };
   const [first] = violations.map(({ atUs }) => scale.xOf(atUs));
   return {
     title,
@@ -72,16 +73,16 @@ export function shownTraceLanes(trace: ShownTrace, titleText: string): LanePictu
     lengthPx,
     ticksOf: ({ fromPx, toPx }, gapPx) => {
       const usPerPx = (toUs - fromUs) / lengthPx;
-      const stretch = { fromUs: fromUs + fromPx * usPerPx, toUs: fromUs + toPx * usPerPx };
-      return ticksOf(stretch, tickStep(gapPx * usPerPx)).map(({ us, text }) => ({ xPx: scale.xOf(us), text }));
+      const range = { fromUs: fromUs + fromPx * usPerPx, toUs: fromUs + toPx * usPerPx };
+      return ticksOf(range, tickStep(gapPx * usPerPx)).map(({ us, text }) => ({ xPx: scale.xOf(us), text }));
     },
-    spans: names.flatMap((_, node) => spansOf(node, lasting, colours, scale)),
+    spans: names.flatMap((_, node) => spansOf(node, periodEvents, colors, scale)),
     arrows: arrowsOf(messages, scale),
     marks: events.map((event) => markOf(event, scale)).filter((mark) => mark !== undefined),
     moments: violations.map((event) => ({
       xPx: scale.xOf(event.atUs),
       label: oneLine(event.property, 40),
-      hover: () => `${timeText(event.atUs)}: ${eventWords(event, names)}`,
+      hover: () => `${timeText(event.atUs)}: ${describeEvent(event, names)}`,
     })),
     foot: [],
     ...(first === undefined ? {} : { focus: { fromPx: first, toPx: first } }),
@@ -94,43 +95,46 @@ function laneHeight(nodes: number): number {
   return nodes <= 15 ? 54 : 40;
 }
 
-/** The median delay of what arrived. */
-function usualDelay(messages: readonly DrawnMessage[], spanUs: number): number {
+/** The median delay of the delivered messages. */
+function medianDelay(messages: readonly DiagramMessage[], spanUs: number): number {
   const arrived = messages.filter(({ deliveredUs }) => deliveredUs !== undefined);
   const delays = Float64Array.from(arrived, ({ atUs, deliveredUs = atUs }) => deliveredUs - atUs).sort();
   return delays[Math.floor(delays.length / 2)] ?? spanUs / 50;
 }
 
-function headOf(title: string, subtitle: string, violations: readonly DrawnViolation[]): HeadLine[] {
+function headOf(title: string, subtitle: string, violations: readonly DiagramViolation[]): HeadLine[] {
   const banners = bannersOf(violations).map((text) => ({ text, tone: 'alarm' }) as const);
-  return [{ text: title, tone: 'title' }, { text: subtitle, tone: 'quiet' }, ...banners];
+  return [{ text: title, tone: 'title' }, { text: subtitle, tone: 'muted' }, ...banners];
 }
 
-function bannersOf(violations: readonly DrawnViolation[]): string[] {
-  const told = violations
+function bannersOf(violations: readonly DiagramViolation[]): string[] {
+  const banners = violations
     .slice(0, BANNERS_MAX)
     .map(({ property, text, atUs }) => oneLine(`${timeText(atUs)}: ${property} is violated: ${text}`, 150));
-  const more = violations.length - told.length;
-  return more > 0 ? [...told, `and ${grouped(more)} more violations`] : told;
+  const more = violations.length - banners.length;
+  return more > 0 ? [...banners, `and ${grouped(more)} more violations`] : banners;
 }
 
-function subtitleOf({ fromUs, toUs, endUs, leftOut, nodesLeftOut, omitted }: ShownTrace, events: number): string {
+function subtitleOf(
+  { fromUs, toUs, endUs, hiddenEvents, omittedNodes, omitted }: VisibleTrace,
+  events: number,
+): string {
   return [
     `${millisecondsText(fromUs)} to ${timeText(toUs)} of ${timeText(endUs)}`,
     `${grouped(events)} events`,
-    ...(leftOut > 0 ? [`${grouped(leftOut)} more events are not drawn`] : []),
-    ...(nodesLeftOut > 0 ? [`${grouped(nodesLeftOut)} more nodes are not drawn`] : []),
+    ...(hiddenEvents > 0 ? [`${grouped(hiddenEvents)} more events are not shown`] : []),
+    ...(omittedNodes > 0 ? [`${grouped(omittedNodes)} more nodes are not shown`] : []),
     ...(omitted > 0 ? [`${grouped(omitted)} events were not recorded`] : []),
   ].join(', ');
 }
 
-/** What roles and faults are made of. */
-const LASTING: ReadonlySet<string> = new Set(['state', 'fault', 'up', 'down']);
+/** The event kinds from which role and fault periods are built. */
+const PERIOD_EVENT_KINDS: ReadonlySet<string> = new Set(['state', 'fault', 'up', 'down']);
 
-function spansOf(node: number, trace: ShownTrace, colours: ReadonlyMap<string, string>, scale: Scale): Span[] {
+function spansOf(node: number, trace: VisibleTrace, colors: ReadonlyMap<string, string>, scale: Scale): Span[] {
   const { xOf, laneHeightPx, bandHeightPx } = scale;
   const { fromUs: firstUs, toUs: lastUs } = trace;
-  const { roles, faults } = periodsOf(node, trace, colours);
+  const { roles, faults } = periodsOf(node, trace, colors);
   const band = { topPx: (laneHeightPx - bandHeightPx) / 2, heightPx: bandHeightPx };
   const all = [
     ...roles.map((period) => ({ ...period, ...band })),
@@ -139,43 +143,43 @@ function spansOf(node: number, trace: ShownTrace, colours: ReadonlyMap<string, s
   return all
     .filter(({ fromUs, toUs }) => toUs >= firstUs && fromUs < lastUs)
     .map(({ fromUs, toUs, topPx, heightPx, span }) => {
-      const place = { fromPx: xOf(Math.max(firstUs, fromUs)), toPx: xOf(Math.min(lastUs, toUs)) };
-      return { lane: node, ...place, topPx, heightPx, ...span };
+      const extent = { fromPx: xOf(Math.max(firstUs, fromUs)), toPx: xOf(Math.min(lastUs, toUs)) };
+      return { lane: node, ...extent, topPx, heightPx, ...span };
     });
 }
 
-/** How far a lost message is drawn, as a part of the way. */
+/** The fraction of the path at which a lost message's arrow ends. */
 const LOST_AT = { loss: 0.55, partition: 0.3, down: 1, unfinished: 0.85 } as const;
 
 const MESSAGE = { tone: 'message' } as const;
-const LOST = { tone: 'message', means: 'lost message' } as const;
-const COPY = { tone: 'copy', means: 'duplicate' } as const;
+const LOST = { tone: 'message', legend: 'lost message' } as const;
+const DUPLICATE = { tone: 'duplicate', legend: 'duplicate' } as const;
 
-/** From edge to edge of the bands, so that what is written in them stays readable. A second copy is dashed. */
+/** Arrows run between the edges of the bands so that the band labels stay readable. Duplicates are dashed. */
 function arrowsOf(
-  messages: readonly DrawnMessage[],
-  { trace, xOf, laneHeightPx, bandHeightPx, usualDelayUs }: Scale,
+  messages: readonly DiagramMessage[],
+  { trace, xOf, laneHeightPx, bandHeightPx, medianDelayUs }: Scale,
 ): Arrow[] {
   const seen = new Set<number>();
   return messages.map((message) => {
     const { from, to, atUs, deliveredUs, lostBecause = 'loss', id, text } = message;
-    const isCopy = seen.has(id);
+    const isDuplicate = seen.has(id);
     seen.add(id);
-    const side = Math.sign(to - from) * (bandHeightPx / 2 + 1);
-    const part = deliveredUs === undefined ? LOST_AT[lostBecause] : 1;
-    const way = (to - from) * laneHeightPx - 2 * side;
-    const start = { lane: from, xPx: xOf(atUs), yPx: laneHeightPx / 2 + side };
-    const endPx = xOf(atUs + ((deliveredUs ?? atUs + usualDelayUs) - atUs) * part);
-    const end = deliveredUs !== undefined ? 'arrived' : lostBecause === 'unfinished' ? 'under way' : 'lost';
+    const edgeOffset = Math.sign(to - from) * (bandHeightPx / 2 + 1);
+    const fraction = deliveredUs === undefined ? LOST_AT[lostBecause] : 1;
+    const distancePx = (to - from) * laneHeightPx - 2 * edgeOffset;
+    const start = { lane: from, xPx: xOf(atUs), yPx: laneHeightPx / 2 + edgeOffset };
+    const endPx = xOf(atUs + ((deliveredUs ?? atUs + medianDelayUs) - atUs) * fraction);
+    const end = deliveredUs !== undefined ? 'arrived' : lostBecause === 'unfinished' ? 'in flight' : 'lost';
     const hover = (): string => {
       const delay = deliveredUs === undefined ? '' : `, arrives ${timeText(deliveredUs - atUs)} later`;
-      return `${timeText(atUs)}: ${eventWords(message, trace.names)}${delay}${isCopy ? ' (copy)' : ''}`;
+      return `${timeText(atUs)}: ${describeEvent(message, trace.names)}${delay}${isDuplicate ? ' (duplicate)' : ''}`;
     };
     return {
       from: start,
-      to: { lane: to, xPx: endPx, yPx: start.yPx + way * part - (to - from) * laneHeightPx },
-      look: isCopy ? COPY : end === 'lost' ? LOST : MESSAGE,
-      label: () => (isCopy ? '' : oneLine(text, 40)),
+      to: { lane: to, xPx: endPx, yPx: start.yPx + distancePx * fraction - (to - from) * laneHeightPx },
+      style: isDuplicate ? DUPLICATE : end === 'lost' ? LOST : MESSAGE,
+      label: () => (isDuplicate ? '' : oneLine(text, 40)),
       hover,
       end,
     };
@@ -185,15 +189,15 @@ function arrowsOf(
 const SMALL = { tone: 'small' } as const;
 const TIMER = { tone: 'timer' } as const;
 const RING = { tone: 'ring' } as const;
-const REQUEST = { tone: 'request', means: 'request' } as const;
-const ANSWERS = {
-  ok: { tone: 'answer', means: 'answer' },
-  redirect: { tone: 'redirect', means: 'redirect' },
-  refusal: { tone: 'refusal', means: 'refusal' },
+const REQUEST = { tone: 'request', legend: 'request' } as const;
+const RESPONSES = {
+  ok: { tone: 'response', legend: 'response' },
+  redirect: { tone: 'redirect', legend: 'redirect' },
+  rejection: { tone: 'rejection', legend: 'rejection' },
 } as const;
 
-/** State changes and timers under the bands, requests and answers above them, a ring where a property broke. */
-function markOf(event: DrawnEvent, scale: Scale): Mark | undefined {
+/** State changes and timers go below the bands, requests and responses above them, and a ring marks a violation. */
+function markOf(event: DiagramEvent, scale: Scale): Mark | undefined {
   const { laneHeightPx, bandHeightPx } = scale;
   const topPx = (laneHeightPx - bandHeightPx) / 2;
   const bottomPx = (laneHeightPx + bandHeightPx) / 2;
@@ -207,11 +211,11 @@ function markOf(event: DrawnEvent, scale: Scale): Mark | undefined {
     case 'invoke':
       return markAt(event, event.node, REQUEST, topPx - 1, scale);
     case 'complete': {
-      // Many come in the same instant as a request.
+      // Responses often coincide with a request, so raise them.
       const liftPx = topPx >= 17 ? 8 : 0;
       const { status } = event.response;
-      const look = status === 'ok' || status === 'redirect' ? ANSWERS[status] : ANSWERS.refusal;
-      return markAt(event, event.node, look, topPx - 1 - liftPx, scale);
+      const style = status === 'ok' || status === 'redirect' ? RESPONSES[status] : RESPONSES.rejection;
+      return markAt(event, event.node, style, topPx - 1 - liftPx, scale);
     }
     case 'violation':
       return event.node === undefined ? undefined : markAt(event, event.node, RING, laneHeightPx / 2, scale);
@@ -220,12 +224,12 @@ function markOf(event: DrawnEvent, scale: Scale): Mark | undefined {
   }
 }
 
-function markAt(event: DrawnEvent, lane: number, look: Mark['look'], yPx: number, { trace, xOf }: Scale): Mark {
-  const hover = (): string => `${timeText(event.atUs)}: ${eventWords(event, trace.names)}`;
-  return { lane, xPx: xOf(event.atUs), yPx, look, hover };
+function markAt(event: DiagramEvent, lane: number, style: Mark['style'], yPx: number, { trace, xOf }: Scale): Mark {
+  const hover = (): string => `${timeText(event.atUs)}: ${describeEvent(event, trace.names)}`;
+  return { lane, xPx: xOf(event.atUs), yPx, style, hover };
 }
 
-/** At 1, 2 or 5 times a power of ten, whatever the span. */
+/** Ticks at multiples of `stepUs`, in a unit that suits the step. */
 function ticksOf({ fromUs, toUs }: TimeWindow, stepUs: number): { readonly us: number; readonly text: string }[] {
   const [unit, unitUs] = stepUs >= 500_000 ? ['s', 1e6] : stepUs < 100 && toUs < 10_000 ? ['µs', 1] : ['ms', 1000];
   const first = Math.ceil(fromUs / stepUs);
@@ -235,9 +239,9 @@ function ticksOf({ fromUs, toUs }: TimeWindow, stepUs: number): { readonly us: n
   });
 }
 
-/** The smallest of 1, 2, 5 times a power of ten microseconds that is no shorter than `leastUs`. */
-export function tickStep(leastUs: number): number {
-  const least = Math.max(1, leastUs);
-  const power = 10 ** Math.floor(Math.log10(least));
-  return [1, 2, 5].map((factor) => factor * power).find((step) => step >= least) ?? 10 * power;
+/** The smallest step of 1, 2 or 5 times a power of ten microseconds that is at least `minUs`. */
+export function tickStep(minUs: number): number {
+  const lowerBound = Math.max(1, minUs);
+  const power = 10 ** Math.floor(Math.log10(lowerBound));
+  return [1, 2, 5].map((factor) => factor * power).find((step) => step >= lowerBound) ?? 10 * power;
 }

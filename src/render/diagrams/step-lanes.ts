@@ -1,33 +1,33 @@
 /**
- * The steps of a counterexample, side by side: a lane for each process and variable with its values, arrows from where a
- * step comes, a red line where the property broke.
+ * Renders the steps of a counterexample side by side: a lane per process or variable with its values, an arrow from the
+ * origin of each step, and a red line at the violation.
  */
-import { oneLine } from './event-words.ts';
-import type { Arrow, LanePicture, Mark, Span } from './lanes/lane-picture.ts';
+import { oneLine } from './describe-event.ts';
+import type { Arrow, LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
 import { renderLanes } from './lanes/render-lanes.ts';
 
 export interface DrawnSteps {
   readonly title: string;
-  /** What broke, as a sentence. */
+  /** A sentence that describes the violation. */
   readonly breach: string;
-  /** The name of what broke. */
+  /** The name of the violated property. */
   readonly property: string;
   readonly lanes: readonly DrawnLane[];
   /** The first is the initial state. */
-  readonly steps: readonly DrawnStep[];
-  /** The step that follows the last one, forever. */
+  readonly steps: readonly DiagramStep[];
+  /** For a lasso, the step to which the last step loops back. */
   readonly backTo?: number;
 }
 
 export interface DrawnLane {
   readonly name: string;
-  /** By step: its values after it. */
+  /** The lane's values after each step. */
   readonly states: readonly (readonly string[])[];
 }
 
-export interface DrawnStep {
+export interface DiagramStep {
   readonly text: string;
-  /** The lane of who takes it. */
+  /** The lane of the process that takes the step. */
   readonly by?: number;
   readonly from?: number;
 }
@@ -37,46 +37,48 @@ const LANE_PX = 56;
 const BAND_PX = 22;
 export const STEPS_MAX = 200;
 
-export function renderStepLanes(drawn: DrawnSteps): string {
-  return renderLanes(stepLanes(drawn)).svg;
+export function renderStepLanes(counterexample: DrawnSteps): string {
+  return renderLanes(stepLanes(counterexample)).svg;
 }
 
-export function stepLanes({ title, breach, property, lanes, steps, backTo }: DrawnSteps): LanePicture {
-  const shown = steps.slice(0, STEPS_MAX);
-  const left = steps.length - shown.length;
-  const lengthPx = shown.length * STEP_PX;
+export function stepLanes({ title, breach: violation, property, lanes, steps, backTo }: DrawnSteps): LaneDiagram {
+  const visible = steps.slice(0, STEPS_MAX);
+  const omitted = steps.length - visible.length;
+  const lengthPx = visible.length * STEP_PX;
   const notes = [
-    ...(left > 0 ? [`${left} more steps are not drawn.`] : []),
-    ...(backTo === undefined ? [] : [`After the last step, it goes on with step ${backTo}, again and again.`]),
+    ...(omitted > 0 ? [`${omitted} more steps are not shown.`] : []),
+    ...(backTo === undefined ? [] : [`After the last step, the behavior loops back to step ${backTo} forever.`]),
   ];
   return {
     title: oneLine(title),
     head: [
       { text: oneLine(title), tone: 'title' },
-      { text: oneLine(breach), tone: 'alarm' },
-      ...notes.map((text) => ({ text, tone: 'quiet' }) as const),
+      { text: oneLine(violation), tone: 'alarm' },
+      ...notes.map((text) => ({ text, tone: 'muted' }) as const),
     ],
     lanes: lanes.map(({ name }) => ({ name: oneLine(name, 22), heightPx: LANE_PX })),
     lengthPx,
     ticksOf: (_, gapPx) =>
-      shown
+      visible
         .map(({ text }, index) => ({ xPx: xOf(index), text: `${index} ${oneLine(text, 20)}` }))
         .filter((_tick, index) => index % Math.ceil((1.4 * gapPx) / STEP_PX) === 0),
-    spans: lanes.flatMap((lane, number) => spansOf(lane, number, shown.length)),
-    arrows: shown.flatMap(arrowOf),
-    marks: shown.flatMap(markOf),
+    spans: lanes.flatMap((lane, number) => spansOf(lane, number, visible.length)),
+    arrows: visible.flatMap(arrowOf),
+    marks: visible.flatMap(markOf),
     moments:
-      left > 0 ? [] : [{ xPx: xOf(shown.length - 1), label: oneLine(property, 40), hover: () => oneLine(breach) }],
+      omitted > 0
+        ? []
+        : [{ xPx: xOf(visible.length - 1), label: oneLine(property, 40), hover: () => oneLine(violation) }],
     foot: [],
   };
 }
 
-/** The middle of the lines of a step; its new values begin there. */
+/** The x coordinate of a step, where its new values begin. */
 function xOf(step: number): number {
   return step * STEP_PX + 40;
 }
 
-/** A band for as long as the values stay as they are. */
+/** One band per run of unchanged values. */
 function spansOf({ states }: DrawnLane, lane: number, steps: number): Span[] {
   const spans: Span[] = [];
   for (let first = 0; first < steps; ) {
@@ -91,7 +93,7 @@ function spansOf({ states }: DrawnLane, lane: number, steps: number): Span[] {
       toPx: end === steps ? steps * STEP_PX : xOf(end) - 4,
       topPx: (LANE_PX - BAND_PX) / 2,
       heightPx: BAND_PX,
-      look: { tone: first === 0 ? 'plain' : 'strong' },
+      style: { tone: first === 0 ? 'plain' : 'strong' },
       labels: [values.join(', '), changed.join(', ')],
       hover: () => values.join('\n'),
     });
@@ -100,23 +102,23 @@ function spansOf({ states }: DrawnLane, lane: number, steps: number): Span[] {
   return spans;
 }
 
-function arrowOf({ text, by, from }: DrawnStep, step: number): Arrow[] {
+function arrowOf({ text, by, from }: DiagramStep, step: number): Arrow[] {
   if (by === undefined || from === undefined) return [];
-  const side = Math.sign(by - from) * (BAND_PX / 2 + 1);
+  const edgeOffset = Math.sign(by - from) * (BAND_PX / 2 + 1);
   return [
     {
-      from: { lane: from, xPx: xOf(step) - 30, yPx: LANE_PX / 2 + side },
-      to: { lane: by, xPx: xOf(step), yPx: LANE_PX / 2 - side },
-      look: { tone: 'message' },
+      from: { lane: from, xPx: xOf(step) - 30, yPx: LANE_PX / 2 + edgeOffset },
+      to: { lane: by, xPx: xOf(step), yPx: LANE_PX / 2 - edgeOffset },
+      style: { tone: 'message' },
       hover: () => oneLine(text),
       end: 'arrived',
     },
   ];
 }
 
-function markOf({ text, by }: DrawnStep, step: number): Mark[] {
+function markOf({ text, by }: DiagramStep, step: number): Mark[] {
   if (by === undefined) return [];
   return [
-    { lane: by, xPx: xOf(step), yPx: (LANE_PX - BAND_PX) / 2, look: { tone: 'dot' }, hover: () => oneLine(text) },
+    { lane: by, xPx: xOf(step), yPx: (LANE_PX - BAND_PX) / 2, style: { tone: 'dot' }, hover: () => oneLine(text) },
   ];
 }

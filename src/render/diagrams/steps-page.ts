@@ -1,8 +1,8 @@
 /**
- * A page around the steps of a counterexample: the picture, and the state after the step that the reader chooses, by
- * keyboard or by a click. Without the script all states stand there, one after the other.
+ * A page for a counterexample: the diagram, and the state after the step selected by keyboard or click. Without
+ * JavaScript, all states are listed in order.
  */
-import { oneLine } from './event-words.ts';
+import { oneLine } from './describe-event.ts';
 import { renderHtmlPage } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
@@ -11,27 +11,31 @@ import { escapeXml } from './xml.ts';
 
 const TEXT_LENGTH_MAX = 2000;
 
-export function renderStepsPage(drawn: DrawnSteps): string {
-  const { title, breach, steps } = drawn;
-  const shown = steps.slice(0, STEPS_MAX);
+export function renderStepsPage(counterexample: DrawnSteps): string {
+  const { title, breach: violation, steps } = counterexample;
+  const visible = steps.slice(0, STEPS_MAX);
   const body = [
     `<h1>${escapeXml(oneLine(title))}</h1>`,
-    `<p class="breach">${escapeXml(oneLine(breach, TEXT_LENGTH_MAX))}</p>`,
-    lanesFigure({ scene: { kind: 'steps', drawn }, still: stepLanes(drawn), label: 'Steps' }),
-    ...shown.map((_, index) => stateAfter(drawn, index)),
+    `<p class="violation-summary">${escapeXml(oneLine(violation, TEXT_LENGTH_MAX))}</p>`,
+    lanesFigure({
+      scene: { kind: 'steps', data: counterexample },
+      staticDiagram: stepLanes(counterexample),
+      label: 'Steps',
+    }),
+    ...visible.map((_, index) => stateAfter(counterexample, index)),
   ];
   return renderHtmlPage({ title, style: STYLE, body, scripts: [LANES_SCRIPT] });
 }
 
 const STYLE = [
   FIGURE_STYLE,
-  '.breach{font-size:1rem;max-width:75em;border-left:4px solid var(--alarm);padding:2px 0 2px 12px}',
+  '.violation-summary{font-size:1rem;max-width:75em;border-left:4px solid var(--alarm);padding:2px 0 2px 12px}',
   'mark{background:var(--mark);color:inherit;border-radius:3px;padding:0 3px}',
   '.step td{overflow-wrap:anywhere}',
   '.step th{white-space:nowrap}',
 ].join('\n');
 
-/** What the step changed is marked. */
+/** Highlights the values that the step changed. */
 function stateAfter({ lanes, steps, backTo }: DrawnSteps, index: number): string {
   const rows = lanes.map(({ name, states }) => {
     const before = states[index - 1];
@@ -41,7 +45,8 @@ function stateAfter({ lanes, steps, backTo }: DrawnSteps, index: number): string
     });
     return `<tr><th>${escapeXml(oneLine(name))}</th><td>${values.join(', ')}</td></tr>`;
   });
-  const then = index === steps.length - 1 && backTo !== undefined ? ` Then it goes on with step ${backTo}.` : '';
-  const heading = `${index}. ${oneLine(steps[index]?.text ?? '', TEXT_LENGTH_MAX)}${then}`;
+  const loopNote =
+    index === steps.length - 1 && backTo !== undefined ? ` Then the behavior loops back to step ${backTo}.` : '';
+  const heading = `${index}. ${oneLine(steps[index]?.text ?? '', TEXT_LENGTH_MAX)}${loopNote}`;
   return `<section class="step" data-selection="this step"><h2>${escapeXml(heading)}</h2>\n<div class="wide"><table>\n${rows.join('\n')}\n</table></div></section>`;
 }

@@ -1,12 +1,12 @@
 /**
- * The page and the picture of a fault test. Both lead with the verdict of the test, which also rests on the messages and
- * processes: a history can be correct although the test failed or exercised too little.
+ * The page and diagram of a fault-injection test run. Both lead with the run's verdict, which also depends on the
+ * messages and processes: a history can be correct even though the run failed or exercised too little.
  */
 import type { VerdictStatus } from '../../kernel/verdict.ts';
+import { oneLine } from './describe-event.ts';
 import type { DrawnHistory } from './drawn-history.ts';
-import { oneLine } from './event-words.ts';
 import { renderHistoryPage } from './history-page.ts';
-import { fullSentence } from './history-timeline/operation-words.ts';
+import { fullSentence } from './history-timeline/describe-operation.ts';
 import { renderHistoryTimeline } from './history-timeline.ts';
 import { section, table } from './page/html-page.ts';
 import { type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
@@ -27,7 +27,7 @@ export interface DrawnTrial extends VerdictBanner {
     readonly messages_struck: number;
     readonly answers: number;
   }[];
-  /** With the verdict of the history alone. */
+  /** Carries the verdict of the history alone. */
   readonly history: DrawnHistory;
 }
 
@@ -39,23 +39,23 @@ const HISTORY_LABELS: Readonly<Record<VerdictStatus, string>> = {
   unknown: 'The history alone has no verdict.',
 };
 
-export function renderTrialPage(trial: DrawnTrial): string {
-  const { verdict, sentence } = trial.history.finding;
+export function renderTrialPage(testRun: DrawnTrial): string {
+  const { verdict, sentence } = testRun.history.finding;
   const reason = sentence === '' ? '' : fullSentence(oneLine(sentence, TEXT_LENGTH_MAX));
   const opening = [
-    verdictBanner(trial),
-    findingSection(trial),
-    faultSection(trial),
+    verdictBanner(testRun),
+    findingSection(testRun),
+    faultSection(testRun),
     section('History', `<p><b>${HISTORY_LABELS[verdict]}</b> ${escapeXml(reason)}</p>`),
   ];
-  return renderHistoryPage({ title: trial.title, history: historyOfTest(trial), opening: opening.join('\n') });
+  return renderHistoryPage({ title: testRun.title, history: historyOfTest(testRun), opening: opening.join('\n') });
 }
 
-export function renderTrialTimeline(trial: DrawnTrial): string {
-  return renderHistoryTimeline(historyOfTest(trial), { title: trial.title }).svg;
+export function renderTrialTimeline(testRun: DrawnTrial): string {
+  return renderHistoryTimeline(historyOfTest(testRun), { title: testRun.title }).svg;
 }
 
-/** Pictures show the verdict and the sentence of their history as a heading. */
+/** Substitutes the run's verdict and summary, because a timeline uses its history's finding as the heading. */
 function historyOfTest({ history, verdict, summary }: DrawnTrial): DrawnHistory {
   return { ...history, finding: { ...history.finding, verdict, sentence: `Verdict: ${verdict}. ${summary}` } };
 }
@@ -74,6 +74,6 @@ function faultSection({ faults }: DrawnTrial): string {
   const rows = faults.map((fault) =>
     [fault.what, fault.from_ms, fault.to_ms, fault.messages_struck, fault.answers].map(String),
   );
-  const heads = ['Fault', 'From (ms)', 'To (ms)', 'Messages hit', 'Answers'];
+  const heads = ['Fault', 'From (ms)', 'To (ms)', 'Messages affected', 'Responses'];
   return rows.length === 0 ? '' : section('Faults', table(heads, rows));
 }

@@ -1,6 +1,4 @@
-/**
- * SVG as text: elements with escaped attributes and text, coordinates rounded to a tenth of a pixel.
- */
+/** Builds SVG strings: elements with escaped attributes and text, and coordinates rounded to a tenth of a pixel. */
 
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
@@ -11,28 +9,27 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** An element; `children` is markup already. */
+/** `children` must already be markup. */
 export function element(name: string, attributes: Attributes, children = ''): string {
-  const written = Object.entries(attributes)
+  const serialized = Object.entries(attributes)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => ` ${key}="${typeof value === 'number' ? px(value) : escapeXml(value ?? '')}"`)
     .join('');
-  return children === '' ? `<${name}${written}/>` : `<${name}${written}>${children}</${name}>`;
+  return children === '' ? `<${name}${serialized}/>` : `<${name}${serialized}>${children}</${name}>`;
 }
 
-/** A text element. */
 export function textElement(text: string, attributes: Attributes): string {
   return element('text', attributes, escapeXml(text));
 }
 
-/** What browsers show when the pointer rests on the element. */
+/** A native browser tooltip. */
 export function hoverText(text: string): string {
   return `<title>${escapeXml(text)}</title>`;
 }
 
 /** Escapes text for content and for attributes in double quotes; characters that XML 1.0 forbids become U+FFFD. */
 export function escapeXml(text: string): string {
-  return text.replaceAll(FORBIDDEN, '\ufffd').replaceAll(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  return text.replaceAll(FORBIDDEN, '\ufffd').replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 /** A coordinate, with at most one decimal. */
@@ -41,10 +38,10 @@ export function px(value: number): string {
   return String(rounded === 0 ? 0 : rounded);
 }
 
-/** A rough width: texts are only kept apart by it, never cut to it. */
+/** An estimate of the rendered width, used for layout. */
 export function textWidthPx(text: string, fontPx: number): number {
   return text.length * fontPx * 0.58;
 }
 
-/** Everything but what XML 1.0 allows; halves of surrogate pairs that stand alone are among it. */
+/** Characters that XML 1.0 forbids, including lone surrogates. */
 const FORBIDDEN = /[^\t\n\r\u{20}-\u{d7ff}\u{e000}-\u{fffd}\u{10000}-\u{10ffff}]/gu;

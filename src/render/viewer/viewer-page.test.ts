@@ -18,7 +18,7 @@ const STEPS = renderStepsPage({
   steps: [{ text: 'initial state' }, { text: 'add' }],
 });
 
-test('the viewer runs its own script, and those of the pages that it shows', () => {
+test("the viewer's CSP allows exactly its own script and the scripts of the pages that it shows", () => {
   const viewer = renderViewer();
   const policy = /script-src ([^;]*);/.exec(viewer)?.[1]?.split(' ');
   const history = renderHistoryPage({ title: 'A stale read', history: STALE_READ });
@@ -27,7 +27,7 @@ test('the viewer runs its own script, and those of the pages that it shows', () 
   expect(viewer).not.toMatch(/src=|https?:/);
 });
 
-test('a page of steps has every state, and escapes what it is told', () => {
+test('a steps page lists every state and escapes its input', () => {
   expect(STEPS).toContain('<h1>A &#60;b&#62;</h1>');
   expect(STEPS).toContain('<h2>1. add</h2>');
   expect(STEPS).toContain('<td><mark>2</mark></td>');

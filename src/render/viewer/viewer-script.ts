@@ -1,33 +1,33 @@
 /**
- * The view's side of MCP Apps, version 2026-01-26, as the text of a browser script: JSON-RPC by `postMessage` with the
- * host around it. Only what this page needs is here, so that it stays small: hosts fetch it for every conversation.
+ * The view side of MCP Apps (version 2026-01-26) as browser script source: JSON-RPC over `postMessage` with the host.
+ * It implements only what this page needs, because hosts fetch it for every conversation.
  *
- * What the person looks at reaches the model only if they send it: as a message of theirs, with the words that they have
- * selected quoted under the question.
+ * The model sees nothing of the page unless the user sends a question, which is posted as a user message with the
+ * selection quoted below it.
  */
 import type { PageScript } from '../diagrams/page/html-page.ts';
 
-/** The member of a result's `_meta` that holds the page. */
+/** The field of a result's `_meta` that holds the page. */
 export const PAGE_KEY = 'io.github.quorate/page';
 
 export const VIEWER_SCRIPT: PageScript = {
-  digest: 'XzuDZscNpkS3sT4246A+T0mEgQMS6+lfyHgkQgcfxVw=',
+  digest: 'Q4podTGcKdldK5QuATtb+mVz7vlQ8mKILlw5NMDnOa4=',
   text: `'use strict';
 {
   const QUOTE_LENGTH_MAX = 1500;
   const byId = (id) => document.getElementById(id);
-  const [place, notice, ask, question] = ['page', 'notice', 'ask', 'question'].map(byId);
-  const waiting = new Map();
-  const tell = (message) => parent.postMessage({ jsonrpc: '2.0', ...message }, '*');
+  const [container, notice, ask, question] = ['page', 'notice', 'ask', 'question'].map(byId);
+  const pending = new Map();
+  const post = (message) => parent.postMessage({ jsonrpc: '2.0', ...message }, '*');
   const request = (method, params) => new Promise((resolve, reject) => {
-    const id = waiting.size + 1;
-    waiting.set(id, { resolve, reject });
-    tell({ id, method, params });
+    const id = pending.size + 1;
+    pending.set(id, { resolve, reject });
+    post({ id, method, params });
   });
 
   let theme;
   const schemes = new Map();
-  // A host may be dark on a light screen, which the page's style could not know.
+  // The host's theme may differ from the system theme that media queries see.
   const applyTheme = () => {
     if (theme === undefined) return;
     document.documentElement.style.colorScheme = theme;
@@ -41,7 +41,7 @@ export const VIEWER_SCRIPT: PageScript = {
       }
     }
   };
-  const learn = (context) => {
+  const applyContext = (context) => {
     theme = context?.theme ?? theme;
     applyTheme();
   };
@@ -49,56 +49,56 @@ export const VIEWER_SCRIPT: PageScript = {
   const show = ({ _meta: meta, structuredContent, isError }) => {
     const html = meta?.['${PAGE_KEY}'];
     if (typeof html !== 'string') {
-      notice.textContent = isError ? 'The call failed; the conversation says why.' : structuredContent?.summary ?? 'Nothing to draw.';
+      notice.textContent = isError ? 'The call failed; see the conversation for details.' : structuredContent?.summary ?? 'Nothing to show.';
       return;
     }
     notice.textContent = '';
-    const drawn = new DOMParser().parseFromString(html, 'text/html');
-    const scripts = [...drawn.scripts].filter(({ type }) => type === '');
+    const page = new DOMParser().parseFromString(html, 'text/html');
+    const scripts = [...page.scripts].filter(({ type }) => type === '');
     for (const script of scripts) script.remove();
-    place.replaceChildren(...drawn.querySelectorAll('head > style'), ...drawn.body.childNodes);
+    container.replaceChildren(...page.querySelectorAll('head > style'), ...page.body.childNodes);
     applyTheme();
     for (const { textContent } of scripts) {
       const script = document.createElement('script');
       script.textContent = textContent;
       document.body.append(script);
     }
-    byId('selected').textContent = selected()?.dataset.selection ?? 'this picture';
+    byId('selected').textContent = selected()?.dataset.selection ?? 'this diagram';
   };
 
-  const selected = () => place.querySelector('[data-selection]:not([hidden])');
-  // Not a form: hosts may forbid those in a frame.
+  const selected = () => container.querySelector('[data-selection]:not([hidden])');
+  // Not a form: hosts may block form submission in a frame.
   const send = async () => {
-    const asked = question.value.trim();
-    if (asked === '') return;
+    const prompt = question.value.trim();
+    if (prompt === '') return;
     const quoted = (selected()?.innerText.trim() ?? '').slice(0, QUOTE_LENGTH_MAX).replace(/^/gm, '> ');
-    const title = place.querySelector('h1')?.innerText ?? '';
-    const text = asked + '\\n\\nAbout the picture "' + title + '"' + (selected() === null ? '' : ', at this place:\\n' + quoted);
-    const answer = await request('ui/message', { role: 'user', content: [{ type: 'text', text }] }).catch(() => ({ isError: true }));
-    byId('sent').value = answer.isError ? 'The host did not take it.' : 'Sent.';
-    if (!answer.isError) question.value = '';
+    const title = container.querySelector('h1')?.innerText ?? '';
+    const text = prompt + '\\n\\nAbout the diagram "' + title + '"' + (selected() === null ? '' : ', with this selection:\\n' + quoted);
+    const response = await request('ui/message', { role: 'user', content: [{ type: 'text', text }] }).catch(() => ({ isError: true }));
+    byId('sent').value = response.isError ? 'The host rejected the message.' : 'Sent.';
+    if (!response.isError) question.value = '';
   };
   byId('send').onclick = send;
   question.onkeydown = ({ key, isComposing }) => { if (key === 'Enter' && !isComposing) send(); };
 
-  const heard = {
+  const notificationHandlers = {
     'ui/notifications/tool-result': show,
-    'ui/notifications/tool-cancelled': () => { notice.textContent = 'The call was cancelled.'; },
-    'ui/notifications/host-context-changed': learn,
+    'ui/notifications/tool-cancelled': () => { notice.textContent = 'The call was canceled.'; },
+    'ui/notifications/host-context-changed': applyContext,
   };
-  const answered = { ping: () => ({}), 'ui/resource-teardown': () => ({}) };
+  const requestHandlers = { ping: () => ({}), 'ui/resource-teardown': () => ({}) };
   addEventListener('message', ({ source, data }) => {
     if (source !== parent || data?.jsonrpc !== '2.0') return;
     const { id, method, params, result, error } = data;
     if (method === undefined) {
-      if (error === undefined) waiting.get(id)?.resolve(result);
-      else waiting.get(id)?.reject(error);
-    } else if (id === undefined) heard[method]?.(params ?? {});
-    else if (method in answered) tell({ id, result: answered[method]() });
-    else tell({ id, error: { code: -32601, message: 'this view has no ' + method } });
+      if (error === undefined) pending.get(id)?.resolve(result);
+      else pending.get(id)?.reject(error);
+    } else if (id === undefined) notificationHandlers[method]?.(params ?? {});
+    else if (method in requestHandlers) post({ id, result: requestHandlers[method]() });
+    else post({ id, error: { code: -32601, message: 'method not found: ' + method } });
   });
 
-  const tellSize = () => tell({
+  const reportSize = () => post({
     method: 'ui/notifications/size-changed',
     params: { height: Math.ceil(document.documentElement.getBoundingClientRect().height) },
   });
@@ -107,10 +107,10 @@ export const VIEWER_SCRIPT: PageScript = {
     appCapabilities: { availableDisplayModes: ['inline', 'fullscreen'] },
     protocolVersion: '2026-01-26',
   }).then(({ hostContext, hostCapabilities }) => {
-    learn(hostContext);
+    applyContext(hostContext);
     ask.hidden = hostCapabilities?.message === undefined;
-    tell({ method: 'ui/notifications/initialized' });
-    new ResizeObserver(tellSize).observe(document.documentElement);
+    post({ method: 'ui/notifications/initialized' });
+    new ResizeObserver(reportSize).observe(document.documentElement);
   });
 }
 `,

@@ -1,19 +1,19 @@
 /**
- * The script of every page with lanes: makes the picture of the facts on the page, and moves it by wheel, pointer, keys
- * and buttons. `npm run codegen` makes one text of it and what it imports.
+ * The browser entry point for all pages with lanes. Builds the diagram from the page's embedded data, and handles pan
+ * and zoom by wheel, pointer, keyboard and buttons. `npm run codegen` bundles it into one script.
  */
-import { besideTexts, pictureOf, unpackScene } from '../page/scene.ts';
-import { byId, PictureView } from './picture-view.ts';
+import { diagramOf, unpackScene, withoutCaptions } from '../page/scene.ts';
+import { byId, DiagramView } from './diagram-view.ts';
 import { startSearch } from './search.ts';
 import { startSteps } from './steps.ts';
 
 const scene = unpackScene(byId('scene').textContent ?? '');
-const { picture, extent } = besideTexts(pictureOf(scene));
+const { diagram, extent } = withoutCaptions(diagramOf(scene));
 byId('extent').textContent = extent;
 for (const tools of document.querySelectorAll<HTMLElement>('.tools')) tools.hidden = false;
-const view = new PictureView(picture, byId('diagram'));
+const view = new DiagramView(diagram, byId('diagram'));
 if (scene.kind === 'steps') startSteps(view);
-// It sorts everything, which nobody should wait for.
+// Building the search index sorts every item, so defer it until the browser is idle.
 else requestIdleCallback(() => startSearch(view), { timeout: 300 });
 
 const { figure } = view;
@@ -38,15 +38,16 @@ byId('zoom-in').onclick = () => view.zoom(2);
 byId('zoom-out').onclick = () => view.zoom(0.5);
 byId('whole').onclick = () => view.showAll();
 
-const partOf = (px: number): number => px / view.unit / view.frame.lengthPx;
+const fractionOf = (px: number): number => px / view.unit / view.frame.lengthPx;
 const zoomOrMove = (event: WheelEvent): void => {
   event.preventDefault();
-  if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) view.move(partOf(event.deltaX));
+  if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) view.move(fractionOf(event.deltaX));
   else view.zoom(Math.exp(-event.deltaY / 400), event.clientX);
 };
 figure.addEventListener('wheel', zoomOrMove, { passive: false });
 
-// A drag on a text selects it, and moves the picture everywhere else. A hand that trembles still clicks.
+// Dragging selects text if it starts on text, and pans otherwise. A movement of up to this distance still counts as a
+// click.
 const CLICK_PX = 3;
 let draggedPx: number | undefined;
 figure.addEventListener('pointerdown', ({ button, target }) => {
@@ -60,7 +61,7 @@ figure.addEventListener('mousedown', (event) => {
 addEventListener('pointermove', ({ buttons, movementX, movementY }) => {
   if (draggedPx === undefined || buttons !== 1) return;
   draggedPx += Math.abs(movementX) + Math.abs(movementY);
-  if (draggedPx > CLICK_PX) view.move(-partOf(movementX), -movementY / view.unit);
+  if (draggedPx > CLICK_PX) view.move(-fractionOf(movementX), -movementY / view.unit);
 });
 const endDrag = (event: MouseEvent): void => {
   if ((draggedPx ?? 0) > CLICK_PX) event.stopPropagation();

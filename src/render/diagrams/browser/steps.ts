@@ -1,15 +1,15 @@
 /**
- * Goes through the steps of a counterexample. It opens on the last one, where the property broke. The arrow keys go a
- * step back and forward wherever the focus is, but not in a field in which somebody writes.
+ * Navigation through the steps of a counterexample, starting at the last step, where the property is violated. The
+ * arrow keys step back and forward unless a text field has focus.
  */
 import { STEP_PX } from '../step-lanes.ts';
-import { byId, type PictureView } from './picture-view.ts';
+import { byId, type DiagramView } from './diagram-view.ts';
 
-export function startSteps(view: PictureView): void {
+export function startSteps(view: DiagramView): void {
   const steps = [...document.querySelectorAll<HTMLElement>('.step')];
   const back = byId<HTMLButtonElement>('back');
   const forward = byId<HTMLButtonElement>('forward');
-  const place = byId<HTMLOutputElement>('place');
+  const position = byId<HTMLOutputElement>('position');
   let current = 0;
   const goTo = (step: number): void => {
     current = Math.min(steps.length - 1, Math.max(0, step));
@@ -18,7 +18,7 @@ export function startSteps(view: PictureView): void {
     });
     view.cursor = { fromPx: current * STEP_PX, toPx: (current + 1) * STEP_PX };
     view.reveal(view.cursor, 0);
-    place.value = `Step ${current} of ${steps.length - 1}`;
+    position.value = `Step ${current} of ${steps.length - 1}`;
     back.disabled = current === 0;
     forward.disabled = current === steps.length - 1;
   };
@@ -40,7 +40,7 @@ export function startSteps(view: PictureView): void {
   };
   document.addEventListener('keydown', press, true);
   view.figure.addEventListener('click', ({ clientX }) => {
-    if (view.partAt(clientX) > 0) goTo(Math.floor(view.placeAt(clientX) / STEP_PX));
+    if (view.fractionAt(clientX) > 0) goTo(Math.floor(view.diagramXAt(clientX) / STEP_PX));
   });
   goTo(steps.length - 1);
 }

@@ -1,40 +1,37 @@
 /**
- * Where the values of an axis stand, and which of them are written beside it. Ticks are 1, 2 or 5 times a power of ten,
- * so that people can read between them.
+ * Maps axis values to positions and chooses the ticks. Ticks are 1, 2 or 5 times a power of ten, for easy
+ * interpolation.
  */
 import { grouped } from '../../../kernel/time-text.ts';
 
 export interface Axis {
-  /** With its unit, e.g. `time to finish, ms`. */
+  /** Includes the unit, e.g. `time to finish, ms`. */
   readonly label: string;
   readonly scale?: 'linear' | 'log';
-  /** Taken from the data unless given. */
+  /** Defaults to the range of the data. */
   readonly min?: number;
   readonly max?: number;
-  /** Values are parts of one, and written as percentages. */
+  /** Whether values are fractions that are shown as percentages. */
   readonly isPercent?: boolean;
 }
 
 export interface AxisScale {
-  /**
-   * From 0 at the least value to 1 at the greatest; beyond that outside the axis. What has no logarithm stands at the
-   * least.
-   */
+  /** Maps the axis minimum to 0 and the maximum to 1, without clamping. On a log axis, non-positive values map to 0. */
   readonly fraction: (value: number) => number;
   readonly ticks: readonly { readonly fraction: number; readonly text: string }[];
 }
 
 const TICKS_MAX = 8;
-/** A logarithmic axis shows no more than this many powers of ten: one tiny value would press all others together. */
+/** Limits the range of a log axis, so that one tiny value does not compress all the others. */
 const DECADES_MAX = 12;
 
 export function scaleAxis(axis: Axis, values: readonly number[]): AxisScale {
   const isLog = axis.scale === 'log';
-  const [least, greatest] = rangeOf(axis, isLog ? values.filter((value) => value > 0) : values);
-  const place = isLog ? Math.log10 : (value: number) => value;
+  const [lower, upper] = rangeOf(axis, isLog ? values.filter((value) => value > 0) : values);
+  const transform = isLog ? Math.log10 : (value: number) => value;
   const fraction = (value: number): number =>
-    isLog && value <= 0 ? 0 : (place(value) - place(least)) / (place(greatest) - place(least));
-  const ticks = isLog ? logTicks(least, greatest) : linearTicks(least, greatest);
+    isLog && value <= 0 ? 0 : (transform(value) - transform(lower)) / (transform(upper) - transform(lower));
+  const ticks = isLog ? logTicks(lower, upper) : linearTicks(lower, upper);
   return {
     fraction,
     ticks: ticks.map((value) => ({ fraction: fraction(value), text: valueText(value, axis.isPercent === true) })),
@@ -42,18 +39,18 @@ export function scaleAxis(axis: Axis, values: readonly number[]): AxisScale {
 }
 
 export function valueText(value: number, isPercent: boolean): string {
-  const shown = Number((isPercent ? value * 100 : value).toPrecision(4));
-  const isTiny = shown !== 0 && Math.abs(shown) < 1e-4;
-  const text = isTiny || Math.abs(shown) >= 1e9 ? shown.toExponential().replace('e+', 'e') : grouped(shown);
+  const rounded = Number((isPercent ? value * 100 : value).toPrecision(4));
+  const isTiny = rounded !== 0 && Math.abs(rounded) < 1e-4;
+  const text = isTiny || Math.abs(rounded) >= 1e9 ? rounded.toExponential().replace('e+', 'e') : grouped(rounded);
   return isPercent ? `${text}%` : text;
 }
 
-/** Never empty: an axis on which all values are the same is given some room. */
+/** The range is never empty: it is widened if all values are equal. */
 function rangeOf({ scale, min, max }: Axis, values: readonly number[]): readonly [number, number] {
-  const known = values.filter(Number.isFinite);
-  const lowest = known.reduce((least, value) => Math.min(least, value), Infinity);
-  const highest = known.reduce((greatest, value) => Math.max(greatest, value), -Infinity);
-  const isEmpty = known.length === 0;
+  const finite = values.filter(Number.isFinite);
+  const lowest = finite.reduce((lower, value) => Math.min(lower, value), Infinity);
+  const highest = finite.reduce((upper, value) => Math.max(upper, value), -Infinity);
+  const isEmpty = finite.length === 0;
   if (scale === 'log') {
     const top = max ?? (isEmpty ? 10 : highest);
     const bottom = Math.max(min ?? (isEmpty ? 1 : lowest), top / 10 ** DECADES_MAX);
@@ -64,25 +61,25 @@ function rangeOf({ scale, min, max }: Axis, values: readonly number[]): readonly
   return bottom < top ? [bottom, top] : [bottom, bottom + Math.max(1, Math.abs(bottom))];
 }
 
-function linearTicks(least: number, greatest: number): number[] {
-  const rough = (greatest - least) / (TICKS_MAX - 1);
+function linearTicks(lower: number, upper: number): number[] {
+  const rough = (upper - lower) / (TICKS_MAX - 1);
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = power * ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10);
-  const first = Math.ceil(least / step - 1e-9);
-  const last = Math.floor(greatest / step + 1e-9);
+  const first = Math.ceil(lower / step - 1e-9);
+  const last = Math.floor(upper / step + 1e-9);
   return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * step);
 }
 
-/** Powers of ten; on a short axis also their doubles and fivefolds, on a long one only some. */
-function logTicks(least: number, greatest: number): number[] {
-  const from = Math.floor(Math.log10(least));
-  const until = Math.ceil(Math.log10(greatest));
-  const decades = Math.log10(greatest / least);
+/** Powers of ten. A short axis also gets 2× and 5× multiples, and a long axis skips some powers. */
+function logTicks(lower: number, upper: number): number[] {
+  const from = Math.floor(Math.log10(lower));
+  const until = Math.ceil(Math.log10(upper));
+  const decades = Math.log10(upper / lower);
   const factors = decades <= 3 ? [1, 2, 5] : [1];
   const every = Math.ceil(decades / TICKS_MAX);
   const powers = Array.from({ length: until - from + 1 }, (_, index) => from + index).filter(
     (power) => power % every === 0,
   );
-  const inside = (value: number): boolean => value >= least * (1 - 1e-9) && value <= greatest * (1 + 1e-9);
+  const inside = (value: number): boolean => value >= lower * (1 - 1e-9) && value <= upper * (1 + 1e-9);
   return powers.flatMap((power) => factors.map((factor) => factor * 10 ** power)).filter(inside);
 }

@@ -1,18 +1,16 @@
-/**
- * What every chart has around it: the picture with its style, ground, title and a line below the title.
- */
-import { oneLine } from '../event-words.ts';
+/** The frame shared by all charts: the SVG root with its style, background, title and subtitle. */
+import { oneLine } from '../describe-event.ts';
 import { element, hoverText, px, textElement } from '../xml.ts';
 import { CHART_STYLE } from './chart-style.ts';
 
 export const WIDTH_PX = 760;
 export const MARGIN_PX = 16;
-/** Where there is room below the titles. */
+/** The y coordinate where content starts, below the titles. */
 export const TOP_PX = 62;
 
 export interface Titles {
   readonly title: string;
-  /** What was assumed, in a line. */
+  /** One line that states the assumptions. */
   readonly subtitle?: string;
 }
 
@@ -20,9 +18,9 @@ export function frameChart({ title, subtitle = '' }: Titles, heightPx: number, p
   const body = [
     hoverText(oneLine(title)),
     `<style>${CHART_STYLE}</style>`,
-    element('rect', { width: WIDTH_PX, height: heightPx, class: 'ch-ground' }),
+    element('rect', { width: WIDTH_PX, height: heightPx, class: 'ch-background' }),
     textElement(oneLine(title), { x: MARGIN_PX, y: 28, class: 'ch-title' }),
-    textElement(oneLine(subtitle, 130), { x: MARGIN_PX, y: 46, class: 'ch-quiet' }),
+    textElement(oneLine(subtitle, 130), { x: MARGIN_PX, y: 46, class: 'ch-muted' }),
     ...parts,
   ];
   const frame = { xmlns: 'http://www.w3.org/2000/svg', width: WIDTH_PX, height: heightPx, role: 'img' };

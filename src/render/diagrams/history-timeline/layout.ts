@@ -1,26 +1,30 @@
 /**
- * Where operations lie: a row for each client, and a column for each event, as far from the one before as the labels
- * between need. So time runs to the right, but not to scale: no label is cut or covered, however long the store was
- * idle or however fast it answered.
+ * Lays out operations with a row per client and a column per event, spaced to fit the labels. Time runs to the right
+ * but not to scale, so labels are never truncated or covered, however long the store was idle or however fast it
+ * responded.
  */
+
+import { oneLine } from '../describe-event.ts';
 import type { DrawnEffect, DrawnOperation } from '../drawn-history.ts';
-import { oneLine } from '../event-words.ts';
 import { textWidthPx } from '../xml.ts';
-import { operationWords } from './operation-words.ts';
-import { keyOf, type ShownHistory } from './selection.ts';
+import { describeOperation } from './describe-operation.ts';
+import { keyOf, type VisibleHistory } from './selection.ts';
 
 export interface Bar {
   readonly operation: DrawnOperation;
   readonly label: string;
-  /** On another key than the culprit: keys are independent, so it is drawn small. */
-  readonly isElsewhere: boolean;
+  /**
+   * Whether the operation is on a different key than the culprit. Keys are independent, so such bars are rendered
+   * small.
+   */
+  readonly isOtherKey: boolean;
   readonly row: number;
   readonly leftPx: number;
-  /** Of an open operation: as far as its label needs. */
+  /** A pending operation extends only as far as its label needs. */
   readonly rightPx: number;
 }
 
-/** A moment at which an operation takes effect. */
+/** A linearization point. */
 export interface Effect extends DrawnEffect {
   readonly bar: Bar;
   readonly xPx: number;
@@ -31,7 +35,7 @@ export interface Moment {
   readonly xPx: number;
   readonly bar: Bar;
   readonly isEnd: boolean;
-  /** Events between this one and the one before it that are not drawn. */
+  /** The number of omitted events since the previous moment. */
   readonly skipped: number;
 }
 
@@ -39,23 +43,23 @@ export interface Layout {
   readonly bars: readonly Bar[];
   readonly moments: readonly Moment[];
   readonly orders: readonly (readonly Effect[])[];
-  /** Numbers of the clients that have a row, from the top. */
+  /** The client index of each row, from the top. */
   readonly rows: readonly number[];
-  /** Those of them that a cycle passes. */
+  /** The clients that are part of the cycle. */
   readonly cyclicRows: ReadonlySet<number>;
   readonly rightPx: number;
 }
 
 export const LABEL_FONT_PX = 12;
 const EVENT_GAP_PX = 9;
-const ELSEWHERE_GAP_PX = 3;
+const OTHER_KEY_GAP_PX = 3;
 const EFFECT_GAP_PX = 9;
 const BREAK_PX = 26;
 const LABEL_LENGTH_MAX = 26;
-/** Beside a cycle, whose transactions are long already. */
+/** Shorter labels for other operations if there is a cycle, whose own labels are already long. */
 const CYCLE_LABEL_LENGTH_MAX = 12;
 const PROOF_LABEL_LENGTH_MAX = 48;
-/** Open operations have no event at their end; the last ones still need room. */
+/** Right padding for pending operations, which have no end event. */
 const TAIL_PX = 60;
 
 interface Draft extends Bar {
@@ -69,7 +73,7 @@ interface Slot {
   readonly isEnd: boolean;
 }
 
-export function layOutHistory(history: ShownHistory): Layout {
+export function layOutHistory(history: VisibleHistory): Layout {
   const cyclicRows = clientsInCycle(history);
   const rows = rowsOf(history, cyclicRows);
   const bars = draftBars(history, rows);
@@ -80,37 +84,41 @@ export function layOutHistory(history: ShownHistory): Layout {
   const moments: Moment[] = [];
   let xPx = 0;
   slots.forEach(({ event, bar, isEnd }, index) => {
-    const skipped = history.farther > 0 && index > 0 ? event - (slots[index - 1]?.event ?? 0) - 1 : 0;
+    const skipped = history.omittedDistant > 0 && index > 0 ? event - (slots[index - 1]?.event ?? 0) - 1 : 0;
     xPx +=
-      (bar.isElsewhere ? ELSEWHERE_GAP_PX : EVENT_GAP_PX) +
+      (bar.isOtherKey ? OTHER_KEY_GAP_PX : EVENT_GAP_PX) +
       EFFECT_GAP_PX * (effectsAfter.get(index - 1) ?? 0) +
       (skipped > 0 ? BREAK_PX : 0);
     if (isEnd) xPx = Math.max(xPx, bar.leftPx + widthOf(bar));
-    if (isEnd) bar.rightPx = xPx;
-    else [bar.leftPx, bar.rightPx] = [xPx, xPx + widthOf(bar)];
+    if (isEnd) {
+      bar.rightPx = xPx;
+    } else {
+      bar.leftPx = xPx;
+      bar.rightPx = xPx + widthOf(bar);
+    }
     moments.push({ event, xPx, bar, isEnd, skipped });
   });
   const rightPx = bars.reduce((last, bar) => Math.max(last, bar.rightPx), xPx) + TAIL_PX;
   return { bars, moments, rows, cyclicRows, rightPx, orders: orders.map((order) => spread(order, moments)) };
 }
 
-function clientsInCycle({ finding, operations }: ShownHistory): ReadonlySet<number> {
+function clientsInCycle({ finding, operations }: VisibleHistory): ReadonlySet<number> {
   const cyclic = new Set(finding.edges.flatMap(({ from, to }) => [from, to]));
   return new Set(operations.filter(({ id }) => cyclic.has(id)).map(({ process }) => process));
 }
 
 /**
- * Clients by number where all names are numbers, else as they stand; those of a cycle come first, so that its arrows
- * are short.
+ * Sorts clients numerically if all names are numbers, and by index otherwise. Clients in the cycle come first, to keep
+ * its arrows short.
  */
-function rowsOf({ processes, operations }: ShownHistory, first: ReadonlySet<number>): readonly number[] {
+function rowsOf({ processes, operations }: VisibleHistory, first: ReadonlySet<number>): readonly number[] {
   const rows = [...new Set(operations.map(({ process }) => process))];
   const areNumbers = rows.every((process) => /^\d+$/.test(processes[process] ?? ''));
   const rank = (process: number): number => (areNumbers ? Number(processes[process]) : process);
   return rows.sort((a, b) => Number(first.has(b)) - Number(first.has(a)) || rank(a) - rank(b));
 }
 
-function draftBars({ finding, operations }: ShownHistory, rows: readonly number[]): Draft[] {
+function draftBars({ finding, operations }: VisibleHistory, rows: readonly number[]): Draft[] {
   const proof = new Map(finding.proof.map(({ operation, name }) => [operation, name]));
   const culprit = operations.find(({ id }) => id === finding.culprit);
   const lengthMaxOfOthers = finding.edges.length > 0 ? CYCLE_LABEL_LENGTH_MAX : LABEL_LENGTH_MAX;
@@ -119,15 +127,15 @@ function draftBars({ finding, operations }: ShownHistory, rows: readonly number[
   return operations.map((operation) => {
     const name = proof.get(operation.id);
     const lengthMax = proof.has(operation.id) ? PROOF_LABEL_LENGTH_MAX : lengthMaxOfOthers;
-    const words = oneLine(operationWords(operation), lengthMax);
-    const label = name === undefined ? words : `${name}: ${words}`;
-    const isElsewhere = culprit !== undefined && culpritKey !== keyOf(operation.key);
-    return { operation, label, isElsewhere, row: rowOf.get(operation.process) ?? 0, leftPx: 0, rightPx: 0 };
+    const description = oneLine(describeOperation(operation), lengthMax);
+    const label = name === undefined ? description : `${name}: ${description}`;
+    const isOtherKey = culprit !== undefined && culpritKey !== keyOf(operation.key);
+    return { operation, label, isOtherKey, row: rowOf.get(operation.process) ?? 0, leftPx: 0, rightPx: 0 };
   });
 }
 
-function widthOf({ label, isElsewhere }: Bar): number {
-  if (isElsewhere) return 2 * ELSEWHERE_GAP_PX;
+function widthOf({ label, isOtherKey }: Bar): number {
+  if (isOtherKey) return 2 * OTHER_KEY_GAP_PX;
   return textWidthPx(label, LABEL_FONT_PX + 0.6) + 18;
 }
 
@@ -141,13 +149,13 @@ function slotsOf(bars: readonly Draft[]): readonly Slot[] {
 
 interface PlacedEffect extends DrawnEffect {
   readonly bar: Bar;
-  /** It takes effect between this event and the next. */
+  /** The operation takes effect between this event and the next. */
   readonly slot: number;
 }
 
 /**
- * Each effect lies half way between the earliest and the latest moment that the order leaves it: both only grow along
- * the order, so their middle does.
+ * Places each effect halfway between the earliest and latest slots that the order allows. Both bounds are monotonic
+ * along the order, so the midpoint is too.
  */
 function placeEffects(
   order: readonly DrawnEffect[],
@@ -161,29 +169,29 @@ function placeEffects(
   for (const [index, { bar, isEnd }] of slots.entries()) (isEnd ? ends : starts).set(bar, index);
   const culpritBar = byOperation.get(culprit ?? -1);
   const last = (culpritBar === undefined ? undefined : ends.get(culpritBar)) ?? slots.length;
-  const drawn = order.flatMap((effect) => {
+  const visible = order.flatMap((effect) => {
     const bar = byOperation.get(effect.operation);
     return bar === undefined ? [] : [{ ...effect, bar }];
   });
   const latest: number[] = [];
   let bound = last - 1;
-  for (const { bar } of drawn.toReversed()) {
+  for (const { bar } of visible.toReversed()) {
     bound = Math.min(bound, (ends.get(bar) ?? last) - 1);
     latest.push(bound);
   }
   let earliest = 0;
-  return drawn.map((effect, index) => {
+  return visible.map((effect, index) => {
     earliest = Math.max(earliest, starts.get(effect.bar) ?? 0);
-    return { ...effect, slot: Math.floor((earliest + (latest[drawn.length - 1 - index] ?? earliest)) / 2) };
+    return { ...effect, slot: Math.floor((earliest + (latest[visible.length - 1 - index] ?? earliest)) / 2) };
   });
 }
 
-/** Effects between the same two events stand side by side. */
+/** Spaces out effects that fall between the same two events. */
 function spread(order: readonly PlacedEffect[], moments: readonly Moment[]): readonly Effect[] {
   const used = new Map<number, number>();
   return order.map(({ slot, ...effect }) => {
-    const place = (used.get(slot) ?? 0) + 1;
-    used.set(slot, place);
-    return { ...effect, xPx: (moments[slot]?.xPx ?? 0) + place * EFFECT_GAP_PX };
+    const position = (used.get(slot) ?? 0) + 1;
+    used.set(slot, position);
+    return { ...effect, xPx: (moments[slot]?.xPx ?? 0) + position * EFFECT_GAP_PX };
   });
 }

@@ -1,31 +1,31 @@
 /**
- * Which operations of a history are drawn: all of them if they are few, else the proof and what happened nearest to it,
- * on the same key first. Clients that began after the culprit had completed are left out in any case: nothing they did
- * can matter.
+ * Selects the operations to render: all of them if there are few, otherwise the proof and the operations nearest to it,
+ * preferring the same key. Clients that started after the culprit completed are always omitted, since they cannot
+ * affect the violation.
  */
 import type { DrawnFinding, DrawnHistory, DrawnOperation } from '../drawn-history.ts';
 
-export interface ShownHistory extends DrawnHistory {
-  /** Left out because their clients began after the culprit had completed. */
-  readonly later: number;
-  /** Left out because others are nearer to the proof. */
-  readonly farther: number;
-  /** Times count from the first operation of all. */
+export interface VisibleHistory extends DrawnHistory {
+  /** The number of operations omitted because their client started after the culprit completed. */
+  readonly omittedLate: number;
+  /** The number of operations omitted because they are too far from the proof. */
+  readonly omittedDistant: number;
+  /** The time origin: the invocation of the first operation in the full history. */
   readonly startNs: number;
 }
 
-/** Farther than anything on the same key. */
-const ELSEWHERE = 2 ** 40;
+/** Distance penalty that ranks other keys after every operation on the same key. */
+const OTHER_KEY_PENALTY = 2 ** 40;
 
-export function shownHistory(history: DrawnHistory, operationsMax: number): ShownHistory {
+export function visibleHistory(history: DrawnHistory, operationsMax: number): VisibleHistory {
   const { operations, finding } = history;
-  const early = ofEarlyClients(history);
-  const shown = early.length <= operationsMax ? early : nearestToProof(early, finding, operationsMax);
-  const left = { later: operations.length - early.length, farther: early.length - shown.length };
-  return { ...history, ...left, operations: shown, startNs: operations[0]?.invokedNs ?? 0 };
+  const early = withoutLateClients(history);
+  const visible = early.length <= operationsMax ? early : nearestToProof(early, finding, operationsMax);
+  const omitted = { omittedLate: operations.length - early.length, omittedDistant: early.length - visible.length };
+  return { ...history, ...omitted, operations: visible, startNs: operations[0]?.invokedNs ?? 0 };
 }
 
-function ofEarlyClients({ operations, finding }: DrawnHistory): readonly DrawnOperation[] {
+function withoutLateClients({ operations, finding }: DrawnHistory): readonly DrawnOperation[] {
   const end = operations[finding.culprit ?? -1]?.completed ?? Infinity;
   if (end === Infinity) return operations;
   const early = new Set<number>();
@@ -39,12 +39,12 @@ function nearestToProof(
   operationsMax: number,
 ): readonly DrawnOperation[] {
   const proof = new Set(finding.proof.map(({ operation }) => operation));
-  const proven = operations.filter(({ id }) => proof.has(id));
-  const moments = proven.map(({ invoked }) => invoked).sort((a, b) => a - b);
-  const keys = new Set(proven.map(({ key }) => keyOf(key)));
+  const proofOperations = operations.filter(({ id }) => proof.has(id));
+  const moments = proofOperations.map(({ invoked }) => invoked).sort((a, b) => a - b);
+  const keys = new Set(proofOperations.map(({ key }) => keyOf(key)));
   const ranks = Float64Array.from(operations, ({ id, key, invoked }) => {
     if (proof.has(id)) return -1;
-    return distanceTo(moments, invoked) + (keys.size > 0 && !keys.has(keyOf(key)) ? ELSEWHERE : 0);
+    return distanceTo(moments, invoked) + (keys.size > 0 && !keys.has(keyOf(key)) ? OTHER_KEY_PENALTY : 0);
   });
   const last = ranks.toSorted()[operationsMax - 1] ?? 0;
   return operations.filter((_, index) => (ranks[index] ?? 0) <= last).slice(0, operationsMax);
@@ -54,7 +54,7 @@ export function keyOf(key: unknown): unknown {
   return typeof key === 'object' && key !== null ? JSON.stringify(key) : (key ?? null);
 }
 
-/** From the nearest of the sorted moments; from the beginning when there are none. */
+/** The distance to the nearest of the sorted moments, or to the start if there are none. */
 function distanceTo(moments: readonly number[], event: number): number {
   let low = 0;
   let high = moments.length;

@@ -1,11 +1,9 @@
-/**
- * Labels beside arrows, where one of a few places is free. What one lane sends to several at once is written once.
- */
+/** Places labels next to arrows, in the first free candidate position. A broadcast is labeled once. */
 import { type Box, textElement, textWidthPx } from '../xml.ts';
-import type { Arrow, Span } from './lane-picture.ts';
+import type { Arrow, Span } from './lane-diagram.ts';
 import { bendPx, CROSS_PX, type Frame, pointOf } from './shapes.ts';
 
-interface LabelledLine {
+interface LabeledLine {
   readonly label: string;
   readonly isReason: boolean;
   /** Equal for arrows that need only one label. */
@@ -16,8 +14,8 @@ interface LabelledLine {
   readonly y2: number;
 }
 
-/** With more arrows than this none is labelled. */
-const LABELLED_MAX = 40;
+/** Above this number of arrows, labels are omitted. */
+const LABELED_MAX = 40;
 
 /** `arrows` and `spans` are those in view. */
 export function drawLabels(
@@ -25,21 +23,21 @@ export function drawLabels(
   frame: Frame,
   lengthPx: number,
 ): string[] {
-  if (arrows.length > LABELLED_MAX) return [];
-  const lines = arrows.flatMap(({ from, to, label: write, look }) => {
-    if (write === undefined) return [];
-    const label = write();
+  if (arrows.length > LABELED_MAX) return [];
+  const lines = arrows.flatMap(({ from, to, label: labelOf, style }) => {
+    if (labelOf === undefined) return [];
+    const label = labelOf();
     if (label === '') return [];
     const [x1, y1] = pointOf(from, frame);
     const [x2, y2] = pointOf(to, frame);
-    const isReason = look.tone === 'reason';
+    const isReason = style.tone === 'reason';
     const key = isReason ? `${x1} ${x2} ${label}` : `${from.lane} ${from.xPx} ${label}`;
     const bend = from.lane === to.lane ? bendPx(x1, x2) : 0;
     return [{ label, key, isReason, x1, y1: y1 - bend, x2, y2: y2 - bend }];
   });
-  const bars = spans.map(({ lane, fromPx, toPx, topPx, heightPx, look, labels: [label = ''] = [] }) => {
+  const bars = spans.map(({ lane, fromPx, toPx, topPx, heightPx, style, labels: [label = ''] = [] }) => {
     const [left, top] = pointOf({ lane, xPx: fromPx, yPx: topPx }, frame);
-    if (look.tone === 'fault') return { left, right: left + textWidthPx(label, 12) + 8, top, bottom: top + 16 };
+    if (style.tone === 'fault') return { left, right: left + textWidthPx(label, 12) + 8, top, bottom: top + 16 };
     return { left, right: left + toPx - fromPx, top, bottom: top + heightPx };
   });
   const crosses = arrows
@@ -55,32 +53,32 @@ export function drawLabels(
 
 const HEIGHT_PX = 12;
 
-/** The place of each label that has one; `taken` is covered already. */
+/** Positions the labels that fit. `taken` lists the boxes that are already occupied. */
 function placeLabels(
-  lines: readonly LabelledLine[],
+  lines: readonly LabeledLine[],
   taken: readonly Box[],
   edges: Pick<Box, 'left' | 'right'>,
-): { readonly line: LabelledLine; readonly x: number; readonly y: number }[] {
+): { readonly line: LabeledLine; readonly x: number; readonly y: number }[] {
   const covered = [...taken];
-  const written = new Set<string>();
+  const placedKeys = new Set<string>();
   return lines.flatMap((line) => {
-    if (written.has(line.key)) return [];
+    if (placedKeys.has(line.key)) return [];
     const box = boxesBeside(line).find(
       (each) => each.left >= edges.left && each.right <= edges.right && !covered.some((other) => overlaps(each, other)),
     );
     if (box === undefined) return [];
-    written.add(line.key);
+    placedKeys.add(line.key);
     covered.push(box);
     return [{ line, x: box.left + 4, y: box.top + 9 }];
   });
 }
 
-/** To the right of the arrow, then to its left, near the middle first. */
-function boxesBeside({ label, x1, y1, x2, y2 }: LabelledLine): Box[] {
+/** Candidate positions: right of the arrow, then left of it, starting at the midpoint. */
+function boxesBeside({ label, x1, y1, x2, y2 }: LabeledLine): Box[] {
   const width = textWidthPx(label, 11) + 8;
-  return [0.5, 0.3, 0.7].flatMap((part) => {
-    const x = x1 + (x2 - x1) * part;
-    const y = y1 + (y2 - y1) * part;
+  return [0.5, 0.3, 0.7].flatMap((fraction) => {
+    const x = x1 + (x2 - x1) * fraction;
+    const y = y1 + (y2 - y1) * fraction;
     const top = y - HEIGHT_PX / 2;
     const bottom = y + HEIGHT_PX / 2;
     return [x + 5, x - width - 5].map((left) => ({ left, right: left + width, top, bottom }));

@@ -1,63 +1,63 @@
 /**
- * What a view shows of a picture: only what lies in it, in px of the screen. What would lie on one another is one thing
- * that says how many it stands for: narrow spans of a lane become columns, marks of a kind become one mark, and messages
- * with everything else that is small become columns at the foot of each lane, until the view is close enough for each.
+ * Computes the visible part of a diagram in screen pixels. Overlapping shapes are aggregated until the view is zoomed
+ * in far enough: narrow spans become columns, marks of the same kind merge, and messages and other small shapes become
+ * columns at the bottom of each lane.
  */
 import { grouped } from '../../../kernel/time-text.ts';
-import type { Arrow, LanePicture, Mark, Place, Span, Stretch, Told } from './lane-picture.ts';
+import type { Annotated, Arrow, LaneDiagram, LanePoint, Mark, PxRange, Span } from './lane-diagram.ts';
 
 export interface LaneView {
-  readonly stretch: Stretch;
-  /** Of the whole drawing, with names and margins. */
+  readonly range: PxRange;
+  /** Width of the whole SVG, including lane names and margins. */
   readonly widthPx: number;
-  /** Where the lanes are higher than that, they are moved up by `scrollPx`. */
+  /** If the lanes are taller than this, they scroll up by `scrollPx`. */
   readonly heightMaxPx?: number;
   readonly scrollPx?: number;
-  /** For readers without a script: it has its style with it, and never draws several things as one column. */
-  readonly isStill?: true;
-  readonly found?: ReadonlySet<Told>;
-  readonly chosen?: Told | undefined;
-  /** A part that is marked over all lanes. */
-  readonly cursor?: Stretch;
+  /** For readers without JavaScript: embeds the style sheet and never aggregates shapes. */
+  readonly isStatic?: true;
+  readonly matches?: ReadonlySet<Annotated>;
+  readonly selected?: Annotated | undefined;
+  /** A range that is highlighted across all lanes. */
+  readonly cursor?: PxRange;
 }
 
-/** Things with the class that singles them out, if any. */
+/** The visible shapes, each with its highlight class, if any. */
 export interface InView {
-  readonly spans: readonly (Span & Singled)[];
-  readonly arrows: readonly (Arrow & Singled)[];
-  readonly marks: readonly (Mark & Singled)[];
-  /** How many things stand together in columns. */
-  readonly together: number;
+  readonly spans: readonly (Span & Highlighted)[];
+  readonly arrows: readonly (Arrow & Highlighted)[];
+  readonly marks: readonly (Mark & Highlighted)[];
+  /** The number of shapes that were aggregated into columns. */
+  readonly aggregated: number;
 }
 
-export interface Singled {
-  readonly singled?: string | undefined;
+export interface Highlighted {
+  readonly highlight?: string | undefined;
 }
 
-interface Scene {
+interface ViewContext {
   readonly view: LaneView;
   readonly lengthPx: number;
   readonly xOf: (px: number) => number;
-  readonly isSeen: (lane: number) => boolean;
+  readonly isVisible: (lane: number) => boolean;
 }
 
-/** Where things lie, as numbers side by side: a view looks at all of them, and there may be a hundred thousand. */
-class Places<Thing> {
-  private readonly things: readonly Thing[];
+/** Shape positions in typed arrays, because every render scans all shapes and there may be 100,000. */
+class PositionIndex<Shape> {
+  private readonly shapes: readonly Shape[];
   private readonly fromPx: Float64Array;
   private readonly toPx: Float64Array;
   private readonly lanes: Int32Array;
   private readonly otherLanes: Int32Array;
 
-  constructor(things: readonly Thing[], placeOf: (thing: Thing) => PlaceOfThing) {
-    const { length } = things;
-    this.things = things;
+  constructor(shapes: readonly Shape[], positionOf: (shape: Shape) => Position) {
+    const { length } = shapes;
+    this.shapes = shapes;
     this.fromPx = new Float64Array(length);
     this.toPx = new Float64Array(length);
     this.lanes = new Int32Array(length);
     this.otherLanes = new Int32Array(length);
-    for (const [index, thing] of things.entries()) {
-      const { fromPx, toPx, lane, otherLane = lane } = placeOf(thing);
+    for (const [index, shape] of shapes.entries()) {
+      const { fromPx, toPx, lane, otherLane = lane } = positionOf(shape);
       this.fromPx[index] = fromPx;
       this.toPx[index] = toPx;
       this.lanes[index] = lane;
@@ -65,176 +65,187 @@ class Places<Thing> {
     }
   }
 
-  within({ fromPx, toPx }: Stretch, isSeen: readonly boolean[]): Thing[] {
-    const seen: Thing[] = [];
-    for (let index = 0; index < this.things.length; index++) {
+  within({ fromPx, toPx }: PxRange, isVisible: readonly boolean[]): Shape[] {
+    const visible: Shape[] = [];
+    for (let index = 0; index < this.shapes.length; index++) {
       if ((this.fromPx[index] as number) > toPx || (this.toPx[index] as number) < fromPx) continue;
-      if (isSeen[this.lanes[index] as number] !== true && isSeen[this.otherLanes[index] as number] !== true) continue;
-      seen.push(this.things[index] as Thing);
+      if (isVisible[this.lanes[index] as number] !== true && isVisible[this.otherLanes[index] as number] !== true)
+        continue;
+      visible.push(this.shapes[index] as Shape);
     }
-    return seen;
+    return visible;
   }
 }
 
-interface PlaceOfThing extends Stretch {
+interface Position extends PxRange {
   readonly lane: number;
-  /** Where it ends. */
+  /** The destination lane of an arrow. */
   readonly otherLane?: number;
 }
 
-/** Marks that belong to something else, and are not counted beside it. */
-const BESIDE: ReadonlySet<string> = new Set(['effect', 'link']);
+/** Marks that belong to another shape and are not counted separately. */
+const DEPENDENT_TONES: ReadonlySet<string> = new Set(['effect', 'link']);
 
-const EACH_MAX = 700;
+const UNAGGREGATED_MAX = 700;
 const COLUMN_PX = 6;
 const EDGE_PX = 4;
 
-/** Answers for each view of the picture what is in it. */
-export function viewsOf({ lanes, spans, arrows, marks }: LanePicture): ViewOf {
-  const places = {
-    spans: new Places(spans, ({ lane, fromPx, toPx, isOpen }) => ({
+/** Returns a function that computes the visible shapes of a view. */
+export function viewsOf({ lanes, spans, arrows, marks }: LaneDiagram): ViewOf {
+  const indexes = {
+    spans: new PositionIndex(spans, ({ lane, fromPx, toPx, isOpen }) => ({
       lane,
       fromPx,
       toPx: isOpen === true ? Infinity : toPx,
     })),
-    arrows: new Places(arrows, ({ from, to }) => ({
+    arrows: new PositionIndex(arrows, ({ from, to }) => ({
       lane: from.lane,
       otherLane: to.lane,
       fromPx: Math.min(from.xPx, to.xPx),
       toPx: Math.max(from.xPx, to.xPx),
     })),
-    marks: new Places(marks, placeOfMark),
-    ownMarks: new Places(
-      marks.filter(({ look }) => !BESIDE.has(look.tone)),
-      placeOfMark,
+    marks: new PositionIndex(marks, markPosition),
+    ownMarks: new PositionIndex(
+      marks.filter(({ style }) => !DEPENDENT_TONES.has(style.tone)),
+      markPosition,
     ),
   };
-  return (view, lengthPx, isSeen) => {
-    const { stretch } = view;
-    const scale = lengthPx / (stretch.toPx - stretch.fromPx);
-    const scene = { view, lengthPx, isSeen, xOf: (px: number) => (px - stretch.fromPx) * scale };
-    const seen = lanes.map((_, lane) => isSeen(lane));
-    const long = spansInView(places.spans.within(stretch, seen), scene);
-    const lines = places.arrows.within(stretch, seen);
-    const points = places.marks.within(stretch, seen);
-    const isCrowded = lines.length + points.length > EACH_MAX && view.isStill === undefined;
+  return (view, lengthPx, isVisible) => {
+    const { range } = view;
+    const scale = lengthPx / (range.toPx - range.fromPx);
+    const context = { view, lengthPx, isVisible, xOf: (px: number) => (px - range.fromPx) * scale };
+    const visible = lanes.map((_, lane) => isVisible(lane));
+    const wide = spansInView(indexes.spans.within(range, visible), context);
+    const lines = indexes.arrows.within(range, visible);
+    const points = indexes.marks.within(range, visible);
+    const isCrowded = lines.length + points.length > UNAGGREGATED_MAX && view.isStatic === undefined;
     const small = smallInView(
       lines,
-      isCrowded ? places.ownMarks.within(stretch, seen) : points,
+      isCrowded ? indexes.ownMarks.within(range, visible) : points,
       isCrowded,
       lanes,
-      scene,
+      context,
     );
-    return { ...small, spans: [...long.spans, ...small.columns], together: long.together + small.together };
+    return { ...small, spans: [...wide.spans, ...small.columns], aggregated: wide.aggregated + small.aggregated };
   };
 }
 
-function placeOfMark({ lane, xPx }: Mark): PlaceOfThing {
+function markPosition({ lane, xPx }: Mark): Position {
   return { lane, fromPx: xPx, toPx: xPx };
 }
 
-export type ViewOf = (view: LaneView, lengthPx: number, isSeen: (lane: number) => boolean) => InView;
+export type ViewOf = (view: LaneView, lengthPx: number, isVisible: (lane: number) => boolean) => InView;
 
-function singledBy({ found, chosen }: LaneView, told: Told): string | undefined {
-  return told === chosen ? 'ln-chosen' : found?.has(told) === true ? 'ln-found' : undefined;
+function highlightOf({ matches: found, selected: chosen }: LaneView, shape: Annotated): string | undefined {
+  return shape === chosen ? 'ln-selected' : found?.has(shape) === true ? 'ln-found' : undefined;
 }
 
-function spansInView(seen: readonly Span[], scene: Scene): { spans: (Span & Singled)[]; together: number } {
-  const { view, lengthPx, xOf } = scene;
-  const columns = new Columns(scene);
-  const spans: (Span & Singled)[] = [];
-  for (const span of seen) {
-    // With its edges near the view, so that its label is in it.
+function spansInView(
+  visible: readonly Span[],
+  context: ViewContext,
+): { spans: (Span & Highlighted)[]; aggregated: number } {
+  const { view, lengthPx, xOf } = context;
+  const columns = new Columns(context);
+  const spans: (Span & Highlighted)[] = [];
+  for (const span of visible) {
+    // Clamp the span to the viewport so that its label stays visible.
     const fromPx = Math.max(-EDGE_PX, xOf(span.fromPx));
     const toPx = Math.min(lengthPx + EDGE_PX, xOf(span.toPx));
-    const isNarrow = toPx - fromPx < COLUMN_PX && seen.length > EACH_MAX && view.isStill === undefined;
-    const isTelling = span.look.tone === 'alarm' || span.look.tone === 'strong' || span === view.chosen;
-    if (isNarrow && !isTelling) columns.add(span, fromPx, span);
-    else spans.push({ ...span, fromPx, toPx, singled: singledBy(view, span) ?? span.singled });
+    const isNarrow = toPx - fromPx < COLUMN_PX && visible.length > UNAGGREGATED_MAX && view.isStatic === undefined;
+    const isImportant = span.style.tone === 'alarm' || span.style.tone === 'strong' || span === view.selected;
+    if (isNarrow && !isImportant) columns.add(span, fromPx, span);
+    else spans.push({ ...span, fromPx, toPx, highlight: highlightOf(view, span) ?? span.highlight });
   }
-  return { spans: [...columns.spans(), ...spans], together: columns.together };
+  return { spans: [...columns.spans(), ...spans], aggregated: columns.aggregated };
 }
 
-/** Under the middle of a lane. */
+/** Column height, chosen to stay below the middle of a lane. */
 const FOOT_PX = 16;
-const ALWAYS: ReadonlySet<string> = new Set(['ring', 'number', 'reason']);
+const NEVER_AGGREGATED: ReadonlySet<string> = new Set(['ring', 'number', 'reason']);
 
 function smallInView(
   lines: readonly Arrow[],
   points: readonly Mark[],
   isCrowded: boolean,
-  lanes: LanePicture['lanes'],
-  scene: Scene,
-): Omit<InView, 'spans'> & { columns: readonly (Span & Singled)[] } {
-  const { view, xOf, isSeen } = scene;
-  const isDrawn = (thing: Arrow | Mark): boolean => !isCrowded || ALWAYS.has(thing.look.tone) || thing === view.chosen;
-  const columns = new Columns(scene);
+  lanes: LaneDiagram['lanes'],
+  context: ViewContext,
+): Omit<InView, 'spans'> & { columns: readonly (Span & Highlighted)[] } {
+  const { view, xOf, isVisible } = context;
+  const isRendered = (shape: Arrow | Mark): boolean =>
+    !isCrowded || NEVER_AGGREGATED.has(shape.style.tone) || shape === view.selected;
+  const columns = new Columns(context);
   const boxes = lanes.map(({ heightPx: laneHeightPx }, lane) => {
     const heightPx = Math.min(FOOT_PX, laneHeightPx / 3);
     return { lane, topPx: laneHeightPx - heightPx - 1, heightPx };
   });
-  const gather = (thing: Arrow | Mark, { lane, xPx }: Place): void => {
+  const gather = (shape: Arrow | Mark, { lane, xPx }: LanePoint): void => {
     const box = boxes[lane];
-    if (box === undefined || isDrawn(thing) || !isSeen(lane)) return;
-    columns.add(thing, xOf(xPx), box);
+    if (box === undefined || isRendered(shape) || !isVisible(lane)) return;
+    columns.add(shape, xOf(xPx), box);
   };
   for (const line of isCrowded ? lines : []) gather(line, line.from);
   for (const point of isCrowded ? points : []) gather(point, point);
-  const place = <P extends { readonly xPx: number }>(at: P): P => ({ ...at, xPx: xOf(at.xPx) });
+  const toScreen = <P extends { readonly xPx: number }>(at: P): P => ({ ...at, xPx: xOf(at.xPx) });
   return {
-    arrows: lines
-      .filter(isDrawn)
-      .map((line) => ({ ...line, from: place(line.from), to: place(line.to), singled: singledBy(view, line) })),
-    marks: apart(points.filter(isDrawn).map((point) => ({ ...place(point), singled: singledBy(view, point) }))),
+    arrows: lines.filter(isRendered).map((line) => ({
+      ...line,
+      from: toScreen(line.from),
+      to: toScreen(line.to),
+      highlight: highlightOf(view, line),
+    })),
+    marks: resolveOverlaps(
+      points.filter(isRendered).map((point) => ({ ...toScreen(point), highlight: highlightOf(view, point) })),
+    ),
     columns: columns.spans(),
-    together: columns.together,
+    aggregated: columns.aggregated,
   };
 }
 
 interface Column extends Pick<Span, 'lane' | 'topPx' | 'heightPx'> {
   readonly column: number;
-  readonly first: Told;
-  singled: string | undefined;
+  readonly first: Annotated;
+  highlight: string | undefined;
   count: number;
 }
 
-/** Columns of equal width, as high as they hold things. */
+/** Equal-width columns whose height reflects their shape count. */
 class Columns {
-  together = 0;
-  private most = 0;
+  aggregated = 0;
+  private maxCount = 0;
   private readonly columns = new Map<number, Column>();
-  private readonly scene: Scene;
+  private readonly context: ViewContext;
 
-  constructor(scene: Scene) {
-    this.scene = scene;
+  constructor(context: ViewContext) {
+    this.context = context;
   }
 
-  add(thing: Told, xPx: number, { lane, topPx, heightPx }: Pick<Span, 'lane' | 'topPx' | 'heightPx'>): void {
+  add(shape: Annotated, xPx: number, { lane, topPx, heightPx }: Pick<Span, 'lane' | 'topPx' | 'heightPx'>): void {
     const column = Math.max(0, Math.floor(xPx / COLUMN_PX));
     const key = (lane * 512 + Math.round(topPx)) * 8192 + column;
-    const known = this.columns.get(key);
-    const singled = singledBy(this.scene.view, thing);
-    if (known === undefined) this.columns.set(key, { lane, topPx, heightPx, column, first: thing, singled, count: 1 });
+    const existing = this.columns.get(key);
+    const highlight = highlightOf(this.context.view, shape);
+    if (existing === undefined)
+      this.columns.set(key, { lane, topPx, heightPx, column, first: shape, highlight, count: 1 });
     else {
-      known.count += 1;
-      known.singled ??= singled;
+      existing.count += 1;
+      existing.highlight ??= highlight;
     }
-    this.together += 1;
-    this.most = Math.max(this.most, known?.count ?? 1);
+    this.aggregated += 1;
+    this.maxCount = Math.max(this.maxCount, existing?.count ?? 1);
   }
 
-  spans(): (Span & Singled)[] {
-    return Array.from(this.columns.values(), ({ lane, topPx, heightPx, column, first, singled, count }) => {
-      const highPx = Math.max(2, heightPx * Math.sqrt(count / this.most));
+  spans(): (Span & Highlighted)[] {
+    return Array.from(this.columns.values(), ({ lane, topPx, heightPx, column, first, highlight, count }) => {
+      const columnHeightPx = Math.max(2, heightPx * Math.sqrt(count / this.maxCount));
       return {
         lane,
         fromPx: column * COLUMN_PX,
         toPx: (column + 1) * COLUMN_PX - 1,
-        singled,
-        topPx: topPx + heightPx - highPx,
-        heightPx: highPx,
-        look: { tone: 'crowd' },
-        hover: () => (count === 1 ? (first.hover?.() ?? '') : `${grouped(count)} of them: zoom in to see each`),
+        highlight,
+        topPx: topPx + heightPx - columnHeightPx,
+        heightPx: columnHeightPx,
+        style: { tone: 'aggregate' },
+        hover: () => (count === 1 ? (first.hover?.() ?? '') : `${grouped(count)} items: zoom in to see them`),
       };
     });
   }
@@ -244,31 +255,35 @@ const MARK_GAP_PX = 4;
 const NUMBER_GAP_PX = 18;
 const TEXTS_MAX = 8;
 
-/** Marks of a kind that would cover each other are one; numbers move to the right. */
-function apart(marks: readonly (Mark & Singled)[]): (Mark & Singled)[] {
-  const last = new Map<string, { readonly mark: Mark & Singled; readonly all: (Mark & Singled)[] }>();
-  const groups: { readonly mark: Mark & Singled; readonly all: (Mark & Singled)[] }[] = [];
+/** Merges overlapping marks of the same kind. Numbered marks shift to the right instead. */
+function resolveOverlaps(marks: readonly (Mark & Highlighted)[]): (Mark & Highlighted)[] {
+  const last = new Map<string, { readonly mark: Mark & Highlighted; readonly all: (Mark & Highlighted)[] }>();
+  const groups: { readonly mark: Mark & Highlighted; readonly all: (Mark & Highlighted)[] }[] = [];
   for (const mark of [...marks].sort((a, b) => a.xPx - b.xPx)) {
-    const row = `${mark.lane} ${mark.yPx} ${mark.look.tone}`;
+    const row = `${mark.lane} ${mark.yPx} ${mark.style.tone}`;
     const before = last.get(row);
-    const isNumber = mark.look.tone === 'number';
+    const isNumber = mark.style.tone === 'number';
     const gapPx = before === undefined ? Number.POSITIVE_INFINITY : mark.xPx - before.mark.xPx;
     if (before !== undefined && !isNumber && gapPx < MARK_GAP_PX) {
       before.all.push(mark);
       continue;
     }
     const xPx = isNumber ? mark.xPx + Math.max(0, NUMBER_GAP_PX - gapPx) : mark.xPx;
-    const group = { mark: isNumber ? { ...mark, xPx, ofPx: mark.xPx } : mark, all: [mark] };
+    const group = { mark: isNumber ? { ...mark, xPx, originalXPx: mark.xPx } : mark, all: [mark] };
     last.set(row, group);
     groups.push(group);
   }
   return groups.map(({ mark, all }) => {
     if (all.length === 1) return mark;
-    return { ...mark, hover: () => textsOf(all), singled: all.find(({ singled }) => singled !== undefined)?.singled };
+    return {
+      ...mark,
+      hover: () => joinTooltips(all),
+      highlight: all.find(({ highlight }) => highlight !== undefined)?.highlight,
+    };
   });
 }
 
-function textsOf(marks: readonly Mark[]): string {
+function joinTooltips(marks: readonly Mark[]): string {
   const texts = marks.slice(0, TEXTS_MAX).map(({ hover }) => hover?.() ?? '');
   return [...texts, ...(marks.length > TEXTS_MAX ? [`and ${grouped(marks.length - TEXTS_MAX)} more`] : [])].join('\n');
 }

@@ -1,18 +1,16 @@
-/**
- * One span, arrow, mark or moment as SVG. Each tells more when the pointer rests on it.
- */
-import { oneLine } from '../event-words.ts';
+/** Renders individual spans, arrows, marks and moments as SVG, each with a tooltip. */
+import { oneLine } from '../describe-event.ts';
 import { element, hoverText, px, textElement, textWidthPx } from '../xml.ts';
-import type { Singled } from './in-view.ts';
-import type { Arrow, Mark, Moment, Place, Span, Told } from './lane-picture.ts';
+import type { Highlighted } from './in-view.ts';
+import type { Annotated, Arrow, LanePoint, Mark, Moment, Span } from './lane-diagram.ts';
 
-/** Where the lanes lie in the drawing. */
+/** The position of the lanes in the SVG. */
 export interface Frame {
   readonly leftPx: number;
   readonly tops: readonly number[];
 }
 
-function titleOf({ hover }: Told): string {
+function titleOf({ hover }: Annotated): string {
   return hover === undefined ? '' : hoverText(hover());
 }
 
@@ -20,25 +18,27 @@ function classesOf(...names: readonly unknown[]): string {
   return names.filter((name) => typeof name === 'string').join(' ');
 }
 
-/** What is shorter could not be seen. */
+/** Narrower spans would be invisible. */
 const SPAN_MIN_PX = 3;
 
-export function drawSpan(span: Span & Singled, frame: Frame, lengthPx: number): string {
-  const { lane, fromPx, toPx, topPx, heightPx, look, labels = [], stripe, isOpen = false, id, singled } = span;
+export function drawSpan(span: Span & Highlighted, frame: Frame, lengthPx: number): string {
+  const { lane, fromPx, toPx, topPx, heightPx, style, labels = [], stripe, isOpen = false, id, highlight } = span;
   const x = frame.leftPx + fromPx;
   const y = (frame.tops[lane] ?? 0) + topPx;
   const width = Math.max(SPAN_MIN_PX, toPx - fromPx);
-  const label = fitting(labels, width - 9);
+  const label = fitLabel(labels, width - 9);
   const labelY = heightPx > 30 ? y + 13 : y + heightPx / 2 + 4;
   return element(
     'g',
-    { id, class: classesOf('ln-span', `ln-${look.tone}`, isOpen && 'ln-open', singled) },
+    { id, class: classesOf('ln-span', `ln-${style.tone}`, isOpen && 'ln-open', highlight) },
     titleOf(span) +
-      (look.tone === 'trouble' ? element('rect', { x, y, width, height: heightPx, rx: 3, class: 'ln-ground' }) : '') +
-      element('rect', { x, y, width, height: heightPx, rx: 3, fill: look.colour, stroke: faultLine(look) }) +
+      (style.tone === 'outage'
+        ? element('rect', { x, y, width, height: heightPx, rx: 3, class: 'ln-background' })
+        : '') +
+      element('rect', { x, y, width, height: heightPx, rx: 3, fill: style.color, stroke: faultLine(style) }) +
       (stripe === undefined
         ? ''
-        : element('path', { d: `M${px(x + 1.5)} ${px(y)}v${heightPx}`, stroke: stripe.colour, 'stroke-width': 3 })) +
+        : element('path', { d: `M${px(x + 1.5)} ${px(y)}v${heightPx}`, stroke: stripe.color, 'stroke-width': 3 })) +
       (isOpen
         ? element('line', { x1: x + width, x2: frame.leftPx + lengthPx, y1: y + heightPx / 2, y2: y + heightPx / 2 })
         : '') +
@@ -46,11 +46,11 @@ export function drawSpan(span: Span & Singled, frame: Frame, lengthPx: number): 
   );
 }
 
-/** Columns that stand for many things, as one shape a lane: there may be thousands. */
-export function drawColumns(columns: readonly (Span & Singled)[], { leftPx, tops }: Frame): string {
+/** Renders the aggregate columns as one path per lane, since there may be thousands. */
+export function drawColumns(columns: readonly (Span & Highlighted)[], { leftPx, tops }: Frame): string {
   const shapes = new Map<string, string>();
-  for (const { lane, fromPx, toPx, topPx, heightPx, singled } of columns) {
-    const className = classesOf('ln-crowd', singled);
+  for (const { lane, fromPx, toPx, topPx, heightPx, highlight } of columns) {
+    const className = classesOf('ln-aggregate', highlight);
     const key = `${lane} ${className}`;
     const [width, height] = [toPx - fromPx, heightPx].map(px);
     const corner = `${px(leftPx + fromPx)} ${px((tops[lane] ?? 0) + topPx)}`;
@@ -59,37 +59,37 @@ export function drawColumns(columns: readonly (Span & Singled)[], { leftPx, tops
   return Array.from(shapes, ([key, d]) => element('path', { d, class: key.slice(key.indexOf(' ') + 1) })).join('');
 }
 
-function faultLine({ tone, colour }: Span['look']): string | undefined {
-  return tone === 'fault' || tone === 'trouble' ? colour : undefined;
+function faultLine({ tone, color }: Span['style']): string | undefined {
+  return tone === 'fault' || tone === 'outage' ? color : undefined;
 }
 
-/** The first that fits, or else the beginning of the last. */
-function fitting(labels: readonly string[], widthPx: number): string {
+/** The first label that fits, or else the last label truncated. */
+function fitLabel(labels: readonly string[], widthPx: number): string {
   const length = Math.floor(widthPx / textWidthPx('0', 12.5));
   if (labels.length === 0) return '';
-  const whole = labels.find((label) => label.length <= length);
-  return whole ?? (length < 4 ? '' : oneLine(labels.at(-1) ?? '', length));
+  const fitted = labels.find((label) => label.length <= length);
+  return fitted ?? (length < 4 ? '' : oneLine(labels.at(-1) ?? '', length));
 }
 
-export function pointOf({ lane, xPx, yPx }: Place, { leftPx, tops }: Frame): readonly [x: number, y: number] {
+export function pointOf({ lane, xPx, yPx }: LanePoint, { leftPx, tops }: Frame): readonly [x: number, y: number] {
   return [leftPx + xPx, (tops[lane] ?? 0) + yPx];
 }
 
-/** Within a lane an arrow bends over what lies between. */
-export function drawArrow(arrow: Arrow & Singled, frame: Frame): string {
-  const { from, to, look, end, singled } = arrow;
+/** An arrow within one lane is curved to clear the shapes between its ends. */
+export function drawArrow(arrow: Arrow & Highlighted, frame: Frame): string {
+  const { from, to, style, end, highlight } = arrow;
   const [x1, y1] = pointOf(from, frame);
   const [x2, y2] = pointOf(to, frame);
   const bend = from.lane === to.lane ? `Q${px((x1 + x2) / 2)} ${px(y1 - 2 * bendPx(x1, x2))} ` : 'L';
   const line = {
     d: `M${px(x1)} ${px(y1)}${bend}${px(x2)} ${px(y2)}`,
-    class: classesOf(end === 'lost' ? 'ln-lost' : `ln-${look.tone}`, singled),
+    class: classesOf(end === 'lost' ? 'ln-lost' : `ln-${style.tone}`, highlight),
     'marker-end': end === 'arrived' ? 'url(#ln-head)' : undefined,
   };
   return element('path', line, titleOf(arrow)) + (end === 'lost' ? crossAt(x2, y2) : '');
 }
 
-/** Higher on the way back, so that two between the same spans stay apart. */
+/** Backward arrows curve higher, so that two arrows between the same spans do not overlap. */
 export function bendPx(x1: number, x2: number): number {
   return x1 < x2 ? 8 : 21;
 }
@@ -104,40 +104,41 @@ function crossAt(x: number, y: number): string {
   });
 }
 
-export function drawMark(mark: Mark & Singled, frame: Frame): string {
-  const { look, label, ofPx, singled } = mark;
+export function drawMark(mark: Mark & Highlighted, frame: Frame): string {
+  const { style, label, originalXPx, highlight } = mark;
   const [x, y] = pointOf(mark, frame);
   const title = titleOf(mark);
-  const named = { class: classesOf(`ln-${look.tone}`, singled) };
-  switch (look.tone) {
+  const attributes = { class: classesOf(`ln-${style.tone}`, highlight) };
+  switch (style.tone) {
     case 'request':
-      return element('path', { d: `M${px(x - 4)} ${px(y - 7)}h8L${px(x)} ${px(y)}Z`, ...named }, title);
-    case 'answer':
+      return element('path', { d: `M${px(x - 4)} ${px(y - 7)}h8L${px(x)} ${px(y)}Z`, ...attributes }, title);
+    case 'response':
     case 'redirect':
-    case 'refusal':
-      return element('path', { d: `M${px(x - 4)} ${px(y)}h8L${px(x)} ${px(y - 7)}Z`, ...named }, title);
+    case 'rejection':
+      return element('path', { d: `M${px(x - 4)} ${px(y)}h8L${px(x)} ${px(y - 7)}Z`, ...attributes }, title);
     case 'timer':
-      return element('line', { x1: x, x2: x, y1: y - 5, y2: y + 4, ...named }, title);
+      return element('line', { x1: x, x2: x, y1: y - 5, y2: y + 4, ...attributes }, title);
     case 'number': {
-      const stalk = ofPx === undefined ? '' : `M${px(frame.leftPx + ofPx)} ${px(y - 29)}v18L${px(x)} ${px(y)}`;
+      const stalk =
+        originalXPx === undefined ? '' : `M${px(frame.leftPx + originalXPx)} ${px(y - 29)}v18L${px(x)} ${px(y)}`;
       const text = textElement(label ?? '', { x, y: y + 4, 'text-anchor': 'middle' });
       return element(
         'g',
-        named,
+        attributes,
         `${title}${element('path', { d: stalk })}${element('circle', { cx: x, cy: y, r: 8 })}${text}`,
       );
     }
     default:
-      return element('circle', { cx: x, cy: y, r: RADIUS_PX[look.tone], ...named }, title);
+      return element('circle', { cx: x, cy: y, r: RADIUS_PX[style.tone], ...attributes }, title);
   }
 }
 
 const RADIUS_PX = { dot: 3.5, small: 1.7, effect: 4, ring: 12 } as const;
 
-/** To the right of the lanes, at least. */
+/** Minimum margin to the right of the lanes. */
 const MARGIN_PX = 24;
 
-/** Lines across all lanes; labels that would cover an earlier one are left to the hover text. */
+/** Vertical lines across all lanes. A label that would overlap an earlier label appears only in the tooltip. */
 export function drawMoments(moments: readonly Moment[], { leftPx, tops }: Frame, lengthPx: number): string {
   const [topPx = 0] = tops;
   const bottomPx = tops.at(-1) ?? 0;
@@ -155,12 +156,12 @@ export function drawMoments(moments: readonly Moment[], { leftPx, tops }: Frame,
         class: 'ln-later',
       };
       const line = { x1: x, x2: x, y1: topPx, y2: bottomPx, class: isEnd === true ? 'ln-end' : 'ln-moment' };
-      const drawn = (isEnd === true ? element('rect', later) : '') + element('line', line, titleOf(moment));
+      const markup = (isEnd === true ? element('rect', later) : '') + element('line', line, titleOf(moment));
       const width = textWidthPx(label, 11.5);
       const left = x + width + 8 > endPx ? x - width - 5 : x + 5;
-      if (label === '' || left < freeFromPx) return drawn;
+      if (label === '' || left < freeFromPx) return markup;
       freeFromPx = left + width + 8;
-      return drawn + textElement(label, { x: left, y: topPx + 11, class: 'ln-moment-label' });
+      return markup + textElement(label, { x: left, y: topPx + 11, class: 'ln-moment-label' });
     })
     .join('');
 }

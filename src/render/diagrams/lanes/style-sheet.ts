@@ -1,25 +1,25 @@
 /**
- * The style of lanes, for light and dark screens. Class names carry a prefix, for the sheet applies to the whole page
- * that a picture stands in. Only the rules that a picture uses go with it.
+ * Lane styles for light and dark themes. Class names are prefixed because the style sheet applies to the whole page
+ * that embeds the diagram. A static diagram embeds only the rules that it uses.
  */
 const LIGHT =
-  '--ground:#fff;--frame:#d0d7de;--ink:#1f2328;--quiet:#59636e;--stripe:#f6f8fa;--plain:#eaeef2;--plain-line:#c4ccd4;--strong:#d3ebff;' +
-  '--strong-line:#0969da;--strong-ink:#0a3069;--alarm:#cf222e;--alarm-ink:#a40e26;--order:#1a7f37;--request:#0550ae';
+  '--background:#fff;--frame:#d0d7de;--foreground:#1f2328;--muted:#59636e;--stripe:#f6f8fa;--plain:#eaeef2;--plain-line:#c4ccd4;--strong:#d3ebff;' +
+  '--strong-line:#0969da;--strong-foreground:#0a3069;--alarm:#cf222e;--alarm-foreground:#a40e26;--order:#1a7f37;--request:#0550ae';
 const DARK =
-  '--ground:#0d1117;--frame:#30363d;--ink:#e6edf3;--quiet:#9198a1;--stripe:#131922;--plain:#21262d;--plain-line:#3d444d;--strong:#10305c;' +
-  '--strong-line:#58a6ff;--strong-ink:#d3ebff;--alarm:#da3633;--alarm-ink:#ff7b72;--order:#3fb950;--request:#79c0ff';
-const HALO = 'paint-order:stroke;stroke:var(--ground);stroke-width:3px;stroke-linejoin:round';
+  '--background:#0d1117;--frame:#30363d;--foreground:#e6edf3;--muted:#9198a1;--stripe:#131922;--plain:#21262d;--plain-line:#3d444d;--strong:#10305c;' +
+  '--strong-line:#58a6ff;--strong-foreground:#d3ebff;--alarm:#da3633;--alarm-foreground:#ff7b72;--order:#3fb950;--request:#79c0ff';
+const HALO = 'paint-order:stroke;stroke:var(--background);stroke-width:3px;stroke-linejoin:round';
 
 const RULES = [
-  `.ln-root{${LIGHT};background:var(--ground);font:11px system-ui,-apple-system,"Segoe UI",Helvetica,Arial,"DejaVu Sans",sans-serif}`,
+  `.ln-root{${LIGHT};background:var(--background);font:11px system-ui,-apple-system,"Segoe UI",Helvetica,Arial,"DejaVu Sans",sans-serif}`,
   `@media (prefers-color-scheme:dark){.ln-root{${DARK}}}`,
-  '.ln-root text{fill:var(--ink)}',
-  '.ln-ground{fill:var(--ground)}',
+  '.ln-root text{fill:var(--foreground)}',
+  '.ln-background{fill:var(--background)}',
   '.ln-stripe{fill:var(--stripe)}',
   '.ln-root .ln-title{font-size:16px;font-weight:600}',
   '.ln-root .ln-plain-line{font-size:13px}',
-  '.ln-root .ln-alarm-line{font-size:13px;font-weight:600;fill:var(--alarm-ink)}',
-  '.ln-root .ln-quiet{fill:var(--quiet)}',
+  '.ln-root .ln-alarm-line{font-size:13px;font-weight:600;fill:var(--alarm-foreground)}',
+  '.ln-root .ln-muted{fill:var(--muted)}',
   '.ln-root .ln-name{font-size:13px;font-weight:600}',
   '.ln-root .ln-foot{font:12px ui-monospace,"DejaVu Sans Mono",monospace}',
   '.ln-tick{stroke:var(--frame);stroke-dasharray:2 4}',
@@ -27,58 +27,58 @@ const RULES = [
   '.ln-leader rect{fill-opacity:.8}',
   '.ln-root .ln-leader text{fill:#1f2328}',
   '.ln-fault rect{fill-opacity:.13;stroke-opacity:.7}',
-  '.ln-trouble rect{fill-opacity:.2}',
-  '.ln-trouble .ln-ground{fill-opacity:1}',
-  '.ln-trouble text{font-weight:600}',
+  '.ln-outage rect{fill-opacity:.2}',
+  '.ln-outage .ln-background{fill-opacity:1}',
+  '.ln-outage text{font-weight:600}',
   `.ln-fault text{font-weight:600;${HALO}}`,
   '.ln-plain rect{fill:var(--plain);stroke:var(--plain-line)}',
-  '.ln-root .ln-plain text{font-size:12px;fill:var(--quiet)}',
+  '.ln-root .ln-plain text{font-size:12px;fill:var(--muted)}',
   '.ln-strong rect{fill:var(--strong);stroke:var(--strong-line);stroke-width:1.5}',
-  '.ln-root .ln-strong text{font-size:12px;font-weight:600;fill:var(--strong-ink)}',
+  '.ln-root .ln-strong text{font-size:12px;font-weight:600;fill:var(--strong-foreground)}',
   '.ln-alarm rect{fill:var(--alarm);stroke:var(--alarm)}',
   '.ln-root .ln-alarm text{font-size:12px;font-weight:600;fill:#fff}',
   '.ln-state rect{fill:var(--order);fill-opacity:.14;stroke:var(--order);stroke-opacity:.5}',
   '.ln-state text{font-weight:600}',
-  '.ln-life rect{fill:var(--plain-line)}',
-  '.ln-crowd{fill:var(--quiet);fill-opacity:.7}',
+  '.ln-coverage rect{fill:var(--plain-line)}',
+  '.ln-aggregate{fill:var(--muted);fill-opacity:.7}',
   '.ln-cursor{fill:var(--strong-line);fill-opacity:.13;pointer-events:none}',
-  '.ln-doubt rect{fill:var(--alarm);opacity:.35}',
+  '.ln-uncertainty rect{fill:var(--alarm);opacity:.35}',
   '.ln-failed text{text-decoration:line-through}',
-  '.ln-elsewhere{opacity:.5}',
+  '.ln-other-key{opacity:.5}',
   '.ln-open rect{stroke-dasharray:1 3}',
-  '.ln-open line{stroke:var(--quiet);stroke-dasharray:1 4}',
-  '.ln-message,.ln-copy{stroke:var(--quiet);fill:none}',
-  '.ln-copy{stroke-dasharray:5 3}',
-  '.ln-lost,.ln-cross{stroke:var(--alarm-ink);fill:none}',
+  '.ln-open line{stroke:var(--muted);stroke-dasharray:1 4}',
+  '.ln-message,.ln-duplicate{stroke:var(--muted);fill:none}',
+  '.ln-duplicate{stroke-dasharray:5 3}',
+  '.ln-lost,.ln-cross{stroke:var(--alarm-foreground);fill:none}',
   '.ln-cross{stroke-width:1.6}',
   '.ln-link{stroke:var(--order);opacity:.25}',
-  '.ln-reason{stroke:var(--alarm-ink);stroke-width:2;fill:none}',
-  `.ln-root .ln-arrow-label{fill:var(--quiet);${HALO}}`,
-  `.ln-root .ln-reason-label{font-size:12px;font-weight:700;fill:var(--alarm-ink);${HALO}}`,
-  '.ln-dot,.ln-small,.ln-effect{fill:var(--ink);stroke:var(--ground)}',
+  '.ln-reason{stroke:var(--alarm-foreground);stroke-width:2;fill:none}',
+  `.ln-root .ln-arrow-label{fill:var(--muted);${HALO}}`,
+  `.ln-root .ln-reason-label{font-size:12px;font-weight:700;fill:var(--alarm-foreground);${HALO}}`,
+  '.ln-dot,.ln-small,.ln-effect{fill:var(--foreground);stroke:var(--background)}',
   '.ln-small{stroke:none}',
   '.ln-effect{fill:var(--order)}',
   '.ln-number{fill:var(--alarm);stroke:var(--alarm)}',
   '.ln-root .ln-number text{font-weight:700;fill:#fff;stroke:none}',
   '.ln-number path{fill:none;stroke-width:1.5}',
-  '.ln-request{fill:var(--ground);stroke:var(--request)}',
-  '.ln-answer{fill:var(--request);stroke:var(--request)}',
+  '.ln-request{fill:var(--background);stroke:var(--request)}',
+  '.ln-response{fill:var(--request);stroke:var(--request)}',
   '.ln-redirect{fill:var(--plain-line)}',
-  '.ln-refusal{fill:var(--ground);stroke:var(--alarm-ink)}',
-  '.ln-timer{stroke:var(--ink);stroke-width:1.4}',
+  '.ln-rejection{fill:var(--background);stroke:var(--alarm-foreground)}',
+  '.ln-timer{stroke:var(--foreground);stroke-width:1.4}',
   '.ln-ring{fill:none;stroke:var(--alarm);stroke-width:2.5}',
   '.ln-moment{stroke:var(--alarm);stroke-width:2}',
-  `.ln-root .ln-moment-label{font-weight:600;fill:var(--alarm-ink);${HALO}}`,
+  `.ln-root .ln-moment-label{font-weight:600;fill:var(--alarm-foreground);${HALO}}`,
   '.ln-end{stroke:var(--alarm);stroke-width:1.5;stroke-dasharray:4 3}',
-  '.ln-later{fill:var(--ground);opacity:.6;pointer-events:none}',
-  '.ln-span:hover rect,.ln-span:target rect,.ln-found rect{stroke:var(--ink);stroke-width:2}',
-  '.ln-root .ln-found:not(.ln-span),.ln-root .ln-chosen:not(.ln-span){stroke:var(--strong-line);stroke-width:3}',
-  '.ln-chosen rect{stroke:var(--ink);stroke-width:4}',
-  '.ln-root .ln-crowd.ln-found{fill:var(--strong-line);fill-opacity:1;stroke:none}',
-  '.ln-message:hover,.ln-copy:hover,.ln-lost:hover{stroke:var(--strong-line);stroke-width:2.5}',
+  '.ln-later{fill:var(--background);opacity:.6;pointer-events:none}',
+  '.ln-span:hover rect,.ln-span:target rect,.ln-found rect{stroke:var(--foreground);stroke-width:2}',
+  '.ln-root .ln-found:not(.ln-span),.ln-root .ln-selected:not(.ln-span){stroke:var(--strong-line);stroke-width:3}',
+  '.ln-selected rect{stroke:var(--foreground);stroke-width:4}',
+  '.ln-root .ln-aggregate.ln-found{fill:var(--strong-line);fill-opacity:1;stroke:none}',
+  '.ln-message:hover,.ln-duplicate:hover,.ln-lost:hover{stroke:var(--strong-line);stroke-width:2.5}',
 ];
 
-/** For a page that draws them itself. */
+/** All rules, for pages that render in the browser. */
 export const LANES_STYLE = RULES.join('\n');
 
 export function styleOf(markup: string): string {

@@ -6,7 +6,7 @@ import { packColumn, unpackColumn } from './columns.ts';
 const roundTrip = (values: readonly unknown[]): unknown[] =>
   unpackColumn(JSON.parse(JSON.stringify(packColumn(values))));
 
-test('whatever is packed comes back, and so does what never ends', () => {
+test('any values survive a round trip, including Infinity', () => {
   const json = fc.jsonValue().map((value): unknown => JSON.parse(JSON.stringify(value)));
   const time = fc.oneof(fc.integer(), fc.double({ noNaN: true, noDefaultInfinity: true, min: 0 }));
   const spans = fc.record({ from: time, to: fc.oneof(time, fc.constant(Number.POSITIVE_INFINITY)) });
@@ -23,7 +23,7 @@ test('whatever is packed comes back, and so does what never ends', () => {
   );
 });
 
-test('a list of like things names its fields once', () => {
+test('stores the field names of uniform objects only once', () => {
   const events = Array.from({ length: 1000 }, (_, index) => ({ atUs: index * 7, text: `step ${index % 3}` }));
   expect(JSON.stringify(packColumn(events)).length).toBeLessThan(JSON.stringify(events).length / 7);
 });

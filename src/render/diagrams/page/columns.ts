@@ -1,20 +1,21 @@
 /**
- * What a page draws, as columns: lists of like things say the names of their fields once, whole numbers as differences,
- * and every text once. A run of 100,000 events takes some MB so, in place of some ten.
+ * Columnar encoding of a page's data: field names are stored once per object shape, integers as deltas, and each string
+ * once. This reduces a run of 100,000 events from tens of megabytes to a few.
  *
  *   [{ "at": 1000, "who": "a" }, { "at": 1007, "who": "a" }]
- *   → { "keys": [["at", "who"]], "of": [0, 0], "columns": [[{ "steps": [1000, 7] }, { "distinct": ["a"], "of": [0, 0] }]] }
+ *   → { "keys": [["at", "who"]], "of": [0, 0], "columns": [[{ "steps": [1000, 7] }, { "distinct": ["a"], "of": [0, 0]
+ * }]] }
  */
 
 type Column =
-  /** The same again and again. */
+  /** A constant column. */
   | { readonly every: unknown; readonly count: number }
-  /** Whole numbers, each as the difference to the one before, and others as they are; null is infinite. */
+  /** Delta-encoded integers (`steps`) or raw numbers (`numbers`). null encodes Infinity. */
   | { readonly steps: readonly (number | null)[] }
   | { readonly numbers: readonly (number | null)[] }
   | { readonly distinct: readonly unknown[]; readonly of: readonly number[] }
   | { readonly lengths: Column; readonly items: Column }
-  /** Objects, by the list of keys that each has. */
+  /** Objects, grouped by their key lists. */
   | { readonly keys: readonly (readonly string[])[]; readonly of: Column; readonly columns: readonly Column[][] };
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -26,25 +27,25 @@ export function packColumn(values: readonly unknown[]): Column {
     return { every: first, count: values.length };
   }
   if (values.length > 0 && values.every((value) => typeof value === 'number')) {
-    return values.every(isWhole) ? { steps: stepsOf(values) } : { numbers: values };
+    return values.every(isIntegerOrInfinity) ? { steps: deltasOf(values) } : { numbers: values };
   }
   if (values.length > 0 && values.every((value) => Array.isArray(value))) {
     return { lengths: packColumn(values.map(({ length }) => length)), items: packColumn(values.flat()) };
   }
   if (values.length > 0 && values.every(isObject)) return packObjects(values);
-  const places = new Map<unknown, number>();
+  const indexes = new Map<unknown, number>();
   const distinct: unknown[] = [];
   const of = values.map((value) => {
     const name = typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
-    const known = places.get(name);
-    if (known !== undefined && typeof distinct[known] === typeof value) return known;
-    places.set(name, distinct.length);
+    const index = indexes.get(name);
+    if (index !== undefined && typeof distinct[index] === typeof value) return index;
+    indexes.set(name, distinct.length);
     return distinct.push(value) - 1;
   });
   return { distinct, of };
 }
 
-function isWhole(value: number): boolean {
+function isIntegerOrInfinity(value: number): boolean {
   return Number.isSafeInteger(value) || value === Number.POSITIVE_INFINITY;
 }
 
@@ -52,7 +53,7 @@ function isObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function stepsOf(values: readonly number[]): (number | null)[] {
+function deltasOf(values: readonly number[]): (number | null)[] {
   let last = 0;
   return values.map((value) => {
     if (value === Number.POSITIVE_INFINITY) return null;
@@ -65,15 +66,15 @@ function stepsOf(values: readonly number[]): (number | null)[] {
 function packObjects(values: readonly Fields[]): Column {
   const shapes = new Map<
     string,
-    { readonly keys: readonly string[]; readonly place: number; readonly all: Fields[] }
+    { readonly keys: readonly string[]; readonly index: number; readonly all: Fields[] }
   >();
   const of = values.map((value) => {
     const keys = Object.keys(value).filter((key) => value[key] !== undefined);
     const name = JSON.stringify(keys);
-    const shape = shapes.get(name) ?? { keys, place: shapes.size, all: [] };
+    const shape = shapes.get(name) ?? { keys, index: shapes.size, all: [] };
     shapes.set(name, shape);
     shape.all.push(value);
-    return shape.place;
+    return shape.index;
   });
   const all = [...shapes.values()];
   return {
@@ -93,7 +94,7 @@ export function unpackColumn(column: Column): unknown[] {
     });
   }
   if ('numbers' in column) return column.numbers.map((value) => value ?? Number.POSITIVE_INFINITY);
-  if ('distinct' in column) return column.of.map((place) => column.distinct[place]);
+  if ('distinct' in column) return column.of.map((index) => column.distinct[index]);
   if ('lengths' in column) {
     const items = unpackColumn(column.items);
     let from = 0;
@@ -104,8 +105,8 @@ export function unpackColumn(column: Column): unknown[] {
   }
   const columns = column.columns.map((shape) => shape.map(unpackColumn));
   const next = column.keys.map(() => 0);
-  return unpackColumn(column.of).map((place) => {
-    const shape = Number(place);
+  return unpackColumn(column.of).map((shapeIndex) => {
+    const shape = Number(shapeIndex);
     const row = next[shape] ?? 0;
     next[shape] = row + 1;
     const value: Record<string, unknown> = {};

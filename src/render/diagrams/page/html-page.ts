@@ -1,16 +1,15 @@
 /**
- * One HTML file around a diagram that somebody opens from a disk: nothing comes from outside, and nothing runs but the
- * scripts that belong to the page, which its policy knows by their digests. All texts are escaped here; what is passed
- * as markup is ours.
+ * Renders a standalone HTML page. It loads no external resources, and its Content Security Policy allows only its own
+ * scripts, by digest. Text arguments are escaped here; markup arguments must be trusted.
  */
 import { escapeXml } from '../xml.ts';
 import { PAGE_STYLE } from './page-style.ts';
 
 export interface HtmlPage {
   readonly title: string;
-  /** Beside the style of all pages. */
+  /** Added to the base page style. */
   readonly style?: string;
-  /** Markup; empty parts are left out. */
+  /** Markup. Empty parts are omitted. */
   readonly body: readonly string[];
   readonly scripts: readonly PageScript[];
   /** Scripts that may be added to the page later. */

@@ -1,44 +1,43 @@
 /**
- * A picture of lanes on a page: its tools, what the page's script draws it from, and for readers without a script a still
- * one of what matters most.
+ * The markup of an interactive lane diagram: the toolbar, the data that the page script renders, and a static diagram
+ * of the most relevant part for readers without JavaScript.
  */
-import type { LanePicture } from '../lanes/lane-picture.ts';
+import type { LaneDiagram } from '../lanes/lane-diagram.ts';
 import { renderLanes } from '../lanes/render-lanes.ts';
 import { LANES_STYLE } from '../lanes/style-sheet.ts';
 import { escapeXml } from '../xml.ts';
-import { besideTexts, packScene, type Scene } from './scene.ts';
+import { packScene, type Scene, withoutCaptions } from './scene.ts';
 
 const ZOOM_BUTTONS =
   '<button type="button" id="zoom-in">Zoom in</button> <button type="button" id="zoom-out">Zoom out</button> ' +
   '<button type="button" id="whole">Show all</button>';
 const STEP_BUTTONS =
   '<button type="button" id="back">Back</button> <button type="button" id="forward">Forward</button> ' +
-  '<output id="place"></output>';
+  '<output id="position"></output>';
 
 export interface LanesFigure {
   readonly scene: Scene;
-  readonly still: LanePicture;
+  readonly staticDiagram: LaneDiagram;
   readonly label: string;
-  /** Fields that a search knows, for example. */
+  /** An example query, shown as the search placeholder. */
   readonly searchFor?: string;
-  /** What is said of the picture before somebody chooses something in it. */
+  /** The content of the detail pane before anything is selected. */
   readonly detail?: string;
 }
 
-/** Markup. */
-export function lanesFigure({ scene, still, label, searchFor = '', detail = '' }: LanesFigure): string {
-  const { picture, extent } = besideTexts(still);
+export function lanesFigure({ scene, staticDiagram, label, searchFor = '', detail = '' }: LanesFigure): string {
+  const { diagram, extent } = withoutCaptions(staticDiagram);
   const find =
     `<label>Find <input type="search" id="find" placeholder="${escapeXml(searchFor)}" autocomplete="off" spellcheck="false"/></label> ` +
     '<output id="found" for="find"></output>';
   const isSteps = scene.kind === 'steps';
   return [
     `<div class="tools" hidden="">${isSteps ? STEP_BUTTONS : ''}${ZOOM_BUTTONS}${isSteps ? '' : find}</div>`,
-    `<figure id="diagram" tabindex="0" aria-label="${escapeXml(label)}">${renderLanes(picture).svg.trimEnd()}</figure>`,
+    `<figure id="diagram" tabindex="0" aria-label="${escapeXml(label)}">${renderLanes(diagram).svg.trimEnd()}</figure>`,
     `<p class="extent"><span id="extent">${escapeXml(extent)}</span> <output id="hints"></output></p>`,
     isSteps
       ? ''
-      : `<output id="detail" data-selection="this place"${detail === '' ? ' hidden=""' : ''}>${escapeXml(detail)}</output>`,
+      : `<output id="detail" data-selection="this selection"${detail === '' ? ' hidden=""' : ''}>${escapeXml(detail)}</output>`,
     `<script type="application/json" id="scene">${packScene(scene)}</script>`,
   ].join('\n');
 }
@@ -54,5 +53,5 @@ export const FIGURE_STYLE = [
   '#find{width:17em;max-width:100%}',
   '#detail:not([hidden]){display:block;white-space:pre-line;overflow-wrap:anywhere;margin:0 0 16px}',
   'tr.linked,li.linked{background:var(--mark)}',
-  '.searching svg>svg .ln-span:not(.ln-found,.ln-chosen,.ln-alarm),.searching svg>svg .ln-effect{opacity:.25}',
+  '.searching svg>svg .ln-span:not(.ln-found,.ln-selected,.ln-alarm),.searching svg>svg .ln-effect{opacity:.25}',
 ].join('\n');

@@ -1,53 +1,55 @@
-/**
- * What a page draws anew whenever its reader moves or zooms: the facts, from which the browser makes the picture.
- */
+/** The data embedded in a page, from which the browser re-renders the diagram on every pan or zoom. */
+
+import { oneLine } from '../describe-event.ts';
 import type { DrawnIncident } from '../drawn-incident.ts';
-import { oneLine } from '../event-words.ts';
-import type { ShownHistory } from '../history-timeline/selection.ts';
-import { shownHistoryLanes } from '../history-timeline.ts';
+import type { VisibleHistory } from '../history-timeline/selection.ts';
+import { visibleHistoryLanes } from '../history-timeline.ts';
 import { incidentLanes } from '../incident-timeline.ts';
-import type { LanePicture } from '../lanes/lane-picture.ts';
-import type { ShownTrace } from '../space-time/window.ts';
-import { shownTraceLanes } from '../space-time.ts';
+import type { LaneDiagram } from '../lanes/lane-diagram.ts';
+import type { VisibleTrace } from '../space-time/window.ts';
+import { visibleTraceLanes } from '../space-time.ts';
 import { type DrawnSteps, stepLanes } from '../step-lanes.ts';
 import { packColumn, unpackColumn } from './columns.ts';
 
 export type Scene =
-  | { readonly kind: 'run'; readonly drawn: ShownTrace }
-  | { readonly kind: 'history'; readonly drawn: ShownHistory }
-  | { readonly kind: 'incident'; readonly drawn: DrawnIncident }
-  | { readonly kind: 'steps'; readonly drawn: DrawnSteps };
+  | { readonly kind: 'run'; readonly data: VisibleTrace }
+  | { readonly kind: 'history'; readonly data: VisibleHistory }
+  | { readonly kind: 'incident'; readonly data: DrawnIncident }
+  | { readonly kind: 'steps'; readonly data: DrawnSteps };
 
-/** Most events, operations or lines that a page draws. */
+/** Maximum number of events, operations or log lines on a page. */
 export const PAGE_EVENTS_MAX = 100_000;
 
-/** A picture whose texts stand beside it, and what it says about its own extent. */
-export function besideTexts(picture: LanePicture): { readonly picture: LanePicture; readonly extent: string } {
-  const quiet = picture.head.filter(({ tone }) => tone === 'quiet').map(({ text }) => text.replace(/(?<!\.)$/, '.'));
-  return { picture: { ...picture, head: [], foot: [] }, extent: quiet.join(' ') };
+/**
+ * Removes the header and footer, which the page shows as HTML, and returns the sentence that describes the diagram's
+ * extent.
+ */
+export function withoutCaptions(diagram: LaneDiagram): { readonly diagram: LaneDiagram; readonly extent: string } {
+  const muted = diagram.head.filter(({ tone }) => tone === 'muted').map(({ text }) => text.replace(/(?<!\.)$/, '.'));
+  return { diagram: { ...diagram, head: [], foot: [] }, extent: muted.join(' ') };
 }
 
-export function pictureOf(scene: Scene): LanePicture {
+export function diagramOf(scene: Scene): LaneDiagram {
   switch (scene.kind) {
     case 'run':
-      return shownTraceLanes(scene.drawn, 'Run');
+      return visibleTraceLanes(scene.data, 'Run');
     case 'history':
-      return shownHistoryLanes(scene.drawn, 'History');
+      return visibleHistoryLanes(scene.data, 'History');
     case 'incident':
-      return incidentLanes(scene.drawn, 'Incident');
+      return incidentLanes(scene.data, 'Incident');
     case 'steps':
-      return stepLanes(scene.drawn);
+      return stepLanes(scene.data);
   }
 }
 
-/** Longer ones are cut wherever they are shown. */
+/** Longer strings are truncated wherever they are displayed, so they need not be embedded in full. */
 const TEXT_LENGTH_MAX = 500;
 
-/** JSON that may stand within a script element. */
+/** Serializes the scene as JSON that is safe inside a script element. */
 export function packScene(scene: Scene): string {
-  const short = (_: string, value: unknown): unknown =>
+  const truncate = (_: string, value: unknown): unknown =>
     typeof value === 'string' ? oneLine(value, TEXT_LENGTH_MAX) : value;
-  return JSON.stringify(packColumn([scene]), short).replaceAll('<', String.raw`\u003c`);
+  return JSON.stringify(packColumn([scene]), truncate).replaceAll('<', String.raw`\u003c`);
 }
 
 export function unpackScene(text: string): Scene {

@@ -2,7 +2,7 @@
  * The verdict at the top of a page, in the same words and colors on every page.
  */
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
-import { oneLine } from '../event-words.ts';
+import { oneLine } from '../describe-event.ts';
 import { escapeXml } from '../xml.ts';
 
 export interface VerdictBanner {

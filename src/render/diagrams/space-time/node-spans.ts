@@ -1,40 +1,40 @@
 /**
- * What lasts on the lanes of a run: the roles of each node with their terms, when it was down, and the faults that it
- * met. A node that is down is shown for as long as it really was, whatever the fault's plan said.
+ * The periods shown on a node's lane: its roles with their terms, its downtime, and the faults that affected it.
+ * Downtime reflects the trace, not the fault schedule.
  */
 import { millisecondsText, timeText } from '../../../kernel/time-text.ts';
-import type { DrawnFault, DrawnState, DrawnTrace } from '../drawn-trace.ts';
-import { eventWords, faultWords, nameOf, oneLine } from '../event-words.ts';
-import { FAULT_COLOURS, type FaultName } from '../fault-colours.ts';
-import type { Span } from '../lanes/lane-picture.ts';
+import { describeEvent, describeFault, nameOf, oneLine } from '../describe-event.ts';
+import { FAULT_COLORS, type FaultName } from '../fault-colors.ts';
+import type { Span } from '../lanes/lane-diagram.ts';
+import type { DiagramFault, DiagramState, DiagramTrace } from '../trace-data.ts';
 import type { TimeWindow } from './window.ts';
 
 interface Period extends TimeWindow {
   readonly span: Omit<Span, 'fromPx' | 'toPx' | 'lane' | 'topPx' | 'heightPx'>;
 }
 
-/** Periods of `node`: its roles, which lie in the middle of the lane, and what went wrong, over the whole of it. */
+/** Role periods fill the middle of the lane, and fault periods its full height. */
 export function periodsOf(
   node: number,
-  trace: DrawnTrace,
-  colours: ReadonlyMap<string, string>,
+  trace: DiagramTrace,
+  colors: ReadonlyMap<string, string>,
 ): { readonly roles: Period[]; readonly faults: Period[] } {
-  return { roles: rolesOf(node, trace, colours), faults: faultsOf(node, trace) };
+  return { roles: rolesOf(node, trace, colors), faults: faultsOf(node, trace) };
 }
 
-/** Adjoining stretches of one role and term. */
-function rolesOf(node: number, trace: DrawnTrace, colours: ReadonlyMap<string, string>): Period[] {
+/** Merges consecutive states with the same role and term into one period. */
+function rolesOf(node: number, trace: DiagramTrace, colors: ReadonlyMap<string, string>): Period[] {
   const periods: Period[] = [];
-  let open: DrawnState | undefined;
+  let open: DiagramState | undefined;
   const close = (toUs: number): void => {
     if (open === undefined) return;
     const state = open;
     const { role, term, leads, atUs: fromUs } = state;
-    const colour = colours.get(role) ?? '';
-    const look = { tone: leads ? 'leader' : 'band', colour, means: oneLine(role, 24) } as const;
+    const color = colors.get(role) ?? '';
+    const style = { tone: leads ? 'leader' : 'band', color, legend: oneLine(role, 24) } as const;
     const labels = term === undefined ? [oneLine(role, 24)] : [oneLine(`${role} ${term}`, 24), `${term}`];
-    const hover = (): string => `${timeText(fromUs)}: ${eventWords(state, trace.names)}`;
-    periods.push({ fromUs, toUs, span: { look, labels, hover, stripe: { colour } } });
+    const hover = (): string => `${timeText(fromUs)}: ${describeEvent(state, trace.names)}`;
+    periods.push({ fromUs, toUs, span: { style, labels, hover, stripe: { color } } });
     open = undefined;
   };
   for (const event of trace.events) {
@@ -50,18 +50,18 @@ function rolesOf(node: number, trace: DrawnTrace, colours: ReadonlyMap<string, s
 
 const NAMES: ReadonlyMap<string, FaultName> = new Map([
   ['crash', 'down'],
-  ['partition', 'cut off'],
+  ['partition', 'partitioned'],
   ['pause', 'paused'],
   ['slow', 'slow'],
   ['slow-disk', 'slow disk'],
   ['clock', 'clock'],
-  ['link', 'bad links'],
+  ['link', 'link fault'],
 ]);
 
-function faultsOf(node: number, trace: DrawnTrace): Period[] {
+function faultsOf(node: number, trace: DiagramTrace): Period[] {
   const down = downPeriods(node, trace);
   const planned = trace.events.filter(
-    (event): event is DrawnFault =>
+    (event): event is DiagramFault =>
       event.kind === 'fault' &&
       (event.nodes.length === 0 || event.nodes.includes(node)) &&
       !(event.fault === 'crash' && down.some(({ fromUs }) => fromUs === event.atUs)),
@@ -70,9 +70,9 @@ function faultsOf(node: number, trace: DrawnTrace): Period[] {
     ...planned.map((event) => {
       const toUs = event.untilUs ?? (event.fault === 'command' ? event.atUs : trace.endUs);
       const name = NAMES.get(event.fault) ?? 'fault';
-      // A fault of the whole network is named once.
+      // A network-wide fault is labeled only on the first lane.
       const isNamed = event.nodes.length > 0 || node === 0;
-      return faultPeriod({ fromUs: event.atUs, toUs }, name, faultWords(event, trace.names), trace, isNamed);
+      return faultPeriod({ fromUs: event.atUs, toUs }, name, describeFault(event, trace.names), trace, isNamed);
     }),
     ...down.map((period) => faultPeriod(period, 'down', `${nameOf(node, trace.names)} is down`, trace, true)),
   ];
@@ -81,19 +81,19 @@ function faultsOf(node: number, trace: DrawnTrace): Period[] {
 function faultPeriod(
   period: TimeWindow,
   name: FaultName,
-  words: string,
-  { endUs }: DrawnTrace,
+  description: string,
+  { endUs }: DiagramTrace,
   isNamed: boolean,
 ): Period {
   const { fromUs, toUs } = period;
   const until = toUs >= endUs ? 'the end' : `${millisecondsText(toUs)} ms`;
-  const look = { tone: 'fault', colour: FAULT_COLOURS[name], means: name } as const;
-  const hover = (): string => `${words}, from ${millisecondsText(fromUs)} ms to ${until}`;
-  return { fromUs, toUs: Math.min(toUs, endUs), span: { look, labels: isNamed ? [name] : [], hover } };
+  const style = { tone: 'fault', color: FAULT_COLORS[name], legend: name } as const;
+  const hover = (): string => `${description}, from ${millisecondsText(fromUs)} ms to ${until}`;
+  return { fromUs, toUs: Math.min(toUs, endUs), span: { style, labels: isNamed ? [name] : [], hover } };
 }
 
-/** From a `down`, or from the beginning, to the next start. */
-function downPeriods(node: number, { events }: DrawnTrace): TimeWindow[] {
+/** Each period runs from a `down` event to the next start. */
+function downPeriods(node: number, { events }: DiagramTrace): TimeWindow[] {
   const periods: TimeWindow[] = [];
   let downUs: number | undefined;
   for (const event of events) {

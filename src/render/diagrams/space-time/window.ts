@@ -1,73 +1,75 @@
 /**
- * Which part of a run is drawn: the window asked for, or all of it, of the nodes that a person can follow.
+ * Selects the part of a run to render: the requested window or the whole run, limited to a readable number of nodes.
  *
- * At most `eventsMax` events are drawn. A longer part of a run is narrowed to the events around its first violation,
- * four fifths of them before it, or to its beginning when there is none; the diagram says so.
+ * At most `eventsMax` events are rendered. A longer window is narrowed to the events around the first violation, 80% of
+ * them before it, or to its start if there is no violation. The diagram reports the omission.
  */
 import { fail } from '../../../kernel/failure.ts';
-import type { DrawnEvent, DrawnTrace } from '../drawn-trace.ts';
+import type { DiagramEvent, DiagramTrace } from '../trace-data.ts';
 
 export interface TimeWindow {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-export interface ShownTrace extends DrawnTrace, TimeWindow {
-  /** Events of the window, and nodes, that are not drawn. */
-  readonly leftOut: number;
-  readonly nodesLeftOut: number;
+export interface VisibleTrace extends DiagramTrace, TimeWindow {
+  /** The numbers of omitted events and nodes. */
+  readonly hiddenEvents: number;
+  readonly omittedNodes: number;
 }
 
 const NODES_MAX = 64;
 
-/** Its events are those of the window, and the starts, stops and roles outside it that last into it. */
-export function shownTrace(whole: DrawnTrace, window: TimeWindow | undefined, eventsMax: number): ShownTrace {
-  const trace = firstNodes(whole);
-  const asked = checked(window ?? recorded(trace));
-  const all = eventsWithin(trace.events, asked);
-  const nodesLeftOut = whole.names.length - trace.names.length;
+/** Keeps the events in the window, plus the starts, stops and earlier roles that determine node state within it. */
+export function visibleTrace(fullTrace: DiagramTrace, window: TimeWindow | undefined, eventsMax: number): VisibleTrace {
+  const trace = firstNodes(fullTrace);
+  const requested = validateWindow(window ?? recordedWindow(trace));
+  const all = eventsWithin(trace.events, requested);
+  const omittedNodes = fullTrace.names.length - trace.names.length;
   if (all.length === trace.events.length && all.length <= eventsMax) {
-    return { ...trace, ...asked, leftOut: 0, nodesLeftOut };
+    return { ...trace, ...requested, hiddenEvents: 0, omittedNodes };
   }
-  const shown = all.length <= eventsMax ? all : aroundViolation(all, eventsMax);
-  const isCut = shown.length < all.length;
-  const fromUs = isCut ? Math.max(asked.fromUs, shown[0]?.atUs ?? 0) : asked.fromUs;
-  const toUs = isCut ? Math.max(fromUs + 1, Math.min(asked.toUs, shown.at(-1)?.atUs ?? asked.toUs)) : asked.toUs;
-  const kept = new Set([...shown, ...lastingInto(trace.events, fromUs)]);
+  const visible = all.length <= eventsMax ? all : aroundViolation(all, eventsMax);
+  const isTruncated = visible.length < all.length;
+  const fromUs = isTruncated ? Math.max(requested.fromUs, visible[0]?.atUs ?? 0) : requested.fromUs;
+  const toUs = isTruncated
+    ? Math.max(fromUs + 1, Math.min(requested.toUs, visible.at(-1)?.atUs ?? requested.toUs))
+    : requested.toUs;
+  const kept = new Set([...visible, ...contextEvents(trace.events, fromUs)]);
   const events = trace.events.filter((event) => kept.has(event));
-  return { ...trace, events, fromUs, toUs, leftOut: all.length - shown.length, nodesLeftOut };
+  return { ...trace, events, fromUs, toUs, hiddenEvents: all.length - visible.length, omittedNodes };
 }
 
-/** All of it, or as much as was recorded. */
-function recorded({ events, endUs, omitted }: DrawnTrace): TimeWindow {
+/** The whole run, or the recorded part if the recorder dropped events. */
+function recordedWindow({ events, endUs, omitted }: DiagramTrace): TimeWindow {
   const fromUs = omitted > 0 ? (events[0]?.atUs ?? 0) : 0;
   return { fromUs, toUs: Math.max(fromUs + 1, omitted > 0 ? (events.at(-1)?.atUs ?? endUs) : endUs) };
 }
 
-function firstNodes(trace: DrawnTrace): DrawnTrace {
+function firstNodes(trace: DiagramTrace): DiagramTrace {
   if (trace.names.length <= NODES_MAX) return trace;
-  const isShown = (node: number): boolean => node < NODES_MAX;
+  const isVisible = (node: number): boolean => node < NODES_MAX;
   const events = trace.events.filter((event) => {
-    if (event.kind === 'message') return isShown(event.from) && isShown(event.to);
-    return event.kind === 'fault' || event.kind === 'violation' || isShown(event.node);
+    if (event.kind === 'message') return isVisible(event.from) && isVisible(event.to);
+    return event.kind === 'fault' || event.kind === 'violation' || isVisible(event.node);
   });
   return { ...trace, names: trace.names.slice(0, NODES_MAX), events };
 }
 
 /** The last role of each node before the window, and every start and stop. */
-function lastingInto(events: readonly DrawnEvent[], fromUs: number): DrawnEvent[] {
-  const roles = new Map<number, DrawnEvent>();
+function contextEvents(events: readonly DiagramEvent[], fromUs: number): DiagramEvent[] {
+  const roles = new Map<number, DiagramEvent>();
   for (const event of events) if (event.kind === 'state' && event.atUs < fromUs) roles.set(event.node, event);
-  const isTurn = (event: DrawnEvent): boolean =>
+  const isStartOrStop = (event: DiagramEvent): boolean =>
     event.kind === 'up' || event.kind === 'down' || (event.kind === 'state' && event.before === undefined);
-  return [...roles.values(), ...events.filter(isTurn)];
+  return [...roles.values(), ...events.filter(isStartOrStop)];
 }
 
-export function eventsWithin(events: readonly DrawnEvent[], window: TimeWindow): readonly DrawnEvent[] {
+export function eventsWithin(events: readonly DiagramEvent[], window: TimeWindow): readonly DiagramEvent[] {
   return events.filter((event) => isWithin(event, window));
 }
 
-function checked(window: TimeWindow): TimeWindow {
+function validateWindow(window: TimeWindow): TimeWindow {
   const { fromUs, toUs } = window;
   if (Number.isFinite(fromUs) && Number.isFinite(toUs) && fromUs < toUs) return window;
   return fail('input/invalid', {
@@ -75,21 +77,21 @@ function checked(window: TimeWindow): TimeWindow {
     path: 'window',
     received: `from ${fromUs} to ${toUs} µs`,
     expected: 'fromUs smaller than toUs',
-    nextStep: 'Give a later end, or leave the window out to see the whole run.',
+    nextStep: 'Use a later end time, or omit the window to see the whole run.',
   });
 }
 
-/** Faults count from their beginning to their end, messages from leaving to arrival, everything else at its moment. */
-function isWithin(event: DrawnEvent, { fromUs, toUs }: TimeWindow): boolean {
+/** A fault occupies its whole duration, a message its time in flight, and any other event a single instant. */
+function isWithin(event: DiagramEvent, { fromUs, toUs }: TimeWindow): boolean {
   if (event.atUs > toUs) return false;
   if (event.kind === 'fault') return (event.untilUs ?? toUs) >= fromUs;
   if (event.kind === 'message') return (event.deliveredUs ?? event.atUs) >= fromUs;
   return event.atUs >= fromUs;
 }
 
-function aroundViolation(events: readonly DrawnEvent[], eventsMax: number): readonly DrawnEvent[] {
+function aroundViolation(events: readonly DiagramEvent[], eventsMax: number): readonly DiagramEvent[] {
   const violation = events.findIndex(({ kind }) => kind === 'violation');
-  const wanted = violation === -1 ? 0 : violation - Math.floor(eventsMax * 0.8);
-  const first = Math.max(0, Math.min(wanted, events.length - eventsMax));
+  const preferredStart = violation === -1 ? 0 : violation - Math.floor(eventsMax * 0.8);
+  const first = Math.max(0, Math.min(preferredStart, events.length - eventsMax));
   return events.slice(first, first + eventsMax);
 }

@@ -1,6 +1,6 @@
 /**
- * Random traces for properties: any events in order of time, any text in them, nodes that exist. Nothing else is
- * promised: a node may lead before it starts, and answers may come without a request.
+ * Random traces for property tests: arbitrary events in time order, with arbitrary text and valid node indexes. Nothing
+ * else is guaranteed: a node may lead before it starts, and a response may have no request.
  */
 import fc from 'fast-check';
 import type { Response } from '../../../engines/protocols/protocol.ts';
@@ -83,7 +83,7 @@ function randomMessage(nodes: number): fc.Arbitrary<TraceEvent> {
     }));
 }
 
-/** Text that tries to break out of where it is written. */
+/** Strings that would break out of their context if they were not escaped. */
 function text(): fc.Arbitrary<string> {
   return fc.oneof(
     fc.string({ unit: 'binary', maxLength: 12 }),

@@ -1,14 +1,14 @@
-/** Small histories that pictures in this folder show. */
+/** Small histories for the diagram tests. */
 import type { DrawnHistory, DrawnOperation } from '../drawn-history.ts';
 
 const MS = 1_000_000;
 
-type Told = Pick<DrawnOperation, 'process' | 'f' | 'input' | 'output'> & { readonly from: number; readonly to?: number };
+type OperationSpec = Pick<DrawnOperation, 'process' | 'f' | 'input' | 'output'> & { readonly from: number; readonly to?: number };
 
-/** Times in ms; events are numbered in their order. */
-function operationsOf(told: readonly Told[]): readonly DrawnOperation[] {
-  const times = told.flatMap(({ from, to }) => (to === undefined ? [from] : [from, to])).sort((a, b) => a - b);
-  return told.map(({ from, to, ...operation }, id) => ({
+/** Times are in milliseconds. Events are numbered in time order. */
+function operationsOf(specs: readonly OperationSpec[]): readonly DrawnOperation[] {
+  const times = specs.flatMap(({ from, to }) => (to === undefined ? [from] : [from, to])).sort((a, b) => a - b);
+  return specs.map(({ from, to, ...operation }, id) => ({
     ...operation,
     id,
     key: undefined,
@@ -33,7 +33,7 @@ export const STALE_READ: DrawnHistory = {
   ]),
   finding: {
     verdict: 'violated',
-    sentence: 'process 1 read 1 (line 10), but when that completed, it could only be 2 or 3',
+    sentence: 'process 1 read 1 (line 10), but when that read completed, the value had to be 2 or 3',
     culprit: 4,
     proof: [{ operation: 0 }, { operation: 3 }, { operation: 4 }],
     isMinimal: true,

@@ -1,35 +1,35 @@
 /**
- * What a drawing needs to know of a run: the shape of a recorded trace, said structurally, so that diagrams know no
- * simulator. Times are whole microseconds of virtual time; nodes go by index into `names`.
+ * The input of run diagrams: a structural copy of the simulator's trace type, which keeps the renderers independent of
+ * the simulator. Times are integer microseconds of virtual time, and nodes are indexes into `names`.
  */
 
-export interface DrawnTrace {
+export interface DiagramTrace {
   readonly names: readonly string[];
-  /** In the order in which they happened; a message stands where it left. */
-  readonly events: readonly DrawnEvent[];
+  /** In chronological order; a message is ordered by its send time. */
+  readonly events: readonly DiagramEvent[];
   readonly endUs: number;
-  /** Events that the recorder left out. */
+  /** The number of events that the recorder dropped. */
   readonly omitted: number;
 }
 
-export type DrawnEvent =
-  | DrawnState
-  | DrawnMessage
-  | DrawnFault
-  | DrawnViolation
+export type DiagramEvent =
+  | DiagramState
+  | DiagramMessage
+  | DiagramFault
+  | DiagramViolation
   | { readonly kind: 'timer'; readonly atUs: number; readonly node: number; readonly timer: string }
-  | { readonly kind: 'invoke'; readonly atUs: number; readonly node: number; readonly request: DrawnRequest }
+  | { readonly kind: 'invoke'; readonly atUs: number; readonly node: number; readonly request: DiagramRequest }
   | {
       readonly kind: 'complete';
       readonly atUs: number;
       readonly client: number;
       readonly number: number;
       readonly node: number;
-      readonly response: DrawnResponse;
+      readonly response: DiagramResponse;
     }
   | { readonly kind: 'up' | 'down'; readonly atUs: number; readonly node: number };
 
-export interface DrawnState {
+export interface DiagramState {
   readonly kind: 'state';
   readonly atUs: number;
   readonly node: number;
@@ -43,7 +43,7 @@ export interface DrawnState {
 }
 
 /** Lost when `deliveredUs` is absent. A duplicate appears twice with the same `id`. */
-export interface DrawnMessage {
+export interface DiagramMessage {
   readonly kind: 'message';
   readonly atUs: number;
   readonly id: number;
@@ -54,7 +54,7 @@ export interface DrawnMessage {
   readonly lostBecause?: 'loss' | 'partition' | 'down' | 'unfinished';
 }
 
-export interface DrawnFault {
+export interface DiagramFault {
   readonly kind: 'fault';
   readonly atUs: number;
   readonly untilUs?: number;
@@ -63,7 +63,7 @@ export interface DrawnFault {
   readonly text: string;
 }
 
-export interface DrawnViolation {
+export interface DiagramViolation {
   readonly kind: 'violation';
   readonly atUs: number;
   readonly node?: number;
@@ -71,13 +71,13 @@ export interface DrawnViolation {
   readonly text: string;
 }
 
-export interface DrawnRequest {
+export interface DiagramRequest {
   readonly client: number;
   readonly number: number;
   readonly command: { readonly kind: string; readonly key?: number; readonly value?: number };
 }
 
-export interface DrawnResponse {
+export interface DiagramResponse {
   readonly status: string;
   readonly value?: number | null | readonly number[];
   readonly reason?: string;
