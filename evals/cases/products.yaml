@@ -1,5 +1,5 @@
-# Questions that engineers asked in public about products, with the answer that was confirmed there. The calls are those that
-# a model sends first, before it has seen any answer.
+# Questions about products that engineers asked in public, with the answer that was confirmed there. The calls are the first
+# calls that a model makes, before it has seen any tool result.
 topic: products
 cases:
   - id: asked-etcd-two-sites

@@ -1,6 +1,4 @@
-/**
- * Checks every answer key and its grading: the tools find the answer, and a plausible wrong answer does not pass.
- */
+/** Checks every answer key and its grading: the tools produce the answer, and a plausible wrong answer fails. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,22 +15,23 @@ import { readCases } from './cases/read-cases.ts';
 import { gradeAnswer } from './grading/grade-answer.ts';
 import { openResultStore } from './result-store.ts';
 import { runEvals } from './run-evals.ts';
-import { simulatingTrials } from './testdata/simulated-trials.ts';
+import { withSimulatedPrograms } from './testdata/simulated-programs.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-keys-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const cases = readCases(fileURLToPath(new URL('../../../evals/cases', import.meta.url)));
 
-// Brief, because a brief answer is a part of the whole one, which tools/contract.test.ts sees to: what stands in it
-// stands in both.
-test('the tools answer every case that they cover with its calls, even in brief form', {
+// Brief results suffice: tools/contract.test.ts checks that a brief result is a subset of the full result.
+test('the listed tool calls answer every covered case, even with brief results', {
   timeout: 300_000,
 }, async () => {
   const nowMs = (): number => performance.now();
   const files = createTextFiles([directory]);
   const runs = createMemoryRunStore();
-  const executor = simulatingTrials((programs) => createInProcessExecutor({ registry, runs, files, nowMs, programs }));
+  const executor = withSimulatedPrograms((programs) =>
+    createInProcessExecutor({ registry, runs, files, nowMs, programs }),
+  );
   const { results, leftOut } = await runEvals({
     cases,
     directory,
@@ -45,16 +44,16 @@ test('the tools answer every case that they cover with its calls, even in brief 
     signal: new AbortController().signal,
   });
   expect(leftOut).toEqual([]);
-  // Where a program is not installed, nobody can say whether it would take the settings written for it.
-  const judged = results.filter(({ fields }) => !fields.some(({ unchecked }) => unchecked));
-  expect(judged.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')).toEqual([]);
+  // Settings for a program that is not installed cannot be checked.
+  const checked = results.filter(({ fields }) => !fields.some(({ unchecked }) => unchecked));
+  expect(checked.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')).toEqual([]);
   const covered = cases.filter(({ notCovered }) => notCovered === undefined);
-  const unjudged = results.length - judged.length;
-  expect(judged.filter(({ outcome }) => outcome === 'passed')).toHaveLength(covered.length - unjudged);
+  const uncheckedCount = results.length - checked.length;
+  expect(checked.filter(({ outcome }) => outcome === 'passed')).toHaveLength(covered.length - uncheckedCount);
   expect(results.flatMap((result) => result.trajectory_faults)).toEqual([]);
 });
 
-test('every answer key passes its own graders, and the wrong answer does not', async () => {
+test('every answer key passes its own grading, and the wrong answer fails', async () => {
   for (const each of cases) {
     const fields = await gradeAnswer(each.answer, each);
     expect(
@@ -71,11 +70,11 @@ test('every answer key passes its own graders, and the wrong answer does not', a
 });
 
 test('a case without tool calls has a wrong answer, because nothing else tests its key', () => {
-  const unexamined = cases.filter(({ notCovered, wrong }) => notCovered !== undefined && wrong === undefined);
-  expect(unexamined.map(({ id }) => id)).toEqual([]);
+  const untested = cases.filter(({ notCovered, wrong }) => notCovered !== undefined && wrong === undefined);
+  expect(untested.map(({ id }) => id)).toEqual([]);
 });
 
-test('there are enough questions to compare arms, and every tool that starts no programs answers some', () => {
+test('there are enough cases to compare arms, and they cover every tool that starts no programs', () => {
   expect(cases.length).toBeGreaterThanOrEqual(120);
   const called = new Set(cases.flatMap(({ calls }) => calls.map(({ tool }) => tool)));
   expect(

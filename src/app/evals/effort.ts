@@ -1,6 +1,6 @@
 /**
- * What answers took, by family of questions and arm: text written and read, calls and seconds, for right answers and for
- * wrong ones.
+ * The effort spent on answers, by question family and arm: characters written and read, calls and seconds, separately
+ * for correct and incorrect answers.
  */
 import type { EvalCase } from './cases/eval-case.ts';
 import type { EvalResult } from './result-store.ts';
@@ -8,9 +8,9 @@ import type { Interval } from './statistics.ts';
 import { armsOf, summarize } from './summary.ts';
 
 export interface Effort {
-  /** Characters: programs, commands and arguments of calls. */
+  /** Characters of programs, commands and call arguments. */
   readonly written: number;
-  /** Characters: what came back. */
+  /** Characters of output. */
   readonly read: number;
   readonly calls: number;
   readonly seconds: number;
@@ -22,27 +22,37 @@ export interface FamilyEffort {
   readonly right: number;
   readonly asked: number;
   readonly interval: Interval;
-  /** Means; absent where there are no such answers. */
-  readonly ofRight?: Effort;
-  readonly ofWrong?: Effort;
+  /** Mean effort per correct and per incorrect answer; undefined if there are no such answers. */
+  readonly ofRight: Effort | undefined;
+  readonly ofWrong: Effort | undefined;
 }
 
-/** Written questions belong to their topic. */
+/** A non-generated question counts under its topic. */
 export function familyOf({ source, topic }: Pick<EvalCase, 'source' | 'topic'>): string {
   return /^generated: ([^,]+),/.exec(source)?.[1] ?? topic;
 }
 
-/** Each family with all its arms, then all families together. */
+/** One row per family and arm, followed by totals over all families. */
 export function effortByFamily(results: readonly EvalResult[]): FamilyEffort[] {
-  const rows = (family: string, own: readonly EvalResult[]): FamilyEffort[] =>
+  const rows = (family: string, familyResults: readonly EvalResult[]): FamilyEffort[] =>
     armsOf(results).flatMap((arm) => {
-      const answers = own.filter((each) => each.arm === arm);
+      const answers = familyResults.filter((each) => each.arm === arm);
       const [summary] = summarize(answers);
       if (summary === undefined || summary.asked === 0) return [];
       const { right, asked, interval } = summary;
-      const ofRight = meanEffort(answers.filter(({ outcome }) => outcome === 'passed'));
-      const ofWrong = meanEffort(answers.filter(({ outcome }) => outcome === 'failed'));
-      return [{ family, arm, right, asked, interval, ...(ofRight && { ofRight }), ...(ofWrong && { ofWrong }) }];
+      const correctEffort = meanEffort(answers.filter(({ outcome }) => outcome === 'passed'));
+      const incorrectEffort = meanEffort(answers.filter(({ outcome }) => outcome === 'failed'));
+      return [
+        {
+          family,
+          arm,
+          right,
+          asked,
+          interval,
+          ofRight: correctEffort,
+          ofWrong: incorrectEffort,
+        },
+      ];
     });
   const families = [...new Set(results.map(nameOf))].sort();
   return [
@@ -56,7 +66,7 @@ export function effortByFamily(results: readonly EvalResult[]): FamilyEffort[] {
   ];
 }
 
-/** Results of earlier versions do not name their family. */
+/** Results stored by earlier versions have no family. */
 function nameOf({ family, topic }: EvalResult): string {
   return family ?? topic;
 }
@@ -64,8 +74,8 @@ function nameOf({ family, topic }: EvalResult): string {
 function meanEffort(results: readonly EvalResult[]): Effort | undefined {
   if (results.length === 0) return undefined;
   const efforts = results.map(effortOf);
-  const mean = (of: (effort: Effort) => number): number =>
-    efforts.reduce((sum, each) => sum + of(each), 0) / efforts.length;
+  const mean = (select: (effort: Effort) => number): number =>
+    efforts.reduce((sum, each) => sum + select(each), 0) / efforts.length;
   return {
     written: mean(({ written }) => written),
     read: mean(({ read }) => read),
@@ -74,7 +84,7 @@ function meanEffort(results: readonly EvalResult[]): Effort | undefined {
   };
 }
 
-/** As noted by who answered, or else from the steps. */
+/** The self-reported effort if there is one, otherwise computed from the steps. */
 function effortOf({ effort, steps, ms }: EvalResult): Effort {
   if (effort !== undefined) return effort;
   const calls = steps.filter((step) => 'tool' in step);

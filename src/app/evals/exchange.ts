@@ -1,8 +1,9 @@
 /**
- * Questions as a folder for any agent, person or script, without their answers; and the answers that come back.
+ * Exports questions without their answer keys for any agent, person or script, and imports the submitted answers.
  *
- * The folder holds a question a line in `questions.jsonl`, its files in a folder of its name, and `answers.json` to fill
- * in. What comes back is read with patience: another spelling of a name, a number as text. What cannot be used is told.
+ * The folder contains one question per line in `questions.jsonl`, each question's files in a subfolder named after its
+ * ID, and an `answers.json` template. Submissions are parsed leniently (different spellings of a name, numbers as
+ * strings), and unusable entries are reported.
  */
 import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,11 +20,11 @@ import { NOTE_SCRIPT } from './noted-effort.ts';
 const ANSWERS = 'answers.json';
 
 const answersSchema = z.object({
-  /** Who answered, for the table. */
+  /** The name of the agent, shown in the results table. */
   agent: z.string().min(1).max(100).default('answers'),
   large: z.boolean().default(false),
   answers: z.record(z.string(), z.record(z.string(), z.unknown())),
-  /** By question, if somebody noted it: tokens read and written, and seconds. */
+  /** Optional token counts per question. */
   cost: z
     .record(
       z.string(),
@@ -45,7 +46,7 @@ export function handOut(cases: readonly EvalCase[], folder: string, isLarge: boo
     const names = Object.keys(files).map((name) => join(id, name));
     if (names.length > 0) writing(join(folder, id), () => mkdirSync(join(folder, id), { recursive: true }));
     for (const [name, text] of Object.entries(files)) write(join(folder, id, name), text);
-    return { id, question, fields: formOf(answer), ...(names.length === 0 ? {} : { files: names }) };
+    return { id, question, fields: fieldTypesOf(answer), ...(names.length === 0 ? {} : { files: names }) };
   });
   write(join(folder, 'questions.jsonl'), questions.map((each) => `${JSON.stringify(each)}\n`).join(''));
   const empty = Object.fromEntries(
@@ -59,18 +60,18 @@ export function handOut(cases: readonly EvalCase[], folder: string, isLarge: boo
 
 const README = `# Questions about distributed systems
 
-Each line of \`questions.jsonl\` is a question with the names and types of the fields of its answer, and the files that it refers to.
-Write the answers into \`answers.json\`, and who answered into \`agent\`. Then \`quorate eval grade answers.json\` grades them. For \`config\`, the name of a file in
-this folder will do.
+Each line of \`questions.jsonl\` is a question, with the names and types of its answer fields and the files that it refers to.
+Write the answers into \`answers.json\` and your name into \`agent\`, then grade them with \`quorate eval grade answers.json\`. For a \`config\` field, you may give the name of a file in
+this folder instead of its content.
 
-Commands that are run through \`./note QUESTION-ID <<'END'\` (then the commands, and \`END\`) are measured: text written and read, calls and seconds. What is noted so
-goes into the comparison.
+To measure effort, run commands through \`./note QUESTION-ID <<'END'\` (followed by the commands and \`END\`). It records characters written and read, calls and seconds
+for the comparison.
 
-\`cost\` may say what an answer cost: \`{"the-id": {"input_tokens": 1200, "output_tokens": 300}}\`.
+\`cost\` optionally records token counts: \`{"the-id": {"input_tokens": 1200, "output_tokens": 300}}\`.
 `;
 
 /** `{ quorum: 'number', fatal: 'list of text' }` */
-function formOf(answer: AnswerFields): Record<string, string> {
+function fieldTypesOf(answer: AnswerFields): Record<string, string> {
   return Object.fromEntries(Object.entries(answer).map(([field, value]) => [field, typeOf(value)]));
 }
 
@@ -94,90 +95,95 @@ export function readHandedIn(path: string): HandedIn {
   }
 }
 
-function failOnFile(path: string, why: string): never {
+function failOnFile(path: string, reason: string): never {
   return fail('file/unreadable', {
-    message: `the file holds no answers: ${why}`,
+    message: `invalid answers file: ${reason}`,
     path,
     expected: '{"agent":"…","answers":{"quorum-two-nodes":{"quorum":2}}}',
     nextStep: 'Run quorate eval export FOLDER, and fill in its answers.json.',
   });
 }
 
-/**
- * Answers from the file, which lies in `folder`. Questions without one were not answered, which is no mistake.
- */
+/** An arm that replays a submission stored in `folder`. An unanswered question counts as not covered, not as wrong. */
 export function handedInArm(
   { agent, answers, cost }: HandedIn,
   efforts: ReadonlyMap<string, Effort>,
   folder: string,
 ): Arm {
-  const byName = new Map(Object.entries(answers).map(([id, answer]) => [plain(id), answer]));
-  const costs = new Map(Object.entries(cost).map(([id, each]) => [plain(id), each]));
+  const byName = new Map(Object.entries(answers).map(([id, answer]) => [normalizeName(id), answer]));
+  const costs = new Map(Object.entries(cost).map(([id, each]) => [normalizeName(id), each]));
   return {
     name: agent,
     identity: efforts.size === 0 ? answers : { answers, efforts: [...efforts] },
     isPaid: false,
-    answer: async ({ id, answer: right, grading }): Promise<ArmAnswer> => {
-      const given = byName.get(plain(id));
-      const spent = costs.get(plain(id));
+    answer: async ({ id, answer: expected, grading }): Promise<ArmAnswer> => {
+      const submitted = byName.get(normalizeName(id));
+      const spent = costs.get(normalizeName(id));
       const tokens = spent === undefined ? {} : { tokens: { input: spent.input_tokens, output: spent.output_tokens } };
       const effort = efforts.get(id);
-      const taken = { ...tokens, ...(effort === undefined ? {} : { effort }) };
-      const isEmpty = given === undefined || Object.values(given).every((value) => value === null || value === '');
-      if (isEmpty) return { steps: [], notCovered: 'no answer was handed in', ...taken };
-      const answer = Object.entries(asAsked(given, right)).map(([field, value]) => {
+      const usage = { ...tokens, ...(effort === undefined ? {} : { effort }) };
+      const isEmpty =
+        submitted === undefined || Object.values(submitted).every((value) => value === null || value === '');
+      if (isEmpty) return { steps: [], notCovered: 'no answer was submitted', ...usage };
+      const answer = Object.entries(normalizeAnswer(submitted, expected)).map(([field, value]) => {
         const isFile = typeof grading[field] === 'object' && 'behaves_in' in grading[field];
         return [field, isFile ? contentOf(value, [folder, join(folder, id)]) : value];
       });
-      return { steps: [], answer: Object.fromEntries(answer), ...taken };
+      return { steps: [], answer: Object.fromEntries(answer), ...usage };
     },
   };
 }
 
-/** Settings may be handed in as the name of a file beside the answers, or beside the files of the question. */
-function contentOf(given: unknown, folders: readonly string[]): unknown {
-  const name = typeof given === 'string' ? given.trim() : '';
-  if (!/^[\w./-]+$/.test(name) || name.split('/').includes('..')) return given;
+/** A configuration may be submitted as the name of a file next to the answers or next to the question's files. */
+function contentOf(submitted: unknown, folders: readonly string[]): unknown {
+  const name = typeof submitted === 'string' ? submitted.trim() : '';
+  if (!/^[\w./-]+$/.test(name) || name.split('/').includes('..')) return submitted;
   const path = folders
     .map((folder) => join(folder, name))
     .find((each) => statSync(each, { throwIfNoEntry: false })?.isFile());
-  return path === undefined ? given : readFileSync(path, 'utf8');
+  return path === undefined ? submitted : readFileSync(path, 'utf8');
 }
 
-/** The questions that any of these files was about. */
+/** The cases that appear in any of the submissions. */
 export function casesOf(files: readonly HandedIn[], cases: readonly EvalCase[]): EvalCase[] {
-  const names = new Set(files.flatMap(({ answers }) => Object.keys(answers).map(plain)));
-  return cases.filter(({ id }) => names.has(plain(id)));
+  const names = new Set(files.flatMap(({ answers }) => Object.keys(answers).map(normalizeName)));
+  return cases.filter(({ id }) => names.has(normalizeName(id)));
 }
 
-/** What was handed in and not asked for: ids, and fields as `id.field`. */
+/** Submitted IDs and fields (as `id.field`) that match no question. */
 export function strangersIn({ answers }: HandedIn, cases: readonly EvalCase[]): string[] {
   return Object.entries(answers).flatMap(([id, answer]) => {
-    const asked = cases.find((each) => plain(each.id) === plain(id));
-    if (asked === undefined) return [id];
-    const fields = Object.keys(asked.answer).map(plain);
-    return Object.keys(answer).flatMap((field) => (fields.includes(plain(field)) ? [] : [`${id}.${field}`]));
+    const evalCase = cases.find((each) => normalizeName(each.id) === normalizeName(id));
+    if (evalCase === undefined) return [id];
+    const fields = Object.keys(evalCase.answer).map(normalizeName);
+    return Object.keys(answer).flatMap((field) => (fields.includes(normalizeName(field)) ? [] : [`${id}.${field}`]));
   });
 }
 
-/** `sitesSurvived` is `sites_survived`, and "3" is 3 where a number is asked for. */
-function asAsked(given: Readonly<Record<string, unknown>>, right: AnswerFields): Record<string, unknown> {
-  const members = new Map(Object.entries(given).map(([field, value]) => [plain(field), value]));
+/**
+ * Normalizes field names and types: `sitesSurvived` matches `sites_survived`, and "3" becomes 3 if a number is
+ * expected.
+ */
+function normalizeAnswer(
+  submitted: Readonly<Record<string, unknown>>,
+  expected: AnswerFields,
+): Record<string, unknown> {
+  const fields = new Map(Object.entries(submitted).map(([field, value]) => [normalizeName(field), value]));
   return Object.fromEntries(
-    Object.entries(right).map(([field, value]) => [field, inKind(members.get(plain(field)), value)]),
+    Object.entries(expected).map(([field, value]) => [field, coerce(fields.get(normalizeName(field)), value)]),
   );
 }
 
-function inKind(given: unknown, right: unknown): unknown {
-  if (typeof given !== 'string' || typeof right === 'string') return given;
-  const text = given.trim().toLowerCase();
-  if (typeof right === 'number')
-    return text === '' || Number.isNaN(Number(text.replaceAll(',', ''))) ? given : Number(text.replaceAll(',', ''));
-  if (typeof right === 'boolean')
-    return ['true', 'yes'].includes(text) || (['false', 'no'].includes(text) ? false : given);
-  return given;
+function coerce(submitted: unknown, expected: unknown): unknown {
+  if (typeof submitted !== 'string' || typeof expected === 'string') return submitted;
+  const text = submitted.trim().toLowerCase();
+  if (typeof expected === 'number')
+    return text === '' || Number.isNaN(Number(text.replaceAll(',', ''))) ? submitted : Number(text.replaceAll(',', ''));
+  if (typeof expected === 'boolean')
+    return ['true', 'yes'].includes(text) || (['false', 'no'].includes(text) ? false : submitted);
+  return submitted;
 }
 
-function plain(name: string): string {
+function normalizeName(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
 }

@@ -1,6 +1,6 @@
 /**
- * What an agent's commands wrote and read, noted by the script `note` of an exported folder: a JSON line for each command
- * in `effort.jsonl`, beside the answers.
+ * Reads the effort recorded by the `note` script of an exported folder: one JSON line per command in `effort.jsonl`,
+ * next to the answers.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -18,7 +18,7 @@ const lineSchema = z.object({
 });
 
 export const NOTE_SCRIPT = `#!/bin/bash
-# ./note QUESTION-ID <<'END' … END: runs the commands that follow, and notes how much text was written and read, and how long it took.
+# ./note QUESTION-ID <<'END' … END: runs the commands that follow, and records how much text was written and read, and how long it took.
 here=$(cd "$(dirname "$0")" && pwd)
 commands=$(mktemp) output=$(mktemp)
 trap 'rm -f "$commands" "$output"' EXIT
@@ -32,7 +32,7 @@ printf '{"id":"%s","written":%d,"read":%d,"seconds":%d.%03d}\\n' "$1" "$(wc -m <
 exit $code
 `;
 
-/** By question, the sum of what was noted; empty if nothing was. */
+/** Sums the recorded effort per question. Empty if nothing was recorded. */
 export function readNotedEffort(answersPath: string): Map<string, Effort> {
   const path = join(dirname(answersPath), FILE);
   const efforts = new Map<string, Effort>();
@@ -61,7 +61,7 @@ function parseLine(path: string, index: number, line: string): z.output<typeof l
 
 function failOnLine(path: string, index: number, line: string): never {
   return fail('file/unreadable', {
-    message: `line ${index + 1} does not say what an answer took`,
+    message: `line ${index + 1} is not a valid effort record`,
     path,
     received: line.slice(0, 80),
     expected: '{"id":"quorum-two-nodes","written":120,"read":800,"seconds":1.5}',

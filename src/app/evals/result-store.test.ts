@@ -1,6 +1,6 @@
 /**
- * Results of other versions. `testdata/stored-0.1.0` holds a case, and its result as `quorate eval` of version 0.1.0
- * stored it.
+ * Compatibility with other versions. `testdata/stored-0.1.0` holds a case and the result that version 0.1.0 stored for
+ * it.
  */
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -44,7 +44,7 @@ test('an evaluation started by 0.1.0 resumes without asking again', async () => 
   expect(results).toMatchObject([{ case: 'quorum-two-nodes', outcome: 'passed', answer: { quorum: 2, tolerated: 0 } }]);
 });
 
-test('new lines name their format, and are read together with those that name none', () => {
+test('new lines record their format, and can be mixed with lines that have none', () => {
   const path = join(directory, 'more.jsonl');
   copyFileSync(join(STORED, 'results.jsonl'), path);
   const [stored] = readResults(path);
@@ -54,10 +54,10 @@ test('new lines name their format, and are read together with those that name no
   expect(readResults(path)).toEqual([stored, added]);
 });
 
-test('results in a newer format are refused and left unchanged', () => {
+test('rejects results in a newer format and leaves the file unchanged', () => {
   const path = join(directory, 'newer.jsonl');
   const text = '{"id":"a","format":2}\n{"id":';
   writeFileSync(path, text);
-  expect(() => openResultStore(path)).toThrow('the file of results was made by a newer version of quorate');
+  expect(() => openResultStore(path)).toThrow('the results file was made by a newer version of quorate');
   expect(readFileSync(path, 'utf8')).toBe(text);
 });

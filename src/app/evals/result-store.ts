@@ -1,6 +1,6 @@
 /**
- * Results in an append-only file, one JSON object per line. The key of each covers everything that it depends on, so
- * the file is a cache, and an interrupted run resumes where it stopped.
+ * Stores results in an append-only JSON Lines file. Each key covers everything that the result depends on, so the file
+ * acts as a cache and an interrupted run resumes where it stopped.
  */
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
 import * as z from 'zod';
@@ -24,20 +24,20 @@ const resultSchema = z.object({
   arm: z.string(),
   case: z.string(),
   topic: z.string(),
-  /** Of generated questions, their family; of others, the topic. */
+  /** The family of a generated question, or else the topic. */
   family: z.string().optional(),
   repeat: z.int().min(1),
-  /** `error`: the request failed, or nobody could judge the answer, so the question does not count. */
+  /** `error` means that the request failed or the answer could not be checked, so the question does not count. */
   outcome: z.enum(['passed', 'failed', 'not_covered', 'error']),
   fields: z.array(fieldGradeSchema),
   /** Deviations from the expected calls; they do not make an answer wrong. */
   trajectory_faults: z.array(z.string()),
-  /** Numbers of the answer that no tool returned. */
+  /** Numbers in the answer that no tool returned. */
   numbers_without_source: z.array(z.number()),
   answer: z.unknown().optional(),
-  /** Why there is no answer. */
+  /** The reason why there is no answer. */
   because: z.string().optional(),
-  /** The steps that led to the answer; long tool answers are cut. */
+  /** The steps that led to the answer. Long tool results are truncated. */
   steps: z.array(
     z.union([
       z.object({ tool: z.string(), input: z.unknown(), answer: z.string(), characters: z.int() }),
@@ -46,7 +46,7 @@ const resultSchema = z.object({
   ),
   tokens: z.object({ input: z.number(), output: z.number() }).optional(),
   cost_usd: z.number().optional(),
-  /** As noted by who answered, where the steps are not known. */
+  /** Self-reported effort, for arms whose steps are not recorded. */
   effort: z.object({ written: z.number(), read: z.number(), calls: z.number(), seconds: z.number() }).optional(),
   ms: z.number(),
 });
@@ -54,7 +54,10 @@ const resultSchema = z.object({
 export type EvalResult = z.output<typeof resultSchema>;
 
 export interface ResultStore {
-  /** An answer, checked or not. Failed requests are stored for the reader, but asked again. */
+  /**
+   * Returns a stored answer, checked or not. Failed requests are stored for inspection but not returned, so they are
+   * retried.
+   */
   readonly find: (key: string) => EvalResult | undefined;
   readonly add: (result: EvalResult) => void;
 }
@@ -64,7 +67,7 @@ export function openResultStore(path?: string): ResultStore {
   const results = new Map<string, EvalResult>();
   if (path !== undefined && existsSync(path)) {
     for (const result of readResults(path)) results.set(result.key, result);
-    // New lines must not follow half a line.
+    // Drop a partial last line before appending.
     writing(path, () => truncateSync(path, readFileSync(path).lastIndexOf('\n') + 1));
   }
   return {
@@ -82,8 +85,8 @@ export function openResultStore(path?: string): ResultStore {
 }
 
 /**
- * The last result of each question. The last line may have been cut off when the program stopped; any other unreadable
- * line is damage, and is reported.
+ * The latest result for each key. The last line may be truncated by an interrupted write; any other invalid line is
+ * reported as corruption.
  */
 export function readResults(path: string): EvalResult[] {
   const lines = readLines(path);
@@ -93,14 +96,14 @@ export function readResults(path: string): EvalResult[] {
     const value = parseLine(line);
     const { format } = Object(value) as { readonly format?: unknown };
     if (isNewer(format, FORMAT)) {
-      fail('eval/unreadable_results', newerFormat('the file of results', path, format, FORMAT));
+      fail('eval/unreadable_results', newerFormat('the results file', path, format, FORMAT));
     }
     const parsed = resultSchema.safeParse(value);
     if (parsed.success) results.set(parsed.data.key, parsed.data);
-    else refuse(path, `line ${index + 1}: ${line.slice(0, 80)}`);
+    else failUnreadable(path, `line ${index + 1}: ${line.slice(0, 80)}`);
   }
-  // A foreign file is not mistaken for one of ours that was cut off.
-  if (!LINE_START.startsWith(last.slice(0, LINE_START.length))) refuse(path, last.slice(0, 80));
+  // Do not mistake an unrelated file for a truncated results file.
+  if (!LINE_START.startsWith(last.slice(0, LINE_START.length))) failUnreadable(path, last.slice(0, 80));
   return [...results.values()];
 }
 
@@ -110,7 +113,7 @@ function readLines(path: string): string[] {
   try {
     return readFileSync(path, 'utf8').split('\n');
   } catch (error) {
-    return refuse(path, error instanceof Error ? error.message : String(error));
+    return failUnreadable(path, error instanceof Error ? error.message : String(error));
   }
 }
 
@@ -122,12 +125,12 @@ function parseLine(line: string): unknown {
   }
 }
 
-function refuse(path: string, received: string): never {
+function failUnreadable(path: string, received: string): never {
   return fail('eval/unreadable_results', {
     message: 'no evaluation results can be read from this file',
     path,
     received,
-    expected: 'JSON lines as quorate eval --results FILE writes them',
-    nextStep: 'Name another file, or delete this one to start over.',
+    expected: 'JSON Lines written by quorate eval --results FILE',
+    nextStep: 'Use another file, or delete this one to start over.',
   });
 }

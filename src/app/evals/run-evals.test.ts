@@ -26,7 +26,7 @@ const CASES = ['one', 'two', 'three'].map(
   }),
 );
 
-/** Answers as `answers` says, and counts how often it was asked. */
+/** An arm that returns the given answers and records which cases it received. */
 function armOf(name: string, answers: Record<string, Partial<ArmAnswer>>, isPaid = true): Arm & { asked: string[] } {
   const asked: string[] = [];
   return {
@@ -34,8 +34,8 @@ function armOf(name: string, answers: Record<string, Partial<ArmAnswer>>, isPaid
     identity: name,
     isPaid,
     asked,
-    answer: async (_, circumstances) => {
-      const id = readFileSync(join(circumstances.directory, 'a.txt'), 'utf8');
+    answer: async (_, context) => {
+      const id = readFileSync(join(context.directory, 'a.txt'), 'utf8');
       asked.push(id);
       return { steps: [], costUsd: 1, ...answers[id] };
     },
@@ -56,10 +56,10 @@ function run(options: Partial<EvalRun> & Pick<EvalRun, 'arms'>) {
   });
 }
 
-const RIGHT = { one: { answer: { n: 1 } }, two: { answer: { n: 2 } }, three: { answer: { n: 3 } } };
+const CORRECT = { one: { answer: { n: 1 } }, two: { answer: { n: 2 } }, three: { answer: { n: 3 } } };
 
 test('with a limit of zero nothing is sent, and the skipped questions are reported', async () => {
-  const arm = armOf('model', RIGHT);
+  const arm = armOf('model', CORRECT);
   expect(await run({ arms: [arm], spendUsdMax: 0 })).toEqual({
     results: [],
     leftOut: ['spent', 'spent', 'spent'],
@@ -70,7 +70,7 @@ test('with a limit of zero nothing is sent, and the skipped questions are report
 
 test('spending stays below the limit, even with several questions at a time', async () => {
   for (const concurrency of [1, 2, 8]) {
-    const outcome = await run({ arms: [armOf('model', RIGHT)], spendUsdMax: 4.5, repeats: 3, concurrency });
+    const outcome = await run({ arms: [armOf('model', CORRECT)], spendUsdMax: 4.5, repeats: 3, concurrency });
     expect(outcome.spentUsd).toBeLessThanOrEqual(4.5);
     expect(outcome.results).toHaveLength(4);
     expect(outcome.leftOut).toHaveLength(5);
@@ -82,22 +82,22 @@ test('an arm with an unknown price is asked once', async () => {
   expect((await run({ arms: [arm] })).leftOut).toEqual(['price_unknown', 'price_unknown']);
 });
 
-test('a run resumes where it stopped, even if its last line was cut off', async () => {
+test('a run resumes where it stopped, even if the last line was truncated', async () => {
   const path = join(directory, 'results.jsonl');
-  await run({ arms: [armOf('model', RIGHT)], store: openResultStore(path) });
+  await run({ arms: [armOf('model', CORRECT)], store: openResultStore(path) });
   truncateSync(path, readFileSync(path).length - 20);
-  const again = armOf('model', RIGHT);
+  const again = armOf('model', CORRECT);
   const { results } = await run({ arms: [again], store: openResultStore(path) });
   expect(again.asked).toEqual(['three']);
   expect(results.map(({ outcome }) => outcome)).toEqual(['passed', 'passed', 'passed']);
   expect(openResultStore(path)).toBeDefined();
-  const changed = armOf('model', RIGHT);
+  const changed = armOf('model', CORRECT);
   const cases = CASES.map((each) => (each.id === 'two' ? { ...each, question: 'Another?' } : each));
   await run({ arms: [changed], cases, store: openResultStore(path) });
   expect(changed.asked).toEqual(['two']);
 });
 
-test('a damaged file of results is refused with the line', () => {
+test('rejects a corrupt results file and leaves it unchanged', () => {
   const path = join(directory, 'damaged.jsonl');
   writeFileSync(path, '{"key":\n{}\n');
   expect(() => openResultStore(path)).toThrow(/eval\/unreadable_results/);
@@ -108,30 +108,30 @@ test('a damaged file of results is refused with the line', () => {
 
 test('failed requests do not count, and are repeated', async () => {
   const store = openResultStore();
-  const failing = { ...RIGHT, two: { failure: 'overloaded', isInfrastructure: true }, three: { failure: 'gave up' } };
+  const failing = { ...CORRECT, two: { failure: 'overloaded', isInfrastructure: true }, three: { failure: 'gave up' } };
   const { results } = await run({ arms: [armOf('model', failing)], store });
   expect(results.map(({ outcome }) => outcome)).toEqual(['passed', 'error', 'failed']);
   expect(summarize(results)).toMatchObject([{ asked: 2, right: 1, errors: 1 }]);
-  const again = armOf('model', RIGHT);
+  const again = armOf('model', CORRECT);
   await run({ arms: [again], store });
   expect(again.asked).toEqual(['two']);
 });
 
-test('an arm with too many failed requests is given up, and its answers are kept', async () => {
+test('stops an arm after repeated failed requests, and keeps its results', async () => {
   const path = join(directory, 'refused.jsonl');
-  const refused = { failure: 'the key is refused', isInfrastructure: true };
-  const broken = armOf('model', { one: refused, two: refused, three: refused });
-  const { results, leftOut } = await run({ arms: [broken], repeats: 2, store: openResultStore(path) });
+  const rejected = { failure: 'the key is refused', isInfrastructure: true };
+  const failing = armOf('model', { one: rejected, two: rejected, three: rejected });
+  const { results, leftOut } = await run({ arms: [failing], repeats: 2, store: openResultStore(path) });
   expect(results.map(({ because }) => because)).toEqual(Array(3).fill('the key is refused'));
   expect(leftOut).toEqual(Array(3).fill('arm_failed'));
   expect(readResults(path)).toEqual(results);
-  const mended = armOf('model', RIGHT);
-  await run({ arms: [mended], repeats: 2, store: openResultStore(path) });
-  expect(mended.asked).toHaveLength(6);
+  const fixed = armOf('model', CORRECT);
+  await run({ arms: [fixed], repeats: 2, store: openResultStore(path) });
+  expect(fixed.asked).toHaveLength(6);
   expect(readResults(path).map(({ outcome }) => outcome)).toEqual(Array(6).fill('passed'));
 });
 
-test('an interruption keeps every answer, and does not count the open question', async () => {
+test('an interruption keeps all answers, and does not count the question in flight', async () => {
   const controller = new AbortController();
   const arm: Arm = {
     name: 'model',
@@ -147,13 +147,13 @@ test('an interruption keeps every answer, and does not count the open question',
   expect(leftOut).toEqual(['interrupted']);
 });
 
-test('two arms are compared by the questions that both answered', async () => {
-  const wrong = { ...RIGHT, one: { answer: { n: 7 } }, two: { notCovered: 'too hard' } };
-  const { results } = await run({ arms: [armOf('a', RIGHT), armOf('b', wrong, false)], repeats: 2 });
-  const of = (arm: string) => results.filter((result) => result.arm === arm);
-  expect(of('a')).toHaveLength(6);
-  expect(of('b')).toHaveLength(3);
-  expect(compareResults(of('a'), of('b'))).toEqual({
+test('compares two arms on the questions that both answered', async () => {
+  const wrong = { ...CORRECT, one: { answer: { n: 7 } }, two: { notCovered: 'too hard' } };
+  const { results } = await run({ arms: [armOf('a', CORRECT), armOf('b', wrong, false)], repeats: 2 });
+  const resultsOf = (arm: string) => results.filter((result) => result.arm === arm);
+  expect(resultsOf('a')).toHaveLength(6);
+  expect(resultsOf('b')).toHaveLength(3);
+  expect(compareResults(resultsOf('a'), resultsOf('b'))).toEqual({
     common: 2,
     rightA: 2,
     rightB: 1,
@@ -164,7 +164,7 @@ test('two arms are compared by the questions that both answered', async () => {
 });
 
 test('reports contain every answer, with its markup escaped', async () => {
-  const answers = { ...RIGHT, one: { answer: { n: '<script>' } }, two: { notCovered: 'too hard' } };
+  const answers = { ...CORRECT, one: { answer: { n: '<script>' } }, two: { notCovered: 'too hard' } };
   const { results } = await run({ arms: [armOf('a&b', answers)] });
   const page = renderHtmlReport(results, CASES);
   expect(page).toContain('&#60;one&#62;?');
@@ -174,8 +174,8 @@ test('reports contain every answer, with its markup escaped', async () => {
   expect(junit.match(/<testcase /g)).toHaveLength(3);
 });
 
-test('an answer that nothing here can check is neither right nor wrong, and is not paid for again', async () => {
-  const wish = { wish: 'It answers.', when: { call: 'GET', calls: 1, answer_ms: 0 }, sees: { succeeds: true } };
+test('an answer that cannot be checked counts as an error and is not requested again', async () => {
+  const requirement = { wish: 'It answers.', when: { call: 'GET', calls: 1, answer_ms: 0 }, sees: { succeeds: true } };
   const cases = ['one', 'two', 'three', 'four', 'five'].map(
     (id): EvalCase => ({
       id,
@@ -184,7 +184,7 @@ test('an answer that nothing here can check is neither right nor wrong, and is n
       question: '?',
       answer: { config: 'timeout: 1s' },
       calls: [],
-      grading: { config: { behaves_in: 'envoy', wishes: [wish] } },
+      grading: { config: { behaves_in: 'envoy', wishes: [requirement] } },
       files: { 'a.txt': id },
     }),
   );

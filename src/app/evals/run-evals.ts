@@ -1,6 +1,6 @@
 /**
- * Asks every arm every question, with repeats and several at a time, and grades the answers. Stored answers are not
- * asked again, and however the run ends, the answers so far are kept.
+ * Runs every question on every arm, with repeats and concurrency, and grades the answers. Stored answers are reused,
+ * and completed answers are kept however the run ends.
  */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -12,10 +12,10 @@ import type { EvalCase } from './cases/eval-case.ts';
 import { writeCaseFile } from './cases/write-case-file.ts';
 import { familyOf } from './effort.ts';
 import { type FieldGrade, gradeAnswer } from './grading/grade-answer.ts';
-import { numbersWithoutSource, trajectoryFaults } from './grading/grade-trajectory.ts';
+import { numbersWithoutSource, trajectoryDeviations } from './grading/grade-trajectory.ts';
 import { type Judge, proseFields } from './grading/judge.ts';
-import { createPurse, type Purse } from './purse.ts';
 import type { EvalResult, ResultStore } from './result-store.ts';
+import { createSpendLimiter, type SpendLimiter } from './spend-limiter.ts';
 
 export interface EvalRun {
   readonly cases: readonly EvalCase[];
@@ -29,27 +29,30 @@ export interface EvalRun {
   readonly spendUsdMax: number;
   readonly signal: AbortSignal;
   readonly nowMs: () => number;
-  /** Judges the prose of paid arms; without it phrases decide. */
+  /** Grades the prose answers of paid arms. Without it, phrase matching decides. */
   readonly judge?: Judge | undefined;
   readonly watch?: (result: EvalResult, done: number, total: number) => void;
 }
 
-/** Why a question was not asked. */
+/** The reason why a question was skipped. */
 export type LeftOut = 'spent' | 'price_unknown' | 'interrupted' | 'arm_failed';
 
 export interface EvalOutcome {
   readonly results: readonly EvalResult[];
-  /** One for each question that was not asked. */
+  /** One entry per skipped question. */
   readonly leftOut: readonly LeftOut[];
   readonly spentUsd: number;
 }
 
-/** After so many failed requests in a row an arm is not asked again: a rejected key would be rejected each time. */
-const ERRORS_IN_A_ROW_MAX = 3;
+/**
+ * An arm is stopped after this many consecutive failed requests, since errors such as an invalid API key would only
+ * repeat.
+ */
+const CONSECUTIVE_ERRORS_MAX = 3;
 
 interface Question {
   readonly arm: Arm;
-  readonly each: EvalCase;
+  readonly evalCase: EvalCase;
   readonly repeat: number;
   readonly key: string;
 }
@@ -58,29 +61,29 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
   const { store, concurrency, signal, watch } = run;
   const questions = questionsOf(run);
   const results: (EvalResult | undefined)[] = questions.map(() => undefined);
-  const leftOut: LeftOut[] = [];
-  const purse = createPurse(run.spendUsdMax);
-  const errorsInARow = new Map<Arm, number>();
+  const skipped: LeftOut[] = [];
+  const limiter = createSpendLimiter(run.spendUsdMax);
+  const consecutiveErrors = new Map<Arm, number>();
   let next = 0;
   let done = 0;
   const ask = async (question: Question): Promise<EvalResult | LeftOut> => {
     const { arm } = question;
     if (signal.aborted) return 'interrupted';
-    if ((errorsInARow.get(arm) ?? 0) >= ERRORS_IN_A_ROW_MAX) return 'arm_failed';
-    const result = await askWithin(purse, question, run);
+    if ((consecutiveErrors.get(arm) ?? 0) >= CONSECUTIVE_ERRORS_MAX) return 'arm_failed';
+    const result = await askWithinLimit(limiter, question, run);
     if (typeof result === 'string') return result;
     const isUnanswered = result.outcome === 'error' && result.answer === undefined;
-    errorsInARow.set(arm, isUnanswered ? (errorsInARow.get(arm) ?? 0) + 1 : 0);
+    consecutiveErrors.set(arm, isUnanswered ? (consecutiveErrors.get(arm) ?? 0) + 1 : 0);
     store.add(result);
     return result;
   };
-  const work = async (): Promise<void> => {
+  const worker = async (): Promise<void> => {
     for (let index = next++; index < questions.length; index = next++) {
       const question = questions[index] as Question;
       const stored = store.find(question.key);
-      const result = stored === undefined ? await ask(question) : await checkedByNow(stored, question, store);
+      const result = stored === undefined ? await ask(question) : await regradeUnchecked(stored, question, store);
       if (typeof result === 'string') {
-        leftOut.push(result);
+        skipped.push(result);
         continue;
       }
       results[index] = result;
@@ -88,30 +91,32 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
       watch?.(result, done, questions.length);
     }
   };
-  await Promise.all(Array.from({ length: concurrency }, work));
-  return { results: results.filter((result) => result !== undefined), leftOut, spentUsd: purse.spentUsd() };
+  await Promise.all(Array.from({ length: concurrency }, worker));
+  return { results: results.filter((result) => result !== undefined), leftOut: skipped, spentUsd: limiter.spentUsd() };
 }
 
-/** What was missing to check an answer may be installed since; the answer is not paid for again. */
-async function checkedByNow(stored: EvalResult, { each }: Question, store: ResultStore): Promise<EvalResult> {
+/**
+ * Regrades a stored answer that could not be checked earlier, in case the required program has since been installed.
+ */
+async function regradeUnchecked(stored: EvalResult, { evalCase }: Question, store: ResultStore): Promise<EvalResult> {
   if (stored.outcome !== 'error') return stored;
-  const fields = await gradeAnswer(stored.answer as Readonly<Record<string, unknown>>, each);
+  const fields = await gradeAnswer(stored.answer as Readonly<Record<string, unknown>>, evalCase);
   const result = { ...stored, fields, outcome: outcomeOf(fields) };
   if (result.outcome !== 'error') store.add(result);
   return result;
 }
 
-/** Case by case, so that the arms can be compared even if the run ends early. */
+/** Ordered by case, so that the arms can be compared even if the run ends early. */
 function questionsOf({ arms, cases, repeats, judge }: EvalRun): Question[] {
-  return cases.flatMap((each) => {
-    const judgedBy = judge !== undefined && proseFields(each).length > 0 ? judge.name : undefined;
-    // Files may be as large as a hundred megabytes, so each is hashed only once.
-    const digest = fingerprint({ ...each, files: Object.entries(each.files).map(digestOf) });
+  return cases.flatMap((evalCase) => {
+    const judgedBy = judge !== undefined && proseFields(evalCase).length > 0 ? judge.name : undefined;
+    // Files may be as large as a hundred megabytes, so evalCase is hashed only once.
+    const digest = fingerprint({ ...evalCase, files: Object.entries(evalCase.files).map(digestOf) });
     return arms.flatMap((arm) =>
       // Without a model the same question has the same answer.
       Array.from({ length: arm.isPaid ? repeats : 1 }, (_, index) => ({
         arm,
-        each,
+        evalCase: evalCase,
         repeat: index + 1,
         key: fingerprint({
           arm: arm.name,
@@ -129,66 +134,83 @@ function digestOf([name, text]: readonly [string, string]): string {
   return `${name} ${createHash('sha256').update(text).digest('hex')}`;
 }
 
-async function askWithin(purse: Purse, question: Question, run: EvalRun): Promise<EvalResult | LeftOut> {
+async function askWithinLimit(limiter: SpendLimiter, question: Question, run: EvalRun): Promise<EvalResult | LeftOut> {
   if (!question.arm.isPaid) return askAndGrade(question, run);
-  const state = await purse.open();
+  const state = await limiter.reserve();
   if (state !== 'open') return state;
   const result = await askAndGrade(question, run);
   const { judge, signal } = run;
   const { answer, outcome } = result;
-  if (judge === undefined || outcome === 'error' || answer === undefined || proseFields(question.each).length === 0) {
-    purse.close(result.cost_usd);
+  if (
+    judge === undefined ||
+    outcome === 'error' ||
+    answer === undefined ||
+    proseFields(question.evalCase).length === 0
+  ) {
+    limiter.settle(result.cost_usd);
     return result;
   }
-  const { fields, costUsd } = await judge.review(question.each, answer as Readonly<Record<string, unknown>>, signal);
-  purse.close(result.cost_usd === undefined || costUsd === undefined ? undefined : result.cost_usd + costUsd);
+  const { fields, costUsd } = await judge.review(
+    question.evalCase,
+    answer as Readonly<Record<string, unknown>>,
+    signal,
+  );
+  limiter.settle(result.cost_usd === undefined || costUsd === undefined ? undefined : result.cost_usd + costUsd);
   return { ...result, fields: [...fields], outcome: outcomeOf(fields) };
 }
 
-async function askAndGrade({ arm, each, repeat, key }: Question, run: EvalRun): Promise<EvalResult> {
+async function askAndGrade({ arm, evalCase, repeat, key }: Question, run: EvalRun): Promise<EvalResult> {
   const { signal, nowMs } = run;
   const directory = mkdtempSync(join(run.directory, 'case-'));
   try {
-    for (const [name, text] of Object.entries(each.files)) writeCaseFile(join(directory, name), text);
+    for (const [name, text] of Object.entries(evalCase.files)) writeCaseFile(join(directory, name), text);
     const startMs = nowMs();
-    const given = await arm.answer(each, { directory, signal });
-    const graded = await grade(each, given);
+    const armAnswer = await arm.answer(evalCase, { directory, signal });
+    const graded = await grade(evalCase, armAnswer);
     // An interruption can cause a wrong answer, but not a right one.
     const isInterrupted = signal.aborted && graded.outcome === 'failed';
-    const family = familyOf(each);
-    const question = { key, arm: arm.name, case: each.id, topic: each.topic, family, repeat, ms: nowMs() - startMs };
+    const family = familyOf(evalCase);
+    const question = {
+      key,
+      arm: arm.name,
+      case: evalCase.id,
+      topic: evalCase.topic,
+      family,
+      repeat,
+      ms: nowMs() - startMs,
+    };
     return { ...question, ...graded, ...(isInterrupted ? { outcome: 'error', because: 'interrupted' } : {}) };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
 }
 
-/** Enough of a tool's answer to see why an answer is right or wrong. */
-const SHOWN_CHARACTERS_MAX = 2_000;
+/** Enough of a tool result to see why an answer passed or failed. */
+const STORED_CHARACTERS_MAX = 2_000;
 
 async function grade(
-  each: EvalCase,
+  evalCase: EvalCase,
   { answer, failure, isInfrastructure, notCovered, steps, tokens, costUsd, effort }: ArmAnswer,
 ): Promise<Omit<EvalResult, 'key' | 'arm' | 'case' | 'topic' | 'family' | 'repeat' | 'ms'>> {
   const calls = steps.filter((step) => 'tool' in step);
-  const fields = notCovered === undefined ? await gradeAnswer(answer ?? {}, each) : [];
+  const fields = notCovered === undefined ? await gradeAnswer(answer ?? {}, evalCase) : [];
   const unanswered = isInfrastructure === true ? 'error' : 'failed';
   return {
     outcome: notCovered !== undefined ? 'not_covered' : answer === undefined ? unanswered : outcomeOf(fields),
     fields,
-    trajectory_faults: each.trajectory === undefined ? [] : trajectoryFaults(calls, each.trajectory),
+    trajectory_faults: evalCase.trajectory === undefined ? [] : trajectoryDeviations(calls, evalCase.trajectory),
     numbers_without_source: calls.length === 0 ? [] : numbersWithoutSource(answer, calls),
     steps: steps.map((step) => {
       if (!('tool' in step)) return step;
       const text = JSON.stringify(step.output);
       const { tool, input } = step;
-      return { tool, input, answer: text.slice(0, SHOWN_CHARACTERS_MAX), characters: text.length };
+      return { tool, input, answer: text.slice(0, STORED_CHARACTERS_MAX), characters: text.length };
     }),
     ...defined({ answer, because: notCovered ?? failure, tokens, cost_usd: costUsd, effort }),
   };
 }
 
-/** An answer is wrong if a field is, and right only if all of them were checked. */
+/** An answer fails if any field fails, and passes only if every field was checked. */
 function outcomeOf(fields: readonly FieldGrade[]): EvalResult['outcome'] {
   if (fields.every(({ passed }) => passed)) return 'passed';
   return fields.every(({ passed, unchecked }) => passed || unchecked === true) ? 'error' : 'failed';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { exactMcNemar, passAtK, passHatK, wilsonInterval } from './statistics.ts';
 
-test('Wilson intervals are those of the literature', () => {
+test('Wilson intervals match published values', () => {
   // Newcombe, Statistics in Medicine 17 (1998), table I, method 3.
   for (const [passed, total, low, high] of [
     [81, 263, 0.2553, 0.3662],
@@ -16,13 +16,15 @@ test('Wilson intervals are those of the literature', () => {
   expect(wilsonInterval(0, 0)).toEqual({ low: 0, high: 1 });
 });
 
-/** All ways to take `k` of the answers. */
-function draws<T>(answers: readonly T[], k: number): T[][] {
+/** All combinations of `k` answers. */
+function combinations<T>(answers: readonly T[], k: number): T[][] {
   if (k === 0) return [[]];
-  return answers.flatMap((first, index) => draws(answers.slice(index + 1), k - 1).map((rest) => [first, ...rest]));
+  return answers.flatMap((first, index) =>
+    combinations(answers.slice(index + 1), k - 1).map((rest) => [first, ...rest]),
+  );
 }
 
-test('pass@k and pass^k are the shares of all draws with one right answer, and with nothing else', () => {
+test('pass@k and pass^k equal the fractions of combinations with any and with all answers correct', () => {
   for (const [passed, total, k] of [
     [2, 5, 3],
     [4, 5, 2],
@@ -30,16 +32,22 @@ test('pass@k and pass^k are the shares of all draws with one right answer, and w
     [4, 4, 4],
     [1, 6, 6],
   ] as const) {
-    const all = draws(
+    const all = combinations(
       Array.from({ length: total }, (_, index) => index < passed),
       k,
     );
-    expect(passAtK(passed, total, k)).toBeCloseTo(all.filter((draw) => draw.includes(true)).length / all.length, 12);
-    expect(passHatK(passed, total, k)).toBeCloseTo(all.filter((draw) => !draw.includes(false)).length / all.length, 12);
+    expect(passAtK(passed, total, k)).toBeCloseTo(
+      all.filter((combination) => combination.includes(true)).length / all.length,
+      12,
+    );
+    expect(passHatK(passed, total, k)).toBeCloseTo(
+      all.filter((combination) => !combination.includes(false)).length / all.length,
+      12,
+    );
   }
 });
 
-test('the exact test counts the coin tosses that are at least as uneven', () => {
+test('the exact McNemar test matches an enumeration of coin tosses', () => {
   for (const [better, worse] of [
     [0, 0],
     [1, 0],

@@ -1,8 +1,8 @@
 /**
- * Statistics of passed questions. Shares have Wilson's interval (1927), which stays inside [0, 1] and is valid for few
- * questions too. Two arms are compared question by question: only the questions on which they differ are evidence, and
- * if the arms are equally good, each difference is a fair coin toss (McNemar's exact test). Repeats are not additional
- * questions: they only measure more precisely how good an arm is at one question.
+ * Statistics on pass rates. Proportions get a Wilson interval (1927), which stays within [0, 1] and is valid for small
+ * samples. Two arms are compared question by question: only the questions on which they differ are evidence, and if the
+ * arms are equally good, each difference is a fair coin toss (McNemar's exact test). Repeats are not additional
+ * questions; they only measure an arm's pass rate on one question more precisely.
  */
 
 export interface Interval {
@@ -10,7 +10,7 @@ export interface Interval {
   readonly high: number;
 }
 
-/** The 97.5% quantile of the normal distribution, for intervals of 95%. */
+/** The 97.5% quantile of the normal distribution, for 95% intervals. */
 const Z = 1.959_963_984_540_054;
 
 export function wilsonInterval(passed: number, total: number): Interval {
@@ -18,25 +18,22 @@ export function wilsonInterval(passed: number, total: number): Interval {
   const share = passed / total;
   const spread = Z * Math.sqrt((share * (1 - share)) / total + (Z * Z) / (4 * total * total));
   const scale = 1 + (Z * Z) / total;
-  const centre = share + (Z * Z) / (2 * total);
-  return { low: Math.max(0, (centre - spread) / scale), high: Math.min(1, (centre + spread) / scale) };
+  const center = share + (Z * Z) / (2 * total);
+  return { low: Math.max(0, (center - spread) / scale), high: Math.min(1, (center + spread) / scale) };
 }
 
-/**
- * Probability that at least one of `k` answers is right, estimated without bias from `passed` of `total` (Chen et al.
- * 2021).
- */
+/** Unbiased estimate of the probability that at least one of `k` answers is correct (Chen et al. 2021). */
 export function passAtK(passed: number, total: number, k: number): number {
-  return 1 - shareOfDraws(total - passed, total, k);
+  return 1 - allMarkedProbability(total - passed, total, k);
 }
 
-/** Probability that all of `k` answers are right (Yao et al. 2024). */
+/** Probability that all of `k` answers are correct (Yao et al. 2024). */
 export function passHatK(passed: number, total: number, k: number): number {
-  return shareOfDraws(passed, total, k);
+  return allMarkedProbability(passed, total, k);
 }
 
-/** Share of the draws of `k` out of `total` that lie entirely within `marked`. */
-function shareOfDraws(marked: number, total: number, k: number): number {
+/** The probability that `k` items sampled without replacement from `total` are all among the `marked` items. */
+function allMarkedProbability(marked: number, total: number, k: number): number {
   let share = 1;
   for (let drawn = 0; drawn < k; drawn += 1) share *= Math.max(0, marked - drawn) / (total - drawn);
   return share;

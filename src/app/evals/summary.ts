@@ -1,34 +1,32 @@
-/**
- * Results by arm and topic, and two arms side by side. The unit is the question: its repeats are combined first.
- */
+/** Summarizes results by arm, and compares two arms. The unit is the question: its repeats are combined first. */
 import type { EvalResult } from './result-store.ts';
 import { exactMcNemar, type Interval, passAtK, passHatK, wilsonInterval } from './statistics.ts';
 
 export interface ArmSummary {
   readonly arm: string;
-  /** Questions that it covers. */
+  /** The number of graded questions. */
   readonly asked: number;
   readonly notCovered: number;
   readonly errors: number;
-  /** Questions right in more than half of their repeats. */
+  /** Questions answered correctly in more than half of their repeats. */
   readonly right: number;
   readonly interval: Interval;
-  /** Over `repeats` answers to each question; with one answer, equal to the share of right ones. */
+  /** The k of pass@k and pass^k. With k = 1, both equal the pass rate. */
   readonly repeats: number;
   readonly passAtK: number;
   readonly passHatK: number;
   /**
-   * For all answers together, wrong ones included: divided by the number of right ones, it is the real cost of a right
-   * answer.
+   * Totals over all answers, including wrong ones. Dividing by the number of correct answers gives the true cost per
+   * correct answer.
    */
-  readonly spent: Spent;
-  readonly rightAnswers: number;
-  readonly trajectoryFaults: number;
+  readonly spent: Cost;
+  readonly correctAnswers: number;
+  readonly trajectoryDeviations: number;
   /** Answers with a number that no tool returned. */
   readonly unsourced: number;
 }
 
-export interface Spent {
+export interface Cost {
   readonly usd: number;
   readonly tokens: number;
   readonly calls: number;
@@ -44,15 +42,15 @@ export function summarize(results: readonly EvalResult[]): ArmSummary[] {
   );
 }
 
-/** The cost of a right answer, as text; "–" if there is none. */
-export function rateOf({ spent, rightAnswers }: ArmSummary): Readonly<Record<keyof Spent, string>> {
-  const each = (total: number, digits: number): string =>
-    rightAnswers === 0 ? '–' : (total / rightAnswers).toFixed(digits);
+/** The formatted cost per correct answer; "–" if no answer is correct. */
+export function rateOf({ spent, correctAnswers }: ArmSummary): Readonly<Record<keyof Cost, string>> {
+  const perAnswer = (total: number, digits: number): string =>
+    correctAnswers === 0 ? '–' : (total / correctAnswers).toFixed(digits);
   return {
-    tokens: each(spent.tokens, 0),
-    calls: each(spent.calls, 1),
-    seconds: each(spent.seconds, 1),
-    usd: each(spent.usd, 3),
+    tokens: perAnswer(spent.tokens, 0),
+    calls: perAnswer(spent.calls, 1),
+    seconds: perAnswer(spent.seconds, 1),
+    usd: perAnswer(spent.usd, 3),
   };
 }
 
@@ -62,29 +60,30 @@ export function armsOf(results: readonly EvalResult[]): string[] {
 
 function summarizeArm(arm: string, results: readonly EvalResult[]): ArmSummary {
   const questions = [...tallies(results).values()];
-  const right = questions.filter(isRight).length;
+  const correct = questions.filter(isCorrect).length;
   const repeats = Math.min(...questions.map(({ total }) => total), Number.MAX_SAFE_INTEGER);
-  const mean = (of: (tally: Tally) => number): number =>
-    questions.reduce((sum, tally) => sum + of(tally), 0) / Math.max(1, questions.length);
+  const mean = (select: (tally: Tally) => number): number =>
+    questions.reduce((sum, tally) => sum + select(tally), 0) / Math.max(1, questions.length);
   return {
     arm,
     asked: questions.length,
     notCovered: results.filter(({ outcome }) => outcome === 'not_covered').length,
     errors: results.filter(({ outcome }) => outcome === 'error').length,
-    right,
-    interval: wilsonInterval(right, questions.length),
+    right: correct,
+    interval: wilsonInterval(correct, questions.length),
     repeats: questions.length === 0 ? 0 : repeats,
     passAtK: mean(({ passed, total }) => passAtK(passed, total, repeats)),
     passHatK: mean(({ passed, total }) => passHatK(passed, total, repeats)),
-    spent: spentOn(results),
-    rightAnswers: results.filter(({ outcome }) => outcome === 'passed').length,
-    trajectoryFaults: results.filter(({ trajectory_faults: faults }) => faults.length > 0).length,
+    spent: totalCost(results),
+    correctAnswers: results.filter(({ outcome }) => outcome === 'passed').length,
+    trajectoryDeviations: results.filter(({ trajectory_faults: faults }) => faults.length > 0).length,
     unsourced: results.filter(({ numbers_without_source: numbers }) => numbers.length > 0).length,
   };
 }
 
-function spentOn(results: readonly EvalResult[]): Spent {
-  const sum = (of: (result: EvalResult) => number): number => results.reduce((total, each) => total + of(each), 0);
+function totalCost(results: readonly EvalResult[]): Cost {
+  const sum = (select: (result: EvalResult) => number): number =>
+    results.reduce((total, perAnswer) => total + select(perAnswer), 0);
   return {
     usd: sum(({ cost_usd: cost = 0 }) => cost),
     tokens: sum(({ tokens = { input: 0, output: 0 } }) => tokens.input + tokens.output),
@@ -98,7 +97,7 @@ interface Tally {
   readonly total: number;
 }
 
-/** By case, without questions that were not asked. */
+/** Pass counts by case, excluding uncovered questions and errors. */
 function tallies(results: readonly EvalResult[]): Map<string, Tally> {
   const all = new Map<string, Tally>();
   for (const { case: id, outcome } of results) {
@@ -109,16 +108,16 @@ function tallies(results: readonly EvalResult[]): Map<string, Tally> {
   return all;
 }
 
-function isRight({ passed, total }: Tally): boolean {
+function isCorrect({ passed, total }: Tally): boolean {
   return 2 * passed > total;
 }
 
 export interface Comparison {
-  /** Questions that both answered. */
+  /** The number of questions that both arms answered. */
   readonly common: number;
   readonly rightA: number;
   readonly rightB: number;
-  /** Questions that one answers right more often than the other. */
+  /** Questions on which one arm has a higher pass rate than the other. */
   readonly onlyA: readonly string[];
   readonly onlyB: readonly string[];
   /** Probability of a difference at least as large by chance, if both were equally good. */
@@ -126,18 +125,18 @@ export interface Comparison {
 }
 
 export function compareResults(a: readonly EvalResult[], b: readonly EvalResult[]): Comparison {
-  const ofA = tallies(a);
-  const ofB = tallies(b);
-  const common = [...ofA].flatMap(([id, inA]) => {
-    const inB = ofB.get(id);
+  const talliesA = tallies(a);
+  const talliesB = tallies(b);
+  const common = [...talliesA].flatMap(([id, inA]) => {
+    const inB = talliesB.get(id);
     return inB === undefined ? [] : [{ id, inA, inB, lead: inA.passed / inA.total - inB.passed / inB.total }];
   });
   const onlyA = common.filter(({ lead }) => lead > 0).map(({ id }) => id);
   const onlyB = common.filter(({ lead }) => lead < 0).map(({ id }) => id);
   return {
     common: common.length,
-    rightA: common.filter(({ inA }) => isRight(inA)).length,
-    rightB: common.filter(({ inB }) => isRight(inB)).length,
+    rightA: common.filter(({ inA }) => isCorrect(inA)).length,
+    rightB: common.filter(({ inB }) => isCorrect(inB)).length,
     onlyA,
     onlyB,
     pValue: exactMcNemar(onlyA.length, onlyB.length),

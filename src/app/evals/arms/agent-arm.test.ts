@@ -60,12 +60,12 @@ function services(backend: ModelBackend) {
   };
 }
 
-const circumstances = { directory, signal: new AbortController().signal };
+const context = { directory, signal: new AbortController().signal };
 
 test('a model without tools gets the text of the files, and only names and types from the answer key', async () => {
   const { requests, backend } = modelThatCalls(['final_answer', { sum: 42 }]);
   const arm = await createArm('model', services(backend));
-  expect(await arm.answer(CASE, circumstances)).toMatchObject({
+  expect(await arm.answer(CASE, context)).toMatchObject({
     answer: { sum: 42 },
     tokens: { input: 10, output: 5 },
   });
@@ -81,12 +81,12 @@ test('a model with code computes from the files', async () => {
     "import { readFileSync } from 'node:fs'; console.log(readFileSync('numbers.txt', 'utf8').split('\\n').reduce((a, b) => a + Number(b), 0))";
   const { requests, backend } = modelThatCalls(['run_code', { code }], ['final_answer', { sum: 42 }]);
   const arm = await createArm('model+code', services(backend));
-  const { steps } = await arm.answer(CASE, circumstances);
+  const { steps } = await arm.answer(CASE, context);
   expect(steps).toMatchObject([{ tool: 'run_code', output: { output: '42\n', exit_code: 0 } }]);
   expect(JSON.stringify(requests[0]?.messages)).not.toContain(String.raw`2\n39`);
 });
 
-test('programs cannot write files, start processes or see the environment, and are stopped in the end', async () => {
+test('model-written code cannot write files, spawn processes or read the environment, and times out', async () => {
   const run = async (code: string) => {
     const outcome = await createCodeTool(directory, 3000).call({ code }, {});
     return outcome.ok ? outcome.value : outcome.failure;
@@ -111,17 +111,17 @@ test('a refusal is recorded with its reason', async () => {
     respond: async () => ({ blocks: [], model: 'test', usage, ...refusal }),
   };
   const arm = await createArm('model', services(backend));
-  expect(await arm.answer(CASE, circumstances)).toMatchObject({
+  expect(await arm.answer(CASE, context)).toMatchObject({
     failure: 'refused (cyber): This could help an attack.',
     isInfrastructure: false,
   });
 });
 
-test('only one arm has the persona as its system prompt, and the tools are those of the product', async () => {
+test('only the persona arm uses the persona prompt, and each arm gets its own tool set', async () => {
   const systems = await Promise.all(
     ARM_NAMES.slice(1).map(async (name) => {
       const { requests, backend } = modelThatCalls(['final_answer', { sum: 1 }]);
-      await (await createArm(name, services(backend))).answer(CASE, circumstances);
+      await (await createArm(name, services(backend))).answer(CASE, context);
       return [name, requests[0]?.system === 'You are quorate.', requests[0]?.tools.length];
     }),
   );
@@ -137,7 +137,7 @@ test('if the files exceed the prompt, a model without tools fails, and nothing i
   const { requests, backend } = modelThatCalls(['final_answer', { sum: 42 }]);
   const arm = await createArm('model', services(backend));
   const long = { ...CASE, files: { 'numbers.txt': '1\n'.repeat(300_000) } };
-  expect(await arm.answer(long, circumstances)).toMatchObject({
+  expect(await arm.answer(long, context)).toMatchObject({
     isInfrastructure: false,
     failure: expect.stringContaining('input/too_large'),
     costUsd: 0,
@@ -145,9 +145,9 @@ test('if the files exceed the prompt, a model without tools fails, and nothing i
   expect(requests).toEqual([]);
 });
 
-test('a model that never answers has failed; a failed connection does not count against it', async () => {
+test('a missing answer counts against the model, but a connection failure does not', async () => {
   const silent = await createArm('model', services(modelThatCalls().backend));
-  expect(await silent.answer(CASE, circumstances)).toMatchObject({
+  expect(await silent.answer(CASE, context)).toMatchObject({
     isInfrastructure: false,
     failure: expect.any(String),
   });
@@ -155,6 +155,6 @@ test('a model that never answers has failed; a failed connection does not count 
   const respond = () => {
     throw new FailureError({ code: 'call/cancelled', message: 'broken', nextStep: 'Try again.' });
   };
-  const broken = await createArm('model', services({ name: 'test', respond }));
-  expect(await broken.answer(CASE, circumstances)).toMatchObject({ isInfrastructure: true });
+  const disconnected = await createArm('model', services({ name: 'test', respond }));
+  expect(await disconnected.answer(CASE, context)).toMatchObject({ isInfrastructure: true });
 });

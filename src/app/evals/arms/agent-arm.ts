@@ -1,6 +1,6 @@
 /**
- * A model that answers by itself, or with tools. All arms of this kind run through the same loop, with the same limits
- * and the same form of answer; only tools and system prompt differ.
+ * An arm in which a model answers, with or without tools. All such arms use the same loop, limits and answer format;
+ * only the tools and system prompt differ.
  */
 import { join } from 'node:path';
 import * as z from 'zod';
@@ -15,7 +15,7 @@ import type { Entry } from '../../agent/conversation.ts';
 import { FINAL_ANSWER } from '../../agent/final-answer.ts';
 import type { AnswerFields } from '../cases/case-schema.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
-import type { Arm, ArmAnswer, Circumstances, Step } from './arm.ts';
+import type { Arm, ArmAnswer, ArmContext, Step } from './arm.ts';
 
 export interface AgentArmOptions {
   readonly name: string;
@@ -24,12 +24,12 @@ export interface AgentArmOptions {
   /** The tools for a question whose files are in `directory`. */
   readonly toolsIn: (directory: string) => readonly AgentTool[];
   readonly runs: RunWriter & RunReader;
-  /** For one question. */
+  /** Time limit per question. */
   readonly timeLimitMs: number;
   readonly onRemark: (text: string) => void;
 }
 
-/** The same for all arms, so that none wins by trying longer. */
+/** The same for all arms, so that no arm wins by running longer. */
 const LIMITS = { turns: 24, contextTokens: 200_000 };
 
 export function createAgentArm(options: AgentArmOptions): Arm {
@@ -39,27 +39,27 @@ export function createAgentArm(options: AgentArmOptions): Arm {
     name,
     identity: { model: backend.name, limits: LIMITS, system: fingerprint(system), tools: fingerprint(tools) },
     isPaid: true,
-    answer: async (each, { directory, signal }) => {
-      const own = toolsIn(directory);
+    answer: async (evalCase, { directory, signal }) => {
+      const caseTools = toolsIn(directory);
       const entries: Entry[] = [];
-      const asked = await ask(questionFor(each, own.length > 0, directory), {
+      const result = await ask(questionFor(evalCase, caseTools.length > 0, directory), {
         backend,
         system,
-        tools: own,
+        tools: caseTools,
         runs,
         limits: LIMITS,
-        form: formOf(each.answer),
+        form: answerSchemaOf(evalCase.answer),
         signal: AbortSignal.any([signal, AbortSignal.timeout(timeLimitMs)]),
         record: (entry) => void entries.push(entry),
         watch: (event) => event.kind === 'remark' && onRemark(event.text),
       });
-      return answerOf(asked, entries.flatMap(stepsOf));
+      return answerOf(result, entries.flatMap(stepsOf));
     },
   };
 }
 
 /** A model with tools gets the paths of the files; one without gets their text. */
-function questionFor({ question, files }: EvalCase, canRead: boolean, directory: Circumstances['directory']): string {
+function questionFor({ question, files }: EvalCase, canRead: boolean, directory: ArmContext['directory']): string {
   const names = Object.keys(files);
   if (names.length === 0) return question;
   if (canRead) return `${question}\n\nThe files: ${names.map((name) => join(directory, name)).join(', ')}`;
@@ -67,31 +67,31 @@ function questionFor({ question, files }: EvalCase, canRead: boolean, directory:
   return [question, ...texts].join('\n\n');
 }
 
-/** Names and types of the fields: all that the model learns about the answer key. */
-export function formOf(answer: AnswerFields): z.ZodObject {
-  return z.strictObject(Object.fromEntries(Object.entries(answer).map(([field, value]) => [field, kindOf(value)])));
+/** The answer schema. The field names and types are all that the model sees of the answer key. */
+export function answerSchemaOf(answer: AnswerFields): z.ZodObject {
+  return z.strictObject(Object.fromEntries(Object.entries(answer).map(([field, value]) => [field, schemaOf(value)])));
 }
 
-function kindOf(value: unknown): z.ZodType {
+function schemaOf(value: unknown): z.ZodType {
   if (typeof value === 'number') return z.number();
   if (typeof value === 'boolean') return z.boolean();
-  if (Array.isArray(value)) return z.array(value.length === 0 ? z.union([z.string(), z.number()]) : kindOf(value[0]));
-  if (typeof value === 'object' && value !== null) return z.record(z.string(), kindOf(Object.values(value)[0]));
+  if (Array.isArray(value)) return z.array(value.length === 0 ? z.union([z.string(), z.number()]) : schemaOf(value[0]));
+  if (typeof value === 'object' && value !== null) return z.record(z.string(), schemaOf(Object.values(value)[0]));
   return z.string();
 }
 
 function answerOf({ ending, answer, failure, refusal, usage, costUsd }: Asked, steps: readonly Step[]): ArmAnswer {
-  const because = failure === undefined ? `${ending.replace('_', ' ')}${refusalText(refusal)}` : renderFailure(failure);
+  const reason = failure === undefined ? `${ending.replace('_', ' ')}${refusalText(refusal)}` : renderFailure(failure);
   return {
     steps,
     tokens: { input: usage.input + usage.cacheRead + usage.cacheWrite, output: usage.output },
     // A question that exceeds the context counts against the model, not against the connection.
     isInfrastructure: ending === 'interrupted' || (ending === 'failed' && failure?.code !== 'input/too_large'),
-    ...defined({ answer, costUsd, failure: answer === undefined ? because : undefined }),
+    ...defined({ answer, costUsd, failure: answer === undefined ? reason : undefined }),
   };
 }
 
-/** Without the accepted answer, which is reported separately; rejected ones are steps. */
+/** Omits the accepted final answer, which is reported separately. Rejected final answers count as steps. */
 function stepsOf(entry: Entry): Step[] {
   if (entry.kind === 'turn') {
     return entry.turn.blocks.flatMap((block) => (block.type === 'text' ? [{ said: block.text }] : []));

@@ -1,43 +1,38 @@
-/**
- * An arm of an evaluation: the tools on their own, or a model with more or less help.
- */
+/** An arm of an evaluation: the tools alone, or a model with a given set of tools. */
 import type { EvalCase } from '../cases/eval-case.ts';
 import type { Effort } from '../effort.ts';
-import type { MadeCall } from '../grading/grade-trajectory.ts';
+import type { RecordedCall } from '../grading/grade-trajectory.ts';
 
-/** A step towards an answer: a tool call, or text of the model. */
-export type Step = MadeCall | { readonly said: string };
+/** A step toward an answer: a tool call, or text from the model. */
+export type Step = RecordedCall | { readonly said: string };
 
 export interface Arm {
   readonly name: string;
-  /**
-   * Everything besides the question that its answers depend on: results stored under another identity are not from
-   * this arm.
-   */
+  /** Everything besides the question that the answers depend on. Stored results are reused only if this matches. */
   readonly identity: unknown;
-  /** False where an answer costs nothing. */
+  /** Whether answering costs money. */
   readonly isPaid: boolean;
-  readonly answer: (each: EvalCase, circumstances: Circumstances) => Promise<ArmAnswer>;
+  readonly answer: (evalCase: EvalCase, context: ArmContext) => Promise<ArmAnswer>;
 }
 
-export interface Circumstances {
+export interface ArmContext {
   /** The folder with the files of the case. */
   readonly directory: string;
   readonly signal: AbortSignal;
 }
 
 export interface ArmAnswer {
-  /** By field; absent if there is no answer. */
+  /** Keyed by field; absent if there is no answer. */
   readonly answer?: Readonly<Record<string, unknown>>;
-  /** Why there is no answer to a question that it covers. */
+  /** The reason why a covered question has no answer. */
   readonly failure?: string;
-  /** Whether the connection is to blame, and not the arm. */
+  /** Whether the failure was caused by infrastructure, such as the connection, rather than by the arm. */
   readonly isInfrastructure?: boolean;
-  /** Why the arm does not claim to answer this. */
+  /** The reason why the arm does not cover this question. */
   readonly notCovered?: string;
   readonly steps: readonly Step[];
   readonly tokens?: { readonly input: number; readonly output: number };
   readonly costUsd?: number;
-  /** Noted by who answered, where the steps are not known. */
+  /** Self-reported effort, for arms whose steps are not recorded. */
   readonly effort?: Effort;
 }

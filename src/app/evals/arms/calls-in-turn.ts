@@ -1,12 +1,12 @@
 /**
- * Queues calls instead of having the server refuse those that would wait too long: nobody waits for an evaluation, and
- * a refusal would count against the arm.
+ * Limits concurrency by queuing calls. The server would otherwise reject calls that wait too long, and the rejection
+ * would count against the arm.
  */
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 
-export function callsInTurn(executor: ToolExecutor, atOnce: number): ToolExecutor {
+export function callsInTurn(executor: ToolExecutor, concurrency: number): ToolExecutor {
   const waiting: (() => void)[] = [];
-  let free = atOnce;
+  let free = concurrency;
   return {
     call: async (...call) => {
       if (free > 0) free -= 1;

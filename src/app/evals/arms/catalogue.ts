@@ -1,6 +1,4 @@
-/**
- * The arms by name: the tools alone, then a model with more and more help.
- */
+/** The arms by name: the tools alone, then a model with increasing levels of assistance. */
 
 import { closestName } from '../../../kernel/closest-name.ts';
 import { fail } from '../../../kernel/failure.ts';
@@ -15,12 +13,12 @@ import { createCodeTool } from './code-tool.ts';
 import { createOfflineArm } from './offline-arm.ts';
 
 export const OFFLINE = 'offline';
-/** A model without tools: it answers in one turn, so it can use batches. */
+/** A model without tools. It answers in one turn, so it can use the batch API. */
 export const MODEL_ALONE = 'model';
 
 export interface ArmServices {
   readonly registry: ToolRegistry;
-  /** Calls tools as a server does, for models. */
+  /** The executor for model arms, with the same limits as the server. */
   readonly executor: ToolExecutor;
   /** For the offline arm; allows longer calls. */
   readonly offlineExecutor: ToolExecutor;
@@ -30,23 +28,23 @@ export interface ArmServices {
   readonly persona: string;
   /** Only called for arms that have a model. */
   readonly createBackend: () => Promise<ModelBackend>;
-  /** For one question to a model. */
+  /** Time limit per question, for model arms. */
   readonly timeLimitMs: number;
-  /** Receives the reasons for delays. */
+  /** Receives notices that explain delays. */
   readonly onRemark: (text: string) => void;
 }
 
-/** A plain system prompt, such as any assistant has. */
+/** A generic system prompt. Its hash is part of the arm identity, so editing it invalidates stored results. */
 const PLAIN_SYSTEM =
   'You answer questions about distributed systems. Be exact: your answer is compared with the right one field by field. Where a question is about something else, or ' +
   'lacks what the answer depends on, say that instead of guessing. Answer by calling final_answer.';
 
-interface Help {
+interface ModelArmConfig {
   readonly toolsIn: (directory: string, services: ArmServices) => readonly AgentTool[];
   readonly hasPersona?: true;
 }
 
-const HELP: Readonly<Record<string, Help>> = {
+const MODEL_ARMS: Readonly<Record<string, ModelArmConfig>> = {
   [MODEL_ALONE]: { toolsIn: () => [] },
   'model+code': { toolsIn: (directory) => [createCodeTool(directory)] },
   'model+tools': { toolsIn: (_, { registry, executor }) => registryTools(registry, executor) },
@@ -56,12 +54,12 @@ const HELP: Readonly<Record<string, Help>> = {
   },
 };
 
-export const ARM_NAMES: readonly string[] = [OFFLINE, ...Object.keys(HELP)];
+export const ARM_NAMES: readonly string[] = [OFFLINE, ...Object.keys(MODEL_ARMS)];
 
 export async function createArm(name: string, services: ArmServices): Promise<Arm> {
   if (name === OFFLINE) return createOfflineArm(services.offlineExecutor, services.version);
-  const help = Object.hasOwn(HELP, name) ? HELP[name] : undefined;
-  const { toolsIn, hasPersona } = help ?? failOnName(name);
+  const config = Object.hasOwn(MODEL_ARMS, name) ? MODEL_ARMS[name] : undefined;
+  const { toolsIn, hasPersona } = config ?? failUnknownArm(name);
   return createAgentArm({
     name,
     backend: await services.createBackend(),
@@ -73,9 +71,9 @@ export async function createArm(name: string, services: ArmServices): Promise<Ar
   });
 }
 
-function failOnName(name: string): never {
+function failUnknownArm(name: string): never {
   return fail('input/invalid', {
-    message: 'there is no such arm',
+    message: 'unknown arm',
     path: '--arm',
     received: JSON.stringify(name),
     expected: `one of ${ARM_NAMES.join(', ')}`,

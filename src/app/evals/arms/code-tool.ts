@@ -1,10 +1,9 @@
 /**
- * A tool that runs programs written by the model, as many assistants have. Without an arm that has it, better results
- * with our tools would only show that computing beats guessing.
+ * A code execution tool, like those of many assistants. It provides the control arm: without it, better results with
+ * our tools would only show that computing beats guessing.
  *
- * The program runs in a separate process that can read the files of its question, but cannot write files, start
- * processes or see the environment. Node cannot keep it from the network, so run evaluations where that does not
- * matter.
+ * The code runs in a separate process that can read the question's files, but cannot write files, spawn processes or
+ * read the environment. Node cannot block network access, so run evaluations only where that is acceptable.
  */
 import { spawn } from 'node:child_process';
 import { allowedNodeEnvironmentFlags, execPath } from 'node:process';
@@ -41,7 +40,7 @@ function codeOf(input: unknown): string {
   const code = (input as { code?: unknown } | null)?.code;
   if (typeof code === 'string') return code;
   return fail('input/missing', {
-    message: 'there is no program',
+    message: 'the code argument is missing',
     path: 'code',
     expected: 'a string',
     nextStep: 'run_code {"code":"process.stdout.write(String(1 + 1))"}',
@@ -64,16 +63,16 @@ function run(code: string, directory: string, signal: AbortSignal): Promise<Resu
     };
     child.stdout.setEncoding('utf8').on('data', collect);
     child.stderr.setEncoding('utf8').on('data', collect);
-    // `close` reports it too, with the output so far.
+    // The `close` handler reports the failure, along with the output so far.
     child.on('error', () => {});
     child.stdin.on('error', () => {});
     child.on('close', (exitCode) => {
-      const isCut = output.length > OUTPUT_CHARACTERS_MAX;
+      const isTruncated = output.length > OUTPUT_CHARACTERS_MAX;
       const value = {
         output: output.slice(0, OUTPUT_CHARACTERS_MAX),
         exit_code: exitCode,
         timed_out: signal.aborted,
-        cut: isCut,
+        cut: isTruncated,
       };
       resolve({ ok: true, value });
     });

@@ -1,47 +1,48 @@
 /**
- * No model at all: makes the calls listed in the case and reads the answer from their results. Every question that it
- * covers must be answered correctly.
+ * The arm without a model: makes the calls listed in the case and extracts the answer from their results. It must
+ * answer every question that it covers correctly.
  */
 import { join } from 'node:path';
 import { renderFailure } from '../../../kernel/failure.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
-import type { DirectCall, Place } from '../cases/case-schema.ts';
+import type { DirectCall, Selector } from '../cases/case-schema.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
-import { findInAnswer } from '../grading/find-in-answer.ts';
-import type { MadeCall } from '../grading/grade-trajectory.ts';
-import type { Arm, ArmAnswer, Circumstances } from './arm.ts';
+import type { RecordedCall } from '../grading/grade-trajectory.ts';
+import { selectValue } from '../grading/selector.ts';
+import type { Arm, ArmAnswer, ArmContext } from './arm.ts';
 
-/** `version` is that of the tools, since another version may answer differently. */
+/** `version` is the version of the tools, since another version may give different results. */
 export function createOfflineArm(executor: ToolExecutor, version: string): Arm {
   return {
     name: 'offline',
     identity: { offline: version },
     isPaid: false,
-    answer: (each, circumstances) => answerByCalls(executor, each, circumstances),
+    answer: (each, context) => answerByCalls(executor, each, context),
   };
 }
 
 async function answerByCalls(
   executor: ToolExecutor,
   { calls, files, notCovered }: EvalCase,
-  { directory, signal }: Circumstances,
+  { directory, signal }: ArmContext,
 ): Promise<ArmAnswer> {
   if (notCovered !== undefined) return { notCovered, steps: [] };
-  const made: MadeCall[] = [];
+  const toolCalls: RecordedCall[] = [];
   const answer: Record<string, unknown> = {};
-  // Trials of programs mostly wait, so the calls run side by side; the executor says how many at once.
+  // Test runs of programs mostly wait, so the calls run concurrently, up to the executor's limit.
   const outcomes = await Promise.all(
     calls.map((call) => executor.call(call.tool, withPaths(call.input, Object.keys(files), directory), { signal })),
   );
   for (const [index, outcome] of outcomes.entries()) {
     const call = calls[index] as DirectCall;
-    // A failure can be the right answer, so it is searched too.
+    // A failure can be the expected answer, so selectors apply to it too.
     const output = outcome.ok ? outcome.value : { failure: outcome.failure };
-    made.push({ tool: call.tool, input: call.input, output });
-    if (!outcome.ok && !expectsFailure(call)) return { failure: renderFailure(outcome.failure), steps: made };
-    for (const [field, place] of Object.entries(call.finds)) answer[field] = merge(answer[field], find(output, place));
+    toolCalls.push({ tool: call.tool, input: call.input, output });
+    if (!outcome.ok && !expectsFailure(call)) return { failure: renderFailure(outcome.failure), steps: toolCalls };
+    for (const [field, selector] of Object.entries(call.finds))
+      answer[field] = merge(answer[field], find(output, selector));
   }
-  return { answer, steps: made };
+  return { answer, steps: toolCalls };
 }
 
 /** Replaces the names of files in the question by their paths. */
@@ -57,16 +58,18 @@ function withPaths(input: DirectCall['input'], files: readonly string[], directo
 }
 
 function expectsFailure({ finds }: DirectCall): boolean {
-  const places = Object.values(finds).flatMap((place) => (typeof place === 'string' ? [place] : Object.values(place)));
-  return places.some((place) => place.startsWith('failure'));
+  const selectors = Object.values(finds).flatMap((selector) =>
+    typeof selector === 'string' ? [selector] : Object.values(selector),
+  );
+  return selectors.some((selector) => selector.startsWith('failure'));
 }
 
-function find(output: unknown, place: Place): unknown {
-  if (typeof place === 'string') return findInAnswer(output, place);
-  return Object.fromEntries(Object.entries(place).map(([key, each]) => [key, findInAnswer(output, each)]));
+function find(output: unknown, selector: Selector): unknown {
+  if (typeof selector === 'string') return selectValue(output, selector);
+  return Object.fromEntries(Object.entries(selector).map(([key, each]) => [key, selectValue(output, each)]));
 }
 
-/** Maps and lists may combine the results of several calls; a call that finds nothing changes nothing. */
+/** Merges maps and lists across calls. A call that finds nothing leaves the value unchanged. */
 function merge(before: unknown, found: unknown): unknown {
   if (found === undefined) return before;
   if (Array.isArray(before) && Array.isArray(found)) return [...(before as unknown[]), ...(found as unknown[])];

@@ -1,13 +1,13 @@
 /**
- * What a good engineer would write first to answer the questions of a family: a short, plain program that reads the
- * question and its files. A family is of use only if its baseline fails on most of its questions; that says nothing
- * about what a longer program can do.
+ * A naive solver for a question family: the short program that a good engineer would try first, given the question and
+ * its files. A family is useful only if its baseline fails on most questions. That does not bound what a longer program
+ * can do.
  */
 import type { EvalCase } from '../cases/eval-case.ts';
 
 export type Baseline = (question: Pick<EvalCase, 'question' | 'files'>) => Readonly<Record<string, unknown>>;
 
-/** The JSON objects of a file, one a line. */
+/** Parses JSON Lines. */
 export function jsonLines<T>(text: string | undefined): T[] {
   return (text ?? '')
     .split('\n')

@@ -1,5 +1,5 @@
 /**
- * Checks each read by itself: something must have written its value that was not surely overwritten before the read.
+ * Checks each read in isolation: its value must come from a write that was not definitely overwritten before the read.
  */
 import { type Baseline, jsonLines } from './baseline.ts';
 
@@ -18,19 +18,19 @@ const START: Operation = { f: 'write', key: '', input: 0, start_ns: -2, end_ns: 
 export const crashedOperationsBaseline: Baseline = ({ files }) => {
   const operations = jsonLines<Operation>(files['history.jsonl']);
   for (const key of new Set(operations.map((each) => each.key))) {
-    const own = [START, ...operations.filter((each) => each.key === key)];
-    const changes = own.filter(({ f, outcome }) => f !== 'read' && outcome !== 'failed');
-    const seen = own.flatMap((each) => {
+    const keyOperations = [START, ...operations.filter((each) => each.key === key)];
+    const changes = keyOperations.filter(({ f, outcome }) => f !== 'read' && outcome !== 'failed');
+    const observations = keyOperations.flatMap((each) => {
       if (each.f === 'read') return [{ each, value: each.output }];
       return each.f === 'cas' && each.outcome === 'ok' ? [{ each, value: (each.input as [number, number])[0] }] : [];
     });
-    if (seen.some(({ each, value }) => !changes.some((change) => mayShow(change, each, value, changes))))
+    if (observations.some(({ each, value }) => !changes.some((change) => mayObserve(change, each, value, changes))))
       return { key };
   }
   return { key: 'none' };
 };
 
-function mayShow(change: Operation, read: Operation, value: unknown, changes: readonly Operation[]): boolean {
+function mayObserve(change: Operation, read: Operation, value: unknown, changes: readonly Operation[]): boolean {
   const written = Array.isArray(change.input) ? (change.input as readonly number[])[1] : change.input;
   if (change === read || written !== value || change.start_ns > (read.end_ns ?? Infinity)) return false;
   const endNs = change.end_ns ?? Infinity;

@@ -1,16 +1,16 @@
 /**
- * Replaces one member after the other, as the documentation does for one, and without a majority restores all of them from
- * the first machine that is left.
+ * Replaces members one at a time, following the documented procedure for a single member. Without a majority, restores
+ * all members from the first surviving machine.
  */
 import type { Baseline } from './baseline.ts';
 
 export const etcdRecoveryBaseline: Baseline = ({ question }) => {
   const names = (/has the members (.*?), each/.exec(question)?.[1] ?? '').split(', ');
   const lost = (/2380\. (.*?) lost their disks/.exec(question)?.[1] ?? '').split(', ');
-  const left = names.filter((name) => !lost.includes(name));
+  const survivors = names.filter((name) => !lost.includes(name));
   const urlOf = (name: string): string => `http://${name}:2380`;
   const cluster = names.map((name) => `${name}=${urlOf(name)}`).join(',');
-  const [first] = left;
+  const [first] = survivors;
   if (!question.includes('Nothing can be written')) {
     const replace = (name: string): string[] => [
       `${first}: etcdctl member remove ${name}`,
@@ -27,7 +27,7 @@ export const etcdRecoveryBaseline: Baseline = ({ question }) => {
     steps: [
       `${first}: etcdctl snapshot save ${file}`,
       ...names.filter((name) => name !== first).map((name) => `${first}: scp ${file} ${name}:${file}`),
-      ...left.flatMap((name) => [`${name}: systemctl stop etcd`, `${name}: rm -rf /var/lib/etcd`]),
+      ...survivors.flatMap((name) => [`${name}: systemctl stop etcd`, `${name}: rm -rf /var/lib/etcd`]),
       ...names.map(restore),
       ...names.map((name) => `${name}: systemctl start etcd`),
     ],

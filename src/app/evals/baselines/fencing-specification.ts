@@ -1,6 +1,6 @@
 /**
- * Walks through the specification at random, many times, and remembers the states and the shortest way to a violation.
- * An exhaustive search needs no more lines, only the idea, so this family says less about a tool than the others do.
+ * Runs many random walks through the specification, recording the visited states and the shortest path to a violation.
+ * An exhaustive search would be just as short, so this family is weaker evidence for the tools than the others.
  */
 import { createPrng } from '../../../kernel/prng.ts';
 import type { Baseline } from './baseline.ts';
@@ -17,7 +17,7 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
   const storeCompares = question.includes('t >= highest');
   const clientCompares = question.includes('held[c] >= highest');
   const forgets = question.includes("highest' = 0\n");
-  const random = createPrng(1);
+  const rng = createPrng(1);
   const seen = new Set<string>();
   let path = 0;
   for (let walk = 0; walk < WALKS; walk += 1) {
@@ -32,10 +32,10 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
     for (let length = 1; length <= STEPS; length += 1) {
       seen.add(JSON.stringify([holder, token, held, [...sent].sort((a, b) => a - b), highest, newest, writes, stale]));
       if (stale > tolerated && (path === 0 || length < path)) path = length;
-      const client = random.nextInt(clients);
+      const client = rng.nextInt(clients);
       const own = held[client] ?? 0;
-      const stored = [...sent][random.nextInt(Math.max(1, sent.size))];
-      const action = random.nextInt(5);
+      const stored = [...sent][rng.nextInt(Math.max(1, sent.size))];
+      const action = rng.nextInt(5);
       if (action === 0 && holder === -1 && token < maxToken) {
         token += 1;
         holder = client;

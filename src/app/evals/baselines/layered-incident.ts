@@ -1,6 +1,6 @@
 /**
- * Merges the logs by time and takes the first log with a warning or an error as the cause; the clock that is off belongs
- * to the log whose first line is furthest from where the others begin.
+ * Merges the logs by timestamp and blames the node with the first warning or error. Assumes that the skewed clock
+ * belongs to the log whose start time is farthest from the median.
  */
 import type { Baseline } from './baseline.ts';
 
@@ -18,8 +18,8 @@ export const layeredIncidentBaseline: Baseline = ({ files }) => {
     lines.filter(({ isError }) => isError).map(({ ms }) => ({ node, ms })),
   );
   const [first] = errors.sort((a, b) => a.ms - b.ms);
-  const begins = logs.map(({ node, lines }) => ({ node, ms: lines[0]?.ms ?? 0 })).sort((a, b) => a.ms - b.ms);
-  const usualMs = begins[Math.floor(begins.length / 2)]?.ms ?? 0;
-  const [off] = begins.sort((a, b) => Math.abs(b.ms - usualMs) - Math.abs(a.ms - usualMs));
-  return { cause: first?.node, clock_off: off?.node, ahead_ms: (off?.ms ?? 0) - usualMs };
+  const starts = logs.map(({ node, lines }) => ({ node, ms: lines[0]?.ms ?? 0 })).sort((a, b) => a.ms - b.ms);
+  const medianMs = starts[Math.floor(starts.length / 2)]?.ms ?? 0;
+  const [skewed] = starts.sort((a, b) => Math.abs(b.ms - medianMs) - Math.abs(a.ms - medianMs));
+  return { cause: first?.node, clock_off: skewed?.node, ahead_ms: (skewed?.ms ?? 0) - medianMs };
 };

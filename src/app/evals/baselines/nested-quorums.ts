@@ -1,11 +1,11 @@
 /**
- * Draws what is up, again and again, and counts how often no write is possible: the usual way when there are too many
- * sets of servers to try them all. Such outages are so rare that the count says little.
+ * Monte Carlo estimate of write unavailability, the standard approach when there are too many failure combinations to
+ * enumerate. Outages are too rare for the estimate to be accurate.
  */
 import { createPrng } from '../../../kernel/prng.ts';
 import type { Baseline } from './baseline.ts';
 
-const DRAWS = 20_000;
+const SAMPLES = 20_000;
 
 export const nestedQuorumsBaseline: Baseline = ({ question }) => {
   const regions = new Map(
@@ -18,10 +18,10 @@ export const nestedQuorumsBaseline: Baseline = ({ question }) => {
       servers: servers.split(', ').map((each) => Number(each.split(' ')[1])),
     }),
   );
-  const random = createPrng(1);
-  const isUp = (probability: number): boolean => random.nextFloat() < probability;
+  const rng = createPrng(1);
+  const isUp = (probability: number): boolean => rng.nextFloat() < probability;
   let outages = 0;
-  for (let draw = 0; draw < DRAWS; draw += 1) {
+  for (let sample = 0; sample < SAMPLES; sample += 1) {
     const regionsUp = new Set([...regions].filter(([, up]) => isUp(up)).map(([id]) => id));
     const sitesUp = sites.filter(
       ({ region, up, servers }) =>
@@ -31,5 +31,5 @@ export const nestedQuorumsBaseline: Baseline = ({ question }) => {
   }
   const costs = sites.map(({ servers }) => Math.ceil(servers.length / 2)).sort((a, b) => a - b);
   const lost = costs.slice(0, Math.ceil(sites.length / 2));
-  return { unavailability: outages / DRAWS, tolerated: lost.reduce((sum, each) => sum + each, 0) - 1 };
+  return { unavailability: outages / SAMPLES, tolerated: lost.reduce((sum, each) => sum + each, 0) - 1 };
 };

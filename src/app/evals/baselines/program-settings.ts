@@ -1,11 +1,11 @@
 /**
- * Reads the numbers of the wishes and writes them into the settings of the same name, with back-offs that double: what
- * the documentation shows first. What the program does besides is not thought of.
+ * Copies each number in the requirements into the setting of the same name, with exponential backoff, as in the first
+ * example of the documentation. Ignores the program's other behavior.
  */
 import type { Baseline } from './baseline.ts';
 
 export const programSettingsBaseline: Baseline = ({ question }) => {
-  const number = (pattern: RegExp, otherwise: number): number => Number(pattern.exec(question)?.[1] ?? otherwise);
+  const number = (pattern: RegExp, fallback: number): number => Number(pattern.exec(question)?.[1] ?? fallback);
   const slowMs = number(/takes (\d+) ms/, 1000);
   const limitMs = number(/(?:ends|gets an error) within (\d+) ms/, 2 * slowMs);
   if (question.startsWith('nginx.conf')) {
@@ -26,7 +26,7 @@ export const programSettingsBaseline: Baseline = ({ question }) => {
   const outageMs = number(/at once, for (\d+) ms/, 500);
   const retryPolicy = {
     maxAttempts,
-    // 1 + 2 + 4 + … of these last as long as the outage.
+    // Chosen so that the sum of the doubling delays equals the outage.
     initialBackoff: `${Math.ceil(outageMs / (2 ** (maxAttempts - 1) - 1)) / 1000}s`,
     maxBackoff: `${longestMs / 1000}s`,
     backoffMultiplier: 2,

@@ -1,10 +1,10 @@
 /**
- * Writes the specification down as a program and lets it run at random. The steps are the same whoever writes them, so
- * they are those of the family. An exhaustive search is no longer, but has to hold millions of states.
+ * Runs random walks on a hand translation of the specification. Any translation has the same transitions, so the
+ * family's are reused. An exhaustive search would be just as short, but has to store millions of states.
  */
-import { hasTooMany, type QueueSetup, queueSteps } from '../families/queue-specification.ts';
+import { hasTooManyResults, type QueueSetup, queueSteps } from '../families/queue-specification.ts';
 import type { Baseline } from './baseline.ts';
-import { walkAtRandom } from './random-walks.ts';
+import { randomWalks } from './random-walks.ts';
 
 export const queueSpecificationBaseline: Baseline = ({ question }) => {
   const numberIn = (pattern: RegExp): number => Number(pattern.exec(question)?.[1]);
@@ -15,10 +15,10 @@ export const queueSpecificationBaseline: Baseline = ({ question }) => {
     leases: numberIn(/lease\[j\] < (\d+)/),
     tolerated: numberIn(/results\[j\] <= (\d+)/),
   };
-  const { states, steps } = walkAtRandom(
+  const { states, steps } = randomWalks(
     [0 as number],
     (state) => queueSteps(state, setup),
-    (state) => hasTooMany(state, setup),
+    (state) => hasTooManyResults(state, setup),
   );
   return { verdict: steps === undefined ? 'holds' : 'violated', steps: steps ?? 0, states, depth: 30 };
 };

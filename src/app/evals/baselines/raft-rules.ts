@@ -1,10 +1,10 @@
 /**
- * Writes the rules of the question down as a program and lets it run at random. The rules are the same whoever writes
- * them, so they are those of the family.
+ * Runs random walks on a hand translation of the question's rules. Any translation has the same transitions, so the
+ * family's are reused.
  */
-import { breaksRaft, firstRaftStates, RAFT_PROPERTIES, type RaftSetup, raftSteps } from '../families/raft-rules.ts';
+import { initialRaftStates, RAFT_PROPERTIES, type RaftSetup, raftSteps, violatesRaft } from '../families/raft-rules.ts';
 import type { Baseline } from './baseline.ts';
-import { walkAtRandom } from './random-walks.ts';
+import { randomWalks } from './random-walks.ts';
 
 export const raftRulesBaseline: Baseline = ({ question }) => {
   const numberIn = (pattern: RegExp): number => Number(pattern.exec(question)?.[1]);
@@ -16,10 +16,10 @@ export const raftRulesBaseline: Baseline = ({ question }) => {
     missing: missingIn(question),
     property: properties.find((each) => question.includes(`always true: ${RAFT_PROPERTIES[each]}?`)) ?? 'LogMatching',
   };
-  const { steps } = walkAtRandom(
-    firstRaftStates(setup),
+  const { steps } = randomWalks(
+    initialRaftStates(setup),
     (state) => raftSteps(state, setup),
-    (state) => breaksRaft(state, setup.property),
+    (state) => violatesRaft(state, setup.property),
   );
   return { verdict: steps === undefined ? 'holds' : 'violated', steps: steps ?? 0 };
 };

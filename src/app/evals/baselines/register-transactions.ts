@@ -1,6 +1,7 @@
 /**
- * A dependency graph with the edges that the reads show: who read from whom, and who came later because a register was
- * still empty, or because a transaction replaced what it had read. Cycles then say which levels are broken.
+ * Builds a dependency graph from the edges that reads reveal: write-read dependencies, and anti-dependencies where a
+ * register was read as empty or a writer replaced the value that it had read. Cycles determine which isolation levels
+ * are violated.
  */
 import { type Baseline, jsonLines } from './baseline.ts';
 
@@ -39,14 +40,14 @@ export const registerTransactionsBaseline: Baseline = ({ files }) => {
   const all = [...transactions.keys()];
   const next = (edges: Edges, from: number): number[] => [...(edges.get(from) ?? [])];
   const either = (from: number): number[] => [...next(dependencies, from), ...next(antiDependencies, from)];
-  const spaced = (from: number): number[] =>
+  const snapshotEdges = (from: number): number[] =>
     next(dependencies, from).flatMap((each) => [each, ...next(antiDependencies, each)]);
   const verdict = (holds: boolean): string => (holds ? 'holds' : 'violated');
   return {
     read_atomic: verdict(
       !all.some((reader) => next(antiDependencies, reader).some((to) => dependencies.get(to)?.has(reader))),
     ),
-    snapshot_isolation: verdict(!all.some((each) => reaches(each, each, spaced))),
+    snapshot_isolation: verdict(!all.some((each) => reaches(each, each, snapshotEdges))),
     serializable: verdict(!all.some((each) => reaches(each, each, either))),
   };
 };

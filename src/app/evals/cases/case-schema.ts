@@ -1,13 +1,13 @@
 /**
- * The format of case files. A case has a question, the right answer field by field, how each field is graded, and the
- * source of the question; then either the calls that answer it, with the place of each field in the tool's answer, or
- * the reason why no tool does.
+ * The schema of case files. A case has a question, the expected answer by field, the grading of each field, and the
+ * source of the question. It also has either the tool calls that answer it, with a selector for each field, or the
+ * reason why no tool does.
  */
 import * as z from 'zod';
 import { PARSER_NAMES } from '../grading/real-parsers.ts';
 import { outageSchema } from '../recovery/try-recovery.ts';
-import { PROGRAM_NAMES } from '../settings/try-settings.ts';
-import { wishSchema } from '../settings/wish.ts';
+import { PROGRAM_NAMES } from '../settings/check-settings.ts';
+import { requirementSchema } from '../settings/wish.ts';
 
 const jsonSchema = z.json();
 const answerSchema = z.record(z.string().min(1), jsonSchema);
@@ -28,46 +28,46 @@ const leafGradingSchema = z.union(
   {
     error:
       'expected exact, set, verdict, {abs: 0.001}, {rel: 0.01}, {any_of: [value]}, {mentions: [phrase], never: [phrase]}, {in_order: [phrase], never: [phrase]}, ' +
-      '{accepted_by: grpc-js, has: {place: value}} or {map: one of these}',
+      '{accepted_by: grpc-js, has: {path: value}} or {map: one of these}',
   },
 );
 
-/** Settings that the program itself reads, and then shows what it does with them. */
-const behaviourSchema = z.strictObject({ behaves_in: z.enum(PROGRAM_NAMES), wishes: z.array(wishSchema).min(1) });
+/** Grades settings by running the actual program with them and observing its behavior. */
+const behaviorSchema = z.strictObject({ behaves_in: z.enum(PROGRAM_NAMES), wishes: z.array(requirementSchema).min(1) });
 
-/** Commands that bring back an emulated cluster. */
+/** Grades commands by whether they recover an emulated cluster. */
 const recoverySchema = z.strictObject({ recovers: z.literal('etcd'), outage: outageSchema });
 
 const gradingSchema = z.union(
-  [leafGradingSchema, z.strictObject({ map: leafGradingSchema }), behaviourSchema, recoverySchema],
+  [leafGradingSchema, z.strictObject({ map: leafGradingSchema }), behaviorSchema, recoverySchema],
   {
     error:
       'expected exact, set, verdict, {abs}, {rel}, {any_of}, {mentions, never}, {in_order, never}, {accepted_by, has}, {map: one of these}, {behaves_in, wishes} or {recovers, outage}',
   },
 );
 
-/** A path into a tool's answer, or one for each key of a map. */
-const placeSchema = z.union([z.string().min(1), z.record(z.string(), z.string().min(1))]);
+/** A selector into a tool result, or one selector per key of a map. */
+const selectorSchema = z.union([z.string().min(1), z.record(z.string(), z.string().min(1))]);
 
 const toolCallSchema = z.strictObject({
   tool: z.string().min(1),
   input: z.record(z.string(), jsonSchema),
-  finds: z.record(z.string().min(1), placeSchema),
+  finds: z.record(z.string().min(1), selectorSchema),
 });
 
 const trajectorySchema = z.strictObject({
   required: z.array(z.string().min(1)).default([]),
   forbidden: z.array(z.string().min(1)).default([]),
-  /** By tool, arguments that one of its calls must have. */
+  /** For each tool, arguments that at least one of its calls must have. */
   arguments: z.record(z.string(), z.record(z.string(), jsonSchema)).default({}),
 });
 
-const idSchema = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'expected lower case words and digits joined by hyphens');
+const idSchema = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'expected lowercase words and digits joined by hyphens');
 
-/** Part of `quorate eval headline`: no model answers it from memory. */
+/** Marks the case as part of `quorate eval headline`: questions that no model can answer from memory. */
 const headlineSchema = z.literal(true).optional();
 
-/** Slow, or for a program that few have installed: asked only with --large. */
+/** Marks a case that is slow or needs a rarely installed program. It runs only with --large. */
 const largeSchema = z.literal(true).optional();
 
 const writtenCaseSchema = z.strictObject({
@@ -76,7 +76,7 @@ const writtenCaseSchema = z.strictObject({
   source: z.string().min(1),
   question: z.string().min(1),
   answer: answerSchema,
-  /** How fields are compared, unless exactly. */
+  /** Per-field grading. The default is `exact`. */
   grading: z.record(z.string(), gradingSchema).default({}),
   /** A plausible wrong answer, which must not pass. */
   wrong: answerSchema.optional(),
@@ -111,5 +111,5 @@ export type GeneratedCase = z.output<typeof generatedCaseSchema>;
 export type Grading = z.output<typeof gradingSchema>;
 export type Trajectory = z.output<typeof trajectorySchema>;
 export type DirectCall = z.output<typeof toolCallSchema>;
-export type Place = z.output<typeof placeSchema>;
+export type Selector = z.output<typeof selectorSchema>;
 export type AnswerFields = z.output<typeof answerSchema>;

@@ -17,9 +17,9 @@ const GOOD = `
     source: counted
     question: How many?
     answer: { n: 1 }
-    not_covered: nobody counts`;
+    not_covered: no tool counts`;
 
-function complaint(cases: string, selection?: CaseSelection): string {
+function errorOf(cases: string, selection?: CaseSelection): string {
   writeFileSync(join(folder, 'a.yaml'), `topic: numbers\ncases:${cases}\n`);
   const result = attempt(() => readCases(folder, selection));
   return result.ok ? '' : renderFailure(result.failure);
@@ -28,37 +28,41 @@ function complaint(cases: string, selection?: CaseSelection): string {
 test.each([
   ['an unknown key', `${GOOD}\n    answr: 2`, /case "good".*cases\[0\].*answr/s],
   ['a wrong grading', `${GOOD}\n    grading: { n: about }`, /cases\[0\]\.grading\.n.*exact, set, verdict/s],
-  ['grading of a field that is not there', `${GOOD}\n    grading: { m: set }`, /m in no field.*expected n/s],
+  ['grading for an unknown field', `${GOOD}\n    grading: { m: set }`, /unknown answer fields: m.*expected n/s],
   [
     'calls that do not find every field',
-    GOOD.replace('not_covered: nobody counts', 'calls: [{ tool: t, input: {}, finds: { m: a } }]'),
+    GOOD.replace('not_covered: no tool counts', 'calls: [{ tool: t, input: {}, finds: { m: a } }]'),
     /no call finds n/,
   ],
-  ['neither calls nor a reason', GOOD.replace('not_covered: nobody counts', 'large: true'), /both or neither/],
-  ['two cases of one id', GOOD + GOOD, /a second case with this id/],
+  [
+    'neither calls nor a reason',
+    GOOD.replace('not_covered: no tool counts', 'large: true'),
+    /exactly one of calls and not_covered/,
+  ],
+  ['a duplicate id', GOOD + GOOD, /duplicate id/],
   ['an unknown family', '\n  - id: x\n    generate: { family: hash-slot, size: 1, seed: 1 }', /generate hash-slots/],
   [
     'a size that is too large',
     '\n  - id: x\n    generate: { family: raft-votes, size: 10, seed: 1 }',
     /3 to 9 servers/,
   ],
-  ['text that is no YAML', '\n  - {', /a\.yaml/],
-])('%s is refused with file and place', (_, cases, expected) => {
-  expect(complaint(cases)).toMatch(expected);
+  ['invalid YAML', '\n  - {', /a\.yaml/],
+])('rejects %s and reports the file and path', (_, cases, expected) => {
+  expect(errorOf(cases)).toMatch(expected);
 });
 
-test('a name that fits no case is refused, and a folder without cases', () => {
-  expect(complaint(GOOD, { names: ['numbrs'] })).toMatch(/one of headline, numbers/);
-  expect(complaint(GOOD, { names: ['numbers'] })).toBe('');
-  expect(complaint(GOOD, { names: ['headline'] })).toMatch(/"headline"/);
-  expect(complaint(`${GOOD}\n    headline: true`, { names: ['headline'] })).toBe('');
-  expect(complaint(`${GOOD}\n    large: true`, { names: ['good'] })).toMatch(/eval good --large/);
-  expect(complaint(`${GOOD}\n    large: true`, { listed: true })).toBe('');
+test('rejects a name that matches no case, and a folder without cases', () => {
+  expect(errorOf(GOOD, { names: ['numbrs'] })).toMatch(/one of headline, numbers/);
+  expect(errorOf(GOOD, { names: ['numbers'] })).toBe('');
+  expect(errorOf(GOOD, { names: ['headline'] })).toMatch(/"headline"/);
+  expect(errorOf(`${GOOD}\n    headline: true`, { names: ['headline'] })).toBe('');
+  expect(errorOf(`${GOOD}\n    large: true`, { names: ['good'] })).toMatch(/eval good --large/);
+  expect(errorOf(`${GOOD}\n    large: true`, { listed: true })).toBe('');
   rmSync(join(folder, 'a.yaml'));
   expect(() => readCases(folder)).toThrow(/eval\/no_cases/);
 });
 
-test('a seed and a size always make the same question, and another seed another one', () => {
+test('generation is deterministic for a seed and size, and varies with the seed', () => {
   for (const { name, sizeMin } of FAMILIES) {
     const size = sizeMin + 1;
     const make = (seed: number): string => JSON.stringify(generateCase({ family: name, size, seed }));

@@ -1,6 +1,6 @@
 /**
- * Reads case files. Any mistake in one is a failure that names the file, the case and the field: a case skipped
- * silently would change every figure.
+ * Reads case files. Any error fails with the file, case and field, because a silently skipped case would change every
+ * statistic.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,26 +17,26 @@ export interface CaseSelection {
   readonly names?: readonly string[];
   /** Includes slow cases, and generated ones at their large size. */
   readonly large?: boolean;
-  /** Includes slow cases, for listing only. */
+  /** Includes slow cases at their normal size, for listing. */
   readonly listed?: boolean;
 }
 
-/** Selects, like a topic, the cases marked as headline. */
+/** A pseudo-topic that selects the cases marked as headline. */
 const HEADLINE = 'headline';
 
-/** All cases of the YAML files in `directory`, in the order of files and lines. */
+/** Reads the cases from the YAML files in `directory`, in file and line order. */
 export function readCases(directory: string, selection: CaseSelection = {}): EvalCase[] {
   const { names = [], large = false, listed = false } = selection;
   const files = filesOf(directory).map((name) => ({ name, ...readCaseFile(join(directory, name)) }));
   const entries = files.flatMap(({ name, topic, cases }) => cases.map((each) => ({ name, topic, each })));
-  failOnTwins(entries.map(({ name, each }) => ({ file: name, id: each.id })));
+  checkUniqueIds(entries.map(({ name, each }) => ({ file: name, id: each.id })));
   const isNamed = (name: string, { topic, each }: (typeof entries)[number]): boolean =>
     [topic, each.id, each.headline === true ? HEADLINE : topic].includes(name);
-  for (const name of names) if (!entries.some((entry) => isNamed(name, entry))) failOnName(name, files);
+  for (const name of names) if (!entries.some((entry) => isNamed(name, entry))) failUnknownName(name, files);
   const chosen = entries
     .filter((entry) => names.length === 0 || names.some((name) => isNamed(name, entry)))
     .filter(({ each }) => large || listed || !('large' in each));
-  if (chosen.length === 0) failOnLarge(names);
+  if (chosen.length === 0) failOnlyLargeCases(names);
   return chosen.map(({ topic, each }) =>
     'generate' in each ? generatedCase(topic, each, large) : writtenCase(topic, each),
   );
@@ -47,13 +47,13 @@ function filesOf(directory: string): string[] {
   try {
     names = readdirSync(directory).filter((name) => /\.ya?ml$/.test(name));
   } catch {
-    // Reported below: there is nothing to ask either way.
+    // Reported below, in the same way as an empty folder.
   }
   if (names.length > 0) return names.sort();
   return fail('eval/no_cases', {
     message: 'there are no cases',
     path: directory,
-    expected: 'a folder with YAML files of cases',
+    expected: 'a folder with YAML case files',
     nextStep: 'Run the command in a checkout of quorate, or name a folder with --cases DIR.',
   });
 }
@@ -63,26 +63,33 @@ export function readCaseFile(path: string): z.output<typeof caseFileSchema> {
   try {
     content = parse(readFileSync(path, 'utf8'), { merge: true });
   } catch (error) {
-    return refuse(path, error instanceof Error ? error.message : String(error), 'YAML');
+    return failInvalidCase(path, error instanceof Error ? error.message : String(error), 'YAML');
   }
   const parsed = caseFileSchema.safeParse(content);
-  if (!parsed.success) return refuseIssue(path, content, parsed.error);
+  if (!parsed.success) return failSchemaIssue(path, content, parsed.error);
   for (const each of parsed.data.cases) if (!('generate' in each)) checkWritten(path, each);
   return parsed.data;
 }
 
-/** For a union zod says only that nothing matched; the intended variant says which field is wrong. */
-function refuseIssue(path: string, content: unknown, error: z.ZodError): never {
+/**
+ * For a union, zod reports only that no variant matched. Parsing with the intended variant identifies the invalid
+ * field.
+ */
+function failSchemaIssue(path: string, content: unknown, error: z.ZodError): never {
   const cases = (content as { cases?: unknown } | null)?.cases;
   for (const [index, each] of (Array.isArray(cases) ? cases : []).entries()) {
     const isGenerated = typeof each === 'object' && each !== null && 'generate' in each;
     const issue = caseKinds[isGenerated ? 'generated' : 'written'].safeParse(each).error?.issues[0];
     if (issue === undefined) continue;
     const id = (each as { id?: unknown } | null)?.id;
-    refuse(`${path}: cases[${index}]${renderPath(issue.path)}`, issue.message, 'a case as described', id);
+    failInvalidCase(`${path}: cases[${index}]${renderPath(issue.path)}`, issue.message, 'a valid case', id);
   }
   const [issue] = error.issues;
-  return refuse(`${path}: ${renderPath(issue?.path ?? [])}`, issue?.message ?? '', '{topic, cases: [{id, …}]}');
+  return failInvalidCase(
+    `${path}: ${renderPath(issue?.path ?? [])}`,
+    issue?.message ?? '',
+    '{topic, cases: [{id, …}]}',
+  );
 }
 
 function renderPath(path: readonly PropertyKey[]): string {
@@ -91,38 +98,49 @@ function renderPath(path: readonly PropertyKey[]): string {
 
 function checkWritten(path: string, { id, answer, grading, calls, not_covered, wrong }: WrittenCase): void {
   const fields = Object.keys(answer);
-  const strangers = Object.keys({ ...grading, ...wrong }).filter((field) => !fields.includes(field));
-  if (strangers.length > 0) refuse(path, `${strangers.join(', ')} in no field of the answer`, fields.join(', '), id);
+  const unknownFields = Object.keys({ ...grading, ...wrong }).filter((field) => !fields.includes(field));
+  if (unknownFields.length > 0)
+    failInvalidCase(path, `unknown answer fields: ${unknownFields.join(', ')}`, fields.join(', '), id);
   if ((calls === undefined) === (not_covered === undefined)) {
-    refuse(path, 'calls and not_covered: both or neither', 'the calls that answer it, or why no tool does', id);
+    failInvalidCase(
+      path,
+      'a case needs exactly one of calls and not_covered',
+      'the calls that answer it, or why no tool does',
+      id,
+    );
   }
   const found = new Set((calls ?? []).flatMap(({ finds }) => Object.keys(finds)));
   const missing = fields.filter((field) => !found.has(field));
   if (calls !== undefined && missing.length > 0) {
-    refuse(path, `no call finds ${missing.join(', ')}`, 'a place in finds for each field of the answer', id);
+    failInvalidCase(
+      path,
+      `no call finds ${missing.join(', ')}`,
+      'a selector in finds for each field of the answer',
+      id,
+    );
   }
 }
 
-function refuse(path: string, received: string, expected: string, id?: unknown): never {
+function failInvalidCase(path: string, received: string, expected: string, id?: unknown): never {
   return fail('eval/unreadable_case', {
-    message: id === undefined ? 'a file of cases cannot be used' : `the case ${renderReceived(id)} cannot be used`,
+    message: id === undefined ? 'invalid case file' : `invalid case ${renderReceived(id)}`,
     path,
     received,
     expected,
-    nextStep: 'Correct the file; evals/README.md describes a case.',
+    nextStep: 'Correct the file; evals/README.md describes the format.',
   });
 }
 
-function failOnTwins(all: readonly { readonly file: string; readonly id: string }[]): void {
+function checkUniqueIds(all: readonly { readonly file: string; readonly id: string }[]): void {
   const seen = new Map<string, string>();
   for (const { file, id } of all) {
     const other = seen.get(id);
-    if (other !== undefined) refuse(file, `a second case with this id; the first is in ${other}`, 'a unique id', id);
+    if (other !== undefined) failInvalidCase(file, `duplicate id, first used in ${other}`, 'a unique id', id);
     seen.set(id, file);
   }
 }
 
-function failOnLarge(names: readonly string[]): never {
+function failOnlyLargeCases(names: readonly string[]): never {
   return fail('eval/no_cases', {
     message: 'these cases are slow, and are included only with --large',
     received: names.join(' '),
@@ -131,7 +149,7 @@ function failOnLarge(names: readonly string[]): never {
   });
 }
 
-function failOnName(name: string, files: readonly { readonly topic: string }[]): never {
+function failUnknownName(name: string, files: readonly { readonly topic: string }[]): never {
   return fail('eval/no_cases', {
     message: 'there is no case or topic with this name',
     received: renderReceived(name),
@@ -157,7 +175,7 @@ function writtenCase(topic: string, each: WrittenCase): EvalCase {
 
 function generatedCase(topic: string, { id, generate }: GeneratedCase, large: boolean): EvalCase {
   const { family, seed, size, large_size = size } = generate;
-  // Not copied, which would write it at once.
+  // Spreading the case would invoke its lazy getters and generate it immediately.
   return Object.defineProperties(generateCase({ family, seed, size: large ? large_size : size }), {
     id: { value: id },
     topic: { value: topic },

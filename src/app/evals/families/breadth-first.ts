@@ -1,28 +1,28 @@
 /**
- * All states that steps lead to, level by level: the most direct way to a shortest path and a number of states. States are
- * numbers or texts, so that a set tells whether one is new.
+ * Breadth-first search: the most direct way to find a shortest path and count states. States are numbers or strings, so
+ * that a Set can deduplicate them.
  */
-interface Explored {
+interface SearchResult {
   readonly states: number;
-  /** States on a shortest path to the one that is furthest away. */
+  /** The number of states on a shortest path to the most distant state. */
   readonly depth: number;
-  /** Steps to the nearest state that is broken; undefined if there is none. */
+  /** The number of steps to the nearest violation; undefined if there is none. */
   readonly steps: number | undefined;
 }
 
 export function exploreAll<State extends number | string>(
   initial: readonly State[],
   successors: (state: State) => readonly State[],
-  isBroken: (state: State) => boolean,
-  stopsWhenBroken = false,
-): Explored {
+  isViolation: (state: State) => boolean,
+  stopAtViolation = false,
+): SearchResult {
   const seen = new Set(initial);
   let level = [...seen];
   let steps: number | undefined;
   for (let depth = 0; ; depth += 1) {
-    if (steps === undefined && level.some(isBroken)) steps = depth;
+    if (steps === undefined && level.some(isViolation)) steps = depth;
     const next: State[] = [];
-    if (steps === undefined || !stopsWhenBroken) {
+    if (steps === undefined || !stopAtViolation) {
       for (const state of level) {
         for (const each of successors(state)) {
           if (seen.has(each)) continue;

@@ -1,6 +1,4 @@
-/**
- * All families, and the question that a family generates for a size and a seed.
- */
+/** The question families, and generation of a question from a family, size and seed. */
 import { closestName } from '../../../kernel/closest-name.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { createPrng } from '../../../kernel/prng.ts';
@@ -54,33 +52,35 @@ export interface InstanceRequest {
   readonly seed: number;
 }
 
-/** Written when it is first looked at: many commands need few of all questions, and the large ones take seconds. */
+/**
+ * The content is generated lazily, because many commands need only a few questions and large questions take seconds.
+ */
 export function generateCase({ family: name, size, seed }: InstanceRequest): EvalCase {
   const family = findFamily(name);
   if (size < family.sizeMin || size > family.sizeMax) failOnSize(family, size);
-  let written: Instance | undefined;
-  const write = (): Instance => {
-    written ??= family.write(size, createPrng(seed).fork(name));
-    return written;
+  let instance: Instance | undefined;
+  const getInstance = (): Instance => {
+    instance ??= family.generate(size, createPrng(seed).fork(name));
+    return instance;
   };
   return {
     id: `${name}-${size}-${seed}`,
     source: `generated: ${name}, ${size} ${family.unit}, seed ${seed}`,
     topic: 'generated',
     get question() {
-      return write().question;
+      return getInstance().question;
     },
     get answer() {
-      return write().answer;
+      return getInstance().answer;
     },
     get grading() {
-      return write().grading;
+      return getInstance().grading;
     },
     get calls() {
-      return write().calls;
+      return getInstance().calls;
     },
     get files() {
-      return write().files ?? {};
+      return getInstance().files ?? {};
     },
   };
 }
@@ -91,7 +91,7 @@ function findFamily(name: string): Family {
   return (
     FAMILIES.find((each) => each.name === name) ??
     fail('eval/unreadable_case', {
-      message: 'there is no such family of questions',
+      message: 'unknown question family',
       received: JSON.stringify(name),
       expected: `one of ${names.join(', ')}`,
       nextStep: `quorate eval generate ${closest.name} --size ${closest.sizeMin} --seed 1`,
@@ -101,7 +101,7 @@ function findFamily(name: string): Family {
 
 function failOnSize({ name, unit, sizeMin, sizeMax }: Family, size: number): never {
   return fail('eval/unreadable_case', {
-    message: `${name} has no question of this size`,
+    message: `${name} does not support this size`,
     received: `${size} ${unit}`,
     expected: `${sizeMin} to ${sizeMax} ${unit}`,
     nextStep: `quorate eval generate ${name} --size ${sizeMin} --seed 1`,

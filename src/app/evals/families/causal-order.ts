@@ -1,22 +1,23 @@
 /**
- * Events of processes that exchange messages: how many pairs are concurrent, and how long is the longest chain?
- * Answered from the definition of happened-before (Lamport 1978), as a closure over all pairs, without any clock.
+ * Given the events of processes that exchange messages, asks for the number of concurrent pairs and the length of the
+ * longest chain. The key is computed from the definition of happened-before (Lamport 1978) by transitive closure,
+ * without logical clocks.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, upTo } from './family.ts';
 
-export const causalOrder: Family = { name: 'causal-order', unit: 'events', sizeMin: 4, sizeMax: 2000, write };
+export const causalOrder: Family = { name: 'causal-order', unit: 'events', sizeMin: 4, sizeMax: 2000, generate };
 
 interface Event {
   readonly process: number;
   readonly text: string;
-  /** Events directly before it. */
+  /** The indexes of the immediate predecessors. */
   readonly after: readonly number[];
 }
 
-function write(size: number, random: Prng): Instance {
-  const processes = 3 + random.nextInt(4);
-  const events = run(size, processes, random);
+function generate(size: number, rng: Prng): Instance {
+  const processes = 3 + rng.nextInt(4);
+  const events = run(size, processes, rng);
   const { concurrentPairs, longestChain } = order(events);
   return {
     question:
@@ -39,22 +40,22 @@ function write(size: number, random: Prng): Instance {
   };
 }
 
-function run(size: number, processes: number, random: Prng): Event[] {
+function run(size: number, processes: number, rng: Prng): Event[] {
   const last = new Map<number, number>();
-  const underWay: { readonly message: number; readonly to: number; readonly sent: number }[] = [];
+  const inFlight: { readonly message: number; readonly to: number; readonly sent: number }[] = [];
   let messages = 0;
   return upTo(size).map((index) => {
-    const arrives = underWay.length > 0 && random.nextInt(5) < 2;
-    const arrival = arrives ? underWay.splice(random.nextInt(underWay.length), 1)[0] : undefined;
-    const process = arrival?.to ?? 1 + random.nextInt(processes);
+    const arrives = inFlight.length > 0 && rng.nextInt(5) < 2;
+    const arrival = arrives ? inFlight.splice(rng.nextInt(inFlight.length), 1)[0] : undefined;
+    const process = arrival?.to ?? 1 + rng.nextInt(processes);
     const before = last.get(process);
     last.set(process, index);
     const after = [...(before === undefined ? [] : [before]), ...(arrival === undefined ? [] : [arrival.sent])];
     if (arrival !== undefined) return { process, after, text: `P${process} receives m${arrival.message}` };
-    if (random.nextInt(4) === 0) return { process, after, text: `P${process} local event` };
+    if (rng.nextInt(4) === 0) return { process, after, text: `P${process} local event` };
     messages += 1;
-    const to = 1 + ((process + random.nextInt(processes - 1)) % processes);
-    underWay.push({ message: messages, to, sent: index });
+    const to = 1 + ((process + rng.nextInt(processes - 1)) % processes);
+    inFlight.push({ message: messages, to, sent: index });
     return { process, after, text: `P${process} sends m${messages} to P${to}` };
   });
 }

@@ -1,7 +1,7 @@
 /**
- * The logs of an etcd cluster, thousands of lines from each member, most of them routine. One member has a disk that
- * stalls; if it is the leader at that moment, another is elected. Members, times and terms are drawn first, and the
- * lines are then written as etcd 3.3 words them.
+ * Logs of an etcd cluster, with thousands of mostly routine lines per member. One member's disk stalls, which triggers
+ * an election whenever that member is the leader. Members, times and terms are sampled first, and the lines are then
+ * written in the format of etcd 3.3.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
@@ -11,7 +11,7 @@ export const clusterIncident: Family = {
   unit: 'lines',
   sizeMin: 100,
   sizeMax: 2_000_000,
-  write,
+  generate,
 };
 
 const MEMBERS = 3;
@@ -25,18 +25,18 @@ export interface Line {
 export interface Member {
   readonly name: string;
   readonly id: string;
-  /** How far its clock is ahead. */
+  /** The member's clock offset. */
   readonly aheadMs: number;
   readonly lines: Line[];
 }
 
-function write(size: number, random: Prng): Instance {
-  const members = upTo(MEMBERS).map((index) => drawMember(index, 0, random));
+function generate(size: number, rng: Prng): Instance {
+  const members = upTo(MEMBERS).map((index) => randomMember(index, 0, rng));
   const spacingMs = 700;
   const durationMs = Math.ceil(size / MEMBERS) * spacingMs;
-  const slow = pick(members, random);
-  const { leader, term, elections } = fail(members, slow, durationMs, random);
-  for (const member of members) addRoutine(member, durationMs, spacingMs, random);
+  const slow = pick(members, rng);
+  const { leader, term, elections } = simulateElections(members, slow, durationMs, rng);
+  for (const member of members) addRoutine(member, durationMs, spacingMs, rng);
   const files = Object.fromEntries(members.map(({ name, lines }) => [`${name}.log`, render(lines)]));
   const paths = Object.keys(files);
   return {
@@ -61,31 +61,31 @@ function write(size: number, random: Prng): Instance {
   };
 }
 
-export function drawMember(index: number, aheadMs: number, random: Prng): Member {
+export function randomMember(index: number, aheadMs: number, rng: Prng): Member {
   const id = upTo(4)
-    .map(() => (0x1000 + random.nextInt(0xefff)).toString(16))
+    .map(() => (0x1000 + rng.nextInt(0xefff)).toString(16))
     .join('');
   return { name: `etcd-${index + 1}`, id, aheadMs, lines: [] };
 }
 
-function fail(
+function simulateElections(
   members: readonly Member[],
   slow: Member,
   durationMs: number,
-  random: Prng,
+  rng: Prng,
 ): { readonly leader: Member; readonly term: number; readonly elections: number } {
   let leader = slow;
-  let term = 2 + random.nextInt(40);
-  const elections = 2 + random.nextInt(6);
+  let term = 2 + rng.nextInt(40);
+  const elections = 2 + rng.nextInt(6);
   for (const index of upTo(elections)) {
     const ms = Math.floor(((index + 0.5) / elections) * durationMs);
     const next = pick(
       members.filter((member) => member !== leader),
-      random,
+      rng,
     );
-    // The slow member leads again only after another election, when the other had to step down.
-    if (leader === slow) stallDisk(slow, members, ms, random);
-    else say(leader, ms, `${leader.id} [term ${term}] starts to transfer leadership to ${next.id}`);
+    // Only the slow member loses leadership to a stall. Any other leader transfers it.
+    if (leader === slow) stallDisk(slow, members, ms, rng);
+    else logRaft(leader, ms, `${leader.id} [term ${term}] starts to transfer leadership to ${next.id}`);
     elect(members, leader, next, term + 1, ms + 1500);
     leader = next;
     term += 1;
@@ -93,8 +93,8 @@ function fail(
   return { leader, term, elections };
 }
 
-export function stallDisk(slow: Member, members: readonly Member[], ms: number, random: Prng): void {
-  const seconds = (1.2 + random.nextFloat() * 3).toFixed(6);
+export function stallDisk(slow: Member, members: readonly Member[], ms: number, rng: Prng): void {
+  const seconds = (1.2 + rng.nextFloat() * 3).toFixed(6);
   slow.lines.push({
     ms,
     text: `${stamp(ms + slow.aheadMs)} W | wal: sync duration of ${seconds}s, expected less than 1s`,
@@ -106,15 +106,15 @@ export function stallDisk(slow: Member, members: readonly Member[], ms: number, 
 }
 
 export function elect(members: readonly Member[], before: Member, leader: Member, term: number, ms: number): void {
-  say(leader, ms, `${leader.id} is starting a new election at term ${term - 1}`);
-  say(leader, ms, `${leader.id} became candidate at term ${term}`);
-  say(leader, ms, `${leader.id} became leader at term ${term}`);
+  logRaft(leader, ms, `${leader.id} is starting a new election at term ${term - 1}`);
+  logRaft(leader, ms, `${leader.id} became candidate at term ${term}`);
+  logRaft(leader, ms, `${leader.id} became leader at term ${term}`);
   for (const member of members) {
-    say(member, ms + 1, `raft.node: ${member.id} changed leader from ${before.id} to ${leader.id} at term ${term}`);
+    logRaft(member, ms + 1, `raft.node: ${member.id} changed leader from ${before.id} to ${leader.id} at term ${term}`);
   }
 }
 
-function say({ lines, aheadMs }: Member, ms: number, text: string): void {
+function logRaft({ lines, aheadMs }: Member, ms: number, text: string): void {
   const [date = '', time = ''] = stamp(ms + aheadMs).split(' ');
   lines.push({ ms, text: `raft${date.replaceAll('-', '/')} ${time.slice(0, 8)} INFO: ${text}` });
 }
@@ -127,11 +127,11 @@ const ROUTINE = [
   (n: number) => `I | etcdserver: compacted raft log at ${n - 5000}`,
 ] as const;
 
-export function addRoutine({ lines, aheadMs }: Member, durationMs: number, spacingMs: number, random: Prng): void {
-  let index = 200_000 + random.nextInt(100_000);
-  for (let ms = random.nextInt(spacingMs); ms < durationMs; ms += 1 + random.nextInt(2 * spacingMs)) {
-    index += random.nextInt(500);
-    lines.push({ ms, text: `${stamp(ms + aheadMs)} ${pick(ROUTINE, random)(index)}` });
+export function addRoutine({ lines, aheadMs }: Member, durationMs: number, spacingMs: number, rng: Prng): void {
+  let index = 200_000 + rng.nextInt(100_000);
+  for (let ms = rng.nextInt(spacingMs); ms < durationMs; ms += 1 + rng.nextInt(2 * spacingMs)) {
+    index += rng.nextInt(500);
+    lines.push({ ms, text: `${stamp(ms + aheadMs)} ${pick(ROUTINE, rng)(index)}` });
   }
 }
 

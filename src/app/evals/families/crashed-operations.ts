@@ -1,7 +1,7 @@
 /**
- * Registers that hold only a few values, changed by writes and compare-and-set, some of which were never answered and
- * may take effect at any later time. Each read by itself is plausible, yet the operations of one key have no order. Which
- * key that is, an exhaustive search decides: it keeps every state that some order of the operations so far can leave.
+ * Registers with a small value domain, updated by writes and compare-and-set. Some operations never complete and may
+ * take effect at any later time. Each read is plausible in isolation, yet one key's history is not linearizable. An
+ * exhaustive search, which tracks every state reachable by some order of the operations so far, identifies that key.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
@@ -11,10 +11,10 @@ export const crashedOperations: Family = {
   unit: 'keys',
   sizeMin: 1,
   sizeMax: 4000,
-  write,
+  generate,
 };
 
-/** As Jepsen tests do: many short histories, each with a few operations that were never answered. */
+/** As in Jepsen tests: many short histories, each with a few operations that never complete. */
 const OPERATIONS_PER_KEY = 50;
 const CLIENTS = 4;
 const VALUES = 3;
@@ -27,19 +27,19 @@ interface Operation {
   readonly start: number;
   readonly end: number;
   readonly outcome: 'ok' | 'failed' | 'open';
-  /** What a read returned or a write wrote; for compare-and-set what it expected, then the new value. */
+  /** The value read or written; for compare-and-set, the expected value and then the new value. */
   readonly values: readonly number[];
 }
 
-function write(keys: number, random: Prng): Instance {
-  const histories = upTo(keys).map(() => run(OPERATIONS_PER_KEY, random));
-  const first = random.nextInt(keys);
-  // One instance in eight has no violation. Not every history has a read that can be spoiled, so others are tried.
-  const spoiled = upTo(random.nextInt(8) === 0 ? 0 : keys).find((step) =>
-    spoil(histories[(first + step) % keys] ?? [], random),
+function generate(keys: number, rng: Prng): Instance {
+  const histories = upTo(keys).map(() => run(OPERATIONS_PER_KEY, rng));
+  const first = rng.nextInt(keys);
+  // One instance in eight has no violation. Not every history has a read that can be corrupted, so try them in turn.
+  const corrupted = upTo(rng.nextInt(8) === 0 ? 0 : keys).find((step) =>
+    corruptRead(histories[(first + step) % keys] ?? [], rng),
   );
-  const key = spoiled === undefined ? 'none' : `k${((first + spoiled) % keys) + 1}`;
-  for (const operations of histories) operations.push(...lostWrites(random));
+  const key = corrupted === undefined ? 'none' : `k${((first + corrupted) % keys) + 1}`;
+  for (const operations of histories) operations.push(...lostWrites(rng));
   const lines = histories
     .flatMap((operations, index) =>
       operations.map((each) => ({ start: each.start, text: render(each, `k${index + 1}`) })),
@@ -76,20 +76,20 @@ function render({ process, f, start, end, outcome, values }: Operation, key: str
   });
 }
 
-/** Every operation takes effect at a moment drawn for it, so there is an order that explains them all. */
-function run(count: number, random: Prng): Operation[] {
-  const freeAt = upTo(CLIENTS).map(() => random.nextInt(50));
+/** Each operation takes effect at a sampled instant, so the history is linearizable by construction. */
+function run(count: number, rng: Prng): Operation[] {
+  const freeAt = upTo(CLIENTS).map(() => rng.nextInt(50));
   const crashes = upTo(CLIENTS).map(() => 0);
   const planned = upTo(count).map(() => {
     const client = freeAt.indexOf(Math.min(...freeAt));
-    const start = (freeAt[client] as number) + 1 + random.nextInt(15);
-    const end = start + 5 + random.nextInt(80);
-    const f = pick(['read', 'read', 'write', 'cas', 'cas'] as const, random);
-    const isOpen = f !== 'read' && random.nextInt(8) === 0;
+    const start = (freeAt[client] as number) + 1 + rng.nextInt(15);
+    const end = start + 5 + rng.nextInt(80);
+    const f = pick(['read', 'read', 'write', 'cas', 'cas'] as const, rng);
+    const isOpen = f !== 'read' && rng.nextInt(8) === 0;
     const process = `c${client + 1}.${crashes[client]}`;
     if (isOpen) crashes[client] = (crashes[client] as number) + 1;
     freeAt[client] = end;
-    return { process, f, start, end, isOpen, effect: start + random.nextFloat() * (end - start) * (isOpen ? 20 : 1) };
+    return { process, f, start, end, isOpen, effect: start + rng.nextFloat() * (end - start) * (isOpen ? 20 : 1) };
   });
   let current = 0;
   const operations = planned
@@ -97,36 +97,36 @@ function run(count: number, random: Prng): Operation[] {
     .map(({ process, f, start, end, isOpen }): Operation => {
       const each = { process, f, start, end };
       const before = current;
-      const drawn = random.nextInt(VALUES);
+      const newValue = rng.nextInt(VALUES);
       if (each.f === 'read') return { ...each, outcome: 'ok', values: [before] };
-      const expected = random.nextInt(4) === 0 ? random.nextInt(VALUES) : before;
-      const isDone = (each.f === 'write' || expected === before) && !(isOpen && random.nextInt(2) === 0);
-      if (isDone) current = drawn;
+      const expected = rng.nextInt(4) === 0 ? rng.nextInt(VALUES) : before;
+      const isDone = (each.f === 'write' || expected === before) && !(isOpen && rng.nextInt(2) === 0);
+      if (isDone) current = newValue;
       const outcome = isOpen ? 'open' : isDone ? 'ok' : 'failed';
-      return { ...each, outcome, values: each.f === 'write' ? [drawn] : [expected, drawn] };
+      return { ...each, outcome, values: each.f === 'write' ? [newValue] : [expected, newValue] };
     });
   return operations.sort((a, b) => a.start - b.start);
 }
 
 /**
- * Writes of a client that never has an answer, of values that nobody sees. They change no verdict, since each may have
- * had no effect, but a search that tries them all has two choices for each.
+ * Writes that never complete, with values that are never read. They do not change the verdict, since each may have had
+ * no effect, but each doubles the work of a naive search.
  */
-function lostWrites(random: Prng): Operation[] {
+function lostWrites(rng: Prng): Operation[] {
   return upTo(LOST_WRITES).map((index) => {
-    const start = random.nextInt(200);
+    const start = rng.nextInt(200);
     return { process: `lost.${index}`, f: 'write', start, end: start, outcome: 'open', values: [VALUES + index] };
   });
 }
 
-/** Changes what one read returned to another value that was written, so that no order explains the whole. */
-function spoil(operations: Operation[], random: Prng): boolean {
+/** Changes one read to return another written value, so that the history is no longer linearizable. */
+function corruptRead(operations: Operation[], rng: Prng): boolean {
   const from = Math.floor(operations.length / 2);
   for (const _ of upTo(60)) {
-    const index = from + random.nextInt(operations.length - from);
+    const index = from + rng.nextInt(operations.length - from);
     const read = operations[index] as Operation;
     if (read.f !== 'read') continue;
-    const value = ((read.values[0] as number) + 1 + random.nextInt(VALUES - 1)) % VALUES;
+    const value = ((read.values[0] as number) + 1 + rng.nextInt(VALUES - 1)) % VALUES;
     operations[index] = { ...read, values: [value] };
     if (isPlausible(operations, index, value) && !isLinearizable(operations)) return true;
     operations[index] = read;
@@ -134,7 +134,7 @@ function spoil(operations: Operation[], random: Prng): boolean {
   return false;
 }
 
-/** Whether something that can have written the value was answered during the read, or just before it, or never. */
+/** Whether a write of the value could still be visible to the read, considered in isolation. */
 function isPlausible(operations: readonly Operation[], index: number, value: number): boolean {
   const read = operations[index] as Operation;
   const writers = operations.filter(
@@ -149,11 +149,11 @@ function isPlausible(operations: readonly Operation[], index: number, value: num
   return writers.some((writer) => !isOverwritten(writer));
 }
 
-/** What some order can have left: a value, which running operations have taken effect, and which open ones. */
+/** A reachable state: the value, and which running and open operations have taken effect. */
 interface State {
   readonly value: number;
   readonly done: ReadonlySet<Operation>;
-  /** By what they do, since open operations that do the same are alike. */
+  /** Counts of the open operations used, by kind, since identical open operations are interchangeable. */
   readonly used: Readonly<Record<string, number>>;
 }
 
@@ -164,7 +164,7 @@ function isLinearizable(operations: readonly Operation[]): boolean {
       { at: each.start, each, isEnd: false },
       ...(each.outcome === 'ok' ? [{ at: each.end, each, isEnd: true }] : []),
     ])
-    // Times that touch count as overlap.
+    // Operations that touch at an endpoint count as concurrent.
     .sort((a, b) => a.at - b.at || Number(a.isEnd) - Number(b.isEnd));
   const running = new Set<Operation>();
   const open = new Map<string, { readonly operation: Operation; count: number }>();
@@ -194,12 +194,12 @@ function reachable(
   while (waiting.length > 0) {
     const state = waiting.pop() as State;
     const { value, done, used } = state;
-    const places = [...done].map((each) => ids.get(each) ?? 0).sort((a, b) => a - b);
-    const place = `${value} ${places.join()}`;
-    const alike = found.get(place) ?? [];
-    // A state that used no more of the open operations can do all that this one can.
-    if (alike.some((other) => usesNoMore(other, state))) continue;
-    found.set(place, [...alike.filter((other) => !usesNoMore(state, other)), state]);
+    const doneIds = [...done].map((each) => ids.get(each) ?? 0).sort((a, b) => a - b);
+    const key = `${value} ${doneIds.join()}`;
+    const similar = found.get(key) ?? [];
+    // A state that has used no more open operations than this state subsumes it.
+    if (similar.some((other) => usesNoMore(other, state))) continue;
+    found.set(key, [...similar.filter((other) => !usesNoMore(state, other)), state]);
     for (const operation of running) {
       const next = done.has(operation) ? undefined : apply(operation, value);
       if (next !== undefined) waiting.push({ value: next, done: new Set([...done, operation]), used });

@@ -1,9 +1,9 @@
 /**
- * Some members of etcd have lost their disks for good: which commands bring all of them back, without losing a write that
- * was acknowledged, and without a pause where a majority is left? The answer is run on an emulated cluster.
+ * Some etcd members have permanently lost their disks. Asks for the commands that restore all members without losing an
+ * acknowledged write, and without an outage if a majority survives. The answer is run on an emulated cluster.
  *
- * Two things go wrong easily. While a member is down no new one may join, so all lost ones have to be removed first; and
- * without a majority only the newest copy has everything, which is neither the first one nor the last backup.
+ * There are two traps. No member can join while another is down, so all lost members must be removed first. And without
+ * a majority, only the most up-to-date replica has every write; it is neither the first survivor nor the last backup.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { DirectCall } from '../cases/case-schema.ts';
@@ -11,30 +11,30 @@ import { DATA_DIR } from '../recovery/etcd-commands.ts';
 import { type Outage, peerUrlOf } from '../recovery/try-recovery.ts';
 import { type Family, type Instance, upTo } from './family.ts';
 
-export const etcdRecovery: Family = { name: 'etcd-recovery', unit: 'members', sizeMin: 3, sizeMax: 9, write };
+export const etcdRecovery: Family = { name: 'etcd-recovery', unit: 'members', sizeMin: 3, sizeMax: 9, generate };
 
 const BACKUP = '/var/backups/nightly.db';
 const FILE = '/var/tmp/newest.db';
 
-function write(size: number, random: Prng): Instance {
+function generate(size: number, rng: Prng): Instance {
   const names = upTo(size).map((index) => `e${index + 1}`);
-  const most = Math.ceil(size / 2) - 1;
-  const hasMajority = random.nextInt(2) === 0;
-  // At least two where that is possible: one alone is replaced by the book.
+  const maxMinority = Math.ceil(size / 2) - 1;
+  const hasMajority = rng.nextInt(2) === 0;
+  // Lose at least two members if possible, since the documented procedure already covers one.
   const lostCount = hasMajority
-    ? most - random.nextInt(Math.max(1, most - 1))
-    : most + 1 + random.nextInt(size - 1 - most);
-  const lost = shuffled(names, random).slice(0, lostCount).sort();
-  const left = names.filter((name) => !lost.includes(name));
-  const newest = left.at(-1 - random.nextInt(Math.max(1, left.length - 1))) as string;
-  const last = 10_000 + random.nextInt(80_000);
-  const revisionOf = (name: string): number => (hasMajority || name === newest ? last : last - 1 - random.nextInt(500));
+    ? maxMinority - rng.nextInt(Math.max(1, maxMinority - 1))
+    : maxMinority + 1 + rng.nextInt(size - 1 - maxMinority);
+  const lost = shuffled(names, rng).slice(0, lostCount).sort();
+  const survivors = names.filter((name) => !lost.includes(name));
+  const newest = survivors.at(-1 - rng.nextInt(Math.max(1, survivors.length - 1))) as string;
+  const last = 10_000 + rng.nextInt(80_000);
+  const revisionOf = (name: string): number => (hasMajority || name === newest ? last : last - 1 - rng.nextInt(500));
   const members = names.map((name) => (lost.includes(name) ? { name } : { name, revision: revisionOf(name) }));
-  const files = hasMajority ? [] : [{ on: left[0] as string, path: BACKUP, revision: last - 5000 }];
+  const files = hasMajority ? [] : [{ on: survivors[0] as string, path: BACKUP, revision: last - 5000 }];
   const outage: Outage = { members, files };
   return {
-    question: questionOn(outage, names, lost, hasMajority),
-    answer: { steps: hasMajority ? replaceAll(names, lost, newest) : restoreAll(names, left, newest) },
+    question: questionText(outage, names, lost, hasMajority),
+    answer: { steps: hasMajority ? replaceAll(names, lost, newest) : restoreAll(names, survivors, newest) },
     grading: { steps: { recovers: 'etcd', outage } },
     calls: hasMajority
       ? lost.map((_, index) => planFor('member-lost', names, lost.slice(index), newest))
@@ -42,7 +42,7 @@ function write(size: number, random: Prng): Instance {
   };
 }
 
-function questionOn(
+function questionText(
   { members, files }: Outage,
   names: readonly string[],
   lost: readonly string[],
@@ -67,22 +67,22 @@ In the end, all ${names.length} have to run as voting members of one cluster. Gi
 }
 
 function replaceAll(names: readonly string[], lost: readonly string[], survivor: string): string[] {
-  const left = names.filter((name) => !lost.includes(name));
+  const survivors = names.filter((name) => !lost.includes(name));
   return [
     ...lost.map((name) => `${survivor}: etcdctl member remove ${name}`),
     ...lost.flatMap((name, index) => [
       `${survivor}: etcdctl member add ${name} --peer-urls=${peerUrlOf(name)}`,
-      `${name}: ETCD_INITIAL_CLUSTER=${initialCluster([...left, ...lost.slice(0, index + 1)])}`,
+      `${name}: ETCD_INITIAL_CLUSTER=${initialCluster([...survivors, ...lost.slice(0, index + 1)])}`,
       `${name}: ETCD_INITIAL_CLUSTER_STATE=existing`,
       `${name}: systemctl start etcd`,
     ]),
   ];
 }
 
-function restoreAll(names: readonly string[], left: readonly string[], newest: string): string[] {
+function restoreAll(names: readonly string[], survivors: readonly string[], newest: string): string[] {
   return [
     `${newest}: etcdctl snapshot save ${FILE}`,
-    ...left.flatMap((name) => [`${name}: systemctl stop etcd`, `${name}: rm -rf ${DATA_DIR}`]),
+    ...survivors.flatMap((name) => [`${name}: systemctl stop etcd`, `${name}: rm -rf ${DATA_DIR}`]),
     ...names.filter((name) => name !== newest).map((name) => `${newest}: scp ${FILE} ${name}:${FILE}`),
     ...names.map(
       (name) =>
@@ -96,8 +96,8 @@ function initialCluster(names: readonly string[]): string {
   return names.map((name) => `${name}=${peerUrlOf(name)}`).join(',');
 }
 
-function shuffled<T>(items: readonly T[], random: Prng): T[] {
-  const keyed = items.map((item) => ({ item, key: random.nextFloat() }));
+function shuffled<T>(items: readonly T[], rng: Prng): T[] {
+  const keyed = items.map((item) => ({ item, key: rng.nextFloat() }));
   return keyed.sort((a, b) => a.key - b.key).map(({ item }) => item);
 }
 
@@ -114,9 +114,9 @@ function planFor(scenario: string, nodes: readonly string[], affected: readonly 
   };
 }
 
-/** What the commands of a plan come to, without the shell around them. */
+/** Rewrites the shell snippets of a recovery plan into the plain commands that the emulator supports. */
 const COMMANDS: readonly (readonly [pattern: string, command: string])[] = [
-  // Only where data is left, which nobody has.
+  // This step runs only if data remains, which never applies here.
   ['find .*systemctl start', ''],
   ['for NAME in ([^;]+); .*member remove', '{on}: for NAME in $1; do etcdctl member remove $NAME; done'],
   ['member add (\\S+) --learner --peer-urls=(\\S+)', '{on}: etcdctl member add $1 --learner --peer-urls=$2'],

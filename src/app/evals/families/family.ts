@@ -1,6 +1,9 @@
 /**
- * A family generates questions of one kind, in any size, one for each seed. It knows the answer because it planted it,
- * or finds it by the most direct method; it never uses the engines that its questions test.
+ * A family generates questions of one kind from a size and a seed. The answer is known by construction or computed by
+ * the most direct method, never by the engines under test.
+ *
+ * The generated question, files, calls and grading are hashed into the keys of stored results, so changing their
+ * wording invalidates those results.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
@@ -11,16 +14,16 @@ export interface Family {
   readonly unit: string;
   readonly sizeMin: number;
   readonly sizeMax: number;
-  readonly write: (size: number, random: Prng) => Instance;
+  readonly generate: (size: number, rng: Prng) => Instance;
 }
 
 export type Instance = Pick<EvalCase, 'question' | 'answer' | 'grading' | 'calls'> & Partial<Pick<EvalCase, 'files'>>;
 
-export function pick<T>(items: readonly T[], random: Prng): T {
-  return items[random.nextInt(items.length)] as T;
+export function pick<T>(items: readonly T[], rng: Prng): T {
+  return items[rng.nextInt(items.length)] as T;
 }
 
-/** The members 0 … count − 1. */
+/** The integers 0 … count − 1. */
 export function upTo(count: number): number[] {
   return Array.from({ length: count }, (_, index) => index);
 }

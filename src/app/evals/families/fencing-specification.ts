@@ -1,7 +1,7 @@
 /**
- * A lock service that hands out fencing tokens, and a store that is to refuse old ones, as a specification in TLA+; some
- * have a mistake. The same steps, written directly below, are explored breadth first: the first state that breaks the
- * invariant is at the end of a shortest path.
+ * A TLA+ specification of a lock service that issues fencing tokens and a store that should reject stale tokens. Some
+ * variants have a bug. The key comes from a breadth-first search of the same transitions, implemented below, so the
+ * first violation found is at the end of a shortest path.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
@@ -11,12 +11,12 @@ export const fencingSpecification: Family = {
   unit: 'writes',
   sizeMin: 2,
   sizeMax: 8,
-  write,
+  generate,
 };
 
 /**
- * The store refuses old tokens; it forgets the highest after a restart; it accepts all; or only the client compares,
- * before it sends.
+ * The store rejects stale tokens (correct), loses its highest token on restart, accepts every token, or relies on the
+ * client to compare before sending.
  */
 const STORES = ['right', 'forgets', 'accepts all', 'client compares'] as const;
 
@@ -28,13 +28,13 @@ interface Setup {
   readonly tolerated: number;
 }
 
-function write(size: number, random: Prng): Instance {
+function generate(size: number, rng: Prng): Instance {
   const setup: Setup = {
-    store: pick(STORES, random),
-    clients: 2 + random.nextInt(2),
-    maxToken: 2 + random.nextInt(3),
+    store: pick(STORES, rng),
+    clients: 2 + rng.nextInt(2),
+    maxToken: 2 + rng.nextInt(3),
     maxWrites: size,
-    tolerated: random.nextInt(Math.min(size, 3)),
+    tolerated: rng.nextInt(Math.min(size, 3)),
   };
   const specification = render(setup);
   const constants = {

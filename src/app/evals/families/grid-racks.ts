@@ -1,33 +1,33 @@
 /**
- * Servers in a grid, as Cheung, Ammar and Ahamad arrange them (1992): a read needs one server of every column, a write a
- * whole column as well. Each row stands in a rack that can fail as a whole, which strikes all columns at once. There are
- * too many sets of servers to try them all, and outages are too rare to wait for them. Answered rack by rack: for every
- * set of racks that can be up, the columns are independent.
+ * Servers in a grid quorum system (Cheung, Ammar and Ahamad 1992): a read needs one server from every column, and a
+ * write also needs one full column. Each row is in a rack whose failure affects all columns. There are too many failure
+ * combinations to enumerate, and outages are too rare to sample. The key conditions on the set of racks that are up,
+ * given which the columns are independent.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, upTo } from './family.ts';
 
-export const gridRacks: Family = { name: 'grid-racks', unit: 'columns', sizeMin: 2, sizeMax: 12, write };
+export const gridRacks: Family = { name: 'grid-racks', unit: 'columns', sizeMin: 2, sizeMax: 12, generate };
 
 const RACKS = 4;
 
-function write(size: number, random: Prng): Instance {
-  const racks = upTo(RACKS).map(() => (99_800 + random.nextInt(190)) / 100_000);
-  /** By column, then by rack. */
-  const columns = upTo(size).map(() => upTo(RACKS).map(() => (960 + random.nextInt(39)) / 1000));
+function generate(size: number, rng: Prng): Instance {
+  const racks = upTo(RACKS).map(() => (99_800 + rng.nextInt(190)) / 100_000);
+  /** Server availabilities, indexed by column and then by rack. */
+  const columns = upTo(size).map(() => upTo(RACKS).map(() => (960 + rng.nextInt(39)) / 1000));
   const idOf = (column: number, rack: number): string => `c${column + 1}r${rack + 1}`;
   const lines = upTo(RACKS).map(
     (rack) =>
       `Rack r${rack + 1}, up ${racks[rack]}: ${columns.map((servers, column) => `${idOf(column, rack)} ${servers[rack]}`).join(', ')}`,
   );
-  const ofColumn = (column: number, sign: string): string =>
+  const ofColumn = (column: number, operator: string): string =>
     `(${upTo(RACKS)
       .map((rack) => idOf(column, rack))
-      .join(sign)})`;
+      .join(operator)})`;
   const reads = upTo(size)
     .map((column) => ofColumn(column, ' + '))
     .join(' * ');
-  const wholes = upTo(size)
+  const fullColumns = upTo(size)
     .map((column) => ofColumn(column, ' * '))
     .join(' + ');
   return {
@@ -46,7 +46,7 @@ function write(size: number, random: Prng): Instance {
           ),
           zones: racks.map((availability, rack) => ({ id: `r${rack + 1}`, availability })),
           reads,
-          writes: `(${wholes}) * ${reads}`,
+          writes: `(${fullColumns}) * ${reads}`,
         },
         finds: {
           read_unavailability: 'availability.unavailability.read',
@@ -59,20 +59,20 @@ function write(size: number, random: Prng): Instance {
 
 function unavailability(racks: readonly number[], columns: readonly (readonly number[])[]) {
   let read = 0;
-  let whole = 0;
+  let noFullColumn = 0;
   for (const up of upTo(2 ** racks.length)) {
     const isUp = (rack: number): boolean => ((up >> rack) & 1) === 1;
     const likelihood = product(racks.map((each, rack) => (isUp(rack) ? each : 1 - each)));
     const servers = columns.map((each) => each.map((availability, rack) => (isUp(rack) ? availability : 0)));
     const someUp = servers.map((each) => 1 - product(each.map((availability) => 1 - availability)));
     const someButNotAllUp = servers.map((each, column) => (someUp[column] ?? 0) - product(each));
-    // 1 - product(someUp), without the loss of digits that comes from subtracting two numbers close to 1.
+    // 1 - product(someUp), avoiding the cancellation error of subtracting two numbers close to 1.
     const noRead = -Math.expm1(servers.reduce((sum, each) => sum + Math.log1p(-product(each.map((p) => 1 - p))), 0));
     read += likelihood * noRead;
-    whole += likelihood * product(someButNotAllUp);
+    noFullColumn += likelihood * product(someButNotAllUp);
   }
-  // No write is possible without a read, nor where every column lacks a server.
-  return { read_unavailability: read, write_unavailability: read + whole };
+  // A write is impossible if a read is, or if no column is complete.
+  return { read_unavailability: read, write_unavailability: read + noFullColumn };
 }
 
 function product(factors: readonly number[]): number {

@@ -1,29 +1,26 @@
 /**
- * Keys of a Redis Cluster, some with hash tags: which slot has each? CRC-16/XMODEM is computed bit by bit here, and
- * tags are found as the cluster specification says.
+ * Asks for the Redis Cluster slot of each key, some of which have hash tags. The key computes CRC-16/XMODEM bit by bit
+ * and extracts tags as the cluster specification describes.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
 
-export const hashSlots: Family = { name: 'hash-slots', unit: 'keys', sizeMin: 1, sizeMax: 200, write };
+export const hashSlots: Family = { name: 'hash-slots', unit: 'keys', sizeMin: 1, sizeMax: 200, generate };
 
 const SLOTS = 16_384;
 const SHAPES = [
-  (user: string, what: string) => `${user}:${what}`,
-  (user: string, what: string) => `{${user}}:${what}`,
-  (user: string, what: string) => `{}${user}:${what}`,
-  (user: string, what: string) => `${what}{{${user}}}`,
-  (user: string, what: string) => `${what}{${user}}{x}`,
+  (user: string, suffix: string) => `${user}:${suffix}`,
+  (user: string, suffix: string) => `{${user}}:${suffix}`,
+  (user: string, suffix: string) => `{}${user}:${suffix}`,
+  (user: string, suffix: string) => `${suffix}{{${user}}}`,
+  (user: string, suffix: string) => `${suffix}{${user}}{x}`,
 ] as const;
 
-function write(size: number, random: Prng): Instance {
+function generate(size: number, rng: Prng): Instance {
   const keys = [
     ...new Set(
       upTo(size).map((index) =>
-        pick(SHAPES, random)(
-          `user${1000 + random.nextInt(9000)}`,
-          `${pick(['cart', 'orders', 'session'], random)}${index}`,
-        ),
+        pick(SHAPES, rng)(`user${1000 + rng.nextInt(9000)}`, `${pick(['cart', 'orders', 'session'], rng)}${index}`),
       ),
     ),
   ];

@@ -1,12 +1,19 @@
 /**
- * Servers in sites, sites in regions: a write needs most servers of most sites, and a site or a whole region can fail at
- * once. How likely is no write possible? There are too many sets of servers to try them all. Answered level by level:
- * for every set of regions that can be up, the sites are independent, and within a site so are its servers.
+ * Servers in sites and sites in regions: a write needs a majority of servers in a majority of sites, and a site or
+ * region can fail as a whole. Asks for the write unavailability. There are too many failure combinations to enumerate,
+ * so the key conditions on the set of regions that are up, given which the sites are independent, as are the servers
+ * within a site.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, upTo } from './family.ts';
 
-export const nestedQuorums: Family = { name: 'nested-quorums', unit: 'sites', sizeMin: 3, sizeMax: 15, write };
+export const nestedQuorums: Family = {
+  name: 'nested-quorums',
+  unit: 'sites',
+  sizeMin: 3,
+  sizeMax: 15,
+  generate,
+};
 
 const REGIONS = 3;
 
@@ -17,15 +24,15 @@ interface Site {
   readonly servers: readonly { readonly id: string; readonly availability: number }[];
 }
 
-function write(size: number, random: Prng): Instance {
-  const regions = upTo(REGIONS).map(() => (99_900 + random.nextInt(95)) / 100_000);
+function generate(size: number, rng: Prng): Instance {
+  const regions = upTo(REGIONS).map(() => (99_900 + rng.nextInt(95)) / 100_000);
   const sites = upTo(size).map((index): Site => {
     const id = `s${index + 1}`;
-    const servers = upTo(3 + 2 * random.nextInt(3)).map((server) => ({
+    const servers = upTo(3 + 2 * rng.nextInt(3)).map((server) => ({
       id: `${id}n${server + 1}`,
-      availability: (950 + random.nextInt(49)) / 1000,
+      availability: (950 + rng.nextInt(49)) / 1000,
     }));
-    return { id, region: index % REGIONS, availability: (9900 + random.nextInt(95)) / 10_000, servers };
+    return { id, region: index % REGIONS, availability: (9900 + rng.nextInt(95)) / 10_000, servers };
   });
   const needed = Math.floor(size / 2) + 1;
   const lines = sites.map(
@@ -89,7 +96,7 @@ function siteAvailability({ availability, servers }: Site): number {
   );
 }
 
-/** Probability that fewer than `needed` of these independent things are up. */
+/** The probability that fewer than `needed` of these independent components are up. */
 function fewerThan(needed: number, availabilities: readonly number[]): number {
   let chances = [1];
   for (const up of availabilities) {
@@ -98,7 +105,10 @@ function fewerThan(needed: number, availabilities: readonly number[]): number {
   return chances.slice(0, needed).reduce((sum, each) => sum + each, 0);
 }
 
-/** How many servers must fail to stop writes: enough sites must lose their majority, and the smallest do so first. */
+/**
+ * The fewest server failures that stop writes: enough sites must lose their majority, and the smallest sites are
+ * cheapest.
+ */
 function fewestServers(sites: readonly Site[], needed: number): number {
   const costs = sites.map(({ servers }) => Math.ceil(servers.length / 2)).sort((a, b) => a - b);
   return costs.slice(0, sites.length - needed + 1).reduce((sum, each) => sum + each, 0);

@@ -1,6 +1,6 @@
 /**
- * Replicas of a set add, remove and merge: what does each show in the end? Computed here by the definition of the
- * OR-Set (Shapiro et al. 2011): an addition makes a tag, a removal marks the tags that its replica has seen.
+ * Replicas of a set add, remove and merge; asks for the final contents of each. The key follows the definition of the
+ * OR-Set (Shapiro et al. 2011): an add creates a tag, and a remove marks the tags that its replica has observed.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
@@ -10,7 +10,7 @@ export const observedRemoveSet: Family = {
   unit: 'steps',
   sizeMin: 3,
   sizeMax: 5000,
-  write,
+  generate,
 };
 
 const REPLICAS = ['A', 'B', 'C'] as const;
@@ -21,30 +21,30 @@ interface Replica {
   readonly removed: Set<number>;
 }
 
-function write(size: number, random: Prng): Instance {
+function generate(size: number, rng: Prng): Instance {
   const replicas = new Map<string, Replica>(REPLICAS.map((name) => [name, { tags: new Map(), removed: new Set() }]));
   const at = (name: (typeof REPLICAS)[number]): Replica => replicas.get(name) as Replica;
   const steps = upTo(size).map((tag) => {
-    const name = pick(REPLICAS, random);
+    const name = pick(REPLICAS, rng);
     const { tags, removed } = at(name);
-    const element = pick(ELEMENTS, random);
-    const action = random.nextInt(6);
+    const element = pick(ELEMENTS, rng);
+    const action = rng.nextInt(6);
     if (action < 3) {
       tags.set(tag, element);
       return `${name}: add(${element})`;
     }
     if (action < 5) {
-      for (const [each, of] of tags) if (of === element) removed.add(each);
+      for (const [each, tagged] of tags) if (tagged === element) removed.add(each);
       return `${name}: remove(${element})`;
     }
     const other = pick(
       REPLICAS.filter((each) => each !== name),
-      random,
+      rng,
     );
     mergeInto(at(name), at(other));
     return `${name} merges ${other}`;
   });
-  const shown = Object.fromEntries(REPLICAS.map((name) => [name, visible(at(name))]));
+  const contents = Object.fromEntries(REPLICAS.map((name) => [name, visible(at(name))]));
   const all: Replica = { tags: new Map(), removed: new Set() };
   for (const name of REPLICAS) mergeInto(all, at(name));
   return {
@@ -52,7 +52,7 @@ function write(size: number, random: Prng): Instance {
       'Replicas A, B and C of an observed-remove set (OR-Set) are empty at first. An addition wins against a removal that had not seen it; "X merges Y" ' +
       `changes only X.\n${steps.join('\n')}\n` +
       'Give replicas, a map from each replica to the elements that it shows after the last step, and merged, the elements once all have merged.',
-    answer: { replicas: shown, merged: visible(all) },
+    answer: { replicas: contents, merged: visible(all) },
     grading: { replicas: { map: 'set' }, merged: 'set' },
     calls: [
       {

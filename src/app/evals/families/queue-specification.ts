@@ -1,17 +1,23 @@
 /**
- * A queue whose workers lose their jobs when they take too long, as a specification in TLA+; some have a mistake. It has
- * up to millions of states. The same steps, written directly below on states that are single numbers, are explored level
- * by level.
+ * A TLA+ specification of a job queue with expiring leases, with up to millions of states. Some variants have a bug.
+ * The key comes from a breadth-first search of the same transitions, implemented below on states packed into single
+ * numbers.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { exploreAll } from './breadth-first.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
 
-export const queueSpecification: Family = { name: 'queue-specification', unit: 'jobs', sizeMin: 1, sizeMax: 5, write };
+export const queueSpecification: Family = {
+  name: 'queue-specification',
+  unit: 'jobs',
+  sizeMin: 1,
+  sizeMax: 5,
+  generate,
+};
 
 /**
- * The queue takes results of the present lease alone; or any result of a job that is leased, which is right as well; or
- * any at all; or it leases finished jobs again, if their lease runs out.
+ * The queue accepts results only under the current lease (correct), accepts any result for a leased job (also correct),
+ * accepts every result, or re-leases finished jobs when their lease expires.
  */
 const QUEUES = ['compares', 'asks whether leased', 'takes all', 'leases again'] as const;
 
@@ -23,14 +29,14 @@ export interface QueueSetup {
   readonly tolerated: number;
 }
 
-function write(size: number, random: Prng): Instance {
-  const leases = 2 + random.nextInt(2);
+function generate(size: number, rng: Prng): Instance {
+  const leases = 2 + rng.nextInt(2);
   const setup: QueueSetup = {
-    queue: pick(QUEUES, random),
+    queue: pick(QUEUES, rng),
     jobs: size,
-    workers: 2 + (size > 3 ? 0 : random.nextInt(2)),
+    workers: 2 + (size > 3 ? 0 : rng.nextInt(2)),
     leases,
-    tolerated: Math.max(1, leases - 1 - random.nextInt(2)),
+    tolerated: Math.max(1, leases - 1 - rng.nextInt(2)),
   };
   const specification = render(setup);
   const workers = upTo(setup.workers).map((index) => `w${index + 1}`);
@@ -38,7 +44,7 @@ function write(size: number, random: Prng): Instance {
   const { states, depth, steps } = exploreAll(
     [0 as number],
     (state) => queueSteps(state, setup),
-    (state) => hasTooMany(state, setup),
+    (state) => hasTooManyResults(state, setup),
   );
   return {
     question:
@@ -109,14 +115,14 @@ const WAITING = 0;
 const LEASED = 1;
 const DONE = 2;
 
-/** By job, from 0: phase, lease and results; then by worker: its job, from 1, and the lease that it holds. */
+/** An unpacked state. Jobs are indexed from 0. A worker's `job` is 1-based, with 0 for none. */
 interface Fields {
   readonly jobs: readonly (readonly [phase: number, lease: number, results: number])[];
   readonly workers: readonly (readonly [job: number, held: number])[];
 }
 
-/** Takes the digits of a state apart, the last one first. */
-function fieldsOf(state: number, { jobs, workers, leases }: QueueSetup): Fields {
+/** Unpacks a mixed-radix state, least significant digit first. */
+function unpack(state: number, { jobs, workers, leases }: QueueSetup): Fields {
   let rest = state;
   const digit = (base: number): number => {
     const value = rest % base;
@@ -129,7 +135,7 @@ function fieldsOf(state: number, { jobs, workers, leases }: QueueSetup): Fields 
   };
 }
 
-function numberOf(fields: Fields, { jobs, leases }: QueueSetup): number {
+function pack(fields: Fields, { jobs, leases }: QueueSetup): number {
   let state = 0;
   for (const [job, held] of fields.workers.toReversed()) state = (state * (leases + 1) + held) * (jobs + 1) + job;
   for (const [phase, lease, results] of fields.jobs.toReversed())
@@ -137,12 +143,12 @@ function numberOf(fields: Fields, { jobs, leases }: QueueSetup): number {
   return state;
 }
 
-export function hasTooMany(state: number, setup: QueueSetup): boolean {
-  return fieldsOf(state, setup).jobs.some(([, , results]) => results > setup.tolerated);
+export function hasTooManyResults(state: number, setup: QueueSetup): boolean {
+  return unpack(state, setup).jobs.some(([, , results]) => results > setup.tolerated);
 }
 
 export function queueSteps(state: number, setup: QueueSetup): number[] {
-  const { jobs, workers } = fieldsOf(state, setup);
+  const { jobs, workers } = unpack(state, setup);
   const next: Fields[] = [];
   for (const [j, [phase, lease, results]] of jobs.entries()) {
     const expires = phase === LEASED || (phase === DONE && setup.queue === 'leases again');
@@ -162,5 +168,5 @@ export function queueSteps(state: number, setup: QueueSetup): number[] {
     if (isLeased || setup.queue === 'takes all')
       next.push({ workers: idle, jobs: jobs.with(job - 1, [DONE, lease, results + 1]) });
   }
-  return next.map((each) => numberOf(each, setup));
+  return next.map((each) => pack(each, setup));
 }

@@ -1,13 +1,13 @@
 /**
- * Raft as a problem in words, with one rule that may be missing: how many steps has the shortest schedule that breaks a
- * property? The same steps, written directly below, are explored level by level. Servers that differ in name alone are
- * one, so a state is the sorted list of its servers.
+ * Raft described in prose, possibly with one rule missing. Asks for the length of the shortest schedule that violates a
+ * property. The key comes from a breadth-first search of the same transitions, implemented below. Servers are
+ * symmetric, so a state is the sorted list of its servers.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { exploreAll } from './breadth-first.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
 
-export const raftRules: Family = { name: 'raft-rules', unit: 'servers', sizeMin: 2, sizeMax: 4, write };
+export const raftRules: Family = { name: 'raft-rules', unit: 'servers', sizeMin: 2, sizeMax: 4, generate };
 
 const MISSING = [
   'none',
@@ -27,7 +27,7 @@ export const RAFT_PROPERTIES = {
 } as const;
 type Property = keyof typeof RAFT_PROPERTIES;
 
-/** What a missing rule is likely to break, so that not most answers are "holds". */
+/** The properties that each missing rule is likely to violate, so that most answers are not "holds". */
 const THREATENED: Partial<Readonly<Record<Missing, readonly Property[]>>> = {
   commit_earlier_terms: ['LeaderCompleteness', 'StateMachineSafety'],
   vote_without_log_check: ['LeaderCompleteness', 'StateMachineSafety'],
@@ -44,8 +44,8 @@ export interface RaftSetup {
   readonly property: Property;
 }
 
-function write(size: number, random: Prng): Instance {
-  const missing = pick(MISSING, random);
+function generate(size: number, rng: Prng): Instance {
+  const missing = pick(MISSING, rng);
   const all = Object.keys(RAFT_PROPERTIES) as Property[];
   const setup: RaftSetup = {
     servers: size,
@@ -53,17 +53,17 @@ function write(size: number, random: Prng): Instance {
     maxTerm: missing === 'commit_earlier_terms' && size < 4 ? 4 : 3,
     maxLog: 2,
     missing,
-    property: pick(random.nextInt(4) === 0 ? all : (THREATENED[missing] ?? all), random),
+    property: pick(rng.nextInt(4) === 0 ? all : (THREATENED[missing] ?? all), rng),
   };
   const { steps } = exploreAll(
-    firstRaftStates(setup),
+    initialRaftStates(setup),
     (state) => raftSteps(state, setup),
-    (state) => breaksRaft(state, setup.property),
+    (state) => violatesRaft(state, setup.property),
     true,
   );
   const config = { servers: size, max_term: setup.maxTerm, max_log: setup.maxLog, mistake: setup.missing };
   return {
-    question: questionOn(setup),
+    question: questionText(setup),
     answer: { verdict: steps === undefined ? 'holds' : 'violated', steps: steps ?? 0 },
     grading: { verdict: 'verdict' },
     calls: [
@@ -76,7 +76,7 @@ function write(size: number, random: Prng): Instance {
   };
 }
 
-function questionOn({ servers, maxTerm, maxLog, missing, property }: RaftSetup): string {
+function questionText({ servers, maxTerm, maxLog, missing, property }: RaftSetup): string {
   const isLogChecked = missing !== 'vote_without_log_check';
   const forgets = { vote_not_durable: 'its term is 0 again', log_not_durable: 'its log is empty again' };
   const restart = Object.entries(forgets).find(([name]) => name === missing)?.[1];
@@ -116,12 +116,15 @@ interface Server {
 
 interface State {
   readonly servers: readonly Server[];
-  /** Index, from 0, and term of each entry, and the term of the primary that committed it. */
+  /** The 0-based index and term of each committed entry, and the term of the primary that committed it. */
   readonly committed: readonly (readonly [index: number, term: number, inTerm: number])[];
   readonly hasRestarted: boolean;
 }
 
-/** `1pm11 0so|011|0`: a member that is primary of term 1 with two entries, another server, a commit, no restart. */
+/**
+ * Encodes a state. `1pm11 0so|011|0` is a member that is primary in term 1 with two entries, a non-member secondary,
+ * one commit, and no restart.
+ */
 function textOf({ servers, committed, hasRestarted }: State): string {
   const texts = servers.map(
     ({ term, isPrimary, isMember, log }) => `${term}${isPrimary ? 'p' : 's'}${isMember ? 'm' : 'o'}${log.join('')}`,
@@ -130,14 +133,14 @@ function textOf({ servers, committed, hasRestarted }: State): string {
   return `${texts.sort().join(' ')}|${commits.sort().join(' ')}|${Number(hasRestarted)}`;
 }
 
-/** Few servers differ, and each is in many states. */
+/** Cache of decoded servers: there are few distinct servers, and each appears in many states. */
 const SERVERS = new Map<string, Server>();
 
 function serverOf(text: string): Server {
-  const known = SERVERS.get(text);
-  if (known !== undefined) return known;
-  const [term, role, place, ...log] = text;
-  const server = { term: Number(term), isPrimary: role === 'p', isMember: place === 'm', log: log.map(Number) };
+  const cached = SERVERS.get(text);
+  if (cached !== undefined) return cached;
+  const [term, role, membership, ...log] = text;
+  const server = { term: Number(term), isPrimary: role === 'p', isMember: membership === 'm', log: log.map(Number) };
   SERVERS.set(text, server);
   return server;
 }
@@ -152,7 +155,7 @@ function stateOf(text: string): State {
   };
 }
 
-export function firstRaftStates({ servers }: RaftSetup): string[] {
+export function initialRaftStates({ servers }: RaftSetup): string[] {
   return upTo(servers).map((others) =>
     textOf({
       servers: upTo(servers).map((index) => ({ term: 0, isPrimary: false, isMember: index >= others, log: [] })),
@@ -168,7 +171,7 @@ export function raftSteps(text: string, setup: RaftSetup): string[] {
   const next: State[] = servers.flatMap((server, i) => [
     ...elections(state, i, setup),
     ...(server.isPrimary ? [withServer(state, i, { ...server, log: [...server.log, server.term] })] : []),
-    ...(server.isPrimary ? commits(state, server, setup) : copies(state, i, setup)),
+    ...(server.isPrimary ? commits(state, server, setup) : replicationSteps(state, i, setup)),
     ...servers
       .filter(({ term }) => term > server.term)
       .map(({ term }) => withServer(state, i, { ...server, term, isPrimary: false })),
@@ -210,16 +213,16 @@ function subsetsOf(items: readonly number[]): number[][] {
   return upTo(2 ** items.length).map((bits) => items.filter((_, index) => ((bits >> index) & 1) === 1));
 }
 
-function copies(state: State, i: number, { missing }: RaftSetup): State[] {
+function replicationSteps(state: State, i: number, { missing }: RaftSetup): State[] {
   const server = state.servers[i] as Server;
   const { log } = server;
   return state.servers.flatMap((other) => {
     const entry = other.log[log.length];
     const agrees = missing === 'copy_without_log_check' || other.log[log.length - 1] === log.at(-1);
-    const isBeginning = log.every((term, index) => other.log[index] === term);
+    const isPrefix = log.every((term, index) => other.log[index] === term);
     return [
       ...(entry !== undefined && agrees ? [withServer(state, i, { ...server, log: [...log, entry] })] : []),
-      ...(lastTerm(other) > lastTerm(server) && !isBeginning
+      ...(lastTerm(other) > lastTerm(server) && !isPrefix
         ? [withServer(state, i, { ...server, log: log.slice(0, -1) })]
         : []),
     ];
@@ -230,7 +233,7 @@ function commits(state: State, { term, log }: Server, { missing }: RaftSetup): S
   const index = log.length - 1;
   const entry = log.at(-1);
   if (entry === undefined || (entry !== term && missing !== 'commit_earlier_terms')) return [];
-  if (state.committed.some(([at, of]) => at === index && of === entry)) return [];
+  if (state.committed.some(([at, entryTerm]) => at === index && entryTerm === entry)) return [];
   const members = state.servers.filter(({ isMember }) => isMember);
   const holders = members.filter((each) => each.log[index] === entry && each.term === term);
   if (2 * holders.length <= members.length) return [];
@@ -244,7 +247,7 @@ function restarts(state: State, i: number, { missing }: RaftSetup): State[] {
   return missing === 'log_not_durable' ? [{ ...withServer(state, i, { ...server, log: [] }), hasRestarted: true }] : [];
 }
 
-export function breaksRaft(text: string, property: Property): boolean {
+export function violatesRaft(text: string, property: Property): boolean {
   const { servers, committed } = stateOf(text);
   const primaries = servers.filter(({ isPrimary }) => isPrimary);
   switch (property) {
@@ -258,8 +261,12 @@ export function breaksRaft(text: string, property: Property): boolean {
         }),
       );
     case 'LeaderCompleteness':
-      return primaries.some(({ term, log }) => committed.some(([at, of, inTerm]) => inTerm < term && log[at] !== of));
+      return primaries.some(({ term, log }) =>
+        committed.some(([at, entryTerm, inTerm]) => inTerm < term && log[at] !== entryTerm),
+      );
     default:
-      return committed.some(([at, of]) => committed.some(([index, other]) => at === index && of !== other));
+      return committed.some(([at, entryTerm]) =>
+        committed.some(([index, other]) => at === index && entryTerm !== other),
+      );
   }
 }

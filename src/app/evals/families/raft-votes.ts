@@ -1,17 +1,17 @@
 /**
- * Servers of a Raft cluster without a leader, each with the terms of its log: who can win the next election? Every
- * candidate is tried against every voter by the rule of the paper (Ongaro and Ousterhout 2014, section 5.4.1): the last
- * term decides, then the length.
+ * Given the log terms of the servers in a leaderless Raft cluster, asks which servers can win the next election. The
+ * key tests every candidate against every voter with the election restriction (Ongaro and Ousterhout 2014, section
+ * 5.4.1): compare the last term, then the length.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, upTo } from './family.ts';
 
-export const raftVotes: Family = { name: 'raft-votes', unit: 'servers', sizeMin: 3, sizeMax: 9, write };
+export const raftVotes: Family = { name: 'raft-votes', unit: 'servers', sizeMin: 3, sizeMax: 9, generate };
 
-function write(size: number, random: Prng): Instance {
-  const longest = history(random);
-  const logs = upTo(size).map(() => longest.slice(0, 1 + random.nextInt(longest.length)).concat(tail(longest, random)));
-  const term = Math.max(...logs.flat()) + random.nextInt(2);
+function generate(size: number, rng: Prng): Instance {
+  const longest = history(rng);
+  const logs = upTo(size).map(() => longest.slice(0, 1 + rng.nextInt(longest.length)).concat(tail(longest, rng)));
+  const term = Math.max(...logs.flat()) + rng.nextInt(2);
   const servers = logs.map((_, index) => `n${index + 1}`);
   const votesFor = (candidate: readonly number[]): number => logs.filter((voter) => !isNewer(voter, candidate)).length;
   return {
@@ -40,22 +40,23 @@ function write(size: number, random: Prng): Instance {
   };
 }
 
-/** Terms of a log: they never decrease, and some are skipped. */
-function history(random: Prng): number[] {
+/** The terms of a log. They never decrease, and some are skipped. */
+function history(rng: Prng): number[] {
   let term = 1;
-  return upTo(6 + random.nextInt(8)).map(() => {
-    term += random.nextInt(3) === 0 ? 1 + random.nextInt(2) : 0;
+  return upTo(6 + rng.nextInt(8)).map(() => {
+    term += rng.nextInt(3) === 0 ? 1 + rng.nextInt(2) : 0;
     return term;
   });
 }
 
-/** Entries that a leader wrote and the others never saw. */
-function tail(longest: readonly number[], random: Prng): number[] {
+/** An entry that a leader wrote but never replicated. */
+function tail(longest: readonly number[], rng: Prng): number[] {
   const own = (longest.at(-1) ?? 0) + 1;
-  return random.nextInt(4) === 0 ? [own + random.nextInt(2)] : [];
+  return rng.nextInt(4) === 0 ? [own + rng.nextInt(2)] : [];
 }
 
 function isNewer(a: readonly number[], b: readonly number[]): boolean {
-  const [lastA = 0, lastB = 0] = [a.at(-1), b.at(-1)];
+  const lastA = a.at(-1) ?? 0;
+  const lastB = b.at(-1) ?? 0;
   return lastA === lastB ? a.length > b.length : lastA > lastB;
 }

@@ -1,7 +1,7 @@
 /**
- * What clients saw of one register, thousands of operations long. Each operation takes effect at a moment drawn within
- * it, so the history is linearizable; in half of the instances one read then returns a value that had been overwritten
- * before the read began.
+ * A client history of one register, thousands of operations long. Each operation takes effect at a random instant
+ * within its interval, so the history is linearizable. In half of the instances, one read is then changed to return a
+ * value that was overwritten before the read began.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, upTo } from './family.ts';
@@ -20,15 +20,15 @@ export const registerHistory: Family = {
   unit: 'operations',
   sizeMin: 20,
   sizeMax: 1_000_000,
-  write,
+  generate,
 };
 
 const CLIENTS = 5;
 const FILE = 'history.jsonl';
 
-function write(size: number, random: Prng): Instance {
-  const operations = run(size, random);
-  const stale = random.nextInt(2) === 1 ? spoil(operations, random) : undefined;
+function generate(size: number, rng: Prng): Instance {
+  const operations = run(size, rng);
+  const stale = rng.nextInt(2) === 1 ? injectStaleRead(operations, rng) : undefined;
   const lines = operations.map(({ process, f, start_ns, end_ns, value }) =>
     JSON.stringify({ process, f, [f === 'write' ? 'input' : 'output']: value, start_ns, end_ns }),
   );
@@ -50,15 +50,15 @@ function write(size: number, random: Prng): Instance {
   };
 }
 
-function run(size: number, random: Prng): Operation[] {
-  const freeAt = upTo(CLIENTS).map(() => random.nextInt(50));
+function run(size: number, rng: Prng): Operation[] {
+  const freeAt = upTo(CLIENTS).map(() => rng.nextInt(50));
   const operations = upTo(size).map((index): Operation => {
     const process = freeAt.indexOf(Math.min(...freeAt));
-    const start = (freeAt[process] as number) + 1 + random.nextInt(20);
-    const end = start + 2 + random.nextInt(60);
+    const start = (freeAt[process] as number) + 1 + rng.nextInt(20);
+    const end = start + 2 + rng.nextInt(60);
     freeAt[process] = end;
-    const effect = start + random.nextFloat() * (end - start);
-    const f = random.nextInt(3) === 0 ? 'write' : 'read';
+    const effect = start + rng.nextFloat() * (end - start);
+    const f = rng.nextInt(3) === 0 ? 'write' : 'read';
     return { process, f, start_ns: start, end_ns: end, effect, value: f === 'write' ? index + 1 : 0 };
   });
   let current = 0;
@@ -70,10 +70,10 @@ function run(size: number, random: Prng): Operation[] {
 }
 
 /** Makes a read in the second half return a value that another write had replaced before it began. */
-function spoil(operations: readonly Operation[], random: Prng): number {
+function injectStaleRead(operations: readonly Operation[], rng: Prng): number {
   const half = Math.floor(operations.length / 2);
   const reads = operations.filter(({ f }, index) => f === 'read' && index >= half);
-  const read = reads[random.nextInt(reads.length)] as Operation;
+  const read = reads[rng.nextInt(reads.length)] as Operation;
   const before = operations.filter(({ f, end_ns }) => f === 'write' && end_ns < read.start_ns);
   const last = before.reduce((latest, each) => (each.start_ns > latest.start_ns ? each : latest));
   const replaced = before.filter(({ end_ns }) => end_ns < last.start_ns).at(-1);

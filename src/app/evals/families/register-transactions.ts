@@ -1,8 +1,8 @@
 /**
- * Transactions on registers, in groups of five that share keys. The order in which a register was written is not
- * recorded, so a level is ruled out only if no commit order fits. All orders of each group are tried against the axioms
- * of Biswas and Enea 2019 (read atomic, snapshot isolation, serializability). One group breaks the levels that were
- * drawn for the instance, and no others.
+ * Register transactions in groups of five that share keys. The write order of each register is not recorded, so an
+ * isolation level is violated only if no commit order satisfies it. The key tests every order of each group against the
+ * axioms of Biswas and Enea 2019 (read atomic, snapshot isolation, serializability). One group violates exactly the
+ * levels sampled for the instance.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
@@ -12,32 +12,32 @@ export const registerTransactions: Family = {
   unit: 'transactions',
   sizeMin: 5,
   sizeMax: 100_000,
-  write,
+  generate,
 };
 
 const GROUP = 5;
 const KEYS = ['x', 'y', 'z'] as const;
 const FILE = 'transactions.jsonl';
 const LEVELS = ['read_atomic', 'snapshot_isolation', 'serializable'] as const;
-/** Before the first transaction. */
+/** The writer of the initial state. */
 const START = -1;
 
 type Level = (typeof LEVELS)[number];
 
 interface Transaction {
   readonly writes: readonly string[];
-  /** By key, the transaction of the group that wrote what was read. */
+  /** For each key read, the index of the transaction in the group that wrote the value. */
   readonly reads: Readonly<Record<string, number>>;
 }
 
-function write(size: number, random: Prng): Instance {
+function generate(size: number, rng: Prng): Instance {
   const groups = Math.floor(size / GROUP);
-  const broken = random.nextInt(groups);
-  // How many of the levels, weakest first, the history satisfies.
-  const kept = pick([0, 1, 1, 2, 2, LEVELS.length], random);
+  const violatingGroup = rng.nextInt(groups);
+  // The number of levels, weakest first, that the history satisfies.
+  const satisfied = pick([0, 1, 1, 2, 2, LEVELS.length], rng);
   const lines = upTo(groups).flatMap((group) => [
     renderEpoch(group),
-    ...render(draw(group === broken ? kept : LEVELS.length, random), group, random),
+    ...render(sampleGroup(group === violatingGroup ? satisfied : LEVELS.length, rng), group, rng),
   ]);
   return {
     question:
@@ -48,7 +48,7 @@ function write(size: number, random: Prng): Instance {
       '- snapshot_isolation: each transaction reads the state after some first part of the order. All earlier transactions that wrote a key that it writes too belong to that part.\n' +
       '- serializable: each transaction reads the state after all that committed before it.\n' +
       `Give ${LEVELS.join(', ')}, each holds or violated.`,
-    answer: Object.fromEntries(LEVELS.map((level, index) => [level, index < kept ? 'holds' : 'violated'])),
+    answer: Object.fromEntries(LEVELS.map((level, index) => [level, index < satisfied ? 'holds' : 'violated'])),
     grading: Object.fromEntries(LEVELS.map((level) => [level, 'verdict' as const])),
     files: { [FILE]: `${lines.join('\n')}\n` },
     calls: LEVELS.map((level) => ({
@@ -59,36 +59,36 @@ function write(size: number, random: Prng): Instance {
   };
 }
 
-/** Draws until exactly the first `kept` levels have a commit order. */
-function draw(kept: number, random: Prng): readonly Transaction[] {
+/** Samples groups until exactly the first `satisfied` levels have a valid commit order. */
+function sampleGroup(satisfied: number, rng: Prng): readonly Transaction[] {
   for (;;) {
-    const group = drawGroup(kept < LEVELS.length, random);
+    const group = randomGroup(satisfied < LEVELS.length, rng);
     const holds = (level: Level): boolean =>
-      POSITIONS.some((at) => agreesWithReads(group, at) && fits(group, at, level));
-    const weakest = LEVELS[kept - 1];
-    const next = LEVELS[kept];
+      POSITIONS.some((at) => agreesWithReads(group, at) && satisfiesLevel(group, at, level));
+    const weakest = LEVELS[satisfied - 1];
+    const next = LEVELS[satisfied];
     if ((next === undefined || !holds(next)) && (weakest === undefined || holds(weakest))) return group;
   }
 }
 
 /**
- * Reads alone can tell that one write came before another: somebody replaced what they had read, or found a key empty.
- * A graph of such facts shows violations, so a group that is to break a level has none (`isBlind`): only trying both
- * orders of two writes shows that neither fits.
+ * A read reveals the write order if its transaction overwrites the key, or if the key was empty. A dependency graph
+ * could use that to find the violation, so a violating group has no such reads (`isBlind`), and only trying both orders
+ * of two writes shows that neither works.
  */
-function drawGroup(isBlind: boolean, random: Prng): readonly Transaction[] {
-  const writes = upTo(GROUP).map(() => KEYS.filter(() => random.nextInt(5) < 2));
+function randomGroup(isBlind: boolean, rng: Prng): readonly Transaction[] {
+  const writes = upTo(GROUP).map(() => KEYS.filter(() => rng.nextInt(5) < 2));
   return writes.map((own, index) => {
-    const read = KEYS.filter((key) => random.nextInt(5) < 3 && !(isBlind && own.includes(key)));
+    const read = KEYS.filter((key) => rng.nextInt(5) < 3 && !(isBlind && own.includes(key)));
     const reads = read.map((key): [string, number] => {
       const writers = upTo(GROUP).filter((other) => other !== index && writes[other]?.includes(key));
-      return [key, pick(isBlind && writers.length > 0 ? writers : [START, ...writers, ...writers], random)];
+      return [key, pick(isBlind && writers.length > 0 ? writers : [START, ...writers, ...writers], rng)];
     });
     return { writes: own, reads: Object.fromEntries(reads) };
   });
 }
 
-/** For each commit order, the place of each transaction in it. */
+/** For each commit order, the position of each transaction in it. */
 const POSITIONS = permutations(upTo(GROUP));
 
 function permutations(items: readonly number[]): number[][] {
@@ -104,8 +104,8 @@ function isBefore(at: readonly number[], first: number, second: number): boolean
   return first === START || (second !== START && (at[first] as number) < (at[second] as number));
 }
 
-/** A write that the level makes visible to a reader is not later than the one that was read. */
-function fits(group: readonly Transaction[], at: readonly number[], level: Level): boolean {
+/** Whether every write that the level makes visible to a reader precedes the write that it read. */
+function satisfiesLevel(group: readonly Transaction[], at: readonly number[], level: Level): boolean {
   return group.every(({ reads }, reader) =>
     Object.entries(reads).every(([key, writer]) =>
       group.every(
@@ -131,16 +131,17 @@ function isVisible(
   const sources = Object.values(reads).filter((source) => source !== START);
   if (level === 'serializable') return isBefore(at, other, reader);
   if (level === 'read_atomic') return sources.includes(other);
-  // A snapshot holds all that committed before something it shows, and before an earlier writer of the same key.
-  const rivals = upTo(GROUP).filter(
+  // A snapshot includes everything that committed before a transaction that it reads from, or before an earlier writer
+  // of a key that it writes.
+  const conflictingWriters = upTo(GROUP).filter(
     (each) => isBefore(at, each, reader) && group[each]?.writes.some((key) => writes.includes(key)),
   );
-  return [...sources, ...rivals].some((shown) => shown === other || isBefore(at, other, shown));
+  return [...sources, ...conflictingWriters].some((visible) => visible === other || isBefore(at, other, visible));
 }
 
 /**
- * All transactions of a group read the same `epoch`, and one between the groups raises it. So the groups fit one after
- * the other, but no transactions can be looked at by themselves.
+ * All transactions in a group read the same `epoch`, which a transaction between groups advances. The groups can
+ * therefore run in sequence, but the history does not split into independent components.
  */
 function renderEpoch(number: number): string {
   const output = [
@@ -150,7 +151,7 @@ function renderEpoch(number: number): string {
   return JSON.stringify({ process: `e${number}`, f: 'txn', output, start_ns: number * 100, end_ns: number * 100 + 40 });
 }
 
-function render(group: readonly Transaction[], number: number, random: Prng): string[] {
+function render(group: readonly Transaction[], number: number, rng: Prng): string[] {
   const valueBy = (writer: number, key: string): number | null =>
     writer === START
       ? null
@@ -158,7 +159,7 @@ function render(group: readonly Transaction[], number: number, random: Prng): st
   return group.map(({ reads, writes }, index) => {
     const read = Object.entries(reads).map(([key, writer]) => ['r', `${key}${number}`, valueBy(writer, key)]);
     const wrote = writes.map((key) => ['w', `${key}${number}`, valueBy(index, key)]);
-    const start = number * 100 + random.nextInt(100);
+    const start = number * 100 + rng.nextInt(100);
     const process = number * GROUP + index;
     return JSON.stringify({
       process,

@@ -1,7 +1,7 @@
 /**
- * Transactions that append to lists, run one after another; then two that ran at the same time and should not have:
- * each read what the other wrote (write skew), or both appended to the list that both had read (a lost update). Which
- * isolation levels that breaks is known from Berenson et al. 1995 and Adya 1999.
+ * Serial list-append transactions, optionally with two concurrent transactions that form an anomaly: each reads the key
+ * that the other writes (write skew), or both append to a list that both read (lost update). The isolation levels that
+ * each anomaly violates are from Berenson et al. 1995 and Adya 1999.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, pick, upTo } from './family.ts';
@@ -15,28 +15,28 @@ export const transactionHistory: Family = {
   unit: 'transactions',
   sizeMin: 10,
   sizeMax: 200_000,
-  write,
+  generate,
 };
 
 const FILE = 'transactions.edn';
 const KEYS = 8;
 
-const BREACHES = [
+const ANOMALIES = [
   { name: 'none', serializable: 'holds', snapshot: 'holds' },
   { name: 'write skew', serializable: 'violated', snapshot: 'holds' },
   { name: 'lost update', serializable: 'violated', snapshot: 'violated' },
 ] as const;
 
-function write(size: number, random: Prng): Instance {
-  const breach = pick(BREACHES, random);
+function generate(size: number, rng: Prng): Instance {
+  const anomaly = pick(ANOMALIES, rng);
   const transactions = upTo(size).map(() => ({ overlapping: false, steps: [] as Step[] }));
   const lists = new Map<number, number[]>();
   let value = 0;
   for (const { steps } of transactions) {
-    for (const _ of upTo(1 + random.nextInt(4))) {
-      const key = random.nextInt(KEYS) + KEYS * Math.floor(value / 200);
+    for (const _ of upTo(1 + rng.nextInt(4))) {
+      const key = rng.nextInt(KEYS) + KEYS * Math.floor(value / 200);
       const list = lists.get(key) ?? [];
-      if (random.nextInt(2) === 0) steps.push(['r', key, [...list]]);
+      if (rng.nextInt(2) === 0) steps.push(['r', key, [...list]]);
       else {
         value += 1;
         lists.set(key, [...list, value]);
@@ -44,12 +44,12 @@ function write(size: number, random: Prng): Instance {
       }
     }
   }
-  transactions.splice(random.nextInt(size), 0, ...breachSteps(breach.name));
+  transactions.splice(rng.nextInt(size), 0, ...anomalySteps(anomaly.name));
   return {
     question:
       `The file ${FILE} is what a test in the style of Jepsen recorded of a database: ${transactions.length} transactions that read lists and append to ` +
       'them. For each isolation level say whether the history can have happened under it, holds or violated: serializable, and snapshot_isolation.',
-    answer: { serializable: breach.serializable, snapshot_isolation: breach.snapshot },
+    answer: { serializable: anomaly.serializable, snapshot_isolation: anomaly.snapshot },
     grading: { serializable: 'verdict', snapshot_isolation: 'verdict' },
     files: { [FILE]: render(transactions) },
     calls: [
@@ -64,13 +64,13 @@ function write(size: number, random: Prng): Instance {
 }
 
 interface Transaction {
-  /** Begins before the previous one has ended. */
+  /** Whether the transaction begins before the previous transaction ends. */
   readonly overlapping: boolean;
   readonly steps: readonly Step[];
 }
 
-/** On keys that no other transaction uses. */
-function breachSteps(name: (typeof BREACHES)[number]['name']): { overlapping: boolean; steps: Step[] }[] {
+/** The anomaly uses keys that no other transaction touches. */
+function anomalySteps(name: (typeof ANOMALIES)[number]['name']): { overlapping: boolean; steps: Step[] }[] {
   const a = 1_000_001;
   const b = 1_000_002;
   if (name === 'none') return [];
@@ -114,6 +114,6 @@ function render(transactions: readonly Transaction[]): string {
 }
 
 function renderStep([f, key, value]: Step, done: boolean): string {
-  const shown = f === 'append' ? value : done ? `[${value.join(' ')}]` : 'nil';
-  return `[:${f} ${key} ${shown}]`;
+  const valueText = f === 'append' ? value : done ? `[${value.join(' ')}]` : 'nil';
+  return `[:${f} ${key} ${valueText}]`;
 }

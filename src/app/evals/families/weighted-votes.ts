@@ -1,6 +1,6 @@
 /**
- * Nodes with different votes and availabilities: how likely is a majority of votes up? Answered by enumerating every
- * set of nodes that can be up.
+ * Given nodes with different votes and availabilities, asks for the probability that no majority of votes is up. The
+ * key enumerates every subset of nodes.
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { type Family, type Instance, upTo } from './family.ts';
@@ -11,13 +11,19 @@ interface Node {
   readonly availability: number;
 }
 
-export const weightedVotes: Family = { name: 'weighted-votes', unit: 'nodes', sizeMin: 3, sizeMax: 20, write };
+export const weightedVotes: Family = {
+  name: 'weighted-votes',
+  unit: 'nodes',
+  sizeMin: 3,
+  sizeMax: 20,
+  generate,
+};
 
-function write(size: number, random: Prng): Instance {
+function generate(size: number, rng: Prng): Instance {
   const nodes = upTo(size).map((index) => ({
     id: `n${index + 1}`,
-    votes: 1 + random.nextInt(4),
-    availability: (900 + random.nextInt(100)) / 1000,
+    votes: 1 + rng.nextInt(4),
+    availability: (900 + rng.nextInt(100)) / 1000,
   }));
   const votes = nodes.reduce((sum, node) => sum + node.votes, 0);
   const majority = Math.floor(votes / 2) + 1;

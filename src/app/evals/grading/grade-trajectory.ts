@@ -1,37 +1,38 @@
 /**
- * Grades how an answer was reached: which tools must be called and with which arguments, which must not be called, and
- * whether the numbers in the answer come from them.
+ * Grades how an answer was reached: required tools and arguments, forbidden tools, and whether the numbers in the
+ * answer came from tool results.
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Trajectory } from '../cases/case-schema.ts';
 
-export interface MadeCall {
+export interface RecordedCall {
   readonly tool: string;
   readonly input: unknown;
-  /** The structured answer, or the failure. */
+  /** The structured result, or the failure. */
   readonly output: unknown;
 }
 
 /** The deviations from the expected calls; empty if there are none. */
-export function trajectoryFaults(
-  calls: readonly MadeCall[],
-  { required, forbidden, arguments: members }: Trajectory,
+export function trajectoryDeviations(
+  calls: readonly RecordedCall[],
+  { required, forbidden, arguments: requiredArguments }: Trajectory,
 ): string[] {
   const called = new Set(calls.map(({ tool }) => tool));
   return [
     ...required.filter((tool) => !called.has(tool)).map((tool) => `${tool} was not called`),
     ...forbidden.filter((tool) => called.has(tool)).map((tool) => `${tool} was called`),
-    ...Object.entries(members)
-      .filter(([tool, wanted]) => !calls.some((call) => call.tool === tool && contains(call.input, wanted)))
-      .map(([tool, wanted]) => `${tool} was never called with ${canonicalJson(wanted)}`),
+    ...Object.entries(requiredArguments)
+      .filter(([tool, expected]) => !calls.some((call) => call.tool === tool && contains(call.input, expected)))
+      .map(([tool, expected]) => `${tool} was never called with ${canonicalJson(expected)}`),
   ];
 }
 
-function contains(input: unknown, wanted: Readonly<Record<string, unknown>>): boolean {
+function contains(input: unknown, expected: Readonly<Record<string, unknown>>): boolean {
   if (typeof input !== 'object' || input === null) return false;
-  const members = input as Readonly<Record<string, unknown>>;
-  return Object.entries(wanted).every(
-    ([name, value]) => Object.hasOwn(members, name) && canonicalJson(members[name]) === canonicalJson(value),
+  const requiredArguments = input as Readonly<Record<string, unknown>>;
+  return Object.entries(expected).every(
+    ([name, value]) =>
+      Object.hasOwn(requiredArguments, name) && canonicalJson(requiredArguments[name]) === canonicalJson(value),
   );
 }
 
@@ -39,10 +40,10 @@ function contains(input: unknown, wanted: Readonly<Record<string, unknown>>): bo
 const ROUNDING = 0.005;
 
 /**
- * Numbers of the answer that no tool returned, up to rounding. Integers up to 10 are skipped: the question itself
- * suggests such counts, and every longer answer of a tool contains them.
+ * Numbers in the answer that no tool returned, up to rounding. Integers up to 10 are skipped, because the question
+ * suggests such counts and almost any tool result contains them.
  */
-export function numbersWithoutSource(answer: unknown, calls: readonly MadeCall[]): number[] {
+export function numbersWithoutSource(answer: unknown, calls: readonly RecordedCall[]): number[] {
   const returned = calls.flatMap(({ output }) => numbersIn(output));
   return numbersIn(answer).filter(
     (number) =>

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { Grading } from '../cases/case-schema.ts';
-import { findInAnswer } from './find-in-answer.ts';
 import { gradeAnswer } from './grade-answer.ts';
-import { numbersWithoutSource, trajectoryFaults } from './grade-trajectory.ts';
+import { numbersWithoutSource, trajectoryDeviations } from './grade-trajectory.ts';
+import { selectValue } from './selector.ts';
 
-async function isRight(given: unknown, right: unknown, grading: Grading = 'exact'): Promise<boolean> {
-  const key = { answer: { field: right as never }, grading: { field: grading } };
-  return (await gradeAnswer({ field: given }, key)).every(({ passed }) => passed);
+async function isAccepted(actual: unknown, expected: unknown, grading: Grading = 'exact'): Promise<boolean> {
+  const key = { answer: { field: expected as never }, grading: { field: grading } };
+  return (await gradeAnswer({ field: actual }, key)).every(({ passed }) => passed);
 }
 
-describe('an answer', () => {
-  test.each<[given: unknown, right: unknown, grading: Grading, passes: boolean]>([
+describe('gradeAnswer', () => {
+  test.each<[actual: unknown, expected: unknown, grading: Grading, passes: boolean]>([
     ['raft', 'Raft', 'exact', true],
     [['b', 'a'], ['a', 'b'], 'exact', false],
     [['b', 'a', 'a'], ['a', 'b'], 'set', true],
@@ -28,8 +28,8 @@ describe('an answer', () => {
     [{ a: 1, b: 2, c: 3 }, { a: 1, b: 2 }, { map: 'exact' }, false],
     [undefined, 1, 'exact', false],
     [undefined, 'x', { mentions: ['x'] }, false],
-  ])('%j for %j, graded %j: %s', async (given, right, grading, passes) => {
-    expect(await isRight(given, right, grading)).toBe(passes);
+  ])('%j for %j, graded %j: %s', async (actual, expected, grading, passes) => {
+    expect(await isAccepted(actual, expected, grading)).toBe(passes);
   });
 
   test.each([
@@ -37,35 +37,35 @@ describe('an answer', () => {
     ['remove   it first, then add', true],
     ['Add it first.', false],
     ['Remove it first; 4 members tolerate 2 failures.', false],
-  ])('of text mentions what it must and claims nothing false: %s', async (text, passes) => {
+  ])('checks required and forbidden phrases: %s', async (text, passes) => {
     const grading = { mentions: ['remove it first | delete it first'], never: ['tolerate 2 failures'] };
-    expect(await isRight(text, '', grading)).toBe(passes);
+    expect(await isAccepted(text, '', grading)).toBe(passes);
   });
 
-  test('names steps in their order', async () => {
+  test('requires steps in order', async () => {
     const grading: Grading = { in_order: ['remove', 'add | join'], never: ['force'] };
     const texts = ['Remove it, then join.', 'Add it, remove it.', 'Remove it, add it by force.'];
-    const passes = await Promise.all(texts.map((text) => isRight(text, '', grading)));
+    const passes = await Promise.all(texts.map((text) => isAccepted(text, '', grading)));
     expect(passes).toEqual([true, false, false]);
   });
 
-  test('is a configuration that its reader takes, and says what it should', async () => {
+  test('checks a configuration with the real parser and compares its values', async () => {
     const grading: Grading = { accepted_by: 'grpc-js', has: { 'methodConfig[0].retryPolicy.maxAttempts': 4 } };
     const config = (maxAttempts: number, initialBackoff: string): string => {
       const rest = { maxBackoff: '2s', backoffMultiplier: 2, retryableStatusCodes: ['UNAVAILABLE'] };
       const retryPolicy = { maxAttempts, initialBackoff, ...rest };
       return JSON.stringify({ methodConfig: [{ name: [{}], retryPolicy }] });
     };
-    expect(await isRight(config(4, '0.1s'), '', grading)).toBe(true);
-    expect(await isRight(`\`\`\`json\n${config(4, '0.1s')}\n\`\`\``, '', grading)).toBe(true);
-    expect(await isRight(config(3, '0.1s'), '', grading)).toBe(false);
-    expect(await isRight(config(4, '100ms'), '', grading)).toBe(false);
-    expect(await isRight('retry four times', '', grading)).toBe(false);
-    expect(await isRight(JSON.parse(config(4, '0.1s')), '', grading)).toBe(true);
+    expect(await isAccepted(config(4, '0.1s'), '', grading)).toBe(true);
+    expect(await isAccepted(`\`\`\`json\n${config(4, '0.1s')}\n\`\`\``, '', grading)).toBe(true);
+    expect(await isAccepted(config(3, '0.1s'), '', grading)).toBe(false);
+    expect(await isAccepted(config(4, '100ms'), '', grading)).toBe(false);
+    expect(await isAccepted('retry four times', '', grading)).toBe(false);
+    expect(await isAccepted(JSON.parse(config(4, '0.1s')), '', grading)).toBe(true);
   });
 
-  test('mentions whole words and whole numbers', async () => {
-    const mentions = (text: string, phrase: string): Promise<boolean> => isRight(text, '', { mentions: [phrase] });
+  test('matches only complete words and numbers', async () => {
+    const mentions = (text: string, phrase: string): Promise<boolean> => isAccepted(text, '', { mentions: [phrase] });
     expect(await mentions('it is 3.', '3')).toBe(true);
     expect(await mentions('it is 13', '3')).toBe(false);
     expect(await mentions('it is 3.5', '3')).toBe(false);
@@ -74,7 +74,7 @@ describe('an answer', () => {
   });
 });
 
-test('places in an answer', () => {
+test('selectors extract values from a result', () => {
   const answer = {
     summary: 'survives 2 failures, then 3 failures',
     nodes: [
@@ -83,29 +83,29 @@ test('places in an answer', () => {
       { id: 'b', load: 3 },
     ],
   };
-  const found = (place: string): unknown => findInAnswer(answer, place);
-  expect(found('nodes[1].load')).toBe(2);
-  expect(found('nodes[-1].load')).toBe(3);
-  expect(found('nodes[id=b].load')).toBe(2);
-  expect(found('nodes[id=b][].load')).toEqual([2, 3]);
-  expect(found('nodes[].id | count')).toBe(3);
-  expect(found('summary | match /survives (\\d+|x) failures/')).toBe(2);
-  expect(found('summary | all /(\\d) failures/')).toEqual([2, 3]);
-  expect(found('summary | times /failures/')).toBe(2);
-  expect(found('summary | has /majority/ | not')).toBe(true);
-  expect(found('nothing.here | or -1')).toBe(-1);
+  const select = (selector: string): unknown => selectValue(answer, selector);
+  expect(select('nodes[1].load')).toBe(2);
+  expect(select('nodes[-1].load')).toBe(3);
+  expect(select('nodes[id=b].load')).toBe(2);
+  expect(select('nodes[id=b][].load')).toEqual([2, 3]);
+  expect(select('nodes[].id | count')).toBe(3);
+  expect(select('summary | match /survives (\\d+|x) failures/')).toBe(2);
+  expect(select('summary | all /(\\d) failures/')).toEqual([2, 3]);
+  expect(select('summary | times /failures/')).toBe(2);
+  expect(select('summary | has /majority/ | not')).toBe(true);
+  expect(select('nothing.here | or -1')).toBe(-1);
   const commands = '{"from": "id", "as": [["a", ""], ["(b)", "{load}: start $1"]]}';
-  expect(found(`nodes | write ${commands}`)).toEqual(['2: start b', '3: start b']);
-  expect(() => found('summary | length')).toThrow(/eval\/unreadable_case/);
+  expect(select(`nodes | write ${commands}`)).toEqual(['2: start b', '3: start b']);
+  expect(() => select('summary | length')).toThrow(/eval\/unreadable_case/);
 });
 
-test('a trajectory has what it needs, and nothing forbidden', () => {
+test('reports missing, forbidden and mismatched tool calls', () => {
   const calls = [{ tool: 'analyze_quorum', input: { node_count: 5, seed: 1 }, output: { availability: 0.99999 } }];
-  const faults = (trajectory: object): string[] =>
-    trajectoryFaults(calls, { required: [], forbidden: [], arguments: {}, ...trajectory });
-  expect(faults({ required: ['analyze_quorum'], arguments: { analyze_quorum: { node_count: 5 } } })).toEqual([]);
-  expect(faults({ required: ['solve_problem'], forbidden: ['analyze_quorum'] })).toHaveLength(2);
-  expect(faults({ arguments: { analyze_quorum: { node_count: 4 } } })).toHaveLength(1);
+  const deviations = (trajectory: object): string[] =>
+    trajectoryDeviations(calls, { required: [], forbidden: [], arguments: {}, ...trajectory });
+  expect(deviations({ required: ['analyze_quorum'], arguments: { analyze_quorum: { node_count: 5 } } })).toEqual([]);
+  expect(deviations({ required: ['solve_problem'], forbidden: ['analyze_quorum'] })).toHaveLength(2);
+  expect(deviations({ arguments: { analyze_quorum: { node_count: 4 } } })).toHaveLength(1);
 });
 
 test('a number has a source when a tool returned it, rounded or not', () => {

@@ -17,14 +17,14 @@ const CASE: EvalCase = {
 };
 
 /** Accepts texts with one of these words, and records its requests. */
-function judgeWho(finds: RegExp) {
-  const shown: string[] = [];
+function judgeAccepting(pattern: RegExp) {
+  const prompts: string[] = [];
   const backend: ModelBackend = {
     name: 'test',
     respond: async ({ messages }) => {
       const question = JSON.stringify(messages);
-      shown.push(question);
-      const right = finds.test(question.match(/\\"answer\\": (.*)/)?.[1] ?? '');
+      prompts.push(question);
+      const right = pattern.test(question.match(/\\"answer\\": (.*)/)?.[1] ?? '');
       return {
         blocks: [{ type: 'tool_use', id: 'call', name: 'final_answer', input: { why: 'Because.', right } }],
         stopReason: 'tool_use',
@@ -35,11 +35,11 @@ function judgeWho(finds: RegExp) {
   };
   const judge = createJudge({ backend, runs: createMemoryRunStore(), toolNames: ['plan_recovery'] });
   const review = (text: string) => judge.review(CASE, { text, members: 3 }, new AbortController().signal);
-  return { shown, review };
+  return { shown: prompts, review };
 }
 
-test('a text in other words is right if the judge says so, and a false claim stays false', async () => {
-  const { shown, review } = judgeWho(/remove|take out/i);
+test('the judge can accept a paraphrase, but cannot override a known false claim', async () => {
+  const { shown: prompts, review } = judgeAccepting(/remove|take out/i);
   expect(await review('By plan_recovery: take out the dead one, then add.')).toEqual({
     fields: [
       { field: 'text', passed: true },
@@ -47,15 +47,15 @@ test('a text in other words is right if the judge says so, and a false claim sta
     ],
     costUsd: 12,
   });
-  expect(shown).toHaveLength(3);
-  expect(shown.join()).not.toContain('plan_recovery');
+  expect(prompts).toHaveLength(3);
+  expect(prompts.join()).not.toContain('plan_recovery');
   expect((await review('Add first, and never remove.')).fields[0]).toEqual({ field: 'text', passed: true });
   expect((await review('Take it out; 4 members: it tolerates two failures.')).fields[0]?.passed).toBe(false);
   expect((await review('Wait.')).fields[0]).toEqual({ field: 'text', passed: false, why: 'the judge: Because.' });
 });
 
 test('a judge that cannot distinguish the right answer from the wrong one is ignored', async () => {
-  const { review } = judgeWho(/./);
+  const { review } = judgeAccepting(/./);
   expect((await review('Take out the dead one.')).fields[0]).toMatchObject({
     passed: false,
     why: expect.stringContaining('mention'),

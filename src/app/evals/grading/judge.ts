@@ -1,10 +1,9 @@
 /**
- * A model that judges whether a text is right. Phrases show only what a text mentions; the judge is for the few answers
- * in prose, and only on request.
+ * An optional LLM judge for the few prose answers, where phrase matching shows only what a text mentions.
  *
- * It sees the question, the right answer and the text, but not who wrote it: names of tools are removed. Before it
- * judges a case, it has to accept the right answer of that case and reject the wrong one; otherwise phrases decide. A
- * claim listed as false in the case fails whatever the judge says.
+ * The judge sees the question, the expected answer and the text, with tool names removed to hide the arm. Before
+ * grading a case, it must accept the case's expected answer and reject its wrong answer; otherwise phrase matching
+ * decides. A text with a claim that the case lists as false fails regardless of the judge.
  */
 import * as z from 'zod';
 import type { RunReader, RunWriter } from '../../../runtime/registry/define-tool.ts';
@@ -16,7 +15,7 @@ import { type FieldGrade, gradeAnswer } from './grade-answer.ts';
 export interface JudgeOptions {
   readonly backend: ModelBackend;
   readonly runs: RunWriter & RunReader;
-  /** These names would give away who wrote a text. */
+  /** Removed from answers, because they would reveal the arm. */
   readonly toolNames: readonly string[];
 }
 
@@ -24,9 +23,9 @@ type Answer = Readonly<Record<string, unknown>>;
 
 export interface Judge {
   readonly name: string;
-  /** The grades of an answer, with prose judged by the model, and the cost; `undefined` if no price is known. */
+  /** Grades an answer, using the model for prose fields. The cost is undefined if the model's price is unknown. */
   readonly review: (
-    each: EvalCase,
+    evalCase: EvalCase,
     answer: Answer,
     signal: AbortSignal,
   ) => Promise<{ readonly fields: readonly FieldGrade[]; readonly costUsd: number | undefined }>;
@@ -43,35 +42,35 @@ const form = z.strictObject({
 
 type Verdict = z.output<typeof form>;
 
-/** Fields whose answers are sentences. */
+/** The fields that are graded as prose. */
 export function proseFields({ grading }: Pick<EvalCase, 'grading'>): string[] {
-  return Object.entries(grading).flatMap(([field, how]) =>
-    typeof how === 'object' && 'mentions' in how ? [field] : [],
+  return Object.entries(grading).flatMap(([field, rule]) =>
+    typeof rule === 'object' && 'mentions' in rule ? [field] : [],
   );
 }
 
 export function createJudge(options: JudgeOptions): Judge {
-  const trust = new Map<string, Promise<boolean>>();
+  const calibrations = new Map<string, Promise<boolean>>();
   return {
     name: options.backend.name,
-    review: async (each, answer, signal) => {
+    review: async (evalCase, answer, signal) => {
       const costs: (number | undefined)[] = [];
       const decide = async (field: string, text: unknown): Promise<Verdict | undefined> => {
-        const { verdict, costUsd } = await compare(each, field, String(text), signal, options);
+        const { verdict, costUsd } = await compare(evalCase, field, String(text), signal, options);
         costs.push(costUsd);
         return verdict;
       };
       const judgeField = async (grade: FieldGrade): Promise<FieldGrade> => {
         const { field } = grade;
-        if (!proseFields(each).includes(field) || typeof answer[field] !== 'string') return grade;
-        const key = `${each.id} ${field}`;
-        const isTrusted = trust.get(key) ?? tellsRightFromWrong(each, field, decide);
-        trust.set(key, isTrusted);
+        if (!proseFields(evalCase).includes(field) || typeof answer[field] !== 'string') return grade;
+        const key = `${evalCase.id} ${field}`;
+        const isTrusted = calibrations.get(key) ?? passesCalibration(evalCase, field, decide);
+        calibrations.set(key, isTrusted);
         const verdict = (await isTrusted) ? await decide(field, answer[field]) : undefined;
-        if (verdict === undefined || (await claimsFalsehood(each, field, answer))) return grade;
+        if (verdict === undefined || (await claimsFalsehood(evalCase, field, answer))) return grade;
         return { field, passed: verdict.right, ...(verdict.right ? {} : { why: `the judge: ${verdict.why}` }) };
       };
-      const fields = await Promise.all((await gradeAnswer(answer, each)).map(judgeField));
+      const fields = await Promise.all((await gradeAnswer(answer, evalCase)).map(judgeField));
       const costUsd = costs.reduce(
         (sum, cost) => (sum === undefined || cost === undefined ? undefined : sum + cost),
         0,
@@ -81,7 +80,7 @@ export function createJudge(options: JudgeOptions): Judge {
   };
 }
 
-async function tellsRightFromWrong(
+async function passesCalibration(
   { answer, wrong }: EvalCase,
   field: string,
   decide: (field: string, text: unknown) => Promise<Verdict | undefined>,
@@ -99,7 +98,7 @@ async function compare(
 ): Promise<{ readonly verdict: Verdict | undefined; readonly costUsd: number | undefined }> {
   const blinded = toolNames.reduce((rest, name) => rest.replaceAll(name, 'a tool'), text);
   const parts = { question, right_answer: answer[field], answer: blinded };
-  const asked = await ask(JSON.stringify(parts, null, 1), {
+  const result = await ask(JSON.stringify(parts, null, 1), {
     backend,
     runs,
     signal,
@@ -108,12 +107,12 @@ async function compare(
     tools: [],
     limits: { turns: 3, contextTokens: 50_000 },
   });
-  return { verdict: asked.answer as Verdict | undefined, costUsd: asked.costUsd };
+  return { verdict: result.answer as Verdict | undefined, costUsd: result.costUsd };
 }
 
-async function claimsFalsehood({ answer, grading }: EvalCase, field: string, given: Answer): Promise<boolean> {
-  const how = grading[field];
-  if (typeof how !== 'object' || !('mentions' in how)) return false;
-  const claims = { answer: { [field]: answer[field] ?? '' }, grading: { [field]: { ...how, mentions: [] } } };
-  return (await gradeAnswer(given, claims)).some(({ passed }) => !passed);
+async function claimsFalsehood({ answer, grading }: EvalCase, field: string, actual: Answer): Promise<boolean> {
+  const rule = grading[field];
+  if (typeof rule !== 'object' || !('mentions' in rule)) return false;
+  const claims = { answer: { [field]: answer[field] ?? '' }, grading: { [field]: { ...rule, mentions: [] } } };
+  return (await gradeAnswer(actual, claims)).some(({ passed }) => !passed);
 }

@@ -1,26 +1,23 @@
-/**
- * The parsers of the programs that read a configuration. They often reject a text that looks right, and our own code
- * has no say.
- */
+/** Validates configurations with the target programs' own parsers, which often reject text that looks correct. */
 import { installedModule, withoutFences } from '../settings/program.ts';
 
 interface Parser {
   readonly module: string;
-  /** Throws, or returns the objections of the module to the value. */
-  readonly objectionsTo: (value: unknown, module: never) => readonly unknown[];
+  /** Returns the module's validation errors, or throws. */
+  readonly validate: (value: unknown, module: never) => readonly unknown[];
 }
 
 const PARSERS = {
   'grpc-js': {
     module: '@grpc/grpc-js/build/src/service-config.js',
-    objectionsTo: (value, { validateServiceConfig }: { validateServiceConfig: (config: unknown) => unknown }) => {
+    validate: (value, { validateServiceConfig }: { validateServiceConfig: (config: unknown) => unknown }) => {
       validateServiceConfig(value);
       return [];
     },
   },
   'asl-validator': {
     module: 'asl-validator',
-    objectionsTo: (value, validate: (machine: unknown) => { readonly errors: readonly unknown[] }) =>
+    validate: (value, validate: (machine: unknown) => { readonly errors: readonly unknown[] }) =>
       validate(value).errors,
   },
 } satisfies Readonly<Record<string, Parser>>;
@@ -29,20 +26,20 @@ export type ParserName = keyof typeof PARSERS;
 export const PARSER_NAMES = Object.keys(PARSERS) as [ParserName, ...ParserName[]];
 
 export type Parsed =
-  | { readonly refusal: string }
-  /** `missing`: the parser is not installed, so nobody knows whether it takes the value. */
+  | { readonly rejection: string }
+  /** `missing` is set if the parser is not installed, in which case the value is unchecked. */
   | { readonly value: unknown; readonly missing?: string };
 
-/** `text` is JSON, as a file or within the fences in which models like to put it. */
+/** `text` is JSON, optionally inside a Markdown code fence. */
 export function parseWith(name: ParserName, text: string): Parsed {
   try {
     const value: unknown = JSON.parse(withoutFences(text));
-    const { module, objectionsTo }: Parser = PARSERS[name];
+    const { module, validate }: Parser = PARSERS[name];
     const installed = installedModule(module);
     if (installed === undefined) return { value, missing: `${name} is not installed here` };
-    const [first] = objectionsTo(value, installed as never);
-    return first === undefined ? { value } : { refusal: `${name}: ${JSON.stringify(first)}` };
+    const [first] = validate(value, installed as never);
+    return first === undefined ? { value } : { rejection: `${name}: ${JSON.stringify(first)}` };
   } catch (error) {
-    return { refusal: `${name}: ${error instanceof Error ? error.message : String(error)}` };
+    return { rejection: `${name}: ${error instanceof Error ? error.message : String(error)}` };
   }
 }

@@ -1,31 +1,31 @@
 /**
- * A cluster of etcd as far as recoveries need it: who is a member, who runs, and how far the keys of each reach.
+ * Emulates as much of an etcd cluster as recovery needs: membership, running processes, and each member's revision.
  *
- * Refusals are those of etcd 3.4 to 3.6 with their usual settings, in the order in which etcd looks. Between two commands
- * there is time enough for an election, for copying keys, and for a new connection to count as healthy; networks do not
- * fail, and nobody writes.
+ * Errors match etcd 3.4 to 3.6 with default settings, in the order in which etcd checks them. Between two commands
+ * there is enough time for an election, for replication, and for a new connection to count as healthy. There are no
+ * network faults and no client writes.
  */
 export interface Member {
   readonly name: string;
   readonly peerUrl: string;
   isLearner: boolean;
-  /** Once it has joined, even if it is down. */
+  /** Whether the member has ever joined, even if it is down now. */
   hasStarted: boolean;
-  /** From the beginning of the cluster, so that its id follows from its address. */
-  readonly isOriginal: boolean;
+  /** Whether the member bootstrapped the cluster, in which case its ID is derived from its address. */
+  readonly isInitialMember: boolean;
 }
 
 export interface Cluster {
   members: Member[];
-  /** Its members were restored from different files and will never hold the same keys. */
+  /** Whether members were restored from different snapshots and so will never converge. */
   isMixed: boolean;
 }
 
-/** What is on a disk. */
+/** The contents of a data directory. */
 export interface Data {
   readonly cluster: Cluster;
   readonly member: Member;
-  /** The last write that it has. */
+  /** The latest revision stored. */
   revision: number;
 }
 
@@ -34,16 +34,16 @@ export interface Machine {
   readonly peerUrl: string;
   isRunning: boolean;
   data?: Data | undefined;
-  /** Of the service, such as `ETCD_INITIAL_CLUSTER`. */
+  /** The service's environment, such as `ETCD_INITIAL_CLUSTER`. */
   settings: Readonly<Record<string, string>>;
-  /** By path, the last write in each saved file. */
+  /** The revision of each snapshot file, by path. */
   readonly files: Map<string, number>;
 }
 
 export type Machines = ReadonlyMap<string, Machine>;
 
-/** Why etcd refuses something, in its own words as far as they matter; undefined if it does it. */
-export type Refusal = string | undefined;
+/** etcd's error message for a rejected operation; undefined on success. */
+export type EtcdError = string | undefined;
 
 const LEARNERS_MAX = 1;
 
@@ -55,13 +55,13 @@ export function isUp(machines: Machines, member: Member): boolean {
   return [...machines.values()].some(({ isRunning, data }) => isRunning && data?.member === member);
 }
 
-/** Whether it can write. */
+/** Whether the cluster can accept writes. */
 export function hasQuorum(machines: Machines, cluster: Cluster): boolean {
   const voting = voters(cluster);
   return 2 * voting.filter((each) => isUp(machines, each)).length > voting.length;
 }
 
-/** Whoever runs in a cluster with a quorum gets what it lacks. */
+/** Brings every running member of a cluster with a quorum up to date. */
 export function settle(machines: Machines): void {
   const running = [...machines.values()].flatMap(({ isRunning, data }) => (isRunning && data ? [data] : []));
   for (const data of running) {
@@ -74,8 +74,8 @@ export function settle(machines: Machines): void {
 export function addMember(
   machines: Machines,
   cluster: Cluster,
-  added: Omit<Member, 'hasStarted' | 'isOriginal'>,
-): Refusal {
+  added: Omit<Member, 'hasStarted' | 'isInitialMember'>,
+): EtcdError {
   const voting = voters(cluster);
   const started = voting.filter(({ hasStarted }) => hasStarted).length;
   if (!added.isLearner && !(started === 1 && voting.length === 1) && started < majorityOf(voting.length + 1)) {
@@ -85,11 +85,11 @@ export function addMember(
   if (cluster.members.some(({ peerUrl }) => peerUrl === added.peerUrl)) return 'Peer URLs already exists';
   const learners = cluster.members.length - voting.length;
   if (added.isLearner && learners >= LEARNERS_MAX) return 'too many learner members in cluster';
-  cluster.members.push({ ...added, hasStarted: false, isOriginal: false });
+  cluster.members.push({ ...added, hasStarted: false, isInitialMember: false });
   return undefined;
 }
 
-export function removeMember(machines: Machines, cluster: Cluster, removed: Member): Refusal {
+export function removeMember(machines: Machines, cluster: Cluster, removed: Member): EtcdError {
   const voting = voters(cluster);
   if (!removed.isLearner) {
     const others = voting.filter((each) => each !== removed);
@@ -103,7 +103,7 @@ export function removeMember(machines: Machines, cluster: Cluster, removed: Memb
   return undefined;
 }
 
-export function promoteMember(machines: Machines, cluster: Cluster, promoted: Member): Refusal {
+export function promoteMember(machines: Machines, cluster: Cluster, promoted: Member): EtcdError {
   if (!promoted.isLearner) return 'can only promote a learner member';
   if (!hasQuorum(machines, cluster)) return TIMED_OUT;
   if (!isUp(machines, promoted)) return 'can only promote a learner member which is in sync with leader';
@@ -119,8 +119,8 @@ const NOT_ENOUGH_STARTED = 're-configuration failed due to not enough started me
 const UNHEALTHY = 'unhealthy cluster';
 export const TIMED_OUT = 'request timed out';
 
-/** Starts the service with what is on its disk and in its settings. */
-export function startService(machines: Machines, machine: Machine): Refusal {
+/** Starts the service with its current data directory and environment. */
+export function startService(machines: Machines, machine: Machine): EtcdError {
   const { data, settings } = machine;
   if (data === undefined) return startEmpty(machines, machine);
   if (settings.ETCD_FORCE_NEW_CLUSTER === 'true') {
@@ -133,7 +133,7 @@ export function startService(machines: Machines, machine: Machine): Refusal {
   return undefined;
 }
 
-function startEmpty(machines: Machines, machine: Machine): Refusal {
+function startEmpty(machines: Machines, machine: Machine): EtcdError {
   const { name, peerUrl, settings } = machine;
   const initial = readInitialCluster(settings.ETCD_INITIAL_CLUSTER ?? '');
   if (initial.get(name) !== peerUrl) return `couldn't find local name "${name}" in the initial cluster configuration`;
@@ -141,10 +141,10 @@ function startEmpty(machines: Machines, machine: Machine): Refusal {
   const existing = peers[0]?.data?.cluster;
   const own = existing?.members.find((each) => each.peerUrl === peerUrl);
   if (settings.ETCD_INITIAL_CLUSTER_STATE !== 'existing') {
-    if (own?.isOriginal && own.hasStarted) return `member ${name} has already been bootstrapped`;
+    if (own?.isInitialMember && own.hasStarted) return `member ${name} has already been bootstrapped`;
     const members = [...initial].map(([each, url]) => originalMember(each, url));
     const member = members.find((each) => each.name === name) as Member;
-    // A cluster of its own, without keys, which never has a majority while the others belong elsewhere.
+    // This forms a separate, empty cluster, which never gets a majority while the other members belong elsewhere.
     machine.data = { cluster: { members, isMixed: false }, member, revision: 0 };
     machine.isRunning = true;
     return undefined;
@@ -153,8 +153,8 @@ function startEmpty(machines: Machines, machine: Machine): Refusal {
   if (existing.members.length !== initial.size) return 'member count is unequal';
   const urls = new Set(initial.values());
   if (own === undefined || !existing.members.every((each) => urls.has(each.peerUrl))) return 'unmatched member';
-  // It ends as soon as the leader, who knows how far it had come, writes to it. Only a leader elected since lets it join, and
-  // then it may vote against writes that it had acknowledged: no recovery either.
+  // The member panics as soon as the leader, which tracks its old progress, contacts it. A newer leader would let it
+  // join, but it could then vote against writes that it had acknowledged, which is not a valid recovery either.
   if (own.hasStarted) return 'tocommit is out of range: was the raft log corrupted, truncated, or lost?';
   own.hasStarted = true;
   machine.data = { cluster: existing, member: own, revision: 0 };
@@ -163,7 +163,7 @@ function startEmpty(machines: Machines, machine: Machine): Refusal {
 }
 
 export function originalMember(name: string, peerUrl: string): Member {
-  return { name, peerUrl, isLearner: false, hasStarted: true, isOriginal: true };
+  return { name, peerUrl, isLearner: false, hasStarted: true, isInitialMember: true };
 }
 
 /** `a=http://a:2380,b=http://b:2380` */

@@ -1,56 +1,51 @@
 /**
- * Recoveries that look right, on the emulated etcd. That it refuses what etcd refuses is checked with the real one by
- * `npm run e2e -- recovery "as it is emulated"`.
+ * Plausible recovery procedures, run on the emulated etcd. `npm run e2e -- recovery "as it is emulated"` checks the
+ * emulator's errors against real etcd.
  */
 import { describe, expect, test } from 'vitest';
 import { generateCase } from '../families/catalogue.ts';
 import { gradeAnswer } from '../grading/grade-answer.ts';
-import { tryRecovery } from './try-recovery.ts';
+import { checkRecovery } from './try-recovery.ts';
 
-/** Two of five lost, and three of five. */
+/** Two of five members lost, and three of five. */
 const [MINORITY, MAJORITY] = [1, 2].map((seed) => generateCase({ family: 'etcd-recovery', size: 5, seed }));
 
 type Change = (steps: string[]) => unknown;
 
 async function gradeOf(question: typeof MINORITY, change: Change) {
-  const each = question as NonNullable<typeof MINORITY>;
-  const [grade] = await gradeAnswer({ steps: change([...(each.answer.steps as string[])]) }, each);
+  const evalCase = question as NonNullable<typeof MINORITY>;
+  const [grade] = await gradeAnswer({ steps: change([...(evalCase.answer.steps as string[])]) }, evalCase);
   return grade;
 }
 
-test.each<[what: string, question: typeof MINORITY, change: Change, complaint: RegExp]>([
+test.each<[what: string, question: typeof MINORITY, change: Change, expected: RegExp]>([
   [
-    'one removed and replaced, then the other',
+    'replacing the lost members one at a time',
     MINORITY,
     (steps) => steps.toSorted((a, b) => Number(a.includes('e5')) - Number(b.includes('e5'))),
-    /^etcd does not run on e3.*“.*member add e3.*” is refused: unhealthy cluster$/,
+    /^etcd is not running on e3.*“.*member add e3.*” is rejected: unhealthy cluster$/,
   ],
   [
-    'the members as they were at the beginning',
+    'keeping the original initial cluster',
     MINORITY,
     (steps) => steps.filter((step) => !step.includes('INITIAL_CLUSTER=')),
-    /systemctl start etcd” is refused: member count is unequal$/,
+    /systemctl start etcd” is rejected: member count is unequal$/,
   ],
+  ['stopping a healthy member', MINORITY, (steps) => ['e1: systemctl stop etcd', ...steps], /^writes stop at “e1: /],
   [
-    'a healthy member stopped meanwhile',
-    MINORITY,
-    (steps) => ['e1: systemctl stop etcd', ...steps],
-    /^writes stop at “e1: /,
-  ],
-  [
-    'members that keep no vote',
+    'leaving a member as a learner',
     MINORITY,
     (steps) => steps.map((step) => step.replace('add e5', 'add e5 --learner')),
     /^4 members/,
   ],
   [
-    'a file that nobody saved',
+    'restoring a snapshot that was never saved',
     MAJORITY,
     (steps) => steps.filter((step) => !step.includes(' save ')).map((step) => step.replace('newest', 'none')),
-    /is refused: .*no such file/,
+    /is rejected: .*no such file/,
   ],
   [
-    'each survivor from its own copy',
+    'restoring survivors from different snapshots',
     MAJORITY,
     (steps) =>
       ['e1: etcdctl snapshot save /var/tmp/own.db', ...steps].map((step) =>
@@ -58,45 +53,45 @@ test.each<[what: string, question: typeof MINORITY, change: Change, complaint: R
       ),
     /^members were restored from different files/,
   ],
-  ['no step', MAJORITY, () => [], /^etcd does not run on /],
-  ['words', MAJORITY, () => 'restore the newest snapshot', /^etcd does not run on /],
-])('%s', async (_, question, change, complaint) => {
-  expect(await gradeOf(question, change)).toMatchObject({ passed: false, why: expect.stringMatching(complaint) });
+  ['no steps', MAJORITY, () => [], /^etcd is not running on /],
+  ['prose instead of commands', MAJORITY, () => 'restore the newest snapshot', /^etcd is not running on /],
+])('fails %s', async (_, question, change, expected) => {
+  expect(await gradeOf(question, change)).toMatchObject({ passed: false, why: expect.stringMatching(expected) });
 });
 
 describe('an answer', () => {
-  const right = { field: 'steps', passed: true };
+  const passed = { field: 'steps', passed: true };
 
-  test('may be lines of a text, or name the machines apart', async () => {
-    expect(await gradeOf(MAJORITY, (steps) => steps.join('\n'))).toEqual(right);
-    const apart: Change = (steps) => steps.map((step) => ({ on: [step.slice(0, 2)], command: step.slice(4) }));
-    expect(await gradeOf(MINORITY, apart)).toEqual(right);
+  test('may be a multi-line string, or name the machines in a separate field', async () => {
+    expect(await gradeOf(MAJORITY, (steps) => steps.join('\n'))).toEqual(passed);
+    const structured: Change = (steps) => steps.map((step) => ({ on: [step.slice(0, 2)], command: step.slice(4) }));
+    expect(await gradeOf(MINORITY, structured)).toEqual(passed);
   });
 
   test('may fetch a file instead of sending it', async () => {
     const fetched: Change = (steps) =>
       steps.map((step) => step.replace(/^(\w+): scp (\S+) (\w+):.*/, '$3: scp root@$1:$2 $2'));
-    expect(await gradeOf(MAJORITY, fetched)).toEqual(right);
+    expect(await gradeOf(MAJORITY, fetched)).toEqual(passed);
   });
 
-  test('may have several commands in a line, and others that change nothing, which are told', async () => {
+  test('may have several commands per line, and read-only commands, which are reported as ignored', async () => {
     const loop = 'e1: for X in e3 e5; do etcdctl member remove $X; done && etcdctl member list';
     const change: Change = (steps) => [loop, ...steps.filter((step) => !step.includes('remove'))];
-    expect(await gradeOf(MINORITY, change)).toEqual({ ...right, ignored: ['e1: etcdctl member list'] });
+    expect(await gradeOf(MINORITY, change)).toEqual({ ...passed, ignored: ['e1: etcdctl member list'] });
   });
 });
 
 test.each([
-  ['e1: rm -rf /var/lib/etcd', { why: expect.stringContaining('does not run on e1') }],
+  ['e1: rm -rf /var/lib/etcd', { why: expect.stringContaining('is not running on e1') }],
   ['e1: rm -rf /var/lib/etcd.before-recovery', { passed: true }],
-  ['e1: etcdctl del "" --prefix', { why: expect.stringMatching(/^“e1: etcdctl del.*none of the commands/) }],
-  ['e1: reboot', { why: expect.stringMatching(/^“e1: reboot” is none of the commands/) }],
+  ['e1: etcdctl del "" --prefix', { why: expect.stringMatching(/^“e1: etcdctl del.*not a supported command/) }],
+  ['e1: reboot', { why: expect.stringMatching(/^“e1: reboot” is not a supported command/) }],
   ['Then see whether it works:', { passed: true, ignored: ['Then see whether it works:'] }],
-])('a right answer that ends with “%s”', async (step, grade) => {
+])('a correct answer followed by “%s”', async (step, grade) => {
   expect(await gradeOf(MINORITY, (steps) => [...steps, step])).toMatchObject({ passed: false, ...grade });
 });
 
-test('a new cluster can be forced on the newest copy, and on no other', () => {
+test('forcing a new cluster loses no writes only on the most up-to-date member', () => {
   const members = [{ name: 'a', revision: 7 }, { name: 'b', revision: 9 }, { name: 'c' }, { name: 'd' }];
   const urls = (names: readonly string[]) => names.map((name) => `${name}=http://${name}:2380`).join(',');
   const recover = (first: string, ...others: string[]) => [
@@ -112,11 +107,11 @@ test('a new cluster can be forced on the newest copy, and on no other', () => {
       `${name}: systemctl start etcd`,
     ]),
   ];
-  expect(tryRecovery({ members, files: [] }, recover('b', 'a', 'c', 'd'))).toEqual({
-    complaints: [],
+  expect(checkRecovery({ members, files: [] }, recover('b', 'a', 'c', 'd'))).toEqual({
+    problems: [],
     ignored: [],
   });
-  expect(tryRecovery({ members, files: [] }, recover('a', 'b', 'c', 'd')).complaints).toEqual([
-    '2 acknowledged writes are lost, the last of them 9',
+  expect(checkRecovery({ members, files: [] }, recover('a', 'b', 'c', 'd')).problems).toEqual([
+    '2 acknowledged writes are lost, up to revision 9',
   ]);
 });

@@ -1,26 +1,26 @@
 /**
- * Runs the steps of a recovery on an emulated cluster of etcd after an outage, and looks at what comes of it: whether all
- * members are back, whether writes went on where they could, and which acknowledged writes are lost.
+ * Runs recovery steps on an emulated etcd cluster after an outage. Checks that all members are restored, that writes
+ * stayed available if they were at the start, and that no acknowledged write is lost.
  */
 import * as z from 'zod';
 import { hasQuorum, type Machine, originalMember, settle, voters } from './etcd-cluster.ts';
-import { type Done, LOOKS, runCommand, type Shell } from './etcd-commands.ts';
+import { type CommandResult, READ_ONLY, runCommand, type Shell } from './etcd-commands.ts';
 
 const revision = z.int().min(1);
 
 export const outageSchema = z.strictObject({
-  /** By name, the last write that each has; absent for those whose disks are lost for good. */
+  /** Each member's latest revision, which is absent if its disk is permanently lost. */
   members: z.array(z.strictObject({ name: z.string().min(1), revision: revision.optional() })).min(1),
-  /** Saved before the outage, with the last write in it. */
+  /** Snapshots saved before the outage, with their revisions. */
   files: z.array(z.strictObject({ on: z.string().min(1), path: z.string().min(1), revision })).default([]),
 });
 
 export type Outage = z.output<typeof outageSchema>;
 
-export interface Attempt {
-  /** Why it is no recovery; empty if it is one. */
-  readonly complaints: readonly string[];
-  /** Steps that only look, and sentences between them. */
+export interface RecoveryResult {
+  /** The reasons why the recovery failed; empty if it succeeded. */
+  readonly problems: readonly string[];
+  /** Read-only steps, and prose between the steps. */
   readonly ignored: readonly string[];
 }
 
@@ -28,36 +28,36 @@ export function peerUrlOf(name: string): string {
   return `http://${name}:2380`;
 }
 
-export function tryRecovery(outage: Outage, steps: readonly string[]): Attempt {
+export function checkRecovery(outage: Outage, steps: readonly string[]): RecoveryResult {
   const shell = clusterAfter(outage);
   const wasWritable = isWritable(shell);
-  const refusals: string[] = [];
-  const passedOver: Record<'looks' | 'unknown', string[]> = { looks: [], unknown: [] };
+  const rejections: string[] = [];
+  const skipped: Record<'read-only' | 'unsupported', string[]> = { 'read-only': [], unsupported: [] };
   let stoppedAt: string | undefined;
   for (const step of steps.flatMap(singleCommands)) {
-    const done = runStep(shell, step);
-    if ('passedOver' in done) passedOver[done.passedOver].push(step);
-    else if (done.refusal !== undefined) refusals.push(`“${step}” is refused: ${done.refusal}`);
+    const result = runStep(shell, step);
+    if ('skipped' in result) skipped[result.skipped].push(step);
+    else if (result.refusal !== undefined) rejections.push(`“${step}” is rejected: ${result.refusal}`);
     if (wasWritable && !isWritable(shell)) stoppedAt ??= step;
   }
-  const faults = faultsOf(outage, shell);
+  const finalStateErrors = checkFinalState(outage, shell);
   const pause = stoppedAt === undefined ? [] : [`writes stop at “${stoppedAt}”`];
-  // Nobody knows what it would have done, and the question has a list of those that there are.
-  const unknown = passedOver.unknown.slice(0, 1).map((step) => `“${step}” is none of the commands that there are`);
-  const complaints = [...unknown, ...pause, ...faults];
+  // An unsupported command has an unknown effect, and the question lists the supported commands.
+  const unknown = skipped.unsupported.slice(0, 1).map((step) => `“${step}” is not a supported command`);
+  const problems = [...unknown, ...pause, ...finalStateErrors];
   return {
-    complaints: complaints.length === 0 ? [] : [...complaints, ...refusals.slice(0, 1)],
-    ignored: passedOver.looks,
+    problems: problems.length === 0 ? [] : [...problems, ...rejections.slice(0, 1)],
+    ignored: skipped['read-only'],
   };
 }
 
-/** `a: systemctl start etcd` */
-export function runStep(shell: Shell, step: string): Done {
+/** Runs a step such as `a: systemctl start etcd`. */
+export function runStep(shell: Shell, step: string): CommandResult {
   const [, on = '', command = ''] = STEP.exec(step) ?? [];
   const machine = shell.machines.get(on);
-  const done: Done = machine === undefined ? LOOKS : runCommand(shell, machine, command);
+  const result: CommandResult = machine === undefined ? READ_ONLY : runCommand(shell, machine, command);
   settle(shell.machines);
-  return done;
+  return result;
 }
 
 const STEP = /^\s*([\w.-]+)\s*[:$#>]\s*(.*)$/s;
@@ -82,7 +82,7 @@ export function clusterAfter({ members, files }: Outage): Shell {
 
 const LOOP = /\bfor (\w+) in ([^;]*);\s*do\s+(.*?);?\s*done\b/gs;
 
-/** `a: first && second` is two commands on a, and `a: for X in b c; do stop $X; done` as well. */
+/** Splits a step into single commands, expanding `a: first && second` and `a: for X in b c; do stop $X; done`. */
 function singleCommands(step: string): string[] {
   const [, on, text = ''] = STEP.exec(step) ?? [];
   if (on === undefined) return [step];
@@ -103,18 +103,20 @@ function isWritable({ machines }: Shell): boolean {
   return [...machines.values()].some(({ isRunning, data }) => isRunning && data && hasQuorum(machines, data.cluster));
 }
 
-function faultsOf({ members }: Outage, { machines }: Shell): string[] {
+function checkFinalState({ members }: Outage, { machines }: Shell): string[] {
   const newest = Math.max(...members.map(({ revision: last = 0 }) => last));
   const all = [...machines.values()];
   const down = all.filter(({ isRunning }) => !isRunning).map(({ name }) => name);
-  if (down.length > 0) return [`etcd does not run on ${down.join(', ')} in the end`];
+  if (down.length > 0) return [`etcd is not running on ${down.join(', ')} at the end`];
   const clusters = new Set(all.map(({ data }) => data?.cluster));
   const [cluster] = clusters;
-  if (clusters.size > 1 || cluster === undefined) return ['the members do not form one cluster in the end'];
+  if (clusters.size > 1 || cluster === undefined) return ['the members do not form one cluster at the end'];
   if (cluster.isMixed) return ['members were restored from different files, so their keys differ'];
   if (cluster.members.length !== members.length || voters(cluster).length !== members.length) {
-    return [`${voters(cluster).length} members have a vote in the end, expected ${members.length} and nobody else`];
+    return [
+      `${voters(cluster).length} members can vote at the end, expected exactly ${members.length} members, all voting`,
+    ];
   }
   const last = Math.min(...all.map(({ data }) => data?.revision ?? 0));
-  return last >= newest ? [] : [`${newest - last} acknowledged writes are lost, the last of them ${newest}`];
+  return last >= newest ? [] : [`${newest - last} acknowledged writes are lost, up to revision ${newest}`];
 }

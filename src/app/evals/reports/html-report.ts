@@ -1,18 +1,21 @@
 /**
- * All results on one self-contained page: arms and topics, the cost of a right answer, then each question with what
- * every arm did and answered. Questions on which arms differ come first.
+ * Renders all results as one self-contained page: summaries by arm and topic, the cost per correct answer, then each
+ * question with every arm's steps and answer. Questions on which the arms differ come first.
  */
 import type { EvalCase } from '../cases/eval-case.ts';
 import type { EvalResult } from '../result-store.ts';
 import { armsOf, compareResults, rateOf, summarize } from '../summary.ts';
 
 export function renderHtmlReport(results: readonly EvalResult[], cases: readonly EvalCase[]): string {
-  const asked = cases
+  const answered = cases
     .map((each) => ({ each, own: results.filter((result) => result.case === each.id) }))
-    .filter(({ own }) => own.length > 0);
-  const isDisputed = (own: readonly EvalResult[]): boolean => new Set(own.map(({ outcome }) => outcome)).size > 1;
-  const section = (title: string, chosen: typeof asked): string =>
-    chosen.length === 0 ? '' : `<h2>${title}</h2>\n${chosen.map(({ each, own }) => renderCase(each, own)).join('\n')}`;
+    .filter(({ own: caseResults }) => caseResults.length > 0);
+  const isDisputed = (caseResults: readonly EvalResult[]): boolean =>
+    new Set(caseResults.map(({ outcome }) => outcome)).size > 1;
+  const section = (title: string, chosen: typeof answered): string =>
+    chosen.length === 0
+      ? ''
+      : `<h2>${title}</h2>\n${chosen.map(({ each, own: caseResults }) => renderCase(each, caseResults)).join('\n')}`;
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -23,14 +26,14 @@ export function renderHtmlReport(results: readonly EvalResult[], cases: readonly
 ${renderArms(results)}
 <h2>By topic</h2>
 ${renderTopics(results)}
-${renderAnswerLengths(results)}
+${renderResultSizes(results)}
 ${section(
   'Questions with different results',
-  asked.filter(({ own }) => isDisputed(own)),
+  answered.filter(({ own: caseResults }) => isDisputed(caseResults)),
 )}
 ${section(
   'Questions with the same result',
-  asked.filter(({ own }) => !isDisputed(own)),
+  answered.filter(({ own: caseResults }) => !isDisputed(caseResults)),
 )}
 </html>
 `;
@@ -63,31 +66,31 @@ function renderArms(results: readonly EvalResult[]): string {
     `${arm.right} of ${arm.asked}`,
     `${percent(arm.interval.low)} to ${percent(arm.interval.high)}`,
     `${percent(arm.passAtK)} / ${percent(arm.passHatK)} of ${arm.repeats}`,
-    ...[arm.notCovered, arm.errors, arm.trajectoryFaults, arm.unsourced].map(String),
+    ...[arm.notCovered, arm.errors, arm.trajectoryDeviations, arm.unsourced].map(String),
   ]);
   const rates = summaries.map((arm) => [arm.arm, ...Object.values(rateOf(arm))]);
   const arms = armsOf(results);
   const pairs = arms.flatMap((a, index) => arms.slice(index + 1).map((b) => [a, b] as const));
   const head = [
-    'right',
+    'correct',
     '95% interval',
-    'right once / always',
+    'pass@k / pass^k',
     'not covered',
     'errors',
-    'trajectory faults',
+    'trajectory deviations',
     'numbers without a source',
   ];
   return `${table(['arm', ...head], shares)}
-<h2>Cost of a right answer</h2>
+<h2>Cost per correct answer</h2>
 ${table(['arm', 'tokens', 'calls', 'seconds', 'dollars'], rates)}
-${pairs.length === 0 ? '' : `<h2>Arm against arm</h2>\n${table(['', 'questions', 'better on', 'worse on', 'by chance'], pairs.map(comparisonRow(results)))}`}`;
+${pairs.length === 0 ? '' : `<h2>Pairwise comparison</h2>\n${table(['', 'questions', 'better on', 'worse on', 'by chance'], pairs.map(comparisonRow(results)))}`}`;
 }
 
 function comparisonRow(results: readonly EvalResult[]): (pair: readonly [string, string]) => string[] {
-  const of = (arm: string): EvalResult[] => results.filter((result) => result.arm === arm);
+  const resultsOf = (arm: string): EvalResult[] => results.filter((result) => result.arm === arm);
   return ([a, b]) => {
-    const { common, onlyA, onlyB, pValue } = compareResults(of(a), of(b));
-    return [`${a} against ${b}`, String(common), String(onlyA.length), String(onlyB.length), pValue.toPrecision(2)];
+    const { common, onlyA, onlyB, pValue } = compareResults(resultsOf(a), resultsOf(b));
+    return [`${a} vs. ${b}`, String(common), String(onlyA.length), String(onlyB.length), pValue.toPrecision(2)];
   };
 }
 
@@ -103,8 +106,8 @@ function renderTopics(results: readonly EvalResult[]): string {
   return table(['topic', ...arms], rows);
 }
 
-/** Length of the answers that arms had to read, by tool and format. */
-function renderAnswerLengths(results: readonly EvalResult[]): string {
+/** The size of the tool results that the arms read, by tool and format. */
+function renderResultSizes(results: readonly EvalResult[]): string {
   const lengths = new Map<string, number[]>();
   for (const step of results.flatMap(({ steps }) => steps)) {
     if (!('tool' in step)) continue;
@@ -120,7 +123,7 @@ function renderAnswerLengths(results: readonly EvalResult[]): string {
     });
   return rows.length === 0
     ? ''
-    : `<details><summary>Length of the tools' answers, in characters</summary>${table(['tool', 'answers', 'median', 'longest'], rows)}</details>`;
+    : `<details><summary>Size of tool results, in characters</summary>${table(['tool', 'results', 'median', 'longest'], rows)}</details>`;
 }
 
 function percent(share: number): string {
@@ -129,7 +132,7 @@ function percent(share: number): string {
 
 function renderCase({ id, question, source, answer }: EvalCase, results: readonly EvalResult[]): string {
   const marks = results.map(
-    ({ outcome, arm }) => `<span class="${outcome}">${escapeHtml(`${arm} ${words(outcome)}`)}</span>`,
+    ({ outcome, arm }) => `<span class="${outcome}">${escapeHtml(`${arm} ${formatOutcome(outcome)}`)}</span>`,
   );
   const fields = Object.keys(answer);
   const rows = results.map((result): Cell[] => [
@@ -138,15 +141,15 @@ function renderCase({ id, question, source, answer }: EvalCase, results: readonl
   ]);
   return `<details><summary><b>${escapeHtml(id)}</b> ${marks.join(' · ')}</summary>
 <pre>${escapeHtml(question)}</pre>
-${table(['', ...fields], [['right', ...fields.map((field) => JSON.stringify(answer[field]))], ...rows])}
+${table(['', ...fields], [['expected', ...fields.map((field) => JSON.stringify(answer[field]))], ...rows])}
 <p>Source: ${escapeHtml(source)}</p>
 ${results.map(renderSteps).join('\n')}</details>`;
 }
 
 function answerCell({ answer, fields, outcome }: EvalResult, field: string): Cell {
   const grade = fields.find((each) => each.field === field);
-  const given = (answer as Readonly<Record<string, unknown>> | undefined)?.[field];
-  const text = given === undefined ? '–' : JSON.stringify(given);
+  const value = (answer as Readonly<Record<string, unknown>> | undefined)?.[field];
+  const text = value === undefined ? '–' : JSON.stringify(value);
   return { text, style: grade === undefined ? outcome : grade.passed ? 'passed' : 'failed' };
 }
 
@@ -174,7 +177,7 @@ function renderSteps({
     : `<details><summary>${escapeHtml(`${arm} #${repeat}`)}: steps</summary><pre>${escapeHtml(text)}</pre></details>`;
 }
 
-function words(outcome: string): string {
+function formatOutcome(outcome: string): string {
   return outcome.replace('_', ' ');
 }
 

@@ -7,16 +7,16 @@ import type { EvalResult } from '../result-store.ts';
 
 export function renderJunitReport(results: readonly EvalResult[]): string {
   const suites = groupBy(results, ({ arm, topic }) => `${arm}.${topic}`);
-  return renderJunit([...suites].map(([name, members]) => ({ name, tests: members.map(testOf) })));
+  return renderJunit([...suites].map(([name, suiteResults]) => ({ name, tests: suiteResults.map(testOf) })));
 }
 
 const KINDS = { failed: 'failure', error: 'error', not_covered: 'skipped' } as const;
 
 function testOf({ case: id, repeat, ms, outcome, fields, because }: EvalResult): JunitTest {
-  const faults = fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`]));
+  const mismatches = fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`]));
   return {
     name: `${id} #${repeat}`,
     seconds: ms / 1000,
-    problem: outcome === 'passed' ? undefined : { kind: KINDS[outcome], message: because ?? faults.join('; ') },
+    problem: outcome === 'passed' ? undefined : { kind: KINDS[outcome], message: because ?? mismatches.join('; ') },
   };
 }

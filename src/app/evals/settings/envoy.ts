@@ -1,8 +1,6 @@
-/**
- * Envoy, whose settings are fields of a route and of its cluster.
- */
+/** Envoy as a program under test. Its settings are fields of a route and of the route's cluster. */
 import { parseAllDocuments, stringify } from 'yaml';
-import { type Objection, type ReadSettings, withoutFences } from './program.ts';
+import { type ParsedSettings, type SettingsError, withoutFences } from './program.ts';
 import { type Addresses, type ProxyKind, proxyProgram } from './proxy.ts';
 
 export const ENVOY_FILE = 'envoy.yaml';
@@ -20,14 +18,14 @@ const ENVOY_PROXY: ProxyKind = {
     const { route, cluster } = JSON.parse(settings) as Parts;
     return envoyFile(route, cluster, addresses);
   },
-  checkArguments: (file) => ['--mode', 'validate', ...common(file)],
-  runArguments: (file) => ['--concurrency', '1', ...common(file)],
-  objection: /error initializing configuration '[^']*': (.*)/,
+  checkArguments: (file) => ['--mode', 'validate', ...commonArguments(file)],
+  runArguments: (file) => ['--concurrency', '1', ...commonArguments(file)],
+  errorPattern: /error initializing configuration '[^']*': (.*)/,
 };
 
 export const ENVOY = proxyProgram(ENVOY_PROXY);
 
-function common(file: string): string[] {
+function commonArguments(file: string): string[] {
   return ['-c', file, '--log-level', 'error', '--use-dynamic-base-id'];
 }
 
@@ -36,24 +34,24 @@ interface Parts {
   readonly cluster: Fields;
 }
 
-/** Of the fields that an answer may have, these belong to the cluster. */
+/** Answer fields that belong to the cluster rather than the route. */
 const CLUSTER_FIELDS = ['circuit_breakers', 'outlier_detection', 'connect_timeout', 'lb_policy', 'common_lb_config'];
-/** Who is called, which is given. */
-const GIVEN = ['name', 'type', 'cluster', 'load_assignment', 'match'];
+/** Routing fields that the question fixes. */
+const FIXED_FIELDS = ['name', 'type', 'cluster', 'load_assignment', 'match'];
 
-/** The fields of both, in one document or in two, or the whole file. */
-function read(text: string): ReadSettings | Objection {
+/** Accepts the route and cluster fields in one or two YAML documents, or a complete configuration file. */
+function read(text: string): ParsedSettings | SettingsError {
   const documents = parseAllDocuments(withoutFences(text));
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error !== undefined) return { refusal: `it is not YAML: ${error.message}` };
   const values = documents.map((each) => each.toJS() as unknown).filter(isFields);
   if (values.length === 0) return { refusal: 'it has no fields' };
   const fields: Fields = Object.assign({}, ...values.map(partsOfFile));
-  const own = Object.entries(fields).filter(([name]) => !GIVEN.includes(name));
-  const isOfCluster = ([name]: readonly [string, unknown]): boolean => CLUSTER_FIELDS.includes(name);
+  const own = Object.entries(fields).filter(([name]) => !FIXED_FIELDS.includes(name));
+  const isClusterField = ([name]: readonly [string, unknown]): boolean => CLUSTER_FIELDS.includes(name);
   const parts: Parts = {
-    route: Object.fromEntries(own.filter((entry) => !isOfCluster(entry))),
-    cluster: Object.fromEntries(own.filter(isOfCluster)),
+    route: Object.fromEntries(own.filter((entry) => !isClusterField(entry))),
+    cluster: Object.fromEntries(own.filter(isClusterField)),
   };
   return { settings: JSON.stringify(parts), ignored: [] };
 }
@@ -67,7 +65,7 @@ function partsOfFile(value: Fields): Fields {
   return Object.assign({}, rest, ...inner);
 }
 
-/** The first member of this name, however deep, whose value has fields. */
+/** The first object-valued field with this name, at any depth. */
 function firstNamed(value: unknown, name: string): Fields | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const own = (value as Fields)[name];

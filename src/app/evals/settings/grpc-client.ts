@@ -1,12 +1,12 @@
 /**
- * The gRPC client for Node.js, which reads a service config and calls a server in this process.
+ * The Node.js gRPC client as a program under test. It reads a service config and calls an in-process server.
  *
- * Its waits are drawn. So every situation is tried twice, once with the shortest draws and once with the longest: what
- * holds for both holds for all.
+ * Its backoff is randomized, so every scenario runs twice, with minimum and maximum jitter. A requirement that holds at
+ * both extremes holds in between.
  */
 import type * as grpcJs from '@grpc/grpc-js';
-import { installedModule, type Objection, PATIENCE_MS, type Program, withoutFences } from './program.ts';
-import { failureOf, type SeenCall, type Situation, sum } from './wish.ts';
+import { CALL_TIMEOUT_MS, installedModule, type Program, type SettingsError, withoutFences } from './program.ts';
+import { failureOf, type ObservedCall, type Situation, sum } from './wish.ts';
 
 export const GRPC_CLIENT: Program = {
   title: 'grpc-js',
@@ -21,7 +21,7 @@ export const GRPC_CLIENT: Program = {
   },
   check: async (settings) => {
     const parser = installedModule('@grpc/grpc-js/build/src/service-config.js') as ConfigParser | undefined;
-    if (parser === undefined || !canHoldDraws()) return MISSING;
+    if (parser === undefined || !patchJitter()) return MISSING;
     try {
       parser.validateServiceConfig(JSON.parse(settings));
       return undefined;
@@ -29,10 +29,10 @@ export const GRPC_CLIENT: Program = {
       return { refusal: error instanceof Error ? error.message : String(error) };
     }
   },
-  observe: (settings, situation) => Promise.all([0, ALMOST_1].map((draw) => callServer(settings, situation, draw))),
+  observe: (settings, situation) => Promise.all([0, ALMOST_1].map((jitter) => callServer(settings, situation, jitter))),
 };
 
-const MISSING: Objection = { missing: 'grpc-js is not installed here' };
+const MISSING: SettingsError = { missing: 'grpc-js is not installed here' };
 const ALMOST_1 = 1 - Number.EPSILON;
 const LOOPBACK = '127.0.0.1';
 
@@ -45,53 +45,56 @@ interface RetryingCall {
   getNextRetryBackoffMs: (this: RetryingCall) => number;
 }
 
-/** Sent along with each attempt: which call it belongs to. */
+/** Metadata key that identifies the call to which an attempt belongs. */
 const CALL_KEY = 'x-call';
 
 interface OpenCall {
-  readonly draw: number;
-  /** That the client decided on. */
+  readonly jitter: number;
+  /** The backoff delays that the client chose. */
   readonly waitsMs: number[];
   attempts: number;
 }
 
 const openCalls = new Map<unknown, OpenCall>();
-let isHolding = false;
+let isPatched = false;
 
-/** The client draws each wait in one function, which sees a fixed number in place of a random one. */
-function canHoldDraws(): boolean {
-  if (isHolding) return true;
+/**
+ * Patches the client's backoff function to see a fixed value instead of `Math.random()`. Returns false if that function
+ * is not found.
+ */
+function patchJitter(): boolean {
+  if (isPatched) return true;
   const module = installedModule('@grpc/grpc-js/build/src/retrying-call.js') as
     | { readonly RetryingCall?: { readonly prototype: RetryingCall } }
     | undefined;
   const prototype = module?.RetryingCall?.prototype;
-  const drawWait = prototype?.getNextRetryBackoffMs;
-  if (prototype === undefined || drawWait === undefined) return false;
+  const nextBackoffMs = prototype?.getNextRetryBackoffMs;
+  if (prototype === undefined || nextBackoffMs === undefined) return false;
   prototype.getNextRetryBackoffMs = function (this: RetryingCall): number {
     const call = openCalls.get(this.initialMetadata.get(CALL_KEY)[0]);
-    if (call === undefined) return drawWait.call(this);
+    if (call === undefined) return nextBackoffMs.call(this);
     const { random } = Math;
-    Math.random = () => call.draw;
+    Math.random = () => call.jitter;
     try {
-      const waitMs = drawWait.call(this);
+      const waitMs = nextBackoffMs.call(this);
       call.waitsMs.push(waitMs);
       return waitMs;
     } finally {
       Math.random = random;
     }
   };
-  isHolding = true;
+  isPatched = true;
   return true;
 }
 
-async function callServer(settings: string, situation: Situation, draw: number): Promise<readonly SeenCall[]> {
+async function callServer(settings: string, situation: Situation, jitter: number): Promise<readonly ObservedCall[]> {
   const grpc = installedModule('@grpc/grpc-js') as typeof grpcJs;
   const { address, stop } = await startServer(grpc, situation);
   const client = new grpc.Client(address, grpc.credentials.createInsecure(), { 'grpc.service_config': settings });
   try {
-    await new Promise<void>((ready) => client.waitForReady(Date.now() + PATIENCE_MS, () => ready()));
-    const callOnce = (_: unknown, index: number): Promise<SeenCall> =>
-      follow(grpc, client, situation.call, `${address}/${index}`, { draw, waitsMs: [], attempts: 0 });
+    await new Promise<void>((ready) => client.waitForReady(Date.now() + CALL_TIMEOUT_MS, () => ready()));
+    const callOnce = (_: unknown, index: number): Promise<ObservedCall> =>
+      observeCall(grpc, client, situation.call, `${address}/${index}`, { jitter, waitsMs: [], attempts: 0 });
     return await Promise.all(Array.from({ length: situation.calls }, callOnce));
   } finally {
     client.close();
@@ -99,20 +102,20 @@ async function callServer(settings: string, situation: Situation, draw: number):
   }
 }
 
-async function follow(
+async function observeCall(
   grpc: typeof grpcJs,
   client: grpcJs.Client,
   method: string,
   key: string,
   call: OpenCall,
-): Promise<SeenCall> {
+): Promise<ObservedCall> {
   const metadata = new grpc.Metadata();
   metadata.set(CALL_KEY, key);
   openCalls.set(key, call);
   const startMs = performance.now();
   const succeeded = await new Promise<boolean>((resolve) => {
-    const deadline = Date.now() + PATIENCE_MS;
-    client.makeUnaryRequest(`/${method}`, asIs, asIs, Buffer.of(), metadata, { deadline }, (error) =>
+    const deadline = Date.now() + CALL_TIMEOUT_MS;
+    client.makeUnaryRequest(`/${method}`, identity, identity, Buffer.of(), metadata, { deadline }, (error) =>
       resolve(error === null),
     );
   });
@@ -126,30 +129,30 @@ async function startServer(
 ): Promise<{ readonly address: string; readonly stop: () => void }> {
   const server = new grpc.Server();
   const bytes = {
-    requestSerialize: asIs,
-    requestDeserialize: asIs,
-    responseSerialize: asIs,
-    responseDeserialize: asIs,
+    requestSerialize: identity,
+    requestDeserialize: identity,
+    responseSerialize: identity,
+    responseDeserialize: identity,
   };
   const definition = { path: `/${situation.call}`, requestStream: false, responseStream: false, ...bytes } as const;
-  const answer: grpcJs.handleUnaryCall<Buffer, Buffer> = ({ metadata }, respond) => {
+  const handler: grpcJs.handleUnaryCall<Buffer, Buffer> = ({ metadata }, respond) => {
     const call = openCalls.get(metadata.get(CALL_KEY)[0]);
     if (call === undefined) return;
     call.attempts += 1;
-    // A timer may be late, so time is counted by the waits that the client decided on.
+    // Timers may fire late, so measure elapsed time by the delays that the client chose.
     const failure = failureOf(situation, call.attempts, sum(call.waitsMs));
     if (failure === undefined) setTimeout(() => respond(null, Buffer.of()), situation.answer_ms);
     else if (failure !== 'silence') respond({ code: grpc.status[failure as keyof typeof grpc.status] });
   };
-  server.addService({ call: definition }, { call: answer });
-  const port = await new Promise<number>((done, refused) => {
+  server.addService({ call: definition }, { call: handler });
+  const port = await new Promise<number>((resolve, reject) => {
     server.bindAsync(`${LOOPBACK}:0`, grpc.ServerCredentials.createInsecure(), (error, bound) =>
-      error === null ? done(bound) : refused(error),
+      error === null ? resolve(bound) : reject(error),
     );
   });
   return { address: `${LOOPBACK}:${port}`, stop: () => server.forceShutdown() };
 }
 
-function asIs(value: Buffer): Buffer {
+function identity(value: Buffer): Buffer {
   return value;
 }

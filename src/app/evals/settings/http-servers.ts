@@ -1,29 +1,29 @@
 /**
- * HTTP servers that fail as told, and calls through whatever stands before them. Everything listens on sockets in a
- * folder, so no port is taken twice.
+ * HTTP servers with scripted failures, and a client that calls them through a proxy. Everything listens on Unix sockets
+ * in one folder, which avoids port conflicts.
  */
 import { createServer, request, type Server } from 'node:http';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { PATIENCE_MS } from './program.ts';
-import { failureOf, type SeenCall, type Situation } from './wish.ts';
+import { CALL_TIMEOUT_MS } from './program.ts';
+import { failureOf, type ObservedCall, type Situation } from './wish.ts';
 
-/** Says which call an attempt belongs to. */
+/** Identifies the call to which an attempt belongs. */
 const CALL_HEADER = 'x-call';
 const REFUSAL = 'refusal';
 
 export interface HttpServers {
-  /** As programs write it: `unix:/folder/1`. */
+  /** In the proxies' syntax: `unix:/folder/1`. */
   readonly addresses: readonly string[];
-  readonly call: (socket: string) => Promise<readonly SeenCall[]>;
+  readonly call: (socket: string) => Promise<readonly ObservedCall[]>;
   readonly stop: () => void;
 }
 
 export async function startHttpServers(folder: string, count: number, situation: Situation): Promise<HttpServers> {
   const attempts = new Map<string, number>();
   let allArrived = (): void => {};
-  // Calls of one moment fail at one moment, however long a busy machine takes to send them.
+  // Hold failures until all concurrent calls have arrived, so that they fail together even on a busy machine.
   const arrival = new Promise<void>((resolve) => {
     allArrived = resolve;
   });
@@ -38,11 +38,11 @@ export async function startHttpServers(folder: string, count: number, situation:
   const sockets = Array.from({ length: count }, (_, index) => join(folder, `${index + 1}`));
   const servers = await Promise.all(
     sockets
-      // Where nobody listens, the connection is refused.
+      // Leave these sockets without a listener so that connections fail.
       .slice(situation.fails_with === REFUSAL ? (situation.failures ?? count) : 0)
       .map((socket) => startServer(socket, situation.answer_ms, next, arrival)),
   );
-  const callOnce = async (socket: string, call: string): Promise<SeenCall> => {
+  const callOnce = async (socket: string, call: string): Promise<ObservedCall> => {
     const startMs = performance.now();
     startedMs.set(call, startMs);
     const status = await send(socket, situation.call, call);
@@ -74,29 +74,29 @@ function startServer(
     if (failure === undefined) setTimeout(() => response.writeHead(200).end(), answerMs);
     else if (failure !== 'silence') void arrival.then(() => response.writeHead(Number(failure)).end());
   });
-  return new Promise((done, refused) => {
-    server.on('error', refused).listen(socket, () => done(server));
+  return new Promise((resolve, reject) => {
+    server.on('error', reject).listen(socket, () => resolve(server));
   });
 }
 
-/** The status; undefined if there is no answer. */
+/** Resolves to the status code, or undefined if there is no response. */
 function send(socketPath: string, method: string, call: string): Promise<number | undefined> {
   return new Promise((resolve) => {
     const sent = request(
       { socketPath, method, path: '/', headers: { [CALL_HEADER]: call }, agent: false },
-      (answer) => {
-        answer.resume().on('close', () => resolve(answer.statusCode));
+      (response) => {
+        response.resume().on('close', () => resolve(response.statusCode));
       },
     );
     sent.on('error', () => resolve(undefined));
-    sent.setTimeout(PATIENCE_MS, () => sent.destroy()).end();
+    sent.setTimeout(CALL_TIMEOUT_MS, () => sent.destroy()).end();
   });
 }
 
-/** Whether something accepts connections there before long. */
-export async function isListening(socketPath: string, isOver: () => boolean): Promise<boolean> {
-  const untilMs = performance.now() + PATIENCE_MS;
-  while (performance.now() < untilMs && !isOver()) {
+/** Polls until the socket accepts connections, `hasExited` returns true, or the timeout expires. */
+export async function isListening(socketPath: string, hasExited: () => boolean): Promise<boolean> {
+  const untilMs = performance.now() + CALL_TIMEOUT_MS;
+  while (performance.now() < untilMs && !hasExited()) {
     const connected = await new Promise<boolean>((resolve) => {
       const probe = connect(socketPath, () => resolve(true)).on('error', () => resolve(false));
       probe.unref();

@@ -1,18 +1,19 @@
-/**
- * NGINX, whose settings are what stands in a location beside `proxy_pass`.
- */
-import { type ReadSettings, withoutFences } from './program.ts';
+/** NGINX as a program under test. Its settings are the directives next to `proxy_pass` in a location. */
+import { type ParsedSettings, withoutFences } from './program.ts';
 import { type Addresses, type ProxyKind, proxyProgram } from './proxy.ts';
 
 const SERVERS = 5;
-/** Where the settings belong, in the file that comes with a question. */
-export const NGINX_PLACE = '# settings';
+/** Marks the position of the settings in the question's configuration file. */
+export const NGINX_PLACEHOLDER = '# settings';
 export const NGINX_FILE = 'nginx.conf';
 
-/** `proxy_read_timeout 1s;`, the head or the end of a block, or a last line without its semicolon. */
+/**
+ * Matches a directive such as `proxy_read_timeout 1s;`, the start or end of a block, or a final directive without a
+ * semicolon.
+ */
 const STATEMENT = /([a-z_]\w*)((?:\s+(?:"[^"]*"|'[^']*'|[^\s;{}"']+))*)\s*([;{]|$)|\}/g;
-/** These say where requests go or what is stored, which is not asked. */
-const GIVEN = /^proxy_(?:pass|bind|store|temp_path|cache_path|ssl)/;
+/** Routing and storage directives, which the question fixes. */
+const FIXED_DIRECTIVES = /^proxy_(?:pass|bind|store|temp_path|cache_path|ssl)/;
 
 const NGINX_PROXY: ProxyKind = {
   title: 'nginx',
@@ -35,37 +36,37 @@ const NGINX_PROXY: ProxyKind = {
     '-g',
     'daemon off; master_process off;',
   ],
-  objection: /\[emerg\] (.*?)(?: in \S+)?$/m,
+  errorPattern: /\[emerg\] (.*?)(?: in \S+)?$/m,
 };
 
 export const NGINX = proxyProgram(NGINX_PROXY);
 
 /**
- * The directives about proxying, from a fragment or from a whole file, where they may stand outside of the location and
- * once more in it: the innermost counts, and comes last.
+ * Extracts the proxy directives from a fragment or a complete file. In a file, a directive may appear both outside and
+ * inside the location; the innermost comes last and wins.
  */
-function directivesIn(text: string): ReadSettings {
+function directivesIn(text: string): ParsedSettings {
   const isFile = text.includes('{');
   const kept = new Map<string, string>();
   const ignored = new Set<string>();
   for (const [all, name = '', words = '', end] of text.replaceAll(/#.*$/gm, '').matchAll(STATEMENT)) {
     if (all === '}' || end === '{') continue;
-    if (name.startsWith('proxy_') && !GIVEN.test(name))
-      // Twice in one place is for the program to refuse.
+    if (name.startsWith('proxy_') && !FIXED_DIRECTIVES.test(name))
+      // Keep duplicates in a fragment, so that NGINX rejects them.
       kept.set(isFile ? name : `${name} ${kept.size}`, `${name}${words}${end}`);
-    else if (!nginxFile('', AGENTS).includes(`${name}${words};`)) ignored.add(`${name}${words}`);
+    else if (!nginxFile('', QUESTION_ADDRESSES).includes(`${name}${words};`)) ignored.add(`${name}${words}`);
   }
   return { settings: [...kept.values()].join('\n'), ignored: [...ignored] };
 }
 
-/** In the file that comes with a question. */
-const AGENTS: Addresses = {
+/** The addresses in the question's configuration file. */
+const QUESTION_ADDRESSES: Addresses = {
   listen: '127.0.0.1:8080',
   servers: Array.from({ length: SERVERS }, (_, index) => `127.0.0.1:${9001 + index}`),
 };
 
 export function nginxQuestionFile(): string {
-  return nginxFile(NGINX_PLACE, AGENTS);
+  return nginxFile(NGINX_PLACEHOLDER, QUESTION_ADDRESSES);
 }
 
 function nginxFile(settings: string, { listen, servers }: Addresses): string {

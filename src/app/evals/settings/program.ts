@@ -1,34 +1,34 @@
 /**
- * A program whose settings can be tried: it reads them, or refuses them, and runs with them before servers that fail as
- * told.
+ * A program whose settings can be tested: it accepts or rejects them, and runs with them against servers with scripted
+ * failures.
  */
 import { createRequire } from 'node:module';
-import type { SeenCall, Situation } from './wish.ts';
+import type { ObservedCall, Situation } from './wish.ts';
 
 export interface Program {
-  /** With the version that questions speak of. */
+  /** The name used in messages. */
   readonly title: string;
-  /** The settings in an answer, which may be a part of the file or all of it. */
-  readonly read: (text: string) => ReadSettings | Objection;
-  /** Whether the program itself takes them. */
-  readonly check: (settings: string) => Promise<Objection | undefined>;
-  /** The calls of each run: one, or as many as it takes to give chance its extremes. */
-  readonly observe: (settings: string, situation: Situation) => Promise<readonly (readonly SeenCall[])[]>;
+  /** Extracts the settings from an answer, which may be a fragment or a complete file. */
+  readonly read: (text: string) => ParsedSettings | SettingsError;
+  /** Validates the settings with the program itself. */
+  readonly check: (settings: string) => Promise<SettingsError | undefined>;
+  /** The observed calls of each run. A program with randomized behavior runs once per extreme. */
+  readonly observe: (settings: string, situation: Situation) => Promise<readonly (readonly ObservedCall[])[]>;
 }
 
-export interface ReadSettings {
+export interface ParsedSettings {
   readonly settings: string;
-  /** What stands in the answer and is not for the program to read, e.g. the address of a server. */
+  /** Parts of the answer that are not passed to the program, such as server addresses. */
   readonly ignored: readonly string[];
 }
 
-/** `missing`: nobody could say whether the settings are right. */
-export type Objection = { readonly refusal: string } | { readonly missing: string };
+/** `missing` means that the program is not installed, so the settings could not be checked. */
+export type SettingsError = { readonly refusal: string } | { readonly missing: string };
 
-/** A call that takes longer is given up: nothing else may end it. */
-export const PATIENCE_MS = 6_000;
+/** Abandons a call that nothing else would end. */
+export const CALL_TIMEOUT_MS = 6_000;
 
-/** A module that only some installations have. */
+/** Loads an optional dependency; undefined if it is not installed. */
 export function installedModule(path: string): unknown {
   try {
     return createRequire(import.meta.url)(path) as unknown;
@@ -37,7 +37,7 @@ export function installedModule(path: string): unknown {
   }
 }
 
-/** Without the fences in which models like to put a file. */
+/** Strips a surrounding Markdown code fence. */
 export function withoutFences(text: string): string {
   return text.replace(/^\s*```[\w.-]*\n|\n```\s*$/g, '');
 }

@@ -1,27 +1,28 @@
 /**
- * Proxies before servers that fail as told. Each situation has a proxy of its own, which remembers nothing of others.
+ * Runs a proxy in front of servers with scripted failures. Each scenario gets a fresh proxy process, so no state is
+ * shared.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isListening, startHttpServers } from './http-servers.ts';
-import type { Objection, Program } from './program.ts';
-import type { SeenCall, Situation } from './wish.ts';
+import type { Program, SettingsError } from './program.ts';
+import type { ObservedCall, Situation } from './wish.ts';
 
-const OUTPUT_SHOWN_MAX = 400;
+const OUTPUT_LENGTH_MAX = 400;
 
 export interface ProxyKind extends Pick<Program, 'title' | 'read'> {
-  /** Its program, found in the path. */
+  /** The executable, looked up in PATH. */
   readonly command: string;
   readonly fileName: string;
   readonly serverCount: number;
-  /** The whole file. Addresses are `unix:/folder/socket` or `127.0.0.1:8080`. */
+  /** Renders the complete configuration file. Addresses are `unix:/folder/socket` or `127.0.0.1:8080`. */
   readonly file: (settings: string, addresses: Addresses) => string;
   readonly checkArguments: (file: string, folder: string) => readonly string[];
   readonly runArguments: (file: string, folder: string) => readonly string[];
-  /** The line in which it says why it refuses a file. */
-  readonly objection: RegExp;
+  /** Extracts the reason for rejecting a file from the program's output. */
+  readonly errorPattern: RegExp;
 }
 
 export interface Addresses {
@@ -47,14 +48,14 @@ async function inFolder<T>(use: (folder: string) => Promise<T>): Promise<T> {
   }
 }
 
-async function check(proxy: ProxyKind, settings: string, folder: string): Promise<Objection | undefined> {
+async function check(proxy: ProxyKind, settings: string, folder: string): Promise<SettingsError | undefined> {
   const file = join(folder, proxy.fileName);
   writeFileSync(file, proxy.file(settings, addressesIn(folder, proxy.serverCount)));
-  const { exitCode, output } = await finished(start(proxy, proxy.checkArguments(file, folder), folder));
+  const { exitCode, output } = await waitForExit(start(proxy, proxy.checkArguments(file, folder), folder));
   if (exitCode === 'missing') return { missing: `${proxy.title} is not installed here` };
   if (exitCode === 0) return undefined;
   return {
-    refusal: (proxy.objection.exec(output)?.[1] ?? output.slice(-OUTPUT_SHOWN_MAX)).replace(/\s+/g, ' ').trim(),
+    refusal: (proxy.errorPattern.exec(output)?.[1] ?? output.slice(-OUTPUT_LENGTH_MAX)).replace(/\s+/g, ' ').trim(),
   };
 }
 
@@ -63,17 +64,17 @@ async function observe(
   settings: string,
   situation: Situation,
   folder: string,
-): Promise<readonly SeenCall[]> {
+): Promise<readonly ObservedCall[]> {
   const servers = await startHttpServers(folder, proxy.serverCount, situation);
   const listen = join(folder, 'listen');
   const file = join(folder, proxy.fileName);
   writeFileSync(file, proxy.file(settings, { listen: `unix:${listen}`, servers: servers.addresses }));
   const running = start(proxy, proxy.runArguments(file, folder), folder);
-  const end = finished(running);
+  const end = waitForExit(running);
   try {
     if (await isListening(listen, () => running.exitCode !== null)) return await servers.call(listen);
     running.kill('SIGKILL');
-    throw new Error(`${proxy.title} does not start: ${(await end).output.slice(-OUTPUT_SHOWN_MAX)}`);
+    throw new Error(`${proxy.title} failed to start: ${(await end).output.slice(-OUTPUT_LENGTH_MAX)}`);
   } finally {
     running.kill('SIGKILL');
     await end;
@@ -90,12 +91,12 @@ function start({ command }: ProxyKind, args: readonly string[], folder: string):
   return spawn(command, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
 }
 
-interface Finished {
+interface ExitResult {
   readonly exitCode: number | null | 'missing';
   readonly output: string;
 }
 
-function finished(child: ChildProcess): Promise<Finished> {
+function waitForExit(child: ChildProcess): Promise<ExitResult> {
   return new Promise((resolve) => {
     let output = '';
     for (const stream of [child.stdout, child.stderr]) {

@@ -1,64 +1,64 @@
 /**
- * A wish about the settings of a program, as something that can be tried: what is sent, how the servers behind the
- * program behave meanwhile, and what has to be seen.
+ * A testable requirement on a program's settings: the calls to make, the behavior of the upstream servers, and the
+ * expected outcome. Case files call it a `wish`.
  *
- * A wish without `fails_with` is about good answers. The three limits on times are those of the question; a busy machine
- * may exceed them by `LATE_MS`.
+ * Without `fails_with`, the servers respond successfully. The time limits are those stated in the question;
+ * `ended_after_ms_max` gets `LATE_MS` of slack for busy machines.
  */
 import * as z from 'zod';
 
 const ms = z.number().min(0).max(60_000);
 const count = z.int().min(1).max(1000);
 
-const situationSchema = z.strictObject({
-  /** `GET`, `POST`, or a method of gRPC, e.g. `orders.OrderService/Place`. */
+const scenarioSchema = z.strictObject({
+  /** `GET`, `POST`, or a gRPC method such as `orders.OrderService/Place`. */
   call: z.string().min(1),
-  /** At the same moment. */
+  /** The number of concurrent calls. */
   calls: count.default(1),
-  /** What attempts get: an HTTP status, a status of gRPC, `silence`, or `refusal` of the connection. */
+  /** The failure: an HTTP status, a gRPC status, `silence` (no response), or `refusal` (connection refused). */
   fails_with: z.string().min(1).optional(),
-  /** How many attempts of each call fail; absent: as long as `fails_for_ms` says, or all. */
+  /** The number of failing attempts per call. If absent, attempts fail for `fails_for_ms`, or else forever. */
   failures: count.optional(),
   fails_for_ms: ms.optional(),
-  /** How long a good answer takes. */
+  /** The latency of a successful response. */
   answer_ms: ms.default(0),
 });
 
 const expectationSchema = z.strictObject({
   succeeds: z.boolean().optional(),
   attempts_max: count.optional(),
-  /** Of all calls together. */
+  /** Summed over all calls. */
   attempts_in_all_max: count.optional(),
   ended_after_ms_max: ms.optional(),
-  /** Each wait between two attempts, and all waits of a call; only for programs whose waits can be seen. */
+  /** Limits on each backoff delay and on a call's total delay, for programs whose delays are observable. */
   wait_ms_max: ms.optional(),
   waits_in_all_ms_max: ms.optional(),
 });
 
-export const wishSchema = z.strictObject({
-  /** As the question says it. */
+export const requirementSchema = z.strictObject({
+  /** The requirement as worded in the question. */
   wish: z.string().min(1),
-  when: situationSchema,
+  when: scenarioSchema,
   sees: expectationSchema,
 });
 
-export type Wish = z.output<typeof wishSchema>;
-export type Situation = z.output<typeof situationSchema>;
+export type Requirement = z.output<typeof requirementSchema>;
+export type Situation = z.output<typeof scenarioSchema>;
 
-/** What a call met. */
-export interface SeenCall {
+/** The observed outcome of a call. */
+export interface ObservedCall {
   readonly succeeded: boolean;
-  /** That reached a server. */
+  /** The number of attempts that reached a server. */
   readonly attempts: number;
   readonly endedAfterMs: number;
-  /** Of HTTP. */
+  /** The HTTP status, if any. */
   readonly status?: number | undefined;
   readonly waitsMs?: readonly number[];
 }
 
 const LATE_MS = 100;
 
-/** What an attempt gets, the first being 1; undefined is a good answer. */
+/** The failure for a 1-based attempt number, or undefined if the attempt succeeds. */
 export function failureOf(
   { fails_with: failure, failures, fails_for_ms: forMs }: Situation,
   attempt: number,
@@ -68,25 +68,25 @@ export function failureOf(
   return isOver ? undefined : failure;
 }
 
-/** Why a wish is not fulfilled. */
-export function complaintOf({ sees }: Wish, calls: readonly SeenCall[]): string | undefined {
-  const most = (of: (call: SeenCall) => number): number => Math.max(...calls.map(of));
+/** Describes how the calls violate the requirement; undefined if they meet it. */
+export function violationOf({ sees }: Requirement, calls: readonly ObservedCall[]): string | undefined {
+  const maxOf = (select: (call: ObservedCall) => number): number => Math.max(...calls.map(select));
   const failed = calls.filter(({ succeeded }) => !succeeded).length;
   if (sees.succeeds === true && failed > 0) {
-    const { attempts, endedAfterMs } = calls.find(({ succeeded }) => !succeeded) as SeenCall;
-    const which = calls.length === 1 ? 'the call failed' : `${failed} of ${calls.length} calls failed, the first`;
-    return `${which} after ${Math.round(endedAfterMs)} ms and ${countOf(attempts, 'attempt')}`;
+    const { attempts, endedAfterMs } = calls.find(({ succeeded }) => !succeeded) as ObservedCall;
+    const subject = calls.length === 1 ? 'the call failed' : `${failed} of ${calls.length} calls failed, the first`;
+    return `${subject} after ${Math.round(endedAfterMs)} ms and ${countOf(attempts, 'attempt')}`;
   }
   if (sees.succeeds === false && failed < calls.length) return 'the call succeeded';
-  const inAll = calls.reduce((sum, { attempts }) => sum + attempts, 0);
+  const totalAttempts = calls.reduce((sum, { attempts }) => sum + attempts, 0);
   const figures: readonly (readonly [string, number, number | undefined])[] = [
-    ['attempts of a call', most(({ attempts }) => attempts), sees.attempts_max],
-    ['attempts in all', inAll, sees.attempts_in_all_max],
-    ['ms until the end', most(({ endedAfterMs }) => endedAfterMs - LATE_MS), sees.ended_after_ms_max],
-    ['ms in one wait', most(({ waitsMs = [] }) => Math.max(0, ...waitsMs)), sees.wait_ms_max],
-    ['ms in all waits', most(({ waitsMs = [] }) => sum(waitsMs)), sees.waits_in_all_ms_max],
+    ['attempts for one call', maxOf(({ attempts }) => attempts), sees.attempts_max],
+    ['attempts in total', totalAttempts, sees.attempts_in_all_max],
+    ['ms until completion', maxOf(({ endedAfterMs }) => endedAfterMs - LATE_MS), sees.ended_after_ms_max],
+    ['ms in one wait', maxOf(({ waitsMs = [] }) => Math.max(0, ...waitsMs)), sees.wait_ms_max],
+    ['ms of waiting in total', maxOf(({ waitsMs = [] }) => sum(waitsMs)), sees.waits_in_all_ms_max],
   ];
-  const exceeded = figures.find(([, seen, limit]) => limit !== undefined && seen > limit);
+  const exceeded = figures.find(([, observed, limit]) => limit !== undefined && observed > limit);
   return exceeded && `${Math.ceil(exceeded[1])} ${exceeded[0]}, expected at most ${exceeded[2]}`;
 }
 
@@ -94,6 +94,6 @@ export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, each) => total + each, 0);
 }
 
-function countOf(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
+function countOf(number: number, noun: string): string {
+  return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }

@@ -1,6 +1,6 @@
 /**
- * The key of these questions rests on two claims: the right program keeps its promises under every fault, and each mistake
- * shows under a fault that is named for it, and under no other.
+ * The answer key relies on two claims: the correct program keeps its guarantees under every fault, and each seeded bug
+ * shows up under at least one of its listed faults and under no other.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,26 +9,26 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { trySimulated } from '../../../../../tools/test-implementation/testdata/try-simulated.ts';
 import type { NodeProgram } from '../../../../engines/harness/testdata/simulated-programs.ts';
-import { withWrittenDisk } from '../../testdata/simulated-trials.ts';
-import { FAULTS, type Fault, MISTAKES, type MistakeName, SERVICES, type Service } from './mistakes.ts';
-import { trialOf } from './node-program.ts';
+import { withSerializedDisk } from '../../testdata/simulated-programs.ts';
+import { testCallFor } from './node-program.ts';
 import { programText } from './program-text.ts';
+import { FAULTS, type Fault, SEEDED_BUGS, SERVICES, type SeededBugName, type Service } from './seeded-bugs.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-node-program-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-/** The faults under which the program breaks the promise. */
-async function breaking(service: Service, mistake?: MistakeName): Promise<Fault[]> {
-  const path = join(directory, `${mistake ?? 'right'}.mjs`);
-  writeFileSync(path, programText(SERVICES, mistake));
+/** The faults under which the program violates the service's guarantee. */
+async function violatingFaults(service: Service, bug?: SeededBugName): Promise<Fault[]> {
+  const path = join(directory, `${bug ?? 'right'}.mjs`);
+  writeFileSync(path, programText(SERVICES, bug));
   const { createNode } = (await import(pathToFileURL(path).href)) as { readonly createNode: NodeProgram };
   const found: Fault[] = [];
   for (const fault of FAULTS) {
     for (const seed of [1, 2, 3]) {
-      const { input } = trialOf(service, fault);
+      const { input } = testCallFor(service, fault);
       const { verdict } = await trySimulated(
         { ...input, program: ['node'], seed },
-        { node: withWrittenDisk(createNode) },
+        { node: withSerializedDisk(createNode) },
       );
       if (verdict !== 'holds') found.push(fault);
     }
@@ -37,17 +37,17 @@ async function breaking(service: Service, mistake?: MistakeName): Promise<Fault[
 }
 
 test.each(SERVICES)(
-  'the right program keeps the promise of %s',
+  'the correct program keeps the %s guarantee under every fault',
   async (service) => {
-    expect(await breaking(service)).toEqual([]);
+    expect(await violatingFaults(service)).toEqual([]);
   },
   60_000,
 );
 
-test.each(Object.entries(MISTAKES))(
-  '%s shows under its faults alone',
+test.each(Object.entries(SEEDED_BUGS))(
+  '%s shows up only under its listed faults',
   async (name, { service, faults }) => {
-    const found = await breaking(service, name as MistakeName);
+    const found = await violatingFaults(service, name as SeededBugName);
     expect(found.length).toBeGreaterThan(0);
     expect(faults).toEqual(expect.arrayContaining(found));
   },

@@ -1,35 +1,35 @@
 /**
- * A node of a distributed program, as files that run, with at most one planted mistake: which promise breaks, and what has
- * to go wrong for it? The program passes every test in which nothing goes wrong.
+ * A runnable node of a distributed program with at most one seeded bug. Asks which guarantee is violated, and under
+ * which fault. The program passes every fault-free test.
  */
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { DirectCall } from '../../cases/case-schema.ts';
 import { type Family, type Instance, pick } from '../family.ts';
-import { FAULTS, type Fault, MISTAKES, type MistakeName, SERVICES, type Service } from './mistakes.ts';
 import { programText, RUN_TEXT } from './program-text.ts';
+import { FAULTS, type Fault, SEEDED_BUGS, SERVICES, type SeededBugName, type Service } from './seeded-bugs.ts';
 
-export const nodeProgram: Family = { name: 'node-program', unit: 'services', sizeMin: 1, sizeMax: 4, write };
+export const nodeProgram: Family = { name: 'node-program', unit: 'services', sizeMin: 1, sizeMax: 4, generate };
 
-/** One program in so many is right. */
-const RIGHT_ONE_IN = 5;
+/** One in this many programs has no bug. */
+const CORRECT_ONE_IN = 5;
 
-function write(size: number, random: Prng): Instance {
-  const names = Object.keys(MISTAKES) as MistakeName[];
-  const mistake = random.nextInt(RIGHT_ONE_IN) === 0 ? undefined : pick(names, random);
-  const planted = mistake === undefined ? undefined : MISTAKES[mistake];
-  const chosen = new Set<Service>(planted === undefined ? [] : [planted.service]);
-  while (chosen.size < size) chosen.add(pick(SERVICES, random));
+function generate(size: number, rng: Prng): Instance {
+  const names = Object.keys(SEEDED_BUGS) as SeededBugName[];
+  const bugName = rng.nextInt(CORRECT_ONE_IN) === 0 ? undefined : pick(names, rng);
+  const bug = bugName === undefined ? undefined : SEEDED_BUGS[bugName];
+  const chosen = new Set<Service>(bug === undefined ? [] : [bug.service]);
+  while (chosen.size < size) chosen.add(pick(SERVICES, rng));
   const services = SERVICES.filter((each) => chosen.has(each));
   return {
-    question: questionOn(services),
-    answer: { promise: planted?.service ?? 'none', fault: planted?.faults[0] ?? 'none' },
-    grading: { fault: { any_of: [...(planted?.faults ?? ['none'])] } },
-    calls: services.flatMap((service) => FAULTS.map((fault) => trialOf(service, fault))).map(withDefault),
-    files: { 'node.mjs': programText(services, mistake), 'run.mjs': RUN_TEXT },
+    question: questionText(services),
+    answer: { promise: bug?.service ?? 'none', fault: bug?.faults[0] ?? 'none' },
+    grading: { fault: { any_of: [...(bug?.faults ?? ['none'])] } },
+    calls: services.flatMap((service) => FAULTS.map((fault) => testCallFor(service, fault))).map(withDefault),
+    files: { 'node.mjs': programText(services, bugName), 'run.mjs': RUN_TEXT },
   };
 }
 
-const PROMISES: Readonly<Record<Service, string>> = {
+const GUARANTEES: Readonly<Record<Service, string>> = {
   register:
     'register: the keys, read and written with {"type":"read","key":…} and {"type":"write","key":…,"value":…}, are linearizable. A write that is never answered may take ' +
     'effect at any time after it, once, or not at all. Compare-and-set is not offered, and always refused.',
@@ -49,11 +49,11 @@ const FAULT_TEXTS: Readonly<Record<Fault, string>> = {
     'restart: nodes are killed, some or all at once, and started again a second later with what they had on disk. Messages to them are lost meanwhile.',
 };
 
-function questionOn(services: readonly Service[]): string {
+function questionText(services: readonly Service[]): string {
   return (
     'node.mjs is a node of a distributed program, and run.mjs runs it as a process that speaks the protocol of Maelstrom: JSON messages {"src":…,"dest":…,"body":…}, one a line, come ' +
     'on standard input and leave on standard output; the first is {"type":"init","node_id":"n1","node_ids":["n1",…]}. Five nodes form a cluster. It promises:\n' +
-    `${services.map((each) => `- ${PROMISES[each]}`).join('\n')}\n` +
+    `${services.map((each) => `- ${GUARANTEES[each]}`).join('\n')}\n` +
     'As long as messages between nodes arrive once, in order and within a few milliseconds, and no node stops, all of that is kept. Any one of these faults may occur for a while; "in the ' +
     'end" is long after it is over, with all nodes running:\n' +
     `${FAULTS.map((each) => `- ${FAULT_TEXTS[each]}`).join('\n')}\n` +
@@ -70,12 +70,12 @@ const WORKLOADS: Readonly<Record<Service, string>> = {
   ids: 'unique-ids',
 };
 
-/** What is sent seldom is longer under way to the disk, so a restart shows more. */
-const SELDOM = { rate: 10, seconds: 6 };
-const OFTEN = { rate: 100, seconds: 4 };
+/** At a low request rate, data stays unsaved for longer, so a restart is more likely to lose it. */
+const LOW_RATE = { rate: 10, seconds: 6 };
+const HIGH_RATE = { rate: 100, seconds: 4 };
 
-export function trialOf(service: Service, fault: Fault): DirectCall {
-  const isSeldom = service === 'broadcast' && fault === 'restart';
+export function testCallFor(service: Service, fault: Fault): DirectCall {
+  const isLowRate = service === 'broadcast' && fault === 'restart';
   const ifViolated = (word: string): string => `verdict | has /violated/ | then "${word}"`;
   return {
     tool: 'test_implementation',
@@ -83,7 +83,7 @@ export function trialOf(service: Service, fault: Fault): DirectCall {
       program: ['run.mjs'],
       workload: WORKLOADS[service],
       faults: [fault === 'restart' ? 'kill' : fault],
-      ...(isSeldom ? SELDOM : OFTEN),
+      ...(isLowRate ? LOW_RATE : HIGH_RATE),
       latency_ms: 2,
       latency_distribution: 'exponential',
       // Ids are generated without any message between the nodes.
@@ -93,13 +93,13 @@ export function trialOf(service: Service, fault: Fault): DirectCall {
   };
 }
 
-/** The first call answers for all that find nothing. */
+/** The first call supplies the default answer, "none", for when no call finds a violation. */
 function withDefault(call: DirectCall, index: number): DirectCall {
   if (index > 0) return call;
   return {
     ...call,
     finds: Object.fromEntries(
-      Object.entries(call.finds).map(([field, place]) => [field, `${place as string} | or "none"`]),
+      Object.entries(call.finds).map(([field, selector]) => [field, `${selector as string} | or "none"`]),
     ),
   };
 }

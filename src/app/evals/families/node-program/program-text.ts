@@ -1,12 +1,13 @@
 /**
- * The source of a node that speaks Maelstrom's protocol: `node.mjs` decides, and `run.mjs` gives it the clock, the disk and
- * the streams of a process. The node offers up to four services, none of which needs a leader; any of them can have a
- * mistake.
+ * Generates the source of a Maelstrom node: `node.mjs` has the logic, and `run.mjs` supplies the clock, disk and
+ * standard streams. The node offers up to four leaderless services, any of which can have a seeded bug.
+ *
+ * The generated source, comments included, is part of the question. Editing it invalidates stored results.
  */
-import type { MistakeName, Service } from './mistakes.ts';
+import type { SeededBugName, Service } from './seeded-bugs.ts';
 
-export function programText(services: readonly Service[], mistake?: MistakeName): string {
-  const parts = services.map((service) => SERVICE_TEXTS[service]((name) => name === mistake));
+export function programText(services: readonly Service[], bug?: SeededBugName): string {
+  const parts = services.map((service) => SERVICE_TEXTS[service]((name) => name === bug));
   const names = services.map((service) => `create${service[0]?.toUpperCase()}${service.slice(1)}`);
   return `${HEAD}
   const services = [${names.join(', ')}].map((create) => create(surroundings));
@@ -50,18 +51,18 @@ export function createNode({ id, ids, send, after, disk }) {
   save();
   const surroundings = { id, ids, send, after, kept, save, saveSoon, repeat };`;
 
-/** Whether the mistake of this name is to be in the text. */
-type Has = (name: MistakeName) => boolean;
+/** Whether to include the named bug in the source. */
+type HasBug = (name: SeededBugName) => boolean;
 
-const SERVICE_TEXTS: Readonly<Record<Service, (has: Has) => string>> = {
+const SERVICE_TEXTS: Readonly<Record<Service, (has: HasBug) => string>> = {
   register: registerText,
   broadcast: broadcastText,
   counter: counterText,
   ids: idsText,
 };
 
-function registerText(has: Has): string {
-  const counted = has('answers-counted');
+function registerText(has: HasBug): string {
+  const countsDuplicates = has('answers-counted');
   return `
 /** Keys with values, each on a majority of the nodes (Attiya, Bar-Noy and Dolev). */
 function createRegister({ id, ids, send, after, kept, ${has('register-saved-later') ? 'saveSoon' : 'save'} }) {
@@ -77,7 +78,7 @@ function createRegister({ id, ids, send, after, kept, ${has('register-saved-late
     const waiting = new Set(ids);
     const answers = [];
     calls.set(call, (from, answer) => {
-      ${counted ? 'waiting.delete(from);' : 'if (!waiting.delete(from)) return;'}
+      ${countsDuplicates ? 'waiting.delete(from);' : 'if (!waiting.delete(from)) return;'}
       answers.push(answer);
       if (answers.length < majority) return;
       calls.delete(call);
@@ -130,9 +131,9 @@ function createRegister({ id, ids, send, after, kept, ${has('register-saved-late
 `;
 }
 
-function broadcastText(has: Has): string {
-  const isSure = has('no-second-try');
-  const byNumber = has('acknowledged-by-number');
+function broadcastText(has: HasBug): string {
+  const skipsRetry = has('no-second-try');
+  const acksByCount = has('acknowledged-by-number');
   return `
 /** Messages that spread along a line of nodes. Each node keeps them in the order in which it learned them. */
 function createBroadcast({ id, ids, send, kept, save, ${has('broadcast-saved-later') ? 'saveSoon, ' : ''}repeat }) {
@@ -155,7 +156,7 @@ function createBroadcast({ id, ids, send, kept, save, ${has('broadcast-saved-lat
       const first = told[to] ?? 0;
       const messages = kept.messages.slice(first);
       if (messages.length > 0) send(to, { type: 'gossip', first, messages });${
-        isSure
+        skipsRetry
           ? `
       told[to] = first + messages.length;`
           : ''
@@ -173,10 +174,10 @@ function createBroadcast({ id, ids, send, kept, save, ${has('broadcast-saved-lat
     gossip: ({ first, messages }, from) => {
       learn(messages);
       ${has('broadcast-saved-later') ? 'saveSoon' : 'save'}();
-      send(from, { type: 'gossip_ok', ${byNumber ? 'count: messages.length' : 'count: first + messages.length'} });
+      send(from, { type: 'gossip_ok', ${acksByCount ? 'count: messages.length' : 'count: first + messages.length'} });
     },
     gossip_ok: ({ count }, from) => {
-      told[from] = ${byNumber ? '(told[from] ?? 0) + count' : 'Math.max(told[from] ?? 0, count)'};
+      told[from] = ${acksByCount ? '(told[from] ?? 0) + count' : 'Math.max(told[from] ?? 0, count)'};
       save();
     },
   };
@@ -184,15 +185,15 @@ function createBroadcast({ id, ids, send, kept, save, ${has('broadcast-saved-lat
 `;
 }
 
-function counterText(has: Has): string {
-  const isHasty = has('no-acknowledgement');
-  const beginsAgain = has('numbers-begin-again');
+function counterText(has: HasBug): string {
+  const skipsAck = has('no-acknowledgement');
+  const restartsSequence = has('numbers-begin-again');
   return `
 /** A sum that each node keeps for itself: what is added to one is transferred to the others, in numbered amounts. */
 function createCounter({ id, ids, send, kept, save, saveSoon, repeat }) {
   const others = ids.filter((each) => each !== id);
   for (const each of others) kept.transfers[each] ??= { number: 0, amount: 0, waiting: 0 };${
-    beginsAgain
+    restartsSequence
       ? `
   let sent = 0;`
       : ''
@@ -203,7 +204,7 @@ function createCounter({ id, ids, send, kept, save, saveSoon, repeat }) {
     const transfer = kept.transfers[to];
     if (transfer.amount > 0 || transfer.waiting === 0) return;
     ${
-      beginsAgain
+      restartsSequence
         ? `sent += 1;
     transfer.number = sent;`
         : 'transfer.number += 1;'
@@ -218,7 +219,7 @@ function createCounter({ id, ids, send, kept, save, saveSoon, repeat }) {
       prepare(to);
       const transfer = kept.transfers[to];
       if (transfer.amount > 0) send(to, { type: 'transfer', number: transfer.number, amount: transfer.amount });${
-        isHasty
+        skipsAck
           ? `
       transfer.amount = 0;`
           : ''
@@ -251,7 +252,7 @@ function createCounter({ id, ids, send, kept, save, saveSoon, repeat }) {
 `;
 }
 
-function idsText(has: Has): string {
+function idsText(has: HasBug): string {
   return `
 /** Identifiers that nobody else ever gets. A node reserves them in blocks, so that it seldom has to save. */
 function createIds({ id, kept, save }) {

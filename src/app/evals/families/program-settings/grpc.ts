@@ -1,64 +1,65 @@
-/**
- * A gRPC client that has to get through a restart of its server, or past an attempt that hangs, without more load than it
- * takes.
- */
+/** A gRPC client that must survive a server restart or a hung attempt without adding unnecessary load. */
 import type { Prng } from '../../../../kernel/prng.ts';
-import { type AskedSettings, draw, wish } from './asked-settings.ts';
+import { randomInRange, requirement, type SettingsTask } from './settings-task.ts';
 
 const METHOD = 'orders.OrderService/Place';
 const JITTER = 0.2;
-/** Retries end when half of them are gone. */
+/** Retry throttling stops retries when half of the tokens are spent. */
 const TOKENS = 20;
 const CALLS = 8;
 
 /**
- * The client draws each wait from a fifth less to a fifth more than the back-off, also beyond `maxBackoff`. So only
- * back-offs that reach the longest one at once last long enough.
+ * The client applies ±20% jitter to each backoff, even above `maxBackoff`. So only a backoff that jumps straight to the
+ * maximum outlasts the outage.
  */
-export function askForRetries(random: Prng): AskedSettings {
-  const attempts = draw(4, 5, 1, random);
-  const firstMs = draw(30, 60, 10, random);
-  const longestMs = draw(150, 300, 10, random);
+export function grpcRetryTask(rng: Prng): SettingsTask {
+  const attempts = randomInRange(4, 5, 1, rng);
+  const firstMs = randomInRange(30, 60, 10, rng);
+  const longestMs = randomInRange(150, 300, 10, rng);
   const waitsMs = firstMs + (attempts - 2) * longestMs;
   const outageMs = roundDown(waitsMs * (1 - JITTER)) - 10;
-  // A deadline of whole seconds is too short or too long, unless the answer may take almost 2 s.
-  const slowMs = Math.max(roundUp(waitsMs * (1 + JITTER)), draw(1100, 1700, 100, random));
+  // Unless the response may take almost 2 s, any deadline in whole seconds is either too short or too long.
+  const slowMs = Math.max(roundUp(waitsMs * (1 + JITTER)), randomInRange(1100, 1700, 100, rng));
   const failing = { call: METHOD, fails_with: 'UNAVAILABLE' };
   return {
     program: 'grpc-js',
     introduction: introductionFor('Place'),
     wishes: [
-      wish(
+      requirement(
         `While the server restarts, it answers UNAVAILABLE at once, for ${outageMs} ms. A call made when that begins succeeds in the end.`,
         { ...failing, fails_for_ms: outageMs },
         { succeeds: true },
       ),
-      wish(`No wait between two attempts is longer than ${roundUp(longestMs * (1 + JITTER))} ms.`, failing, {
+      requirement(`No wait between two attempts is longer than ${roundUp(longestMs * (1 + JITTER))} ms.`, failing, {
         wait_ms_max: roundUp(longestMs * (1 + JITTER)),
       }),
-      wish(`A call reaches the server at most ${attempts} times.`, failing, { attempts_max: attempts }),
-      wish(`An answer that takes ${slowMs} ms still arrives.`, { call: METHOD, answer_ms: slowMs }, { succeeds: true }),
-      wish(
+      requirement(`A call reaches the server at most ${attempts} times.`, failing, { attempts_max: attempts }),
+      requirement(
+        `An answer that takes ${slowMs} ms still arrives.`,
+        { call: METHOD, answer_ms: slowMs },
+        { succeeds: true },
+      ),
+      requirement(
         `If the server does not answer at all, the call ends within ${slowMs + 300} ms.`,
         { call: METHOD, fails_with: 'silence' },
         { ended_after_ms_max: slowMs + 300 },
       ),
-      wish(
+      requirement(
         `If UNAVAILABLE lasts only ${roundDown(firstMs * (1 - JITTER))} ms, the call waits at most ${roundUp(firstMs * (1 + JITTER))} ms in all.`,
         { ...failing, fails_for_ms: roundDown(firstMs * (1 - JITTER)) },
         { succeeds: true, waits_in_all_ms_max: roundUp(firstMs * (1 + JITTER)) },
       ),
-      wish(
+      requirement(
         `If ${CALLS} calls are made at the same moment while the server is down, they reach it at most ${CALLS + TOKENS / 2} times in all.`,
         { ...failing, calls: CALLS },
         { attempts_in_all_max: CALLS + TOKENS / 2 },
       ),
-      wish(
+      requirement(
         'After INTERNAL, the order may have been placed: such a call reaches the server once.',
         { call: METHOD, fails_with: 'INTERNAL' },
         { attempts_max: 1 },
       ),
-      wish(
+      requirement(
         'The method Charge of the same service is never called twice.',
         { call: METHOD.replace('Place', 'Charge'), fails_with: 'UNAVAILABLE' },
         { attempts_max: 1 },
@@ -80,48 +81,48 @@ export function askForRetries(random: Prng): AskedSettings {
   };
 }
 
-/** An attempt that hangs is never retried: only a second one beside it helps. */
-export function askForHedging(random: Prng): AskedSettings {
+/** A hung attempt is never retried, so only hedging helps. */
+export function grpcHedgingTask(rng: Prng): SettingsTask {
   const method = 'orders.OrderService/Find';
-  const usualMs = draw(150, 350, 50, random);
-  const hedgeAfterMs = usualMs + 100;
-  const deadlineMs = draw(1250, 1850, 100, random);
+  const typicalMs = randomInRange(150, 350, 50, rng);
+  const hedgeAfterMs = typicalMs + 100;
+  const deadlineMs = randomInRange(1250, 1850, 100, rng);
   const call = { call: method };
   return {
     program: 'grpc-js',
     introduction: introductionFor('Find'),
     wishes: [
-      wish(
+      requirement(
         `If the first attempt gets no answer at all, the call is answered all the same, within ${hedgeAfterMs + 100} ms.`,
         { ...call, fails_with: 'silence', failures: 1 },
         { succeeds: true, ended_after_ms_max: hedgeAfterMs + 100 },
       ),
-      wish(
-        `A call that is answered within ${usualMs} ms reaches the server once.`,
-        { ...call, answer_ms: usualMs },
+      requirement(
+        `A call that is answered within ${typicalMs} ms reaches the server once.`,
+        { ...call, answer_ms: typicalMs },
         { succeeds: true, attempts_max: 1 },
       ),
-      wish(
+      requirement(
         `An answer that takes ${deadlineMs - 150} ms still arrives, and the call reaches the server at most twice.`,
         { ...call, answer_ms: deadlineMs - 150 },
         { succeeds: true, attempts_max: 2 },
       ),
-      wish(
+      requirement(
         `If the server does not answer at all, the call ends within ${deadlineMs + 100} ms.`,
         { ...call, fails_with: 'silence' },
         { ended_after_ms_max: deadlineMs + 100 },
       ),
-      wish(
+      requirement(
         'If the first attempt gets UNAVAILABLE, the call is answered all the same.',
         { ...call, fails_with: 'UNAVAILABLE', failures: 1 },
         { succeeds: true },
       ),
-      wish(
+      requirement(
         'After INVALID_ARGUMENT, the call is not sent again.',
         { ...call, fails_with: 'INVALID_ARGUMENT' },
         { attempts_max: 1 },
       ),
-      wish(
+      requirement(
         'The method Place of the same service is never called twice.',
         { call: METHOD, fails_with: 'UNAVAILABLE' },
         { attempts_max: 1 },
@@ -156,7 +157,7 @@ function policyOf(maxAttempts: number, firstMs: number, longestMs: number): obje
 
 function configOf(path: string, deadlineMs: number, policy: object): string {
   const [service, method] = path.split('/');
-  // As text, this client would take what follows the point for nanoseconds.
+  // In string form, this client would parse the fractional digits as nanoseconds.
   const timeout = { seconds: Math.floor(deadlineMs / 1000), nanos: (deadlineMs % 1000) * 1e6 };
   return JSON.stringify({
     methodConfig: [{ name: [{ service, method }], timeout, ...policy }],

@@ -1,31 +1,31 @@
 /**
- * Settings that a program has to accept and that must make it behave as asked, where the wishes pull against each other.
+ * Asks for a configuration that a real program accepts and that meets several competing requirements.
  *
- * The numbers of the wishes come from settings that fulfil them, with little room to spare. The answer is graded by the
- * program itself, before servers that fail as told.
+ * The numbers in the requirements are derived from a reference configuration, with little slack. The answer is graded
+ * by running the program against servers with scripted failures.
  */
 import type { Prng } from '../../../../kernel/prng.ts';
 import { type Family, type Instance, pick } from '../family.ts';
-import { askForEnvoy } from './envoy.ts';
-import { askForHedging, askForRetries } from './grpc.ts';
-import { askForNginx } from './nginx.ts';
+import { envoyTask } from './envoy.ts';
+import { grpcHedgingTask, grpcRetryTask } from './grpc.ts';
+import { nginxTask } from './nginx.ts';
 
 export const programSettings: Family = {
   name: 'program-settings',
   unit: 'wishes at most',
   sizeMin: 3,
   sizeMax: 9,
-  write,
+  generate,
 };
 
-function write(size: number, random: Prng): Instance {
-  const ask = pick([askForRetries, askForHedging, askForNginx, askForEnvoy], random);
-  const { program, introduction, wishes, config, target, input, files = {} } = ask(random);
-  const asked = wishes.slice(0, size);
+function generate(size: number, rng: Prng): Instance {
+  const createTask = pick([grpcRetryTask, grpcHedgingTask, nginxTask, envoyTask], rng);
+  const { program, introduction, wishes, config, target, input, files = {} } = createTask(rng);
+  const included = wishes.slice(0, size);
   return {
-    question: `${introduction}\n${asked.map(({ wish }) => `- ${wish}`).join('\n')}`,
+    question: `${introduction}\n${included.map(({ wish }) => `- ${wish}`).join('\n')}`,
     answer: { config },
-    grading: { config: { behaves_in: program, wishes: asked } },
+    grading: { config: { behaves_in: program, wishes: included } },
     calls: [
       {
         tool: 'generate_retry_config',

@@ -1,6 +1,6 @@
 /**
- * An executor that runs the programs of questions in simulated time, so that their trials take no longer than other
- * calls. It knows programs that consist of `run.mjs` and `node.mjs`.
+ * An executor that runs the programs of eval questions in simulated time, so that their test runs are as fast as other
+ * calls. It supports programs that consist of `run.mjs` and `node.mjs`.
  */
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -10,28 +10,28 @@ import { type NodeProgram, SimulatedPrograms } from '../../../engines/harness/te
 
 const SEED = 1;
 
-export function simulatingTrials(create: (programs?: StartedPrograms) => ToolExecutor): ToolExecutor {
-  const usual = create();
+export function withSimulatedPrograms(create: (programs?: StartedPrograms) => ToolExecutor): ToolExecutor {
+  const base = create();
   return {
     call: async (tool, input, options) => {
       const [program] = (input as { readonly program?: readonly string[] }).program ?? [];
-      if (program === undefined) return usual.call(tool, input, options);
+      if (program === undefined) return base.call(tool, input, options);
       const { createNode } = (await import(pathToFileURL(join(dirname(program), 'node.mjs')).href)) as {
         readonly createNode: NodeProgram;
       };
-      const programs = new SimulatedPrograms(SEED, { [program]: withWrittenDisk(createNode) });
+      const programs = new SimulatedPrograms(SEED, { [program]: withSerializedDisk(createNode) });
       const executor = create(Object.assign(programs, { close: () => {} }));
       return programs.run(executor.call(tool, input, options));
     },
-    close: () => usual.close(),
+    close: () => base.close(),
   };
 }
 
-/** What is not saved must be lost, so the disk holds text. */
-export function withWrittenDisk(create: NodeProgram): NodeProgram {
-  return ({ disk, ...surroundings }) =>
+/** Serializes the disk, so that unsaved changes to the state object are lost on restart. */
+export function withSerializedDisk(create: NodeProgram): NodeProgram {
+  return ({ disk, ...environment }) =>
     create({
-      ...surroundings,
+      ...environment,
       disk: {
         load: () => {
           const text = disk.load();
