@@ -172,9 +172,9 @@ describe('input that the reader cannot use', () => {
     ['0 :invoke :write 1', '0 :ok :write 1', '0 :invoke :read nil', '0 :ok :read 1', ...lines].join('\n');
 
   test.each([
-    ['a short row', table('2,read,4,50,60,'), 'line 4', 'the row has 6 cells, but the header 7'],
-    ['a long row', table('2,read,,4,50,60,a,b'), 'line 4', 'the row has 8 cells, but the header 7'],
-    ['an open quote', table('2,read,,5,50,60,"a', '2,read,,4,70,80,'), 'line 4', 'a quote is never closed'],
+    ['a short row', table('2,read,4,50,60,'), 'line 4', 'the row has 6 cells, but the header has 7'],
+    ['a long row', table('2,read,,4,50,60,a,b'), 'line 4', 'the row has 8 cells, but the header has 7'],
+    ['an open quote', table('2,read,,5,50,60,"a', '2,read,,4,70,80,'), 'line 4', 'unterminated quote'],
     ['a truncated log event', log('1 :invoke :read nil', '1 :ok'), 'line 6', 'the event is incomplete'],
   ])('%s is rejected with its line', (_, history, path, message) => {
     const failure = expect.objectContaining({ code: 'history/unreadable', path, message });

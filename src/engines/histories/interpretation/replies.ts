@@ -35,7 +35,7 @@ const REJECTION_VALUES: ReadonlySet<Value> = new Set<Value>([false, 0, 'false'])
 /** Strings that recorders write for a null reply. */
 const NULL_STRINGS: ReadonlySet<Value> = new Set<Value>(['nil', 'null', 'none']);
 
-type ReplyKind = 'silent' | 'echo' | 'done' | 'refused' | 'nothing' | 'other';
+type ReplyKind = 'silent' | 'echo' | 'done' | 'rejected' | 'nothing' | 'other';
 
 function classifyReply({ input, output }: Operation): ReplyKind {
   if (output === null) return 'silent';
@@ -43,7 +43,7 @@ function classifyReply({ input, output }: Operation): ReplyKind {
   if (NULL_STRINGS.has(normalized)) return 'nothing';
   if (typeof output !== 'boolean' && sameValue(input, output)) return 'echo';
   if (SUCCESS_VALUES.has(normalized)) return 'done';
-  return REJECTION_VALUES.has(normalized) ? 'refused' : 'other';
+  return REJECTION_VALUES.has(normalized) ? 'rejected' : 'other';
 }
 
 /** `overrides` maps formatted replies to the outcomes that the user assigned to them. */
@@ -79,10 +79,10 @@ function conventionsFor(
   if (kind === 'increment' || kind === 'fetch-add') return replies(incrementConventions(f, group, replyKinds), 'other');
   if (kind === 'compare-exchange') return replies([returnsValueConvention(f, 0)], 'other');
   const isEcho =
-    !replyKinds.has('done') && !replyKinds.has('refused') && !replyKinds.has('nothing') && !replyKinds.has('other');
+    !replyKinds.has('done') && !replyKinds.has('rejected') && !replyKinds.has('nothing') && !replyKinds.has('other');
   if (isEcho) return replies([IDENTITY], 'echo');
   const rejecting = rejectionConvention(f, group, replyKinds);
-  const [reply] = [...replyKinds].filter((replyKind) => replyKind === 'nothing' || replyKind === 'refused');
+  const [reply] = [...replyKinds].filter((replyKind) => replyKind === 'nothing' || replyKind === 'rejected');
   if (kind === 'cas') return replies(casConventions(f, group, replyKinds, rejecting), reply ?? 'other');
   if (reply === undefined) return replies([AS_SUCCESS], 'other');
   const isOnlyKind = replyKinds.size === 1;
@@ -105,12 +105,14 @@ function rejectionConvention(
   group: readonly Operation[],
   replyKinds: ReadonlySet<ReplyKind>,
 ): ReplyConvention {
-  const hasRejection = replyKinds.has('nothing') || replyKinds.has('refused');
+  const hasRejection = replyKinds.has('nothing') || replyKinds.has('rejected');
   const example = firstRejectionText(group);
   return {
     normalize: (operation) => {
       const replyKind = classifyReply(operation);
-      return replyKind === 'refused' || replyKind === 'nothing' ? asFailed(operation) : AS_SUCCESS.normalize(operation);
+      return replyKind === 'rejected' || replyKind === 'nothing'
+        ? asFailed(operation)
+        : AS_SUCCESS.normalize(operation);
     },
     ...(hasRejection && { description: `${f} that returned ${example} was rejected`, entry: `failed=${example}` }),
   };
@@ -118,7 +120,7 @@ function rejectionConvention(
 
 /** The first negative reply, formatted. */
 function firstRejectionText(group: readonly Operation[]): string {
-  const rejection = group.find((operation) => ['refused', 'nothing'].includes(classifyReply(operation)));
+  const rejection = group.find((operation) => ['rejected', 'nothing'].includes(classifyReply(operation)));
   return show(rejection?.output ?? null);
 }
 
@@ -137,7 +139,7 @@ function casConventions(
     group.some(({ input, output }) => typeof output !== 'boolean' && sameValue(casOperand(input, index), output));
   const returned = ([0, 1] as const).filter(mayReturn).map((index) => returnsValueConvention(f, index));
   const hasStatus = [...replyKinds].some(
-    (replyKind) => replyKind === 'done' || replyKind === 'refused' || replyKind === 'nothing',
+    (replyKind) => replyKind === 'done' || replyKind === 'rejected' || replyKind === 'nothing',
   );
   if (!replyKinds.has('other'))
     return [rejecting, ...(group.some(({ output }) => typeof output === 'boolean') ? [] : returned)];

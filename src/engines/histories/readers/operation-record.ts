@@ -114,13 +114,13 @@ export class OperationReader {
       const suggestion = closestName(name, CANONICAL_FIELDS);
       return suggestion === undefined || columns[suggestion.replace(/_ns$/, '') as Field] !== undefined
         ? []
-        : [{ name, meant: suggestion }];
+        : [{ name, suggestion }];
     });
     if (typo !== undefined) {
-      return failUnreadable({ line }, `unknown field ${excerpt(typo.name)}: did you mean ${typo.meant}?`, {
+      return failUnreadable({ line }, `unknown field ${excerpt(typo.name)}: did you mean ${typo.suggestion}?`, {
         received: excerpt(typo.name),
         expected: CANONICAL_FIELDS.join(', '),
-        nextStep: `rename the field, or map it: map ["${typo.meant}=${typo.name}"]`,
+        nextStep: `rename the field, or map it: map ["${typo.suggestion}=${typo.name}"]`,
       });
     }
     if (unused.length > 0) {

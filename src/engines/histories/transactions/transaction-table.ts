@@ -98,8 +98,8 @@ export function tabulate(history: History, workload: Workload): TransactionTable
   return finalize(draft);
 }
 
-export function writtenValue({ valueAt, versionPosition: versionPlace }: TransactionTable, version: number): Value {
-  return valueAt[versionPlace[version] as number] ?? null;
+export function writtenValue({ valueAt, versionPosition }: TransactionTable, version: number): Value {
+  return valueAt[versionPosition[version] as number] ?? null;
 }
 
 /** The versions of each key, in invocation order. */
