@@ -89,7 +89,7 @@ function configFrom(input: ConsistencyRequest): SetUp {
     readQuorum: input.read_quorum,
     writeQuorum: input.write_quorum,
     reads: input.reads,
-    readRepair: input.read_repair,
+    readRepair: input.read_repair === 'blocking' ? 'before_answer' : input.read_repair,
     versions: input.versions,
     sloppyQuorum: input.sloppy_quorum,
     stickySessions: input.sticky_sessions,

@@ -39,7 +39,8 @@ const latencySchema = z.strictObject({
     .describe(
       'Custom delays from coordinator to stored write, ms: [median, 99th percentile] or at least 10 samples, e.g. [2, 40].',
     ),
-  answer_ms: delaysMs
+  answer_ms: unlisted(delaysMs.optional().describe('Alias of response_ms.')),
+  response_ms: delaysMs
     .optional()
     .describe(
       'One-way delays of acknowledgments, read requests and responses, in the same form; default write_ms, e.g. [0.5, 3].',
@@ -73,7 +74,12 @@ export const consistencyRequestSchema = z.strictObject({
   write_quorum: replicaCount.optional().describe('W.'),
   replication: z.enum(REPLICATIONS).optional().meta({ default: 'leaderless' }).describe('Default leaderless.'),
   reads: z.enum(READ_PATHS).optional().describe('With a leader.'),
-  read_repair: unlisted(z.enum(READ_REPAIRS).optional().describe('Leaderless.')),
+  read_repair: unlisted(
+    z
+      .enum([...READ_REPAIRS, 'blocking'])
+      .optional()
+      .describe('Leaderless: none, background or blocking (same as before_answer).'),
+  ),
   versions: unlisted(
     z.enum(VERSION_SOURCES).optional().describe('Leaderless: how writes are ordered, default wall_clock.'),
   ),

@@ -92,14 +92,24 @@ function delaysFrom(latency: ConsistencyRequest['latency'] = {}, { replication }
 }
 
 function networkDelays(latency: NonNullable<ConsistencyRequest['latency']>): SourcedDelays {
-  const { preset, write_ms, answer_ms, remote_ms } = latency;
+  const { preset, write_ms, answer_ms, response_ms, remote_ms } = latency;
+  if (answer_ms !== undefined && response_ms !== undefined) {
+    fail('input/conflict', {
+      message: 'answer_ms is an alias of response_ms, and both are given',
+      path: 'latency.answer_ms',
+      expected: 'either response_ms or answer_ms',
+      nextStep: 'Omit latency.answer_ms.',
+    });
+  }
+  const responseMs = response_ms ?? answer_ms;
+  const responsePath = answer_ms === undefined ? 'latency.response_ms' : 'latency.answer_ms';
   if (write_ms === undefined) {
-    if (answer_ms !== undefined) {
+    if (responseMs !== undefined) {
       fail('input/missing', {
         message: 'response delays are given without write delays',
         path: 'latency.write_ms',
         expected: '[median, 99th percentile] in ms, e.g. [2, 40]',
-        nextStep: 'Call again with latency={"write_ms":[2,40],"answer_ms":[0.5,3]}.',
+        nextStep: 'Call again with latency={"write_ms":[2,40],"response_ms":[0.5,3]}.',
       });
     }
     const name = preset ?? DEFAULT_PRESET;
@@ -116,7 +126,7 @@ function networkDelays(latency: NonNullable<ConsistencyRequest['latency']>): Sou
     });
   }
   const write = distributionOf(write_ms, 'latency.write_ms');
-  const response = answer_ms === undefined ? write : distributionOf(answer_ms, 'latency.answer_ms');
+  const response = responseMs === undefined ? write : distributionOf(responseMs, responsePath);
   return { delays: { write, response, remoteMs: remote_ms ?? 0 }, source: 'the given delays' };
 }
 

@@ -47,6 +47,16 @@ test('the suggested cheapest configurations hold when analyzed', async () => {
   }
 });
 
+test.each([
+  [{ read_repair: 'blocking' }, { read_repair: 'before_answer' }],
+  [
+    { latency: { ...FEW, write_ms: [2, 40], response_ms: [1, 3] } },
+    { latency: { ...FEW, write_ms: [2, 40], answer_ms: [1, 3] } },
+  ],
+])('%j is an alias of %j', async (alias, original) => {
+  expect({ ...(await analyze(alias)), reproduce: '' }).toEqual({ ...(await analyze(original)), reproduce: '' });
+});
+
 describe('a brief result', () => {
   const brief = (input: object): Promise<ConsistencyReport> => analyze({ ...input, response_format: 'brief' });
 
@@ -112,6 +122,7 @@ test.each([
   [{ latency: { write_ms: [40, 2] } }, 'input/invalid', 'latency.write_ms', 'median'],
   [{ latency: { write_ms: [1, 2, 3] } }, 'input/invalid', 'latency.write_ms', 'at least 10'],
   [{ latency: { answer_ms: [1, 2] } }, 'input/missing', 'latency.write_ms', 'percentile'],
+  [{ latency: { answer_ms: [1, 2], response_ms: [1, 2] } }, 'input/conflict', 'latency.answer_ms', 'either'],
   [{ latency: { preset: 'wan', write_ms: [1, 2] } }, 'input/conflict', 'latency.preset', 'either'],
 ])('%j is rejected', async (input, code, path, expected) => {
   expect(await refusalOf(input)).toMatchObject({ code, path, expected: expect.stringContaining(expected) });

@@ -4,7 +4,7 @@
  * writes.
  */
 import type { RandomStore } from './store.ts';
-import type { History, Operation, Value } from '../../../histories/history.ts';
+import type { History, Operation } from '../../../histories/history.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import { RandomLeaderlessStore } from './random-leaderless-store.ts';
 import { RandomLeaderBasedStore } from './random-leader-based-store.ts';
