@@ -85,7 +85,7 @@ describe('an entry', () => {
       FIGURE_8C.map((node, at) => (at === 1 || at === 2 ? { ...node, log: [1, 2, 4] } : node)),
     );
     expect(entries[1]).toBe(
-      '2:2 to 3:4: definitely committed, though no commit index covers it yet: on n1, n2, n3, and no node without it can be elected.',
+      '2:2 to 3:4: committed for certain, though no commit index covers it yet: on n1, n2, n3, and no node without it can be elected.',
     );
     expect(entries[2]).toMatch(/^2:3: can only be lost: on n5/);
   });
@@ -247,7 +247,7 @@ test('an entry can be lost exactly when the reference model can lose it', () => 
     fc.property(givenStates, (given) => {
       for (const line of analyseGivenStates(configOf(3), given).entries) {
         const [index = 0, term = 0] = (line.match(/^\d+:\d+/)?.[0] ?? '').split(':').map(Number);
-        const isSafe = line.includes('definitely committed');
+        const isSafe = line.includes('committed for certain');
         verdicts.add(isSafe);
         expect([line, !canBeLost(given, index, term)]).toEqual([line, isSafe]);
       }

@@ -275,7 +275,7 @@ function describeOutlook(
       committedOn.length === 0
         ? ', though no commit index covers it yet'
         : `, as recorded by ${formatNodes(committedOn)}`;
-    return `definitely committed${evidence}: ${on}, and no node without it can be elected.`;
+    return `committed for certain${evidence}: ${on}, and no node without it can be elected.`;
   }
   const danger = describeLeadership(cluster, lost, `without it`);
   if (committedOn.length > 0)
