@@ -88,7 +88,7 @@ describe('given Paxos states', () => {
     const failure = await refusalOf({ ...CHOSEN_8, given_states: [first, ...CHOSEN_8.given_states.slice(1)] });
     expect(failure).toMatchObject({ path, received: expect.stringContaining(received) });
     expect(failure.expected).toContain(expected);
-    expect(failure.nextStep).toMatch(/"promised":|A call that works: run_simulation/);
+    expect(failure.nextStep).toMatch(/"promised":|Example of a valid call: run_simulation/);
   });
 });
 

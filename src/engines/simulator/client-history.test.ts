@@ -29,7 +29,7 @@ describe('the client history check', () => {
     expect(check([write(1, 7, [0, 1000]), write(1, 8, [2000, 3000]), read(2, 7, [4000, 5500])])).toEqual({
       violations: [
         {
-          text: 'client 2 read 7 (at 5.5 ms), but when that completed, k0 could only be 8 (left so by client 1)',
+          text: 'client 2 read 7 (at 5.5 ms), but at that point k0 had to be 8 (written by client 1)',
           atUs: 5500,
         },
       ],
