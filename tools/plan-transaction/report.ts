@@ -113,7 +113,7 @@ export function evidenceOf({ choice, matrix, situation, requestedPattern }: Anal
   ];
 }
 
-/** How the simulated runs differ from the pattern. */
+/** Differences between the simulated protocol and the pattern. */
 const MODEL_NOTES: Partial<Record<PatternName, string>> = {
   paxos_commit:
     'The runs use two-phase commit, which is Paxos Commit with F = 0: read "coordinator" as a majority of the 2F + 1 acceptors.',

@@ -58,6 +58,6 @@ test('rejects results in a newer format and leaves the file unchanged', () => {
   const path = join(directory, 'newer.jsonl');
   const text = '{"id":"a","format":2}\n{"id":';
   writeFileSync(path, text);
-  expect(() => openResultStore(path)).toThrow('the results file was made by a newer version of quorate');
+  expect(() => openResultStore(path)).toThrow('the results file was written by a newer version of quorate');
   expect(readFileSync(path, 'utf8')).toBe(text);
 });

@@ -204,7 +204,7 @@ function quorumAvailability(nodes: number, quorum: number, nodeAvailability: num
   return availability({ system, defaultAvailability: nodeAvailability, budget: stepBudget(10_000_000) }).write;
 }
 
-/** When one node joins or leaves: modulo n moves n/(n+1) of the keys, a ring about 1/n. */
+/** Adding or removing a node moves n/(n+1) of the keys with modulo hashing, and about 1/n with a ring. */
 function checkMovement(share: number, { problem, settings }: ReviewContext, protocol: string): ClaimResult {
   const nodes = settings.nodes?.value ?? problem.nodes;
   if (nodes === undefined || nodes < 2) return NODES_UNKNOWN;

@@ -36,7 +36,7 @@ export function electionTimeouts(
   };
 }
 
-/** How long a replica or client waits before it treats silence as a failure. */
+/** The time after which a replica or client treats an unresponsive peer as failed. */
 export function detectionMsOf(timeouts: ElectionTimeouts | undefined, oneWayMs: number): number {
   return timeouts?.election_timeout_max_ms ?? Math.max(DETECTION_MS_MIN, ROUND_TRIPS_PER_TIMEOUT * 2 * oneWayMs);
 }

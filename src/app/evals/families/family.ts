@@ -10,7 +10,7 @@ import type { EvalCase } from '../cases/eval-case.ts';
 
 export interface Family {
   readonly name: string;
-  /** What the size counts, e.g. "operations". */
+  /** The unit of the size, e.g. "operations". */
   readonly unit: string;
   readonly sizeMin: number;
   readonly sizeMax: number;
