@@ -42,9 +42,9 @@ function measure({ name: bug, request, fixed, breaks, steps }: MistakeCheck, not
   const isFixedClean = correct.isExhaustive && correct.finding === undefined;
   const found = `${breaks} in ${steps} steps, ${buggy.measures.unique} states, ${foundMs.toFixed(0)} ms`;
   const clean = `${correct.measures.unique} states, ${fixedMs.toFixed(0)} ms`;
-  const words = `${isFound ? found : 'NOT FOUND'}; correct protocol: ${isFixedClean ? '' : 'FAILED, '}${clean}`;
-  note(`${bug}: ${words}`);
-  return { bug, isFound, foundMs, isFixedClean, description: words };
+  const description = `${isFound ? found : 'NOT FOUND'}; correct protocol: ${isFixedClean ? '' : 'FAILED, '}${clean}`;
+  note(`${bug}: ${description}`);
+  return { bug, isFound, foundMs, isFixedClean, description };
 }
 
 function explore(request: MistakeCheck['request']): Check {
@@ -72,7 +72,7 @@ function comparison(outcomes: readonly Outcome[]): Comparison {
       },
     ],
     context: Object.fromEntries([
-      ...outcomes.map(({ bug, description: words }): [string, string] => [bug, words]),
+      ...outcomes.map(({ bug, description }): [string, string] => [bug, description]),
       ...NOT_CHECKED.map(({ name, reason }): [string, string] => [name, `not checked, ${reason}`]),
     ]),
   };

@@ -162,31 +162,31 @@ async function preparePeers(program: string, note: (line: string) => void): Prom
 async function measure(
   program: string,
   { stateright, tlc }: Peers,
-  each: Case,
+  benchmark: Case,
   note: (line: string) => void,
 ): Promise<CaseStats> {
-  const { subject, size, rounds } = each;
+  const { subject, size, rounds } = benchmark;
   const search: OurSearch = { subject, size, order: 'breadth_first' };
   const ours: OurSearchStats[] = [];
   const best: SearchStats[] = [];
   let breadthFirst: SearchStats | undefined;
-  note(`${each.name}, alternating with Stateright`);
+  note(`${benchmark.name}, alternating with Stateright`);
   for (let round = 0; round < rounds; round++) {
     ours.push(await searchOnce(program, search));
     if (typeof stateright === 'string') continue;
-    if (round === 0 && each.comparesMemory)
+    if (round === 0 && benchmark.comparesMemory)
       breadthFirst = await searchWithStateright(stateright, subject, size, 'breadth_first');
     best.push(await searchWithStateright(stateright, subject, size, 'depth_first'));
   }
   const isFaster = breadthFirst !== undefined && breadthFirst.cpuMs < medianOf(best, 'cpuMs');
   return {
-    benchmark: each,
+    benchmark,
     ours,
     stateright:
       typeof stateright === 'string'
         ? stateright
         : { best: isFaster && breadthFirst !== undefined ? [breadthFirst] : best, breadthFirst },
-    tlc: typeof tlc === 'string' ? tlc : await measureTlc(program, tlc, each, note),
+    tlc: typeof tlc === 'string' ? tlc : await measureTlc(program, tlc, benchmark, note),
   };
 }
 
@@ -211,7 +211,7 @@ async function searchOnce(program: string, search: OurSearch): Promise<OurSearch
 function comparisonOf(results: readonly CaseStats[], raft: readonly OurSearchStats[], peers: Peers): Comparison {
   const againstStateright = results.flatMap((each) => staterightRow(each));
   const againstTlc = results.flatMap((each) => tlcRow(each, peers));
-  const paxos = results.find(({ benchmark: each }) => each.subject === 'paxos')?.ours ?? [];
+  const paxos = results.find(({ benchmark }) => benchmark.subject === 'paxos')?.ours ?? [];
   return {
     rows: [...againstStateright, ...againstTlc],
     hasNoMedian: true,
@@ -235,20 +235,22 @@ function comparisonOf(results: readonly CaseStats[], raft: readonly OurSearchSta
         : [fasterBy('TLC', TLC_RATIO_MIN, againstTlc, missing(peers.tlc))]),
       ...(paxos.length === 0 ? [] : [statesPerSecond('actor-based Paxos', paxos)]),
       ...(raft.length === 0 ? [] : [statesPerSecond('a Raft cluster', raft)]),
-      ...results.filter(({ benchmark: each }) => each.comparesMemory).map(memoryCheck),
+      ...results.filter(({ benchmark }) => benchmark.comparesMemory).map(memoryCheck),
     ],
   };
 }
 
-function staterightRow({ benchmark: each, ours, stateright }: CaseStats): readonly Row[] {
-  return typeof stateright === 'string' ? [] : [rowOf(`${each.name}, Stateright`, ours, stateright.best)];
+function staterightRow({ benchmark, ours, stateright }: CaseStats): readonly Row[] {
+  return typeof stateright === 'string' ? [] : [rowOf(`${benchmark.name}, Stateright`, ours, stateright.best)];
 }
 
-function tlcRow({ benchmark: each, tlc }: CaseStats, { tlcStartMs, ourStartMs }: Peers): readonly Row[] {
+function tlcRow({ benchmark, tlc }: CaseStats, { tlcStartMs, ourStartMs }: Peers): readonly Row[] {
   if (tlc === undefined || typeof tlc === 'string') return [];
   const ours = tlc.ours.map(({ unique, cpuMs }) => ({ unique, cpuMs: cpuMs - ourStartMs }));
   return [
-    rowOf(`${each.name}, ${each.tlcLevels} levels, TLC`, ours, [{ unique: tlc.unique, cpuMs: tlc.cpuMs - tlcStartMs }]),
+    rowOf(`${benchmark.name}, ${benchmark.tlcLevels} levels, TLC`, ours, [
+      { unique: tlc.unique, cpuMs: tlc.cpuMs - tlcStartMs },
+    ]),
   ];
 }
 
@@ -290,8 +292,7 @@ function sameCounts(results: readonly CaseStats[]): Check {
   );
   return {
     claim: 'same distinct and generated state counts as each peer',
-    measured:
-      differing.length === 0 ? 'all' : `not for ${differing.map(({ benchmark: each }) => each.name).join('; ')}`,
+    measured: differing.length === 0 ? 'all' : `not for ${differing.map(({ benchmark }) => benchmark.name).join('; ')}`,
     holds: differing.length === 0,
   };
 }
@@ -325,8 +326,8 @@ function statesPerSecond(subject: string, results: readonly OurSearchStats[]): C
 }
 
 /** Compares breadth-first searches, because both store a path to every state. */
-function memoryCheck({ benchmark: each, ours, stateright }: CaseStats): Check {
-  const claim = `${each.name}: no more memory per state than Stateright's breadth-first search`;
+function memoryCheck({ benchmark, ours, stateright }: CaseStats): Check {
+  const claim = `${benchmark.name}: no more memory per state than Stateright's breadth-first search`;
   const theirs = typeof stateright === 'string' ? undefined : stateright.breadthFirst;
   if (theirs === undefined) return { claim, measured: 'not measured', holds: false };
   const oursPeak = medianOf(ours, 'peakBytes') / theirs.unique;

@@ -30,7 +30,7 @@ function measure(seededBug: MistakeSearch, runs: number): SearchTime {
   const foundMs = performance.now() - before;
   const reduced = seed === undefined ? '' : reduce(seededBug, seed);
   const from = performance.now();
-  const fallen = simulate(prepare(seededBug.fixed), stepBudget(BUDGET), { count: runs }).flatMap((summary) =>
+  const failures = simulate(prepare(seededBug.fixed), stepBudget(BUDGET), { count: runs }).flatMap((summary) =>
     summary.broken.map(({ property, text }) => `${seededBug.name}, seed ${summary.seed}: ${property}: ${text}`),
   );
   return {
@@ -38,7 +38,7 @@ function measure(seededBug: MistakeSearch, runs: number): SearchTime {
     seed: seed ?? null,
     foundMs,
     reduced,
-    failures: fallen,
+    failures,
     survivalMs: performance.now() - from,
   };
 }

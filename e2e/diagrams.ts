@@ -28,8 +28,8 @@ export function diagramChecks(context: CheckContext): readonly Check[] {
     {
       name: 'diagrams: step through a counterexample and ask about a step by keyboard',
       run: () =>
-        withHost(context, async ({ call: answerOf, open }) => {
-          const { tokens, ...view } = await answerOf('check_model');
+        withHost(context, async ({ call, open }) => {
+          const { tokens, ...view } = await call('check_model');
           await checkQuestionAboutStep(await open({ ...view, theme: 'light' }));
           return `${tokens} tokens for the model`;
         }),
@@ -37,16 +37,16 @@ export function diagramChecks(context: CheckContext): readonly Check[] {
     {
       name: 'diagrams: every tool with a diagram renders it, and its screenshot is saved for the docs',
       run: () =>
-        withHost(context, async ({ diagramTools: drawingTools, call: answerOf, open }) => {
+        withHost(context, async ({ diagramTools, call, open }) => {
           const tokens: number[] = [];
-          for (const name of drawingTools) {
-            const view = await answerOf(name);
+          for (const name of diagramTools) {
+            const view = await call(name);
             tokens.push(view.tokens);
             const page = await open({ ...view, theme: 'light' });
             expectThat(page.errors.length === 0, `${name}: ${page.errors.join('\n')}`);
             writeFileSync(join(context.root, SCREENSHOTS, `${name.replaceAll('_', '-')}.png`), await page.screenshot());
           }
-          return `${drawingTools.length} screenshots in ${SCREENSHOTS}, at most ${Math.max(...tokens)} tokens for the model`;
+          return `${diagramTools.length} screenshots in ${SCREENSHOTS}, at most ${Math.max(...tokens)} tokens for the model`;
         }),
     },
     ...largePageChecks(context),
@@ -73,14 +73,14 @@ async function withHost(context: CheckContext, use: (host: Host) => Promise<stri
   const browser = new Browser(context);
   try {
     const { tools } = await client.listTools();
-    const drawingTools = tools.filter(({ _meta: meta }) => meta?.ui !== undefined).map(({ name }) => name);
+    const diagramTools = tools.filter(({ _meta: meta }) => meta?.ui !== undefined).map(({ name }) => name);
     const open = async (view: HostedResult): Promise<BrowserPage> => {
       const path = await writeHostPage(root, scratch, view);
       const page = await BrowserPage.open(browser, pathToFileURL(path).href, WIDTH_PX, HEIGHT_PX);
       await pause(RENDER_WAIT_MS);
       return page;
     };
-    return await use({ diagramTools: drawingTools, call: (name) => callTool(client, name), open });
+    return await use({ diagramTools, call: (name) => callTool(client, name), open });
   } finally {
     await browser.close();
     await client.close();

@@ -51,7 +51,7 @@ export function hostChecks(context: CheckContext): readonly Check[] {
 }
 
 async function setUpAndList(program: HostProgram, { root, scratch, env, productNode }: CheckContext): Promise<string> {
-  const { name, settings, list, listPattern: shows, outcome: seen } = program;
+  const { name, settings, list, listPattern, outcome } = program;
   const home = join(scratch, 'hosts', name);
   mkdirSync(home, { recursive: true });
   const options = {
@@ -83,6 +83,6 @@ async function setUpAndList(program: HostProgram, { root, scratch, env, productN
   const { stdout, stderr } = await runToSuccess(command, args, options);
   const listed = `${stdout}\n${stderr}`;
   for (const server of ['quorate', 'written'])
-    expectThat(shows(server).test(listed), `${server} is not listed:\n${listed}`);
-  return seen;
+    expectThat(listPattern(server).test(listed), `${server} is not listed:\n${listed}`);
+  return outcome;
 }

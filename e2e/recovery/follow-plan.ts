@@ -60,7 +60,7 @@ export async function followPlan(
 /** Runs one step. Returns whether the recovery is complete. */
 async function runStep(step: Step, machines: readonly Machine[], session: Session): Promise<boolean> {
   const { command, verify } = step;
-  const { variables: places, unreachable = [] } = session;
+  const { variables, unreachable = [] } = session;
   const assignments = session.assignments?.(session.output) ?? '';
   const targets = step.on.map((name) => {
     const machine = machines.find((each) => each.name === name);
@@ -70,19 +70,22 @@ async function runStep(step: Step, machines: readonly Machine[], session: Sessio
   const reachable = targets.filter((machine) => !unreachable.includes(machine));
   if (reachable.length === 0) return false;
   const run = async (machine: Machine, text: string): Promise<string> => {
-    const { stdout, stderr } = await runOn(machine, `${places.get(machine) ?? ''}${assignments}${text}`);
+    const { stdout, stderr } = await runOn(machine, `${variables.get(machine) ?? ''}${assignments}${text}`);
     return `${stdout}${stderr}`;
   };
   const outputs = new Map<Machine, string>();
   for (const machine of reachable) {
-    const { exitCode, stdout, stderr } = await runOn(machine, `${places.get(machine) ?? ''}${assignments}${command}`);
+    const { exitCode, stdout, stderr } = await runOn(
+      machine,
+      `${variables.get(machine) ?? ''}${assignments}${command}`,
+    );
     // The service cannot be restarted, so continue with the next step.
     if (step.stop_if_verified && verify.command !== undefined && exitCode !== 0) return false;
     const output = `${stdout}${stderr}`;
     outputs.set(machine, output);
     session.output += output;
     const found = [...output.matchAll(ASSIGNMENTS)].map(([, assignments]) => `export ${assignments}\n`);
-    if (step.action.startsWith('Find the service')) places.set(machine, found.join(''));
+    if (step.action.startsWith('Find the service')) variables.set(machine, found.join(''));
   }
   const timeoutMs = timeoutOf(step);
   for (const machine of reachable) {

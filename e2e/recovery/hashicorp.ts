@@ -144,13 +144,9 @@ async function loseServers(product: Product, scratch: string, failure: Failure):
   }
 }
 
-function install(
-  { name, settings, configFlag: configuredBy }: Product,
-  machine: Machine,
-  machines: readonly Machine[],
-): void {
+function install({ name, settings, configFlag }: Product, machine: Machine, machines: readonly Machine[]): void {
   writeFileSync(join(machine.folder, 'agent.json'), JSON.stringify(settings(machine, machines)));
-  installUnit(machine, name, { run: `exec ${name} agent ${configuredBy}="$MACHINE/agent.json"` });
+  installUnit(machine, name, { run: `exec ${name} agent ${configFlag}="$MACHINE/agent.json"` });
 }
 
 async function expectPeers({ name, raftPort }: Product, machine: Machine, members: readonly Machine[]): Promise<void> {

@@ -19,14 +19,14 @@ export function shapeOf(schema: JsonSchema, direction: Direction): Shape {
     return (schema.anyOf as JsonSchema[]).map((form) => shapeOf({ default: schema.default, ...form }, direction));
   }
   if (schema.properties !== undefined) return fieldsOf(schema as ObjectSchema, direction);
-  const { wrappers: around, inner } = unwrap(schema, direction);
-  return around === '' ? lineOf(schema, direction) : { [`_${around}`]: shapeOf(inner, direction) };
+  const { wrappers, inner } = unwrap(schema, direction);
+  return wrappers === '' ? lineOf(schema, direction) : { [`_${wrappers}`]: shapeOf(inner, direction) };
 }
 
 function fieldsOf({ properties, required = [], additionalProperties }: ObjectSchema, direction: Direction): Fields {
   const fields = Object.entries(properties).map(([name, schema]): [string, Shape] => {
-    const { wrappers: around, inner } = unwrap(schema, direction);
-    return [`${name}${required.includes(name) ? '' : '?'}${around}`, shapeOf(inner, direction)];
+    const { wrappers, inner } = unwrap(schema, direction);
+    return [`${name}${required.includes(name) ? '' : '?'}${wrappers}`, shapeOf(inner, direction)];
   });
   // An open object also accepts unlisted fields.
   const open = direction === 'input' && additionalProperties !== false;
@@ -42,10 +42,10 @@ interface Wrapped {
 function unwrap(schema: JsonSchema, direction: Direction): Wrapped {
   const [word, next] = layerOf(schema);
   if (next === undefined) return { wrappers: '', inner: schema };
-  const { wrappers: around, inner } = unwrap(next as JsonSchema, direction);
+  const { wrappers, inner } = unwrap(next as JsonSchema, direction);
   // Map keys have their own limits.
   const limited = { ...(schema.propertyNames as JsonSchema | undefined), ...schema };
-  return { wrappers: ` ${word}${direction === 'input' ? limitsOf(limited) : ''}${around}`, inner };
+  return { wrappers: ` ${word}${direction === 'input' ? limitsOf(limited) : ''}${wrappers}`, inner };
 }
 
 function layerOf({ type, items, additionalProperties, properties }: JsonSchema): [string, unknown] {

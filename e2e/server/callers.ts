@@ -56,8 +56,8 @@ export async function callUntil(
   for (let turn = 0; performance.now() < endMs; turn++) {
     const call = calls[turn % calls.length];
     if (call === undefined) break;
-    const { status, text, elapsedMs: tookMs } = await caller(call);
-    if (status === 200 && !text.includes('"isError":true')) latenciesMs.push(tookMs);
+    const { status, text, elapsedMs } = await caller(call);
+    if (status === 200 && !text.includes('"isError":true')) latenciesMs.push(elapsedMs);
     else errors.push(`${call.name}: ${status} ${text.slice(0, 300)}`);
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
@@ -66,8 +66,8 @@ export async function callUntil(
 
 export function mergeStats(stats: readonly CallStats[]): CallStats {
   return {
-    latenciesMs: stats.flatMap(({ latenciesMs: answersMs }) => answersMs),
-    errors: stats.flatMap(({ errors: refusals }) => refusals),
+    latenciesMs: stats.flatMap(({ latenciesMs }) => latenciesMs),
+    errors: stats.flatMap(({ errors }) => errors),
   };
 }
 

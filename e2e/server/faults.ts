@@ -66,10 +66,10 @@ async function timeLimits(context: CheckContext): Promise<string> {
   const call = createCaller(url, 1);
   const limitMs = 4_000;
   const timeCall = async (name: string, input: object): Promise<string> => {
-    const { elapsedMs: tookMs, text } = await call({ name, arguments: { ...input, time_limit_ms: limitMs } });
-    const outcome = `${name} ${Math.round(tookMs)} of ${limitMs} ms`;
+    const { elapsedMs, text } = await call({ name, arguments: { ...input, time_limit_ms: limitMs } });
+    const outcome = `${name} ${Math.round(elapsedMs)} of ${limitMs} ms`;
     expectThat(text.includes('structuredContent'), `${name}: ${text.slice(0, 500)}`);
-    expectThat(tookMs <= 1.1 * limitMs, outcome);
+    expectThat(elapsedMs <= 1.1 * limitMs, outcome);
     return outcome;
   };
   try {
@@ -106,10 +106,10 @@ async function cancelOnShutdown(context: CheckContext): Promise<string> {
   const response = createCaller(url, 1)({ name: 'check_model', arguments: { ...MODEL, time_limit_ms: 40_000 } });
   await new Promise((resolve) => setTimeout(resolve, 1_500));
   const ended = stop();
-  const { text, elapsedMs: tookMs } = await response;
+  const { text, elapsedMs } = await response;
   expectThat(text.includes('call/cancelled'), `the call returned ${text.slice(0, 500)}`);
   expectThat((await ended) === 0, `the server ended with ${await ended}`);
-  return `call/cancelled after ${Math.round(tookMs)} ms, then ended with 0`;
+  return `call/cancelled after ${Math.round(elapsedMs)} ms, then ended with 0`;
 }
 
 async function closedInput({ root, scratch, env, productNode }: CheckContext): Promise<string> {

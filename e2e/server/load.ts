@@ -67,8 +67,8 @@ async function mixedLoad(context: CheckContext): Promise<string> {
     const quickAlone = await quickFor(5, QUICK_PAUSE_MS);
     const alone = await longFor(8);
     const [concurrent, quick] = await Promise.all([longFor(12), quickFor(12, QUICK_PAUSE_MS)]);
-    const [p99AloneMs, p99Ms] = [quickAlone, quick].map(({ latenciesMs: answersMs }) =>
-      Math.round(percentile(answersMs, 0.99)),
+    const [p99AloneMs, p99Ms] = [quickAlone, quick].map(({ latenciesMs }) =>
+      Math.round(percentile(latenciesMs, 0.99)),
     ) as [number, number];
     const p99MaxMs = Math.max(QUICK_P99_MAX_MS, QUICK_SLOWDOWN_MAX * p99AloneMs);
     const share = concurrent / alone;
