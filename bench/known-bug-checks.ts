@@ -5,10 +5,10 @@
 
 import { Check } from '../src/engines/model-checker/check.ts';
 import {
-  MISTAKE_CHECKS,
-  type MistakeCheck,
   NOT_CHECKED,
-} from '../src/engines/model-checker/testdata/mistake-checks.ts';
+  SEEDED_BUG_CHECKS,
+  type SeededBugCheck,
+} from '../src/engines/model-checker/testdata/seeded-bug-checks.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import type { Comparison, Topic } from './topic.ts';
 
@@ -19,7 +19,7 @@ const BUDGET = 1_000_000_000;
 export const knownBugChecks: Topic = {
   name: 'known-bug-checks',
   compares: 'model checking of each seeded bug and of the correct protocol',
-  run: (note) => Promise.resolve(comparison(MISTAKE_CHECKS.map((seededBug) => measure(seededBug, note)))),
+  run: (note) => Promise.resolve(comparison(SEEDED_BUG_CHECKS.map((seededBug) => measure(seededBug, note)))),
 };
 
 interface Outcome {
@@ -30,7 +30,10 @@ interface Outcome {
   readonly description: string;
 }
 
-function measure({ name: bug, request, fixed, breaks, steps }: MistakeCheck, note: (line: string) => void): Outcome {
+function measure(
+  { name: bug, request, fixed, violates: breaks, steps }: SeededBugCheck,
+  note: (line: string) => void,
+): Outcome {
   const before = performance.now();
   const buggy = explore(request);
   const foundMs = performance.now() - before;
@@ -40,14 +43,14 @@ function measure({ name: bug, request, fixed, breaks, steps }: MistakeCheck, not
   const correct = explore(fixed);
   const fixedMs = performance.now() - from;
   const isFixedClean = correct.isExhaustive && correct.finding === undefined;
-  const found = `${breaks} in ${steps} steps, ${buggy.measures.unique} states, ${foundMs.toFixed(0)} ms`;
-  const clean = `${correct.measures.unique} states, ${fixedMs.toFixed(0)} ms`;
+  const found = `${breaks} in ${steps} steps, ${buggy.statistics.unique} states, ${foundMs.toFixed(0)} ms`;
+  const clean = `${correct.statistics.unique} states, ${fixedMs.toFixed(0)} ms`;
   const description = `${isFound ? found : 'NOT FOUND'}; correct protocol: ${isFixedClean ? '' : 'FAILED, '}${clean}`;
   note(`${bug}: ${description}`);
   return { bug, isFound, foundMs, isFixedClean, description };
 }
 
-function explore(request: MistakeCheck['request']): Check {
+function explore(request: SeededBugCheck['request']): Check {
   const check = new Check(request);
   check.run(stepBudget(BUDGET));
   return check;

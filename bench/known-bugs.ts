@@ -6,7 +6,7 @@
  * of runs of each correct protocol.
  */
 import { availableParallelism } from 'node:os';
-import { MISTAKE_SEARCHES } from '../src/engines/simulator/mistake-search.ts';
+import { SEEDED_BUG_SEARCHES } from '../src/engines/simulator/seeded-bug-search.ts';
 import { runBundled } from './run-bundled.ts';
 import type { SearchTime } from './time-known-bugs.ts';
 import type { Comparison, Options, Topic } from './topic.ts';
@@ -31,7 +31,7 @@ function runsIn(options: Options): number {
 }
 
 function bugsIn(options: Options): readonly string[] {
-  const known = MISTAKE_SEARCHES.map(({ name }) => name);
+  const known = SEEDED_BUG_SEARCHES.map(({ name }) => name);
   const requested = options.get('rows')?.split(',') ?? known;
   const unknown = requested.filter((bug) => !known.includes(bug));
   if (unknown.length > 0)

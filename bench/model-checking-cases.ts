@@ -1,9 +1,9 @@
 /** The models of the model-checking benchmark, searched through the same `Check` class that the tools use. */
 
 import { Check } from '../src/engines/model-checker/check.ts';
-import { type CheckRequest, STANDARD_SEARCH, type Subject } from '../src/engines/model-checker/check-request.ts';
+import { type CheckRequest, DEFAULT_SEARCH, type Subject } from '../src/engines/model-checker/check-request.ts';
 import { NO_FAULTS } from '../src/engines/model-checker/cluster/cluster-request.ts';
-import { protocolNamed } from '../src/engines/protocols/catalogue.ts';
+import { getProtocol } from '../src/engines/protocols/catalog.ts';
 import { readSettings } from '../src/engines/protocols/settings.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 
@@ -36,7 +36,7 @@ const NO_LIMIT = 1_000_000_000;
 
 export function searchWithOurs({ subject, size, order, depthMax, statesMax }: OurSearch): OurSearchStats {
   const search = {
-    ...STANDARD_SEARCH,
+    ...DEFAULT_SEARCH,
     order,
     usesSymmetry: false,
     depthMax: depthMax ?? NO_LIMIT,
@@ -46,9 +46,9 @@ export function searchWithOurs({ subject, size, order, depthMax, statesMax }: Ou
   const check = new Check({ subject: subjectOf(subject, size), search, properties: [], fairness: 'none' });
   check.run(stepBudget(NO_LIMIT));
   const isBounded = depthMax !== undefined || statesMax !== undefined;
-  if (check.ending?.kind !== (isBounded ? 'stopped' : 'exhausted'))
-    throw new Error(`the search of ${subject} ended unexpectedly: ${JSON.stringify(check.ending)}`);
-  const { unique, generated, bytes } = check.measures;
+  if (check.termination?.kind !== (isBounded ? 'stopped' : 'exhausted'))
+    throw new Error(`the search of ${subject} ended unexpectedly: ${JSON.stringify(check.termination)}`);
+  const { unique, generated, bytes } = check.statistics;
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   return {
     unique,
@@ -77,12 +77,12 @@ function raftCluster(nodes: number): CheckRequest['subject'] {
     cluster: {
       protocol: 'raft',
       nodes,
-      settings: readSettings('raft', protocolNamed('raft').settings, {}),
+      settings: readSettings('raft', getProtocol('raft').settings, {}),
       network: 'unordered_non_duplicating',
       bounds: { termMax: 2, messagesPerLinkMax: 2, timeoutsMax: 3, attemptsMax: 1 },
       faults: { ...NO_FAULTS, crashes: 1, losses: 1 },
       operations: [[{ kind: 'write', key: 0, value: 1 }]],
-      judgesHistory: false,
+      checksHistory: false,
     },
   };
 }

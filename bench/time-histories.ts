@@ -4,8 +4,8 @@
  */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { checkLinearizability } from '../src/engines/histories/linearizability/linearizability.ts';
-import type { ModelSpec } from '../src/engines/histories/models/catalogue.ts';
-import { type ReadHistory, readHistory } from '../src/engines/histories/readers/read-history.ts';
+import type { ModelSpec } from '../src/engines/histories/models/catalog.ts';
+import { type ParsedHistory, readHistory } from '../src/engines/histories/readers/read-history.ts';
 import { checkTransactions } from '../src/engines/histories/transactions/check-transactions.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 
@@ -36,7 +36,7 @@ const MODELS: Readonly<Record<Exclude<HistoriesJob['subject'], 'list-append'>, M
   kv: { name: 'kv', initial: '' },
 };
 
-function check(subject: HistoriesJob['subject'], history: ReadHistory): OurStats['verdicts'][number] {
+function check(subject: HistoriesJob['subject'], history: ParsedHistory): OurStats['verdicts'][number] {
   if (subject !== 'list-append') return checkLinearizability(history, MODELS[subject], {}, stepBudget(STEPS)).verdict;
   const question = { workload: subject, consistency: 'strict-serializable' } as const;
   return checkTransactions(history, question, stepBudget(STEPS)).verdict;

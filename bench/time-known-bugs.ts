@@ -3,9 +3,9 @@
  * JSON. Times are wall time; the process has a core to itself.
  */
 
-import { reduceRun } from '../src/engines/simulator/counterexample.ts';
-import { MISTAKE_SEARCHES, type MistakeSearch } from '../src/engines/simulator/mistake-search.ts';
+import { shrinkRun } from '../src/engines/simulator/counterexample.ts';
 import { prepare } from '../src/engines/simulator/prepare.ts';
+import { SEEDED_BUG_SEARCHES, type SeededBugSearch } from '../src/engines/simulator/seeded-bug-search.ts';
 import { simulate } from '../src/engines/simulator/simulate.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 
@@ -24,14 +24,14 @@ export interface SearchTime {
 const BUDGET = 100_000_000_000;
 const REDUCTION_BUDGET = 3_000_000;
 
-function measure(seededBug: MistakeSearch, runs: number): SearchTime {
+function measure(seededBug: SeededBugSearch, runs: number): SearchTime {
   const before = performance.now();
   const seed = searchFor(seededBug);
   const foundMs = performance.now() - before;
   const reduced = seed === undefined ? '' : reduce(seededBug, seed);
   const from = performance.now();
   const failures = simulate(prepare(seededBug.fixed), stepBudget(BUDGET), { count: runs }).flatMap((summary) =>
-    summary.broken.map(({ property, text }) => `${seededBug.name}, seed ${summary.seed}: ${property}: ${text}`),
+    summary.violations.map(({ property, text }) => `${seededBug.name}, seed ${summary.seed}: ${property}: ${text}`),
   );
   return {
     bug: seededBug.name,
@@ -43,24 +43,24 @@ function measure(seededBug: MistakeSearch, runs: number): SearchTime {
   };
 }
 
-function searchFor({ request, breaks }: MistakeSearch): number | undefined {
+function searchFor({ request, violates: breaks }: SeededBugSearch): number | undefined {
   const prepared = prepare(request);
   const budget = stepBudget(BUDGET);
   for (let first = 0; first < request.runs; first++) {
     const [summary] = simulate(prepared, budget, { first, count: 1 });
-    if (summary?.broken.some(({ property }) => property === breaks) === true) return summary.seed;
+    if (summary?.violations.some(({ property }) => property === breaks) === true) return summary.seed;
   }
   return undefined;
 }
 
-function reduce({ request, breaks }: MistakeSearch, seed: number): string {
-  const { before, after, broken } = reduceRun(request, seed, breaks, stepBudget(REDUCTION_BUDGET));
+function reduce({ request, violates: breaks }: SeededBugSearch, seed: number): string {
+  const { before, after, violation: broken } = shrinkRun(request, seed, breaks, stepBudget(REDUCTION_BUDGET));
   const faults = `faults ${before.faults} -> ${after.faults}`;
   return `${faults}, operations ${before.operations} -> ${after.operations}; ${broken.property}: ${broken.text}`;
 }
 
 const [runs, ...bugs] = process.argv.slice(2);
-const times = MISTAKE_SEARCHES.filter(({ name }) => bugs.includes(name)).map((seededBug) =>
+const times = SEEDED_BUG_SEARCHES.filter(({ name }) => bugs.includes(name)).map((seededBug) =>
   measure(seededBug, Number(runs)),
 );
 process.stdout.write(JSON.stringify(times));

@@ -38,7 +38,7 @@ function readAll(sources: readonly Source[]): LogTimes {
   const { user, system } = process.cpuUsage(before);
   return {
     lines: logs.reduce((sum, log) => sum + log.lines, 0),
-    recognised: logs.reduce((sum, log) => sum + log.recognised, 0),
+    recognised: logs.reduce((sum, log) => sum + log.recognized, 0),
     wallMs: performance.now() - startMs,
     cpuMs: (user + system) / 1000,
   };
@@ -60,7 +60,7 @@ function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
   const { user, system } = process.cpuUsage(before);
   return {
     lines: log.lines,
-    recognised: log.recognised,
+    recognised: log.recognized,
     wallMs: performance.now() - startMs,
     cpuMs: (user + system) / 1000,
     megabytes: process.resourceUsage().maxRSS / 1024,

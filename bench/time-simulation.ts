@@ -7,10 +7,10 @@ import type { WorkloadRequest } from '../src/engines/protocols/kit/conditions.ts
 import type { Fault } from '../src/engines/protocols/kit/fault.ts';
 import { prepare } from '../src/engines/simulator/prepare.ts';
 import {
+  DEFAULT_NETWORK,
+  DEFAULT_REQUEST,
+  DEFAULT_WORKLOAD,
   type SimulationRequest,
-  STANDARD_NETWORK,
-  STANDARD_REQUEST,
-  STANDARD_WORKLOAD,
 } from '../src/engines/simulator/request.ts';
 import { run } from '../src/engines/simulator/run/run.ts';
 import type { RunResult } from '../src/engines/simulator/run/run-result.ts';
@@ -42,10 +42,10 @@ const WARM_UP_RUNS = 6;
 const SCHEDULES = 500;
 
 /** Three closed-loop clients with a short think time. */
-const BUSY: WorkloadRequest = { ...STANDARD_WORKLOAD, clients: 3, thinkMs: 10 };
+const BUSY: WorkloadRequest = { ...DEFAULT_WORKLOAD, clients: 3, thinkMs: 10 };
 const WORKLOADS: readonly (readonly [string, WorkloadRequest])[] = [
   ['three busy clients', BUSY],
-  ['ten requests a second', { ...STANDARD_WORKLOAD, clients: 3, ratePerSecond: 10 }],
+  ['ten requests a second', { ...DEFAULT_WORKLOAD, clients: 3, ratePerSecond: 10 }],
 ];
 
 /** V8 recompiles the event loop during the first few runs; after that, the cost is stable. */
@@ -88,7 +88,7 @@ function faultsFor(durationMs: number): Fault[] {
 
 function faultyRequest(durationMs: number, seed: number, workload: WorkloadRequest): SimulationRequest {
   return {
-    ...STANDARD_REQUEST,
+    ...DEFAULT_REQUEST,
     protocol: 'raft',
     nodes: 5,
     seed,
@@ -98,7 +98,7 @@ function faultyRequest(durationMs: number, seed: number, workload: WorkloadReque
     scenario: 'none',
     faults: [],
     network: {
-      ...STANDARD_NETWORK,
+      ...DEFAULT_NETWORK,
       lossProbability: 0.03,
       duplicationProbability: 0.03,
       reorderingProbability: 0.03,

@@ -5,7 +5,7 @@
 
 import { SpecificationCheck } from '../src/engines/tla/check/check-specification.ts';
 import { parseConfiguration } from '../src/engines/tla/configuration/parse-configuration.ts';
-import { linkSpecification } from '../src/engines/tla/names/link-specification.ts';
+import { resolveSpecification } from '../src/engines/tla/names/resolve-specification.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import type { OurSearchStats } from './model-checking-cases.ts';
 
@@ -15,7 +15,7 @@ function check(files: Readonly<Record<string, string>>): OurSearchStats {
   const { configuration } = parseConfiguration({ name: 'Bounded.cfg', text: files['Bounded.cfg'] ?? '' });
   if (configuration === undefined) throw new Error('the configuration cannot be read');
   // Equivalent to TLC's -deadlock flag; the benchmarked TLC version does not support CHECK_DEADLOCK.
-  const { specification, problems } = linkSpecification({
+  const { specification, problems } = resolveSpecification({
     root: { name: 'Bounded', text: files['Bounded.tla'] ?? '' },
     textOf: (name) => files[`${name}.tla`],
     configuration: { ...configuration, checkDeadlock: false },

@@ -5,12 +5,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { minimiseViolation } from '../src/engines/histories/explanation/minimise-history.ts';
+import { minimizeViolation } from '../src/engines/histories/explanation/minimize-history.ts';
 import { checkLinearizability } from '../src/engines/histories/linearizability/linearizability.ts';
 import { readHistory } from '../src/engines/histories/readers/read-history.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import { renderHistoryPage } from '../src/render/diagrams/history-page.ts';
-import { drawnLinearizability } from '../tools/check-history/drawn-history.ts';
+import { linearizabilityDiagram } from '../tools/check-history/history-diagram.ts';
 import { Browser } from './browser.ts';
 import { BrowserPage } from './browser-page.ts';
 import { type Check, type CheckContext, expectThat } from './check.ts';
@@ -50,8 +50,8 @@ function pageOf(text: string): string {
   const history = readHistory([text]);
   const result = checkLinearizability(history, spec, {}, stepBudget(1e8));
   expectThat(result.violation !== undefined, `${HISTORY} is not linearizable, but no violation was found`);
-  const minimal = minimiseViolation(result.violation, spec, stepBudget(1e8));
-  return renderHistoryPage({ title: 'etcd', history: drawnLinearizability(history, result, spec, minimal) });
+  const minimal = minimizeViolation(result.violation, spec, stepBudget(1e8));
+  return renderHistoryPage({ title: 'etcd', history: linearizabilityDiagram(history, result, spec, minimal) });
 }
 
 async function checkViolationInView(page: BrowserPage): Promise<void> {

@@ -78,5 +78,13 @@ async function relayAll(scratch: string): Promise<string> {
 }
 
 function stepNamed(name: string): Step {
-  return { name, participant: name, action: name, kind: 'pivot', isKindGiven: true, dependsOn: [], isOutside: false };
+  return {
+    name,
+    participant: name,
+    action: name,
+    kind: 'pivot',
+    isKindGiven: true,
+    dependsOn: [],
+    hasExternalEffect: false,
+  };
 }

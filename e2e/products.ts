@@ -4,12 +4,12 @@
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { settingsOf, systemNamed } from '../src/catalog/products/catalogue.ts';
-import type { Known } from '../src/catalog/products/system.ts';
+import { resolveProduct, settingsOf } from '../src/catalog/products/catalog.ts';
+import type { ProductFacet } from '../src/catalog/products/product.ts';
 import { type Check, expectThat } from './check.ts';
 import { runToSuccess } from './run-program.ts';
 
-type ReplicatedProduct = Known<'replication'>;
+type ReplicatedProduct = ProductFacet<'replication'>;
 
 interface Fact {
   readonly system: string;
@@ -21,7 +21,7 @@ interface Fact {
 const FETCH_TIMEOUT_MS = 600_000;
 const defaultOf = (system: ReplicatedProduct, name: string): string => String(settingsOf(system)[name]);
 const timeoutOf = (system: ReplicatedProduct, name: string): number | undefined =>
-  systemNamed(system.id, 'elections').settings.find((setting) => setting.name === name)?.standard;
+  resolveProduct(system.id, 'elections').settings.find((setting) => setting.name === name)?.defaultValue;
 /** Matches a string that contains all patterns, in any order. */
 const containingAll = (...patterns: readonly string[]): RegExp =>
   new RegExp(`^${patterns.map((pattern) => `(?=[^]*${pattern})`).join('')}`);
@@ -183,7 +183,7 @@ export function productChecks(scratch: string, env: Readonly<Record<string, stri
       const cwd = join(scratch, `product-${index}`);
       mkdirSync(cwd, { recursive: true });
       const { stdout } = await runToSuccess('sh', ['-ec', command], { cwd, env, timeoutMs: FETCH_TIMEOUT_MS });
-      const pattern = expected(systemNamed(system, 'replication'));
+      const pattern = expected(resolveProduct(system, 'replication'));
       expectThat(pattern.test(stdout), `${pattern} is not in ${stdout.slice(0, 1_000)}`);
       return pattern.source.slice(0, 80);
     },

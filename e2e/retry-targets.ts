@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { DEFAULT_POLICY, type RetryPolicy } from '../src/engines/retry/policy.ts';
-import { RETRY_TARGETS } from '../src/engines/retry/targets/catalogue.ts';
+import { RETRY_TARGETS } from '../src/engines/retry/targets/catalog.ts';
 import type { EmittedConfig } from '../src/engines/retry/targets/target.ts';
 import { type Check, expectThat } from './check.ts';
 import { GO_COMMAND, javaCommand, pythonCommand, runExternalProject } from './external-project.ts';

@@ -4,7 +4,7 @@
  */
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { answerTransaction } from '../tools/plan-transaction/handler.ts';
+import { handlePlanTransaction } from '../tools/plan-transaction/handler.ts';
 import { type TransactionReport, transactionRequestSchema } from '../tools/plan-transaction/schema.ts';
 import { type Check, expectThat } from './check.ts';
 import { type Entry, type FaultRun, faultRuns, violationsOf } from './temporal/fault-runs.ts';
@@ -72,7 +72,7 @@ export function temporalChecks(scratch: string, env: Readonly<Record<string, str
       const reports = Object.entries(TRANSACTIONS).map(([name, request]) => {
         return {
           name,
-          report: answerTransaction(transactionRequestSchema.parse({ ...request, targets: ['temporal'] })),
+          report: handlePlanTransaction(transactionRequestSchema.parse({ ...request, targets: ['temporal'] })),
         };
       });
       await writeWorkflows(folder, filesOf(reports), env);

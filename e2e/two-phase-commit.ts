@@ -73,5 +73,5 @@ async function recoverAll(scratch: string): Promise<string> {
 /** The 1 ms timeout makes every prepared transaction count as abandoned. */
 function stepNamed(name: string): Step {
   const action = { participant: name, action: name, kind: 'pivot', isKindGiven: true } as const;
-  return { name, ...action, dependsOn: [], isOutside: false, timeoutMs: 1 };
+  return { name, ...action, dependsOn: [], hasExternalEffect: false, timeoutMs: 1 };
 }

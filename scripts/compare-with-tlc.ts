@@ -11,7 +11,7 @@ import { basename } from 'node:path';
 import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { createTextFiles } from '../src/runtime/runs/text-files.ts';
-import type { SpecificationAnswer } from '../tools/check-specification/schema.ts';
+import type { SpecificationResult } from '../tools/check-specification/schema.ts';
 import { registry } from '../tools/index.ts';
 
 interface Expected {
@@ -25,7 +25,7 @@ interface Expected {
 }
 
 /** The verdict and the counts, in the notation of COUNTS.json. */
-function resultOf({ verdict, counterexample, states, summary }: SpecificationAnswer): string {
+function resultOf({ verdict, counterexample, states, summary }: SpecificationResult): string {
   if (verdict === 'unknown') return `unknown: ${summary}`;
   const counts = `${states?.distinct} ${states?.generated} ${states?.depth}`;
   if (counterexample === undefined) return `ok ${counts}`;
@@ -52,7 +52,7 @@ for (const { tla, cfg, verdict, distinct, generated, depth, cpu_s } of selected)
   const start = process.cpuUsage();
   const outcome = await executor.call('check_specification', { path: tla, config: cfg });
   const { user, system } = process.cpuUsage(start);
-  const actual = outcome.ok ? resultOf(outcome.value as SpecificationAnswer) : outcome.failure.message;
+  const actual = outcome.ok ? resultOf(outcome.value as SpecificationResult) : outcome.failure.message;
   const expected = `${verdict} ${distinct} ${generated} ${depth}`;
   const seconds = `${((user + system) / 1e6).toFixed(2)} s (TLC ${cpu_s})`;
   process.stdout.write(

@@ -6,11 +6,11 @@
  * The correct programs run twice as often. The tests in `tools/test-implementation` do the same in simulated time.
  */
 import { fileURLToPath } from 'node:url';
-import { PLANTED_MISTAKES } from '../src/engines/harness/testdata/planted-mistakes.ts';
+import { SEEDED_BUGS } from '../src/engines/harness/testdata/seeded-bugs.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import { createPrograms } from '../src/runtime/runs/programs.ts';
-import { answerTrials } from '../tools/test-implementation/handler.ts';
-import { type TrialReport, trialRequestSchema } from '../tools/test-implementation/schema.ts';
+import { handleTestImplementation } from '../tools/test-implementation/handler.ts';
+import { type TestReport, testRequestSchema } from '../tools/test-implementation/schema.ts';
 
 const [runs = '10', filter = ''] = process.argv.slice(2);
 
@@ -21,12 +21,15 @@ const LANGUAGES: Readonly<Record<string, (program: keyof typeof FACTORIES) => re
   Python: (program) => [`./${program}.py`],
 };
 
-async function runOnce(input: object): Promise<TrialReport> {
+async function runOnce(input: object): Promise<TestReport> {
   const programs = createPrograms({ directory: FOLDER, isConfined: false, path: process.env.PATH ?? '' });
   const files = { list: () => [], read: () => expectNoFile() };
   const context = { programs, files, signal: new AbortController().signal, progress: () => {} };
   try {
-    return await answerTrials(trialRequestSchema.parse(input), { ...context, budget: stepBudget(1_000_000_000) });
+    return await handleTestImplementation(testRequestSchema.parse(input), {
+      ...context,
+      budget: stepBudget(1_000_000_000),
+    });
   } finally {
     programs.close();
   }
@@ -38,7 +41,7 @@ function expectNoFile(): never {
 
 process.stdout.write('| program | language | seeded bug | caught | findings |\n|---|---|---|---|---|\n');
 for (const [language, commandOf] of Object.entries(LANGUAGES)) {
-  for (const { program, mistake, input } of PLANTED_MISTAKES) {
+  for (const { program, bug: mistake, input } of SEEDED_BUGS) {
     const name = `${program} | ${language} | ${mistake ?? 'none'}`;
     if (!name.includes(filter)) continue;
     const total = Number(runs) * (mistake === undefined ? 2 : 1);

@@ -11,10 +11,16 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { countTokens } from 'gpt-tokenizer/encoding/o200k_base';
 import type { Interpretation } from '../src/engines/logs/diagnose.ts';
-import { allCuts, judge, type KnownIncident, type LogText, readAll } from '../src/engines/logs/testdata/cuts.ts';
+import {
+  allMutations,
+  diagnoseMutation,
+  gradeDiagnosis,
+  type KnownIncident,
+  type LogText,
+} from '../src/engines/logs/testdata/mutations.ts';
 import { readRuns } from '../src/engines/logs/testdata/runs.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import { briefAnswer } from '../src/runtime/registry/brief-answer.ts';
+import { toBriefResult } from '../src/runtime/registry/brief-result.ts';
 import { chooseKeyLines } from '../tools/interpret-logs/key-line-rows.ts';
 import { logRequestSchema } from '../tools/interpret-logs/schema.ts';
 import { interpretLogs } from '../tools/interpret-logs/tool.ts';
@@ -48,7 +54,7 @@ for (const [name, all] of tokens) {
 }
 
 async function measure(set: string, incident: LabeledIncident, includeDegraded: boolean): Promise<void> {
-  const complete = readAll({ name: 'whole', logs: incident.logs });
+  const complete = diagnoseMutation({ name: 'whole', logs: incident.logs });
   recordDiagnosis(set, 'whole', complete, incident);
   const keyLines = new Set(
     chooseKeyLines(complete).map(({ source, line }) => `${incident.logs[source]?.name}:${line}`),
@@ -61,11 +67,11 @@ async function measure(set: string, incident: LabeledIncident, includeDegraded: 
   const size = `${set} | tokens of a brief result${lines < SHORT_LINES ? ' for a short log' : ''}`;
   tokens.set(size, [...(tokens.get(size) ?? []), await briefTokens(incident.logs)]);
   if (!includeDegraded || incident.accept.includes('healthy')) return;
-  for (const cut of allCuts(incident, complete)) recordDiagnosis(set, cut.name, readAll(cut), incident);
+  for (const cut of allMutations(incident, complete)) recordDiagnosis(set, cut.name, diagnoseMutation(cut), incident);
 }
 
 function recordDiagnosis(set: string, variant: string, result: Interpretation, { name, accept }: KnownIncident): void {
-  const verdict = judge(result, accept);
+  const verdict = gradeDiagnosis(result, accept);
   const [first] = result.findings;
   const isCertain = first?.certainty !== 'possible';
   increment(`${set} | ${variant}`, verdict === 'right' ? `right${isCertain ? ' and certain' : ''}` : verdict);
@@ -87,7 +93,7 @@ async function briefTokens(logs: readonly LogText[]): Promise<number> {
   };
   const context = { budget: stepBudget(1e9), progress: () => undefined, files: { list: noFile, read: noFile } };
   const result = { ...(await interpretLogs.run(input, context as never)), reproduce: '' };
-  return countTokens(JSON.stringify(briefAnswer(interpretLogs, input, result)));
+  return countTokens(JSON.stringify(toBriefResult(interpretLogs, input, result)));
 }
 
 function incidentsIn(folder: string): readonly LabeledIncident[] {

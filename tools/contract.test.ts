@@ -9,18 +9,23 @@ import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
 import { describeTools } from '../src/app/mcp/tool-requests.ts';
 import type { Failure, Result } from '../src/kernel/failure.ts';
-import { roundFigure } from '../src/kernel/figures.ts';
-import { ANSWER_BYTES_MAX } from '../src/runtime/registry/bound-answer.ts';
+import { roundSignificant } from '../src/kernel/rounding.ts';
 import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
-import type { ToolAnswer } from '../src/runtime/registry/define-tool.ts';
+import type { ToolResult } from '../src/runtime/registry/define-tool.ts';
 import { describeTool } from '../src/runtime/registry/define-tool.ts';
 import { inputSchemaOf, outputOutlineOf, outputSchemaOf } from '../src/runtime/registry/json-schema.ts';
-import { inputFaults, outputFaults } from '../src/runtime/registry/schema-rules.ts';
+import { RESULT_BYTES_MAX } from '../src/runtime/registry/limit-result-size.ts';
+import { inputSchemaViolations, outputSchemaViolations } from '../src/runtime/registry/schema-rules.ts';
 import { withoutPrograms } from '../src/runtime/registry/tool-groups.ts';
 import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
 import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
-import { responseFormatField, seedField, TIME_LIMIT_MS_MAX, timeLimitField } from '../src/runtime/schemas/answer.ts';
+import {
+  responseFormatField,
+  seedField,
+  TIME_LIMIT_MS_MAX,
+  timeLimitField,
+} from '../src/runtime/schemas/common-fields.ts';
 import { registry } from './index.ts';
 
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));
@@ -44,12 +49,12 @@ const CLIENT_TIMEOUT_MS = 50_000;
 const tools = registry.tools.map((tool) => [tool.name, tool] as const);
 
 /** The clock is frozen, so that results do not depend on the speed of the machine. */
-const call = (tool: AnyTool, args: unknown): Promise<Result<ToolAnswer>> =>
+const call = (tool: AnyTool, args: unknown): Promise<Result<ToolResult>> =>
   createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 }).call(tool.name, args);
 
 /** Caches the result of each example, which several tests use. */
-const results = new Map<unknown, Promise<Result<ToolAnswer>>>();
-function resultOf(tool: AnyTool, { input }: AnyTool['examples'][number]): Promise<Result<ToolAnswer>> {
+const results = new Map<unknown, Promise<Result<ToolResult>>>();
+function resultOf(tool: AnyTool, { input }: AnyTool['examples'][number]): Promise<Result<ToolResult>> {
   const result = results.get(input) ?? call(tool, input);
   results.set(input, result);
   return result;
@@ -89,7 +94,7 @@ describe.each(tools)('%s', (name, tool) => {
   });
 
   test('has an input schema that all hosts and models support', () => {
-    expect(inputFaults(inputSchemaOf(tool))).toEqual([]);
+    expect(inputSchemaViolations(inputSchemaOf(tool))).toEqual([]);
   });
 
   test('uses the shared definitions of seed, time_limit_ms and response_format', () => {
@@ -104,7 +109,7 @@ describe.each(tools)('%s', (name, tool) => {
   });
 
   test('has an output schema that describes every field', () => {
-    expect(outputFaults(outputSchemaOf(tool))).toEqual([]);
+    expect(outputSchemaViolations(outputSchemaOf(tool))).toEqual([]);
     expect(outputSchemaOf(tool).required).toEqual(expect.arrayContaining(['summary', 'reproduce']));
   });
 
@@ -129,7 +134,7 @@ describe.each(tools)('%s', (name, tool) => {
       }
       if (!outcome.ok) throw new Error(renderOutcome(outcome));
       expectValid(tool, outcome.value);
-      expect(Buffer.byteLength(renderOutcome(outcome))).toBeLessThanOrEqual(ANSWER_BYTES_MAX);
+      expect(Buffer.byteLength(renderOutcome(outcome))).toBeLessThanOrEqual(RESULT_BYTES_MAX);
     });
 
     test('returns a brief result that is a subset of the full result, within the token limit', async () => {
@@ -207,7 +212,7 @@ function validatorOf(tool: AnyTool, schemaOf: (tool: AnyTool) => object): Valida
   return validator;
 }
 
-function expectValid(tool: AnyTool, result: ToolAnswer): void {
+function expectValid(tool: AnyTool, result: ToolResult): void {
   const validate = validatorOf(tool, outputSchemaOf);
   expect(validate(result), JSON.stringify(validate.errors)).toBe(true);
   const outline = validatorOf(tool, outputOutlineOf);
@@ -220,7 +225,7 @@ function partsNotIn(full: unknown, part: unknown, path = ''): string[] {
   // JSON omits undefined fields.
   if (part === undefined) return [];
   if (typeof part === 'number' && typeof full === 'number')
-    return part === full || part === roundFigure(full) ? [] : [path];
+    return part === full || part === roundSignificant(full) ? [] : [path];
   if (typeof part !== 'object' || part === null) return part === full ? [] : [path];
   if (typeof full !== 'object' || full === null) return [path];
   if (!Array.isArray(part))

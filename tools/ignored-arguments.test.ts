@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
-import type { ToolAnswer } from '../src/runtime/registry/define-tool.ts';
+import type { ToolResult } from '../src/runtime/registry/define-tool.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { askTool } from './testdata/ask-tool.ts';
 
@@ -243,7 +243,7 @@ const PARTLY_IGNORED: Readonly<Record<string, readonly Case[]>> = {
   ],
 };
 
-async function resultsOf(tool: string, [base, added, note]: Case): Promise<readonly [ToolAnswer, ToolAnswer]> {
+async function resultsOf(tool: string, [base, added, note]: Case): Promise<readonly [ToolResult, ToolResult]> {
   const { answerTo } = askTool(tool);
   const without = await answerTo(base);
   const withAdded = await answerTo({ ...base, ...added });
@@ -253,7 +253,7 @@ async function resultsOf(tool: string, [base, added, note]: Case): Promise<reado
 }
 
 /** Run ids derive from the call. */
-function computed(result: ToolAnswer): string {
+function computed(result: ToolResult): string {
   const { summary: _, reproduce: __, ...fields } = result;
   return JSON.stringify(fields).replaceAll(/[0-9a-f]{32}|quorate call [^"]*/g, '');
 }

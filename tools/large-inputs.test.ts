@@ -3,8 +3,8 @@
  * error. A result that quotes its input must not fail because the quotation is long.
  */
 import { expect, test } from 'vitest';
-import { ANSWER_BYTES_MAX } from '../src/runtime/registry/bound-answer.ts';
 import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
+import { RESULT_BYTES_MAX } from '../src/runtime/registry/limit-result-size.ts';
 import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import { registry } from './index.ts';
@@ -100,7 +100,7 @@ test.each<[string, string, object]>([
     );
     const text = renderOutcome(outcome);
     if (!outcome.ok) expect(text).not.toMatch(/^(?:answer|internal)\//);
-    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(ANSWER_BYTES_MAX);
+    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(RESULT_BYTES_MAX);
     if (outcome.ok) expect(registry.find(name).output.safeParse(outcome.value).success).toBe(true);
   },
   120_000,

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
 import type { Basis, VerdictStatus } from '../src/kernel/verdict.ts';
-import { reportOnQuorums } from './analyze-quorum/quorum-report.ts';
+import { handleAnalyzeQuorum } from './analyze-quorum/handler.ts';
 import { quorumRequestSchema } from './analyze-quorum/schema.ts';
 import { askTool } from './testdata/ask-tool.ts';
 
@@ -123,7 +123,7 @@ test.each(CASES)('%s says %s in every output (%#)', async (tool, verdict, basis,
 
 test('analyze_quorum is unknown when the budget ends before intersection is decided', () => {
   const request = quorumRequestSchema.parse({ reads: 'a*b + b*c + c*d + d*e', writes: 'b*d + a*c*e + b*c*e' });
-  const report = (steps: number) => reportOnQuorums(request, stepBudget(steps), () => undefined);
+  const report = (steps: number) => handleAnalyzeQuorum(request, stepBudget(steps), () => undefined);
   expect(report(1e7).verdict).toBe('holds');
   expect(report(1)).toMatchObject({
     verdict: 'unknown',

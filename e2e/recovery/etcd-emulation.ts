@@ -5,9 +5,9 @@
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { clusterAfter, peerUrlOf, runStep } from '../../src/app/evals/recovery/check-recovery.ts';
 import { type Machine as Emulated, hasQuorum } from '../../src/app/evals/recovery/etcd-cluster.ts';
 import { DATA_DIR } from '../../src/app/evals/recovery/etcd-commands.ts';
-import { clusterAfter, peerUrlOf, runStep } from '../../src/app/evals/recovery/try-recovery.ts';
 import { expectThat } from '../check.ts';
 import { etcdctl, installEtcd } from './etcd.ts';
 import type { Outages } from './follow-plan.ts';

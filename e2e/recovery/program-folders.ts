@@ -1,7 +1,7 @@
 /** The folders to search for server programs: first the system folders (Debian), then `/opt/NAME/bin` (conda-forge). */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { programIn } from '../../src/runtime/runs/find-program.ts';
+import { findExecutable } from '../../src/runtime/runs/find-program.ts';
 
 const ENVIRONMENTS = '/opt';
 
@@ -16,5 +16,5 @@ export const PROGRAM_FOLDERS: readonly string[] = [
 
 /** Returns the path of a program. `others` are additional folders to search. */
 export function findProgram(program: string, others: readonly string[] = []): string | undefined {
-  return programIn([...PROGRAM_FOLDERS, ...others], program);
+  return findExecutable([...PROGRAM_FOLDERS, ...others], program);
 }

@@ -7,13 +7,13 @@ import { fileURLToPath } from 'node:url';
 import type { Argument, Command, Option } from 'commander';
 import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
 import { createProgram, runCommandLine } from '../../src/app/cli/command-line.ts';
-import type { CommandLine } from '../../src/app/cli/context.ts';
+import type { CliContext } from '../../src/app/cli/context.ts';
 import { exitCodeOf, exitCodeOfFailure } from '../../src/app/cli/exit-code.ts';
-import { ENDPOINT_PATH, HEALTH_PATH } from '../../src/app/mcp/http/answer-request.ts';
+import { ENDPOINT_PATH, HEALTH_PATH } from '../../src/app/mcp/http/handle-request.ts';
 import { METADATA_PATH } from '../../src/app/mcp/http/resource-metadata.ts';
-import { VIEWER } from '../../src/app/mcp/person-pages.ts';
+import { VIEWER } from '../../src/app/mcp/mcp-apps.ts';
 import { PROMPTS } from '../../src/app/mcp/prompts.generated.ts';
-import { createResourceCatalogue } from '../../src/app/mcp/resource-catalogue.ts';
+import { createResourceCatalog } from '../../src/app/mcp/resource-catalog.ts';
 import type { ServerDependencies } from '../../src/app/mcp/server-dependencies.ts';
 import { HOSTS } from '../../src/app/setup/host-table.ts';
 import { FAILURE_CODES, type FailureCode } from '../../src/kernel/failure.ts';
@@ -89,7 +89,7 @@ const SILENT = {
   version: '',
   registry,
   terminal: { out: { write: () => {} }, err: { write: () => {} }, environment: {} },
-} as unknown as CommandLine;
+} as unknown as CliContext;
 
 /** Keyed by command path, such as `quorate eval grade`. */
 function commandShapes(command: Command, parent = ''): Record<string, Shape> {
@@ -144,7 +144,7 @@ function namesOf(parameters: readonly { readonly name: string; readonly required
 
 function resourceShapes(): Record<string, Shape> {
   const knowledge = { bibliography: [], glossary: [] };
-  const catalog = createResourceCatalogue({ registry, knowledge } as unknown as ServerDependencies);
+  const catalog = createResourceCatalog({ registry, knowledge } as unknown as ServerDependencies);
   return Object.fromEntries([
     ...[...catalog.listed, VIEWER].map(({ uri, mimeType }) => [uri, String(mimeType)]),
     ...catalog.templates.map(({ uriTemplate, mimeType }) => [uriTemplate, String(mimeType)]),

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { ENVOY } from '../../src/app/evals/settings/envoy.ts';
 import { NGINX } from '../../src/app/evals/settings/nginx.ts';
 import type { Program } from '../../src/app/evals/settings/program.ts';
-import type { Situation } from '../../src/app/evals/settings/wish.ts';
+import type { Scenario } from '../../src/app/evals/settings/requirement.ts';
 import { DEFAULT_POLICY, type RetryPolicy } from '../../src/engines/retry/policy.ts';
-import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalogue.ts';
+import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalog.ts';
 import { expectThat } from '../check.ts';
 import { runToSuccess } from '../run-program.ts';
 
@@ -16,7 +16,7 @@ interface ProxyCase {
   readonly name: string;
   readonly policy: RetryPolicy;
   readonly method: 'GET' | 'POST';
-  readonly servers: Partial<Situation>;
+  readonly servers: Partial<Scenario>;
   /** The number of requests that reach the servers. Defaults to the target's predicted attempts. */
   readonly attempts?: number;
   readonly status: number;

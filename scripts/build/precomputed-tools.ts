@@ -8,7 +8,17 @@ import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 
 export function precomputedTools({ tools }: ToolRegistry): Plugin {
   const listed = tools.map((tool) => {
-    const { name, title, description, useWhen, notFor, annotations, startsPrograms, takesLong, showsPage } = tool;
+    const {
+      name,
+      title,
+      description,
+      useWhen,
+      notFor,
+      annotations,
+      startsPrograms,
+      isLongRunning: takesLong,
+      showsPage,
+    } = tool;
     return { name, title, description, useWhen, notFor, annotations, startsPrograms, takesLong, showsPage };
   });
   const listing = [

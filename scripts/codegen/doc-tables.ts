@@ -1,15 +1,15 @@
 /** Generates the tables of server limits and of products in `docs`. */
 
 import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
-import { releaseOf, settingsOf, systemsWith } from '../../src/catalog/products/catalogue.ts';
-import type { Known } from '../../src/catalog/products/system.ts';
+import { productsWith, releaseOf, settingsOf } from '../../src/catalog/products/catalog.ts';
+import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { expectedOf } from '../../src/engines/protocols/settings.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';
 
 export function generateLimitsTable(read: ReadSource): GeneratedFile {
-  const rows = Object.entries(SERVER_LIMITS).map(([name, { means, usual }]) => [
+  const rows = Object.entries(SERVER_LIMITS).map(([name, { description: means, defaultValue: usual }]) => [
     `\`${name}\``,
     means,
     // The default thread count depends on the machine.
@@ -25,11 +25,11 @@ export function generateLimitsTable(read: ReadSource): GeneratedFile {
 const NODES = 3;
 
 export function generateSystemsTable(read: ReadSource): GeneratedFile {
-  const rows = systemsWith('replication').map((system) => [
+  const rows = productsWith('replication').map((system) => [
     `\`${system.id}\``,
     `[${releaseOf(system)}](${system.source})`,
     system.settings
-      .map((setting) => `\`${setting.name}\` ${expectedOf(setting)}; default ${String(setting.standard)}`)
+      .map((setting) => `\`${setting.name}\` ${expectedOf(setting)}; default ${String(setting.default)}`)
       .join('<br>'),
     simulatedAs(system),
   ]);
@@ -38,7 +38,7 @@ export function generateSystemsTable(read: ReadSource): GeneratedFile {
   return { path, content: replaceBetweenMarkers(read(path), 'systems', table(head, rows)) };
 }
 
-function simulatedAs(system: Known<'replication'>): string {
+function simulatedAs(system: ProductFacet<'replication'>): string {
   const simulated = system.simulation?.(settingsOf(system), NODES);
   if (simulated === undefined) return '';
   const settings = Object.entries(simulated.settings).map(([name, value]) => `${name}=${String(value)}`);

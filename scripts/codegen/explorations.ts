@@ -2,8 +2,8 @@
  * Generates `tools/design/solution/explorations.generated.ts`: the result of model checking a small cluster of each
  * protocol.
  */
-import { PROTOCOLS } from '../../src/engines/protocols/catalogue.ts';
-import { explore } from '../../tools/design/solution/explored.ts';
+import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
+import { explore } from '../../tools/design/solution/explore.ts';
 import type { GeneratedFile } from './generated-file.ts';
 import { layoutJson } from './layout-json.ts';
 

@@ -1,7 +1,7 @@
 /** Generates docs/model-checking.md from the definitions of the protocols, reference models and property language. */
 import { EXPRESSION_OPERATORS } from '../../src/engines/model-checker/expressions/expression-operators.ts';
-import { MODELS } from '../../src/engines/model-checker/models/catalogue.ts';
-import { PROTOCOLS } from '../../src/engines/protocols/catalogue.ts';
+import { MODELS } from '../../src/engines/model-checker/models/catalog.ts';
+import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
 import { expectedOf, type Setting } from '../../src/engines/protocols/settings.ts';
 import type { GeneratedFile } from './generated-file.ts';
 import { table } from './markdown.ts';
@@ -45,7 +45,7 @@ function protocolRow({ name, description, variants }: (typeof PROTOCOLS)[number]
 }
 
 function settingRow(setting: Setting): string[] {
-  return [`\`${setting.name}\``, expectedOf(setting), `\`${setting.standard}\``, setting.description];
+  return [`\`${setting.name}\``, expectedOf(setting), `\`${setting.default}\``, setting.description];
 }
 
 function operatorRow({ name, aliases, meaning, example }: (typeof EXPRESSION_OPERATORS)[number]): string[] {

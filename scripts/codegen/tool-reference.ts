@@ -2,7 +2,7 @@
  * Generates the tool reference, `tools/README.md`, from the tool definitions. It shows the result of each tool's first
  * example; `tools/contract.test.ts` runs all examples.
  */
-import { renderAnswer } from '../../src/app/cli/render/answer.ts';
+import { renderResult } from '../../src/app/cli/render/result.ts';
 import { FAILURE_CODES, type FailureCode, renderFailure } from '../../src/kernel/failure.ts';
 import type { ToolExample } from '../../src/runtime/registry/define-tool.ts';
 import { inputSchemaOf, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
@@ -88,7 +88,7 @@ async function exampleWithResult(
 ): Promise<string> {
   const format = 'response_format' in tool.input.shape ? { response_format: 'brief' } : {};
   const outcome = await executor.call(tool.name, { ...format, ...(input as object) });
-  const output = outcome.ok ? renderAnswer(outcome.value, PAGE) : renderFailure(outcome.failure);
+  const output = outcome.ok ? renderResult(outcome.value, PAGE) : renderFailure(outcome.failure);
   return [`${title}:`, code('json', layoutJson(input)), code('text', firstLines(output.trimEnd()))].join('\n\n');
 }
 

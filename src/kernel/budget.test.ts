@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createBudget, reservingTime, shareOf, stepBudget } from './budget.ts';
+import { createBudget, stepBudget, subBudget, withTimeReserve } from './budget.ts';
 
 test('a budget allows exactly its step limit and then stays exhausted', () => {
   const budget = stepBudget(3);
@@ -42,7 +42,7 @@ describe('the deadline', () => {
 describe('a sub-budget', () => {
   test('can be exhausted without exhausting its parent', () => {
     const parent = stepBudget(100);
-    const share = shareOf(parent, 10);
+    const share = subBudget(parent, 10);
     expect([share.spend(10), share.spend()]).toEqual([true, false]);
     expect(share.exhausted).toBe('step limit of 10 reached');
     expect(parent.exhausted).toBeUndefined();
@@ -50,7 +50,7 @@ describe('a sub-budget', () => {
   });
 
   test('is exhausted when its parent is', () => {
-    const share = shareOf(stepBudget(5), 10);
+    const share = subBudget(stepBudget(5), 10);
     expect(share.spend(6)).toBe(false);
     expect(share.exhausted).toBe('step limit of 5 reached');
   });
@@ -59,7 +59,7 @@ describe('a sub-budget', () => {
 test('a budget that reserves time ends early, reports the limit of its parent, and leaves the parent usable', () => {
   let nowMs = 0;
   const parent = createBudget({ steps: 1_000_000, deadline: { nowMs: () => nowMs, atMs: 1_000, limitMs: 1_000 } });
-  const search = reservingTime(parent, 0.9);
+  const search = withTimeReserve(parent, 0.9);
   nowMs = 800;
   expect(search.spend(10_000)).toBe(true);
   nowMs = 900;

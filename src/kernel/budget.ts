@@ -77,7 +77,7 @@ export function stepBudget(steps: number): Budget {
  * A sub-budget of at most `steps` steps, which are also charged to `parent`. The parent remains usable when the
  * sub-budget is exhausted, so one oversized part of a result does not starve the others.
  */
-export function shareOf(parent: Budget, steps: number): Budget {
+export function subBudget(parent: Budget, steps: number): Budget {
   const local = createBudget({ steps });
   return {
     spend: (cost = 1) => local.spend(cost) && parent.spend(cost),
@@ -94,7 +94,7 @@ export function shareOf(parent: Budget, steps: number): Budget {
  * Wraps `parent` so that it ends once the fraction `share` of the time limit has elapsed. This reserves time for
  * follow-up work, such as storing the result.
  */
-export function reservingTime(parent: Budget, share: number): Budget {
+export function withTimeReserve(parent: Budget, share: number): Budget {
   const isOver = (): boolean => (parent.time?.share ?? 0) >= share;
   return {
     spend: (cost) => parent.spend(cost) && !isOver(),

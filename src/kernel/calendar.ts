@@ -48,7 +48,7 @@ const ISO_TIMESTAMP =
   /^(\d{4})-(\d\d)-(\d\d)[T ]([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?(?:Z|([+-])(\d\d):?(\d\d))?$/;
 
 /** Parses ISO 8601 to Unix milliseconds, assuming UTC if there is no offset. Returns undefined for invalid input. */
-export function momentOf(text: string): number | undefined {
+export function parseTimestamp(text: string): number | undefined {
   const match = ISO_TIMESTAMP.exec(text);
   if (match === null) return undefined;
   const part = (index: number): number => Number(match[index] ?? 0);
@@ -58,13 +58,13 @@ export function momentOf(text: string): number | undefined {
 }
 
 /** `2026-11-22T10:20:57.255Z` */
-export function momentText(ms: number): string {
+export function formatTimestamp(ms: number): string {
   const { year, month, day } = dateOf(ms);
-  return `${year}-${zeroPad(month, 2)}-${zeroPad(day, 2)}T${timeOfDayText(ms)}Z`;
+  return `${year}-${zeroPad(month, 2)}-${zeroPad(day, 2)}T${formatTimeOfDay(ms)}Z`;
 }
 
 /** `10:20:57.255` */
-export function timeOfDayText(ms: number): string {
+export function formatTimeOfDay(ms: number): string {
   const rest = Math.floor(ms - Math.floor(ms / DAY_MS) * DAY_MS);
   const [hour, minute, second] = [rest / 3_600_000, (rest / 60_000) % 60, (rest / 1000) % 60].map(Math.floor);
   return `${zeroPad(hour, 2)}:${zeroPad(minute, 2)}:${zeroPad(second, 2)}.${zeroPad(rest % 1000, 3)}`;

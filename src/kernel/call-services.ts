@@ -21,7 +21,7 @@ export type PartsRunner = (
 ) => Promise<readonly unknown[]>;
 
 /** The `file/unreadable` message for a missing file. Callers match on it when a file is optional. */
-export const FILE_IS_ABSENT = 'the file does not exist';
+export const FILE_NOT_FOUND = 'the file does not exist';
 
 /** Read access to files that the caller specifies by path. */
 export interface TextFiles {

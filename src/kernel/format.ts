@@ -25,7 +25,7 @@ export function formatPercent(value: number): string {
 }
 
 /** `n1`, `n1 and n2`, `n1, n2 and n3`. */
-export function listed(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
+export function formatList(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   const last = items.at(-1) ?? '';
   return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`;
 }

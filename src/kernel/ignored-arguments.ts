@@ -2,7 +2,7 @@
  * Arguments that a caller sent but that cannot affect the result, e.g. `walks` without a random walk. The summary names
  * each of them, so that nothing is ignored silently.
  */
-import { listed } from './format.ts';
+import { formatList } from './format.ts';
 import { groupBy } from './group-by.ts';
 
 export interface IgnoredArgument {
@@ -13,7 +13,7 @@ export interface IgnoredArgument {
 }
 
 /** Whether the caller sent the argument at a dotted path, as opposed to the schema supplying its default. */
-export type IsGiven = (path: string) => boolean;
+export type IsProvided = (path: string) => boolean;
 
 export function ignoredIf(isIgnored: boolean, paths: readonly string[], reason: string): IgnoredArgument[] {
   return isIgnored ? paths.map((path) => ({ path, reason })) : [];
@@ -25,14 +25,14 @@ export function ignoredIf(isIgnored: boolean, paths: readonly string[], reason: 
  */
 export function describeIgnored(
   args: unknown,
-  listIgnored: (isProvided: IsGiven) => readonly IgnoredArgument[],
+  listIgnored: (isProvided: IsProvided) => readonly IgnoredArgument[],
 ): string[] {
-  const isProvided: IsGiven = (path) => valueAt(args, path) !== undefined;
+  const isProvided: IsProvided = (path) => valueAt(args, path) !== undefined;
   const ignored = listIgnored(isProvided).filter(
     ({ path }, index, all) => isProvided(path) && all.findIndex((other) => other.path === path) === index,
   );
   return [...groupBy(ignored, ({ reason }) => reason)].map(
-    ([reason, group]) => `${listed(group.map(({ path }) => path))} had no effect: ${reason}.`,
+    ([reason, group]) => `${formatList(group.map(({ path }) => path))} had no effect: ${reason}.`,
   );
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measuredTime } from './measured-time.ts';
+import { formatMeasuredTime } from './measured-time.ts';
 
 test.each([
   [270_000, 500, '270.0 s ± 0.5 s'],
@@ -8,5 +8,5 @@ test.each([
   [350.4, 20, '350 ms ± 20 ms'],
   [42_000, 0, '42.000 s ± 0.001 s'],
 ])('formats %d ms with an error of %d ms', (ms, errorMs, text) => {
-  expect(measuredTime(ms, errorMs)).toBe(text);
+  expect(formatMeasuredTime(ms, errorMs)).toBe(text);
 });

@@ -9,7 +9,7 @@ export function isNewer(format: unknown, supported: number): boolean {
 }
 
 /** `subject` names the data, such as `the transcript`; `location` is its file path or argument name. */
-export function newerFormat(
+export function newerFormatFailure(
   subject: string,
   location: string,
   format: unknown,

@@ -42,13 +42,13 @@ export interface Relay {
   /**
    * Forwards only the next `chunks` response chunks from the program, and buffers the rest until the limit is raised.
    */
-  keepAnswersAfter(chunks: number): void;
+  holdResponsesAfter(chunks: number): void;
   /** Closes all connections and drops buffered responses. New connections forward everything. */
-  endConnections(): void;
+  closeConnections(): void;
   /** Number of connections accepted. */
   readonly accepted: number;
   /** Number of connections that were blackholed, either when opened or later. */
-  readonly silenced: number;
+  readonly blackholed: number;
   /** Closes all connections and stops listening. */
   close(): void;
 }

@@ -3,7 +3,7 @@
  * caller gave delays or required no model.
  */
 import { defined } from '../../src/kernel/defined.ts';
-import { roundFigures } from '../../src/kernel/figures.ts';
+import { roundSignificantDeep } from '../../src/kernel/rounding.ts';
 import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
 import { MINOR_ASSUMPTIONS, OPTIONAL_STEPS } from './summary.ts';
 
@@ -58,9 +58,9 @@ function briefViolation(
 function briefStaleness({ p_consistent_at_0, t_visibility_ms, k }: Staleness) {
   if (p_consistent_at_0 === 1) return { p_consistent_at_0 };
   const { p99, p999 } = t_visibility_ms;
-  return roundFigures({ p_consistent_at_0, t_visibility_ms: { p99, p999 }, k: k.slice(0, BRIEF_VERSIONS_MAX) });
+  return roundSignificantDeep({ p_consistent_at_0, t_visibility_ms: { p99, p999 }, k: k.slice(0, BRIEF_VERSIONS_MAX) });
 }
 
 function briefLatency({ read, write }: Latency) {
-  return roundFigures({ read: { p50: read.p50, p99: read.p99 }, write: { p50: write.p50, p99: write.p99 } });
+  return roundSignificantDeep({ read: { p50: read.p50, p99: read.p99 }, write: { p50: write.p50, p99: write.p99 } });
 }

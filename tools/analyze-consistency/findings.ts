@@ -1,12 +1,12 @@
+import type { Guarantees, ViolatedModel } from '../../src/engines/consistency/guarantees/analyze-guarantees.ts';
 import type { PricedConfig } from '../../src/engines/consistency/guarantees/cheapest-config.ts';
-import type { Guarantees, ViolatedModel } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
-import type { SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
+import type { ReplicationConfig } from '../../src/engines/consistency/guarantees/replication-config.ts';
 import type { ObjectModel } from '../../src/engines/histories/object-consistency/object-models.ts';
 import type { Timing } from './timing.ts';
 
 /** The analysis results from which the summary, evidence and next steps are written. */
 export interface Findings {
-  readonly config: SetUp;
+  readonly config: ReplicationConfig;
   readonly analysis: Guarantees;
   readonly required: readonly ObjectModel[];
   /** The required models that the configuration violates. */

@@ -3,10 +3,14 @@
  * configuration that meets the requirements.
  */
 
-import { remarkOn, settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { mainCaveatOf, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
+import { analyzeGuarantees, type Guarantees } from '../../src/engines/consistency/guarantees/analyze-guarantees.ts';
 import { cheapestConfigs, type PricedConfig } from '../../src/engines/consistency/guarantees/cheapest-config.ts';
-import { type Guarantees, judgeSetUp } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
-import { completeSetUp, type GivenSetUp, type SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
+import {
+  type PartialReplicationConfig,
+  type ReplicationConfig,
+  resolveConfig,
+} from '../../src/engines/consistency/guarantees/replication-config.ts';
 import { describeSteps, SHORT_HISTORIES } from '../../src/engines/consistency/guarantees/short-histories.ts';
 import { tradeOffOf } from '../../src/engines/consistency/guarantees/trade-off.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
@@ -22,13 +26,13 @@ import { timingOf } from './timing.ts';
 
 export function handleAnalyzeConsistency(input: ConsistencyRequest, budget: Budget): ConsistencyReport {
   const config = configFrom(input);
-  const analysis = judgeSetUp(config);
+  const analysis = analyzeGuarantees(config);
   const { required = [] } = input;
   const missing = analysis.violates.filter(({ model }) => required.includes(model));
   const cheapest = required.length === 0 ? [] : cheapestConfigs(config.replicas, required);
   const timing = timingOf(config, input, budget);
   const findings: Findings = { config, analysis, required, missing, cheapest, timing };
-  const summary = `${summaryOf(findings)} ${remarkOn(input.system, input.settings, input.replicas)}`.trim();
+  const summary = `${summaryOf(findings)} ${mainCaveatOf(input.system, input.settings, input.replicas)}`.trim();
   const report: ConsistencyReport = {
     ...(input.required === undefined ? { summary } : verdictOf(findings, summary)),
     guarantees: [...analysis.guarantees],
@@ -45,7 +49,11 @@ export function handleAnalyzeConsistency(input: ConsistencyRequest, budget: Budg
   return withIgnoredArguments(report, input, config);
 }
 
-function withIgnoredArguments(report: ConsistencyReport, input: ConsistencyRequest, config: SetUp): ConsistencyReport {
+function withIgnoredArguments(
+  report: ConsistencyReport,
+  input: ConsistencyRequest,
+  config: ReplicationConfig,
+): ConsistencyReport {
   const { system, replicas } = input;
   const isOverridden = system !== undefined && productConfig(system, input).replication !== config.replication;
   const withIgnoredFields = withIgnored(report, input, [
@@ -62,7 +70,7 @@ function withIgnoredArguments(report: ConsistencyReport, input: ConsistencyReque
       : []),
     ...ignoredSettingNotes(
       input,
-      (settings) => [configFrom({ ...input, settings }), remarkOn(system, settings, replicas)],
+      (settings) => [configFrom({ ...input, settings }), mainCaveatOf(system, settings, replicas)],
       'the guarantees',
     ),
   ]);
@@ -82,7 +90,7 @@ function verdictOf({ required, missing }: Findings, summary: string): Verdict {
 }
 
 /** Starts from the product's configuration, if a product is named, and applies the caller's overrides. */
-function configFrom(input: ConsistencyRequest): SetUp {
+function configFrom(input: ConsistencyRequest): ReplicationConfig {
   const product = input.system === undefined ? undefined : productConfig(input.system, input);
   const overrides = defined({
     replication: input.replication,
@@ -94,11 +102,14 @@ function configFrom(input: ConsistencyRequest): SetUp {
     sloppyQuorum: input.sloppy_quorum,
     stickySessions: input.sticky_sessions,
   });
-  return completeSetUp({ replication: 'leaderless', ...product, ...overrides, replicas: input.replicas });
+  return resolveConfig({ replication: 'leaderless', ...product, ...overrides, replicas: input.replicas });
 }
 
-function productConfig(name: string, { settings, replicas }: ConsistencyRequest): Omit<GivenSetUp, 'replicas'> {
-  const product = systemNamed(name, 'replication');
+function productConfig(
+  name: string,
+  { settings, replicas }: ConsistencyRequest,
+): Omit<PartialReplicationConfig, 'replicas'> {
+  const product = resolveProduct(name, 'replication');
   const { title, consistency } = product;
   if (consistency !== undefined) return consistency(settingsOf(product, settings), replicas);
   return fail('input/invalid', {

@@ -5,18 +5,18 @@ import {
   READ_REPAIRS,
   REPLICATIONS,
   VERSION_SOURCES,
-} from '../../src/engines/consistency/guarantees/set-up.ts';
+} from '../../src/engines/consistency/guarantees/replication-config.ts';
 import { TRADE_OFFS } from '../../src/engines/consistency/guarantees/trade-off.ts';
 import { OBJECT_MODELS } from '../../src/engines/histories/object-consistency/object-models.ts';
 import type { WithOptionalVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
-  closingFields,
   responseFormatField,
   seedField,
   summaryField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { systemField, systemSettingsField } from '../../src/runtime/schemas/system.ts';
 import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
@@ -181,7 +181,7 @@ export const consistencyReportSchema = z.object({
     })
     .optional()
     .describe('SVG charts, in the detailed format only.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type ConsistencyRequest = z.output<typeof consistencyRequestSchema>;

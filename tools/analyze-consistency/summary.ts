@@ -2,14 +2,14 @@
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generated.ts';
+import { checkShortHistory } from '../../src/engines/consistency/guarantees/analyze-guarantees.ts';
 import { quorumsIntersect } from '../../src/engines/consistency/guarantees/hazards.ts';
-import { checkShortHistory } from '../../src/engines/consistency/guarantees/judge-set-up.ts';
-import type { SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
+import type { ReplicationConfig } from '../../src/engines/consistency/guarantees/replication-config.ts';
 import { describeSteps, SHORT_HISTORIES } from '../../src/engines/consistency/guarantees/short-histories.ts';
 import { type ObjectModel, strongest } from '../../src/engines/histories/object-consistency/object-models.ts';
-import { roundFigure } from '../../src/kernel/figures.ts';
-import { formatNumber, formatPercent, listed } from '../../src/kernel/format.ts';
-import type { Evidence } from '../../src/runtime/schemas/answer.ts';
+import { formatList, formatNumber, formatPercent } from '../../src/kernel/format.ts';
+import { roundSignificant } from '../../src/kernel/rounding.ts';
+import type { Evidence } from '../../src/runtime/schemas/common-fields.ts';
 import type { Findings } from './findings.ts';
 import type { ConsistencyReport } from './schema.ts';
 
@@ -46,22 +46,22 @@ const NOUNS: Readonly<Record<ObjectModel, string>> = {
 };
 
 function nounsOf(models: readonly ObjectModel[]): string {
-  return listed(models.map((model) => NOUNS[model]));
+  return formatList(models.map((model) => NOUNS[model]));
 }
 
 /** Staleness depends on the delays, so the sentence names their source. */
-function freshness(config: SetUp, timing: Findings['timing']): string {
+function freshness(config: ReplicationConfig, timing: Findings['timing']): string {
   if (timing === undefined) return '';
   if (quorumsIntersect(config)) return ' Every read reaches a replica that has the last completed write.';
   const { immediateConsistency, visibilityMs } = timing.estimate;
   // Assumed delays justify only two significant digits.
-  const digits = (value: number): number => (timing.isAssumed ? Number(value.toPrecision(2)) : roundFigure(value));
+  const digits = (value: number): number => (timing.isAssumed ? Number(value.toPrecision(2)) : roundSignificant(value));
   const immediate = formatPercent(digits(immediateConsistency.value));
   const laterMs = formatNumber(digits(visibilityMs.p999.value));
   return ` With ${timing.source},${timing.isAssumed ? ' about' : ''} ${immediate} of reads that start when a write completes see it, and 99.9% of those that start ${laterMs} ms later.`;
 }
 
-function nameOf({ replication, replicas, readQuorum, writeQuorum, reads }: SetUp): string {
+function nameOf({ replication, replicas, readQuorum, writeQuorum, reads }: ReplicationConfig): string {
   if (replication === 'leaderless') return `N = ${replicas}, R = ${readQuorum}, W = ${writeQuorum}`;
   const readSource = {
     any: 'any replica',
@@ -154,7 +154,7 @@ export function nextSteps({ missing, cheapest, analysis, required, config }: Fin
   const [best] = cheapest;
   const steps = [];
   if (missing.length > 0 && best !== undefined) {
-    steps.push(`Switch to the first configuration in cheapest, which guarantees ${listed(required)}.`);
+    steps.push(`Switch to the first configuration in cheapest, which guarantees ${formatList(required)}.`);
   }
   if (required.length === 0 && analysis.violates.length > 0) steps.push(OPTIONAL_STEPS.required);
   if (config.replication === 'leaderless') steps.push(OPTIONAL_STEPS.quorums);

@@ -1,6 +1,6 @@
 /** Latency and staleness of replica reads, simulated with preset or custom delays. */
 
-import type { SetUp } from '../../src/engines/consistency/guarantees/set-up.ts';
+import type { ReplicationConfig } from '../../src/engines/consistency/guarantees/replication-config.ts';
 import {
   type DelayDistribution,
   lognormal,
@@ -35,7 +35,7 @@ const DEFAULT_PRESET = 'linkedin-ssd';
 const TRIALS = 200_000;
 
 /** Undefined if a leader serves reads, since its data is always the newest. */
-export function timingOf(config: SetUp, input: ConsistencyRequest, budget: Budget): Timing | undefined {
+export function timingOf(config: ReplicationConfig, input: ConsistencyRequest, budget: Budget): Timing | undefined {
   const { delays, source } = delaysFrom(input.latency, config);
   if (config.reads !== 'any') return undefined;
   const requestedTrials = input.latency?.trials ?? TRIALS;
@@ -74,7 +74,7 @@ interface SourcedDelays {
   readonly source: string;
 }
 
-function delaysFrom(latency: ConsistencyRequest['latency'] = {}, { replication }: SetUp): SourcedDelays {
+function delaysFrom(latency: ConsistencyRequest['latency'] = {}, { replication }: ReplicationConfig): SourcedDelays {
   const { lag_ms: lagMs, ...others } = latency;
   if (lagMs === undefined) return networkDelays(others);
   if (replication === 'leaderless') {

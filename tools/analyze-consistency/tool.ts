@@ -13,10 +13,11 @@ export const analyzeConsistency = defineTool({
   input: consistencyRequestSchema,
   output: consistencyReportSchema,
   showsPage: true,
-  drawn: {
+  diagram: {
     field: 'charts',
-    asked: (input) => ({ ...input, response_format: 'detailed' }),
-    pageOf: (charts) => renderChartsPage('Consistency and latency', Object.values(charts as Record<string, string>)),
+    requestDiagram: (input) => ({ ...input, response_format: 'detailed' }),
+    renderPage: (charts) =>
+      renderChartsPage('Consistency and latency', Object.values(charts as Record<string, string>)),
   },
   examples: [
     {

@@ -6,7 +6,7 @@
  * describes a workload.
  */
 import { defined } from '../../src/kernel/defined.ts';
-import { roundFigures } from '../../src/kernel/figures.ts';
+import { roundSignificantDeep } from '../../src/kernel/rounding.ts';
 import { asksForLoad, asksForStrategy, HALF_READS, hasCapacities, UNIT_CAPACITY } from './describe-strategy.ts';
 import { HINTS } from './next-steps.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
@@ -40,7 +40,7 @@ export function briefQuorumReport(report: QuorumReport, request: QuorumRequest):
     certificate: certificate?.verified === false ? { verified: false, bound: certificate.bound } : undefined,
     search: search && defined({ exhaustive: search.exhaustive, stopped_by: search.stopped_by }),
     availability: availability && briefAvailability(availability),
-    durability: durability && roundFigures(durability),
+    durability: durability && roundSignificantDeep(durability),
     assumptions: report.assumptions.filter((text) => !irrelevant.includes(text) && !report.summary.includes(text)),
     next_steps: report.next_steps.filter((text) => !hints.includes(text)),
   };
@@ -102,17 +102,17 @@ function briefStrategy(strategy: Strategy, request: QuorumRequest): Brief<Strate
     value,
     exact,
     load,
-    ...roundFigures({ network_load: strategy.network_load, latency_ms: strategy.latency_ms }),
-    capacity: hasCapacities(request) ? roundFigures(capacity) : undefined,
+    ...roundSignificantDeep({ network_load: strategy.network_load, latency_ms: strategy.latency_ms }),
+    capacity: hasCapacities(request) ? roundSignificantDeep(capacity) : undefined,
     reads: JSON.stringify(reads) === JSON.stringify(writes) ? undefined : mostUsed(reads),
     writes: mostUsed(writes),
-    node_load: busiest.length === loads.length ? undefined : roundFigures(busiest),
+    node_load: busiest.length === loads.length ? undefined : roundSignificantDeep(busiest),
   });
 }
 
 function mostUsed(quorums: Strategy['reads']): Strategy['reads'] | undefined {
   const listed = truncateByNames(quorums, ({ quorum }) => quorum);
-  return listed.length === 0 ? undefined : roundFigures(listed);
+  return listed.length === 0 ? undefined : roundSignificantDeep(listed);
 }
 
 function briefAvailability({
@@ -126,7 +126,7 @@ function briefAvailability({
     ...sides,
     exact: exact ? undefined : exact,
     unavailability: areIdentical ? { write: unavailability.write } : unavailability,
-    downtime_seconds_per_year: roundFigures(areIdentical ? { write: downtime.write } : downtime),
+    downtime_seconds_per_year: roundSignificantDeep(areIdentical ? { write: downtime.write } : downtime),
   });
 }
 

@@ -6,7 +6,7 @@ import {
   type StrategyProblem,
   type StrategyResult,
 } from '../../src/engines/quorum/strategies/strategy.ts';
-import { QUORUMS_LISTED } from '../../src/kernel/assumed.ts';
+import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail } from '../../src/kernel/failure.ts';
@@ -69,7 +69,7 @@ export function strategyOf(system: QuorumSystem, request: QuorumRequest, budget:
 export function describeStrategy(
   system: QuorumSystem,
   result: StrategyResult,
-  { response_format: format, list_limit: limit = QUORUMS_LISTED }: QuorumRequest,
+  { response_format: format, list_limit: limit = LISTED_QUORUMS_DEFAULT }: QuorumRequest,
 ): Pick<QuorumReport, 'feasible' | 'no_strategy_because' | 'strategy' | 'certificate'> {
   if (result.feasible !== true)
     return {
@@ -158,7 +158,7 @@ export function asksForLoad(request: QuorumRequest): boolean {
 
 /** Whether the concise format omits quorums that the strategy uses. */
 export function omitsQuorums(
-  { response_format: format, list_limit: limit = QUORUMS_LISTED }: QuorumRequest,
+  { response_format: format, list_limit: limit = LISTED_QUORUMS_DEFAULT }: QuorumRequest,
   { reads, writes }: Extract<StrategyResult, { feasible: true }>,
 ): boolean {
   return format !== 'detailed' && Math.max(reads.length, writes.length) > limit;

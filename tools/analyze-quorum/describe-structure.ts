@@ -16,7 +16,7 @@ import {
   type ZoneResilience,
   zoneResilience,
 } from '../../src/engines/quorum/resilience.ts';
-import { type Budget, shareOf } from '../../src/kernel/budget.ts';
+import { type Budget, subBudget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { QuorumModel } from './quorum-model.ts';
 import type { QuorumReport } from './schema.ts';
@@ -67,7 +67,7 @@ function describeQuorums(
   limit: number,
   budget: Budget,
 ): QuorumReport['read_quorums'] {
-  const listed = minimalQuorums(side, { limit, budget: shareOf(budget, STEPS_PER_PART) });
+  const listed = minimalQuorums(side, { limit, budget: subBudget(budget, STEPS_PER_PART) });
   const count = listed.complete ? BigInt(listed.quorums.length) : countMinimalQuorums(side);
   const smallest = listed.quorums[0]?.length ?? smallestQuorum(side, () => 1, budget)?.nodes.length ?? 0;
   const exact = count !== undefined && count > BigInt(Number.MAX_SAFE_INTEGER);
@@ -92,7 +92,7 @@ function describeIntersections(
   const { readWrite, writeWrite, byzantine } = intersections(system, {
     byzantineFaults,
     requiredByzantine: requiredIntersection,
-    budget: shareOf(budget, STEPS_PER_PART),
+    budget: subBudget(budget, STEPS_PER_PART),
   });
   const describe = (intersection: Intersection): QuorumReport['intersection']['read_write'] =>
     describeIntersection(system, intersection);
@@ -120,11 +120,11 @@ function describeIntersection(
 }
 
 function describeResilience(system: QuorumSystem, budget: Budget): QuorumReport['resilience'] {
-  const read = resilience(system.reads, { budget: shareOf(budget, STEPS_PER_PART) });
-  const write = resilience(system.writes, { budget: shareOf(budget, STEPS_PER_PART) });
+  const read = resilience(system.reads, { budget: subBudget(budget, STEPS_PER_PART) });
+  const write = resilience(system.writes, { budget: subBudget(budget, STEPS_PER_PART) });
   const zones =
-    system.zones.length > 0 ? zoneResilience(system, { budget: shareOf(budget, STEPS_PER_PART) }) : undefined;
-  const outer = outerZoneResilience(system, { budget: shareOf(budget, STEPS_PER_PART) });
+    system.zones.length > 0 ? zoneResilience(system, { budget: subBudget(budget, STEPS_PER_PART) }) : undefined;
+  const outer = outerZoneResilience(system, { budget: subBudget(budget, STEPS_PER_PART) });
   const namesOf = (result: ZoneResilience | undefined): string[] | undefined =>
     result?.fatal.map((zone) => system.zones[zone]?.id ?? '');
   return {

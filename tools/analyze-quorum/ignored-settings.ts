@@ -3,15 +3,15 @@
  * setting has no effect if the outcome is the same for every value tried.
  */
 
-import { systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import {
+  findSetting,
   type Setting,
   type SettingValue,
   type SettingValues,
-  settingNamed,
 } from '../../src/engines/protocols/settings.ts';
 import { attempt } from '../../src/kernel/failure.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 
 interface ProductChoice {
   readonly system?: string | undefined;
@@ -26,17 +26,17 @@ export function ignoredSettingNotes(
 ): string[] {
   if (Object.keys(settings).length === 0) return [];
   if (system === undefined) return ['settings had no effect: no system is given.'];
-  const declared = systemNamed(system, 'replication').settings;
+  const declared = resolveProduct(system, 'replication').settings;
   const outcomeText = (values: SettingValues): string => JSON.stringify(attempt(() => outcomeOf(values)));
   const actual = outcomeText(settings);
   const paths = Object.keys(settings).flatMap((name) => {
-    const setting = settingNamed(declared, name);
+    const setting = findSetting(declared, name);
     const isSame = (value: SettingValue): boolean => outcomeText({ ...settings, [name]: value }) === actual;
     return setting !== undefined && valuesOf(setting).every(isSame) ? [`settings.${name}`] : [];
   });
   return paths.length === 0
     ? []
-    : [`${listed(paths)} had no effect: with these arguments, no value changes ${subject}.`];
+    : [`${formatList(paths)} had no effect: with these arguments, no value changes ${subject}.`];
 }
 
 function valuesOf(setting: Setting): readonly SettingValue[] {

@@ -1,8 +1,8 @@
 /** Builds the quorum system of a product from its voting and acknowledgment rules (`src/catalog/products`). */
 
-import { releaseOf, settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { releaseOf, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
+import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { Member } from '../../src/catalog/products/replication.ts';
-import type { Known } from '../../src/catalog/products/system.ts';
 import { createQuorumSystem, type QuorumNodeSpec } from '../../src/engines/quorum/quorum-system.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { countedNodes, nodesOfRequest } from './nodes.ts';
@@ -17,7 +17,7 @@ const SCOPES: Readonly<Record<string, string>> = {
 };
 
 export function modelOfProduct(request: QuorumRequest, name: string): QuorumModel {
-  const product = systemNamed(name, 'replication');
+  const product = resolveProduct(name, 'replication');
   const { failure_tolerance: failures } = request;
   const listed = nodesOfRequest(request);
   const nodes = listed ?? countedNodes(failures === undefined ? DEFAULT_NODE_COUNT : 2 * failures + 1, request);
@@ -51,7 +51,10 @@ function asMember({ votes = 1, witness = false, zone }: QuorumNodeSpec, index: n
   return { index, votes, holdsData: !witness, site: zone };
 }
 
-function validateMembers({ title, votersMax, witness }: Known<'replication'>, nodes: readonly QuorumNodeSpec[]): void {
+function validateMembers(
+  { title, votersMax, witness }: ProductFacet<'replication'>,
+  nodes: readonly QuorumNodeSpec[],
+): void {
   const voting = nodes.filter(({ votes = 1 }) => votes > 0).length;
   if (votersMax !== undefined && voting > votersMax) {
     fail('input/conflict', {

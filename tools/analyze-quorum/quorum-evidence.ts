@@ -1,7 +1,7 @@
 /** Builds the evidence for each claim of a quorum report. */
 
 import { formatNumber, formatProbability, plural } from '../../src/kernel/format.ts';
-import type { Evidence } from '../../src/runtime/schemas/answer.ts';
+import type { Evidence } from '../../src/runtime/schemas/common-fields.ts';
 import type { QuorumFindings } from './findings.ts';
 
 export function gatherQuorumEvidence(findings: QuorumFindings): Evidence[] {

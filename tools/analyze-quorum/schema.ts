@@ -1,16 +1,16 @@
 /** Input and output schemas of `analyze_quorum`. */
 import * as z from 'zod';
 import { CONSTRUCTIONS } from '../../src/engines/quorum/constructions/constructions.ts';
-import { QUORUMS_LISTED } from '../../src/kernel/assumed.ts';
+import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { SYSTEM_NODES_MAX as NODES_MAX } from '../../src/kernel/limits.ts';
 import {
   basisFields,
-  closingFields,
   responseFormatField,
   summaryField,
   timeLimitField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { downField, sitesField, systemField, systemSettingsField } from '../../src/runtime/schemas/system.ts';
 import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
@@ -141,7 +141,7 @@ export const quorumRequestSchema = z.strictObject({
       .min(1)
       .max(10_000)
       .optional()
-      .meta({ default: QUORUMS_LISTED })
+      .meta({ default: LISTED_QUORUMS_DEFAULT })
       .describe('Maximum number of minimal quorums to list, default 20.'),
   ),
   time_limit_ms: timeLimitField,
@@ -321,7 +321,7 @@ export const quorumReportSchema = z.object({
     .describe('Search statistics.'),
   availability: availabilitySchema.optional().describe('Availability, when probabilities are given.'),
   durability: durabilitySchema.optional().describe('Durability, if requested.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type QuorumRequest = z.output<typeof quorumRequestSchema>;

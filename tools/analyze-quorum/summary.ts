@@ -2,8 +2,9 @@
  * Summarizes a quorum report in a few sentences. The requested result comes first; other values appear only if
  * requested or as a warning.
  */
-import { roundFigure } from '../../src/kernel/figures.ts';
+
 import { formatAvailability, formatNumber, plural } from '../../src/kernel/format.ts';
+import { roundSignificant } from '../../src/kernel/rounding.ts';
 import { asksForLoad, describeNoStrategy, hasCapacities } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
 import { outageSentence, siteSentence } from './outage-summary.ts';
@@ -83,8 +84,10 @@ function strategySentence(request: QuorumRequest, { strategy }: QuorumFindings):
   const isProved = strategy.certificate.verified;
   if (isProved && !asksForLoad(request)) return '';
   const { objective, value, exact, capacity } = strategy;
-  const amount = formatNumber(roundFigure(value));
-  const capacities = hasCapacities(request) ? [`${formatNumber(roundFigure(capacity))} operations per second`] : [];
+  const amount = formatNumber(roundSignificant(value));
+  const capacities = hasCapacities(request)
+    ? [`${formatNumber(roundSignificant(capacity))} operations per second`]
+    : [];
   const metrics = {
     load: capacities.length > 0 ? [] : [`the busiest node serves ${exact ?? amount} of all operations`],
     network: [`${amount} nodes contacted per operation`],
@@ -97,8 +100,8 @@ function availabilitySentence({ availability }: QuorumFindings): string {
   if (availability === undefined) return '';
   const { read, write, exact, unavailability, downtimeSecondsPerYear: downtime } = availability;
   const bound = exact ? '' : 'at least ';
-  const reads = formatAvailability(roundFigure(read), unavailability.read);
-  const writes = formatAvailability(roundFigure(write), unavailability.write);
+  const reads = formatAvailability(roundSignificant(read), unavailability.read);
+  const writes = formatAvailability(roundSignificant(write), unavailability.write);
   const sides = reads === writes ? writes : `${reads} for reads, ${bound}${writes} for writes`;
   const kind = reads === writes ? 'downtime' : 'write downtime';
   return `Available ${bound}${sides} (${exact ? '' : 'up to '}${durationText(downtime.write)} of ${kind} per year).`;
@@ -106,7 +109,7 @@ function availabilitySentence({ availability }: QuorumFindings): string {
 
 function durationText(seconds: number): string {
   const [unit, name] = UNITS.find(([length]) => seconds >= 2 * length) ?? [1, 's'];
-  return seconds < 0.001 ? 'less than 1 ms' : `${formatNumber(roundFigure(seconds / unit))} ${name}`;
+  return seconds < 0.001 ? 'less than 1 ms' : `${formatNumber(roundSignificant(seconds / unit))} ${name}`;
 }
 
 function durabilitySentence({ durability }: QuorumFindings): string {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createBudget } from '../../src/kernel/budget.ts';
-import { reportOnQuorums } from './quorum-report.ts';
+import { handleAnalyzeQuorum } from './handler.ts';
 import { quorumRequestSchema } from './schema.ts';
 
 type Input = Record<string, unknown>;
@@ -17,7 +17,7 @@ function availabilityOf(input: Input): {
   unavailability: { read: number; write: number };
 } {
   const request = quorumRequestSchema.parse(input);
-  const { availability } = reportOnQuorums(request, createBudget({ steps: 1e9 }), () => {});
+  const { availability } = handleAnalyzeQuorum(request, createBudget({ steps: 1e9 }), () => {});
   expect(availability?.exact).toBe(true);
   return availability as NonNullable<typeof availability>;
 }

@@ -8,7 +8,7 @@ import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
 import { NO_PROGRAMS } from '../../src/runtime/runs/programs.ts';
 import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
-import { reportOnQuorums } from './quorum-report.ts';
+import { handleAnalyzeQuorum } from './handler.ts';
 import { type QuorumReport, quorumRequestSchema } from './schema.ts';
 import { analyzeQuorum } from './tool.ts';
 
@@ -293,7 +293,7 @@ describe('verdicts', () => {
   test('a search that runs out of budget still analyzes the best system found', async () => {
     const nodes = Array.from({ length: 9 }, (_, index) => ({ id: `n${index}`, capacity: index + 1 }));
     const request = quorumRequestSchema.parse({ nodes, search: true, minimum_resilience: 2 });
-    const report = reportOnQuorums(request, stepBudget(200_000), () => {});
+    const report = handleAnalyzeQuorum(request, stepBudget(200_000), () => {});
     expect(report.search?.exhaustive).toBe(false);
     expect(report).toMatchObject({ verdict: 'holds', intersection: { read_write: { holds: true } } });
     expect(report.failure_tolerance).toBeGreaterThanOrEqual(2);

@@ -1,6 +1,6 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefQuorumReport } from './brief-report.ts';
-import { reportOnQuorums } from './quorum-report.ts';
+import { handleAnalyzeQuorum } from './handler.ts';
 import { quorumReportSchema, quorumRequestSchema } from './schema.ts';
 
 export const analyzeQuorum = defineTool({
@@ -47,6 +47,6 @@ export const analyzeQuorum = defineTool({
       fails: 'quorum/unknown_node',
     },
   ],
-  run: (request, { budget, progress }) => reportOnQuorums(request, budget, progress),
+  run: (request, { budget, progress }) => handleAnalyzeQuorum(request, budget, progress),
   brief: briefQuorumReport,
 });

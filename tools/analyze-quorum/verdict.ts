@@ -5,7 +5,7 @@
  * Each property is decided by an exact computation, so the basis is `proof`.
  */
 
-import { listed, plural } from '../../src/kernel/format.ts';
+import { formatList, plural } from '../../src/kernel/format.ts';
 import { holdsIfExercised, type Requirement, type Verdict, violated, withNotes } from '../../src/kernel/verdict.ts';
 import { asksForStrategy } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
@@ -65,7 +65,7 @@ function requireDecided(properties: readonly Property[]): Requirement {
   const undecided = properties.filter(({ holds }) => holds === undefined).map(({ name }) => name);
   return {
     isMet: undecided.length === 0,
-    missing: `The computation stopped before deciding ${listed(undecided)}`,
+    missing: `The computation stopped before deciding ${formatList(undecided)}`,
     remedy: 'raise time_limit_ms, or analyze a smaller system',
   };
 }
@@ -85,5 +85,5 @@ function scopeSentence(
     model.isLed === true && 'data loss in a failover',
     search?.exhaustive === false && 'systems that the search did not reach',
   ].filter((each) => each !== false);
-  return `Holds: ${listed(covered)}.${uncovered.length === 0 ? '' : ` The verdict does not cover ${listed(uncovered, 'or')}.`}`;
+  return `Holds: ${formatList(covered)}.${uncovered.length === 0 ? '' : ` The verdict does not cover ${formatList(uncovered, 'or')}.`}`;
 }

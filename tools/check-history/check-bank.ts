@@ -2,12 +2,12 @@
 
 import type { Operation } from '../../src/engines/histories/history.ts';
 import { type BankTotals, bankTotals, totalOf } from '../../src/engines/histories/models/bank-totals.ts';
-import type { ReadHistory } from '../../src/engines/histories/readers/read-history.ts';
+import type { ParsedHistory } from '../../src/engines/histories/readers/read-history.ts';
 import { lineOf, sameValue } from '../../src/engines/histories/values.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { BankPlan } from './check-plan.ts';
-import { highlightsOf, historyDiagram } from './drawn-history.ts';
 import type { FindingsWithCoverage, HistoryCase } from './history-case.ts';
+import { highlightsOf, historyDiagram } from './history-diagram.ts';
 import { reportedOperation } from './input-summary.ts';
 import { type Exercise, requireWrite } from './requirements.ts';
 import type { HistoryReport } from './schema.ts';
@@ -51,7 +51,7 @@ export function checkBank({ history, plan }: HistoryCase<BankPlan>): FindingsWit
   };
 }
 
-function exerciseOf({ operations, hasRealTime }: ReadHistory, { reads }: BankTotals): Exercise {
+function exerciseOf({ operations, hasRealTime }: ParsedHistory, { reads }: BankTotals): Exercise {
   const completed = operations.filter(({ outcome }) => outcome === 'ok');
   const transfers = completed.filter(({ f }) => f === 'transfer');
   const snapshots = completed.filter(({ f }) => f !== 'transfer');

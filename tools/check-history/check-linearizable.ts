@@ -1,6 +1,6 @@
 /** Checks one or several independent objects for linearizability, and explains violations. */
 
-import { type MinimalHistory, minimiseViolation } from '../../src/engines/histories/explanation/minimise-history.ts';
+import { type MinimalHistory, minimizeViolation } from '../../src/engines/histories/explanation/minimize-history.ts';
 import type { Operation } from '../../src/engines/histories/history.ts';
 import type { RuledOutModels } from '../../src/engines/histories/lattice.ts';
 import { findClockSlack } from '../../src/engines/histories/linearizability/clock-slack.ts';
@@ -13,12 +13,12 @@ import {
   ruleOut,
 } from '../../src/engines/histories/object-consistency/object-models.ts';
 import { show } from '../../src/engines/histories/values.ts';
-import { shareOf } from '../../src/kernel/budget.ts';
+import { subBudget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
-import { timeText } from '../../src/kernel/time-text.ts';
-import { drawnLinearizability } from './drawn-history.ts';
+import { formatTime } from '../../src/kernel/format-time.ts';
 import type { Findings } from './history-case.ts';
+import { linearizabilityDiagram } from './history-diagram.ts';
 import { objectLevels } from './levels.ts';
 import { type ObjectCase, objectName, operationFormatter } from './object-case.ts';
 import { possibleOutcomes } from './outcomes.ts';
@@ -41,13 +41,15 @@ export function checkLinearizable(historyCase: ObjectCase): Findings {
   const { verdict, violation, unknown, linearizations } = result;
   const weaker = violation === undefined ? undefined : weakerModels(violation, historyCase);
   const minimal =
-    violation === undefined ? undefined : minimiseViolation(violation, plan.spec, shareOf(budget, MINIMIZATION_STEPS));
+    violation === undefined
+      ? undefined
+      : minimizeViolation(violation, plan.spec, subBudget(budget, MINIMIZATION_STEPS));
   const witness =
     violation === undefined || minimal === undefined ? undefined : witnessOf(violation, minimal, historyCase);
   return {
     summary: summaryOf(result, historyCase),
     verdict,
-    toDiagram: () => drawnLinearizability(history, result, plan.spec, minimal),
+    toDiagram: () => linearizabilityDiagram(history, result, plan.spec, minimal),
     objects: result.partitions,
     anomalies: violation === undefined ? [] : [anomalyOf(violation)],
     ...defined({
@@ -97,7 +99,7 @@ function weakerModels(
 ): RuledOutModels<ObjectModel> & Pick<HistoryReport, 'levels'> {
   const options = { model: plan.spec, consistency: 'linearizable' } as const;
   const check = (checked: readonly Operation[]) =>
-    checkObjectConsistency({ ...history, operations: checked }, options, shareOf(context.budget, WEAKER_STEPS));
+    checkObjectConsistency({ ...history, operations: checked }, options, subBudget(context.budget, WEAKER_STEPS));
   const partitionResult = check(operations);
   const isAll = operations.length === history.operations.length;
   const all = isAll
@@ -179,7 +181,7 @@ function slackOf(
   { operations: counterexample }: MinimalHistory,
   { history, plan, context }: ObjectCase,
 ): number | undefined {
-  const share = shareOf(context.budget, SLACK_STEPS);
+  const share = subBudget(context.budget, SLACK_STEPS);
   const slack = findClockSlack({ ...history, operations }, plan.spec, share, counterexample);
   return slack.outcome === 'holds_from' ? slack.slackNs : undefined;
 }
@@ -231,7 +233,7 @@ function nextSteps(
     steps.push("Look up the operations of minimal_history in the store's logs: one of them returned a wrong result.");
   }
   if (slackNs !== undefined) {
-    const skew = slackNs < 1000 ? `${slackNs} ns` : timeText(slackNs / 1000);
+    const skew = slackNs < 1000 ? `${slackNs} ns` : formatTime(slackNs / 1000);
     steps.push(`If the clients ran on different machines, a clock skew of ${skew} could explain this violation.`);
   }
   return steps;

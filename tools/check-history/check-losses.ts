@@ -6,8 +6,8 @@ import { lineOf, show } from '../../src/engines/histories/values.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import type { LossPlan } from './check-plan.ts';
-import { highlightsOf, historyDiagram } from './drawn-history.ts';
 import type { FindingsWithCoverage, HistoryCase } from './history-case.ts';
+import { highlightsOf, historyDiagram } from './history-diagram.ts';
 import { reportedOperation } from './input-summary.ts';
 import { type Exercise, requireWrite } from './requirements.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { Operation, Value } from '../../src/engines/histories/history.ts';
-import type { ModelSpec } from '../../src/engines/histories/models/catalogue.ts';
+import type { ModelSpec } from '../../src/engines/histories/models/catalog.ts';
 import { guessInitial } from '../../src/engines/histories/models/guess-initial.ts';
 import { guessBalances, guessModel } from '../../src/engines/histories/models/guess-model.ts';
 import { isLossTest } from '../../src/engines/histories/models/nothing-lost.ts';

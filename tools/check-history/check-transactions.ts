@@ -17,12 +17,12 @@ import {
 } from '../../src/engines/histories/transactions/consistency-models.ts';
 import { decideEveryModel, type Verdicts } from '../../src/engines/histories/transactions/every-model.ts';
 import { show } from '../../src/engines/histories/values.ts';
-import { shareOf } from '../../src/kernel/budget.ts';
+import { subBudget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { TransactionsPlan } from './check-plan.ts';
-import { titleOf, transactionsDiagram } from './drawn-history.ts';
 import type { Findings, HistoryCase } from './history-case.ts';
+import { titleOf, transactionsDiagram } from './history-diagram.ts';
 import { reportedOperation } from './input-summary.ts';
 import { levelsOf } from './levels.ts';
 import { cited } from './references.ts';
@@ -79,7 +79,7 @@ function hasLinearization({ history, plan, context }: TransactionsCase): boolean
   const { workload, hasRealTime, initial } = plan.options;
   if (workload !== 'rw-register' || hasRealTime === false) return false;
   const spec = { name: 'multi-register', ...defined({ initial }) } as const;
-  const share = shareOf(context.budget, ORDER_STEPS);
+  const share = subBudget(context.budget, ORDER_STEPS);
   return checkLinearizability(history, spec, { explain: false }, share).verdict === 'holds';
 }
 
@@ -122,7 +122,7 @@ function counterexampleOf(
   result: TransactionResult,
   { history, plan, context }: TransactionsCase,
 ): Counterexample | undefined {
-  const share = shareOf(context.budget, MINIMIZATION_STEPS);
+  const share = subBudget(context.budget, MINIMIZATION_STEPS);
   const { operations, isMinimal } = minimizeTransactions(history, plan.options, result, share);
   if (operations.length <= COUNTEREXAMPLE_MAX) {
     const recheck = checkTransactions({ ...history, operations }, plan.options, share);

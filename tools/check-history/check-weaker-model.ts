@@ -7,8 +7,8 @@ import {
 } from '../../src/engines/histories/object-consistency/check-object-consistency.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
-import { highlightsOf, historyDiagram } from './drawn-history.ts';
 import type { Findings } from './history-case.ts';
+import { highlightsOf, historyDiagram } from './history-diagram.ts';
 import { objectLevels } from './levels.ts';
 import { type ObjectCase, operationFormatter } from './object-case.ts';
 import { possibleOutcomes } from './outcomes.ts';

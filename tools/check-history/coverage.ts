@@ -5,7 +5,7 @@
 
 import type { MicroOperation, Operation, Value } from '../../src/engines/histories/history.ts';
 import { READ_FUNCTIONS } from '../../src/engines/histories/interpretation/function-names.ts';
-import { modelOf } from '../../src/engines/histories/models/catalogue.ts';
+import { modelOf } from '../../src/engines/histories/models/catalog.ts';
 import type { Model } from '../../src/engines/histories/models/model.ts';
 import { microsOf } from '../../src/engines/histories/models/transactions.ts';
 import { isList, sameValue } from '../../src/engines/histories/values.ts';

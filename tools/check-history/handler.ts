@@ -10,7 +10,7 @@ import {
 } from '../../src/engines/histories/interpretation/interpretation.ts';
 import { MapWatcher } from '../../src/engines/histories/readers/map-watcher.ts';
 import { parseNameMap } from '../../src/engines/histories/readers/name-map.ts';
-import { type ReadHistory, type ReadOptions, readHistory } from '../../src/engines/histories/readers/read-history.ts';
+import { type ParsedHistory, type ReadOptions, readHistory } from '../../src/engines/histories/readers/read-history.ts';
 import { dropUnitlessTimes } from '../../src/engines/histories/readers/times.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import type { TextFile } from '../../src/kernel/call-services.ts';
@@ -18,7 +18,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
 import { withIgnored } from '../../src/kernel/ignored-when.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
-import type { DrawnHistory } from '../../src/render/diagrams/drawn-history.ts';
+import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import { renderHistoryPage } from '../../src/render/diagrams/history-page.ts';
 import { renderHistoryTimeline } from '../../src/render/diagrams/history-timeline.ts';
 import { checkBank } from './check-bank.ts';
@@ -30,8 +30,8 @@ import { checkStreaming } from './check-streaming.ts';
 import { checkTransactionHistory } from './check-transactions.ts';
 import { checkWeakerModel } from './check-weaker-model.ts';
 import { Coverage } from './coverage.ts';
-import { withFinalVerdict } from './drawn-history.ts';
 import type { Assessment, FindingsWithCoverage, HistoryCase, HistoryContext } from './history-case.ts';
+import { withFinalVerdict } from './history-diagram.ts';
 import { type DraftReport, undecided, withVerdict } from './history-verdict.ts';
 import { ignoredArguments } from './ignored.ts';
 import { describeInput, operationCounts, skippedInputNotes, summarizeRemarks } from './input-summary.ts';
@@ -87,7 +87,7 @@ function readOptions(input: HistoryRequest): ReadOptions {
 }
 
 function checkText(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): HistoryReport {
-  const { report, draw: toDiagram } = assessHistory(input, chunks, context);
+  const { report, toDiagram } = assessHistory(input, chunks, context);
   return { ...report, ...renderDiagrams(toDiagram, input) };
 }
 
@@ -100,16 +100,16 @@ export function assessHistory(input: HistoryRequest, chunks: Iterable<string>, c
   const noted = withNotes(assessed.report, skippedInputNotes(assessed.report.remarks));
   const ignored = [...ignoredArguments(input, plan, history.hasRealTime, noted), ...watcher.ignored];
   const report = context.isOwnRecording === true ? noted : withIgnored(noted, input, ignored);
-  return { report, plan, draw: () => withFinalVerdict(assessed.draw(), report) };
+  return { report, plan, toDiagram: () => withFinalVerdict(assessed.toDiagram(), report) };
 }
 
 /** Checks the history under each plausible interpretation of its replies and of the store's initial contents. */
-function assess(history: ReadHistory, input: HistoryRequest, context: HistoryContext): Assessment {
+function assess(history: ParsedHistory, input: HistoryRequest, context: HistoryContext): Assessment {
   if (input.model === 'table' || (input.model === undefined && input.table !== undefined))
     return assessNormalized(history, input, context);
   const { outcomes } = parseNameMap(input.map);
   const { normalize, alternatives, assumptions, remarks } = inferInterpretation(history.operations, outcomes);
-  const normalizedWith = (normalizer: typeof normalize): ReadHistory => ({
+  const normalizedWith = (normalizer: typeof normalize): ParsedHistory => ({
     ...history,
     remarks: [...history.remarks, ...remarks],
     operations: normalizer === undefined ? history.operations : history.operations.map(normalizer),
@@ -128,7 +128,7 @@ function assess(history: ReadHistory, input: HistoryRequest, context: HistoryCon
 
 /** `recorded` is the history as read, without any writes that were prepended for prior values. */
 function assessNormalized(
-  history: ReadHistory,
+  history: ParsedHistory,
   input: HistoryRequest,
   context: HistoryContext,
   recorded = history,
@@ -148,11 +148,11 @@ function assessNormalized(
   return {
     report: withNotes(withVerdict(draft, exercise), isDescribed ? [describeInput(recorded)] : []),
     plan,
-    draw: toDiagram,
+    toDiagram,
   };
 }
 
-function runChecker(base: Omit<HistoryCase, 'plan'>, plan: CheckPlan, recorded: ReadHistory): FindingsWithCoverage {
+function runChecker(base: Omit<HistoryCase, 'plan'>, plan: CheckPlan, recorded: ParsedHistory): FindingsWithCoverage {
   if (plan.kind === 'bank') return checkBank({ ...base, plan });
   if (plan.kind === 'messages') return checkMessages({ ...base, plan });
   if (plan.kind === 'losses') return checkLosses({ ...base, plan });
@@ -163,7 +163,7 @@ function runChecker(base: Omit<HistoryCase, 'plan'>, plan: CheckPlan, recorded: 
   return { ...check({ ...base, plan }), exercise: exerciseOf(recorded, plan) };
 }
 
-function exerciseOf({ operations, hasRealTime }: ReadHistory, plan: ObjectPlan | TransactionsPlan): Exercise {
+function exerciseOf({ operations, hasRealTime }: ParsedHistory, plan: ObjectPlan | TransactionsPlan): Exercise {
   const coverage = new Coverage(plan);
   for (const operation of operations) coverage.add(operation);
   return readWriteExercise(coverage, plan, hasRealTime);
@@ -187,7 +187,7 @@ function withAmbiguousReply(
 }
 
 function renderDiagrams(
-  toDiagram: () => DrawnHistory,
+  toDiagram: () => DiagramHistory,
   { include, path }: HistoryRequest,
 ): Pick<HistoryReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};

@@ -1,7 +1,7 @@
-import type { ReadHistory } from '../../src/engines/histories/readers/read-history.ts';
+import type { ParsedHistory } from '../../src/engines/histories/readers/read-history.ts';
 import type { Budget, Progress } from '../../src/kernel/budget.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
-import type { DrawnHistory } from '../../src/render/diagrams/drawn-history.ts';
+import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { CheckPlan } from './check-plan.ts';
 import type { DraftReport } from './history-verdict.ts';
 import type { Exercise } from './requirements.ts';
@@ -29,7 +29,7 @@ export type Findings = Pick<
 > &
   Partial<Pick<HistoryReport, 'witness' | 'unknown' | 'levels' | 'order' | 'outcomes'>> & {
     readonly objects?: number;
-    readonly toDiagram: () => DrawnHistory;
+    readonly toDiagram: () => DiagramHistory;
   };
 
 /** Findings together with the coverage counts and requirements of the check. */
@@ -39,11 +39,11 @@ export type FindingsWithCoverage = Findings & { readonly exercise: Exercise };
 export interface Assessment {
   readonly report: HistoryReport;
   readonly plan: CheckPlan;
-  readonly draw: () => DrawnHistory;
+  readonly toDiagram: () => DiagramHistory;
 }
 
 export interface HistoryCase<Plan extends CheckPlan = CheckPlan> {
-  readonly history: ReadHistory;
+  readonly history: ParsedHistory;
   readonly plan: Plan;
   readonly input: HistoryRequest;
   readonly context: HistoryContext;

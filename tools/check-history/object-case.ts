@@ -1,6 +1,6 @@
 import type { Operation, Value } from '../../src/engines/histories/history.ts';
 import { interpretAll } from '../../src/engines/histories/linearizability/partition.ts';
-import { modelOf } from '../../src/engines/histories/models/catalogue.ts';
+import { modelOf } from '../../src/engines/histories/models/catalog.ts';
 import { show } from '../../src/engines/histories/values.ts';
 import type { ObjectPlan } from './check-plan.ts';
 import type { HistoryCase } from './history-case.ts';

@@ -7,7 +7,7 @@ import {
   sequentialResults,
 } from '../../src/engines/histories/object-consistency/sequential-outcomes.ts';
 import { show } from '../../src/engines/histories/values.ts';
-import { shareOf } from '../../src/kernel/budget.ts';
+import { subBudget } from '../../src/kernel/budget.ts';
 import { type ObjectCase, objectName, operationFormatter } from './object-case.ts';
 import type { HistoryReport } from './schema.ts';
 
@@ -26,10 +26,10 @@ export function possibleOutcomes(historyCase: ObjectCase): HistoryReport['outcom
   const finalStatesOf = isSequential ? sequentialFinalStates : possibleFinalStates;
   const openReads = history.operations.filter(({ f, outcome }) => outcome === 'open' && READ_FUNCTIONS.has(f));
   const reads = openReads.slice(0, READS_MAX).map((read) => {
-    const { results, isComplete } = resultsOf(history, plan.spec, read.id, shareOf(budget, STEPS));
+    const { results, isComplete } = resultsOf(history, plan.spec, read.id, subBudget(budget, STEPS));
     return { read: operationFormatter(historyCase)(read), may_return: results.map(show), isComplete };
   });
-  const finals = finalStatesOf(history, plan.spec, shareOf(budget, STEPS)).slice(0, OBJECTS_MAX);
+  const finals = finalStatesOf(history, plan.spec, subBudget(budget, STEPS)).slice(0, OBJECTS_MAX);
   return {
     open_reads: reads.map(({ read, may_return }) => ({ read, may_return })),
     final_states: finals.map(({ key, states }) => ({

@@ -9,7 +9,7 @@ import {
   type PriorValue,
   withPriorValues,
 } from '../../src/engines/histories/models/prior-values.ts';
-import type { ReadHistory } from '../../src/engines/histories/readers/read-history.ts';
+import type { ParsedHistory } from '../../src/engines/histories/readers/read-history.ts';
 import { show } from '../../src/engines/histories/values.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Assessment } from './history-case.ts';
@@ -25,10 +25,10 @@ export const MODELS_WITH_PRIOR_VALUES: ReadonlySet<string> = new Set([
   'rw-register',
 ]);
 
-type Assess = (history: ReadHistory, recorded: ReadHistory) => Assessment;
+type Assess = (history: ParsedHistory, recorded: ParsedHistory) => Assessment;
 
 export function assessWithPriorValues(
-  history: ReadHistory,
+  history: ParsedHistory,
   { assume, initial }: HistoryRequest,
   assess: Assess,
 ): Assessment {

@@ -1,6 +1,6 @@
 /** Looks up the references for a verdict. */
 import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
-import type { Reference } from '../../src/runtime/schemas/answer.ts';
+import type { Reference } from '../../src/runtime/schemas/common-fields.ts';
 
 export function cited(ids: readonly string[]): Reference[] {
   return bibliography().filter(({ id }) => ids.includes(id));

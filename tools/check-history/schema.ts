@@ -1,18 +1,18 @@
 /** Input and output schemas of `check_history`. */
 import * as z from 'zod';
-import type { ModelSpec } from '../../src/engines/histories/models/catalogue.ts';
+import type { ModelSpec } from '../../src/engines/histories/models/catalog.ts';
 import { OBJECT_MODELS } from '../../src/engines/histories/object-consistency/object-models.ts';
 import { FORMATS, type Format } from '../../src/engines/histories/readers/format.ts';
 import { DECIDED_MODELS } from '../../src/engines/histories/transactions/check-transactions.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
-  closingFields,
   responseFormatField,
   summaryField,
   timeLimitField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
 /** Longer histories must be passed by path. */
@@ -247,7 +247,7 @@ export const historyReportSchema = z.object({
     .optional()
     .describe('Timeline diagram with a row for each client and a bar for each operation.'),
   page_html: z.string().optional().describe('The timeline as a web page with zoom and search.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type HistoryRequest = z.output<typeof historyRequestSchema>;

@@ -1,6 +1,6 @@
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
+import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { handleCheckHistory } from './handler.ts';
 import { type HistoryReport, historyReportSchema, historyRequestSchema, type ReportedOperation } from './schema.ts';
 
@@ -15,7 +15,7 @@ export const checkHistory = defineTool({
   input: historyRequestSchema,
   output: historyReportSchema,
   showsPage: true,
-  drawn: DRAWN_PAGE,
+  diagram: PAGE_HTML_FIELD,
   examples: [
     {
       title: 'A stale read',
@@ -71,7 +71,7 @@ export const checkHistory = defineTool({
 type Levels = NonNullable<HistoryReport['levels']>;
 
 /** Omits the rarely needed `strong-` variants. A linearizable history satisfies every model and needs no list. */
-function briefLevels({ holds, violated, not_checked: notChecked }: Levels): BriefAnswer<Levels> | undefined {
+function briefLevels({ holds, violated, not_checked: notChecked }: Levels): BriefResult<Levels> | undefined {
   const plain = (names: readonly string[]) => names.filter((name) => !name.startsWith('strong-'));
   if (holds.includes('linearizable')) return undefined;
   return { holds: plain(holds), violated: plain(violated), not_checked: plain(notChecked) };
@@ -83,7 +83,7 @@ type Witness = NonNullable<HistoryReport['witness']>;
 const COUNTEREXAMPLE_MAX = 8;
 
 /** Omits the explanation, which is in the summary. A truncated counterexample is not marked as minimal. */
-function briefWitness(witness: Witness): BriefAnswer<Witness> {
+function briefWitness(witness: Witness): BriefResult<Witness> {
   const { key, culprit, minimal_history: counterexample, minimal_history_length: length } = witness;
   const { is_minimal: isMinimal, clock_slack_ns: slackNs } = witness;
   return {
@@ -96,6 +96,6 @@ function briefWitness(witness: Witness): BriefAnswer<Witness> {
   };
 }
 
-function briefOperation({ process, did, line }: ReportedOperation): BriefAnswer<ReportedOperation> {
+function briefOperation({ process, did, line }: ReportedOperation): BriefResult<ReportedOperation> {
   return { process, did, line };
 }

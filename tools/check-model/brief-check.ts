@@ -3,13 +3,13 @@
  * counterexample. Per-step changes, the diagram and the replay token are long, so they appear only in the concise
  * result.
  */
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import type { ModelCheckResult } from './schema.ts';
 
 type Counterexample = NonNullable<ModelCheckResult['counterexample']>;
 type Sweep = NonNullable<ModelCheckResult['sweep']>;
 
-export function briefCheck(result: ModelCheckResult): BriefAnswer<ModelCheckResult> {
+export function briefCheck(result: ModelCheckResult): BriefResult<ModelCheckResult> {
   const { states, properties, counterexample, reductions = [], assumptions = [] } = result;
   return {
     names: result.names,
@@ -29,12 +29,12 @@ export function briefCheck(result: ModelCheckResult): BriefAnswer<ModelCheckResu
   };
 }
 
-function briefCounterexample(example: Counterexample): BriefAnswer<Counterexample> {
+function briefCounterexample(example: Counterexample): BriefResult<Counterexample> {
   const { property, shortest, length, decisive, loop } = example;
   return { property, shortest, length, decisive, loop };
 }
 
-function briefSweep(rows: Sweep): BriefAnswer<Sweep> {
+function briefSweep(rows: Sweep): BriefResult<Sweep> {
   return rows.map(({ configuration, verdict, reason, states, violated }) => ({
     configuration,
     verdict,

@@ -3,12 +3,12 @@
  * validation are shared by all tools that search.
  */
 
-import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/saved-bytes.ts';
+import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/checkpoint-codec.ts';
 import type { CheckpointStore } from '../../src/kernel/call-services.ts';
 import { attempt, FailureError, fail, renderReceived } from '../../src/kernel/failure.ts';
-import { isNewer, newerFormat } from '../../src/kernel/newer-format.ts';
+import { isNewer, newerFormatFailure } from '../../src/kernel/newer-format.ts';
 
-export interface Saved {
+export interface SaveResult {
   readonly checkpoint?: string;
   /** The reason why an expected checkpoint is missing. */
   readonly note?: string;
@@ -28,7 +28,7 @@ export async function storeCheckpoint(
   { name, format }: CheckpointKind,
   header: unknown,
   save: (into: ByteWriter) => void,
-): Promise<Saved> {
+): Promise<SaveResult> {
   const into = new ByteWriter(store.bytesMax);
   into.json([`${name} ${format}`, header]);
   save(into);
@@ -55,7 +55,7 @@ export async function loadCheckpoint(
   const [title, header]: readonly unknown[] = Array.isArray(prefix) ? prefix : [];
   const storedFormat = String(title).startsWith(`${name} `) ? Number(String(title).slice(name.length + 1)) : undefined;
   if (isNewer(storedFormat, format)) {
-    fail('model/foreign_checkpoint', newerFormat('the checkpoint', 'continue', storedFormat, format));
+    fail('model/foreign_checkpoint', newerFormatFailure('the checkpoint', 'continue', storedFormat, format));
   }
   if (storedFormat === format) return { header, from };
   return fail('model/foreign_checkpoint', {
@@ -68,7 +68,7 @@ export async function loadCheckpoint(
 }
 
 /** Resumes a check from a checkpoint, or restarts it if the checkpoint uses an incompatible state encoding. */
-export function restored<Check>(
+export function resumeOrRestart<Check>(
   create: (from?: ByteReader) => Check,
   from: ByteReader | undefined,
   noun: 'check' | 'exploration',

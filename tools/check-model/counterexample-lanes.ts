@@ -12,14 +12,14 @@ import type { StateDescription } from '../../src/engines/model-checker/transitio
 import { US_PER_MS } from '../../src/engines/simulator/run/schedule.ts';
 import type { Trace } from '../../src/engines/simulator/trace.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import type { DrawnLane, DrawnSteps } from '../../src/render/diagrams/step-lanes.ts';
+import type { DiagramLane, DiagramSteps } from '../../src/render/diagrams/step-lanes.ts';
 import { replayedPath } from './replayed-path.ts';
 
 const VALUE_LENGTH_MAX = 200;
 /** The checker's own bookkeeping: client progress and fault budgets. */
 const HIDDEN_FIELDS = new Set(['environment']);
 
-export function counterexampleLanes(check: Check, finding: Finding): DrawnSteps {
+export function counterexampleLanes(check: Check, finding: Finding): DiagramSteps {
   const { system, title } = check.subject;
   const path = pathOf(system, [...finding.actions, ...(finding.loop ?? [])], false);
   const trace = replayedPath(check, finding)?.trace;
@@ -35,7 +35,7 @@ export function counterexampleLanes(check: Check, finding: Finding): DrawnSteps 
   }));
   return {
     title: `${title}: ${steps.length} steps to a violation`,
-    breach: `${finding.property} is violated: ${finding.message}`,
+    violation: `${finding.property} is violated: ${finding.message}`,
     property: finding.property,
     lanes,
     steps: [{ text: 'initial state' }, ...steps],
@@ -44,7 +44,7 @@ export function counterexampleLanes(check: Check, finding: Finding): DrawnSteps 
 }
 
 /** Step 3 happens at 3 ms. */
-function nodeLanes({ names, events }: Trace, states: number): readonly DrawnLane[] {
+function nodeLanes({ names, events }: Trace, states: number): readonly DiagramLane[] {
   return names.map((name, node) => {
     const descriptions: (readonly string[])[] = [];
     let now: readonly string[] = [];
@@ -60,13 +60,13 @@ function nodeLanes({ names, events }: Trace, states: number): readonly DrawnLane
   });
 }
 
-const isInFlight = ({ name }: DrawnLane): boolean => name === IN_FLIGHT;
+const isInFlight = ({ name }: DiagramLane): boolean => name === IN_FLIGHT;
 const IN_FLIGHT = 'in flight';
 
 /** A value with its path in the state: `log.entries`. */
 type Leaf = readonly [path: string, text: string];
 
-function lanesOf(states: readonly StateDescription[]): readonly DrawnLane[] {
+function lanesOf(states: readonly StateDescription[]): readonly DiagramLane[] {
   const parts = states.map(partsOf);
   const names = [...new Set(parts.flatMap((part) => [...part.keys()]))];
   return names.map((name) => {

@@ -1,15 +1,21 @@
 /** Handles `check_model`: starts a new check, resumes one from a checkpoint, or runs a sweep of configurations. */
 
 import { Check } from '../../src/engines/model-checker/check.ts';
+import { failIncompatibleCheckpoint } from '../../src/engines/model-checker/explore/checkpoint-codec.ts';
 import type { SearchStatistics } from '../../src/engines/model-checker/explore/explorer.ts';
-import { failForeign } from '../../src/engines/model-checker/explore/saved-bytes.ts';
-import { type Budget, type Progress, reservingTime } from '../../src/kernel/budget.ts';
+import { type Budget, type Progress, withTimeReserve } from '../../src/kernel/budget.ts';
 import type { CheckpointStore, PartsRunner } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
-import { type CheckpointKind, loadCheckpoint, restored, type Saved, storeCheckpoint } from './checkpoints.ts';
+import {
+  type CheckpointKind,
+  loadCheckpoint,
+  resumeOrRestart,
+  type SaveResult,
+  storeCheckpoint,
+} from './checkpoints.ts';
 import { counterexampleLanes } from './counterexample-lanes.ts';
 import { reportOf } from './report.ts';
 import { checkRequestFrom, withQuickBounds } from './request.ts';
@@ -44,7 +50,7 @@ export async function handleCheckModel(
 }
 
 async function runCheck({ check, input, note }: PreparedCheck, context: CheckContext): Promise<ModelCheckReport> {
-  const budget = reservingTime(context.budget, EXPLORING_SHARE);
+  const budget = withTimeReserve(context.budget, EXPLORING_SHARE);
   check.run(budget, progressOf(check, context));
   const saved = await saveCheck(check, input, context.checkpoints);
   const isPageIncluded = input.include?.includes('page_html') === true;
@@ -59,7 +65,7 @@ function counterexamplePage(check: Check): string | undefined {
 }
 
 function progressOf(
-  { request, measures }: Check,
+  { request, statistics: measures }: Check,
   { progress, elapsedMs }: CheckContext,
 ): (measures: SearchStatistics) => void {
   const statesBefore = measures.unique;
@@ -75,7 +81,7 @@ function progressOf(
 const KIND: CheckpointKind = { tool: 'check_model', name: 'check', format: 1 };
 
 /** Call this before reporting findings, because describing them adds entries to the system's interning tables. */
-async function saveCheck(check: Check, input: ModelCheckToolRequest, store: CheckpointStore): Promise<Saved> {
+async function saveCheck(check: Check, input: ModelCheckToolRequest, store: CheckpointStore): Promise<SaveResult> {
   if (!check.canResume) return explainMissingCheckpoint(check);
   return storeCheckpoint(store, KIND, { ...input, continue: undefined, sweep: undefined, include: undefined }, (into) =>
     check.save(into),
@@ -103,9 +109,9 @@ async function continueCheck(
   const { header, from } = await loadCheckpoint(store, KIND, resumeInput.continue ?? '');
   const { time_limit_ms, response_format, max_states, include } = resumeInput;
   const limits = defined({ time_limit_ms, response_format, max_states, include });
-  const input = { ...(readRequest(header) ?? failForeign()), ...limits };
+  const input = { ...(readRequest(header) ?? failIncompatibleCheckpoint()), ...limits };
   const request = checkRequestFrom(input);
-  return { ...restored((saved) => new Check(request, saved), from, 'exploration'), input };
+  return { ...resumeOrRestart((saved) => new Check(request, saved), from, 'exploration'), input };
 }
 
 const ALLOWED_WITH_CONTINUE = new Set(['continue', 'time_limit_ms', 'max_states', 'response_format', 'include']);
@@ -124,7 +130,7 @@ function rejectOtherArguments(resumeInput: ModelCheckToolRequest, readRequest: R
   }
 }
 
-function explainMissingCheckpoint({ ending, livenessTimedOut, request }: Check): Saved {
+function explainMissingCheckpoint({ termination: ending, livenessTimedOut, request }: Check): SaveResult {
   const { order, usesSleepSets } = request.search;
   if (livenessTimedOut)
     return { note: 'Liveness checking did not finish within one call: reduce the bounds or raise time_limit_ms.' };

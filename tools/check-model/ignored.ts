@@ -1,7 +1,7 @@
 /** Finds the `check_model` arguments that have no effect for the chosen subject or search. */
 
 import { prepareSubject } from '../../src/engines/model-checker/subject.ts';
-import { type IgnoredArgument, type IsGiven, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
+import { type IgnoredArgument, type IsProvided, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
 import { checkRequestFrom } from './request.ts';
 import type { ModelCheckToolRequest } from './schema.ts';
 import { withVariantDefaults } from './variant-defaults.ts';
@@ -12,7 +12,7 @@ const CLUSTER_ARGUMENTS = [
   'skip_idle_deliveries',
 ];
 
-export function ignoredByCheck(input: ModelCheckToolRequest, isGiven: IsGiven): IgnoredArgument[] {
+export function ignoredByCheck(input: ModelCheckToolRequest, isGiven: IsProvided): IgnoredArgument[] {
   // A resumed check rejects other arguments, and listing names runs no check.
   if (input.continue !== undefined || [input.protocol, input.model, input.variant].includes('list')) return [];
   return [

@@ -1,8 +1,8 @@
 /** Lists the valid names for a check: `check_model {"protocol":"raft","variant":"list"}`. */
 
-import { MODELS, modelNamed } from '../../src/engines/model-checker/models/catalogue.ts';
+import { MODELS, modelNamed } from '../../src/engines/model-checker/models/catalog.ts';
 import { prepareSubject } from '../../src/engines/model-checker/subject.ts';
-import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import { LIST, protocolNames, settingNames, variantNames } from '../../src/engines/protocols/names.ts';
 import { checkRequestFrom } from './request.ts';
 import type { ModelCheckNames, ModelCheckToolRequest } from './schema.ts';
@@ -22,7 +22,7 @@ export function modelCheckNames(input: ModelCheckToolRequest): ModelCheckNames |
   const { title, ownProperties } = prepareSubject(checkRequestFrom({ ...rest, ...subject }));
   const own =
     protocol === named
-      ? { variants: variantNames(protocolNamed(named)), settings: settingNames(protocolNamed(named)) }
+      ? { variants: variantNames(getProtocol(named)), settings: settingNames(getProtocol(named)) }
       : { config: settingNames(modelNamed(named)) };
   return {
     summary: `Nothing was checked. These are the options for ${title}; settings are shown with their defaults.`,

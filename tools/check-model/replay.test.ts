@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Check } from '../../src/engines/model-checker/check.ts';
 import { successorsOf } from '../../src/engines/model-checker/explore/path.ts';
-import { PROTOCOLS } from '../../src/engines/protocols/catalogue.ts';
+import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
 import type { NodeState } from '../../src/engines/protocols/protocol.ts';
 import { prepare } from '../../src/engines/simulator/prepare.ts';
 import { readReplayToken, replayToken } from '../../src/engines/simulator/replay-token.ts';
@@ -153,7 +153,7 @@ describe('a counterexample violates the same property in the simulator', () => {
     expect(finding.property).toBe(property);
     const request = readReplayToken(replayToken(replayOf(check, finding) as SimulationRequest));
     const { summary, result } = rerun(request);
-    const violation = summary.broken.find((each) => each.property === property);
+    const violation = summary.violations.find((each) => each.property === property);
     expect(violation?.atMs).toBeLessThanOrEqual(finding.actions.length - 1);
     expect(result.events).toBe(finding.actions.length - 1);
   });

@@ -14,8 +14,8 @@ import type { Finding } from '../../src/engines/model-checker/explore/explorer.t
 import { describeSteps, pathOf } from '../../src/engines/model-checker/explore/path.ts';
 import type { AnyDefinition } from '../../src/engines/protocols/definition.ts';
 import type { Command } from '../../src/engines/protocols/protocol.ts';
-import { type SettingValues, standardSettings } from '../../src/engines/protocols/settings.ts';
-import { type SimulationRequest, STANDARD_REQUEST, STANDARD_WORKLOAD } from '../../src/engines/simulator/request.ts';
+import { defaultSettings, type SettingValues } from '../../src/engines/protocols/settings.ts';
+import { DEFAULT_REQUEST, DEFAULT_WORKLOAD, type SimulationRequest } from '../../src/engines/simulator/request.ts';
 import type { ScheduledStep } from '../../src/engines/simulator/scheduled-step.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
 import type { NodeIndex } from '../../src/kernel/units.ts';
@@ -59,7 +59,7 @@ function requestOf(
 ): SimulationRequest {
   const { protocol, nodes, variant, settings, operations } = cluster;
   return {
-    ...STANDARD_REQUEST,
+    ...DEFAULT_REQUEST,
     protocol,
     nodes,
     ...(variant === undefined ? {} : { variant }),
@@ -67,7 +67,7 @@ function requestOf(
     runs: 1,
     durationMs: schedule.length + 1,
     settleMs: 0,
-    workload: { ...STANDARD_WORKLOAD, clients: operations.length },
+    workload: { ...DEFAULT_WORKLOAD, clients: operations.length },
     scenario: 'none',
     schedule,
   };
@@ -75,7 +75,7 @@ function requestOf(
 
 /** The non-default settings as strings, which keeps the token short. */
 function changedSettings(definition: AnyDefinition, settings: SettingValues): Readonly<Record<string, string>> {
-  const defaults = standardSettings(definition.settings);
+  const defaults = defaultSettings(definition.settings);
   const changed = Object.entries(settings).filter(([name, value]) => value !== defaults[name]);
   return Object.fromEntries(changed.map(([name, value]) => [name, String(value)]));
 }

@@ -4,7 +4,7 @@ import type { Check, PropertyResult } from '../../src/engines/model-checker/chec
 import type { SearchStatistics } from '../../src/engines/model-checker/explore/explorer.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import type { Saved } from './checkpoints.ts';
+import type { SaveResult } from './checkpoints.ts';
 import { counterexampleFields } from './counterexample.ts';
 import type { ModelCheckReport } from './schema.ts';
 import {
@@ -18,8 +18,8 @@ import {
 import { stopReasonOf, verdictOf } from './verdict.ts';
 
 /** Requires a check that has terminated or run out of budget. */
-export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Saved): ModelCheckReport {
-  const { finding, measures } = check;
+export function reportOf(check: Check, budget: Budget, { checkpoint, note }: SaveResult): ModelCheckReport {
+  const { finding, statistics: measures } = check;
   const counterexample = finding === undefined ? undefined : counterexampleFields(check, finding);
   const stoppedBy = stopReasonOf(check, budget);
   return {

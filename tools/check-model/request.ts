@@ -4,12 +4,12 @@
  */
 
 import type { CheckRequest, SearchRequest, Subject } from '../../src/engines/model-checker/check-request.ts';
-import { modelNamed } from '../../src/engines/model-checker/models/catalogue.ts';
-import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import { modelNamed } from '../../src/engines/model-checker/models/catalog.ts';
+import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import type { AnyDefinition } from '../../src/engines/protocols/definition.ts';
 import type { ClusterBounds, FaultBudget } from '../../src/engines/protocols/kit/conditions.ts';
 import type { Command } from '../../src/engines/protocols/protocol.ts';
-import { readSettings, settingTexts } from '../../src/engines/protocols/settings.ts';
+import { readSettings, stringifySettings } from '../../src/engines/protocols/settings.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { ModelCheckToolRequest } from './schema.ts';
@@ -41,7 +41,7 @@ export function withQuickBounds(input: ModelCheckToolRequest): ModelCheckToolReq
   const isCustomized = [bounds, faults, variant, settings, operations, firstSteps].some((each) => each !== undefined);
   if (protocol === undefined || isCustomized || input.properties.length > 0 || input.search !== 'breadth_first')
     return input;
-  const { firstBounds } = protocolNamed(protocol);
+  const { defaultBounds: firstBounds } = getProtocol(protocol);
   if (firstBounds === undefined) return input;
   const { timeouts, lateSteps } = firstBounds;
   return { ...input, bounds: { timeouts, ...(lateSteps === undefined ? {} : { late_steps: lateSteps }) } };
@@ -85,7 +85,7 @@ function subjectFrom(input: ModelCheckToolRequest): Subject {
 function modelSubject(input: ModelCheckToolRequest, model: string): Subject {
   for (const field of ['nodes', 'variant', 'settings', 'faults', 'operations'] as const)
     if (input[field] !== undefined) failProtocolOnly(model, field, input[field]);
-  return { kind: 'model', model, config: settingTexts(input.config ?? {}) };
+  return { kind: 'model', model, config: stringifySettings(input.config ?? {}) };
 }
 
 function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subject {
@@ -96,10 +96,10 @@ function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subjec
       expected: 'settings',
       nextStep: `Call e.g. check_model {"protocol":"${protocol}","settings":{}}.`,
     });
-  const definition = protocolNamed(protocol);
+  const definition = getProtocol(protocol);
   const { variant, network } = input;
   const nodes = input.nodes ?? defaultNodes(definition);
-  const settings = readSettings(definition.name, definition.settings, settingTexts(input.settings ?? {}));
+  const settings = readSettings(definition.name, definition.settings, stringifySettings(input.settings ?? {}));
   const config = definition.configure(defined({ nodes, settings, variant }));
   return {
     kind: 'protocol',

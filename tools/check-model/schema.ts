@@ -3,14 +3,14 @@ import * as z from 'zod';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
-  closingFields,
   reproduceField,
   responseFormatField,
   seedField,
   summaryField,
   timeLimitField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { settingsSchema } from '../run-simulation/schema.ts';
 
@@ -219,7 +219,7 @@ export const modelCheckReportSchema = z.object({
     .describe('Results of the additional configurations.'),
   checkpoint: z.string().optional().describe('Resumes the search: check_model {"continue": …}.'),
   page_html: z.string().optional().describe('The counterexample as an HTML page.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 const names = (description: string) => z.array(z.string()).optional().describe(description);

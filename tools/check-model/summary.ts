@@ -4,10 +4,10 @@ import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
 import { protocolCards } from '../../src/catalog/knowledge/protocol-cards.ts';
 import type { Check, PropertyResult } from '../../src/engines/model-checker/check.ts';
 import { plural } from '../../src/kernel/format.ts';
-import type { Evidence, Reference } from '../../src/runtime/schemas/answer.ts';
+import type { Evidence, Reference } from '../../src/runtime/schemas/common-fields.ts';
 
 export function checkSummary(check: Check, stoppedBy: string | undefined): string {
-  const { subject, measures, finding, isExhaustive, properties, request } = check;
+  const { subject, statistics: measures, finding, isExhaustive, properties, request } = check;
   const explored = `${plural(measures.unique, 'state')} (${measures.generated} generated, depth ${measures.depth})`;
   if (finding !== undefined) {
     const length = finding.actions.length - 1;
@@ -89,7 +89,7 @@ export function describeReductions({ request, subject }: Check): readonly string
 }
 
 export function checkEvidence(check: Check): readonly Evidence[] {
-  const { measures, subject, isExhaustive } = check;
+  const { statistics: measures, subject, isExhaustive } = check;
   const method = `${isExhaustive ? 'exhaustive exploration within the bounds' : 'partial exploration'}: ${measures.unique} distinct states, ${measures.generated} generated, depth ${measures.depth}, ${measures.expectedCollisions.toExponential(1)} expected collisions`;
   return check.properties.flatMap(({ name, status, text }): Evidence[] => {
     if (status === 'not_judged') return [];

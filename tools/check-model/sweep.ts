@@ -90,7 +90,7 @@ function rowOf(check: Check, budget: Budget, configuration: string): SweepRow {
     configuration,
     verdict,
     ...(verdict === 'unknown' && { reason: summary }),
-    states: statesOf(check.measures),
+    states: statesOf(check.statistics),
     exhaustive: check.isExhaustive,
     violated: check.properties.flatMap(({ name, status, text }) =>
       status === 'violated' ? [`${name}: ${text ?? ''}`] : [],

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../../src/app/cli/commands/testdata/run-quorate.ts';
-import { PROTOCOLS } from '../../src/engines/protocols/catalogue.ts';
+import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
 import { askTool } from '../testdata/ask-tool.ts';
 import type { ModelCheckReport } from './schema.ts';
 

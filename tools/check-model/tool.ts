@@ -15,7 +15,7 @@ export const checkModel = defineTool({
   notFor: 'latency or availability (run_simulation)',
   input: modelCheckRequestSchema,
   output: modelCheckResultSchema,
-  takesLong: true,
+  isLongRunning: true,
   showsPage: true,
   examples: [
     {

@@ -4,9 +4,9 @@
  */
 
 import { upgradeStepText } from '../../src/engines/model-checker/legacy-step-text.ts';
-import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import type { AnyDefinition } from '../../src/engines/protocols/definition.ts';
-import type { Mistake, PathSearch } from '../../src/engines/protocols/kit/mistake.ts';
+import type { ModelCheckSearch, SeededBug } from '../../src/engines/protocols/kit/seeded-bug.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { DEFAULT_BOUNDS, defaultNodes } from './request.ts';
 import { DEFAULT_NETWORK, MESSAGES_PER_LINK_MAX, type ModelCheckToolRequest } from './schema.ts';
@@ -38,12 +38,12 @@ export function withVariantDefaults(input: Input): CompletedInput {
 /** The arguments of the recorded search for the variant of `input`; undefined if it has none. */
 export function recordedSearch(subject: Subject): Arguments | undefined {
   const check = seededBugOf(subject)?.check;
-  return typeof check === 'object' ? argumentsOf(protocolNamed(subject.protocol ?? ''), check) : undefined;
+  return typeof check === 'object' ? argumentsOf(getProtocol(subject.protocol ?? ''), check) : undefined;
 }
 
-function seededBugOf({ protocol, variant }: Subject): Mistake<unknown> | undefined {
+function seededBugOf({ protocol, variant }: Subject): SeededBug<unknown> | undefined {
   if (protocol === undefined || variant === undefined) return undefined;
-  return protocolNamed(protocol).variants.find(({ name }) => name === variant);
+  return getProtocol(protocol).variants.find(({ name }) => name === variant);
 }
 
 /**
@@ -56,7 +56,7 @@ function simulatedFaults(subject: Subject): Arguments {
   return { faults: crashes.some(({ losesDisk }) => losesDisk) ? { disk_losses: 1 } : { crashes: 1 } };
 }
 
-function argumentsOf(definition: AnyDefinition, check: PathSearch): Arguments {
+function argumentsOf(definition: AnyDefinition, check: ModelCheckSearch): Arguments {
   const { bounds, faults = {} } = check;
   return defined({
     nodes: check.nodes === defaultNodes(definition) ? undefined : check.nodes,
@@ -84,7 +84,7 @@ function argumentsOf(definition: AnyDefinition, check: PathSearch): Arguments {
 /** Whether the caller set nothing that could conflict with the narrow bounds of the recorded search. */
 function isUnconstrained(input: Input, recorded: Arguments): boolean {
   const own = [input.bounds, input.operations, input.settings, input.first_steps, input.only];
-  const nodes = recorded.nodes ?? defaultNodes(protocolNamed(input.protocol ?? ''));
+  const nodes = recorded.nodes ?? defaultNodes(getProtocol(input.protocol ?? ''));
   return own.every((each) => each === undefined) && input.properties.length === 0 && (input.nodes ?? nodes) === nodes;
 }
 

@@ -3,9 +3,9 @@
 import { Check } from '../../src/engines/model-checker/check.ts';
 import { CLIENT_GUARD } from '../../src/engines/model-checker/cluster/client-guard.ts';
 import type { ClusterRequest } from '../../src/engines/model-checker/cluster/cluster-request.ts';
-import { modelNamed } from '../../src/engines/model-checker/models/catalogue.ts';
+import { modelNamed } from '../../src/engines/model-checker/models/catalog.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import {
   holdsIfExercised,
   type Requirement,
@@ -18,7 +18,7 @@ import { checkSummary } from './summary.ts';
 import { recordedSearch } from './variant-defaults.ts';
 
 export function verdictOf(check: Check, budget: Budget): Verdict {
-  const { measures, properties, request } = check;
+  const { statistics: measures, properties, request } = check;
   const decided = properties.filter(
     ({ status }) => status === 'holds' || status === 'reached' || status === 'violated',
   );
@@ -50,7 +50,7 @@ export function verdictOf(check: Check, budget: Budget): Verdict {
 }
 
 /** The limit that ended the search, if one did. */
-export function stopReasonOf({ ending, livenessTimedOut }: Check, budget: Budget): string | undefined {
+export function stopReasonOf({ termination: ending, livenessTimedOut }: Check, budget: Budget): string | undefined {
   if (ending === undefined || livenessTimedOut) return budget.exhausted;
   return ending.kind === 'stopped' ? ending.reason : undefined;
 }
@@ -137,7 +137,7 @@ function progressWasMade({ subject, explorer, request }: Check): Requirement {
   if (guards.length === 0) return { isMet: explorer.statistics.unique > 1, missing: 'No step was possible', remedy };
   return {
     isMet: guards.some((name) => explorer.reached.includes(name)),
-    missing: `No explored state satisfies ${listed(guards.map(quoted), 'or')}`,
+    missing: `No explored state satisfies ${formatList(guards.map(quoted), 'or')}`,
     remedy,
   };
 }

@@ -1,17 +1,17 @@
 /** Shortens a counterexample for a brief result. The concise result has the full trace. */
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
-import type { SpecificationAnswer } from './schema.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
+import type { SpecificationResult } from './schema.ts';
 
-type Counterexample = NonNullable<SpecificationAnswer['counterexample']>;
+type Counterexample = NonNullable<SpecificationResult['counterexample']>;
 type Step = Counterexample['steps'][number];
-type BriefStep = { action: string; times?: number | undefined } & BriefAnswer<Pick<Step, 'with' | 'changes' | 'alias'>>;
+type BriefStep = { action: string; times?: number | undefined } & BriefResult<Pick<Step, 'with' | 'changes' | 'alias'>>;
 
 /** A longer path keeps only its actions, its initial state and the changes of its last step. */
 const STEPS_IN_FULL = 12;
 /** Beyond this many steps in a row, repetitions are merged, and then the middle is omitted. */
 const ACTIONS_MAX = 40;
 
-export function briefCounterexample({ steps, ...example }: Counterexample): BriefAnswer<Counterexample> {
+export function briefCounterexample({ steps, ...example }: Counterexample): BriefResult<Counterexample> {
   if (steps.length <= STEPS_IN_FULL) return { ...example, steps };
   const last = steps.length - 1;
   const { loop_from: loopFrom } = example;

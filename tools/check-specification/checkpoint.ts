@@ -1,10 +1,10 @@
 /** Checkpoints of `check_specification`: saving an unfinished check, and deciding whether a saved one can continue. */
 
-import type { ByteReader } from '../../src/engines/model-checker/explore/saved-bytes.ts';
+import type { ByteReader } from '../../src/engines/model-checker/explore/checkpoint-codec.ts';
 import type { SpecificationCheck } from '../../src/engines/tla/check/check-specification.ts';
 import type { CheckpointStore, TextFiles } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { type CheckpointKind, loadCheckpoint, type Saved, storeCheckpoint } from '../check-model/checkpoints.ts';
+import { type CheckpointKind, loadCheckpoint, type SaveResult, storeCheckpoint } from '../check-model/checkpoints.ts';
 import { SEMANTICS, usesCorrectedConstruct } from './corrected-semantics.ts';
 import { type LoadedSpecification, loadSpecification } from './load-specification.ts';
 import type { SpecificationRequest } from './schema.ts';
@@ -69,7 +69,7 @@ export async function saveCheck(
   check: SpecificationCheck,
   { input, read }: CheckInput,
   store: CheckpointStore,
-): Promise<Saved> {
+): Promise<SaveResult> {
   if (!check.isUnfinished) return {};
   // A slow state and the liveness check cannot be saved halfway: they need a higher limit from the same checkpoint.
   if (!check.search.hasAdvanced) return check.search.isRestored ? defined({ checkpoint: input.continue }) : {};

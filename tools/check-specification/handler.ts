@@ -3,7 +3,7 @@
  * memory limits, and renders the counterexample.
  */
 
-import type { ByteReader } from '../../src/engines/model-checker/explore/saved-bytes.ts';
+import type { ByteReader } from '../../src/engines/model-checker/explore/checkpoint-codec.ts';
 import { type Finding, SpecificationCheck } from '../../src/engines/tla/check/check-specification.ts';
 import type { Counts } from '../../src/engines/tla/check/search.ts';
 import type { TraceStep } from '../../src/engines/tla/check/trace.ts';
@@ -11,7 +11,7 @@ import { lanesOf, type TraceLanes } from '../../src/engines/tla/check/trace-lane
 import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
 import { LimitError } from '../../src/engines/tla/values/meter.ts';
 import { evaluationError } from '../../src/engines/tla/values/value-error.ts';
-import { type Budget, type Progress, reservingTime } from '../../src/kernel/budget.ts';
+import { type Budget, type Progress, withTimeReserve } from '../../src/kernel/budget.ts';
 import type { CheckpointStore, TextFiles } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail } from '../../src/kernel/failure.ts';
@@ -19,7 +19,7 @@ import { withNotes } from '../../src/kernel/verdict.ts';
 import { renderSequenceDiagram, type SequenceStep } from '../../src/render/diagrams/sequence-diagram.ts';
 import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
-import { restored } from '../check-model/checkpoints.ts';
+import { resumeOrRestart } from '../check-model/checkpoints.ts';
 import { prepareCheck, saveCheck } from './checkpoint.ts';
 import { reportCompileLimit, reportOf, reportParseOnly, reportProblems } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
@@ -37,7 +37,7 @@ const BYTES_PER_MB = 1024 ** 2;
 /** The share of the time limit for checking; the rest is for writing a checkpoint. */
 const CHECKING_SHARE = 0.95;
 
-export async function answerSpecification(
+export async function handleCheckSpecification(
   request: SpecificationRequest,
   context: SpecificationContext,
 ): Promise<SpecificationReport> {
@@ -50,11 +50,11 @@ export async function answerSpecification(
     bytesMax: input.max_memory_mb * BYTES_PER_MB,
     continuesAfterViolation: input.full_space === true,
   };
-  const budget = reservingTime(context.budget, CHECKING_SHARE);
+  const budget = withTimeReserve(context.budget, CHECKING_SHARE);
   const explored = catchEvaluationErrors(() => {
     const start = (saved?: ByteReader): SpecificationCheck =>
       new SpecificationCheck(specification, limits, saved, budget);
-    const { check, note: restoringNote } = restored(start, from, 'check');
+    const { check, note: restoringNote } = resumeOrRestart(start, from, 'check');
     return { check, restoringNote, outcome: check.run(budget, progressOf(check, input, context)) };
   });
   if (explored instanceof LimitError) return reportCompileLimit(specification, explored);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
 import { askTool } from '../testdata/ask-tool.ts';
-import type { SpecificationAnswer } from './schema.ts';
+import type { SpecificationResult } from './schema.ts';
 
 const MODULE = String.raw`---- MODULE Pair ----
 EXTENDS Naturals
@@ -23,7 +23,7 @@ Unused == 1
 ====`;
 
 describe('warnings', () => {
-  const { answerTo: check } = askTool<SpecificationAnswer>('check_specification');
+  const { answerTo: check } = askTool<SpecificationResult>('check_specification');
   const config = (more: string, behavior = 'Spec'): string =>
     `SPECIFICATION ${behavior} INVARIANT Small CONSTANT Max = 2 ${more}`;
 
@@ -66,7 +66,7 @@ describe('files', () => {
   const base = mkdtempSync(join(tmpdir(), 'quorate-spec-'));
   afterAll(() => rmSync(base, { recursive: true }));
   const root = join(base, 'allowed');
-  const { answerTo, refusalOf } = askTool<SpecificationAnswer>('check_specification', {
+  const { answerTo, refusalOf } = askTool<SpecificationResult>('check_specification', {
     files: createTextFiles([root]),
   });
   const VIOLATED = 'SPECIFICATION Spec\nINVARIANT Small\nCONSTANT Max = 3\n';

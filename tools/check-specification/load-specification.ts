@@ -11,11 +11,11 @@ import {
   parseConfiguration,
 } from '../../src/engines/tla/configuration/parse-configuration.ts';
 import { isStandard } from '../../src/engines/tla/modules/library.ts';
-import { linkSpecification } from '../../src/engines/tla/names/link-specification.ts';
+import { resolveSpecification } from '../../src/engines/tla/names/resolve-specification.ts';
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
 import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
 import type { Source } from '../../src/engines/tla/syntax/source.ts';
-import { FILE_IS_ABSENT, type TextFiles } from '../../src/kernel/call-services.ts';
+import { FILE_NOT_FOUND, type TextFiles } from '../../src/kernel/call-services.ts';
 import { fingerprint } from '../../src/kernel/canonical-json.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
@@ -49,7 +49,7 @@ export function loadSpecification(input: SpecificationRequest, files: TextFiles)
   if (configFile !== undefined) read[configFile.name] = fingerprint(configFile.text);
   const { configuration, problems } = configurationOf(input, configFile);
   if (configuration === undefined) return { specification: undefined, problems, read };
-  const resolved = linkSpecification({ root, textOf, configuration, usesDefaultBehavior: configFile === undefined });
+  const resolved = resolveSpecification({ root, textOf, configuration, usesDefaultBehavior: configFile === undefined });
   if (resolved.specification === undefined) return { ...resolved, read };
   const warnings = [...resolved.specification.warnings, ...ignoredArguments(input, [...unusedModules.keys()])];
   return { specification: { ...resolved.specification, warnings }, problems: [], read };
@@ -173,7 +173,7 @@ function readSiblingFile(path: string, name: string, files: TextFiles): string |
   );
   if (read.ok) return read.value;
   const { failure } = read;
-  if (failure.message === FILE_IS_ABSENT) return undefined;
+  if (failure.message === FILE_NOT_FOUND) return undefined;
   throw new FailureError({
     ...failure,
     message: `${name} (next to ${baseName(path)}) is required, but ${failure.message}`,

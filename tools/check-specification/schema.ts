@@ -7,12 +7,12 @@ import {
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
-  closingFields,
   responseFormatField,
   summaryField,
   timeLimitField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
 const TEXT_LENGTH_MAX = 2_000_000;
@@ -172,9 +172,9 @@ export const specificationResultSchema = z.object({
     .describe('The counterexample as an SVG timeline with the values of the variables.'),
   stopped_by: z.string().optional().describe('The reason why the check stopped early.'),
   checkpoint: z.string().optional().describe('Checkpoint id. Resume with check_specification {"continue": …}.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type SpecificationRequest = z.output<typeof specificationRequestSchema>;
 export type SpecificationReport = WithVerdict<Omit<z.input<typeof specificationResultSchema>, 'reproduce'>>;
-export type SpecificationAnswer = z.output<typeof specificationResultSchema>;
+export type SpecificationResult = z.output<typeof specificationResultSchema>;

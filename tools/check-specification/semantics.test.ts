@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { askTool } from '../testdata/ask-tool.ts';
-import type { SpecificationAnswer } from './schema.ts';
+import type { SpecificationResult } from './schema.ts';
 import { EVALUATION, INSTANCES, OVERRIDES } from './testdata/semantic-cases.ts';
 
-const { answerTo: check } = askTool<SpecificationAnswer>('check_specification');
+const { answerTo: check } = askTool<SpecificationResult>('check_specification');
 
 describe.each([
   ['overrides', OVERRIDES],

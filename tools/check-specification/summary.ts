@@ -4,7 +4,7 @@ import type { CheckOutcome, Finding, Stop } from '../../src/engines/tla/check/ch
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
 import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
 import { positionOf, type Span, textAt } from '../../src/engines/tla/syntax/source.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import {
   type Exercised,
   holdsIfExercised,
@@ -102,7 +102,7 @@ function holdsText({ name, checked }: Specification, outcome: CheckOutcome): str
 /** A model that stays in its initial states is a common way to test operators, and a common sign of a wrong guard. */
 function idleNote({ counts, neverFired }: CheckOutcome): string {
   if (counts.depth > 1 || neverFired.length === 0) return '';
-  return ` Only initial states were checked: ${listed(neverFired.map(({ name }) => name))} never fired.`;
+  return ` Only initial states were checked: ${formatList(neverFired.map(({ name }) => name))} never fired.`;
 }
 
 /** An unfinished search is breadth-first, so it has checked every state up to the last complete level. */

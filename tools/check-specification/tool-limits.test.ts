@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/saved-bytes.ts';
+import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/checkpoint-codec.ts';
 import { createBudget } from '../../src/kernel/budget.ts';
 import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
 import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
-import { answerSpecification } from './handler.ts';
+import { handleCheckSpecification } from './handler.ts';
 import { type SpecificationReport, specificationRequestSchema } from './schema.ts';
 
 const checkpoints = createMemoryCheckpointStore();
@@ -14,7 +14,7 @@ function call(request: object, polls = Number.POSITIVE_INFINITY): Promise<Specif
   const deadline = { nowMs: () => 0, atMs: 1, limitMs: 1 };
   const budget = createBudget({ steps: 1e9, deadline, isInterrupted: () => --remaining <= 0 });
   const context = { budget, progress: () => {}, elapsedMs: () => 0, files: createTextFiles([]), checkpoints };
-  return answerSpecification(specificationRequestSchema.parse(request), context);
+  return handleCheckSpecification(specificationRequestSchema.parse(request), context);
 }
 
 const moduleOf = (...lines: string[]): string =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { askTool } from '../testdata/ask-tool.ts';
-import type { SpecificationAnswer } from './schema.ts';
+import type { SpecificationResult } from './schema.ts';
 
-const { answerTo } = askTool<SpecificationAnswer>('check_specification');
+const { answerTo } = askTool<SpecificationResult>('check_specification');
 
-function check(lines: string, options: object = {}): Promise<SpecificationAnswer> {
+function check(lines: string, options: object = {}): Promise<SpecificationResult> {
   return answerTo({ specification: `EXTENDS Naturals, TLC\nVARIABLE x\n${lines}`, ...options });
 }
 

@@ -2,12 +2,12 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { markupFaults } from '../../src/render/diagrams/testdata/xml-checker.ts';
+import { markupErrors } from '../../src/render/diagrams/testdata/xml-checker.ts';
 import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
 import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
 import type { ModelCheckReport } from '../check-model/schema.ts';
 import { askTool } from '../testdata/ask-tool.ts';
-import type { SpecificationAnswer } from './schema.ts';
+import type { SpecificationResult } from './schema.ts';
 
 const COUNTER = [
   '---- MODULE Counter ----',
@@ -143,7 +143,7 @@ Next == \E n \in Node : Lead(n) \/ \E to \in Node : n # to /\ Vote(n, to)`;
     expect(String(svg).match(/class="ln-name">[^<]*/g)).toEqual(
       ['n1', 'n2', 'n3', 'leaders'].map((name) => `class="ln-name">${name}`),
     );
-    expect(markupFaults(String(svg))).toEqual([]);
+    expect(markupErrors(String(svg))).toEqual([]);
   });
 
   test('is omitted if there is no violation', async () => {
@@ -166,7 +166,7 @@ describe('a check that reaches a limit', () => {
   const caller = (checkpoints = createMemoryCheckpointStore()) => {
     let now = 0;
     const services = { files: createTextFiles([folder]), checkpoints, nowMs: () => ++now };
-    return askTool<SpecificationAnswer>('check_specification', services);
+    return askTool<SpecificationResult>('check_specification', services);
   };
 
   test('resumes in later calls and reaches the same result as a single call', async () => {

@@ -1,6 +1,6 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefCounterexample } from './brief.ts';
-import { answerSpecification } from './handler.ts';
+import { handleCheckSpecification } from './handler.ts';
 import { specificationRequestSchema, specificationResultSchema } from './schema.ts';
 
 const COUNTER = [
@@ -45,7 +45,7 @@ export const checkSpecification = defineTool({
     },
     { title: 'No specification', input: { invariants: ['TypeOK'] }, fails: 'input/missing' },
   ],
-  run: (request, context) => answerSpecification(request, context),
+  run: (request, context) => handleCheckSpecification(request, context),
   brief: ({
     states,
     properties,

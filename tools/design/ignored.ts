@@ -1,14 +1,14 @@
 /** Finds the arguments that have no effect on a design, a review or a handoff. */
 
-import { settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { SettingValues } from '../../src/engines/protocols/settings.ts';
 import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths } from '../../src/kernel/ignored-when.ts';
 import type { HandoffRequest } from '../../src/runtime/schemas/handoff.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { ProposedSolution } from '../../src/runtime/schemas/solution.ts';
+import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
 import { ignoredSettingNotes } from '../analyze-quorum/ignored-settings.ts';
-import { situationOf } from '../analyze-quorum/situation.ts';
 import { numberFieldOf } from './review/claims.ts';
 import { consistencyOf } from './solution/requirements.ts';
 
@@ -16,10 +16,10 @@ import { consistencyOf } from './solution/requirements.ts';
 export function ignoredProblemNotes(problem: DistributedProblem, nodes: number): string[] {
   const isWeaker = problem.problem_type === 'consensus' && consistencyOf(problem) !== 'linearizable';
   const outcomeOf = (settings: SettingValues): unknown => {
-    const product = systemNamed(problem.system ?? '', 'replication');
+    const product = resolveProduct(problem.system ?? '', 'replication');
     const values = settingsOf(product, settings);
     return [
-      situationOf({ ...problem, nodes, settings }),
+      analyzeDeployment({ ...problem, nodes, settings }),
       product.consistency?.(values, nodes),
       product.simulation?.(values, nodes).protocol,
     ];

@@ -21,7 +21,7 @@ export function claimsOfPlan(
     { kind: 'survives_failures', failures },
     ...when(isOneGroup, { kind: 'stops_at_failures', failures: nodes - writeQuorum + 1 }),
     ...when(isLinearizable, { kind: 'linearizable' }),
-    ...when(candidate.servesEverySide, { kind: 'writable_on_every_side' }),
+    ...when(candidate.isMinorityWritable, { kind: 'writable_on_every_side' }),
     ...when(candidate.faultModel === 'byzantine', { kind: 'tolerates_byzantine' }),
     ...when(problem.network_assumptions?.partition_probability !== undefined, {
       kind: 'available',

@@ -6,11 +6,11 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
-import { remarkOn, settingsOf, systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { mainCaveatOf, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution } from '../../src/runtime/schemas/solution.ts';
-import { situationOf } from '../analyze-quorum/situation.ts';
+import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
 import { ignoredProblemNotes } from './ignored.ts';
 import { claimsOfPlan } from './plan-claims.ts';
 import { planConflicts } from './problem-types/conflict.ts';
@@ -21,7 +21,7 @@ import { planTransactions } from './problem-types/transaction.ts';
 import { checklistFor } from './solution/checklist.ts';
 import { explorationEvidence, simulationEvidence } from './solution/describe-results.ts';
 import type { Exploration } from './solution/exploration.ts';
-import { precomputedExploration } from './solution/explored.ts';
+import { precomputedExploration } from './solution/explore.ts';
 import { findingsOf, type SolutionFindings } from './solution/findings.ts';
 import { groupEvidence } from './solution/group-evidence.ts';
 import { fewerVoters, nextSteps } from './solution/next-steps.ts';
@@ -58,7 +58,7 @@ export function solve(problem: DistributedProblem, context: SolveContext): Solve
   const requirements = requirementsOf(problem);
   const plan = PLANNERS[requirements.type](requirements, context);
   const { group, layer } = plan;
-  const situation = situationOf({ ...problem, nodes: group.nodes });
+  const situation = analyzeDeployment({ ...problem, nodes: group.nodes });
   const retry = retrySettings(group.noticeMs);
   const hasOwnTimeouts = productUsesProtocol(problem, group);
   // Compute the evidence first: it always finishes, while the simulations may use up the rest of the budget.
@@ -120,7 +120,7 @@ function productUsesProtocol(
   { candidate, nodes }: ReplicaGroup,
 ): boolean {
   if (name === undefined) return false;
-  const product = systemNamed(name, 'replication');
+  const product = resolveProduct(name, 'replication');
   return product.simulation?.(settingsOf(product, settings), nodes).protocol === candidate.id;
 }
 
@@ -131,11 +131,11 @@ function describeProduct(problem: DistributedProblem, group: ReplicaGroup): stri
   const { system: name, settings } = problem;
   const { nodes, card } = group;
   if (name === undefined) return [];
-  const { title } = systemNamed(name, 'replication');
+  const { title } = resolveProduct(name, 'replication');
   const relation = productUsesProtocol(problem, group)
     ? `${title} uses this protocol; tune_timeouts gives its timeouts.`
     : `This is a design with ${card.name}, which is not how ${title} works.`;
-  const remark = remarkOn(name, settings, nodes);
+  const remark = mainCaveatOf(name, settings, nodes);
   return remark === '' ? [relation] : [relation, `${title} itself: ${remark}`];
 }
 

@@ -9,7 +9,7 @@ import { lintPolicy } from '../../src/engines/retry/lint-policy.ts';
 import { attemptsPerCall, layeredAttempts, successInTime } from '../../src/engines/retry/load.ts';
 import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { scheduleOf } from '../../src/engines/retry/schedule.ts';
-import { CLIENTS_ASSUMED, UTILIZATION_ASSUMED } from '../../src/kernel/assumed.ts';
+import { CLIENTS_DEFAULT, UTILIZATION_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatPercent } from '../../src/kernel/format.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
@@ -34,7 +34,7 @@ import { targetConfigs, targetNames } from './target-configs.ts';
 
 export function handleGenerateRetryConfig(request: RetryRequest): RetryReport {
   const { policy, isIdempotent, latency } = readRequest(request);
-  const { failure_rate: failureRate, layers, clients = CLIENTS_ASSUMED, utilization = UTILIZATION_ASSUMED } = request;
+  const { failure_rate: failureRate, layers, clients = CLIENTS_DEFAULT, utilization = UTILIZATION_DEFAULT } = request;
   const operation = { name: request.operation, isIdempotent };
   const configs = targetConfigs(request.targets, policy, operation);
   const attempts = configs.length === 0 ? [policy.maxAttempts] : configs.map((config) => config.attempts);
@@ -127,7 +127,7 @@ function evidenceOf(
 
 function assumptionsOf(
   { attemptTimeoutMs, deadlineMs, retryBudget }: RetryPolicy,
-  { latency_ms: latency, clients = CLIENTS_ASSUMED, utilization = UTILIZATION_ASSUMED }: RetryRequest,
+  { latency_ms: latency, clients = CLIENTS_DEFAULT, utilization = UTILIZATION_DEFAULT }: RetryRequest,
 ): string[] {
   return [
     `attempts fail independently, except in the simulated outage${deadlineMs === undefined || attemptTimeoutMs === undefined ? '' : ', and take their whole timeout'}`,

@@ -4,7 +4,7 @@
 
 import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
 import type { TargetOperation } from '../../src/engines/retry/targets/target.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen } from '../../src/kernel/ignored-when.ts';
 import type { RetryRequest } from './schema.ts';
@@ -59,6 +59,8 @@ export function unexpressedSettingNotes(
     if (value === undefined) return [];
     const without = targetConfigs(names, others, operation);
     const unchanged = names.filter((_, index) => without[index]?.row.content === configs[index]?.row.content);
-    return unchanged.length === 0 ? [] : [`${argument} had no effect on the configuration for ${listed(unchanged)}.`];
+    return unchanged.length === 0
+      ? []
+      : [`${argument} had no effect on the configuration for ${formatList(unchanged)}.`];
   });
 }

@@ -1,8 +1,13 @@
 /** Input and output schemas of `generate_retry_config`. */
 import * as z from 'zod';
 import { ALL_ERRORS, DEFAULT_POLICY, JITTERS } from '../../src/engines/retry/policy.ts';
-import { CLIENTS_ASSUMED, UTILIZATION_ASSUMED } from '../../src/kernel/assumed.ts';
-import { closingFields, responseFormatField, seedField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { CLIENTS_DEFAULT, UTILIZATION_DEFAULT } from '../../src/kernel/argument-defaults.ts';
+import {
+  responseFormatField,
+  seedField,
+  summaryField,
+  trailingFields,
+} from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
 const ATTEMPTS_MAX = 100;
@@ -54,7 +59,7 @@ export const retryRequestSchema = z.strictObject({
       .min(2)
       .max(CLIENTS_MAX)
       .optional()
-      .meta({ default: CLIENTS_ASSUMED })
+      .meta({ default: CLIENTS_DEFAULT })
       .describe('Clients that write the same row simultaneously, default 100.'),
   ),
   utilization: unlisted(
@@ -63,7 +68,7 @@ export const retryRequestSchema = z.strictObject({
       .min(0.05)
       .max(0.95)
       .optional()
-      .meta({ default: UTILIZATION_ASSUMED })
+      .meta({ default: UTILIZATION_DEFAULT })
       .describe('Load of the server before an outage, as a fraction of its capacity, default 0.8.'),
   ),
   charts: unlisted(z.boolean().default(false).describe('Adds charts as SVG.')),
@@ -208,7 +213,7 @@ export const retryReportSchema = z.object({
     )
     .optional()
     .describe('Charts of load by failure rate, finished clients over time, and success rate around the outage.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type RetryRequest = z.output<typeof retryRequestSchema>;

@@ -5,9 +5,9 @@
 
 import type { RetryableError, RetryPolicy } from '../../src/engines/retry/policy.ts';
 import type { Schedule } from '../../src/engines/retry/schedule.ts';
-import { UTILIZATION_ASSUMED } from '../../src/kernel/assumed.ts';
-import { roundFigure } from '../../src/kernel/figures.ts';
-import { formatNumber, formatPercent, listed } from '../../src/kernel/format.ts';
+import { UTILIZATION_DEFAULT } from '../../src/kernel/argument-defaults.ts';
+import { formatList, formatNumber, formatPercent } from '../../src/kernel/format.ts';
+import { roundSignificant } from '../../src/kernel/rounding.ts';
 import type { Recovery } from './effects.ts';
 import type { RetryRequest } from './schema.ts';
 import type { TargetConfig } from './target-configs.ts';
@@ -36,13 +36,13 @@ export function summaryOf(outcome: Outcome, { failure_rate: failureRate, utiliza
   const share =
     success > DISPLAYED_SUCCESS_MAX && success < 1
       ? `over ${formatPercent(DISPLAYED_SUCCESS_MAX)}`
-      : formatPercent(roundFigure(success));
+      : formatPercent(roundSignificant(success));
   const unretried = unretriedErrors(policy, configs);
-  const errors = listed(unretried, 'or');
+  const errors = formatList(unretried, 'or');
   const except = errors === '' ? '' : `, but no retry after ${errors}`;
   const qualifier = errors === '' ? '' : ' with a retryable error';
   const danger = isKeptDown(outcome)
-    ? ` After an outage, these retries can keep a service at ${formatPercent(utilization ?? UTILIZATION_ASSUMED)} utilization down, unless a retry budget limits them.`
+    ? ` After an outage, these retries can keep a service at ${formatPercent(utilization ?? UTILIZATION_DEFAULT)} utilization down, unless a retry budget limits them.`
     : '';
   return `${attempts}${except}: ${share} of calls succeed if ${formatPercent(failureRate)} of attempts fail${qualifier}. ${describeWorstCase(outcome)}${danger}`;
 }

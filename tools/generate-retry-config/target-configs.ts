@@ -1,7 +1,7 @@
 /** Generates the configuration of each requested target. */
 
 import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
-import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalogue.ts';
+import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalog.ts';
 import type { EmittedConfig, RetryTarget, TargetOperation } from '../../src/engines/retry/targets/target.ts';
 import { closestName } from '../../src/kernel/closest-name.ts';
 import { fail } from '../../src/kernel/failure.ts';

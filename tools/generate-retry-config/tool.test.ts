@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalogue.ts';
+import { RETRY_TARGETS } from '../../src/engines/retry/targets/catalog.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { handleGenerateRetryConfig } from './handler.ts';
 import { retryRequestSchema } from './schema.ts';

@@ -1,5 +1,5 @@
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
-import { roundFigures } from '../../src/kernel/figures.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
+import { roundSignificantDeep } from '../../src/kernel/rounding.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { handleGenerateRetryConfig } from './handler.ts';
 import { ignoredRetryArguments } from './ignored.ts';
@@ -52,7 +52,7 @@ const WAIT_ARGUMENTS = [
 const BRIEF_ATTEMPTS_MAX = 10;
 
 /** With targets, returns their configurations; otherwise the policy and its effects. */
-function briefReport(report: RetryReport, request: RetryRequest): BriefAnswer<RetryReport> {
+function briefReport(report: RetryReport, request: RetryRequest): BriefResult<RetryReport> {
   const isAboutPolicy = request.targets.length === 0;
   const isAboutWaits = isAboutPolicy && WAIT_ARGUMENTS.some((name) => request[name] !== DEFAULTS[name]);
   const isAboutBudget = isAboutPolicy && request.retry_budget !== undefined;
@@ -67,7 +67,7 @@ function briefReport(report: RetryReport, request: RetryRequest): BriefAnswer<Re
     ...(isAboutPolicy ? { policy: report.policy } : { configs: report.configs }),
     warnings: report.warnings,
     idempotency: idempotency.required ? { ...idempotency, in_flight: inFlight } : { required: false },
-    success_probability: roundFigures(report.success_probability),
+    success_probability: roundSignificantDeep(report.success_probability),
     amplification: report.amplification,
     longest_call_ms: report.longest_call_ms,
     ...(isAboutWaits && { schedule: briefSchedule(report.schedule), total_wait_ms: report.total_wait_ms }),
@@ -83,8 +83,8 @@ function briefReport(report: RetryReport, request: RetryRequest): BriefAnswer<Re
   };
 }
 
-function briefSchedule(schedule: RetryReport['schedule']): BriefAnswer<RetryReport['schedule']> {
+function briefSchedule(schedule: RetryReport['schedule']): BriefResult<RetryReport['schedule']> {
   return schedule
     .slice(1, BRIEF_ATTEMPTS_MAX)
-    .map(({ attempt, wait_ms, in_time }) => ({ attempt, wait_ms: roundFigures(wait_ms), in_time }));
+    .map(({ attempt, wait_ms, in_time }) => ({ attempt, wait_ms: roundSignificantDeep(wait_ms), in_time }));
 }

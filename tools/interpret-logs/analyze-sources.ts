@@ -6,7 +6,7 @@ import { type Diagnosis, diagnose, type Interpretation } from '../../src/engines
 import { type Meter, metered, UNMETERED } from '../../src/engines/logs/meter.ts';
 import type { SourceLog } from '../../src/engines/logs/read-log.ts';
 import { assembleIncident, type Incident } from '../../src/engines/logs/timeline/incident.ts';
-import { type Budget, reservingTime } from '../../src/kernel/budget.ts';
+import { type Budget, withTimeReserve } from '../../src/kernel/budget.ts';
 import { mayBeLog } from './file-kind.ts';
 import type { LogSources } from './log-sources.ts';
 import { within } from './period.ts';
@@ -35,7 +35,7 @@ export function analyzeSources(sources: LogSources, input: LogRequest, budget: B
   const { logs, truncated } = sources;
   const isSmall = logs.reduce((sum, { events }) => sum + events.length, 0) <= FALLBACK_EVENTS;
   const analyzeAll = (meter: Meter): Interpretation => analyze(logs, (source) => truncated.has(source), meter);
-  const complete = isSmall ? analyzeAll(UNMETERED) : metered(reservingTime(budget, ANALYSIS_SHARE), analyzeAll);
+  const complete = isSmall ? analyzeAll(UNMETERED) : metered(withTimeReserve(budget, ANALYSIS_SHARE), analyzeAll);
   if (complete !== undefined && truncated.size === 0) return withSupportedFindings(complete, sources, false);
 
   const eventsMax = Math.ceil(FALLBACK_EVENTS / logs.length);

@@ -25,7 +25,7 @@ const QUOTED_MESSAGES_MIN = 3;
 
 /** Whether the name or the first line marks documentation, settings or source code, and the content agrees. */
 export function isDocument(log: SourceLog, start: string): boolean {
-  const { name, lines, timestamped, recognised } = log;
+  const { name, lines, timestamped, recognized: recognised } = log;
   // Prose can match a known message by chance, but it has no timestamps.
   const isLogLike =
     Math.min(timestamped, recognised) >= QUOTED_MESSAGES_MIN || timestamped > lines * TIMESTAMPED_SHARE_MIN;
@@ -41,8 +41,8 @@ export function mayBeLog(log: SourceLog): boolean {
   if (log.lines === 0) return false;
   const withLevel = log.shapes.filter(({ level }) => level > 0);
   return (
-    Math.max(log.timestamped, log.recognised) > log.lines * TIMESTAMPED_SHARE_MIN ||
-    Math.min(log.timestamped, log.recognised) > 0 ||
+    Math.max(log.timestamped, log.recognized) > log.lines * TIMESTAMPED_SHARE_MIN ||
+    Math.min(log.timestamped, log.recognized) > 0 ||
     log.lines <= EXCERPT_LINES ||
     withLevel.some(({ firstLine, types }) => firstLine <= EXCERPT_LINES || types.size > 0) ||
     withLevel.reduce((sum, { count }) => sum + count, 0) >= log.lines * LEVEL_SHARE_MIN

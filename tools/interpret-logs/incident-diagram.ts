@@ -11,7 +11,7 @@ import { UNMETERED } from '../../src/engines/logs/meter.ts';
 import { ZOOM_MARGIN_MS, ZOOM_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import type { DrawnIncident, DrawnLogNode } from '../../src/render/diagrams/drawn-incident.ts';
+import type { DiagramIncident, DiagramLogNode } from '../../src/render/diagrams/incident-data.ts';
 import { renderIncidentPage } from '../../src/render/diagrams/incident-page.ts';
 import { renderIncidentTimeline } from '../../src/render/diagrams/incident-timeline.ts';
 import { PAGE_EVENTS_MAX } from '../../src/render/diagrams/page/scene.ts';
@@ -59,7 +59,7 @@ function incidentDiagram(
   first: Diagnosis,
   incident: Situation,
   cite: (location: LogLocation) => Citation,
-): DrawnIncident {
+): DiagramIncident {
   const { names } = incident.names;
   const evidence = first.evidence.map((event) => {
     const { source, line, excerpt } = cite(event);
@@ -94,8 +94,8 @@ function incidentDiagram(
     isFailure: first.mode !== 'healthy' && first.mode !== 'insufficient_evidence',
     ...visiblePeriod(first, incident),
     nodes: [...lanes.keys()].map((node) => diagramNode(names[node] ?? '', incident.writers[node])),
-    reigns: assignLanes(leaderships),
-    troubles: assignLanes(faultBars),
+    leadershipPeriods: assignLanes(leaderships),
+    faults: assignLanes(faultBars),
     ...diagramEvents(incident, assignLanes),
     evidence: assignLanes(evidence),
   };
@@ -105,7 +105,7 @@ function incidentDiagram(
 function diagramEvents(
   incident: Situation,
   assignLanes: <T extends { readonly node: number }>(all: readonly T[]) => T[],
-): Pick<DrawnIncident, 'events' | 'eventsLeftOut'> {
+): Pick<DiagramIncident, 'events' | 'eventsLeftOut'> {
   const { names } = incident.names;
   const key = keyEvents(incident);
   const keySet = new Set<unknown>(key);
@@ -118,10 +118,10 @@ function diagramEvents(
     isDecisive: index < key.length,
   }));
   events.sort((a, b) => a.atMs - b.atMs);
-  return { events: assignLanes(events), eventsLeftOut: others.length - visible.length };
+  return { events: assignLanes(events), omittedEvents: others.length - visible.length };
 }
 
-function diagramNode(name: string, log: Incident['writers'][number] | undefined): DrawnLogNode {
+function diagramNode(name: string, log: Incident['writers'][number] | undefined): DiagramLogNode {
   if (log?.firstMs === undefined || log.lastMs === undefined) return { name };
   const { offsetMs, uncertaintyMs, pairs } = log.offset;
   const clock = pairs > 0 ? { offsetMs, uncertaintyMs } : undefined;
@@ -138,7 +138,7 @@ function describeEvent({ type, node, about, details }: IncidentEvent, names: rea
 function visiblePeriod(
   { fromMs, untilMs, evidence, mode }: Diagnosis,
   { fromMs: wholeFromMs = 0, untilMs: wholeUntilMs = 1 }: Incident,
-): Pick<DrawnIncident, 'fromMs' | 'untilMs' | 'wholeFromMs' | 'wholeUntilMs'> {
+): Pick<DiagramIncident, 'fromMs' | 'untilMs' | 'wholeFromMs' | 'wholeUntilMs'> {
   const whole = { wholeFromMs, wholeUntilMs };
   const times = [fromMs, untilMs, ...evidence.map(({ timeMs }) => timeMs)].filter(Number.isFinite);
   const from = Math.min(...times);

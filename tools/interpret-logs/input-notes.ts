@@ -1,7 +1,7 @@
 /** Sentences for the summary about files that were not analyzed and arguments that had no effect. */
 
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
-import { listed, plural } from '../../src/kernel/format.ts';
+import { formatList, plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import type { Analysis } from './analyze-sources.ts';
@@ -25,7 +25,7 @@ export function partialNotice({ partial }: Analysis, { truncated }: LogSources):
   const remedy = limits.has('memory limit')
     ? 'pass fewer or shorter files'
     : 'raise time_limit_ms or pass shorter files';
-  return `Partial result: the ${listed([...limits])} allowed analyzing only the first ${plural(partial.events, 'event')}; ${remedy}. `;
+  return `Partial result: the ${formatList([...limits])} allowed analyzing only the first ${plural(partial.events, 'event')}; ${remedy}. `;
 }
 
 export function inputNotes(input: LogRequest, sources: LogSources, incident: Incident): readonly string[] {
@@ -45,7 +45,9 @@ function fileNotes({ logs, unread }: LogSources, { writers }: Incident): readonl
   const skipped = [...groupBy([...unread, ...ignored], ({ reason }) => reason)].map(
     ([reason, files]) => `${namesOf(files)} (${reason})`,
   );
-  const unknown = logs.filter(({ lines, recognised }, source) => lines > 0 && recognised === 0 && analyzed.has(source));
+  const unknown = logs.filter(
+    ({ lines, recognized: recognised }, source) => lines > 0 && recognised === 0 && analyzed.has(source),
+  );
   const folder = commonFolder([...logs, ...unread].map(({ name }) => name));
   return [
     ...(skipped.length === 0 ? [] : [`Not analyzed: ${shortened(skipped).join('; ')}.`]),
@@ -65,19 +67,22 @@ function nameNotes({ nodeNames }: LogSources, { writers }: Incident): readonly s
   const unused = [...new Set(nodeNames.filter((name) => name !== undefined))].filter((name) => !isUsed(name));
   if (unused.length === 0) return [];
   return [
-    `The node name ${listed(shortened(unused))} had no effect: that log names its own nodes, or was not analyzed.`,
+    `The node name ${formatList(shortened(unused))} had no effect: that log names its own nodes, or was not analyzed.`,
   ];
 }
 
 function systemNotes({ system }: LogRequest, { logs }: Incident): readonly string[] {
-  const isUnmatched = system !== undefined && logs.every(({ recognised }) => recognised === 0);
+  const isUnmatched = system !== undefined && logs.every(({ recognized: recognised }) => recognised === 0);
   return isUnmatched ? ['No line is a known message of the given system; omit system to detect it.'] : [];
 }
 
 function periodNotes({ since, until }: LogRequest, incident: Incident): readonly string[] {
   const { period, fromMs, untilMs, events } = incident;
   if (period === undefined) return [];
-  const argumentNames = listed([...(since === undefined ? [] : ['since']), ...(until === undefined ? [] : ['until'])]);
+  const argumentNames = formatList([
+    ...(since === undefined ? [] : ['since']),
+    ...(until === undefined ? [] : ['until']),
+  ]);
   if (fromMs === undefined || untilMs === undefined)
     return [`${argumentNames} had no effect: the logs have no timestamps.`];
   if (period.fromMs <= fromMs && period.untilMs >= untilMs)

@@ -1,6 +1,6 @@
 /** Reads the logs of a call, inline or from files: once to parse events, and again to fetch the quoted lines. */
 
-import { systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import { LOG_FORMATS } from '../../src/catalog/products/log-formats.ts';
 import { arrayLines } from '../../src/engines/logs/lines/array-lines.ts';
 import { eachLine } from '../../src/engines/logs/lines/lines.ts';
@@ -126,7 +126,7 @@ function readOne(log: OpenableLog, source: number, options: ReadLogOptions, stat
 
 function optionsFor({ system }: LogRequest): ReadLogOptions {
   if (system === undefined) return { formats: LOG_FORMATS };
-  const { id } = systemNamed(system, 'log');
+  const { id } = resolveProduct(system, 'log');
   return { formats: LOG_FORMATS.filter((format) => format.id === id) };
 }
 

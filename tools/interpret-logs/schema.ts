@@ -1,6 +1,11 @@
 /** Input and output schemas of `interpret_logs`. */
 import * as z from 'zod';
-import { closingFields, responseFormatField, summaryField, timeLimitField } from '../../src/runtime/schemas/answer.ts';
+import {
+  responseFormatField,
+  summaryField,
+  timeLimitField,
+  trailingFields,
+} from '../../src/runtime/schemas/common-fields.ts';
 
 /** Longer logs must be passed by path. */
 const LOG_CHARACTERS_MAX = 4_000_000;
@@ -170,7 +175,7 @@ export const logReportSchema = z.object({
     .optional()
     .describe('Diagram with one lane per node, showing when it was leader, down or partitioned.'),
   page_html: z.string().optional().describe('The diagram as a web page, with the evidence and recovery steps.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type LogRequest = z.output<typeof logRequestSchema>;

@@ -11,7 +11,7 @@ import { formatDuration, formatNodes } from '../../src/engines/logs/detectors/wo
 import type { EventType } from '../../src/engines/logs/event.ts';
 import { DEDUPLICATION_MS, TIMELINE_DURATION_MIN_MS } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
-import { momentText, timeOfDayText } from '../../src/kernel/calendar.ts';
+import { formatTimeOfDay, formatTimestamp } from '../../src/kernel/calendar.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { detailOf, keyEvents } from './event-rows.ts';
 import type { LogReport } from './schema.ts';
@@ -51,8 +51,8 @@ export function timelineAround(
 
 /** Formats `10:20:57.255`, or `11-22T10:20:57.255` if the logs span several days. */
 function formatEntryTime(ms: number, { fromMs = ms, untilMs = ms }: Situation): string {
-  const isOneDay = momentText(fromMs).slice(0, 10) === momentText(untilMs).slice(0, 10);
-  return isOneDay ? timeOfDayText(ms) : momentText(ms).slice(5, -1);
+  const isOneDay = formatTimestamp(fromMs).slice(0, 10) === formatTimestamp(untilMs).slice(0, 10);
+  return isOneDay ? formatTimeOfDay(ms) : formatTimestamp(ms).slice(5, -1);
 }
 
 export function around<T extends { readonly fromMs: number }>(
@@ -96,7 +96,7 @@ function describeLeadership({ leader, term, group, untilMs, end }: LeadershipPer
   const details = [
     ...(term === undefined ? [] : [`term ${term}`]),
     ...(group === '' ? [] : [group]),
-    ...(end?.type === 'leader_stepped_down' ? [`until it stepped down at ${timeOfDayText(untilMs)}`] : []),
+    ...(end?.type === 'leader_stepped_down' ? [`until it stepped down at ${formatTimeOfDay(untilMs)}`] : []),
   ];
   return [`${names.names[leader] ?? 'a node'} led`, ...details].join(', ');
 }

@@ -1,11 +1,11 @@
 /** Formats times for the result. The year is omitted if no log includes it. */
 
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
-import { momentText } from '../../src/kernel/calendar.ts';
+import { formatTimestamp } from '../../src/kernel/calendar.ts';
 
 /** Formats `2026-11-22T10:20:57.255Z`, or `--11-22T10:20:57.255Z` (ISO 8601 without a year). */
 export function formatTime(ms: number, { writers }: Pick<Incident, 'writers'>): string {
-  const text = momentText(ms);
+  const text = formatTimestamp(ms);
   return writers.some(({ writer }) => writer.clock.hasYear) ? text : `-${text.slice(text.indexOf('-'))}`;
 }
 

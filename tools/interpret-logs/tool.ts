@@ -1,7 +1,7 @@
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
+import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { handleInterpretLogs } from './handler.ts';
 import { ignoredArguments } from './input-notes.ts';
 import { type LogReport, logReportSchema, logRequestSchema } from './schema.ts';
@@ -17,7 +17,7 @@ export const interpretLogs = defineTool({
   input: logRequestSchema,
   output: logReportSchema,
   showsPage: true,
-  drawn: DRAWN_PAGE,
+  diagram: PAGE_HTML_FIELD,
   examples: [
     {
       title: 'An etcd follower that lost its leader',
@@ -97,7 +97,7 @@ const TIMELINE_WITH_LEADERS_MAX = 6;
 const EVENTS_MAX = 10;
 
 /** The top finding includes evidence and recovery steps; the other findings are only named. */
-function briefFinding(finding: Finding, index: number, isShort: boolean): BriefAnswer<Finding> {
+function briefFinding(finding: Finding, index: number, isShort: boolean): BriefResult<Finding> {
   const { mode, confidence, certainty, root_cause: cause, nodes, evidence, recovery } = finding;
   if (index > 0) return isShort ? { mode, certainty } : { mode, certainty, root_cause: cause, nodes };
   const locations = evidence.slice(0, 2).map(({ source, line }) => ({ source, line }));
@@ -111,7 +111,7 @@ function withLeaderChanges(leaders: readonly Leader[]): readonly Leader[] {
 }
 
 /** Omits `until`, which is about the same as the next entry's `from`. */
-function briefLeader(leader: Leader): BriefAnswer<Leader> {
+function briefLeader(leader: Leader): BriefResult<Leader> {
   return { ...leader, until: undefined };
 }
 
@@ -148,11 +148,11 @@ function mostRelevant(lines: readonly KeyLine[], limit: number): readonly KeyLin
 
 const UNEXPLAINED_BONUS = 3;
 
-function briefLine({ source, line, excerpt, count, unexplained }: KeyLine): BriefAnswer<KeyLine> {
+function briefLine({ source, line, excerpt, count, unexplained }: KeyLine): BriefResult<KeyLine> {
   return { source, line, excerpt, ...defined({ count: count > 1 ? count : undefined, unexplained }) };
 }
 
-function meanings(lines: readonly KeyLine[]): readonly BriefAnswer<KeyLine>[] {
+function meanings(lines: readonly KeyLine[]): readonly BriefResult<KeyLine>[] {
   const relevant = lines.filter(({ means, unexplained }) => means !== undefined || unexplained === true);
   return mostRelevant(relevant, MEANINGS_MAX).map(({ line, means, unexplained }) => ({
     line,

@@ -5,7 +5,7 @@ import { placeAll } from '../../src/engines/partitioning/placement.ts';
 import { expectedCv, typicalCvRange, virtualNodesFor } from '../../src/engines/partitioning/virtual-nodes.ts';
 import type { Workload } from '../../src/engines/partitioning/workload.ts';
 import { plural } from '../../src/kernel/format.ts';
-import type { Evidence } from '../../src/runtime/schemas/answer.ts';
+import type { Evidence } from '../../src/runtime/schemas/common-fields.ts';
 import { renderLoadChart, renderRingChart } from './charts.ts';
 import type { Cluster } from './cluster.ts';
 import { percent, rounded } from './format.ts';

@@ -3,8 +3,8 @@
 import { type RangeSystem, rangeSystem } from '../../src/engines/partitioning/range-systems.ts';
 import { sampledWorkload, type Workload, zipfWorkload } from '../../src/engines/partitioning/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
-import { grouped } from '../../src/kernel/time-text.ts';
-import type { Evidence } from '../../src/runtime/schemas/answer.ts';
+import { formatThousands } from '../../src/kernel/format-time.ts';
+import type { Evidence } from '../../src/runtime/schemas/common-fields.ts';
 import type { RequestKeys } from './request-keys.ts';
 import type { PartitionRequest } from './schema.ts';
 
@@ -59,11 +59,11 @@ export function partitionsNeeded(load: RequestLoad): { readonly count: number; r
 export function limitEvidence({ system }: RequestLoad): Evidence[] {
   if (system === undefined) return [];
   const { title, bytesMax, requestsMax, source } = system;
-  const requests = requestsMax === undefined ? '' : ` and ${grouped(requestsMax)} requests per second`;
+  const requests = requestsMax === undefined ? '' : ` and ${formatThousands(requestsMax)} requests per second`;
   return [
     {
       kind: 'reference',
-      claim: `A partition of ${title} is limited to ${grouped(Math.round(bytesMax / MB))} MB${requests}.`,
+      claim: `A partition of ${title} is limited to ${formatThousands(Math.round(bytesMax / MB))} MB${requests}.`,
       method: 'documented defaults',
       result: source,
     },

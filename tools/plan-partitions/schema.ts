@@ -5,7 +5,7 @@
  * unlisted aliases.
  */
 import * as z from 'zod';
-import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { responseFormatField, summaryField, trailingFields } from '../../src/runtime/schemas/common-fields.ts';
 import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import {
   normalizeDistribution,
@@ -231,7 +231,7 @@ export const partitionReportSchema = z.object({
     .describe(
       'The values that the system computes for each key, such as slot, token, partition or server; or its table.',
     ),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type PartitionRequest = z.output<typeof partitionRequestSchema>;

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { createPrng } from '../../src/kernel/prng.ts';
-import { markupFaults } from '../../src/render/diagrams/testdata/xml-checker.ts';
+import { markupErrors } from '../../src/render/diagrams/testdata/xml-checker.ts';
 import { askTool } from '../testdata/ask-tool.ts';
 import type { PartitionReport } from './schema.ts';
 
@@ -125,7 +125,7 @@ test('charts are well-formed and deterministic', async () => {
   const input = { nodes: ['a', 'b', 'c'], virtual_nodes: 5, charts: true };
   const { charts = {} } = await plan(input);
   expect(Object.keys(charts)).toEqual(['load_svg', 'ring_svg']);
-  for (const svg of Object.values(charts)) expect(markupFaults(svg)).toEqual([]);
+  for (const svg of Object.values(charts)) expect(markupErrors(svg)).toEqual([]);
   expect((await plan(input)).charts).toEqual(charts);
 });
 

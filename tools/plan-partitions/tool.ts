@@ -1,5 +1,5 @@
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
-import { roundFigures } from '../../src/kernel/figures.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
+import { roundSignificantDeep } from '../../src/kernel/rounding.ts';
 import { renderChartsPage } from '../../src/render/diagrams/charts-page.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { handlePlanPartitions } from './handler.ts';
@@ -15,10 +15,10 @@ export const planPartitions = defineTool({
   input: partitionRequestSchema,
   output: partitionReportSchema,
   showsPage: true,
-  drawn: {
+  diagram: {
     field: 'charts',
-    asked: (input) => ({ ...input, charts: true }),
-    pageOf: (charts) => renderChartsPage('Key placement', Object.values(charts as Record<string, string>)),
+    requestDiagram: (input) => ({ ...input, charts: true }),
+    renderPage: (charts) => renderChartsPage('Key placement', Object.values(charts as Record<string, string>)),
   },
   examples: [
     {
@@ -79,7 +79,7 @@ const BRIEF_HOT_KEYS_MAX = 5;
  * For key lookups, returns the lookups and leaves the balance to the summary. For a request sample, or for nodes
  * without keys, returns the balance.
  */
-function briefReport(report: PartitionReport): BriefAnswer<PartitionReport> {
+function briefReport(report: PartitionReport): BriefResult<PartitionReport> {
   const { placement, balance, movement, ranges, tenants, charts, hot_keys: hotKeys, lookups } = report;
   const isSample = balance?.of === 'requests';
   const isLookup = !isSample && lookups.some(({ key }) => key !== undefined);
@@ -88,7 +88,7 @@ function briefReport(report: PartitionReport): BriefAnswer<PartitionReport> {
   const briefPlacement = { nodes: includesNodes ? placement?.nodes : undefined, copies: placement?.copies };
   return {
     lookups: isSample ? [] : lookups.map(locationOf),
-    ...roundFigures({
+    ...roundSignificantDeep({
       movement,
       ranges,
       tenants,

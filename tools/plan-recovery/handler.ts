@@ -9,7 +9,7 @@ import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
 import { type PlannedStep, planRecovery, type RecoveryPlan } from '../../src/engines/recovery/plan-recovery.ts';
 import { SCENARIOS } from '../../src/engines/recovery/scenarios.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import type { RecoveryReport, RecoveryRequest } from './schema.ts';
 import { unusedArgumentNotes } from './unused-arguments.ts';
 
@@ -73,7 +73,7 @@ function unknownStateNotes(topology: TopologyInput | undefined): readonly string
     STATE_KEYS.filter((key) => key in node).map((key) => `the ${key} of ${node.name}`),
   );
   if (unknown.length === 0) return [];
-  return [`No effect: ${listed(unknown)}; name lost nodes in topology.affected and the leader in topology.leader.`];
+  return [`No effect: ${formatList(unknown)}; name lost nodes in topology.affected and the leader in topology.leader.`];
 }
 
 function summaryOf({ system, runbook, needsVersion, isGeneric }: RecoveryPlan): string {
@@ -97,11 +97,11 @@ function assumedPreconditions({
   const otherScenarios = Object.keys(SCENARIOS).filter((each) => each !== scenario);
   return [
     ...(isScenarioGuessed
-      ? [`Assumed scenario: ${scenario}. If it is ${listed(otherScenarios, 'or')}, set scenario.`]
+      ? [`Assumed scenario: ${scenario}. If it is ${formatList(otherScenarios, 'or')}, set scenario.`]
       : []),
     ...(isGuessed
       ? [
-          `${system.title} runs under ${name}. If it is ${listed(others, 'or')}, set deployment; these commands would be wrong.`,
+          `${system.title} runs under ${name}. If it is ${formatList(others, 'or')}, set deployment; these commands would be wrong.`,
         ]
       : []),
     ...(needsLeaderName && deployment.runsAt !== 'kubectl'

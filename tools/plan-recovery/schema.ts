@@ -1,7 +1,7 @@
 /** Input and output schemas of `plan_recovery`. */
 import * as z from 'zod';
 import { UNLISTED } from '../../src/kernel/unlisted.ts';
-import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { responseFormatField, summaryField, trailingFields } from '../../src/runtime/schemas/common-fields.ts';
 import { normalizeTopology } from './normalize-topology.ts';
 
 const NAME_LENGTH_MAX = 255;
@@ -84,7 +84,7 @@ export const recoveryReportSchema = z.object({
   never: z.array(z.string()).describe('Actions to avoid.'),
   data_loss: z.string().describe('Data that may be lost permanently.'),
   steps: z.array(stepSchema).describe('In order.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type RecoveryRequest = z.output<typeof recoveryRequestSchema>;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { systemsWith } from '../../src/catalog/products/catalogue.ts';
+import { productsWith } from '../../src/catalog/products/catalog.ts';
 import { SCENARIOS } from '../../src/engines/recovery/scenarios.ts';
 import { askTool } from '../testdata/ask-tool.ts';
 import { briefRecovery } from './brief-recovery.ts';
@@ -35,7 +35,7 @@ test('removes a lost etcd member before adding its replacement, using the addres
 });
 
 test('renders every scenario of every product completely, with a source', async () => {
-  for (const system of systemsWith('recovery')) {
+  for (const system of productsWith('recovery')) {
     for (const scenario of Object.keys(SCENARIOS)) {
       const result = await answerTo({ system: system.id, scenario });
       expect(JSON.stringify(result), `${system.id} ${scenario}`).not.toMatch(/\{\{[a-z]|undefined/);
@@ -155,7 +155,7 @@ test('rejects names that look like options', async () => {
 });
 
 test('the brief result keeps every instruction, precondition and warning', async () => {
-  for (const system of systemsWith('recovery')) {
+  for (const system of productsWith('recovery')) {
     for (const scenario of ['quorum-lost', 'member-lost', 'shards-unavailable']) {
       const result = await answerTo({ system: system.id, scenario });
       const { preconditions, never, data_loss: loss, steps } = result;

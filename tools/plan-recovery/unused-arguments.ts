@@ -8,7 +8,7 @@ import type { NodeSpec, Settings, Topology } from '../../src/engines/recovery/cl
 import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
 import { type PlanRequest, planRecovery, type RecoveryPlan } from '../../src/engines/recovery/plan-recovery.ts';
 import { attempt } from '../../src/kernel/failure.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 
 /** An argument's name, and the request fields that give it another value. */
 type Variation = readonly [argument: string, changed: Partial<PlanRequest>];
@@ -30,12 +30,12 @@ export function unusedArgumentNotes(request: PlanRequest, plan: RecoveryPlan): r
     ...(deferred.length === 0
       ? []
       : [
-          `These steps recover only ${groups.affected[0]?.name}; afterwards call plan_recovery again for ${listed(deferred)}, one at a time.`,
+          `These steps recover only ${groups.affected[0]?.name}; afterwards call plan_recovery again for ${formatList(deferred)}, one at a time.`,
         ]),
     ...(isLeaderLost
       ? [`topology.leader had no effect: ${topology.leader} is affected; name the most up-to-date healthy node.`]
       : []),
-    ...(unused.length === 0 ? [] : [`These steps do not depend on ${listed(unused)}.`]),
+    ...(unused.length === 0 ? [] : [`These steps do not depend on ${formatList(unused)}.`]),
   ];
 }
 

@@ -2,7 +2,7 @@
  * The brief result: the pattern and its trade-offs, lint findings, and when the transaction blocks. Definitions are
  * long, so they are included only on request.
  */
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import type { TransactionReport, TransactionRequest } from './schema.ts';
 
 /** Limit for each list. The lists are sorted by importance. */
@@ -13,7 +13,7 @@ const REPAIRS_MAX = 1;
 export function briefTransaction(
   report: TransactionReport,
   { targets }: Pick<TransactionRequest, 'targets'>,
-): BriefAnswer<TransactionReport> {
+): BriefResult<TransactionReport> {
   const { pattern, unmet, gives_up, lint, crash_matrix: matrix, blocking, definitions, alternatives } = report;
   const rejected = alternatives.filter(({ why_not: reasons }) => reasons.length > 0);
   const blocked = matrix.filter(({ outcome }) => outcome === 'blocked');

@@ -14,7 +14,7 @@ import { assumptionsOf, evidenceOf, nextStepsOf, referencesOf, summaryOf } from 
 import type { TransactionReport, TransactionRequest } from './schema.ts';
 import { unusedInputNotes } from './unused-input.ts';
 
-export function answerTransaction(request: TransactionRequest): TransactionReport {
+export function handlePlanTransaction(request: TransactionRequest): TransactionReport {
   const parsed = parseRequest(request);
   const { situation, requestedPattern } = parsed;
   const choice = choosePattern(situation, requestedPattern);

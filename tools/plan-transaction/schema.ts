@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { UNLISTED } from '../../src/kernel/unlisted.ts';
-import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { responseFormatField, summaryField, trailingFields } from '../../src/runtime/schemas/common-fields.ts';
 
 const TEXT_LENGTH_MAX = 200;
 const ITEMS_MAX = 25;
@@ -145,7 +145,7 @@ export const transactionReportSchema = z.object({
       }),
     )
     .describe('The other patterns, best first.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type TransactionRequest = z.output<typeof transactionRequestSchema>;

@@ -1,6 +1,6 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefTransaction } from './brief-transaction.ts';
-import { answerTransaction } from './handler.ts';
+import { handlePlanTransaction } from './handler.ts';
 import { transactionReportSchema, transactionRequestSchema } from './schema.ts';
 
 export const planTransaction = defineTool({
@@ -46,6 +46,6 @@ export const planTransaction = defineTool({
       fails: 'input/conflict',
     },
   ],
-  run: (request) => answerTransaction(request),
+  run: (request) => handlePlanTransaction(request),
   brief: briefTransaction,
 });

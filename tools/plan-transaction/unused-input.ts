@@ -4,7 +4,7 @@ import { decidedSituation, type Situation } from '../../src/engines/transactions
 import { isAtomicCommit, titleOf } from '../../src/engines/transactions/pattern.ts';
 import type { TransactionPlan } from '../../src/engines/transactions/plan.ts';
 import type { Step } from '../../src/engines/transactions/step.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import type { ParsedRequest } from './parsing/parse-request.ts';
 
 export function unusedInputNotes({ situation, idleParticipants }: ParsedRequest, plan: TransactionPlan): string[] {
@@ -12,7 +12,7 @@ export function unusedInputNotes({ situation, idleParticipants }: ParsedRequest,
   return [
     ...assumedToPrepare(situation, plan),
     idleParticipants.length > 0 &&
-      `The participant list had no effect for ${listed(idleParticipants)}: no step names that participant.`,
+      `The participant list had no effect for ${formatList(idleParticipants)}: no step names that participant.`,
     ...unusedStepFields(situation.steps, plan),
     latencyMs !== undefined && roundTripMs === undefined && 'latency_ms was not checked: set rtt_ms too.',
     latencyMs === undefined && roundTripMs !== undefined && 'rtt_ms had no effect: set latency_ms too.',
@@ -24,7 +24,9 @@ function assumedToPrepare(situation: Situation, { pattern }: TransactionPlan): s
   const { participants } = decidedSituation(pattern, situation);
   const names = participants.filter(({ canPrepare }) => canPrepare === undefined).map(({ name }) => name);
   if (names.length === 0) return [];
-  return [`The plan assumes that ${listed(names)} can prepare transactions: verify this, and set xa to true or false.`];
+  return [
+    `The plan assumes that ${formatList(names)} can prepare transactions: verify this, and set xa to true or false.`,
+  ];
 }
 
 function unusedStepFields(steps: readonly Step[], { pattern, activities }: TransactionPlan): string[] {
@@ -40,7 +42,7 @@ function unusedStepFields(steps: readonly Step[], { pattern, activities }: Trans
   };
   const unused = Object.entries(fields).flatMap(([field, isUnused]) => {
     const names = steps.filter(isUnused).map(({ name }) => name);
-    return names.length === 0 ? [] : [`${field} of ${listed(names)}`];
+    return names.length === 0 ? [] : [`${field} of ${formatList(names)}`];
   });
   return unused.length === 0 ? [] : [`No effect on the plan (${titleOf(pattern)}): ${unused.join('; ')}.`];
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { defined } from '../../src/kernel/defined.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { reproduceField, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { reproduceField, responseFormatField, summaryField } from '../../src/runtime/schemas/common-fields.ts';
 import { handoffRequestSchema, handoffSchema } from '../../src/runtime/schemas/handoff.ts';
 import { prepareHandoff as prepare } from '../design/handoff.ts';
 import { ignoredInHandoff } from '../design/ignored.ts';

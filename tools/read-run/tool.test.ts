@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Result } from '../../src/kernel/failure.ts';
-import type { ToolAnswer } from '../../src/runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../src/runtime/registry/define-tool.ts';
 import { createRegistry } from '../../src/runtime/registry/tool-registry.ts';
 import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
@@ -19,9 +19,9 @@ const run = await runs.save({
   parts: { 'read_quorums.minimal': QUORUMS, long: LONG, quoted: QUOTED, empty: [] },
 });
 
-const call = (input: object): Promise<Result<ToolAnswer>> => executor.call('read_run', { run_id: run.id, ...input });
+const call = (input: object): Promise<Result<ToolResult>> => executor.call('read_run', { run_id: run.id, ...input });
 
-async function resultOf(input: object): Promise<ToolAnswer> {
+async function resultOf(input: object): Promise<ToolResult> {
   const outcome = await call(input);
   if (!outcome.ok) throw new Error(JSON.stringify(outcome.failure));
   return outcome.value;

@@ -7,7 +7,7 @@ import {
   type RunPageRequest,
   type RunReader,
 } from '../../src/runtime/registry/define-tool.ts';
-import { reproduceField, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { reproduceField, responseFormatField, summaryField } from '../../src/runtime/schemas/common-fields.ts';
 
 const LIMIT_DEFAULT = 50;
 const LIMIT_MAX = 500;

@@ -3,9 +3,9 @@
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generated.ts';
 import { libraryStrategies } from '../../src/engines/conflicts/libraries/catalog.ts';
+import { buildScript, type Script } from '../../src/engines/conflicts/script/causal-script.ts';
+import { evaluateStrategy, type Outcome } from '../../src/engines/conflicts/script/evaluate-strategy.ts';
 import { areEqual, FAMILIES, type FamilyName, isWithin } from '../../src/engines/conflicts/script/families.ts';
-import { judgeStrategy, type Outcome } from '../../src/engines/conflicts/script/judge-strategy.ts';
-import { knownUpdates, type Script } from '../../src/engines/conflicts/script/known-updates.ts';
 import { markText } from '../../src/engines/conflicts/script/marked-text.ts';
 import type { Step } from '../../src/engines/conflicts/script/steps.ts';
 import { strategiesFor } from '../../src/engines/conflicts/script/strategies.ts';
@@ -24,12 +24,12 @@ export async function compareStrategies(steps: readonly Step[], request: Conflic
   const { steps: marked, decode } = isText
     ? markText(steps, choices.dataType === 'list')
     : { steps, decode: family === 'map' ? withoutRepeatedFields : (value: Json) => value };
-  const script = knownUpdates(marked);
+  const script = buildScript(marked);
   const strategies = [
     ...(await libraryStrategies(choices.libraries, family, script)),
     ...strategiesFor(family, script),
   ];
-  const outcomes = strategies.map((strategy) => judgeStrategy(strategy, family, script));
+  const outcomes = strategies.map((strategy) => evaluateStrategy(strategy, family, script));
   const chosen = chosenOutcome(outcomes, family, choices);
   const written = new Map(steps.map(({ id, value, key }) => [id, value ?? key ?? null]));
   return {

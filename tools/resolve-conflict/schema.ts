@@ -1,8 +1,8 @@
 /** Input and output schemas of `resolve_conflict`. */
 import * as z from 'zod';
-import { momentOf } from '../../src/kernel/calendar.ts';
+import { parseTimestamp } from '../../src/kernel/calendar.ts';
 import type { Json } from '../../src/kernel/canonical-json.ts';
-import { closingFields, responseFormatField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import { responseFormatField, summaryField, trailingFields } from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { normalizeSteps, normalizeVersions } from './normalize-input.ts';
 
@@ -41,7 +41,7 @@ function unpacked(value: Json): Json {
 const timestamp = z.preprocess((value) => {
   if (typeof value !== 'string') return value;
   if (/^\d+(?:\.\d+)?$/.test(value)) return Number(value);
-  return momentOf(value) ?? value;
+  return parseTimestamp(value) ?? value;
 }, z.number().min(0).max(TIMESTAMP_MAX));
 
 const versionSchema = z.strictObject({
@@ -165,7 +165,7 @@ export const conflictReportSchema = z.object({
     )
     .optional()
     .describe('The same conflict under each strategy.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type ConflictRequest = z.output<typeof conflictRequestSchema>;

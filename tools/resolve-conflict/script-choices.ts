@@ -3,8 +3,8 @@
 import { DATA_TYPES } from '../../src/engines/conflicts/data-types/catalog.ts';
 import { LIBRARIES, type LibraryName } from '../../src/engines/conflicts/libraries/catalog.ts';
 import { resolveName, synonymsOf } from '../../src/engines/conflicts/resolve-name.ts';
+import type { Outcome } from '../../src/engines/conflicts/script/evaluate-strategy.ts';
 import { FAMILIES, type FamilyName } from '../../src/engines/conflicts/script/families.ts';
-import type { Outcome } from '../../src/engines/conflicts/script/judge-strategy.ts';
 import { TRANSFORMED_MAX } from '../../src/engines/conflicts/script/operational-transform.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { ConflictRequest } from './schema.ts';

@@ -1,4 +1,4 @@
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { handleResolveConflict } from './handler.ts';
 import { type ConflictReport, type ConflictRequest, conflictReportSchema, conflictRequestSchema } from './schema.ts';
@@ -55,7 +55,7 @@ type Comparison = NonNullable<ConflictReport['comparison']>;
 type Events = NonNullable<ConflictReport['events']>;
 
 /** Refers to the caller's input by id, and includes a full value only for the merged result. */
-function briefReport(report: ConflictReport, request: ConflictRequest): BriefAnswer<ConflictReport> {
+function briefReport(report: ConflictReport, request: ConflictRequest): BriefResult<ConflictReport> {
   const { merged, converges, siblings, lost_updates: lost, causality, relations, events, comparison } = report;
   const listsAllEvents = events === undefined || events.length <= BRIEF_EVENTS_MAX;
   const compare = siblings === undefined ? briefScriptComparison : briefResolutions;
@@ -80,7 +80,7 @@ function briefResolutions(comparison: Comparison, request: ConflictRequest, sibl
 }
 
 /** Only the requested strategy, without the merged value that the result already has, or else all strategies. */
-function briefScriptComparison(comparison: Comparison, request: ConflictRequest): BriefAnswer<Comparison> {
+function briefScriptComparison(comparison: Comparison, request: ConflictRequest): BriefResult<Comparison> {
   const named = comparison.filter(({ strategy }) => strategy === specificChoice(request));
   if (named.length > 0) return named.map(({ strategy, replicas, note }) => ({ strategy, replicas, note }));
   return comparison.map(({ strategy, merged, replicas, converges, loses }) => ({

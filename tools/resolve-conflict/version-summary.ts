@@ -6,7 +6,7 @@ import { absentNodes, vectorClocks } from '../../src/engines/conflicts/clocks/ve
 import type { LastWrite } from '../../src/engines/conflicts/versions/last-write.ts';
 import type { EpochUnit } from '../../src/kernel/epoch-unit.ts';
 import { formatNumber, plural } from '../../src/kernel/format.ts';
-import type { Evidence } from '../../src/runtime/schemas/answer.ts';
+import type { Evidence } from '../../src/runtime/schemas/common-fields.ts';
 import type { ResolvedVersions } from './resolved-versions.ts';
 import type { ConflictReport } from './schema.ts';
 

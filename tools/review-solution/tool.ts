@@ -1,14 +1,14 @@
 import * as z from 'zod';
 import { plural } from '../../src/kernel/format.ts';
-import { type AnswerBody, defineTool, type RunReader } from '../../src/runtime/registry/define-tool.ts';
+import { defineTool, type ResultBody, type RunReader } from '../../src/runtime/registry/define-tool.ts';
+import { CLAIM_KINDS } from '../../src/runtime/schemas/claim.ts';
 import {
   basisFields,
-  closingFields,
   responseFormatField,
   summaryField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
-import { CLAIM_KINDS } from '../../src/runtime/schemas/claim.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { problemFields } from '../../src/runtime/schemas/problem.ts';
 import { type ProposedSolution, proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
@@ -72,7 +72,7 @@ const output = z.object({
       }),
     )
     .describe('Statements that were not checked. Restate them in claims to have them checked.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export const reviewSolutionTool = defineTool({
@@ -140,7 +140,7 @@ function checkRuns({ evidence = [] }: ProposedSolution, runs: RunReader): Promis
 
 const RESTATE_HINT = `Restate the unchecked statements in solution.claims (quote the sentence in text) or solution.configuration. Kinds: ${CLAIM_KINDS.join(', ')}.`;
 
-function describeReview(review: Review): AnswerBody<typeof output> {
+function describeReview(review: Review): ResultBody<typeof output> {
   const { violations, claims, unread, claimsChecked, designClaimsChecked: _, references, ...verdict } = review;
   return {
     ...verdict,

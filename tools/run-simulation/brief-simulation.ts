@@ -2,7 +2,7 @@
  * The brief result of a simulation: each property's verdict, the metrics, and the explanation of the first violation.
  * Diagrams, the timeline and the replay token are long, so they appear only in the concise result.
  */
-import type { BriefAnswer } from '../../src/kernel/brief-answer.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import type { SimulationReport, SimulationResult, SimulationToolRequest } from './schema.ts';
 
 /** Maximum number of explanation steps, counted back from the violation. */
@@ -11,7 +11,7 @@ const STEPS_MAX = 8;
 export function briefSimulation(
   result: SimulationResult,
   { given_states: given = [] }: SimulationToolRequest,
-): BriefAnswer<SimulationResult> {
+): BriefResult<SimulationResult> {
   const { verdict, invariants = [], metrics, counterexample, assumptions = [] } = result;
   // With given states, the analysis of those states is the main result, and the runs matter only if they violate a
   // property.
@@ -40,12 +40,12 @@ type GivenStatesAnalysis = NonNullable<SimulationReport['given']>;
 function briefGiven(
   { electable, entries, chosen, proposals }: GivenStatesAnalysis,
   states: NonNullable<SimulationToolRequest['given_states']>,
-): BriefAnswer<GivenStatesAnalysis> {
+): BriefResult<GivenStatesAnalysis> {
   const hasLeader = states.some((state) => 'role' in state && state.role === 'leader');
   return { electable, entries: hasLeader ? entries : undefined, chosen, proposals };
 }
 
-function briefMetrics(metrics: SimulationReport['metrics']): BriefAnswer<SimulationReport['metrics']> {
+function briefMetrics(metrics: SimulationReport['metrics']): BriefResult<SimulationReport['metrics']> {
   const { operations, latency_ms: latency, write_latency_ms: writes, failover_ms: failover } = metrics;
   return {
     operations,
@@ -62,7 +62,7 @@ function briefMetrics(metrics: SimulationReport['metrics']): BriefAnswer<Simulat
 
 type Counterexample = NonNullable<SimulationReport['counterexample']>;
 
-function briefCounterexample(example: Counterexample): BriefAnswer<Counterexample> {
+function briefCounterexample(example: Counterexample): BriefResult<Counterexample> {
   const { property, seed, explanation, minimal } = example;
   return { property, seed, explanation: explanation.slice(-STEPS_MAX), minimal };
 }

@@ -9,7 +9,7 @@ import { plural } from '../../src/kernel/format.ts';
 import type { SimulationReport } from './schema.ts';
 
 export function counterexampleFields(
-  { request, broken, trace, before, after, isMinimal }: Counterexample,
+  { request, violation: broken, trace, before, after, isMinimal }: Counterexample,
   { names }: PreparedSimulation,
 ): NonNullable<SimulationReport['counterexample']> {
   const sizes = ({ faults, operations }: Counterexample['before']): string =>

@@ -1,7 +1,7 @@
 /** The evidence for each claim of a simulation: the runs performed and each property's outcome. */
 
 import { plural } from '../../src/kernel/format.ts';
-import type { Evidence } from '../../src/runtime/schemas/answer.ts';
+import type { Evidence } from '../../src/runtime/schemas/common-fields.ts';
 import type { Findings } from './findings.ts';
 
 export function gatherSimulationEvidence({ prepared, runs, metrics, invariants, example }: Findings): Evidence[] {
@@ -22,7 +22,12 @@ export function gatherSimulationEvidence({ prepared, runs, metrics, invariants, 
   return [...propertyEvidence, ...(example === undefined ? [] : [shrinkingEvidence(example)])];
 }
 
-function shrinkingEvidence({ request, broken, runs, isMinimal }: NonNullable<Findings['example']>): Evidence {
+function shrinkingEvidence({
+  request,
+  violation: broken,
+  runs,
+  isMinimal,
+}: NonNullable<Findings['example']>): Evidence {
   return {
     kind: 'simulation',
     claim: isMinimal

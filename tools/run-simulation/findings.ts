@@ -1,4 +1,4 @@
-import type { Known } from '../../src/catalog/products/system.ts';
+import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { Counterexample } from '../../src/engines/simulator/counterexample.ts';
 import type { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
 import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
@@ -12,5 +12,5 @@ export interface Findings {
   readonly invariants: readonly PropertyVerdict[];
   readonly example: Counterexample | undefined;
   /** The product selected by `system`, if any. */
-  readonly product: Known<'replication'> | undefined;
+  readonly product: ProductFacet<'replication'> | undefined;
 }

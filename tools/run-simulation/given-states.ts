@@ -1,9 +1,9 @@
 /** Converts the `given_states` of a real cluster into simulator states, and analyzes them. */
 
-import { readBallot } from '../../src/engines/protocols/paxos/ballot.ts';
+import { parseBallot } from '../../src/engines/protocols/paxos/ballot.ts';
+import { describeGivenAcceptors } from '../../src/engines/protocols/paxos/describe-given-state.ts';
 import type { GivenAcceptor } from '../../src/engines/protocols/paxos/given-state.ts';
-import { describeGivenAcceptors } from '../../src/engines/protocols/paxos/given-words.ts';
-import { analyseGivenStates, electableNodes } from '../../src/engines/protocols/raft/given-analysis.ts';
+import { analyzeGivenStates, electableNodes } from '../../src/engines/protocols/raft/given-analysis.ts';
 import type { GivenNode } from '../../src/engines/protocols/raft/given-state.ts';
 import { givenCluster } from '../../src/engines/simulator/given-steps.ts';
 import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
@@ -43,7 +43,7 @@ export function describeGivenStates({ request, config }: PreparedSimulation): Fi
     const { chosen, proposals } = describeGivenAcceptors(cluster.config, cluster.given);
     return { chosen: [...chosen], proposals: [...proposals] };
   }
-  const { electable, entries, repair } = analyseGivenStates(cluster.config, cluster.given);
+  const { electable, entries, repair } = analyzeGivenStates(cluster.config, cluster.given);
   return { electable: [...electable], entries: [...entries], repair: [...repair] };
 }
 
@@ -56,7 +56,7 @@ export function summarizeGivenStates({ request, config }: PreparedSimulation): s
   const cluster = givenCluster(request.protocol, config, request.given);
   if (cluster.protocol === 'paxos') return describeGivenAcceptors(cluster.config, cluster.given).chosen.join(' ');
   const nodes = electableNodes(cluster.config, cluster.given);
-  const { entries } = analyseGivenStates(cluster.config, cluster.given);
+  const { entries } = analyzeGivenStates(cluster.config, cluster.given);
   const entryText = entries.length <= ENTRIES_SHOWN_MAX ? ` ${entries.join(' ')}` : '';
   return `${nodes.length === 0 ? 'No node' : nodes.join(', ')} can be elected.${entryText}`;
 }
@@ -94,7 +94,7 @@ function nodeNamed(name: string, names: readonly string[], at: number): number {
 
 function ballotNamed(name: string, names: readonly string[], path: string): number {
   return (
-    readBallot(name, names.length) ??
+    parseBallot(name, names.length) ??
     fail('input/invalid', {
       message: 'not a ballot',
       path,

@@ -85,7 +85,7 @@ function summarizeViolations(
   runs: readonly RunSummary[],
 ): Pick<PropertyVerdict, 'verdict' | 'broken_in' | 'first'> {
   const violations = runs.flatMap((run) =>
-    run.broken.filter(({ property }) => property === name).map((violation) => ({ seed: run.seed, violation })),
+    run.violations.filter(({ property }) => property === name).map((violation) => ({ seed: run.seed, violation })),
   );
   const [first] = violations;
   return {

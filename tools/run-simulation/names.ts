@@ -1,5 +1,5 @@
 /** Lists the valid names for a simulation: `run_simulation {"protocol":"raft","variant":"list"}`. */
-import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import { LIST, protocolNames, settingNames, variantNames } from '../../src/engines/protocols/names.ts';
 import { SCENARIOS } from '../../src/engines/simulator/faults/scenarios.ts';
 import type { SimulationNames, SimulationToolRequest } from './schema.ts';
@@ -14,7 +14,7 @@ export function simulationNames({ protocol, variant, scenario }: SimulationToolR
         'Nothing was run. These are the available protocols and scenarios; pass a protocol with "variant":"list" for its options.',
       names: { protocols: protocolNames(), scenarios },
     };
-  const definition = protocolNamed(protocol);
+  const definition = getProtocol(protocol);
   return {
     summary: `Nothing was run. These are the options for ${definition.title}; settings are shown with their defaults.`,
     names: { variants: variantNames(definition), settings: settingNames(definition), scenarios },

@@ -2,10 +2,10 @@
  * Translates a request about a product, its sites and outages into a request about a protocol, its nodes and faults.
  */
 
-import { settingsOf, systemNamed, systemsWith } from '../../src/catalog/products/catalogue.ts';
+import { productsWith, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
 import { nodesAtSites } from '../../src/catalog/products/nodes-at-sites.ts';
-import type { Known } from '../../src/catalog/products/system.ts';
-import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import type { ProductFacet } from '../../src/catalog/products/product.ts';
+import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import type { Setting, SettingValue, SettingValues } from '../../src/engines/protocols/settings.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
@@ -13,11 +13,11 @@ import type { SimulationToolRequest } from './schema.ts';
 
 export function asProtocol(original: SimulationToolRequest): SimulationToolRequest {
   const input = { ...original, nodes: nodesAtSites(original.sites, original.nodes, 'nodes') };
-  return expandSites(input.system === undefined ? input : runAs(systemNamed(input.system, 'replication'), input));
+  return expandSites(input.system === undefined ? input : runAs(resolveProduct(input.system, 'replication'), input));
 }
 
 /** Settings may use either the product's names or the protocol's names. */
-function runAs(system: Known<'replication'>, input: SimulationToolRequest): SimulationToolRequest {
+function runAs(system: ProductFacet<'replication'>, input: SimulationToolRequest): SimulationToolRequest {
   const nodes = input.nodes ?? input.given_states?.length;
   const own = system.settings.map(({ name }) => name);
   const isOwn = ([name]: readonly [string, SettingValue]): boolean => own.includes(name);
@@ -26,7 +26,7 @@ function runAs(system: Known<'replication'>, input: SimulationToolRequest): Simu
   const definition = system.simulation?.(settings, nodes ?? DEFAULT_NODES);
   if (definition === undefined) return failNotSimulated(system);
   const { protocol } = definition;
-  if (input.protocol !== undefined && protocolNamed(input.protocol).name !== protocol) {
+  if (input.protocol !== undefined && getProtocol(input.protocol).name !== protocol) {
     fail('input/conflict', {
       message: `${system.title} runs another protocol`,
       path: 'protocol',
@@ -45,7 +45,7 @@ function runAs(system: Known<'replication'>, input: SimulationToolRequest): Simu
 
 const DEFAULT_NODES = 3;
 
-function failNotSimulated({ title }: Known<'replication'>): never {
+function failNotSimulated({ title }: ProductFacet<'replication'>): never {
   return fail('input/invalid', {
     message: `no simulated protocol models ${title}`,
     path: 'system',
@@ -101,9 +101,9 @@ export function productSettingsHint({
   given: original,
 }: SimulationRequest): string {
   if (variant !== undefined || original !== undefined) return '';
-  const defaults = protocolNamed(protocol).settings;
+  const defaults = getProtocol(protocol).settings;
   const chosen = Object.keys(settings);
-  for (const system of systemsWith('replication')) {
+  for (const system of productsWith('replication')) {
     const simulated = system.simulation?.(settingsOf(system), nodes);
     if (simulated?.protocol !== protocol) continue;
     const differing = differences(simulated.settings, defaults, chosen);
@@ -116,7 +116,7 @@ export function productSettingsHint({
 function differences(settings: SettingValues, defaults: readonly Setting[], chosen: readonly string[]): string {
   return Object.entries(settings)
     .filter(([name]) => !chosen.includes(name))
-    .filter(([name, value]) => defaults.find((setting) => setting.name === name)?.standard !== value)
+    .filter(([name, value]) => defaults.find((setting) => setting.name === name)?.default !== value)
     .map(([name, value]) => `${name}=${String(value)}`)
     .join(', ');
 }

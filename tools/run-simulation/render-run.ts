@@ -7,7 +7,7 @@ import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts'
 import { replayToken } from '../../src/engines/simulator/replay-token.ts';
 import { timelineOf } from '../../src/engines/simulator/timeline.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { millisecondsText } from '../../src/kernel/time-text.ts';
+import { formatMilliseconds } from '../../src/kernel/format-time.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
 import { renderRunSequence } from '../../src/render/diagrams/run-sequence.ts';
 import { renderShiviz } from '../../src/render/diagrams/shiviz.ts';
@@ -45,7 +45,7 @@ export function renderRun(
       limits.faults,
     ),
     timeline: timelineOf(trace, limits.entries).entries.map(
-      ({ atUs, text }) => `${millisecondsText(atUs)} ms: ${text}`,
+      ({ atUs, text }) => `${formatMilliseconds(atUs)} ms: ${text}`,
     ),
     diagram: renderRunSequence(trace, limits.messages),
     ...defined({
@@ -57,7 +57,7 @@ export function renderRun(
           verdict,
           trace,
           timeline: entries,
-          timelineLeftOut: omitted,
+          timelineOmitted: omitted,
           ...defined({ explanation: explainViolation(trace) }),
           reproduce: replayCommand(prepared, seed),
         });

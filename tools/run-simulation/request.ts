@@ -3,20 +3,20 @@
  * conflicts.
  */
 
-import { protocolNamed } from '../../src/engines/protocols/catalogue.ts';
+import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import { configFrom } from '../../src/engines/protocols/config-from.ts';
 import type { AnyDefinition } from '../../src/engines/protocols/definition.ts';
 import type { WorkloadRequest } from '../../src/engines/protocols/kit/conditions.ts';
-import { settingTexts } from '../../src/engines/protocols/settings.ts';
-import { MISTAKE_SEARCHES } from '../../src/engines/simulator/mistake-search.ts';
+import { stringifySettings } from '../../src/engines/protocols/settings.ts';
 import { prepare } from '../../src/engines/simulator/prepare.ts';
 import { readReplayToken } from '../../src/engines/simulator/replay-token.ts';
 import {
+  DEFAULT_NETWORK,
   DEFAULT_RETRY,
+  DEFAULT_WORKLOAD,
   type SimulationRequest,
-  STANDARD_NETWORK,
-  STANDARD_WORKLOAD,
 } from '../../src/engines/simulator/request.ts';
+import { SEEDED_BUG_SEARCHES } from '../../src/engines/simulator/seeded-bug-search.ts';
 import { camelCased } from '../../src/kernel/camel-cased.ts';
 import { attempt, fail, renderReceived } from '../../src/kernel/failure.ts';
 import { faultFrom } from './faults.ts';
@@ -27,8 +27,8 @@ import type { SimulationToolRequest } from './schema.ts';
 export function simulationRequestFrom(raw: SimulationToolRequest): SimulationRequest {
   if (raw.replay !== undefined) return readReplayToken(raw.replay);
   const input = asProtocol(raw);
-  const definition = protocolNamed(input.protocol ?? failNoProtocol());
-  const nodes = input.nodes ?? input.given_states?.length ?? definition.nodes.standard;
+  const definition = getProtocol(input.protocol ?? failNoProtocol());
+  const nodes = input.nodes ?? input.given_states?.length ?? definition.nodes.default;
   checkDisk(input);
   const search = recordedSearch(input);
   if (search !== undefined) return { ...search, seed: input.seed, runs: Math.max(input.runs, search.runs) };
@@ -36,12 +36,12 @@ export function simulationRequestFrom(raw: SimulationToolRequest): SimulationReq
     protocol: definition.name,
     nodes,
     ...(input.variant === undefined ? {} : { variant: input.variant }),
-    settings: settingTexts(input.settings),
+    settings: stringifySettings(input.settings),
     seed: input.seed,
     runs: input.runs,
     durationMs: input.duration_ms,
     settleMs: input.settle_ms,
-    network: input.network === undefined ? STANDARD_NETWORK : camelCased(input.network),
+    network: input.network === undefined ? DEFAULT_NETWORK : camelCased(input.network),
     diskWriteMinMs: input.disk_write_min_ms,
     diskWriteMaxMs: Math.max(input.disk_write_min_ms, input.disk_write_max_ms),
     workload: workloadFrom(input.workload),
@@ -96,7 +96,8 @@ export function withVariantFaults(
 }
 
 function searchFor(protocol: string | undefined, variant: string | undefined): SimulationRequest | undefined {
-  return MISTAKE_SEARCHES.find(({ request }) => request.protocol === protocol && request.variant === variant)?.request;
+  return SEEDED_BUG_SEARCHES.find(({ request }) => request.protocol === protocol && request.variant === variant)
+    ?.request;
 }
 
 function nodeNames(
@@ -104,11 +105,11 @@ function nodeNames(
   { settings, variant }: SimulationToolRequest,
   nodes: number,
 ): readonly string[] {
-  return definition.nodeNames(configFrom(definition, { nodes, settings: settingTexts(settings), variant }));
+  return definition.nodeNames(configFrom(definition, { nodes, settings: stringifySettings(settings), variant }));
 }
 
 function workloadFrom(raw: SimulationToolRequest['workload']): WorkloadRequest {
-  if (raw === undefined) return STANDARD_WORKLOAD;
+  if (raw === undefined) return DEFAULT_WORKLOAD;
   const { timeout_ms: timeoutMs, attempts, ...workload } = raw;
   return { ...camelCased(workload), retry: { ...DEFAULT_RETRY, timeoutMs, attempts } };
 }

@@ -3,14 +3,14 @@ import * as z from 'zod';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
-  closingFields,
   reproduceField,
   responseFormatField,
   seedField,
   summaryField,
   timeLimitField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { downField, sitesField, systemField } from '../../src/runtime/schemas/system.ts';
 import { listedAs, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
@@ -338,7 +338,7 @@ export const simulationReportSchema = z.object({
   page_html: z.string().optional().describe('The diagram as a standalone HTML page.'),
   shiviz: z.string().optional().describe('Log for ShiViz, with vector clocks.'),
   events: z.array(z.string()).optional().describe('Every event of the displayed run.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 const names = (description: string) => z.array(z.string()).optional().describe(description);

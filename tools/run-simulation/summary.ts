@@ -4,9 +4,9 @@ import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
 import { protocolCards } from '../../src/catalog/knowledge/protocol-cards.ts';
 import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
-import { roundFigure } from '../../src/kernel/figures.ts';
 import { formatPercent, plural } from '../../src/kernel/format.ts';
-import type { Reference } from '../../src/runtime/schemas/answer.ts';
+import { roundSignificant } from '../../src/kernel/rounding.ts';
+import type { Reference } from '../../src/runtime/schemas/common-fields.ts';
 import type { Findings } from './findings.ts';
 import { summarizeGivenStates } from './given-states.ts';
 import { countFinished } from './invariants.ts';
@@ -36,7 +36,7 @@ const AVAILABILITY_EXPECTED = 0.5;
 
 function describeLowAvailability({ availability }: Findings['metrics']): string {
   if (availability === undefined || availability.mean >= AVAILABILITY_EXPECTED) return '';
-  return `Writes were available only ${formatPercent(roundFigure(availability.mean))} of the time.`;
+  return `Writes were available only ${formatPercent(roundSignificant(availability.mean))} of the time.`;
 }
 
 function describeOutcome(invariants: Findings['invariants']): string {
@@ -69,7 +69,7 @@ function describeIncompleteRuns(
   return `; ${first?.exhausted ?? 'the time limit was reached'} after ${done} of ${requested} runs${at}`;
 }
 
-function describeCounterexample({ request, broken: violated, after }: NonNullable<Findings['example']>): string {
+function describeCounterexample({ request, violation: violated, after }: NonNullable<Findings['example']>): string {
   if (request.schedule !== undefined) return `The schedule reproduces the violation: ${violated.text}.`;
   return `Shrunk to ${plural(after.faults, 'fault')} and ${plural(after.operations, 'operation')}: ${violated.text}.`;
 }

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { ToolAnswer } from '../../src/runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../src/runtime/registry/define-tool.ts';
 import { askTool } from '../testdata/ask-tool.ts';
 import { type SimulationReport, simulationReportSchema } from './schema.ts';
 
 const ABD = { protocol: 'abd-register', nodes: 3, runs: 3, duration_ms: 2000, settle_ms: 1000 };
 
-const { answerTo, refusalOf, outcomeOf } = askTool<SimulationReport & ToolAnswer>('run_simulation');
+const { answerTo, refusalOf, outcomeOf } = askTool<SimulationReport & ToolResult>('run_simulation');
 
 test('a fault-free run matches the closed-form message count and has no violations', async () => {
   const result = await answerTo({ ...ABD, scenario: 'none' });

@@ -1,9 +1,9 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
+import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { briefSimulation } from './brief-simulation.ts';
+import { handleRunSimulation, simulatePart } from './handler.ts';
 import { ignoredBySimulation } from './ignored.ts';
 import { simulationNames } from './names.ts';
-import { reportOnSimulation, simulatePart } from './report.ts';
 import { simulationRequestSchema, simulationResultSchema } from './schema.ts';
 
 export const runSimulation = defineTool({
@@ -16,9 +16,9 @@ export const runSimulation = defineTool({
   notFor: 'proof over all schedules (check_model)',
   input: simulationRequestSchema,
   output: simulationResultSchema,
-  takesLong: true,
+  isLongRunning: true,
   showsPage: true,
-  drawn: DRAWN_PAGE,
+  diagram: PAGE_HTML_FIELD,
   examples: [
     {
       title: 'Raft with five nodes under random faults',
@@ -75,7 +75,7 @@ export const runSimulation = defineTool({
     { title: 'An invalid replay token', input: { replay: 'q1.00000000.e30' }, fails: 'simulation/foreign_token' },
   ],
   part: (part, { budget }) => simulatePart(part, budget),
-  run: (request, context) => simulationNames(request) ?? reportOnSimulation(request, context),
+  run: (request, context) => simulationNames(request) ?? handleRunSimulation(request, context),
   ignored: ignoredBySimulation,
   brief: briefSimulation,
 });

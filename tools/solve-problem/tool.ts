@@ -2,8 +2,8 @@ import * as z from 'zod';
 import { defined } from '../../src/kernel/defined.ts';
 import { reproduceCommand } from '../../src/runtime/registry/call-command.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { keepRun } from '../../src/runtime/registry/keep-run.ts';
-import { responseFormatField } from '../../src/runtime/schemas/answer.ts';
+import { trySaveRun } from '../../src/runtime/registry/save-run.ts';
+import { responseFormatField } from '../../src/runtime/schemas/common-fields.ts';
 import { problemFields } from '../../src/runtime/schemas/problem.ts';
 import { solutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
@@ -67,7 +67,7 @@ export const solveProblem = defineTool({
     const { solution, findings } = solve(problem, { budget, progress });
     const reproduce = reproduceCommand('solve_problem', { ...problem, ...defined({ include }) });
     const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
-    const stored = await keepRun(runs, content, 'the explorations and simulations behind the evidence');
+    const stored = await trySaveRun(runs, content, 'the explorations and simulations behind the evidence');
     const result = stored.run === undefined ? withNotice(solution, stored.notice) : withRun(solution, stored.run.id);
     const handoff = handoffOf(problem, result, reproduce);
     const specification =

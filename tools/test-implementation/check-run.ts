@@ -6,7 +6,7 @@ import { findMinorityResponses } from '../../src/engines/harness/findings/minori
 import { findNodeErrors, findStall, findUnavailability } from '../../src/engines/harness/findings/progress.ts';
 import { findWrongResponses } from '../../src/engines/harness/findings/responses.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
-import type { DrawnHistory } from '../../src/render/diagrams/drawn-history.ts';
+import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { HistoryContext } from '../check-history/history-case.ts';
 import type { HistoryReport, HistoryRequest } from '../check-history/schema.ts';
 import { checkRecordedHistory, recordedOperations } from './check-recorded-history.ts';
@@ -19,7 +19,7 @@ export interface CheckedRun extends TestRun {
   readonly history: VerdictStatus;
   readonly historyReport: HistoryReport | undefined;
   /** Absent where no history checker ran. */
-  readonly renderHistory?: (() => DrawnHistory) | undefined;
+  readonly renderHistory?: (() => DiagramHistory) | undefined;
 }
 
 export interface CheckOptions {
@@ -32,7 +32,7 @@ export interface CheckOptions {
 const ROOT_CAUSES: ReadonlySet<Finding['kind']> = new Set(['node-ended', 'not-ready', 'unknown-receiver']);
 
 export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: HistoryContext): CheckedRun {
-  const { report, draw: render } = checkRecordedHistory(testRun, checkOptions.consistency, context) ?? {};
+  const { report, toDiagram: render } = checkRecordedHistory(testRun, checkOptions.consistency, context) ?? {};
   const responseFindings = [...checkFinalReads(testRun), ...findWrongResponses(testRun)];
   const nodeErrors = findNodeErrors(testRun);
   const findings = [

@@ -1,7 +1,7 @@
 /** Correct behavior that could be mistaken for a bug, tested alongside the similar real bug. */
 import { describe, expect, test } from 'vitest';
 import type { NodeProgram } from '../../src/engines/harness/testdata/simulated-programs.ts';
-import { trySimulated } from './testdata/try-simulated.ts';
+import { runSimulated } from './testdata/run-simulated.ts';
 
 interface Request {
   readonly type: string;
@@ -55,13 +55,13 @@ describe('logs', () => {
   const input = { workload: 'kafka', nodes: 3, seconds: 3, faults: [] };
 
   test('may be sharded by number, and commits may be replicated late', async () => {
-    const result = await trySimulated(input, { late: sharedLogs('late') });
+    const result = await runSimulated(input, { late: sharedLogs('late') });
     expect(result).toMatchObject({ verdict: 'holds', findings: [] });
     expect(result.statistics.ok).toBeGreaterThan(300);
   });
 
   test('commits that are never replicated are reported as forgotten', async () => {
-    const { findings } = await trySimulated(input, { never: sharedLogs('never') });
+    const { findings } = await runSimulated(input, { never: sharedLogs('never') });
     expect(findings.map(({ kind }) => kind)).toEqual(['commit-forgotten']);
     expect(findings[0]?.text).toMatch(
       /^offset \d+ of log \d was committed, but the final read on n\d lists (\d+|none)$/,
@@ -72,7 +72,7 @@ describe('logs', () => {
     [2_000, 'holds', []],
     [9_000, 'violated', ['no-progress']],
   ])('a final poll that takes %i ms: %s', async (takesMs, verdict, kinds) => {
-    const result = await trySimulated({ ...input, nodes: 1, rate: 20 }, { slow: sharedLogs('late', takesMs) });
+    const result = await runSimulated({ ...input, nodes: 1, rate: 20 }, { slow: sharedLogs('late', takesMs) });
     expect(result.verdict).toBe(verdict);
     expect(result.findings.map(({ kind }) => kind)).toEqual(kinds);
   });
@@ -96,7 +96,7 @@ describe('messages between nodes', () => {
       };
     };
     const input = { workload: 'broadcast', nodes: 3, seconds: 2, faults: [] };
-    expect(await trySimulated(input, { acknowledging })).toMatchObject({ verdict: 'holds', findings: [] });
+    expect(await runSimulated(input, { acknowledging })).toMatchObject({ verdict: 'holds', findings: [] });
   });
 });
 
@@ -111,7 +111,7 @@ describe('sets', () => {
       };
     };
     const input = { workload: 'broadcast', nodes: 1, seconds: 1, faults: [] };
-    expect(await trySimulated(input, { one })).toMatchObject({ verdict: 'holds', findings: [] });
+    expect(await runSimulated(input, { one })).toMatchObject({ verdict: 'holds', findings: [] });
   });
 });
 
@@ -125,7 +125,7 @@ describe('the summary', () => {
         send(from, { type: `${type}_ok`, ...(type === 'read' && { value: sum }), in_reply_to: requestId });
       };
     };
-    const result = await trySimulated({ workload: 'g-counter', nodes: 2, seconds: 1, faults: [] }, { misaddressing });
+    const result = await runSimulated({ workload: 'g-counter', nodes: 2, seconds: 1, faults: [] }, { misaddressing });
     expect(result.findings.map(({ kind }) => kind)).toEqual(['unknown-receiver', 'wrong-sum', 'wrong-sum']);
     expect(result.summary).toMatch(/^n[01]: sent a message to the unknown node n7/);
   });
@@ -145,13 +145,13 @@ describe('the summary', () => {
       };
     };
     const input = { workload: 'echo', nodes: 3, rate: 50 };
-    const { verdict, summary, faults } = await trySimulated(input, { unanimous });
+    const { verdict, summary, faults } = await runSimulated(input, { unanimous });
     expect(faults.map(({ answers }) => answers)).toEqual([0, 0]);
     expect(verdict).toBe('holds');
     expect(summary).toContain('2 of 2 faults took effect. No request succeeded during 2 faults.');
     const requested = { ...input, faults: ['cut'] };
-    expect(await trySimulated(requested, { unanimous })).toMatchObject({ verdict: 'unknown' });
-    expect(await trySimulated({ ...requested, expect_failover: false }, { unanimous })).toMatchObject({
+    expect(await runSimulated(requested, { unanimous })).toMatchObject({ verdict: 'unknown' });
+    expect(await runSimulated({ ...requested, expect_failover: false }, { unanimous })).toMatchObject({
       verdict: 'holds',
     });
   });
@@ -162,11 +162,11 @@ describe('the summary', () => {
       ({ send }) =>
       (from, { msg_id: requestId }: { msg_id: number }) =>
         send(from, { type: 'generate_ok', id: next++ % 150, in_reply_to: requestId });
-    const alone = await trySimulated({ workload: 'unique-ids', seconds: 3, faults: ['cut'] }, { sameIds });
+    const alone = await runSimulated({ workload: 'unique-ids', seconds: 3, faults: ['cut'] }, { sameIds });
     expect(alone.faults).toHaveLength(1);
     expect(alone.findings[0]).not.toHaveProperty('fault');
     expect(alone.summary).toMatch(/^The id \d+ was issued twice, by n\d( and n\d| alone)\.$/);
-    const gossip = await trySimulated({ workload: 'broadcast', faults: ['cut'], program: ['gossip', 'no-retry'] });
+    const gossip = await runSimulated({ workload: 'broadcast', faults: ['cut'], program: ['gossip', 'no-retry'] });
     expect(gossip.summary).toMatch(/, which n\d acknowledged\. Fault at that time: n\d.* partitioned from n\d/);
   });
 });

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { SEEDED_BUGS as GOSSIP_BUGS } from '../../src/engines/harness/testdata/gossip.mjs';
 import { SEEDED_BUGS as RAFT_BUGS } from '../../src/engines/harness/testdata/raft.mjs';
 import type { NodeProgram } from '../../src/engines/harness/testdata/simulated-programs.ts';
-import { trialRequestSchema } from './schema.ts';
-import { trySimulated } from './testdata/try-simulated.ts';
+import { testRequestSchema } from './schema.ts';
+import { runSimulated } from './testdata/run-simulated.ts';
 
 /** Builds a node from a function that returns the response body for a client request, or nothing. */
 const simple =
@@ -23,7 +23,7 @@ describe('Raft', () => {
     [2, ['pause', 'delay', 'succession']],
     [3, ['bridge', 'kill', 'duplicate', 'cut']],
   ])('a correct node passes, seed %i, %j', async (seed, faults) => {
-    const result = await trySimulated({ program: ['raft'], seed, faults, seconds: 15, rate: 100 });
+    const result = await runSimulated({ program: ['raft'], seed, faults, seconds: 15, rate: 100 });
     expect(result).toMatchObject({ verdict: 'holds', history: 'holds', findings: [] });
     expect(result.faults.length).toBeGreaterThan(1);
     expect(result.statistics.ok).toBeGreaterThan(300);
@@ -39,21 +39,21 @@ describe('Raft', () => {
     ['forgotten-vote', 'history-violated', ['kill']],
   ])('a node with the seeded bug %s is caught: %s', async (bug, kind, faults) => {
     expect(RAFT_BUGS).toHaveProperty(bug);
-    const result = await trySimulated({ program: ['raft', bug], faults, seconds: 15 });
+    const result = await runSimulated({ program: ['raft', bug], faults, seconds: 15 });
     expect(result.verdict).toBe('violated');
     expect(kindsOf(result)).toContain(kind);
   });
 
   test.each([1, 2, 3])('a correct node whose own clock is not sped up is not blamed, seed %i', async (seed) => {
-    const { verdict, faults } = await trySimulated({ program: ['raft'], clock_speed: 4, seed });
+    const { verdict, faults } = await runSimulated({ program: ['raft'], clock_speed: 4, seed });
     expect(verdict).not.toBe('violated');
     expect(faults.length).toBeGreaterThan(0);
   });
 
   test('a violation ends the run early unless a duration was requested', async () => {
     const input = { program: ['raft', 'local-reads'], seed: 1 };
-    const short = await trySimulated(input);
-    const full = await trySimulated({ ...input, seconds: 7 });
+    const short = await runSimulated(input);
+    const full = await runSimulated({ ...input, seconds: 7 });
     for (const result of [short, full]) {
       expect(kindsOf(result)).toContain('history-violated');
       expect(result.summary).toMatch(/^Not linearizable: .* Also: a read can be stale: n\d answered it when /);
@@ -64,8 +64,8 @@ describe('Raft', () => {
 
   test('the faults can be replayed from the result', async () => {
     const program = ['raft', 'small-quorum'];
-    const first = await trySimulated({ program });
-    const again = await trySimulated({ program, replay: first.replay });
+    const first = await runSimulated({ program });
+    const again = await runSimulated({ program, replay: first.replay });
     expect(again.faults.map(({ what }) => what)).toEqual(first.faults.map(({ what }) => what));
     expect(again.verdict).toBe('violated');
   });
@@ -95,7 +95,7 @@ describe('replicas that serve reads locally', () => {
     'are caught from the history alone, without faults and with few clients: seed %i',
     async (seed) => {
       const input = { seed, nodes: 3, rate: 20, latency_ms: 5, faults: [], seconds: 4, majority_for: 'none' };
-      expect(kindsOf(await trySimulated(input, { lagging }))).toEqual(['history-violated']);
+      expect(kindsOf(await runSimulated(input, { lagging }))).toEqual(['history-violated']);
     },
   );
 });
@@ -104,12 +104,12 @@ describe('gossip', () => {
   const input = { workload: 'broadcast', faults: ['cut'], rate: 50 };
 
   test('with retries, nothing is lost', async () => {
-    expect(await trySimulated({ ...input, program: ['gossip'] })).toMatchObject({ verdict: 'holds', findings: [] });
+    expect(await runSimulated({ ...input, program: ['gossip'] })).toMatchObject({ verdict: 'holds', findings: [] });
   });
 
   test('without retries, messages are lost, and one blocked link is enough', async () => {
     expect(GOSSIP_BUGS).toHaveProperty('no-retry');
-    const result = await trySimulated({ ...input, program: ['gossip', 'no-retry'], shrink: true });
+    const result = await runSimulated({ ...input, program: ['gossip', 'no-retry'], shrink: true });
     expect(kindsOf(result)).toContain('lost');
     expect(result.replay.faults).toHaveLength(1);
     expect(result.replay.faults[0]?.links).toHaveLength(2);
@@ -131,7 +131,7 @@ describe('echo and unique ids', () => {
     ['echo', 'holds', undefined, { echo }],
     ['echo', 'violated', 'wrong-answer', { uppercase }],
   ])('%s: %s', async (workload, verdict, kind, programs) => {
-    const result = await trySimulated({ workload, seconds: 3 }, programs);
+    const result = await runSimulated({ workload, seconds: 3 }, programs);
     expect(result.verdict).toBe(verdict);
     expect(kindsOf(result)).toEqual(kind === undefined ? [] : [kind]);
   });
@@ -144,19 +144,19 @@ describe('echo and unique ids', () => {
         waiting = () => send(from, { type: 'echo_ok', echo: text, in_reply_to: requestId });
       };
     };
-    const result = await trySimulated({ workload: 'echo', seconds: 5, rate: 10, clients: 10 }, { buffering });
+    const result = await runSimulated({ workload: 'echo', seconds: 5, rate: 10, clients: 10 }, { buffering });
     expect(kindsOf(result)).toContain('answers-late');
   });
 
   test('responses of the wrong type do not count as successes', async () => {
-    const result = await trySimulated({ workload: 'echo', seconds: 1 }, { wrongType });
+    const result = await runSimulated({ workload: 'echo', seconds: 1 }, { wrongType });
     expect(result).toMatchObject({ verdict: 'violated', history: 'violated', statistics: { ok: 0 } });
     expect(kindsOf(result)).toEqual(['wrong-answer']);
   });
 
   test('a program that rejects every request gets no verdict', async () => {
     const rejecting = simple(() => ({ type: 'error', code: 11, text: 'busy' }));
-    const result = await trySimulated({ seconds: 1 }, { rejecting });
+    const result = await runSimulated({ seconds: 1 }, { rejecting });
     expect(result.verdict).toBe('unknown');
     expect(result.summary).toMatch(/^Nothing was checked, because no request succeeded \(\d+ × "error 11: busy"\)/);
   });
@@ -170,7 +170,7 @@ describe('missing evidence is not a pass', () => {
       if (type === 'read' && reads > 50) return undefined;
       return { type: `${type}_ok`, ...(type === 'read' && { messages: [message].flatMap(() => []) }) };
     });
-    const result = await trySimulated({ workload: 'broadcast', nodes: 1, seconds: 2, faults: [] }, { unresponsive });
+    const result = await runSimulated({ workload: 'broadcast', nodes: 1, seconds: 2, faults: [] }, { unresponsive });
     expect(result.verdict).toBe('violated');
     expect(result.findings.map(({ text }) => text).join()).toContain('did not respond to the final read');
   });
@@ -184,7 +184,7 @@ describe('missing evidence is not a pass', () => {
         send(from, { ...reply, in_reply_to: requestId });
       };
     };
-    const result = await trySimulated({ workload: 'echo', nodes: 1, seconds: 1, runs: 3 }, { sometimesBusy });
+    const result = await runSimulated({ workload: 'echo', nodes: 1, seconds: 1, runs: 3 }, { sometimesBusy });
     expect(result).toMatchObject({ verdict: 'unknown', repeats: { failed: 0, runs: 3 } });
   });
 
@@ -195,7 +195,7 @@ describe('missing evidence is not a pass', () => {
       if (type === 'write') values.set(key, value);
       return { type: `${type}_ok`, ...(type === 'read' && { value: values.get(key) ?? 4_711 }) };
     });
-    const result = await trySimulated({ nodes: 1, seconds: 1, faults: [] }, { fabricating });
+    const result = await runSimulated({ nodes: 1, seconds: 1, faults: [] }, { fabricating });
     expect(result).toMatchObject({
       verdict: 'violated',
       summary: expect.stringContaining('read 4711'),
@@ -203,8 +203,8 @@ describe('missing evidence is not a pass', () => {
   });
 
   test('rejects a consistency model for a workload without one, and an unknown model', async () => {
-    await expect(trySimulated({ workload: 'broadcast', consistency: 'causal' })).rejects.toThrow('input/conflict');
-    expect(trialRequestSchema.safeParse({ program: ['x'], consistency: 'serialisable' }).success).toBe(false);
+    await expect(runSimulated({ workload: 'broadcast', consistency: 'causal' })).rejects.toThrow('input/conflict');
+    expect(testRequestSchema.safeParse({ program: ['x'], consistency: 'serialisable' }).success).toBe(false);
   });
 });
 
@@ -217,9 +217,9 @@ describe('counters and transactions', () => {
         send(from, { type: `${type}_ok`, ...(type === 'read' && { value: sum }), in_reply_to: requestId });
       };
     };
-    const result = await trySimulated({ workload: 'g-counter', seconds: 1 }, { alone });
+    const result = await runSimulated({ workload: 'g-counter', seconds: 1 }, { alone });
     expect(kindsOf(result)).toContain('wrong-sum');
-    expect(await trySimulated({ workload: 'g-counter', seconds: 1, nodes: 1 }, { alone })).toMatchObject({
+    expect(await runSimulated({ workload: 'g-counter', seconds: 1, nodes: 1 }, { alone })).toMatchObject({
       verdict: 'holds',
     });
   });
@@ -231,6 +231,6 @@ describe('counters and transactions', () => {
       txn: (txn as Micro[]).map(([f, key, value]) => [f, key, f === 'r' ? null : value]),
     }));
     const input = { workload: 'txn-rw-register', consistency: 'read-uncommitted', seconds: 3 };
-    expect(kindsOf(await trySimulated(input, { forgetful }))).toContain('reads-nothing');
+    expect(kindsOf(await runSimulated(input, { forgetful }))).toContain('reads-nothing');
   });
 });

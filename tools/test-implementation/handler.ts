@@ -17,7 +17,7 @@ import { argumentNotes } from './ignored-arguments.ts';
 import { planOf } from './plan.ts';
 import { renderRun } from './render-run.ts';
 import { reportRuns } from './report.ts';
-import type { TestRequest, TrialReport } from './schema.ts';
+import type { TestReport, TestRequest } from './schema.ts';
 import { shrinkFaults } from './shrink-faults.ts';
 import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
 
@@ -26,7 +26,7 @@ export interface TestContext extends HistoryContext {
   readonly signal: AbortSignal;
 }
 
-export async function answerTrials(request: TestRequest, context: TestContext): Promise<TrialReport> {
+export async function handleTestImplementation(request: TestRequest, context: TestContext): Promise<TestReport> {
   const programs = withFasterClock(context.programs, request.clock_speed);
   const plan = planOf(request, programs.nowMs() - programs.calledMs);
   const checkOptions = { consistency: request.consistency, availability: request.availability };

@@ -3,7 +3,7 @@
 import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
 import { unknownPlaceholders } from '../../src/engines/harness/server-group.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
-import { listed } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { GUARANTEES } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
@@ -41,6 +41,6 @@ export function argumentNotes(request: TestRequest, { verdict, record }: Checked
   return [
     ...(shrink && verdict !== 'violated' ? ['shrink had no effect: no run failed.'] : []),
     ...(latencyMs > 0 && !hasTraffic ? ['latency_ms had no effect: no traffic passed between the nodes.'] : []),
-    ...(placeholders.length > 0 ? [`Not a placeholder, and passed on unchanged: ${listed(placeholders)}.`] : []),
+    ...(placeholders.length > 0 ? [`Not a placeholder, and passed on unchanged: ${formatList(placeholders)}.`] : []),
   ];
 }

@@ -1,20 +1,24 @@
 /** Renders the HTML page and the timeline of a test from the finished report, so that they cannot disagree with it. */
-import type { DrawnHistory, DrawnOperation } from '../../src/render/diagrams/drawn-history.ts';
-import { type DrawnTrial, renderTrialPage, renderTrialTimeline } from '../../src/render/diagrams/trial-page.ts';
+import type { DiagramHistory, DiagramOperation } from '../../src/render/diagrams/history-data.ts';
+import {
+  type DiagramTestRun,
+  renderTestRunPage,
+  renderTestRunTimeline,
+} from '../../src/render/diagrams/test-run-page.ts';
 import { NS_PER_MS } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
-import type { TestRequest, TrialReport } from './schema.ts';
+import type { TestReport, TestRequest } from './schema.ts';
 
 export function renderRun(
-  { verdict, summary, findings, faults }: TrialReport,
+  { verdict, summary, findings, faults }: TestReport,
   checkedRun: CheckedRun,
   include: TestRequest['include'],
-): Pick<TrialReport, 'page_html' | 'timeline_svg'> {
+): Pick<TestReport, 'page_html' | 'timeline_svg'> {
   if (!include.includes('page_html') && !include.includes('timeline_svg')) return {};
   const checked = checkedRun.renderHistory?.();
   // Other findings can override the history checker's verdict, and then its explanation no longer applies.
   const history = checked?.finding.verdict === checkedRun.history ? checked : plainHistory(checkedRun);
-  const testRun: DrawnTrial = {
+  const testRun: DiagramTestRun = {
     title: `Fault test: ${checkedRun.plan.workload}`,
     verdict,
     summary,
@@ -23,13 +27,13 @@ export function renderRun(
     history,
   };
   return {
-    ...(include.includes('timeline_svg') && { timeline_svg: renderTrialTimeline(testRun) }),
-    ...(include.includes('page_html') && { page_html: renderTrialPage(testRun) }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderTestRunTimeline(testRun) }),
+    ...(include.includes('page_html') && { page_html: renderTestRunPage(testRun) }),
   };
 }
 
 /** The operations as they were recorded, without a witness. */
-function plainHistory({ record: { operations, startMs }, history }: CheckedRun): DrawnHistory {
+function plainHistory({ record: { operations, startMs }, history }: CheckedRun): DiagramHistory {
   const processes = [...new Set(operations.map(({ process }) => process))];
   const processNumbers = new Map(processes.map((name, index) => [name, index]));
   // Every invocation and completion has a unique timestamp.
@@ -37,7 +41,7 @@ function plainHistory({ record: { operations, startMs }, history }: CheckedRun):
   const events = new Map(times.sort((a, b) => a - b).map((ms, index) => [ms, index]));
   const inNs = (ms: number): number => Math.round((ms - startMs) * NS_PER_MS);
   const rendered = operations.map(
-    ({ process, f, key = null, input, output = null, outcome, startMs: invokedMs, endMs }, id): DrawnOperation => ({
+    ({ process, f, key = null, input, output = null, outcome, startMs: invokedMs, endMs }, id): DiagramOperation => ({
       id,
       process: processNumbers.get(process) ?? 0,
       f,

@@ -10,14 +10,14 @@ import { plural } from '../../src/kernel/format.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
 import { recordedHistory } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
-import type { TestRequest, TrialReport } from './schema.ts';
+import type { TestReport, TestRequest } from './schema.ts';
 
 export function reportRuns(
   verdict: Verdict,
   checkedRun: CheckedRun,
-  repeats: TrialReport['repeats'],
+  repeats: TestReport['repeats'],
   request: TestRequest,
-): TrialReport {
+): TestReport {
   const { findings, history, plan, record } = checkedRun;
   const { nodes } = plan;
   const statistics = statisticsOf(record);
@@ -119,7 +119,7 @@ function fullLog({ record, plan }: CheckedRun): string {
     .join('\n');
 }
 
-function replayed({ kind, afterMs, forMs, target }: InjectedFault): TrialReport['replay']['faults'][number] {
+function replayed({ kind, afterMs, forMs, target }: InjectedFault): TestReport['replay']['faults'][number] {
   const links = target.links.map(([from, to]) => [from, to]);
   return {
     kind,
@@ -159,7 +159,7 @@ function stepsForClient(clientBug: CheckedRun['record']['clientBug']): string[] 
   return [`Disable the client's automatic write retries: ${fix}. For example ${RETRY_SETTINGS}.`];
 }
 
-function nextSteps({ verdict }: Verdict, { record, findings }: CheckedRun, { runs }: TrialReport['repeats']): string[] {
+function nextSteps({ verdict }: Verdict, { record, findings }: CheckedRun, { runs }: TestReport['repeats']): string[] {
   if (verdict === 'unknown' && findings.length > 0) return [];
   const hasSuccess = record.operations.some(({ outcome }) => outcome === 'ok');
   if (verdict === 'unknown' || !hasSuccess) return ['Check the node logs: include ["log"].'];

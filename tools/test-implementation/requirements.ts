@@ -30,7 +30,7 @@ import {
 } from '../../src/engines/harness/faults.ts';
 import { namesOf, type TestRun } from '../../src/engines/harness/findings/finding.ts';
 import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
-import { listed, plural } from '../../src/kernel/format.ts';
+import { formatList, plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
 import type { Requirement } from '../../src/kernel/verdict.ts';
 
@@ -192,7 +192,7 @@ function isSilent(fault: InjectedFault, { record: { operations }, plan }: TestRu
 
 /** `fault partition`, `faults partition and pause`. */
 function faultNames(kinds: readonly FaultKind[]): string {
-  return `${kinds.length === 1 ? 'fault' : 'faults'} ${listed(kinds.map(preferredFaultName))}`;
+  return `${kinds.length === 1 ? 'fault' : 'faults'} ${formatList(kinds.map(preferredFaultName))}`;
 }
 
 const ERRORS_LISTED_MAX = 3;

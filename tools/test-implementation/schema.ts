@@ -8,12 +8,12 @@ import { WORKLOADS, type WorkloadName } from '../../src/engines/harness/workload
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
-  closingFields,
   responseFormatField,
   seedField,
   summaryField,
+  trailingFields,
   verdictSchema,
-} from '../../src/runtime/schemas/answer.ts';
+} from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
 
@@ -55,7 +55,7 @@ const replayedFaultSchema = z.strictObject({
   processes: z.array(nodeNumber).max(NODES_MAX).describe('Indexes of the paused or killed nodes.'),
 });
 
-export const trialRequestSchema = z.strictObject({
+export const testRequestSchema = z.strictObject({
   program: commandLine
     .optional()
     .describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"]; each node is one process.'),
@@ -237,9 +237,9 @@ export const testResultSchema = z.object({
   log: z.string().optional().describe("The nodes' standard error."),
   timeline_svg: z.string().optional().describe('The verdict and the history as an SVG timeline.'),
   page_html: z.string().optional().describe('The verdict, the findings and the history as an interactive HTML page.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
-export type TestRequest = z.output<typeof trialRequestSchema>;
+export type TestRequest = z.output<typeof testRequestSchema>;
 /** The handler's result. The registry adds `reproduce`. */
-export type TrialReport = WithVerdict<Omit<z.input<typeof testResultSchema>, 'reproduce'>>;
+export type TestReport = WithVerdict<Omit<z.input<typeof testResultSchema>, 'reproduce'>>;

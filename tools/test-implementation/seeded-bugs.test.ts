@@ -3,19 +3,19 @@
  * `scripts/judge-trials.ts` prints the same table for real processes.
  */
 import { describe, expect, test } from 'vitest';
-import { PLANTED_MISTAKES } from '../../src/engines/harness/testdata/planted-mistakes.ts';
-import { trySimulated } from './testdata/try-simulated.ts';
+import { SEEDED_BUGS } from '../../src/engines/harness/testdata/seeded-bugs.ts';
+import { runSimulated } from './testdata/run-simulated.ts';
 
 async function failedSeeds(program: readonly string[], input: object, runs: number): Promise<readonly number[]> {
   const failed: number[] = [];
   for (let seed = 1; seed <= runs; seed++) {
-    const { verdict } = await trySimulated({ program, ...input, seed });
+    const { verdict } = await runSimulated({ program, ...input, seed });
     if (verdict === 'violated') failed.push(seed);
   }
   return failed;
 }
 
-describe.each(PLANTED_MISTAKES)('$program $input', ({ program, mistake: bug, input }) => {
+describe.each(SEEDED_BUGS)('$program $input', ({ program, bug, input }) => {
   if (bug === undefined) {
     test('the correct program holds in 20 of 20 runs', async () => {
       expect(await failedSeeds([program], input, 20)).toEqual([]);

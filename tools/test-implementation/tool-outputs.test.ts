@@ -1,28 +1,28 @@
 /** The outputs of `test_implementation` and `quorate test`, with programs that run in simulated time. */
 import { describe, expect, test } from 'vitest';
 import { exitCodeOf } from '../../src/app/cli/exit-code.ts';
-import { renderTrialJunit } from '../../src/app/cli/render/trial-junit.ts';
+import { renderTestRunJunit } from '../../src/app/cli/render/test-run-junit.ts';
 import { createSharedStore } from '../../src/engines/harness/testdata/shared-store.ts';
 import { type NodeProgram, SimulatedPrograms } from '../../src/engines/harness/testdata/simulated-programs.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
-import { type AnswerFormat, answeringIn } from '../../src/runtime/runs/answer-format.ts';
 import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import { type ResponseFormat, withDefaultFormat } from '../../src/runtime/runs/response-format.ts';
 import { registry } from '../index.ts';
-import { trySimulated } from './testdata/try-simulated.ts';
+import { runSimulated } from './testdata/run-simulated.ts';
 
 const SHORT = { program: ['node'], nodes: 2, seconds: 1, rate: 40, faults: [] };
 
 async function call(
   input: Record<string, unknown>,
-  format: AnswerFormat = 'concise',
+  format: ResponseFormat = 'concise',
   showPage?: (html: string) => void,
 ) {
   const node = createSharedStore((input.workload ?? 'lin-kv') as string);
   const programs = Object.assign(new SimulatedPrograms(1, { node }), { close: () => {} });
   const executor = createInProcessExecutor({ registry, programs, runs: createMemoryRunStore(), nowMs: () => 0 });
   const outcome = await programs.run(
-    answeringIn(format, executor).call('test_implementation', { ...SHORT, ...input }, showPage && { showPage }),
+    withDefaultFormat(format, executor).call('test_implementation', { ...SHORT, ...input }, showPage && { showPage }),
   );
   return outcome.ok ? outcome.value : expect.fail(outcome.failure.message);
 }
@@ -43,11 +43,11 @@ const bannersOf = (page = ''): string[] =>
   [...page.matchAll(/<p class="verdict (\w+)">/g)].map((match) => match[1] ?? '');
 
 async function expectAgreement(verdict: keyof typeof EXPECTED, input: object, node: NodeProgram) {
-  const result = await trySimulated({ ...SHORT, include: ['page_html', 'timeline_svg'], ...input }, { node });
+  const result = await runSimulated({ ...SHORT, include: ['page_html', 'timeline_svg'], ...input }, { node });
   const opening = result.summary.split(/[:("]/)[0] ?? '';
   expect(result.verdict).toBe(verdict);
   expect(exitCodeOf({ ok: true, value: { ...result } })).toBe(EXPECTED[verdict].exitCode);
-  expect(renderTrialJunit({ ...result }, 'test', 1)).toMatch(EXPECTED[verdict].junit);
+  expect(renderTestRunJunit({ ...result }, 'test', 1)).toMatch(EXPECTED[verdict].junit);
   expect(bannersOf(result.page_html)).toEqual([verdict]);
   expect(result.page_html).toContain(`</b> ${opening}`);
   for (const { kind } of result.findings) expect(result.page_html).toContain(`<td>${kind}</td>`);

@@ -1,8 +1,8 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { DRAWN_PAGE } from '../../src/runtime/registry/person-page.ts';
-import { answerTrials } from './handler.ts';
+import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
+import { handleTestImplementation } from './handler.ts';
 import { ignoredArguments } from './ignored-arguments.ts';
-import { testResultSchema, trialRequestSchema } from './schema.ts';
+import { testRequestSchema, testResultSchema } from './schema.ts';
 
 export const testImplementation = defineTool({
   name: 'test_implementation',
@@ -12,14 +12,14 @@ export const testImplementation = defineTool({
     'the violated guarantee and the fault. About 10 s per run, or more.',
   useWhen: 'distributed code was written or changed, before saying that it works',
   notFor: 'recorded histories (check_history) or designs (check_model)',
-  input: trialRequestSchema,
+  input: testRequestSchema,
   output: testResultSchema,
   // It starts the user's program, which may do anything.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: true },
-  takesLong: true,
+  isLongRunning: true,
   startsPrograms: true,
   showsPage: true,
-  drawn: DRAWN_PAGE,
+  diagram: PAGE_HTML_FIELD,
   examples: [
     {
       title: 'A Raft node, when the operator has not allowed running programs',
@@ -27,7 +27,7 @@ export const testImplementation = defineTool({
       fails: 'program/not_allowed',
     },
   ],
-  run: (request, context) => answerTrials(request, context),
+  run: (request, context) => handleTestImplementation(request, context),
   ignored: ignoredArguments,
   brief: ({ history, findings, faults, statistics, repeats, recorded, log, timeline_svg, page_html }) => ({
     history,

@@ -4,14 +4,14 @@ import { createRaft } from '../../src/engines/harness/testdata/raft.mjs';
 import { createSharedStore } from '../../src/engines/harness/testdata/shared-store.ts';
 import type { NodeProgram } from '../../src/engines/harness/testdata/simulated-programs.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
-import { trySimulated } from './testdata/try-simulated.ts';
+import { runSimulated } from './testdata/run-simulated.ts';
 
 const RATE = 30;
 
 describe.each([1, 5])('%i correct nodes that exchange no messages', (nodes) => {
   test.each(Object.keys(WORKLOADS))('hold on %s with the default faults', async (workload) => {
     const input = { workload, nodes, rate: RATE, majority_for: 'none' };
-    const result = await trySimulated(input, { store: createSharedStore(workload) });
+    const result = await runSimulated(input, { store: createSharedStore(workload) });
     expect(result).toMatchObject({ verdict: 'holds', basis: 'observed' });
     expect(result.exercised.faults).toBeGreaterThan(0);
     expect(result.summary).toMatch(nodes === 1 ? /partition cannot run on 1 node/ : /hit no traffic/);
@@ -19,7 +19,7 @@ describe.each([1, 5])('%i correct nodes that exchange no messages', (nodes) => {
 });
 
 const echo = (input: object, node = createSharedStore('echo')) =>
-  trySimulated({ workload: 'echo', nodes: 2, rate: RATE, ...input }, { node });
+  runSimulated({ workload: 'echo', nodes: 2, rate: RATE, ...input }, { node });
 
 test('a requested partition that hits no traffic gives no verdict, unless expect_traffic is false', async () => {
   expect(await echo({ faults: ['cut'] })).toMatchObject({ verdict: 'unknown', history: 'holds' });
@@ -45,13 +45,13 @@ test('the summary names requested kinds that do not fit, and a sufficient durati
 
 test('without a duration, the run is as long as the requested kinds need', async () => {
   const faults = ['succession', 'kill', 'duplicate', 'cut'];
-  const result = await trySimulated({ faults, nodes: 3, rate: RATE }, { raft: createRaft });
+  const result = await runSimulated({ faults, nodes: 3, rate: RATE }, { raft: createRaft });
   expect(result.replay.faults.map(({ kind }) => kind)).toEqual(faults);
   expect(result.verdict).toBe('holds');
 });
 
 test('partition and leader-churn are aliases of cut and succession, and results keep the original names', async () => {
-  const run = (faults: string[]) => trySimulated({ faults, nodes: 3, rate: RATE }, { raft: createRaft });
+  const run = (faults: string[]) => runSimulated({ faults, nodes: 3, rate: RATE }, { raft: createRaft });
   const result = await run(['leader-churn', 'partition']);
   expect(result.replay.faults.map(({ kind }) => kind)).toEqual(['succession', 'cut']);
   expect(result).toEqual(await run(['succession', 'cut']));

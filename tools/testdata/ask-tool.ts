@@ -4,21 +4,21 @@
  */
 import type { Failure, Result } from '../../src/kernel/failure.ts';
 import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
-import type { ToolAnswer } from '../../src/runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../src/runtime/registry/define-tool.ts';
 import { createInProcessExecutor, type InProcessExecutorOptions } from '../../src/runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
 import type { CallOptions } from '../../src/runtime/runs/tool-executor.ts';
 import { registry } from '../index.ts';
 
 export interface AskedTool<Report> {
-  readonly outcomeOf: (input: unknown, options?: CallOptions) => Promise<Result<ToolAnswer>>;
+  readonly outcomeOf: (input: unknown, options?: CallOptions) => Promise<Result<ToolResult>>;
   /** Throws the refusal. */
   readonly answerTo: (input: unknown) => Promise<Report>;
   /** Throws where the call was accepted. */
   readonly refusalOf: (input: unknown) => Promise<Failure>;
 }
 
-export function askTool<Report = ToolAnswer>(
+export function askTool<Report = ToolResult>(
   name: string,
   services: Partial<InProcessExecutorOptions> = {},
 ): AskedTool<Report> {

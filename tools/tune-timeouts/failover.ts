@@ -9,7 +9,7 @@ import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
 import { type ElectionSetup, simulateElections } from '../../src/engines/elections/simulate-elections.ts';
 import { meanLeaderlessMs } from '../../src/engines/elections/split-votes.ts';
 import type { TunedTimeouts } from '../../src/engines/elections/tune.ts';
-import { type Budget, shareOf } from '../../src/kernel/budget.ts';
+import { type Budget, subBudget } from '../../src/kernel/budget.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
 import type { TimeoutReport, TimeoutRequest } from './schema.ts';
 
@@ -53,7 +53,7 @@ export function timeFailover(
     return { percentiles: percentilesOf(timesMs, first.maxMs), windows, timesMs, evidence: [evidence] };
   }
   const setup = setupOf(system, tuned, trips, nodes, writeMs);
-  const timesMs = simulateElections(setup, TRIALS, seed, shareOf(budget, EVENTS_MAX));
+  const timesMs = simulateElections(setup, TRIALS, seed, subBudget(budget, EVENTS_MAX));
   const percentiles = percentilesOf(timesMs);
   return {
     percentiles,

@@ -4,7 +4,7 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
-import { systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import { falseSuspicionProbability } from '../../src/engines/elections/failure-detectors.ts';
 import { baselineOf } from '../../src/engines/elections/fitted-settings.ts';
@@ -22,8 +22,8 @@ import {
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
-import { formatNumber, listed } from '../../src/kernel/format.ts';
-import { grouped } from '../../src/kernel/time-text.ts';
+import { formatList, formatNumber } from '../../src/kernel/format.ts';
+import { formatThousands } from '../../src/kernel/format-time.ts';
 import { failoverChart, falseElectionChart } from './charts.ts';
 import { type Failover, timeFailover, WRITE_P99_MS_ASSUMED } from './failover.ts';
 import { adjustedTimeoutNotes } from './ignored.ts';
@@ -37,7 +37,7 @@ const ACCRUAL_THRESHOLD = 8;
 const NEGLIGIBLE_PER_DAY = 1e-6;
 
 export function handleTuneTimeouts(request: TimeoutRequest, budget: Budget): TimeoutReport {
-  const system = systemNamed(request.system, 'elections');
+  const system = resolveProduct(request.system, 'elections');
   rejectTwoVoters(system, request);
   const trips = tripsOf(request);
   const { nodes, fsync_p99_ms: writeMs, pause_ms: pauseMs } = request;
@@ -55,7 +55,7 @@ export function handleTuneTimeouts(request: TimeoutRequest, budget: Budget): Tim
       election_timeout_min_ms: rounded(timeoutMinMs),
       election_timeout_max_ms: rounded(timeoutMaxMs),
       ...defined({ leader_lease_ms: lease?.durationMs }),
-      settings: system.settings.map(({ name, standard }) => ({
+      settings: system.settings.map(({ name, defaultValue: standard }) => ({
         name,
         value: tuned.settings.values.get(name) ?? standard,
         default: standard,
@@ -122,7 +122,10 @@ function suspicionEvidence(perDay: number, followers: number): TimeoutReport['ev
   };
 }
 
-function rejectTwoVoters({ title, decidedElsewhere }: ElectionSystem, { nodes }: TimeoutRequest): void {
+function rejectTwoVoters(
+  { title, hasExternalCoordinator: decidedElsewhere }: ElectionSystem,
+  { nodes }: TimeoutRequest,
+): void {
   if (nodes > 2 || decidedElsewhere) return;
   fail('input/invalid', {
     message: `${title} cannot fail over with two members: the survivor is not a majority, regardless of the timeouts`,
@@ -163,7 +166,7 @@ function describeOtherCauses(
     ...(pauseMs === 0 ? ['pauses (pause_ms)'] : []),
   ];
   if (isExplained) return '';
-  return ` If you still see failovers, latency is not the cause: check ${listed(otherCauses)}.`;
+  return ` If you still see failovers, latency is not the cause: check ${formatList(otherCauses)}.`;
 }
 
 function tripsOf({ rtt_ms: medianMs, rtt_p99_ms: p99Ms, rtt_samples_ms: samplesMs }: TimeoutRequest): RoundTrips {
@@ -195,7 +198,7 @@ interface LeaseCheck {
 }
 
 function leaseOf(
-  { lease, quiet, timeout }: ElectionSystem,
+  { lease, voteHoldoff: quiet, timeout }: ElectionSystem,
   { settings }: TunedTimeouts,
   driftPpm: number,
 ): LeaseCheck | undefined {
@@ -277,7 +280,7 @@ function nextStepsOf(
   ];
 }
 
-const formatMs = (ms: number): string => `${grouped(Math.round(ms))} ms`;
+const formatMs = (ms: number): string => `${formatThousands(Math.round(ms))} ms`;
 
 /** Six digits: more would only be noise. */
 function rounded(value: number): number {

@@ -2,7 +2,7 @@
  * Reports the arguments of `tune_timeouts` that have no effect for the chosen product or because of another argument.
  */
 
-import { systemNamed } from '../../src/catalog/products/catalogue.ts';
+import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import type { TunedTimeouts } from '../../src/engines/elections/tune.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
@@ -10,7 +10,7 @@ import { ignoredWhen } from '../../src/kernel/ignored-when.ts';
 import type { TimeoutRequest } from './schema.ts';
 
 export function ignoredTimeoutArguments(request: TimeoutRequest): IgnoredArgument[] {
-  const { title, lease, election, heartbeatsBypassDisk } = systemNamed(request.system, 'elections');
+  const { title, lease, election, heartbeatsBypassDisk } = resolveProduct(request.system, 'elections');
   return [
     ...ignoredWhen(request.rtt_samples_ms !== undefined, ['rtt_p99_ms'], 'the percentiles come from rtt_samples_ms'),
     ...ignoredWhen(lease === undefined, ['clock_drift_ppm'], `no leader lease is modeled for ${title}`),

@@ -1,6 +1,11 @@
 /** Input and output schemas of `tune_timeouts`. */
 import * as z from 'zod';
-import { closingFields, responseFormatField, seedField, summaryField } from '../../src/runtime/schemas/answer.ts';
+import {
+  responseFormatField,
+  seedField,
+  summaryField,
+  trailingFields,
+} from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
 const NAME_LENGTH_MAX = 64;
@@ -135,7 +140,7 @@ export const timeoutReportSchema = z.object({
     .optional()
     .describe('SVG charts, if requested.'),
   warnings: z.array(z.string()).describe('Limits reached, rules violated, and other notes.'),
-  ...closingFields,
+  ...trailingFields,
 });
 
 export type TimeoutRequest = z.output<typeof timeoutRequestSchema>;

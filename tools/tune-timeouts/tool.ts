@@ -14,10 +14,10 @@ export const tuneTimeouts = defineTool({
   input: timeoutRequestSchema,
   output: timeoutReportSchema,
   showsPage: true,
-  drawn: {
+  diagram: {
     field: 'charts',
-    asked: (input) => ({ ...input, charts: true }),
-    pageOf: (charts) =>
+    requestDiagram: (input) => ({ ...input, charts: true }),
+    renderPage: (charts) =>
       renderChartsPage('Failovers and false elections', Object.values(charts as Record<string, string>)),
   },
   examples: [

@@ -46,7 +46,7 @@ export function timeoutWarnings({
         ]
       : []),
     ...settings.clamped.map((setting) => limitText(system, setting)),
-    ...settings.broken.map((rule) => `${ruleText(system, rule)} (${rule.source}).`),
+    ...settings.violatedRules.map((rule) => `${ruleText(system, rule)} (${rule.source}).`),
     ...(falseSuspicionsPerDay > FALSE_SUSPICIONS_PER_DAY_MAX
       ? [
           `A live leader is suspected ${Number(falseSuspicionsPerDay.toPrecision(2))} times per day, extrapolating round trips and disk writes beyond the 99th percentile. Find the cause of the stalls or increase the timeout.`,
@@ -88,7 +88,7 @@ function limitText({ title, source }: ElectionSystem, { name, min = 1, max }: Se
 /** Formats a rule, e.g. `etcd requires election-timeout to be at least 5 × heartbeat-interval`. */
 export function ruleText(
   { title }: Pick<ElectionSystem, 'title'>,
-  { setting, atLeast, strictly, isAdvice }: Rule,
+  { setting, atLeast, strictly, isRecommendation: isAdvice }: Rule,
 ): string {
   const sum = Object.entries(atLeast).map(([name, times]) => {
     if (name === 'ms') return `${times} ms`;

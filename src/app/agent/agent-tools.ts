@@ -3,7 +3,7 @@
  * tools that an evaluation compares against.
  */
 import { fail, type Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import type { ToolRegistry } from '../../runtime/registry/tool-registry.ts';
@@ -12,7 +12,7 @@ import type { ToolSpecification } from './backend.ts';
 
 export interface AgentTool extends ToolSpecification {
   /** Never rejects: problems are returned as failures. */
-  readonly call: (input: unknown, options: CallOptions) => Promise<Result<ToolAnswer>>;
+  readonly call: (input: unknown, options: CallOptions) => Promise<Result<ToolResult>>;
 }
 
 /** The tools of the registry, with the names, descriptions and outlines that MCP hosts get. */

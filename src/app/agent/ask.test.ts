@@ -8,7 +8,7 @@ import { registry } from '../../../tools/index.ts';
 import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
 import { registryTools } from './agent-tools.ts';
-import { type Asked, type AskOptions, ask } from './ask.ts';
+import { type AskOptions, type AskResult, ask } from './ask.ts';
 import type { ModelRequest } from './backend.ts';
 import type { Entry } from './conversation.ts';
 import { createScriptedBackend } from './scripted-backend.ts';
@@ -23,7 +23,7 @@ const solveStub = async () => ({ ok: true, value: { summary: 'Raft on 5 nodes.',
 const ANSWER = { answer: { answer: 'A majority of five is three.' } };
 
 interface Session {
-  readonly result: Asked;
+  readonly result: AskResult;
   readonly entries: readonly Entry[];
   readonly requests: readonly ModelRequest[];
 }
@@ -151,7 +151,7 @@ describe('the model gets feedback', () => {
 });
 
 describe('without an answer', () => {
-  test.each<[string, object[], Partial<Asked>]>([
+  test.each<[string, object[], Partial<AskResult>]>([
     ['refused', [{ text: 'No.', stop_reason: 'refusal' }], { stopReason: 'refusal' }],
     ['not_accepted', [FALSE_DESIGN, FALSE_DESIGN, FALSE_DESIGN, TRUE_DESIGN], { turns: 3 }],
     ['not_accepted', [{ text: 'a' }, { text: 'b' }, { text: 'c' }, ANSWER], { turns: 3 }],

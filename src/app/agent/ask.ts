@@ -10,7 +10,7 @@ import { canonicalJson } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import { attempt, type Failure, FailureError, fail, type Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
-import type { RunReader, RunWriter, ToolAnswer } from '../../runtime/registry/define-tool.ts';
+import type { RunReader, RunWriter, ToolResult } from '../../runtime/registry/define-tool.ts';
 import { type AgentTool, findTool } from './agent-tools.ts';
 import type { ModelBackend } from './backend.ts';
 import { estimateTokens, messagesWithin } from './context.ts';
@@ -87,10 +87,10 @@ export type Ending =
   /** The backend failed; see `failure`. */
   | 'failed';
 
-export interface Asked {
+export interface AskResult {
   readonly ending: Ending;
   /** The accepted answer, which matches the requested schema. */
-  readonly answer?: ToolAnswer;
+  readonly answer?: ToolResult;
   /** Why there is no answer, if the reason is known. */
   readonly failure?: Failure;
   /** Why the model refused, according to the API. */
@@ -112,7 +112,7 @@ export interface Refusal {
 }
 
 /** Formats the policy category and explanation, if any, as a suffix for "refused". */
-export function refusalText({ category, explanation }: Refusal = {}): string {
+export function formatRefusal({ category, explanation }: Refusal = {}): string {
   return `${category === undefined ? '' : ` (${category})`}${explanation === undefined ? '' : `: ${explanation}`}`;
 }
 
@@ -129,7 +129,7 @@ interface AgentState extends Required<Omit<AskOptions, 'history' | 'limits'>> {
 }
 
 /** Asks `question`, or continues `history` if there is none. Rejects only on an internal error. */
-export async function ask(question: string | undefined, options: AskOptions): Promise<Asked> {
+export async function ask(question: string | undefined, options: AskOptions): Promise<AskResult> {
   const state = createState(options);
   if (question !== undefined) {
     abandonCalls(state);
@@ -167,7 +167,7 @@ function abandonCalls(state: AgentState): void {
   if (calls.length > 0) add(state, { kind: 'results', calls });
 }
 
-const ABANDONED: Result<ToolAnswer> = {
+const ABANDONED: Result<ToolResult> = {
   ok: false,
   failure: { code: 'call/cancelled', message: 'the user interrupted the call', nextStep: 'Answer the new question.' },
 };
@@ -246,7 +246,7 @@ async function makeCall(state: AgentState, use: ToolUse): Promise<ToolCall> {
   return call;
 }
 
-async function outcomeOf(state: AgentState, { name, input }: ToolUse): Promise<Result<ToolAnswer>> {
+async function outcomeOf(state: AgentState, { name, input }: ToolUse): Promise<Result<ToolResult>> {
   const { tools, entries, signal, watch } = state;
   if (name === FINAL_ANSWER) return validateAnswer(input, callsOf(entries), state);
   const tool = attempt(() => findTool(tools, name));
@@ -263,7 +263,7 @@ const STORED_CHARACTERS_MIN = 600;
  * Stores a result as a run, one part per field, and returns the run id. If the store fails, the model can repeat the
  * call instead.
  */
-async function storeResult({ runs }: AgentState, tool: string, result: ToolAnswer): Promise<string | undefined> {
+async function storeResult({ runs }: AgentState, tool: string, result: ToolResult): Promise<string | undefined> {
   if (JSON.stringify(result).length < STORED_CHARACTERS_MIN) return undefined;
   const parts = Object.fromEntries(
     Object.entries(result).map(([field, value]) => [field, Array.isArray(value) ? value : [value]]),
@@ -310,13 +310,13 @@ function endOf({ signal }: AgentState, error: unknown): End {
   throw error;
 }
 
-function acceptedAnswer(entry: Entry | undefined): ToolAnswer | undefined {
+function acceptedAnswer(entry: Entry | undefined): ToolResult | undefined {
   if (entry?.kind !== 'results') return undefined;
   const outcomes = entry.calls.flatMap(({ name, outcome }) => (name === FINAL_ANSWER ? [outcome] : []));
   return outcomes.flatMap((outcome) => (outcome.ok ? [outcome.value] : [])).at(-1);
 }
 
-function buildResult({ entries, backend }: AgentState, { ending, failure }: End): Asked {
+function buildResult({ entries, backend }: AgentState, { ending, failure }: End): AskResult {
   const turns = turnsOf(entries);
   const last = turns.at(-1);
   const refusal = defined({ category: last?.refusalCategory, explanation: last?.explanation });

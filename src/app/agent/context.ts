@@ -10,7 +10,7 @@
  * frees enough space to happen rarely.
  */
 import { renderFailure } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import {
   type Entry,
   type Message,
@@ -145,7 +145,7 @@ function resultOf(call: ToolCall, charactersMax: number): Extract<Message, { rol
 const PRESERVED = ['summary', 'verdict', 'protocol', 'failure_scenarios'];
 
 /** Keeps the preserved fields, then other fields in order while they fit, and adds a pointer to the rest. */
-function excerpt(result: ToolAnswer, { name, run }: ToolCall, charactersMax: number): object {
+function excerpt(result: ToolResult, { name, run }: ToolCall, charactersMax: number): object {
   const fields = Object.entries(result);
   const kept = new Map(fields.filter(([field]) => PRESERVED.includes(field)));
   let characters = JSON.stringify(Object.fromEntries(kept)).length;

@@ -1,6 +1,6 @@
 /** A conversation as an append-only log, with enough information to resume it from any point and to audit it. */
 import type { Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 
 export type ModelBlock =
   | { readonly type: 'text'; readonly text: string }
@@ -62,7 +62,7 @@ export interface ToolCall {
   readonly id: string;
   readonly name: string;
   readonly input: unknown;
-  readonly outcome: Result<ToolAnswer>;
+  readonly outcome: Result<ToolResult>;
   /** Id of the run that stores the full result, if the result is long. */
   readonly run?: string;
   readonly ms: number;

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { type Failure, FailureError, fail, type Result } from '../../kernel/failure.ts';
-import type { RunReader, ToolAnswer } from '../../runtime/registry/define-tool.ts';
+import type { RunReader, ToolResult } from '../../runtime/registry/define-tool.ts';
 import type { ObjectSchema } from '../../runtime/registry/json-schema.ts';
 import { problemSchema } from '../../runtime/schemas/problem.ts';
 import { proposedSolutionSchema } from '../../runtime/schemas/solution.ts';
@@ -58,7 +58,7 @@ export async function validateAnswer(
   input: unknown,
   earlier: readonly ToolCall[],
   context: ValidationContext,
-): Promise<Result<ToolAnswer>> {
+): Promise<Result<ToolResult>> {
   try {
     const answer = checkSchema(input, context.form);
     await checkCitedRuns(JSON.stringify(answer), context.runs);
@@ -70,7 +70,7 @@ export async function validateAnswer(
   }
 }
 
-function checkSchema(input: unknown, form: AnswerSchema): ToolAnswer {
+function checkSchema(input: unknown, form: AnswerSchema): ToolResult {
   const parsed = form.safeParse(input);
   if (parsed.success) return parsed.data;
   return rejectAnswer({
@@ -88,7 +88,7 @@ async function checkCitedRuns(text: string, runs: RunReader): Promise<void> {
 }
 
 async function checkDesign(
-  { design }: ToolAnswer,
+  { design }: ToolResult,
   earlier: readonly ToolCall[],
   { form, tools, signal }: ValidationContext,
 ): Promise<void> {
@@ -108,7 +108,7 @@ async function checkDesign(
   if (outcome.value.verdict === 'violated') failOnClaims(outcome.value);
 }
 
-function failOnClaims({ violations }: ToolAnswer): never {
+function failOnClaims({ violations }: ToolResult): never {
   const claims = violations as readonly Readonly<Record<'path' | 'claim' | 'computed', string>>[];
   const lines = claims.map(({ path, claim, computed }) => `design.solution.${path}: ${claim} → ${computed}`);
   return rejectAnswer({

@@ -5,7 +5,7 @@
 import { appendFileSync, readFileSync, truncateSync } from 'node:fs';
 import * as z from 'zod';
 import { fail } from '../../kernel/failure.ts';
-import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
+import { isNewer, newerFormatFailure } from '../../kernel/newer-format.ts';
 import type { Entry } from './conversation.ts';
 
 const outcomeSchema = z.union([
@@ -68,7 +68,7 @@ function readEntry(line: string, location: string): Entry {
   }
   const { format, ...entry } = Object(value) as Record<string, unknown>;
   if (isNewer(format, FORMAT)) {
-    return fail('agent/unreadable_transcript', newerFormat('the transcript', location, format, FORMAT));
+    return fail('agent/unreadable_transcript', newerFormatFailure('the transcript', location, format, FORMAT));
   }
   const parsed = entrySchema.safeParse(entry);
   return parsed.success

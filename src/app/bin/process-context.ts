@@ -15,7 +15,7 @@ import { createFileRunStore } from '../../runtime/runs/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/runs/state-directory.ts';
 import { createTextFiles, rootsOfDirectory } from '../../runtime/runs/text-files.ts';
 import { createPooledExecutor } from '../../runtime/runs/worker-pool.ts';
-import type { CommandLine } from '../cli/context.ts';
+import type { CliContext } from '../cli/context.ts';
 import type { Output, Terminal } from '../cli/terminal.ts';
 
 /**
@@ -24,7 +24,7 @@ import type { Output, Terminal } from '../cli/terminal.ts';
  */
 const V8_INTERRUPT_BUDGET = 800_000;
 
-export function createProcessContext(program: string): CommandLine {
+export function createProcessContext(program: string): CliContext {
   // V8 prints an error for unknown flags, and this flag was removed after Node 20.
   if (process.versions.node.startsWith('20.')) setFlagsFromString(`--interrupt-budget=${V8_INTERRUPT_BUDGET}`);
   const state = stateDirectory(process.env);

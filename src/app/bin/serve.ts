@@ -6,7 +6,7 @@ import { bibliography } from '../../catalog/knowledge/bibliography.ts';
 import { GLOSSARY } from '../../catalog/knowledge/knowledge.generated.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
-import { answeringIn } from '../../runtime/runs/answer-format.ts';
+import { withDefaultFormat } from '../../runtime/runs/response-format.ts';
 import { createFileRunStore } from '../../runtime/runs/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/runs/state-directory.ts';
 import { rootsOfDirectory } from '../../runtime/runs/text-files.ts';
@@ -39,11 +39,11 @@ export async function serveInProcess(
     // HTTP callers may be remote, so the working directory is not exposed to them by default.
     fileRoots: fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []),
     programsFolder,
-    longTools: listedTools.tools.filter(({ takesLong }) => takesLong === true).map(({ name }) => name),
+    longTools: listedTools.tools.filter(({ isLongRunning: takesLong }) => takesLong === true).map(({ name }) => name),
   });
   const base: BaseDependencies = {
     registry: programsFolder === undefined ? withoutPrograms(listedTools) : listedTools,
-    executor: answeringIn(answers ?? 'concise', executor),
+    executor: withDefaultFormat(answers ?? 'concise', executor),
     runs: createFileRunStore({ directory: runDirectory(state), nowMs: Date.now }),
     version: packageJson.version,
   };

@@ -3,7 +3,7 @@ import { HTTP_LIMITS } from '../mcp/http/http-limits.ts';
 import { parseServerLimits, SERVER_LIMITS } from './server-limits.ts';
 
 test('every limit can be set, in its own unit', () => {
-  const defaults = Object.entries(SERVER_LIMITS).map(([name, limit]) => `${name}=${limit.usual}`);
+  const defaults = Object.entries(SERVER_LIMITS).map(([name, limit]) => `${name}=${limit.defaultValue}`);
   const { pool, http } = parseServerLimits(defaults, true);
   expect(HTTP_LIMITS).toMatchObject(http);
   expect([Object.keys(pool).length, Object.keys(http).length]).toEqual([4, 7]);

@@ -15,9 +15,9 @@ import { HTTP_LIMITS, type HttpLimits } from '../mcp/http/http-limits.ts';
 type PoolLimit = 'workersMax' | 'waitingMax' | 'waitingPerClientMax' | 'threadHeapMaxMb';
 
 interface ServerLimit {
-  readonly means: string;
+  readonly description: string;
   readonly range: readonly [from: number, to: number];
-  readonly usual: number;
+  readonly defaultValue: number;
   /** The pool or HTTP option that this limit sets; `unit` is the multiplier to the option's unit. */
   readonly target: { readonly pool: PoolLimit } | { readonly http: keyof HttpLimits; readonly unit?: number };
 }
@@ -26,69 +26,70 @@ const MEBIBYTE = 1024 ** 2;
 
 export const SERVER_LIMITS: Readonly<Record<string, ServerLimit>> = {
   threads: {
-    means: 'Worker threads; all but one may run long calls. Defaults to the number of cores, and at least 3',
+    description: 'Worker threads; all but one may run long calls. Defaults to the number of cores, and at least 3',
     range: [1, 256],
-    usual: defaultThreads(),
+    defaultValue: defaultThreads(),
     target: { pool: 'workersMax' },
   },
   thread_memory_mb: {
-    means: 'Heap limit per thread; a call that exceeds it fails without affecting others',
+    description: 'Heap limit per thread; a call that exceeds it fails without affecting others',
     range: [256, 65_536],
-    usual: THREAD_HEAP_MAX_MB,
+    defaultValue: THREAD_HEAP_MAX_MB,
     target: { pool: 'threadHeapMaxMb' },
   },
   waiting_calls: {
-    means: 'Calls queued for a thread',
+    description: 'Calls queued for a thread',
     range: [1, 10_000],
-    usual: WAITING_CALLS_MAX,
+    defaultValue: WAITING_CALLS_MAX,
     target: { pool: 'waitingMax' },
   },
   waiting_calls_per_client: {
-    means: 'Queued calls per client',
+    description: 'Queued calls per client',
     range: [1, 10_000],
-    usual: WAITING_CALLS_PER_CLIENT_MAX,
+    defaultValue: WAITING_CALLS_PER_CLIENT_MAX,
     target: { pool: 'waitingPerClientMax' },
   },
   calls: {
-    means: 'HTTP: running or queued requests',
+    description: 'HTTP: running or queued requests',
     range: [1, 10_000],
-    usual: HTTP_LIMITS.callsMax,
+    defaultValue: HTTP_LIMITS.callsMax,
     target: { http: 'callsMax' },
   },
   calls_per_client: {
-    means: 'HTTP: running or queued requests per client (an address, or one session from that address)',
+    description: 'HTTP: running or queued requests per client (an address, or one session from that address)',
     range: [1, 10_000],
-    usual: HTTP_LIMITS.callsPerClientMax,
+    defaultValue: HTTP_LIMITS.callsPerClientMax,
     target: { http: 'callsPerClientMax' },
   },
   requests_per_second: {
-    means: 'HTTP: sustained request rate per address; raise it behind a proxy, where all clients share one address',
+    description:
+      'HTTP: sustained request rate per address; raise it behind a proxy, where all clients share one address',
     range: [1, 100_000],
-    usual: HTTP_LIMITS.requestsPerSecond,
+    defaultValue: HTTP_LIMITS.requestsPerSecond,
     target: { http: 'requestsPerSecond' },
   },
   burst_requests: {
-    means: 'HTTP: burst size per address',
+    description: 'HTTP: burst size per address',
     range: [1, 100_000],
-    usual: HTTP_LIMITS.burstRequests,
+    defaultValue: HTTP_LIMITS.burstRequests,
     target: { http: 'burstRequests' },
   },
   connections: {
-    means: 'HTTP: open connections',
+    description: 'HTTP: open connections',
     range: [1, 100_000],
-    usual: HTTP_LIMITS.connectionsMax,
+    defaultValue: HTTP_LIMITS.connectionsMax,
     target: { http: 'connectionsMax' },
   },
   body_mb: {
-    means: 'HTTP: request body size',
+    description: 'HTTP: request body size',
     range: [1, 64],
-    usual: HTTP_LIMITS.bodyBytesMax / MEBIBYTE,
+    defaultValue: HTTP_LIMITS.bodyBytesMax / MEBIBYTE,
     target: { http: 'bodyBytesMax', unit: MEBIBYTE },
   },
   drain_seconds: {
-    means: 'HTTP: grace period for running calls after SIGTERM; remaining calls are then canceled',
+    description: 'HTTP: grace period for running calls after SIGTERM; remaining calls are then canceled',
     range: [0, 3_600],
-    usual: HTTP_LIMITS.drainTimeoutMs / 1000,
+    defaultValue: HTTP_LIMITS.drainTimeoutMs / 1000,
     target: { http: 'drainTimeoutMs', unit: 1000 },
   },
 };
@@ -130,6 +131,6 @@ function failOnLimit(text: string, message: string, expected: string): never {
     path: '--limit',
     received: JSON.stringify(text.slice(0, 80)),
     expected,
-    nextStep: `For example: --limit ${name}=${SERVER_LIMITS[name]?.usual}`,
+    nextStep: `For example: --limit ${name}=${SERVER_LIMITS[name]?.defaultValue}`,
   });
 }

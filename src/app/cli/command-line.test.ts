@@ -15,7 +15,7 @@ import { defineTool, READ_ONLY } from '../../runtime/registry/define-tool.ts';
 import { createRegistry } from '../../runtime/registry/tool-registry.ts';
 import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
-import { basisFields, closingFields, summaryField, verdictSchema } from '../../runtime/schemas/answer.ts';
+import { basisFields, summaryField, trailingFields, verdictSchema } from '../../runtime/schemas/common-fields.ts';
 import { problemFields } from '../../runtime/schemas/problem.ts';
 import { runCommandLine } from './command-line.ts';
 import type { ServeOptions } from './commands/serve-options.ts';
@@ -86,7 +86,7 @@ const showVotes = defineTool({
       .array(z.object({ scenario: z.string(), behavior: z.string(), recovery: z.string() }))
       .describe('Sentences in a table.'),
     diagram: z.string().describe('Text to copy.'),
-    ...closingFields,
+    ...trailingFields,
   }),
   annotations: READ_ONLY,
   examples: [

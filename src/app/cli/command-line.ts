@@ -22,7 +22,7 @@ import { addSpecCommand } from './commands/spec.ts';
 import { addSweepCommand, addWorkerCommand } from './commands/sweep.ts';
 import { addTestCommand } from './commands/test.ts';
 import { addToolsCommand } from './commands/tools.ts';
-import type { CommandLine } from './context.ts';
+import type { CliContext } from './context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from './exit-code.ts';
 import { examples } from './help.ts';
 import { pageFor } from './render/page.ts';
@@ -37,7 +37,7 @@ function optionDescription({ description, defaultValue }: Option): string {
 }
 
 /** Runs the command in `args`, and returns the exit code. Rejects only on an internal error. */
-export async function runCommandLine(args: readonly string[], cli: CommandLine): Promise<ExitCode> {
+export async function runCommandLine(args: readonly string[], cli: CliContext): Promise<ExitCode> {
   const { terminal } = cli;
   let exitCode: ExitCode = EXIT.done;
   const program = createProgram(cli, (code) => {
@@ -54,7 +54,7 @@ export async function runCommandLine(args: readonly string[], cli: CommandLine):
   }
 }
 
-export function createProgram(cli: CommandLine, setExitCode: (code: ExitCode) => void): Command {
+export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => void): Command {
   const { terminal, version } = cli;
   const program = new Command('quorate')
     .description('A distributed-systems engineer: quorums, protocols and designs, computed with evidence.')

@@ -9,7 +9,7 @@ import type { ServeOptions } from './commands/serve-options.ts';
 import type { ExitCode } from './exit-code.ts';
 import type { Terminal } from './terminal.ts';
 
-export interface CommandLine {
+export interface CliContext {
   readonly version: string;
   readonly registry: ToolRegistry;
   readonly terminal: Terminal;
@@ -41,6 +41,6 @@ export interface CommandLine {
 }
 
 /** The CLI context plus a way for a command to set the exit code. */
-export interface CommandContext extends CommandLine {
+export interface CommandContext extends CliContext {
   readonly setExitCode: (code: ExitCode) => void;
 }

@@ -2,7 +2,7 @@
  * The exit codes of the process.
  */
 import type { Failure, Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 
 export const EXIT = {
   /** Done; the verdict, if there is one, is `holds`. */
@@ -22,7 +22,7 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 /** From best to worst. */
 const SEVERITY: readonly ExitCode[] = [EXIT.done, EXIT.unknown, EXIT.violated, EXIT.badInput, EXIT.internal];
 
-export function exitCodeOf(outcome: Result<ToolAnswer>): ExitCode {
+export function exitCodeOf(outcome: Result<ToolResult>): ExitCode {
   if (!outcome.ok) return exitCodeOfFailure(outcome.failure);
   if (outcome.value.verdict === 'violated') return EXIT.violated;
   return outcome.value.verdict === 'unknown' ? EXIT.unknown : EXIT.done;

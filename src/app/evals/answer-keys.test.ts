@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { registry } from '../../../tools/index.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
-import { answeringIn } from '../../runtime/runs/answer-format.ts';
 import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
+import { withDefaultFormat } from '../../runtime/runs/response-format.ts';
 import { createTextFiles } from '../../runtime/runs/text-files.ts';
 import { createOfflineArm } from './arms/offline-arm.ts';
 import { readCases } from './cases/read-cases.ts';
@@ -32,14 +32,14 @@ test('the listed tool calls answer every covered case, even with brief results',
   const executor = withSimulatedPrograms((programs) =>
     createInProcessExecutor({ registry, runs, files, nowMs, programs }),
   );
-  const { results, leftOut } = await runEvals({
+  const { results, skipped: leftOut } = await runEvals({
     cases,
     directory,
     nowMs,
     repeats: 1,
     concurrency: 1,
     spendUsdMax: 0,
-    arms: [createOfflineArm(answeringIn('brief', executor), 'test')],
+    arms: [createOfflineArm(withDefaultFormat('brief', executor), 'test')],
     store: openResultStore(),
     signal: new AbortController().signal,
   });

@@ -23,8 +23,8 @@ export interface FamilyEffort {
   readonly asked: number;
   readonly interval: Interval;
   /** Mean effort per correct and per incorrect answer; undefined if there are no such answers. */
-  readonly ofRight: Effort | undefined;
-  readonly ofWrong: Effort | undefined;
+  readonly correctEffort: Effort | undefined;
+  readonly incorrectEffort: Effort | undefined;
 }
 
 /** A non-generated question counts under its topic. */
@@ -39,7 +39,7 @@ export function effortByFamily(results: readonly EvalResult[]): FamilyEffort[] {
       const answers = familyResults.filter((each) => each.arm === arm);
       const [summary] = summarize(answers);
       if (summary === undefined || summary.asked === 0) return [];
-      const { right, asked, interval } = summary;
+      const { correct: right, asked, interval } = summary;
       const correctEffort = meanEffort(answers.filter(({ outcome }) => outcome === 'passed'));
       const incorrectEffort = meanEffort(answers.filter(({ outcome }) => outcome === 'failed'));
       return [

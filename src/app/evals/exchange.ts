@@ -9,13 +9,13 @@ import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { fail } from '../../kernel/failure.ts';
-import { writing } from '../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../runtime/runs/write-failure.ts';
 import type { Arm, ArmAnswer } from './arms/arm.ts';
 import type { AnswerFields } from './cases/case-schema.ts';
 import type { EvalCase } from './cases/eval-case.ts';
 import { writeCaseFile } from './cases/write-case-file.ts';
 import type { Effort } from './effort.ts';
-import { NOTE_SCRIPT } from './noted-effort.ts';
+import { NOTE_SCRIPT } from './effort-log.ts';
 
 const ANSWERS = 'answers.json';
 
@@ -33,10 +33,10 @@ const answersSchema = z.object({
     .default({}),
 });
 
-export type HandedIn = z.output<typeof answersSchema>;
+export type Submission = z.output<typeof answersSchema>;
 
 /** Writes into an existing folder, and returns the paths of the files. */
-export function handOut(cases: readonly EvalCase[], folder: string, isLarge: boolean): string[] {
+export function exportQuestions(cases: readonly EvalCase[], folder: string, isLarge: boolean): string[] {
   const paths: string[] = [];
   const write = (path: string, text: string): void => {
     writeCaseFile(path, text);
@@ -44,7 +44,7 @@ export function handOut(cases: readonly EvalCase[], folder: string, isLarge: boo
   };
   const questions = cases.map(({ id, question, answer, files }) => {
     const names = Object.keys(files).map((name) => join(id, name));
-    if (names.length > 0) writing(join(folder, id), () => mkdirSync(join(folder, id), { recursive: true }));
+    if (names.length > 0) withWriteErrors(join(folder, id), () => mkdirSync(join(folder, id), { recursive: true }));
     for (const [name, text] of Object.entries(files)) write(join(folder, id, name), text);
     return { id, question, fields: fieldTypesOf(answer), ...(names.length === 0 ? {} : { files: names }) };
   });
@@ -81,7 +81,7 @@ function typeOf(value: unknown): string {
   return typeof value === 'string' ? 'text' : typeof value;
 }
 
-export function readHandedIn(path: string): HandedIn {
+export function readSubmission(path: string): Submission {
   let text: string;
   try {
     text = readFileSync(path, 'utf8');
@@ -105,8 +105,8 @@ function failOnFile(path: string, reason: string): never {
 }
 
 /** An arm that replays a submission stored in `folder`. An unanswered question counts as not covered, not as wrong. */
-export function handedInArm(
-  { agent, answers, cost }: HandedIn,
+export function submissionArm(
+  { agent, answers, cost }: Submission,
   efforts: ReadonlyMap<string, Effort>,
   folder: string,
 ): Arm {
@@ -145,13 +145,13 @@ function contentOf(submitted: unknown, folders: readonly string[]): unknown {
 }
 
 /** The cases that appear in any of the submissions. */
-export function casesOf(files: readonly HandedIn[], cases: readonly EvalCase[]): EvalCase[] {
+export function casesOf(files: readonly Submission[], cases: readonly EvalCase[]): EvalCase[] {
   const names = new Set(files.flatMap(({ answers }) => Object.keys(answers).map(normalizeName)));
   return cases.filter(({ id }) => names.has(normalizeName(id)));
 }
 
 /** Submitted IDs and fields (as `id.field`) that match no question. */
-export function strangersIn({ answers }: HandedIn, cases: readonly EvalCase[]): string[] {
+export function unknownEntriesIn({ answers }: Submission, cases: readonly EvalCase[]): string[] {
   return Object.entries(answers).flatMap(([id, answer]) => {
     const evalCase = cases.find((each) => normalizeName(each.id) === normalizeName(id));
     if (evalCase === undefined) return [id];

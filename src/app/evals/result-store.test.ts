@@ -19,7 +19,7 @@ test('an evaluation started by 0.1.0 resumes without asking again', async () => 
   const path = join(directory, 'results.jsonl');
   copyFileSync(join(STORED, 'results.jsonl'), path);
   const asked: string[] = [];
-  const { results, leftOut } = await runEvals({
+  const { results, skipped: leftOut } = await runEvals({
     arms: [
       {
         name: 'offline',

@@ -5,8 +5,8 @@
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
 import * as z from 'zod';
 import { fail } from '../../kernel/failure.ts';
-import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
-import { writing } from '../../runtime/runs/write-failure.ts';
+import { isNewer, newerFormatFailure } from '../../kernel/newer-format.ts';
+import { withWriteErrors } from '../../runtime/runs/write-failure.ts';
 
 /** Written into every line; lines without it have format 1. */
 const FORMAT = 1;
@@ -68,7 +68,7 @@ export function openResultStore(path?: string): ResultStore {
   if (path !== undefined && existsSync(path)) {
     for (const result of readResults(path)) results.set(result.key, result);
     // Drop a partial last line before appending.
-    writing(path, () => truncateSync(path, readFileSync(path).lastIndexOf('\n') + 1));
+    withWriteErrors(path, () => truncateSync(path, readFileSync(path).lastIndexOf('\n') + 1));
   }
   return {
     find: (key) => {
@@ -79,7 +79,7 @@ export function openResultStore(path?: string): ResultStore {
     add: (result) => {
       results.set(result.key, result);
       if (path !== undefined)
-        writing(path, () => appendFileSync(path, `${JSON.stringify({ ...result, format: FORMAT })}\n`));
+        withWriteErrors(path, () => appendFileSync(path, `${JSON.stringify({ ...result, format: FORMAT })}\n`));
     },
   };
 }
@@ -96,7 +96,7 @@ export function readResults(path: string): EvalResult[] {
     const value = parseLine(line);
     const { format } = Object(value) as { readonly format?: unknown };
     if (isNewer(format, FORMAT)) {
-      fail('eval/unreadable_results', newerFormat('the results file', path, format, FORMAT));
+      fail('eval/unreadable_results', newerFormatFailure('the results file', path, format, FORMAT));
     }
     const parsed = resultSchema.safeParse(value);
     if (parsed.success) results.set(parsed.data.key, parsed.data);

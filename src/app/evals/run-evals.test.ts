@@ -73,13 +73,13 @@ test('spending stays below the limit, even with several questions at a time', as
     const outcome = await run({ arms: [armOf('model', CORRECT)], spendUsdMax: 4.5, repeats: 3, concurrency });
     expect(outcome.spentUsd).toBeLessThanOrEqual(4.5);
     expect(outcome.results).toHaveLength(4);
-    expect(outcome.leftOut).toHaveLength(5);
+    expect(outcome.skipped).toHaveLength(5);
   }
 });
 
 test('an arm with an unknown price is asked once', async () => {
   const arm = armOf('model', { one: { answer: { n: 1 }, costUsd: undefined as never } });
-  expect((await run({ arms: [arm] })).leftOut).toEqual(['price_unknown', 'price_unknown']);
+  expect((await run({ arms: [arm] })).skipped).toEqual(['price_unknown', 'price_unknown']);
 });
 
 test('a run resumes where it stopped, even if the last line was truncated', async () => {
@@ -121,7 +121,7 @@ test('stops an arm after repeated failed requests, and keeps its results', async
   const path = join(directory, 'refused.jsonl');
   const rejected = { failure: 'the key is refused', isInfrastructure: true };
   const failing = armOf('model', { one: rejected, two: rejected, three: rejected });
-  const { results, leftOut } = await run({ arms: [failing], repeats: 2, store: openResultStore(path) });
+  const { results, skipped: leftOut } = await run({ arms: [failing], repeats: 2, store: openResultStore(path) });
   expect(results.map(({ because }) => because)).toEqual(Array(3).fill('the key is refused'));
   expect(leftOut).toEqual(Array(3).fill('arm_failed'));
   expect(readResults(path)).toEqual(results);
@@ -142,7 +142,7 @@ test('an interruption keeps all answers, and does not count the question in flig
       return id === 'two' ? { steps: [], costUsd: 1, failure: 'stopped' } : { steps: [], costUsd: 1, answer: { n: 1 } };
     },
   };
-  const { results, leftOut } = await run({ arms: [arm], signal: controller.signal });
+  const { results, skipped: leftOut } = await run({ arms: [arm], signal: controller.signal });
   expect(results.map(({ outcome }) => outcome)).toEqual(['passed', 'error']);
   expect(leftOut).toEqual(['interrupted']);
 });

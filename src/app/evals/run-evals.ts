@@ -35,12 +35,12 @@ export interface EvalRun {
 }
 
 /** The reason why a question was skipped. */
-export type LeftOut = 'spent' | 'price_unknown' | 'interrupted' | 'arm_failed';
+export type SkipReason = 'spent' | 'price_unknown' | 'interrupted' | 'arm_failed';
 
 export interface EvalOutcome {
   readonly results: readonly EvalResult[];
   /** One entry per skipped question. */
-  readonly leftOut: readonly LeftOut[];
+  readonly skipped: readonly SkipReason[];
   readonly spentUsd: number;
 }
 
@@ -61,12 +61,12 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
   const { store, concurrency, signal, watch } = run;
   const questions = questionsOf(run);
   const results: (EvalResult | undefined)[] = questions.map(() => undefined);
-  const skipped: LeftOut[] = [];
+  const skipped: SkipReason[] = [];
   const limiter = createSpendLimiter(run.spendUsdMax);
   const consecutiveErrors = new Map<Arm, number>();
   let next = 0;
   let done = 0;
-  const ask = async (question: Question): Promise<EvalResult | LeftOut> => {
+  const ask = async (question: Question): Promise<EvalResult | SkipReason> => {
     const { arm } = question;
     if (signal.aborted) return 'interrupted';
     if ((consecutiveErrors.get(arm) ?? 0) >= CONSECUTIVE_ERRORS_MAX) return 'arm_failed';
@@ -92,7 +92,7 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
     }
   };
   await Promise.all(Array.from({ length: concurrency }, worker));
-  return { results: results.filter((result) => result !== undefined), leftOut: skipped, spentUsd: limiter.spentUsd() };
+  return { results: results.filter((result) => result !== undefined), skipped, spentUsd: limiter.spentUsd() };
 }
 
 /**
@@ -134,7 +134,11 @@ function digestOf([name, text]: readonly [string, string]): string {
   return `${name} ${createHash('sha256').update(text).digest('hex')}`;
 }
 
-async function askWithinLimit(limiter: SpendLimiter, question: Question, run: EvalRun): Promise<EvalResult | LeftOut> {
+async function askWithinLimit(
+  limiter: SpendLimiter,
+  question: Question,
+  run: EvalRun,
+): Promise<EvalResult | SkipReason> {
   if (!question.arm.isPaid) return askAndGrade(question, run);
   const state = await limiter.reserve();
   if (state !== 'open') return state;

@@ -9,7 +9,7 @@ export interface ArmSummary {
   readonly notCovered: number;
   readonly errors: number;
   /** Questions answered correctly in more than half of their repeats. */
-  readonly right: number;
+  readonly correct: number;
   readonly interval: Interval;
   /** The k of pass@k and pass^k. With k = 1, both equal the pass rate. */
   readonly repeats: number;
@@ -43,7 +43,7 @@ export function summarize(results: readonly EvalResult[]): ArmSummary[] {
 }
 
 /** The formatted cost per correct answer; "–" if no answer is correct. */
-export function rateOf({ spent, correctAnswers }: ArmSummary): Readonly<Record<keyof Cost, string>> {
+export function costPerCorrectAnswer({ spent, correctAnswers }: ArmSummary): Readonly<Record<keyof Cost, string>> {
   const perAnswer = (total: number, digits: number): string =>
     correctAnswers === 0 ? '–' : (total / correctAnswers).toFixed(digits);
   return {
@@ -69,7 +69,7 @@ function summarizeArm(arm: string, results: readonly EvalResult[]): ArmSummary {
     asked: questions.length,
     notCovered: results.filter(({ outcome }) => outcome === 'not_covered').length,
     errors: results.filter(({ outcome }) => outcome === 'error').length,
-    right: correct,
+    correct,
     interval: wilsonInterval(correct, questions.length),
     repeats: questions.length === 0 ? 0 : repeats,
     passAtK: mean(({ passed, total }) => passAtK(passed, total, repeats)),
@@ -115,8 +115,8 @@ function isCorrect({ passed, total }: Tally): boolean {
 export interface Comparison {
   /** The number of questions that both arms answered. */
   readonly common: number;
-  readonly rightA: number;
-  readonly rightB: number;
+  readonly correctA: number;
+  readonly correctB: number;
   /** Questions on which one arm has a higher pass rate than the other. */
   readonly onlyA: readonly string[];
   readonly onlyB: readonly string[];
@@ -135,8 +135,8 @@ export function compareResults(a: readonly EvalResult[], b: readonly EvalResult[
   const onlyB = common.filter(({ lead }) => lead < 0).map(({ id }) => id);
   return {
     common: common.length,
-    rightA: common.filter(({ inA }) => isCorrect(inA)).length,
-    rightB: common.filter(({ inB }) => isCorrect(inB)).length,
+    correctA: common.filter(({ inA }) => isCorrect(inA)).length,
+    correctB: common.filter(({ inB }) => isCorrect(inB)).length,
     onlyA,
     onlyB,
     pValue: exactMcNemar(onlyA.length, onlyB.length),

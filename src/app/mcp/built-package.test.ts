@@ -15,9 +15,9 @@ import { BASES } from '../../kernel/verdict.ts';
 import { PAGE_KEY } from '../../render/viewer/viewer-script.ts';
 import { outputOutlineOf, outputSchemaOf } from '../../runtime/registry/json-schema.ts';
 import type { AnyTool } from '../../runtime/registry/tool-registry.ts';
-import { type AnswerFormat, RESPONSE_FORMATS } from '../../runtime/runs/answer-format.ts';
 import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
+import { RESPONSE_FORMATS, type ResponseFormat } from '../../runtime/runs/response-format.ts';
 import { startCommand } from '../setup/start-command.ts';
 import { currentClient, legacyClient, until } from './http/testdata/test-clients.ts';
 import { connectToChild, startChild } from './testdata/child-server.ts';
@@ -29,7 +29,7 @@ const PROGRAMS = fileURLToPath(new URL('../../../e2e/released/c8bd43fd/testdata'
 const MCP_APPS = { extensions: { 'io.modelcontextprotocol/ui': { mimeTypes: ['text/html;profile=mcp-app'] } } };
 
 const [, ...SETUP_ARGS] = startCommand({ node: 'node', program: 'quorate.mjs' }, [], PROGRAMS).args;
-const SERVE_ARGS: Readonly<Record<AnswerFormat, readonly string[]>> = {
+const SERVE_ARGS: Readonly<Record<ResponseFormat, readonly string[]>> = {
   brief: SETUP_ARGS,
   concise: ['serve', '--run', PROGRAMS],
   detailed: ['serve', '--answers', 'detailed', '--run', PROGRAMS],
@@ -110,7 +110,7 @@ describe.each(TRANSPORTS)('%s', (transport) => {
   });
 });
 
-async function checkResult(call: Call, format: AnswerFormat, result: Record<string, unknown>): Promise<void> {
+async function checkResult(call: Call, format: ResponseFormat, result: Record<string, unknown>): Promise<void> {
   expectValid(call.tool, format, result);
   expect(result).toMatchObject(await expectedOf(call));
   // Only a brief result omits the reproduce command, so this verifies that the server's flag took effect.
@@ -136,7 +136,7 @@ async function expectedOf(call: Call): Promise<Record<string, unknown>> {
 const ajv = new Ajv2020({ strict: false, validateFormats: false });
 
 /** The outline is the schema in `tools/list`. A brief result may omit any field of the full schema. */
-function expectValid(tool: AnyTool, format: AnswerFormat, result: unknown): void {
+function expectValid(tool: AnyTool, format: ResponseFormat, result: unknown): void {
   const key = `${tool.name}/${format}`;
   if (ajv.getSchema(key) === undefined) {
     const full = JSON.stringify(outputSchemaOf(tool), (name, value) =>
@@ -152,7 +152,7 @@ function expectValid(tool: AnyTool, format: AnswerFormat, result: unknown): void
 function useClient(
   transport: (typeof TRANSPORTS)[number],
   generation: Generation,
-  format: AnswerFormat,
+  format: ResponseFormat,
   capabilities: Capabilities = {},
 ): () => ContractClient {
   let client: ContractClient;

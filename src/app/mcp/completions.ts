@@ -2,7 +2,7 @@
 import { ProtocolError, ProtocolErrorCode, type Server } from '@modelcontextprotocol/server';
 import type { PromptDefinition } from './prompt.ts';
 import { findPrompt } from './prompt-requests.ts';
-import type { ResourceCatalog } from './resource-catalogue.ts';
+import type { ResourceCatalog } from './resource-catalog.ts';
 
 /** The limit set by the MCP specification. */
 const VALUES_MAX = 100;

@@ -3,8 +3,8 @@
  */
 import { ProtocolError, ProtocolErrorCode, ResourceNotFoundError, type Server } from '@modelcontextprotocol/server';
 import { FailureError, renderFailure } from '../../kernel/failure.ts';
-import { showsPages, VIEWER } from './person-pages.ts';
-import type { ResourceCatalog, ResourceText } from './resource-catalogue.ts';
+import { showsPages, VIEWER } from './mcp-apps.ts';
+import type { ResourceCatalog, ResourceText } from './resource-catalog.ts';
 
 export function serveResources(server: Server, catalog: ResourceCatalog): void {
   server.setRequestHandler('resources/list', (_, context) => ({

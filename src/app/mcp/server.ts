@@ -9,7 +9,7 @@ import { type McpServerFactory, Server } from '@modelcontextprotocol/server';
 import { invariant } from '../../kernel/invariant.ts';
 import { serveCompletions } from './completions.ts';
 import { servePrompts } from './prompt-requests.ts';
-import { createResourceCatalogue } from './resource-catalogue.ts';
+import { createResourceCatalog } from './resource-catalog.ts';
 import { serveResources } from './resource-requests.ts';
 import { INSTRUCTIONS_LENGTH_MAX, type ServerDependencies } from './server-dependencies.ts';
 import { describeTools, serveTools } from './tool-requests.ts';
@@ -24,7 +24,7 @@ export function createServerFactory(dependencies: ServerDependencies): McpServer
   invariant(instructions.length <= INSTRUCTIONS_LENGTH_MAX, 'instructions are short enough to be shown in full');
   // Created once, since an instance lives for only one request over HTTP.
   const listedTools = describeTools(registry);
-  const catalog = createResourceCatalogue(dependencies);
+  const catalog = createResourceCatalog(dependencies);
 
   return () => {
     const server = new Server(

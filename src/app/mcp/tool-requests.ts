@@ -15,13 +15,13 @@ import {
 } from '@modelcontextprotocol/server';
 import { attempt, renderFailure } from '../../kernel/failure.ts';
 import { renderOutcome } from '../../runtime/registry/call-tool.ts';
-import type { ToolAnswer } from '../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf, outputOutlineOf } from '../../runtime/registry/json-schema.ts';
-import { NOT_STORED_PREFIX } from '../../runtime/registry/keep-run.ts';
+import { NOT_STORED_PREFIX } from '../../runtime/registry/save-run.ts';
 import type { AnyTool, ToolRegistry } from '../../runtime/registry/tool-registry.ts';
 import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
-import { pageReceiver, showsPages, withViews } from './person-pages.ts';
+import { pageReceiver, showsPages, withViews } from './mcp-apps.ts';
 import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
 
 /**
@@ -64,7 +64,7 @@ export function serveTools(server: Server, tools: Tool[], { registry, executor, 
 }
 
 /** The caller sees the notice in the result, but only the operator can fix the store, so it is also logged. */
-function warnIfNotStored({ next_steps: steps }: ToolAnswer, tool: string, logger: ServerLogger): void {
+function warnIfNotStored({ next_steps: steps }: ToolResult, tool: string, logger: ServerLogger): void {
   const notices = Array.isArray(steps) ? steps.filter((step) => String(step).includes(NOT_STORED_PREFIX)) : [];
   for (const notice of notices) logger.warn({ tool, notice: String(notice).slice(0, 500) }, 'details not stored');
 }

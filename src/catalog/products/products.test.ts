@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { isSatisfied } from '../../engines/quorum/expressions/expression.ts';
 import { attempt } from '../../kernel/failure.ts';
-import { settingsOf, systemNamed } from './catalogue.ts';
+import { resolveProduct, settingsOf } from './catalog.ts';
+import type { Facet, Product } from './product.ts';
 import { ALL_PRODUCTS } from './products.ts';
 import type { Member } from './replication.ts';
-import type { Facet, Product } from './system.ts';
 
 /**
  * Parses a cluster description. `"d d a"` is two data members and an arbiter; `"d@x d@y"` places members at sites x and
@@ -24,7 +24,7 @@ function availability(
   settings: Record<string, string | number>,
   down: readonly number[],
 ) {
-  const system = systemNamed(name, 'replication');
+  const system = resolveProduct(name, 'replication');
   const { reads, writes } = system.quorums(membersOf(members), settingsOf(system, settings));
   return [writes, reads].map((quorum) => isSatisfied(quorum, (index) => !down.includes(index)));
 }
@@ -87,7 +87,7 @@ test.each([
   ['Redis', 'Redis Sentinel'],
   ['InnoDB Cluster', 'MySQL Group Replication'],
 ])('resolves "%s" to %s', (name, title) => {
-  expect(systemNamed(name, 'replication').title).toBe(title);
+  expect(resolveProduct(name, 'replication').title).toBe(title);
 });
 
 const FACETS: readonly Facet[] = ['replication', 'elections', 'recovery', 'log'];
@@ -102,7 +102,7 @@ test.each(FACETS)('every name resolves to the product that declares it: %s', (fa
   for (const [id, system] of PRODUCTS) {
     const ownNames = system[facet] === undefined ? [] : [id, ...(system.aliases ?? [])];
     for (const name of [...ownNames, ...(system.alsoFor?.[facet] ?? [])]) {
-      expect([name, systemNamed(name, facet).id]).toEqual([name, id]);
+      expect([name, resolveProduct(name, facet).id]).toEqual([name, id]);
     }
   }
 });
@@ -119,7 +119,7 @@ test.each<[string, Facet, string]>([
   ['Kubernetes', 'recovery', 'etcd'],
   ['Postgres with Patroni', 'log', 'postgresql'],
 ])('resolves "%s" with the facet %s to %s', (name, facet, id) => {
-  expect(systemNamed(name, facet).id).toBe(id);
+  expect(resolveProduct(name, facet).id).toBe(id);
 });
 
 test.each<[string, Facet]>([
@@ -128,7 +128,7 @@ test.each<[string, Facet]>([
   ['Redpanda', 'recovery'],
   ['ScyllaDB', 'elections'],
 ])('does not resolve %s to a related product: %s', (name, facet) => {
-  expect(attempt(() => systemNamed(name, facet)).ok).toBe(false);
+  expect(attempt(() => resolveProduct(name, facet)).ok).toBe(false);
 });
 
 test.each<[string, Record<string, string | number>, string]>([

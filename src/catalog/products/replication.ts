@@ -2,7 +2,7 @@
  * A product's replication model: which members vote, which acknowledge a write, and how its settings affect that.
  * Names, defaults and limits follow the product's documentation.
  */
-import type { GivenSetUp } from '../../engines/consistency/guarantees/set-up.ts';
+import type { PartialReplicationConfig } from '../../engines/consistency/guarantees/replication-config.ts';
 import type { Setting, SettingValue, SettingValues } from '../../engines/protocols/settings.ts';
 import type { Expression } from '../../engines/quorum/expressions/expression.ts';
 
@@ -48,7 +48,7 @@ export interface Replication {
   readonly settings: readonly Setting[];
   readonly quorums: (members: readonly Member[], settings: SettingValues) => ProductQuorums;
   /** The client-visible consistency configuration; absent if the product's data is not modeled as registers. */
-  readonly consistency?: (settings: SettingValues, replicas: number) => Omit<GivenSetUp, 'replicas'>;
+  readonly consistency?: (settings: SettingValues, replicas: number) => Omit<PartialReplicationConfig, 'replicas'>;
   readonly simulation?: (settings: SettingValues, nodes: number) => SimulationModel;
   readonly source: string;
 }

@@ -1,10 +1,10 @@
 import type { RunbookLibrary } from '../../engines/recovery/runbook.ts';
 import { FAILURE_MODE_SCENARIOS } from '../knowledge/failure-mode-scenarios.ts';
-import { systemNamed, systemsWith } from './catalogue.ts';
+import { productsWith, resolveProduct } from './catalog.ts';
 
 export const RUNBOOK_LIBRARY: RunbookLibrary = {
-  products: systemsWith('recovery'),
-  generic: systemNamed('generic', 'recovery'),
+  products: productsWith('recovery'),
+  generic: resolveProduct('generic', 'recovery'),
   failureModeScenarios: FAILURE_MODE_SCENARIOS,
-  resolveProduct: (name) => systemNamed(name, 'recovery'),
+  resolveProduct: (name) => resolveProduct(name, 'recovery'),
 };

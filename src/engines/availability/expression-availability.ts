@@ -6,7 +6,7 @@
  * and a decision diagram if many are. If the diagram grows too large, partial factoring yields bounds, which are never
  * reported as exact.
  */
-import { type Budget, shareOf } from '../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../kernel/budget.ts';
 import type { Expression } from '../quorum/expressions/expression.ts';
 import type { Components, StateProbability } from './components.ts';
 import { probabilityByDiagram } from './diagram-probability.ts';
@@ -50,8 +50,8 @@ export function availabilityOver(
     return isExact(bounds) ? exactResult(bounds.worst, method) : boundedResult(bounds, method);
   };
   if (2 ** tree.shared.length * tree.cost <= FACTORING_FIRST_STEPS) return factored(budget);
-  const byDiagram = probabilityByDiagram(expression, components, shareOf(budget, DIAGRAM_STEPS_MAX));
-  if (byDiagram === undefined) return factored(shareOf(budget, BOUNDING_STEPS_MAX));
+  const byDiagram = probabilityByDiagram(expression, components, subBudget(budget, DIAGRAM_STEPS_MAX));
+  if (byDiagram === undefined) return factored(subBudget(budget, BOUNDING_STEPS_MAX));
   return exactResult(byDiagram, `decision diagrams, ${byDiagram.diagramNodes} nodes`);
 }
 

@@ -4,11 +4,11 @@
  */
 
 /** A duration as a linear combination of settings: setting name to multiplier. The key `ms` adds a constant. */
-export type Sum = Readonly<Record<string, number>>;
+export type DurationFormula = Readonly<Record<string, number>>;
 
 export interface Setting {
   readonly name: string;
-  readonly standard: number;
+  readonly defaultValue: number;
   /** The value recommended for production, if it differs from the default. */
   readonly production?: number;
   /** Milliseconds per unit (default 1), or the name of the setting that defines the tick length. */
@@ -16,17 +16,17 @@ export interface Setting {
   readonly min?: number;
   readonly max?: number;
   /** Whether the setting scales with network latency. Counts and ratios do not. */
-  readonly grows: boolean;
+  readonly scalesWithLatency: boolean;
   /** The product rejects larger values. */
-  readonly atMost?: Sum;
+  readonly atMost?: DurationFormula;
 }
 
 /** A required or recommended constraint: a setting must be at least (or, if `strictly`, above) a sum of others. */
 export interface Rule {
   readonly setting: string;
-  readonly atLeast: Sum;
+  readonly atLeast: DurationFormula;
   readonly strictly?: boolean;
-  readonly isAdvice?: true;
+  readonly isRecommendation?: true;
   readonly source: string;
 }
 
@@ -59,22 +59,22 @@ export interface NetworkLimit {
 export interface ElectionSettings {
   readonly network?: NetworkLimit;
   /** An external coordinator decides the failover, so two members are enough. */
-  readonly decidedElsewhere?: true;
+  readonly hasExternalCoordinator?: true;
   /** Heartbeats are not blocked by disk writes. */
   readonly heartbeatsBypassDisk?: true;
   readonly settings: readonly Setting[];
   /** Maximum interval between heartbeats. */
-  readonly heartbeat: Sum;
+  readonly heartbeat: DurationFormula;
   /** The detector pings once per heartbeat interval (or per timeout, if shorter) and times out individual responses. */
   readonly pings?: true;
   /** Minimum silence after which a node is suspected. */
-  readonly timeout: Sum;
+  readonly timeout: DurationFormula;
   /** Maximum timeout, if timeouts are randomized; split votes are then possible. */
-  readonly timeoutMax?: Sum;
+  readonly timeoutMax?: DurationFormula;
   /** The time for which an isolated leader keeps serving. */
-  readonly lease?: Sum;
+  readonly lease?: DurationFormula;
   /** The time after a heartbeat during which followers will not vote; defaults to the timeout. */
-  readonly quiet?: Sum;
+  readonly voteHoldoff?: DurationFormula;
   /** Set if the first window is a Raft election, which is then simulated. */
   readonly election?: 'raft' | 'raft-with-pre-vote';
   /** The failover windows; the first is the downtime that clients see. */

@@ -3,15 +3,15 @@
  * and clamps them to the product's limits. Reports which settings were clamped and which rules are violated.
  */
 import type { Milliseconds } from '../../kernel/units.ts';
-import type { ElectionSystem, FailoverWindow, Rule, Setting, Sum } from './election-system.ts';
+import type { DurationFormula, ElectionSystem, FailoverWindow, Rule, Setting } from './election-system.ts';
 import { sumParts, type TimedWindow } from './failover-window.ts';
 
 export interface FittedSettings {
   readonly values: ReadonlyMap<string, number>;
   /** Settings that were clamped to a limit of the product. */
   readonly clamped: readonly Setting[];
-  readonly broken: readonly Rule[];
-  readonly duration: (sum: Sum) => Milliseconds;
+  readonly violatedRules: readonly Rule[];
+  readonly duration: (sum: DurationFormula) => Milliseconds;
 }
 
 /** `overrides` replace the scaled values. */
@@ -30,29 +30,29 @@ export function fitSettings(
     if (value !== target) clamped.push(setting);
     values.set(name, value);
   }
-  const duration = (sum: Sum): Milliseconds => durationOf(sum, settings, values);
+  const duration = (sum: DurationFormula): Milliseconds => durationOf(sum, settings, values);
   for (const { name, atMost } of settings) {
     if (atMost !== undefined) values.set(name, Math.min(values.get(name) ?? 0, Math.floor(duration(atMost))));
   }
   // Repair required rules that rounding violated. With overrides, violations are only reported.
-  for (const rule of rules.filter(({ setting, isAdvice }) => !isAdvice && !(setting in overrides))) {
+  for (const rule of rules.filter(({ setting, isRecommendation: isAdvice }) => !isAdvice && !(setting in overrides))) {
     const { max = Number.POSITIVE_INFINITY } = settings.find(({ name }) => name === rule.setting) ?? {};
     const next = (): number => (values.get(rule.setting) ?? 0) + 1;
     while (!isSatisfied(rule, duration) && next() <= max && Object.keys(overrides).length === 0)
       values.set(rule.setting, next());
   }
-  return { values, clamped, broken: rules.filter((rule) => !isSatisfied(rule, duration)), duration };
+  return { values, clamped, violatedRules: rules.filter((rule) => !isSatisfied(rule, duration)), duration };
 }
 
 /** Rounds timeouts up and everything else down, so that rounding never makes false suspicions more likely. */
 function scaleSetting(setting: Setting, factor: number, isTimeout: boolean): number {
-  const value = baselineOf(setting) * (setting.grows ? factor : 1);
+  const value = baselineOf(setting) * (setting.scalesWithLatency ? factor : 1);
   const exact = Number(value.toPrecision(12));
   return isTimeout ? Math.ceil(exact) : Math.floor(exact);
 }
 
 /** The value before scaling: the production recommendation, or else the default. */
-export function baselineOf({ production, standard }: Setting): number {
+export function baselineOf({ production, defaultValue: standard }: Setting): number {
   return production ?? standard;
 }
 
@@ -71,12 +71,19 @@ export function timeWindow(
   return sumParts(until, timed);
 }
 
-function isSatisfied({ setting, atLeast, strictly = false }: Rule, duration: (sum: Sum) => Milliseconds): boolean {
+function isSatisfied(
+  { setting, atLeast, strictly = false }: Rule,
+  duration: (sum: DurationFormula) => Milliseconds,
+): boolean {
   const spareMs = duration({ [setting]: 1 }) - duration(atLeast);
   return strictly ? spareMs > 0 : spareMs >= 0;
 }
 
-function durationOf(sum: Sum, settings: readonly Setting[], values: ReadonlyMap<string, number>): Milliseconds {
+function durationOf(
+  sum: DurationFormula,
+  settings: readonly Setting[],
+  values: ReadonlyMap<string, number>,
+): Milliseconds {
   const unitMs = (name: string): Milliseconds => {
     if (name === 'ms') return 1;
     const unit = settings.find((setting) => setting.name === name)?.unit ?? 1;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { systemNamed } from '../../catalog/products/catalogue.ts';
+import { resolveProduct } from '../../catalog/products/catalog.ts';
 import { createPrng } from '../../kernel/prng.ts';
 import { roundTrips } from './round-trips.ts';
 import { diskSuspicionsPerDay, diskWrites, toleratedStallMs } from './stalls.ts';
@@ -20,7 +20,7 @@ test('the rate of disk-induced suspicions matches a simulation of heartbeats blo
 test.each(['raft', 'etcd', 'consul', 'mongodb', 'patroni', 'kubernetes-lease', 'redis-sentinel'])(
   '%s gets a timeout that tolerates the given pause',
   (name) => {
-    const tuned = tuneTimeouts(systemNamed(name, 'elections'), LOCAL_NETWORK, 3, {}, { pauseMs: 5000 });
+    const tuned = tuneTimeouts(resolveProduct(name, 'elections'), LOCAL_NETWORK, 3, {}, { pauseMs: 5000 });
     expect(toleratedStallMs(tuned)).toBeGreaterThanOrEqual(5000);
   },
 );
@@ -32,6 +32,6 @@ test.each([
   [60, 90, 5],
   [150, 500, 5],
 ])('Consul with round trips of %i ms (99%%: %i) gets a multiplier of %i', (medianMs, p99Ms, multiplier) => {
-  const { settings } = tuneTimeouts(systemNamed('consul', 'elections'), roundTrips(medianMs, p99Ms), 3);
+  const { settings } = tuneTimeouts(resolveProduct('consul', 'elections'), roundTrips(medianMs, p99Ms), 3);
   expect(settings.values.get('raft_multiplier')).toBe(multiplier);
 });

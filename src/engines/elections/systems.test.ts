@@ -1,26 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { systemNamed, systemsWith } from '../../catalog/products/catalogue.ts';
+import { productsWith, resolveProduct } from '../../catalog/products/catalog.ts';
 import { attempt } from '../../kernel/failure.ts';
 import type { ElectionSystem } from './election-system.ts';
 import { fitSettings, timeWindow } from './fitted-settings.ts';
 import { roundTrips } from './round-trips.ts';
 import { tuneTimeouts } from './tune.ts';
 
-const electionNamed = (name: string) => systemNamed(name, 'elections');
+const electionNamed = (name: string) => resolveProduct(name, 'elections');
 
-describe.each(systemsWith('elections'))('$id', (system) => {
+describe.each(productsWith('elections'))('$id', (system) => {
   const names = system.settings.map(({ name }) => name);
 
   test('satisfies its rules and limits at the baseline, and its rules when scaled tenfold', () => {
     const start = fitSettings(system, 1);
-    expect([start.broken, start.clamped]).toEqual([[], []]);
-    expect(fitSettings(system, 9.7).broken).toEqual([]);
+    expect([start.violatedRules, start.clamped]).toEqual([[], []]);
+    expect(fitSettings(system, 9.7).violatedRules).toEqual([]);
   });
 
   test('satisfies its required rules at any scale within its limits', () => {
     for (let factor = 0.05; factor < 20; factor *= 1.037) {
-      const { broken, clamped } = fitSettings(system, factor);
-      if (clamped.length === 0) expect([factor, broken.filter(({ isAdvice }) => !isAdvice)]).toEqual([factor, []]);
+      const { violatedRules: broken, clamped } = fitSettings(system, factor);
+      if (clamped.length === 0)
+        expect([factor, broken.filter(({ isRecommendation: isAdvice }) => !isAdvice)]).toEqual([factor, []]);
     }
   });
 
@@ -38,13 +39,13 @@ describe.each(systemsWith('elections'))('$id', (system) => {
 
   test('refers only to declared settings, and its config includes every setting that scales', () => {
     const parts = system.windows.flatMap(({ parts }) => parts.flatMap(({ of, upTo = of }) => [of, upTo]));
-    const sums = [system.heartbeat, system.timeout, system.timeoutMax, system.lease, system.quiet];
+    const sums = [system.heartbeat, system.timeout, system.timeoutMax, system.lease, system.voteHoldoff];
     const rules = system.rules.flatMap(({ setting, atLeast }) => [setting, ...Object.keys(atLeast)]);
     const used = [...parts, ...rules, ...sums.flatMap((sum) => Object.keys(sum ?? {}))];
     expect(used.filter((name) => ![...names, 'ms', 'round_trip', 'heartbeat'].includes(name))).toEqual([]);
     const written = [...system.config.text.matchAll(/\{([\w.-]+)\}/g)].map(([, name]) => name);
     expect(written.filter((name) => !names.includes(name ?? ''))).toEqual([]);
-    const scaling = system.settings.filter(({ grows }) => grows).map(({ name }) => name);
+    const scaling = system.settings.filter(({ scalesWithLatency: grows }) => grows).map(({ name }) => name);
     expect(written).toEqual(expect.arrayContaining(scaling));
   });
 });
@@ -65,15 +66,15 @@ test.each([
 
 test('etcd rejects a heartbeat above a fifth of the timeout, and a timeout above 50 s', () => {
   const etcd = electionNamed('etcd');
-  expect(fitSettings(etcd, 1, { 'heartbeat-interval': 201 }).broken).toHaveLength(1);
-  expect(fitSettings(etcd, 1, { 'heartbeat-interval': 200 }).broken).toHaveLength(0);
+  expect(fitSettings(etcd, 1, { 'heartbeat-interval': 201 }).violatedRules).toHaveLength(1);
+  expect(fitSettings(etcd, 1, { 'heartbeat-interval': 200 }).violatedRules).toHaveLength(0);
   expect(fitSettings(etcd, 60).clamped).toMatchObject([{ name: 'election-timeout' }]);
 });
 
 test('Patroni and Kubernetes enforce sums and strict inequalities between settings', () => {
-  expect(fitSettings(electionNamed('patroni'), 1, { retry_timeout: 11 }).broken).toHaveLength(1);
+  expect(fitSettings(electionNamed('patroni'), 1, { retry_timeout: 11 }).violatedRules).toHaveLength(1);
   const lease = { 'leader-elect-lease-duration': 10 };
-  expect(fitSettings(electionNamed('kubernetes-lease'), 1, lease).broken).toHaveLength(1);
+  expect(fitSettings(electionNamed('kubernetes-lease'), 1, lease).violatedRules).toHaveLength(1);
 });
 
 test('the TiKV lease is capped at one tick below the election timeout', () => {

@@ -45,7 +45,7 @@ export async function probeClient({ relay, send, sleep }: ProbeEnvironment): Pro
   for (let greetings = 0; greetings <= GREETINGS_MAX; greetings++) {
     const withheld = 2 * greetings + 1;
     const later = 2 * greetings + 2;
-    relay.keepAnswersAfter(greetings);
+    relay.holdResponsesAfter(greetings);
     let hasResponse = false;
     const response = write('watched', withheld).finally(() => {
       hasResponse = true;
@@ -58,12 +58,12 @@ export async function probeClient({ relay, send, sleep }: ProbeEnvironment): Pro
     // The client got a response anyway, so it bypassed the relay.
     if (hasResponse) return undefined;
     if (!isApplied) {
-      relay.keepAnswersAfter(Number.POSITIVE_INFINITY);
+      relay.holdResponsesAfter(Number.POSITIVE_INFINITY);
       await response;
       continue;
     }
     const isReplaced = (await write('other', later))?.type === 'write_ok' && (await holds(later));
-    relay.endConnections();
+    relay.closeConnections();
     const outcome = await response;
     if (!isReplaced || outcome === undefined) return undefined;
     if (outcome.type === 'write_ok') return (await holds(withheld)) ? 'repeats-writes' : undefined;

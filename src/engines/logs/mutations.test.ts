@@ -6,16 +6,16 @@
 import { describe, expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
 import {
+  diagnoseMutation,
+  gradeDiagnosis,
   hiddenNodes,
-  judge,
   type Mutation,
-  readAll,
   reworded,
   shiftedClocks,
   unknownSystem,
   windows,
   wrapped,
-} from './testdata/cuts.ts';
+} from './testdata/mutations.ts';
 import { readRuns } from './testdata/runs.ts';
 
 const SEED = 18;
@@ -23,7 +23,10 @@ const WRONG_MAX = 0.05;
 /** Number of wrapper formats sampled per incident. */
 const WRAPPER_SAMPLES = 3;
 
-const runs = readRuns().map((incident) => ({ incident, baseline: readAll({ name: 'whole', logs: incident.logs }) }));
+const runs = readRuns().map((incident) => ({
+  incident,
+  baseline: diagnoseMutation({ name: 'whole', logs: incident.logs }),
+}));
 const failures = runs.filter(({ incident }) => !incident.accept.includes('healthy'));
 
 describe('the diagnosis is rarely confidently wrong', () => {
@@ -44,7 +47,7 @@ describe('the diagnosis is rarely confidently wrong', () => {
       mutate(run).map((mutation) => ({
         run: run.incident.name,
         mutation: mutation.name,
-        verdict: judge(readAll(mutation), run.incident.accept),
+        verdict: gradeDiagnosis(diagnoseMutation(mutation), run.incident.accept),
       })),
     );
     const wrong = results.filter(({ verdict }) => verdict === 'wrong');
@@ -56,7 +59,7 @@ describe('the diagnosis is rarely confidently wrong', () => {
     '%s has the same diagnosis in every wrapper format',
     (_, { incident, baseline }) => {
       for (const mutation of sample(wrapped(incident))) {
-        const { findings } = readAll(mutation);
+        const { findings } = diagnoseMutation(mutation);
         expect([mutation.name, findings[0]?.mode]).toEqual([mutation.name, baseline.findings[0]?.mode]);
       }
     },
@@ -70,7 +73,7 @@ test.each(
 )('%s is not reported as healthy once it contains an unrecognized error', (_, { logs }) => {
   for (const error of ['2099-01-01T00:00:00Z ERROR flux vent jammed', 'panic: flux vent jammed']) {
     const [first, ...others] = logs as [(typeof logs)[number]];
-    const { findings, unexplained } = readAll({
+    const { findings, unexplained } = diagnoseMutation({
       name: 'error',
       logs: [{ ...first, text: `${first.text}\n${error}` }, ...others],
     });

@@ -37,7 +37,7 @@ export interface SourceLog {
   readonly lines: number;
   /** Number of lines with a timestamp, and number of lines that a format recognizes. */
   readonly timestamped: number;
-  readonly recognised: number;
+  readonly recognized: number;
   /** One writer, unless a wrapper identifies several. */
   readonly writers: readonly LogWriter[];
   readonly events: readonly LogEvent[];
@@ -297,7 +297,7 @@ class LogReader {
       name,
       lines,
       timestamped,
-      recognised,
+      recognized: recognised,
       writers,
       events,
       aliases: [...this.aliases.values()],

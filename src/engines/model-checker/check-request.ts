@@ -41,7 +41,7 @@ export interface SearchRequest {
   readonly walks: number;
 }
 
-export const STANDARD_SEARCH: SearchRequest = {
+export const DEFAULT_SEARCH: SearchRequest = {
   order: 'breadth_first',
   isExact: false,
   usesSymmetry: true,

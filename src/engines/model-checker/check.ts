@@ -11,12 +11,12 @@ import { defined } from '../../kernel/defined.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { unreachable } from '../../kernel/invariant.ts';
 import type { CheckRequest, SearchRequest } from './check-request.ts';
+import type { ByteReader, ByteWriter } from './explore/checkpoint-codec.ts';
 import { Exploration } from './explore/exploration.ts';
 import type { Explorer, Finding, SearchStatistics, Termination } from './explore/explorer.ts';
 import { IterativeDeepening } from './explore/iterative-deepening.ts';
 import { pathOf } from './explore/path.ts';
 import { RandomWalk } from './explore/random-walk.ts';
-import type { ByteReader, ByteWriter } from './explore/saved-bytes.ts';
 import { shortenPath } from './explore/shorten-path.ts';
 import { SleepSetSearch, type SystemWithNodes } from './explore/sleep-set-search.ts';
 import { checkLiveness, type Lasso, type LivenessProperty, type LivenessResult } from './liveness/check-liveness.ts';
@@ -72,7 +72,7 @@ export class Check {
 
   /** Whether work remains that a new check could resume from a checkpoint. */
   get canResume(): boolean {
-    const { explorer, ending, measures } = this;
+    const { explorer, termination: ending, statistics: measures } = this;
     if (explorer.save === undefined) return false;
     if (ending === undefined) return true;
     // If this call already spent its whole budget on liveness, resuming with the same budget would fail again.
@@ -86,11 +86,11 @@ export class Check {
     this.explorer.save?.(into);
   }
 
-  get ending(): Termination | undefined {
+  get termination(): Termination | undefined {
     return this.explorer.termination;
   }
 
-  get measures(): SearchStatistics {
+  get statistics(): SearchStatistics {
     return this.explorer.statistics;
   }
 
@@ -155,7 +155,7 @@ export class Check {
 
   /** Whether every state within the bounds was explored. */
   get isExhaustive(): boolean {
-    const { ending, measures } = this;
+    const { termination: ending, statistics: measures } = this;
     return ending?.kind === 'exhausted' || (ending?.kind === 'violated' && measures.frontier === 0);
   }
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../kernel/budget.ts';
 import { attempt } from '../../kernel/failure.ts';
-import { protocolNamed } from '../protocols/catalogue.ts';
+import { getProtocol } from '../protocols/catalog.ts';
 import { readSettings } from '../protocols/settings.ts';
 import { Check } from './check.ts';
-import { type CheckRequest, type SearchRequest, STANDARD_SEARCH, type Subject } from './check-request.ts';
+import { type CheckRequest, DEFAULT_SEARCH, type SearchRequest, type Subject } from './check-request.ts';
 import type { ClusterRequest } from './cluster/cluster-request.ts';
-import { ByteReader, ByteWriter } from './explore/saved-bytes.ts';
+import { ByteReader, ByteWriter } from './explore/checkpoint-codec.ts';
 
 const BYTES_MAX = 1e8;
 
@@ -16,7 +16,7 @@ const NO_FAULTS = { crashes: 0, diskLosses: 0, losses: 0, partitions: 0 };
 const model = (name: string, config: Record<string, string>): Subject => ({ kind: 'model', model: name, config });
 
 function cluster(change: Partial<ClusterRequest> = {}, protocol = 'raft'): Subject {
-  const definition = protocolNamed(protocol);
+  const definition = getProtocol(protocol);
   return {
     kind: 'protocol',
     cluster: {
@@ -27,14 +27,14 @@ function cluster(change: Partial<ClusterRequest> = {}, protocol = 'raft'): Subje
       bounds: ONE_TIMEOUT,
       faults: NO_FAULTS,
       operations: [[{ kind: 'write', key: 0, value: 1 }]],
-      judgesHistory: true,
+      checksHistory: true,
       ...change,
     },
   };
 }
 
 function requestOf(subject: Subject, search: Partial<SearchRequest> = {}): CheckRequest {
-  return { subject, search: { ...STANDARD_SEARCH, ...search }, properties: [], fairness: 'weak' };
+  return { subject, search: { ...DEFAULT_SEARCH, ...search }, properties: [], fairness: 'weak' };
 }
 
 function saveCheckpoint(check: Check): Uint8Array {
@@ -57,8 +57,8 @@ function runInSlices(request: CheckRequest, steps: number): { readonly check: Ch
 }
 
 function outcomeOf(check: Check): unknown {
-  const { bytes: _, ...counts } = check.measures;
-  return { counts, ending: check.ending, properties: check.properties, finding: check.finding };
+  const { bytes: _, ...counts } = check.statistics;
+  return { counts, ending: check.termination, properties: check.properties, finding: check.finding };
 }
 
 const SUBJECTS: readonly (readonly [string, CheckRequest, number])[] = [
@@ -128,7 +128,7 @@ it('a check that stopped at the state limit resumes with a higher limit', () => 
   const more = { ...request, search: { ...request.search, statesMax: 10_000 } };
   const next = new Check(more, new ByteReader(saveCheckpoint(check)));
   next.run(stepBudget(1e9));
-  expect(next.measures).toMatchObject({ unique: 1568, generated: 8258, depth: 14 });
+  expect(next.statistics).toMatchObject({ unique: 1568, generated: 8258, depth: 14 });
   expect(next.canResume).toBe(false);
 });
 
@@ -139,7 +139,7 @@ it('a resumed check completes liveness checking that ran out of time', () => {
   const uninterrupted = new Check(livenessRequest);
   uninterrupted.run(stepBudget(1e9));
   const check = new Check(livenessRequest);
-  expect(check.run(stepBudget(uninterrupted.measures.generated + 10))).toBe(true);
+  expect(check.run(stepBudget(uninterrupted.statistics.generated + 10))).toBe(true);
   const timedOut = { status: 'unknown', text: 'no time was left for liveness checking' };
   expect(check.properties.at(-1)).toMatchObject(timedOut);
   expect(check.canResume).toBe(true);

@@ -3,7 +3,7 @@ import { stepBudget } from '../../kernel/budget.ts';
 import { Check } from './check.ts';
 import type { CheckRequest } from './check-request.ts';
 import { pathOf } from './explore/path.ts';
-import { MISTAKE_CHECKS, NOT_CHECKED } from './testdata/mistake-checks.ts';
+import { NOT_CHECKED, SEEDED_BUG_CHECKS } from './testdata/seeded-bug-checks.ts';
 
 /** A budget in generated states, far above what any case needs. */
 const GENERATED_MAX = 10_000_000;
@@ -16,35 +16,38 @@ function runCheck(request: CheckRequest): Check {
   return check;
 }
 
-describe.each(MISTAKE_CHECKS)('$name', ({ name, request, fixed, breaks, steps, published, isLarge = false }) => {
-  test(`violates ${breaks} with a valid shortest counterexample of ${steps} steps`, () => {
-    const check = runCheck(request);
-    const { finding, measures, subject } = check;
-    expect(finding).toMatchObject({ property: breaks, isShortest: true });
-    expect(finding?.actions).toHaveLength(steps + 1);
-    const path = pathOf(subject.system, finding?.actions ?? [], false);
-    const stepTexts = path
-      .slice(1)
-      .map(({ action }, at) => subject.system.describeAction(path[at]!.words, 0, action).text);
-    lines.push(
-      `${name}: ${breaks}: ${finding?.message}`,
-      `  ${steps} steps, ${measures.unique} states when found${published === undefined ? '' : '; matches the published length'}`,
-      `  last step: ${stepTexts.at(-1)}`,
-      ...(isLarge ? ['  correct version: large, covered by the benchmark', ''] : []),
-    );
-  });
+describe.each(SEEDED_BUG_CHECKS)(
+  '$name',
+  ({ name, request, fixed, violates: breaks, steps, published, isLarge = false }) => {
+    test(`violates ${breaks} with a valid shortest counterexample of ${steps} steps`, () => {
+      const check = runCheck(request);
+      const { finding, statistics: measures, subject } = check;
+      expect(finding).toMatchObject({ property: breaks, isShortest: true });
+      expect(finding?.actions).toHaveLength(steps + 1);
+      const path = pathOf(subject.system, finding?.actions ?? [], false);
+      const stepTexts = path
+        .slice(1)
+        .map(({ action }, at) => subject.system.describeAction(path[at]!.words, 0, action).text);
+      lines.push(
+        `${name}: ${breaks}: ${finding?.message}`,
+        `  ${steps} steps, ${measures.unique} states when found${published === undefined ? '' : '; matches the published length'}`,
+        `  last step: ${stepTexts.at(-1)}`,
+        ...(isLarge ? ['  correct version: large, covered by the benchmark', ''] : []),
+      );
+    });
 
-  // The benchmark explores the large state spaces.
-  if (isLarge) return;
+    // The benchmark explores the large state spaces.
+    if (isLarge) return;
 
-  test('the correct version has no violation in an exhaustive search', () => {
-    const check = runCheck(fixed);
-    expect(check.properties.filter(({ status }) => status === 'violated')).toEqual([]);
-    expect(check.isExhaustive).toBe(true);
-    expect(check.properties.find((property) => property.name === breaks)?.status).toBe('holds');
-    lines.push(`  correct version: ${check.measures.unique} states, exhaustive, no violations`, '');
-  });
-});
+    test('the correct version has no violation in an exhaustive search', () => {
+      const check = runCheck(fixed);
+      expect(check.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+      expect(check.isExhaustive).toBe(true);
+      expect(check.properties.find((property) => property.name === breaks)?.status).toBe('holds');
+      lines.push(`  correct version: ${check.statistics.unique} states, exhaustive, no violations`, '');
+    });
+  },
+);
 
 test('the results match the snapshot', async () => {
   const header = [

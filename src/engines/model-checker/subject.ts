@@ -2,7 +2,7 @@
  * Builds the transition system for a request: a protocol cluster or a reference model, with the requested properties.
  */
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { protocolNamed } from '../protocols/catalogue.ts';
+import { getProtocol } from '../protocols/catalog.ts';
 import type { AnyDefinition } from '../protocols/definition.ts';
 import { readSettings } from '../protocols/settings.ts';
 import { actorSystem } from './actors/actor-system.ts';
@@ -12,7 +12,7 @@ import { CLIENT_GUARD, clientGuard } from './cluster/client-guard.ts';
 import { protocolCluster } from './cluster/protocol-cluster.ts';
 import { userDefinedProperty } from './expressions/compile-invariant.ts';
 import { afterSteps } from './first-steps.ts';
-import { modelNamed } from './models/catalogue.ts';
+import { modelNamed } from './models/catalog.ts';
 import { Successors } from './successors.ts';
 import type { StateDescription, SystemProperty, TransitionSystem } from './transition-system.ts';
 import { derivedSystem } from './transition-system.ts';
@@ -66,7 +66,7 @@ function prepareModel({ model, config }: Subject & { readonly kind: 'model' }): 
 }
 
 function prepareCluster({ cluster }: Subject & { readonly kind: 'protocol' }): Prepared {
-  const definition = protocolNamed(cluster.protocol);
+  const definition = getProtocol(cluster.protocol);
   const config = definition.configure({
     nodes: cluster.nodes,
     settings: cluster.settings,

@@ -6,7 +6,7 @@
  * An action code identifies one successor: no two successors of a state share a code. As in TLC and Stateright,
  * `generated` counts the initial states and every successor of every explored state, including self-loops.
  */
-import type { ByteReader, ByteWriter } from './explore/saved-bytes.ts';
+import type { ByteReader, ByteWriter } from './explore/checkpoint-codec.ts';
 import type { Successors } from './successors.ts';
 
 export interface TransitionSystem {

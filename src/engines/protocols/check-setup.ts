@@ -12,7 +12,7 @@ export function checkSetup(
       path: 'nodes',
       received: renderReceived(setup.nodes),
       expected: `an integer from ${nodes.min} to ${nodes.max}`,
-      nextStep: `Pass e.g. {"nodes":${nodes.standard}}.`,
+      nextStep: `Pass e.g. {"nodes":${nodes.default}}.`,
     });
   if (setup.variant !== undefined && !variants.some((variant) => variant.name === setup.variant))
     fail('input/invalid', {

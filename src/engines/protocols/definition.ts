@@ -4,8 +4,8 @@
 import type { Prng } from '../../kernel/prng.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { ClusterBounds } from './kit/conditions.ts';
-import type { Mistake } from './kit/mistake.ts';
 import type { ReplicaDesign } from './kit/replica-design.ts';
+import type { SeededBug } from './kit/seeded-bug.ts';
 import type { Command, NodeState, Protocol } from './protocol.ts';
 import type { Setting, SettingValues } from './settings.ts';
 
@@ -17,12 +17,12 @@ export interface ProtocolDefinition<Config, State extends NodeState<Config>, Mes
   readonly description: string;
   /** ID of the protocol's card in the knowledge base. */
   readonly card?: string;
-  readonly nodes: { readonly min: number; readonly max: number; readonly standard: number };
+  readonly nodes: { readonly min: number; readonly max: number; readonly default: number };
   readonly settings: readonly Setting[];
   /** Seeded bugs that tools and tests can select as variants. */
-  readonly variants: readonly Mistake<Config>[];
+  readonly variants: readonly SeededBug<Config>[];
   /** Default model checking bounds. Absent if the check takes only a few seconds without them. */
-  readonly firstBounds?: DefaultBounds;
+  readonly defaultBounds?: DefaultBounds;
   /** Bounds under which all schedules of normal operation can be explored in about a second. */
   readonly smallCluster?: SmallCluster;
   /** Absent if the protocol does not replicate data itself. */
@@ -41,7 +41,7 @@ export interface ProtocolDefinition<Config, State extends NodeState<Config>, Mes
    * Lists the fields of states, messages and durable states that hold node indices, for symmetry reduction. Undefined
    * unless all nodes are interchangeable under this config.
    */
-  nodeMembers?(config: Config): NodeMembers | undefined;
+  nodeFields?(config: Config): NodeFields | undefined;
   /** Messages per operation in the failure-free case, excluding self-messages and client requests. */
   messagesPerOperation?(config: Config): ClosedForm;
 }
@@ -63,7 +63,7 @@ export interface SmallCluster {
 }
 
 /** Names of fields that hold node indices, at any depth of a protocol's data. */
-export interface NodeMembers {
+export interface NodeFields {
   /** Fields that hold a node index or null. */
   readonly node: readonly string[];
   /** Fields that hold a set of nodes as a sorted list. */
@@ -88,11 +88,11 @@ export interface ClientRules<Config> {
    */
   readonly choice: 'leader' | 'any' | 'own';
   /** Number of matching responses from distinct nodes that the client waits for. Defaults to 1. */
-  answersNeeded?(config: Config): number;
+  responsesNeeded?(config: Config): number;
   /** The client sends every request to all contacts (BFT-SMaRt). */
-  readonly asksAll?: boolean;
+  readonly broadcastsRequests?: boolean;
   /** The client sends retries to all contacts (PBFT). */
-  readonly repeatsToAll?: boolean;
+  readonly broadcastsRetries?: boolean;
 }
 
 interface WorkloadOptions {
@@ -108,13 +108,13 @@ export interface Workload<Config> {
    * Generates the command for operation `sequence`, which starts at 1 and is unique in the run, so it can serve as a
    * unique value.
    */
-  command(rng: Draw, sequence: number, options: WorkloadOptions, config: Config): Command;
+  command(rng: WorkloadRng, sequence: number, options: WorkloadOptions, config: Config): Command;
   /** Whether the command modifies state. Availability is measured on these commands. */
   isWrite(command: Command): boolean;
 }
 
 /** The random source of a workload. `key` samples the key distribution. */
-export interface Draw extends Pick<Prng, 'nextInt' | 'nextFloat'> {
+export interface WorkloadRng extends Pick<Prng, 'nextInt' | 'nextFloat'> {
   key(): number;
 }
 

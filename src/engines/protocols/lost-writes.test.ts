@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { protocolNamed } from './catalogue.ts';
-import type { Answered } from './property.ts';
-import { standardSettings } from './settings.ts';
+import { getProtocol } from './catalog.ts';
+import type { CompletedRequest } from './property.ts';
+import { defaultSettings } from './settings.ts';
 
 const acknowledged = [1, 2, 3].map(
-  (number): Answered => ({
+  (number): CompletedRequest => ({
     request: { client: 0, number, command: { kind: 'write', key: 0, value: number } },
     response: { status: 'ok' },
     node: 0,
@@ -15,10 +15,10 @@ const acknowledged = [1, 2, 3].map(
  * Counts how many of the three acknowledged writes are lost. `changes` overrides the initial states of the first nodes.
  */
 function countLost(protocol: string, changes: readonly object[]): number | undefined {
-  const definition = protocolNamed(protocol);
+  const definition = getProtocol(protocol);
   const config = definition.configure({
-    nodes: definition.nodes.standard,
-    settings: standardSettings(definition.settings),
+    nodes: definition.nodes.default,
+    settings: defaultSettings(definition.settings),
   });
   const states = definition.nodeNames(config).map((_, node) => {
     const { state } = definition.protocol.initial(config, node, undefined, 0);

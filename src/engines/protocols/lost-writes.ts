@@ -1,5 +1,5 @@
 /** Counts acknowledged writes that are missing from a log that should contain all of them. O(writes). */
-import type { Answered } from './property.ts';
+import type { CompletedRequest } from './property.ts';
 
 /** Identifies a request in a log. */
 interface RequestId {
@@ -7,7 +7,7 @@ interface RequestId {
   readonly number: number;
 }
 
-export function countMissing(acknowledged: readonly Answered[], log: readonly RequestId[]): number {
+export function countMissing(acknowledged: readonly CompletedRequest[], log: readonly RequestId[]): number {
   const logged = new Set(log.map(keyOf));
   return acknowledged.filter(({ request }) => !logged.has(keyOf(request))).length;
 }

@@ -1,5 +1,5 @@
 /** Short lists of protocol, variant and setting names, returned for arguments such as `"variant":"list"`. */
-import { PROTOCOLS } from './catalogue.ts';
+import { PROTOCOLS } from './catalog.ts';
 import type { AnyDefinition } from './definition.ts';
 import type { Setting } from './settings.ts';
 
@@ -14,7 +14,7 @@ export const variantNames = ({ variants }: AnyDefinition): string[] => variants.
 export const settingNames = ({ settings }: Pick<AnyDefinition, 'settings'>): string[] => settings.map(settingName);
 
 function settingName(setting: Setting): string {
-  if (setting.kind !== 'choice') return `${setting.name}=${setting.standard}`;
+  if (setting.kind !== 'choice') return `${setting.name}=${setting.default}`;
   const others = setting.options.filter((option) => option !== setting.standard);
   return `${setting.name}=${setting.standard} (or ${others.join(', ')})`;
 }

@@ -3,11 +3,11 @@
  * compare the two forms for all protocols and seeded bugs, and feed the stateless checks states that must violate them.
  */
 import { describe, expect, test } from 'vitest';
-import { PROTOCOLS, protocolNamed } from './catalogue.ts';
+import { getProtocol, PROTOCOLS } from './catalog.ts';
 import type { AnyDefinition } from './definition.ts';
-import type { AlwaysProperty, Answered, ViolationMessage } from './property.ts';
+import type { AlwaysProperty, CompletedRequest, ViolationMessage } from './property.ts';
 import type { NodeState } from './protocol.ts';
-import { standardSettings } from './settings.ts';
+import { defaultSettings } from './settings.ts';
 import { runRandomSchedule } from './testdata/random-schedule.ts';
 
 /** Properties that depend on the history of the run, with the reason. */
@@ -24,7 +24,7 @@ type State = NodeState<unknown>;
 type Always = AlwaysProperty<State>;
 
 function configOf(definition: AnyDefinition, variant?: string): unknown {
-  const setup = { nodes: definition.nodes.standard, settings: standardSettings(definition.settings) };
+  const setup = { nodes: definition.nodes.default, settings: defaultSettings(definition.settings) };
   return definition.configure(variant === undefined ? setup : { ...setup, variant });
 }
 
@@ -67,7 +67,7 @@ describe('monitors find every violation that the stateless checks find', () => {
     ['multi-paxos', 'disjoint-quorums', 'at most one value chosen per slot', 0],
     ['multi-paxos', 'paxos-stale-promise-counted', 'at most one value chosen per slot', 43],
   ])('both forms find the seeded bug: %s with %s', (protocol, variant, property, seed) => {
-    const definition = protocolNamed(protocol);
+    const definition = getProtocol(protocol);
     const config = configOf(definition, variant);
     const { byHolds, byMonitors } = runRandomSchedule({ definition, config, seed, steps: 300 });
     expect(byHolds).toMatch(new RegExp(`^${property}: `));
@@ -77,11 +77,11 @@ describe('monitors find every violation that the stateless checks find', () => {
 
 /** Returns the initial states of a protocol with `changes` applied. */
 function statesOf(protocol: string, changes: readonly object[], setup: { readonly [name: string]: boolean } = {}) {
-  const definition = protocolNamed(protocol);
+  const definition = getProtocol(protocol);
   const { nodes, settings } = definition;
   const config = definition.configure({
-    nodes: nodes.standard,
-    settings: { ...standardSettings(settings), ...setup },
+    nodes: nodes.default,
+    settings: { ...defaultSettings(settings), ...setup },
   });
   const states = definition.nodeNames(config).map((_, node) => {
     const { state } = definition.protocol.initial(config, node, undefined, 0);
@@ -96,7 +96,7 @@ function checkState(
   protocol: string,
   property: string,
   changes: readonly object[],
-  answered: readonly Answered[] = [],
+  answered: readonly CompletedRequest[] = [],
 ): ViolationMessage {
   const { states, getProperty } = statesOf(protocol, changes);
   return getProperty(property).holds?.({ states, up: states.map(() => true), answered });
@@ -130,7 +130,7 @@ describe('Raft', () => {
     snapshotMachine: { appliedIndex: 1, values: [1], sessions },
     entries: [],
   });
-  const write: Answered = {
+  const write: CompletedRequest = {
     request: { client: 0, number: 1, command: { kind: 'write', key: 0, value: 1 } },
     response: { status: 'ok' },
     node: 0,
@@ -325,7 +325,7 @@ test('two-phase commit reports a process that reverses its decision', () => {
 
 describe('the resource protected by a lock', () => {
   const node = statesOf('lease-lock', []).states.findIndex(
-    (state) => protocolNamed('lease-lock').protocol.describe.role(state) === 'resource',
+    (state) => getProtocol('lease-lock').protocol.describe.role(state) === 'resource',
   );
   const last = (worker: number, attempt: number, token: number) => ({
     last: { lease: { worker, incarnation: 0, attempt }, token, value: token },
@@ -344,7 +344,7 @@ describe('the resource protected by a lock', () => {
   });
 
   test('must have accepted every acknowledged write', () => {
-    const exchange: Answered = {
+    const exchange: CompletedRequest = {
       request: { client: 0, number: 2, command: { kind: 'lock_and_write' } },
       response: { status: 'ok' },
       node: node + 1,

@@ -19,10 +19,10 @@ export interface ClusterView<State> {
   /** Whether each node is running. */
   readonly up: readonly boolean[];
   /** Completed client requests in response order, excluding redirects. */
-  readonly answered: readonly Answered[];
+  readonly answered: readonly CompletedRequest[];
 }
 
-export interface Answered {
+export interface CompletedRequest {
   readonly request: Request;
   readonly response: Response;
   /** The node that responded. */
@@ -46,11 +46,11 @@ export interface Monitor<State> {
    * Filters the state changes of a running node that reach `changed`; by default all do. A filter shared by several
    * monitors is evaluated once.
    */
-  concerns?(this: void, before: State, after: State): boolean;
+  isRelevant?(this: void, before: State, after: State): boolean;
   /** Called when a node's state changes. `before` is undefined if the node has just started or restarted. */
   changed?(node: NodeIndex, before: State | undefined, after: State, view: ClusterView<State>): ViolationMessage;
   /** Called when a node responds to a client. */
-  answered?(completed: Answered, view: ClusterView<State>): ViolationMessage;
+  answered?(completed: CompletedRequest, view: ClusterView<State>): ViolationMessage;
 }
 
 /** Checks one transition of a running node, using only the two states. Not called when a node starts. */
@@ -76,7 +76,7 @@ interface SometimesProperty<State> extends PropertyInfo {
 export interface EventuallyProperty<State> extends PropertyInfo {
   readonly kind: 'eventually';
   /** Whether the failures exceed the protocol's fault tolerance. If so, no liveness is required, not even progress. */
-  excuses?(view: ClusterView<State>): boolean;
+  exceedsFaultTolerance?(view: ClusterView<State>): boolean;
   /** Returns undefined once the property is satisfied. */
   holds(view: ClusterView<State>): ViolationMessage;
 }
@@ -86,10 +86,10 @@ export type Property<State> = AlwaysProperty<State> | SometimesProperty<State> |
 /** Builds both the `step` check and the monitor of a property from one transition check. */
 export function checkedOnSteps<State>(
   step: StepCheck<State>,
-  isRelevant?: Monitor<State>['concerns'],
+  isRelevant?: Monitor<State>['isRelevant'],
 ): Pick<AlwaysProperty<State>, 'step' | 'monitor'> {
   const monitor: Monitor<State> = {
-    ...(isRelevant === undefined ? {} : { concerns: isRelevant }),
+    ...(isRelevant === undefined ? {} : { isRelevant }),
     changed: (node, before, after) => (before === undefined ? undefined : step(node, before, after)),
   };
   return { step, monitor: () => monitor };

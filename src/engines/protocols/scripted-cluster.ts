@@ -5,7 +5,7 @@
  */
 import { invariant } from '../../kernel/invariant.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
-import type { Answered } from './property.ts';
+import type { CompletedRequest } from './property.ts';
 import type { Command, Input, NodeState, Output, Protocol, Step } from './protocol.ts';
 
 export interface InFlight<Message> {
@@ -20,14 +20,14 @@ export type ScriptedEvent<State, Message> =
   | { readonly kind: 'input'; readonly node: NodeIndex; readonly input: Input<Message> }
   | { readonly kind: 'state'; readonly node: NodeIndex; readonly before: State; readonly after: State }
   | ({ readonly kind: 'sent' | 'dropped' } & InFlight<Message>)
-  | ({ readonly kind: 'answered' } & Answered);
+  | ({ readonly kind: 'answered' } & CompletedRequest);
 
 interface ScriptedClusterOptions<Config, State extends NodeState<Config>, Message, Durable> {
   readonly protocol: Protocol<Config, State, Message, Durable>;
   readonly config: Config;
   readonly nodeCount: number;
   /** Initial steps that replace `protocol.initial` on each node's first start. */
-  readonly given?: readonly Step<State, Message, Durable>[];
+  readonly initialSteps?: readonly Step<State, Message, Durable>[];
   readonly onEvent?: (event: ScriptedEvent<State, Message>) => void;
   /** Resolves a `choose` output. Defaults to option 0. */
   readonly choose?: (name: string, options: number) => number;
@@ -38,7 +38,7 @@ const SETTLE_LIMIT = 10_000;
 export class ScriptedCluster<State extends NodeState<Config>, Message, Config = unknown, Durable = unknown> {
   readonly states: State[] = [];
   readonly up: boolean[];
-  readonly answered: Answered[] = [];
+  readonly answered: CompletedRequest[] = [];
   /** Messages sent and not yet delivered or dropped, oldest first. */
   readonly inFlight: InFlight<Message>[] = [];
   /** Armed timers by node. */
@@ -72,7 +72,7 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
   }
 
   /** Delivers a message that is not in flight, such as a duplicate or a message that the caller held back. */
-  hand(from: NodeIndex, to: NodeIndex, message: Message): void {
+  inject(from: NodeIndex, to: NodeIndex, message: Message): void {
     this.handleInput(to, { kind: 'message', from, message });
   }
 
@@ -133,7 +133,7 @@ export class ScriptedCluster<State extends NodeState<Config>, Message, Config = 
   }
 
   private start(node: NodeIndex): void {
-    const { protocol, config, given: initialSteps } = this.options;
+    const { protocol, config, initialSteps } = this.options;
     const incarnation = (this.incarnations[node] ?? -1) + 1;
     this.incarnations[node] = incarnation;
     const first = incarnation === 0 ? initialSteps?.[node] : undefined;

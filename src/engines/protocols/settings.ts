@@ -9,7 +9,7 @@ interface SettingInfo {
 }
 
 export type Setting =
-  | (SettingInfo & { readonly kind: 'boolean'; readonly standard: boolean })
+  | (SettingInfo & { readonly kind: 'boolean'; readonly default: boolean })
   | (SettingInfo & {
       readonly kind: 'integer' | 'number';
       readonly standard: number;
@@ -50,7 +50,7 @@ export type DeclaredValues<Declared extends DeclaredSettings> = {
 type Described<Kind> = (description: string) => Kind;
 
 export function flag(name: string, defaultValue: boolean): Described<Flag> {
-  return (description) => ({ name, kind: 'boolean', standard: defaultValue, description });
+  return (description) => ({ name, kind: 'boolean', default: defaultValue, description });
 }
 
 export function integer(name: string, defaultValue: number, [min, max]: Range): Described<Numeric> {
@@ -83,12 +83,12 @@ export function valuesOf<const Declared extends DeclaredSettings>(
 export type SettingValues = Readonly<Record<string, SettingValue>>;
 
 /** Converts values to the strings that callers pass: {"pre_vote": false} becomes {"pre_vote": "false"}. */
-export function settingTexts(values: SettingValues): Readonly<Record<string, string>> {
+export function stringifySettings(values: SettingValues): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)]));
 }
 
-export function standardSettings(settings: readonly Setting[]): SettingValues {
-  return Object.fromEntries(settings.map((setting) => [setting.name, setting.standard]));
+export function defaultSettings(settings: readonly Setting[]): SettingValues {
+  return Object.fromEntries(settings.map((setting) => [setting.name, setting.default]));
 }
 
 /** The argument that holds the settings: `settings` for a protocol, `config` for a reference model. */
@@ -102,20 +102,20 @@ export function readSettings(
   argument: SettingsArgument = 'settings',
 ): SettingValues {
   const entries = Object.entries(input).map(([name, text]) => {
-    const setting = settingNamed(settings, name);
+    const setting = findSetting(settings, name);
     return [
       setting?.name ?? name,
       setting === undefined ? failUnknown(protocol, settings, name, argument) : readSetting(setting, text, argument),
     ] as const;
   });
-  return { ...standardSettings(settings), ...Object.fromEntries(entries) };
+  return { ...defaultSettings(settings), ...Object.fromEntries(entries) };
 }
 
 /**
  * Ignores case and separators, so `min_insync_replicas` matches min.insync.replicas and `read_concern` matches
  * readConcern.
  */
-export function settingNamed(settings: readonly Setting[], query: string): Setting | undefined {
+export function findSetting(settings: readonly Setting[], query: string): Setting | undefined {
   const normalize = (name: string): string => name.toLowerCase().replaceAll(/[._-]/g, '');
   return settings.find(({ name }) => normalize(name) === normalize(query));
 }
@@ -137,7 +137,7 @@ function failSetting(setting: Setting, text: string, argument: SettingsArgument)
     path: `${argument}.${setting.name}`,
     received: renderReceived(text),
     expected: expectedOf(setting),
-    nextStep: `Pass e.g. {"${argument}":{"${setting.name}":"${setting.standard}"}}; it ${setting.description}.`,
+    nextStep: `Pass e.g. {"${argument}":{"${setting.name}":"${setting.default}"}}; it ${setting.description}.`,
   });
 }
 
@@ -158,6 +158,6 @@ function failUnknown(protocol: string, settings: readonly Setting[], name: strin
     nextStep:
       settings[0] === undefined
         ? `Omit ${argument}.`
-        : `Pass e.g. {"${argument}":{"${settings[0].name}":"${settings[0].standard}"}}, or omit the setting.`,
+        : `Pass e.g. {"${argument}":{"${settings[0].name}":"${settings[0].default}"}}, or omit the setting.`,
   });
 }

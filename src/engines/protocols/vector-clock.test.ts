@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { holdsClock, joinClocks, NO_CLOCK, withEntry } from './vector-clock.ts';
+import { dominates, joinClocks, NO_CLOCK, withEntry } from './vector-clock.ts';
 
 test('joinClocks takes the entrywise maximum, and returns the same object if nothing changes', () => {
   expect(joinClocks([1, 5], [2, 0, 4])).toEqual([2, 5, 4]);
@@ -8,7 +8,7 @@ test('joinClocks takes the entrywise maximum, and returns the same object if not
 });
 
 test('a clock dominates another if none of its entries is smaller; missing entries are zero', () => {
-  expect(holdsClock([1], [1, 0])).toBe(true);
-  expect(holdsClock([1], [0, 1])).toBe(false);
+  expect(dominates([1], [1, 0])).toBe(true);
+  expect(dominates([1], [0, 1])).toBe(false);
   expect(withEntry(NO_CLOCK, 2, 7)).toEqual([0, 0, 7]);
 });

@@ -10,14 +10,14 @@ export const NO_CLOCK: Clock = [];
 
 /** Returns the entrywise maximum, or `mine` itself if it already dominates `theirs`. */
 export function joinClocks(mine: Clock, theirs: Clock): Clock {
-  if (holdsClock(mine, theirs)) return mine;
+  if (dominates(mine, theirs)) return mine;
   return Array.from({ length: Math.max(mine.length, theirs.length) }, (_, index) =>
     Math.max(mine[index] ?? 0, theirs[index] ?? 0),
   );
 }
 
 /** Whether every entry of `mine` is at least the corresponding entry of `theirs`. */
-export function holdsClock(mine: Clock, theirs: Clock): boolean {
+export function dominates(mine: Clock, theirs: Clock): boolean {
   for (let index = 0; index < theirs.length; index++) if ((theirs[index] ?? 0) > (mine[index] ?? 0)) return false;
   return true;
 }

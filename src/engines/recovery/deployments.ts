@@ -5,7 +5,7 @@
  */
 
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { plainName } from '../../kernel/plain-name.ts';
+import { slugify } from '../../kernel/slugify.ts';
 import type { Deployment, RunbookLibrary, SystemRunbooks } from './runbook.ts';
 
 /** A product's runbooks, with the settings and phrases of one deployment applied. */
@@ -27,7 +27,7 @@ export function resolveDeployment(
   const system = library.resolveProduct(systemName);
   const named = requested ?? deploymentNamedIn(systemName, library);
   const all = Object.entries(system.deployments);
-  const match = named === undefined ? all[0] : all.find((each) => matchesName(each, plainName(named)));
+  const match = named === undefined ? all[0] : all.find((each) => matchesName(each, slugify(named)));
   if (match === undefined) return failOnDeployment(system, named, requested === undefined ? 'system' : 'deployment');
   const [name, deployment] = match;
   return {
@@ -48,7 +48,7 @@ function matchesName([name, { aliases }]: readonly [string, Deployment], text: s
 
 function deploymentNamedIn(text: string, { products }: RunbookLibrary): string | undefined {
   const all = products.flatMap(({ deployments }) => Object.entries(deployments));
-  return all.some((each) => matchesName(each, plainName(text))) ? text : undefined;
+  return all.some((each) => matchesName(each, slugify(text))) ? text : undefined;
 }
 
 function failOnDeployment(system: SystemRunbooks, requested: string | undefined, path: string): never {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { handlePlanRecovery } from '../../../tools/plan-recovery/handler.ts';
-import { systemNamed } from '../../catalog/products/catalogue.ts';
+import { resolveProduct } from '../../catalog/products/catalog.ts';
 import { RUNBOOK_LIBRARY } from '../../catalog/products/runbook-library.ts';
 import { attempt } from '../../kernel/failure.ts';
 import { findScenario } from './scenarios.ts';
@@ -24,7 +24,7 @@ test.each([
   ['MariaDB Galera Cluster', 'galera'],
   ['Amazon OpenSearch 2.11', 'opensearch'],
 ])('resolves "%s" to the product %s', (input, system) => {
-  expect(systemNamed(input, 'recovery').id).toBe(system);
+  expect(resolveProduct(input, 'recovery').id).toBe(system);
 });
 
 test.each([

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { failureModes } from '../../catalog/knowledge/failure-modes.ts';
-import { systemsWith } from '../../catalog/products/catalogue.ts';
+import { productsWith } from '../../catalog/products/catalog.ts';
 import { RUNBOOK_LIBRARY } from '../../catalog/products/runbook-library.ts';
 import { planRecovery } from './plan-recovery.ts';
 import type { RunbookStep } from './runbook.ts';
@@ -23,7 +23,7 @@ const IRREVERSIBLE =
 const VERIFIES_BACKUP =
   /tar -C .* -dz?f |snapshot (?:status|inspect)|\| sha256sum \| grep|tar -tz?f|redis-check-rdb|--dryRun|tail -1 .*sql|"members":|"rabbitmq_version":/;
 
-describe.each(systemsWith('recovery').map((system) => [system.id, system] as const))(
+describe.each(productsWith('recovery').map((system) => [system.id, system] as const))(
   '%s, rendered for every scenario, deployment and version',
   (_, system) => {
     const plans = everyPlan().filter((plan) => plan.system === system.id);
@@ -96,7 +96,7 @@ describe.each(systemsWith('recovery').map((system) => [system.id, system] as con
   },
 );
 
-describe.each(systemsWith('recovery').map((system) => [system.id, system] as const))('%s', (_, system) => {
+describe.each(productsWith('recovery').map((system) => [system.id, system] as const))('%s', (_, system) => {
   const steps = system.runbooks.flatMap((runbook) => runbook.steps);
 
   test('every step that changes something states its danger', () => {

@@ -2,7 +2,7 @@
 
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { plainName } from '../../kernel/plain-name.ts';
+import { slugify } from '../../kernel/slugify.ts';
 
 /**
  * The number of nodes that a scenario affects: `one` at a time while the rest keep running, a `majority`, or `any`
@@ -88,13 +88,13 @@ function failOnSkippedBackup(input: string): never {
 
 /** Whether the input is an exact scenario or failure mode name rather than a description. */
 export function isNamedScenario(input: string, failureModes: FailureModeScenarios): boolean {
-  const name = plainName(input);
+  const name = slugify(input);
   return Object.hasOwn(SCENARIOS, name) || Object.hasOwn(failureModes, name);
 }
 
 /** Resolves a name or description to a scenario, or fails with the list of valid scenarios. */
 export function findScenario(input: string, failureModes: FailureModeScenarios): Scenario {
-  const name = plainName(input);
+  const name = slugify(input);
   if (Object.hasOwn(SCENARIOS, name)) return name as Scenario;
   if (SKIP_BACKUP.test(name)) failOnSkippedBackup(input);
   if (Object.hasOwn(failureModes, name)) return failureModes[name] as Scenario;

@@ -5,7 +5,7 @@
 
 import type { Budget } from '../../kernel/budget.ts';
 import type { History, Operation as HistoryOperation } from '../histories/history.ts';
-import type { Naming } from '../histories/linearizability/explain-violation.ts';
+import type { OperationLabels } from '../histories/linearizability/explain-violation.ts';
 import { checkLinearizability } from '../histories/linearizability/linearizability.ts';
 import type { Operation } from './run/operation.ts';
 import type { RunResult } from './run/run-result.ts';
@@ -42,10 +42,10 @@ export function checkHistory({ operations }: Pick<RunResult, 'operations'>, budg
   return { violations: [{ ...first, text: `${first.text}${stale}` }], staleReads, undecided: undefined };
 }
 
-function namingOf(operations: readonly Operation[]): Naming {
+function namingOf(operations: readonly Operation[]): OperationLabels {
   return {
     process: ({ process }) => `client ${process}`,
-    place: ({ id }) => `at ${endUs(operations[id]) / US_PER_MS} ms`,
+    location: ({ id }) => `at ${endUs(operations[id]) / US_PER_MS} ms`,
   };
 }
 

@@ -22,7 +22,7 @@ import type { Trace } from './trace.ts';
 export interface Counterexample {
   /** A single run with an explicit fault list that reproduces the violation. */
   readonly request: SimulationRequest;
-  readonly broken: PropertyViolation;
+  readonly violation: PropertyViolation;
   readonly trace: Trace;
   readonly before: { readonly faults: number; readonly operations: number };
   readonly after: { readonly faults: number; readonly operations: number };
@@ -36,7 +36,7 @@ const TRACE_EVENTS_MAX = 100_000;
 export const DISPLAYED_EVENTS_MAX = 300_000;
 
 /** Shrinks the run with this `seed`, which violates `property`. */
-export function reduceRun(original: SimulationRequest, seed: Seed, property: string, budget: Budget): Counterexample {
+export function shrinkRun(original: SimulationRequest, seed: Seed, property: string, budget: Budget): Counterexample {
   const shrinker = new Shrinker(singleRunRequest(original, seed), property, budget);
   return shrinker.shrink();
 }
@@ -69,10 +69,10 @@ class Shrinker {
     // Use a fresh budget, so that the counterexample is reported even if shrinking ran out.
     const options = prepared.optionsOf(this.request.seed, stepBudget(DISPLAYED_EVENTS_MAX), TRACE_EVENTS_MAX);
     const result = run(options);
-    const broken = summarizeRun(options, result).broken.find(({ property }) => property === this.property);
+    const broken = summarizeRun(options, result).violations.find(({ property }) => property === this.property);
     return {
       request: this.request,
-      broken: broken ?? { property: this.property, text: 'not reproduced: the run is too long to record' },
+      violation: broken ?? { property: this.property, text: 'not reproduced: the run is too long to record' },
       trace: result.trace ?? { names: prepared.names, events: [], endUs: 0, omitted: 0 },
       before,
       after: this.size(),
@@ -101,13 +101,13 @@ class Shrinker {
   private violates(candidate: SimulationRequest): boolean {
     this.runs += 1;
     const options = prepare(candidate).optionsOf(candidate.seed, this.budget);
-    return summarizeRun(options, run(options)).broken.some(({ property }) => property === this.property);
+    return summarizeRun(options, run(options)).violations.some(({ property }) => property === this.property);
   }
 
   /** Truncates the run after the violation and drops the settling phase, unless the property is about that phase. */
   private shortenTime(): void {
     const options = prepare(this.request).optionsOf(this.request.seed, this.budget);
-    const broken = summarizeRun(options, run(options)).broken.find(({ property }) => property === this.property);
+    const broken = summarizeRun(options, run(options)).violations.find(({ property }) => property === this.property);
     if (broken?.atMs === undefined || this.property === LIVENESS) return;
     const durationMs = Math.ceil(broken.atMs) + 1;
     if (durationMs >= this.request.durationMs) return;

@@ -1,5 +1,5 @@
 /** Candidate steps for explaining a violation, each with a relevance weight. */
-import { listed } from '../../kernel/format.ts';
+import { formatList } from '../../kernel/format.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { CausalState, Causes } from './causes.ts';
 import {
@@ -107,15 +107,15 @@ function missedMessageSteps(state: CausalState, { events, names }: Trace, causes
   const senders = [...new Set(lost.map(({ from }) => from))].sort((a, b) => a - b);
   const reasons = [...new Set(lost.map(({ lostBecause }) => LOSS_REASONS[lostBecause ?? 'loss']))];
   const verb = lost.length === 1 ? 'does' : 'do';
-  const from = listed(senders.map((sender) => nodeName(sender, names)));
-  const text = `${formatCount(lost.length, 'message')} from ${from} ${verb} not reach ${nodeName(event.node, names)} (${listed(reasons)}): ${kindsOf(lost)}`;
+  const from = formatList(senders.map((sender) => nodeName(sender, names)));
+  const text = `${formatCount(lost.length, 'message')} from ${from} ${verb} not reach ${nodeName(event.node, names)} (${formatList(reasons)}): ${kindsOf(lost)}`;
   const weight = WEIGHTS.missedMessages - depth * PENALTY_PER_DEPTH;
   return [{ atUs: first.atUs, node: event.node, text, weight, index: events.indexOf(first), isViolating: false }];
 }
 
 function kindsOf(messages: readonly MessageEvent[]): string {
   const kinds = [...new Set(messages.map(({ text }) => truncate(/^\S*/.exec(text.trim())?.[0] ?? '', 30)))];
-  return kinds.length <= 3 ? listed(kinds) : `${kinds.slice(0, 3).join(', ')} and others`;
+  return kinds.length <= 3 ? formatList(kinds) : `${kinds.slice(0, 3).join(', ')} and others`;
 }
 
 /** Network-wide faults and faults on the involved nodes before the violation. Later faults weigh more. */

@@ -6,7 +6,7 @@
  * state changes (discounted by distance), faults on the involved nodes, and lost messages that let a timer fire. These
  * steps preceded the violation; only shrinking shows which were necessary.
  */
-import { timeText } from '../../kernel/time-text.ts';
+import { formatTime } from '../../kernel/format-time.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import { type CausalState, Causes, type IndexedState } from './causes.ts';
 import { candidateSteps, type WeightedStep } from './explanation-steps.ts';
@@ -61,7 +61,7 @@ export function explainViolation(trace: Trace, violation?: Violation): Explanati
     values: text,
     atUs,
     ...(node === undefined ? {} : { node }),
-    summary: truncate(`${property} is violated at ${timeText(atUs)}${by}: ${text}`, SUMMARY_LENGTH_MAX),
+    summary: truncate(`${property} is violated at ${formatTime(atUs)}${by}: ${text}`, SUMMARY_LENGTH_MAX),
     steps: inOrder(steps).map(({ atUs: stepUs, node: stepNode, text: stepText }) => ({
       atUs: stepUs,
       ...(stepNode === undefined ? {} : { node: stepNode }),
@@ -72,7 +72,7 @@ export function explainViolation(trace: Trace, violation?: Violation): Explanati
 
 /** Formats the summary and the numbered steps, one per line. */
 export function formatExplanation({ summary, steps }: Explanation): string {
-  return [summary, ...steps.map(({ atUs, text }, index) => `${index + 1}. ${timeText(atUs)}: ${text}`)].join('\n');
+  return [summary, ...steps.map(({ atUs, text }, index) => `${index + 1}. ${formatTime(atUs)}: ${text}`)].join('\n');
 }
 
 /** The trace index of a violation. If the trace does not contain it, the index after all events up to its time. */

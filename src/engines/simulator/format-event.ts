@@ -1,6 +1,6 @@
 /** Formats the nodes, faults and state changes of a trace. */
-import { listed } from '../../kernel/format.ts';
-import { grouped } from '../../kernel/time-text.ts';
+import { formatList } from '../../kernel/format.ts';
+import { formatThousands } from '../../kernel/format-time.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -17,7 +17,7 @@ export function nodeName(node: NodeIndex, names: readonly string[]): string {
 export function formatFaultEvent({ fault, nodes, text }: FaultEvent, names: readonly string[]): string {
   if (text !== '') return truncate(text);
   const affected = nodes.map((node) => nodeName(node, names));
-  return truncate(affected.length === 0 ? `${fault} fault` : `${fault} fault at ${listed(affected)}`);
+  return truncate(affected.length === 0 ? `${fault} fault` : `${fault} fault at ${formatList(affected)}`);
 }
 
 /** `leader in term 3`, `prepared`. */
@@ -47,7 +47,7 @@ export function truncate(text: string, lengthMax = TEXT_LENGTH_MAX): string {
 }
 
 export function formatCount(count: number, noun: string): string {
-  return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
+  return `${formatThousands(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** `n1 becomes leader in term 3 (election timer)`, for a state change in which a node gains or loses leadership. */

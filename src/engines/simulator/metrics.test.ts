@@ -6,7 +6,7 @@ import type { RunSummary } from './summary.ts';
 function run(latencies: readonly number[], overrides: Partial<RunSummary> = {}): RunSummary {
   return {
     seed: 1,
-    broken: [],
+    violations: [],
     reached: [],
     acknowledgedWrites: 1,
     effectiveFaults: [],

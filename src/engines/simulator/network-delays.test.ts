@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { attempt } from '../../kernel/failure.ts';
 import type { NetworkRequest } from '../protocols/kit/conditions.ts';
 import { clientDelayOf, delayOf } from './network-delays.ts';
-import { STANDARD_NETWORK } from './request.ts';
+import { DEFAULT_NETWORK } from './request.ts';
 import { streamOf } from './run/streams.ts';
 
 const rng = streamOf(3, 'link');
@@ -10,7 +10,7 @@ const rng = streamOf(3, 'link');
 /** The time that a leader waits for its quorum, using the delays of a real run. */
 function quorumMs(network: Partial<NetworkRequest>, leader: string, quorum: number): number {
   const { regions = [] } = network;
-  const delay = delayOf({ ...STANDARD_NETWORK, ...network }, regions.length);
+  const delay = delayOf({ ...DEFAULT_NETWORK, ...network }, regions.length);
   const from = regions.indexOf(leader);
   const roundTripUs = (to: number): number => delay.sampleUs(from, to, rng) + delay.sampleUs(to, from, rng);
   const waits = regions.map((_, to) => (to === from ? 0 : roundTripUs(to) / 1000)).sort((a, b) => a - b);
@@ -47,7 +47,7 @@ describe('between regions, two one-way delays add up to the measured round trip'
 });
 
 describe('placement', () => {
-  const network: NetworkRequest = { ...STANDARD_NETWORK, regions: ['us-east-1', 'eu-west-1'], clientOneWayMs: 0.3 };
+  const network: NetworkRequest = { ...DEFAULT_NETWORK, regions: ['us-east-1', 'eu-west-1'], clientOneWayMs: 0.3 };
 
   test('puts nodes without a region in the first region', () => {
     const delay = delayOf(network, 3);
@@ -69,7 +69,7 @@ describe('placement', () => {
   });
 
   test('without regions, all clients have the same delay', () => {
-    expect(clientDelayOf(STANDARD_NETWORK, 3, 2).sampleUs(1, 2, rng)).toBe(1000);
+    expect(clientDelayOf(DEFAULT_NETWORK, 3, 2).sampleUs(1, 2, rng)).toBe(1000);
   });
 
   test.each([
@@ -77,7 +77,7 @@ describe('placement', () => {
     ['an unknown region', { regions: ['atlantis'] }, 3, 'input/invalid'],
     ['a region of another dataset', { regions: ['us-east-1'], dataset: 'gcp-2020' as const }, 3, 'input/invalid'],
   ])('rejects %s', (_name, overrides, nodes, code) => {
-    expect(attempt(() => delayOf({ ...STANDARD_NETWORK, ...overrides }, nodes))).toMatchObject({
+    expect(attempt(() => delayOf({ ...DEFAULT_NETWORK, ...overrides }, nodes))).toMatchObject({
       ok: false,
       failure: { code, path: 'network.regions' },
     });
@@ -91,7 +91,7 @@ test.each([
   ['normal', 0, 10 + 6 * 4],
   ['lognormal', 0, Number.POSITIVE_INFINITY],
 ] as const)('a %s delay stays in its range and is the same on every link', (distribution, min, max) => {
-  const delay = delayOf({ ...STANDARD_NETWORK, distribution, oneWayMs: 10, spreadMs: 4 }, 3);
+  const delay = delayOf({ ...DEFAULT_NETWORK, distribution, oneWayMs: 10, spreadMs: 4 }, 3);
   for (let sample = 0; sample < 500; sample++) {
     const ms = delay.sampleUs(0, 1, rng) / 1000;
     expect(ms).toBeGreaterThanOrEqual(min);

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../kernel/budget.ts';
 import { attempt } from '../../kernel/failure.ts';
 import { faultsOfRun, prepare } from './prepare.ts';
-import { type SimulationRequest, STANDARD_NETWORK, STANDARD_REQUEST, STANDARD_WORKLOAD } from './request.ts';
+import { DEFAULT_NETWORK, DEFAULT_REQUEST, DEFAULT_WORKLOAD, type SimulationRequest } from './request.ts';
 
-const REQUEST: SimulationRequest = { ...STANDARD_REQUEST, protocol: 'abd-register', nodes: 3 };
+const REQUEST: SimulationRequest = { ...DEFAULT_REQUEST, protocol: 'abd-register', nodes: 3 };
 
 describe('rejects invalid input and lists the valid values', () => {
   const crash = { kind: 'crash', nodes: [0], losesDisk: false, tornWrite: false } as const;
@@ -15,7 +15,7 @@ describe('rejects invalid input and lists the valid values', () => {
     ['a variant', { variant: 'hasty' }, 'variant', 'quorum-no-read-repair'],
     ['a number of nodes', { nodes: 1000 }, 'nodes', 'an integer from'],
     ['a scenario', { scenario: 'flood' }, 'scenario', 'majority-partition'],
-    ['a region', { network: { ...STANDARD_NETWORK, regions: ['atlantis'] } }, 'network.regions', 'us-east-1'],
+    ['a region', { network: { ...DEFAULT_NETWORK, regions: ['atlantis'] } }, 'network.regions', 'us-east-1'],
     ['a node in a fault', { faults: [{ ...crash, atMs: 1, nodes: [99] }] }, 'faults[0].nodes[0]', 'an index from 0'],
     ['a fault after the end', { faults: [{ ...crash, atMs: 10_000 }] }, 'faults[0].at_ms', 'below duration_ms, 10000'],
   ])('%s', (_name, change, path, expected) => {
@@ -49,7 +49,7 @@ test('non-replica nodes have names but are excluded from role selectors', () => 
 });
 
 test('passes the client, disk and timing options to the run', () => {
-  const workload = { ...STANDARD_WORKLOAD, clients: 7, ratePerSecond: 50 };
+  const workload = { ...DEFAULT_WORKLOAD, clients: 7, ratePerSecond: 50 };
   const prepared = prepare({ ...REQUEST, workload, diskWriteMinMs: 1, diskWriteMaxMs: 2, settleMs: 9, seed: 40 });
   expect(prepared.optionsOf(41, stepBudget(1), 5)).toMatchObject({
     seed: 41,

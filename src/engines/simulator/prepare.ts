@@ -5,7 +5,7 @@
 import type { Budget } from '../../kernel/budget.ts';
 import type { Prng } from '../../kernel/prng.ts';
 import type { Milliseconds, Seed } from '../../kernel/units.ts';
-import { protocolNamed } from '../protocols/catalogue.ts';
+import { getProtocol } from '../protocols/catalog.ts';
 import type { AnyDefinition, Setup } from '../protocols/definition.ts';
 import type { Fault } from '../protocols/kit/fault.ts';
 import { readSettings, type SettingValues } from '../protocols/settings.ts';
@@ -32,7 +32,7 @@ const TIME_SCALE_MS = 300;
 
 /** Fails if the request has unknown names or invalid values. */
 export function prepare(request: SimulationRequest): PreparedSimulation {
-  const definition = protocolNamed(request.protocol);
+  const definition = getProtocol(request.protocol);
   const settings = readSettings(request.protocol, definition.settings, request.settings);
   const config = definition.configure(setupOf(request, settings));
   const names = definition.nodeNames(config);

@@ -8,10 +8,10 @@ import type { Fault } from '../protocols/kit/fault.ts';
 import { SCENARIOS } from './faults/scenarios.ts';
 import { prepare } from './prepare.ts';
 import { readReplayToken, replayToken } from './replay-token.ts';
-import { type SimulationRequest, STANDARD_REQUEST, STANDARD_WORKLOAD } from './request.ts';
+import { DEFAULT_REQUEST, DEFAULT_WORKLOAD, type SimulationRequest } from './request.ts';
 import { simulateRequest } from './simulate.ts';
 
-const REQUEST: SimulationRequest = { ...STANDARD_REQUEST, protocol: 'abd-register', nodes: 3 };
+const REQUEST: SimulationRequest = { ...DEFAULT_REQUEST, protocol: 'abd-register', nodes: 3 };
 
 /** The token that the first version wrote for `REQUEST`. */
 const OLD_TOKEN = [
@@ -53,7 +53,7 @@ test.each(SCENARIOS.map(({ name, faults }) => [name, faults] as const))(
 
 test('round-trips a request with a script and an administrative command', () => {
   const script = [{ atMs: 1.5, client: 0, contact: 2, command: { kind: 'cas', key: 0, value: 3, expected: null } }];
-  const request = { ...REQUEST, workload: { ...STANDARD_WORKLOAD, ratePerSecond: 2, script }, faults: [COMMAND] };
+  const request = { ...REQUEST, workload: { ...DEFAULT_WORKLOAD, ratePerSecond: 2, script }, faults: [COMMAND] };
   expect(readReplayToken(replayToken(request))).toEqual(request);
 });
 
@@ -90,7 +90,7 @@ test('a 0.1.0 token reproduces its original run', () => {
   const token = readFileSync(new URL('testdata/replay-token-0.1.0.txt', import.meta.url), 'utf8').trim();
   const [summary] = simulateRequest(readReplayToken(token), stepBudget(1e8));
   expect(summary?.seed).toBe(6);
-  expect(summary?.broken).toMatchObject([
+  expect(summary?.violations).toMatchObject([
     { property: 'leader completeness', atMs: expect.closeTo(902.891, 3) },
     { property: 'no acknowledged write is lost' },
   ]);
@@ -132,12 +132,12 @@ describe('rejects an invalid token', () => {
 });
 
 describe('validates the content of a token with a correct fingerprint', () => {
-  const { clients: _, ...withoutClients } = STANDARD_WORKLOAD;
+  const { clients: _, ...withoutClients } = DEFAULT_WORKLOAD;
   test.each<[string, object, string]>([
     ['a string instead of a number', { nodes: '3' }, 'request.nodes'],
     ['null instead of a number', { durationMs: null }, 'request.durationMs'],
-    ['too many clients', { workload: { ...STANDARD_WORKLOAD, clients: 1e9 } }, 'request.workload.clients'],
-    ['too many keys', { workload: { ...STANDARD_WORKLOAD, keys: 1e12 } }, 'request.workload.keys'],
+    ['too many clients', { workload: { ...DEFAULT_WORKLOAD, clients: 1e9 } }, 'request.workload.clients'],
+    ['too many keys', { workload: { ...DEFAULT_WORKLOAD, keys: 1e12 } }, 'request.workload.keys'],
     ['a missing field', { workload: withoutClients }, 'request.workload.clients'],
     ['an extra field', { more: 1 }, 'request.more'],
     ['an unknown fault kind', { faults: [{ kind: 'flood', atMs: 1 }] }, 'request.faults[0].kind'],

@@ -1,7 +1,7 @@
 /** Replay tokens: a whole request encoded as one URL-safe string, with a fingerprint that detects corruption. */
 import { canonicalJson, fingerprint } from '../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
+import { isNewer, newerFormatFailure } from '../../kernel/newer-format.ts';
 import type { SimulationRequest } from './request.ts';
 import { findInvalidPath, hasRequestShape } from './request-schema.ts';
 
@@ -23,7 +23,7 @@ export function readReplayToken(token: string): SimulationRequest {
   const [version = '', checksum, body, ...rest] = token.split('.');
   const format = /^q\d{1,4}$/.test(version) ? Number(version.slice(1)) : undefined;
   if (isNewer(format, FORMAT)) {
-    fail('simulation/foreign_token', newerFormat('the replay token', 'replay', format, FORMAT));
+    fail('simulation/foreign_token', newerFormatFailure('the replay token', 'replay', format, FORMAT));
   }
   if (token.length > TOKEN_LENGTH_MAX || version !== VERSION || body === undefined || rest.length > 0) failToken(token);
   const text = decode(body) ?? failToken(token);

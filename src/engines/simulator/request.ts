@@ -38,7 +38,7 @@ export interface SimulationRequest {
 export type GivenNodeState = GivenNode | GivenAcceptor;
 
 /** The default network is a LAN. */
-export const STANDARD_NETWORK: NetworkRequest = {
+export const DEFAULT_NETWORK: NetworkRequest = {
   distribution: 'uniform',
   oneWayMs: 1,
   spreadMs: 2,
@@ -64,7 +64,7 @@ export const DEFAULT_RETRY: RetryOptions = {
   jitter: 0.2,
 };
 
-export const STANDARD_WORKLOAD: WorkloadRequest = {
+export const DEFAULT_WORKLOAD: WorkloadRequest = {
   clients: 3,
   thinkMs: 20,
   readFraction: 0.5,
@@ -73,16 +73,16 @@ export const STANDARD_WORKLOAD: WorkloadRequest = {
   retry: DEFAULT_RETRY,
 };
 
-export const STANDARD_REQUEST: Omit<SimulationRequest, 'protocol' | 'nodes'> = {
+export const DEFAULT_REQUEST: Omit<SimulationRequest, 'protocol' | 'nodes'> = {
   settings: {},
   seed: 1,
   runs: 20,
   durationMs: 10_000,
   settleMs: 5000,
-  network: STANDARD_NETWORK,
+  network: DEFAULT_NETWORK,
   diskWriteMinMs: 0,
   diskWriteMaxMs: 0,
-  workload: STANDARD_WORKLOAD,
+  workload: DEFAULT_WORKLOAD,
   scenario: 'swarm',
   faults: [],
   stopAtViolation: false,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../kernel/budget.ts';
 import { prepare } from './prepare.ts';
-import { type SimulationRequest, STANDARD_REQUEST, STANDARD_WORKLOAD } from './request.ts';
+import { DEFAULT_REQUEST, DEFAULT_WORKLOAD, type SimulationRequest } from './request.ts';
 import { simulate, simulateRequest } from './simulate.ts';
 
 const REQUEST: SimulationRequest = {
-  ...STANDARD_REQUEST,
+  ...DEFAULT_REQUEST,
   protocol: 'abd-register',
   nodes: 3,
   seed: 100,
@@ -88,13 +88,13 @@ describe('when the budget runs out', () => {
   test('does not check liveness in an interrupted run', () => {
     const request = { ...REQUEST, runs: 1, scenario: 'none', durationMs: 1e9 };
     const [only] = simulateRequest(request, stepBudget(20_000));
-    expect(only?.broken).toEqual([]);
+    expect(only?.violations).toEqual([]);
     expect(only?.operations.ok).toBeGreaterThan(100);
     expect(only?.durationMs).toBeLessThan(1e6);
   });
 });
 
 test('reports no liveness violation without clients', () => {
-  const request = { ...REQUEST, runs: 1, workload: { ...STANDARD_WORKLOAD, clients: 0 } };
-  expect(simulateRequest(request, stepBudget(1e8))[0]?.broken).toEqual([]);
+  const request = { ...REQUEST, runs: 1, workload: { ...DEFAULT_WORKLOAD, clients: 0 } };
+  expect(simulateRequest(request, stepBudget(1e8))[0]?.violations).toEqual([]);
 });

@@ -66,7 +66,7 @@ function operation(fromMs: number, toMs?: number, overrides: Partial<Operation> 
 }
 
 const violationsOf = (summary: ReturnType<typeof summarize>): string[] =>
-  summary.broken.map(({ property, text }) => `${property}: ${text}`);
+  summary.violations.map(({ property, text }) => `${property}: ${text}`);
 
 describe('availability', () => {
   test('is the fraction of slots with a pending write in which a write succeeded', () => {
@@ -139,9 +139,9 @@ test('checks linearizability only if the protocol guarantees it', () => {
   const stale = operation(20, 30, { command: { kind: 'read', key: 0 }, isWrite: false, value: null });
   const operations = [write, stale];
   const summary = summarize({ operations }, 'linearizable');
-  expect(summary.broken.map(({ property }) => property)).toEqual([LINEARIZABILITY]);
-  expect([summary.broken[0]?.atMs, summary.staleReads]).toEqual([30, 1]);
-  expect(summarize({ operations }).broken).toEqual([]);
+  expect(summary.violations.map(({ property }) => property)).toEqual([LINEARIZABILITY]);
+  expect([summary.violations[0]?.atMs, summary.staleReads]).toEqual([30, 1]);
+  expect(summarize({ operations }).violations).toEqual([]);
 });
 
 test('converts times to milliseconds and counts operations by outcome', () => {
@@ -168,7 +168,7 @@ test('converts times to milliseconds and counts operations by outcome', () => {
     failoverMs: [250],
     leaderlessMs: 1.5,
   });
-  expect(summary.broken).toMatchObject([{ property: 'one leader', text: 'n1 and n2 lead', atMs: 1.5 }]);
+  expect(summary.violations).toMatchObject([{ property: 'one leader', text: 'n1 and n2 lead', atMs: 1.5 }]);
   expect(summary.latencyMs).toEqual({ values: [10, 30], counts: [1, 1], sum: 40, min: 10, max: 30 });
   expect(summary.writeLatencyMs).toMatchObject({ values: [10], sum: 10 });
 });

@@ -17,7 +17,7 @@ export interface PropertyViolation {
 
 export interface RunSummary {
   readonly seed: Seed;
-  readonly broken: readonly PropertyViolation[];
+  readonly violations: readonly PropertyViolation[];
   readonly reached: readonly string[];
   readonly acknowledgedWrites: number;
   readonly effectiveFaults: RunResult['effectiveFaults'];
@@ -57,7 +57,7 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
     result.operations.filter((operation) => operation.outcome === outcome).length;
   return {
     seed: options.seed,
-    broken: [
+    violations: [
       ...result.violations.map(({ property, text, atUs }) => ({ property, text, atMs: atUs / US_PER_MS })),
       ...history.violations.map(({ text, atUs }) => ({ property: LINEARIZABILITY, text, atMs: atUs / US_PER_MS })),
       ...livenessOf(options, result),

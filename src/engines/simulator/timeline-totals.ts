@@ -2,7 +2,7 @@
  * Aggregate timeline entries: the first and last successful request, the longest gaps without a success, failed
  * requests, and lost messages by cause.
  */
-import { timeText } from '../../kernel/time-text.ts';
+import { formatTime } from '../../kernel/format-time.ts';
 import { formatCount, truncate } from './format-event.ts';
 import type { TimelineEntry } from './timeline-entry.ts';
 import type { Trace, TraceEvent } from './trace.ts';
@@ -48,7 +48,7 @@ export function lossEntries({ events }: Trace): TimelineEntry[] {
     const first = lost[0];
     const last = lost.at(-1);
     if (first === undefined || last === undefined) return [];
-    const until = first === last ? '' : `, until ${timeText(last.atUs)}`;
+    const until = first === last ? '' : `, until ${formatTime(last.atUs)}`;
     const are = lost.length === 1 ? 'is' : 'are';
     const text = `${formatCount(lost.length, 'message')} ${are} lost ${LOSSES[cause]}${until}`;
     return [{ atUs: first.atUs, untilUs: last.atUs, kind: 'loss' as const, text }];
@@ -66,8 +66,8 @@ function gaps(successes: readonly Completion[], { endUs }: Trace): TimelineEntry
     .sort((a, b) => b.untilUs - b.atUs - (a.untilUs - a.atUs))
     .slice(0, GAPS_MAX)
     .map(({ atUs, untilUs }) => {
-      const until = untilUs === endUs ? 'the end' : timeText(untilUs);
-      const text = `no request succeeds for ${timeText(untilUs - atUs)}, until ${until}`;
+      const until = untilUs === endUs ? 'the end' : formatTime(untilUs);
+      const text = `no request succeeds for ${formatTime(untilUs - atUs)}, until ${until}`;
       return { atUs, untilUs, kind: 'gap' as const, text };
     });
 }

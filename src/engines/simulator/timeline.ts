@@ -6,9 +6,9 @@
  * `RANKS` order, and ties go to the entry nearest the first violation, or to the earliest. See `explanation.ts` for the
  * causes of a violation.
  */
-import { listed } from '../../kernel/format.ts';
+import { formatList } from '../../kernel/format.ts';
+import { formatTime } from '../../kernel/format-time.ts';
 import { invariant } from '../../kernel/invariant.ts';
-import { timeText } from '../../kernel/time-text.ts';
 import type { NodeIndex } from '../../kernel/units.ts';
 import {
   describeLeadershipChange,
@@ -71,7 +71,7 @@ export function timelineOf(trace: Trace, entriesMax = ENTRIES_MAX): Timeline {
 
 /** One line per entry, prefixed with its time. */
 export function formatTimeline({ entries, omitted, notRecorded }: Timeline): string {
-  const times = entries.map(({ atUs }) => timeText(atUs));
+  const times = entries.map(({ atUs }) => formatTime(atUs));
   const width = Math.max(0, ...times.map((time) => time.length));
   const lines = entries.map(({ text }, index) => `${(times[index] ?? '').padStart(width)}  ${text}`);
   return [
@@ -189,7 +189,7 @@ function roleEntry(changes: readonly StateEvent[], names: readonly string[]): Ti
   invariant(first !== undefined && last !== undefined, 'a group must not be empty');
   const nodes = [...new Set(changes.map(({ node }) => node))].sort((a, b) => a - b);
   const become = nodes.length === 1 ? 'becomes' : 'become';
-  const prefix = `${listed(nodes.map((node) => nodeName(node, names)))} ${become}`;
+  const prefix = `${formatList(nodes.map((node) => nodeName(node, names)))} ${become}`;
   const at = { atUs: first.atUs, kind: 'role' as const, ...(nodes.length === 1 ? { node: first.node } : {}) };
   if (changes.length === 1) return { ...at, text: `${prefix} ${formatRole(first)} (${truncate(first.cause, 80)})` };
   const terms = first.term === undefined || first.term === last.term ? '' : `, terms ${first.term} to ${last.term}`;
@@ -197,6 +197,6 @@ function roleEntry(changes: readonly StateEvent[], names: readonly string[]): Ti
   return {
     ...at,
     untilUs: last.atUs,
-    text: `${prefix} ${truncate(first.role)} ${times}${terms}, until ${timeText(last.atUs)}`,
+    text: `${prefix} ${truncate(first.role)} ${times}${terms}, until ${formatTime(last.atUs)}`,
   };
 }

@@ -30,7 +30,7 @@ export interface Step {
   /** Names of the steps that must run first. */
   readonly dependsOn: readonly string[];
   /** Whether the step has an irreversible external effect, such as sending an email or a parcel. */
-  readonly isOutside: boolean;
+  readonly hasExternalEffect: boolean;
   /** Protects other transactions between the step and its compensation. */
   readonly countermeasure?: Countermeasure;
   /** The index of the compensation, if it was listed as a separate step. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BARS_MAX, renderBarChart } from './bar-chart.ts';
 import { renderRing } from './ring-diagram.ts';
-import { markupFaults } from './testdata/xml-checker.ts';
+import { markupErrors } from './testdata/xml-checker.ts';
 
 const LOADS = {
   title: 'Load of each node',
@@ -22,7 +22,7 @@ const RING = {
 test('the charts match their snapshots and are well-formed', async () => {
   await expect(renderBarChart(LOADS)).toMatchFileSnapshot('testdata/bar-chart.svg');
   await expect(renderRing(RING)).toMatchFileSnapshot('testdata/ring-diagram.svg');
-  for (const svg of [renderBarChart(LOADS), renderRing(RING)]) expect(markupFaults(svg)).toEqual([]);
+  for (const svg of [renderBarChart(LOADS), renderRing(RING)]) expect(markupErrors(svg)).toEqual([]);
 });
 
 test('bar lengths are proportional to values, and only the longest bars are kept', () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaleAxis } from './chart/axis-scale.ts';
 import { type Chart, renderChart } from './chart.ts';
-import { markupFaults } from './testdata/xml-checker.ts';
+import { markupErrors } from './testdata/xml-checker.ts';
 
 const CHART: Chart = {
   title: 'Load over the rate of failures',
@@ -82,7 +82,7 @@ test('produces well-formed SVG for any numbers and names', () => {
       fc.constantFrom('linear' as const, 'log' as const),
       (all, scale) => {
         const svg = renderChart({ title: '<&>', x: { label: 'x', scale }, y: { label: 'y', scale }, series: all });
-        expect(markupFaults(svg.trimEnd())).toEqual([]);
+        expect(markupErrors(svg.trimEnd())).toEqual([]);
         expect(svg.replaceAll(/<title>[\s\S]*?<\/title>|<text[\s\S]*?<\/text>/g, '')).not.toMatch(/NaN|Infinity/);
       },
     ),

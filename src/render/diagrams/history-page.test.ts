@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { renderHistoryPage } from './history-page.ts';
 import { STALE_READ, WRITE_SKEW } from './testdata/small-histories.ts';
-import { markupFaults, pageMarkup } from './testdata/xml-checker.ts';
+import { markupErrors, pageMarkup } from './testdata/xml-checker.ts';
 
 test('shows the verdict, the operations involved and the possible states', () => {
   const html = renderHistoryPage({ title: 'A <stale> read', history: STALE_READ, reproduce: 'quorate check a.edn' });
@@ -17,7 +17,7 @@ test('shows the verdict, the operations involved and the possible states', () =>
   ]) {
     expect(html.includes(part), part).toBe(true);
   }
-  expect(markupFaults(pageMarkup(html))).toEqual([]);
+  expect(markupErrors(pageMarkup(html))).toEqual([]);
 });
 
 test('lists a cycle edge by edge', () => {
@@ -25,7 +25,7 @@ test('lists a cycle edge by edge', () => {
   expect(html).toContain('<td>rw</td><td>T1 &#60; T2, because T1 read x = 0 and did not observe');
   expect(html).toContain('<a href="#op-0">T1, process a: r(x) = 0 · w(y, 1)</a>');
   expect(html).not.toContain('Reproduce this check');
-  expect(markupFaults(pageMarkup(html))).toEqual([]);
+  expect(markupErrors(pageMarkup(html))).toEqual([]);
 });
 
 test('loads no external resources, and its CSP allows only its own scripts', () => {

@@ -5,7 +5,7 @@
  */
 
 import { oneLine } from './describe-event.ts';
-import type { DrawnHistory } from './drawn-history.ts';
+import type { DiagramHistory } from './history-data.ts';
 import {
   describeOperation,
   formatMoment,
@@ -23,7 +23,7 @@ import { escapeXml } from './xml.ts';
 
 export interface HistoryPage {
   readonly title: string;
-  readonly history: DrawnHistory;
+  readonly history: DiagramHistory;
   /** Markup above the diagram. Defaults to the history's verdict. */
   readonly opening?: string;
   /** The command that reproduces the check. */
@@ -80,7 +80,7 @@ function truncateLists(value: unknown): unknown {
 const STYLE = [FIGURE_STYLE, VERDICT_STYLE].join('\n');
 
 /** The initial content of the detail pane, which describes the culprit. */
-function detailOf({ operations, finding }: DrawnHistory, visible: VisibleHistory): string {
+function detailOf({ operations, finding }: DiagramHistory, visible: VisibleHistory): string {
   const operation = operations[finding.culprit ?? finding.proof[0]?.operation ?? -1];
   return operation === undefined ? '' : operationDetails(operation, visible);
 }
@@ -90,7 +90,7 @@ type Link = (id: number) => string;
 /** Links to the operation in the diagram, if it is rendered there. */
 function operationLink(
   id: number,
-  { operations, processes, finding }: DrawnHistory,
+  { operations, processes, finding }: DiagramHistory,
   visibleIds: ReadonlySet<number>,
 ): string {
   const operation = operations[id];
@@ -101,7 +101,7 @@ function operationLink(
   return visibleIds.has(id) ? `<a href="#op-${id}">${escapeXml(label)}</a>` : escapeXml(label);
 }
 
-function reasonSection({ finding: { edges } }: DrawnHistory, link: Link): string {
+function reasonSection({ finding: { edges } }: DiagramHistory, link: Link): string {
   if (edges.length === 0) return '';
   const rows = edges.slice(0, ROWS_MAX).map(({ from, to, kind, reason }) => {
     return [escapeXml(kind), escapeXml(oneLine(reason, TEXT_LENGTH_MAX)), `${link(from)}<br/>${link(to)}`];
@@ -109,7 +109,7 @@ function reasonSection({ finding: { edges } }: DrawnHistory, link: Link): string
   return section('Why each must precede the next', markupTable(['', 'Reason', 'Transactions'], rows));
 }
 
-function proofSection(history: DrawnHistory, link: Link): string {
+function proofSection(history: DiagramHistory, link: Link): string {
   const { finding, operations } = history;
   const { proof, isMinimal, edges, culprit } = finding;
   if (proof.length === 0 || edges.length > 0) return '';
@@ -126,7 +126,7 @@ function proofSection(history: DrawnHistory, link: Link): string {
   return section(heading, markupTable(['Operation', 'Invoked', 'Completed'], rows));
 }
 
-function stateSection({ finding: { states } }: DrawnHistory, link: Link): string {
+function stateSection({ finding: { states } }: DiagramHistory, link: Link): string {
   if (states.length === 0) return '';
   const rows = states.slice(0, ROWS_MAX).map(({ state, why, leftBy }) => {
     const more = leftBy.length > LINKS_MAX ? [`and ${leftBy.length - LINKS_MAX} more`] : [];
@@ -137,7 +137,7 @@ function stateSection({ finding: { states } }: DrawnHistory, link: Link): string
   return section('Possible states when the operation completed', markupTable(heads, rows));
 }
 
-function noteSection({ finding: { notes } }: DrawnHistory): string {
+function noteSection({ finding: { notes } }: DiagramHistory): string {
   if (notes.length === 0) return '';
   const rows = notes.slice(0, ROWS_MAX).map(({ name, text }) => [name, oneLine(text, TEXT_LENGTH_MAX)]);
   return section('Other findings', table(['', ''], rows));

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawnLinearizability } from '../../../tools/check-history/drawn-history.ts';
+import { linearizabilityDiagram } from '../../../tools/check-history/history-diagram.ts';
 import type { History } from '../../engines/histories/history.ts';
 import { checkLinearizability } from '../../engines/histories/linearizability/linearizability.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../../engines/histories/testdata/random-histories.ts';
 import { stepBudget } from '../../kernel/budget.ts';
 import { createPrng } from '../../kernel/prng.ts';
-import type { DrawnHistory, DrawnOperation } from './drawn-history.ts';
+import type { DiagramHistory, DiagramOperation } from './history-data.ts';
 import { layOutHistory } from './history-timeline/layout.ts';
 import { visibleHistory } from './history-timeline/selection.ts';
 import { historyLanes, renderHistoryTimeline, TIMELINE_OPERATIONS_MAX } from './history-timeline.ts';
 import { STALE_READ, WRITE_SKEW } from './testdata/small-histories.ts';
-import { markupFaults } from './testdata/xml-checker.ts';
+import { markupErrors } from './testdata/xml-checker.ts';
 
 test('highlights a stale read and shows the intermediate states', () => {
   const { lanes, spans, marks, moments } = historyLanes(STALE_READ);
@@ -43,13 +43,13 @@ test('renders write skew as a cycle of two arrows that do not cross', () => {
   expect(Math.max(...(down ?? []))).toBeLessThan(Math.min(...(up ?? [])));
 });
 
-function toDiagramHistory(history: History, object: (typeof RANDOM_OBJECTS)[number]): DrawnHistory {
+function toDiagramHistory(history: History, object: (typeof RANDOM_OBJECTS)[number]): DiagramHistory {
   const result = checkLinearizability(history, object.spec, { linearize: true }, stepBudget(1e7));
-  return drawnLinearizability(history, result, object.spec);
+  return linearizabilityDiagram(history, result, object.spec);
 }
 
 /** Finds layout errors by comparing every pair of operations, independently of the layout algorithm. */
-function layoutErrors(history: DrawnHistory): string[] {
+function layoutErrors(history: DiagramHistory): string[] {
   const { bars, orders, rightPx } = layOutHistory(visibleHistory(history, 100));
   const pairs = bars.flatMap((a) => bars.map((b) => [a, b] as const));
   const misplaced = pairs.filter(([a, b]) => {
@@ -80,7 +80,7 @@ test('bars respect real-time order, and effects lie in order within their bars',
 });
 
 test('renders only the operations near the proof of a long history, and reports the omission', () => {
-  const operations = Array.from({ length: 50_000 }, (_, id): DrawnOperation => {
+  const operations = Array.from({ length: 50_000 }, (_, id): DiagramOperation => {
     const at = { invoked: 2 * id, completed: 2 * id + 1, invokedLine: 2 * id + 1, completedLine: 2 * id + 2 };
     return { id, process: id % 5, f: 'write', key: `k${id % 3}`, input: id, output: null, outcome: 'ok', ...at };
   });
@@ -109,7 +109,7 @@ test('escapes any text in a history, and renders deterministically', () => {
       const finding = { ...STALE_READ.finding, sentence: name };
       const history = { processes: [name, '1', name], operations, finding };
       const { svg } = renderHistoryTimeline(history, { title: name });
-      expect(markupFaults(svg.trimEnd())).toEqual([]);
+      expect(markupErrors(svg.trimEnd())).toEqual([]);
       expect(svg).not.toMatch(/<script|NaN|undefined=|Infinity/);
       expect(renderHistoryTimeline(history, { title: name }).svg).toBe(svg);
     }),

@@ -6,9 +6,9 @@
  * A static diagram shows at most 600 operations and an interactive page 100,000; omissions are reported. This module
  * does no checking of its own.
  */
-import { grouped } from '../../kernel/time-text.ts';
+import { formatThousands } from '../../kernel/format-time.ts';
 import { oneLine } from './describe-event.ts';
-import type { DrawnHistory } from './drawn-history.ts';
+import type { DiagramHistory } from './history-data.ts';
 import {
   formatMoment,
   formatValue,
@@ -49,18 +49,18 @@ const NAME_LENGTH_MAX = 18;
 const SENTENCE_LENGTH_MAX = 110;
 const SENTENCE_LINES_MAX = 6;
 
-export function renderHistoryTimeline(history: DrawnHistory, options: HistoryTimelineOptions = {}): RenderedLanes {
+export function renderHistoryTimeline(history: DiagramHistory, options: HistoryTimelineOptions = {}): RenderedLanes {
   return renderLanes(historyLanes(history, options));
 }
 
-export function historyLanes(history: DrawnHistory, options: HistoryTimelineOptions = {}): LaneDiagram {
+export function historyLanes(history: DiagramHistory, options: HistoryTimelineOptions = {}): LaneDiagram {
   const { title = 'History', operationsMax = TIMELINE_OPERATIONS_MAX } = options;
   return visibleHistoryLanes(visibleHistory(history, operationsMax), title);
 }
 
 interface Timeline extends Layout {
   readonly history: VisibleHistory;
-  readonly finding: DrawnHistory['finding'];
+  readonly finding: DiagramHistory['finding'];
   readonly lanes: readonly Lane[];
   /** Whether the first lane shows the states of the object. */
   readonly hasStates: boolean;
@@ -143,11 +143,11 @@ function wrap(text: string, lengthMax: number, linesMax: number): readonly strin
 
 function subtitleOf({ rows, history: { operations, omittedLate, omittedDistant } }: Timeline): string {
   const omissions = [
-    ...(omittedLate > 0 ? [`${grouped(omittedLate)} from clients that started after the violation`] : []),
-    ...(omittedDistant > 0 ? [`${grouped(omittedDistant)} farther from the violation`] : []),
+    ...(omittedLate > 0 ? [`${formatThousands(omittedLate)} from clients that started after the violation`] : []),
+    ...(omittedDistant > 0 ? [`${formatThousands(omittedDistant)} farther from the violation`] : []),
   ];
   return [
-    `${grouped(operations.length)} operations from ${rows.length} clients.`,
+    `${formatThousands(operations.length)} operations from ${rows.length} clients.`,
     ...(omissions.length > 0 ? [`Not shown: ${omissions.join(', ')}.`] : []),
     'Time runs to the right, not to scale.',
   ].join(' ');
@@ -184,7 +184,7 @@ function ticksOf({ moments, history }: Timeline, { fromPx, toPx }: PxRange, gapP
     const ns = isEnd ? completedNs : invokedNs;
     const line = isEnd ? completedLine : invokedLine;
     const label = formatMoment(ns, ns === undefined ? line : undefined, history.startNs);
-    const text = skipped > 0 ? `${grouped(skipped)} events not shown` : label;
+    const text = skipped > 0 ? `${formatThousands(skipped)} events not shown` : label;
     if (text === '') continue;
     last = xPx;
     ticks.push({ xPx: skipped > 0 ? xPx - 20 : xPx, text });

@@ -4,7 +4,7 @@
  */
 
 import { oneLine } from './describe-event.ts';
-import type { DrawnIncident } from './drawn-incident.ts';
+import type { DiagramIncident } from './incident-data.ts';
 import { incidentLanes, withFullRange, withKeyEventsOnly } from './incident-timeline.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
@@ -13,7 +13,7 @@ import { escapeXml } from './xml.ts';
 
 export interface IncidentPage {
   readonly title: string;
-  readonly incident: DrawnIncident;
+  readonly incident: DiagramIncident;
   /** The narrative, one line per event. */
   readonly story: readonly string[];
   readonly recovery: readonly string[];

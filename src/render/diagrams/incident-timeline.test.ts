@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DrawnIncident } from './drawn-incident.ts';
+import type { DiagramIncident } from './incident-data.ts';
 import { renderIncidentPage } from './incident-page.ts';
 import { incidentLanes, renderIncidentTimeline } from './incident-timeline.ts';
 import { viewsOf } from './lanes/in-view.ts';
@@ -8,7 +8,7 @@ import { LANES_SCRIPT } from './page/page-script.generated.ts';
 const HOSTILE = '</title><script>alert(1)</script>" onload="x\u0000';
 
 /** Ten seconds map to 1040 px, so the 5 s mark is in the middle. */
-const incident: DrawnIncident = {
+const incident: DiagramIncident = {
   sentence: `${HOSTILE} died`,
   isFailure: true,
   fromMs: 0,
@@ -19,10 +19,10 @@ const incident: DrawnIncident = {
     { name: HOSTILE, log: { fromMs: 0, untilMs: 10_000 }, clock: { offsetMs: 2000, uncertaintyMs: 500 } },
     { name: 'n2' },
   ],
-  reigns: [{ node: 0, fromMs: 0, untilMs: 5000, label: 'term 1', group: '' }],
-  troubles: [{ node: 0, kind: 'crash', fromMs: 5000, untilMs: Number.POSITIVE_INFINITY, text: HOSTILE }],
+  leadershipPeriods: [{ node: 0, fromMs: 0, untilMs: 5000, label: 'term 1', group: '' }],
+  faults: [{ node: 0, kind: 'crash', fromMs: 5000, untilMs: Number.POSITIVE_INFINITY, text: HOSTILE }],
   events: [{ node: 1, atMs: 5000, text: HOSTILE, isDecisive: true }],
-  eventsLeftOut: 0,
+  omittedEvents: 0,
   evidence: [
     { node: 1, atMs: 5000, place: 'n2.log:7', text: HOSTILE },
     { node: 1, atMs: 5000, place: 'n2.log:8', text: 'x'.repeat(100_000) },

@@ -4,11 +4,11 @@
  *
  * All text comes from logs and is truncated.
  */
-import { momentText } from '../../kernel/calendar.ts';
-import { grouped } from '../../kernel/time-text.ts';
+import { formatTimestamp } from '../../kernel/calendar.ts';
+import { formatThousands } from '../../kernel/format-time.ts';
 import { oneLine } from './describe-event.ts';
-import type { DrawnIncident, DrawnLogNode, IncidentFaultKind } from './drawn-incident.ts';
 import { FAULT_COLORS, type FaultName } from './fault-colors.ts';
+import type { DiagramIncident, DiagramLogNode, IncidentFaultKind } from './incident-data.ts';
 import type { LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
 import { type RenderedLanes, renderLanes } from './lanes/render-lanes.ts';
 
@@ -37,23 +37,23 @@ interface IncidentLane {
 }
 
 /** A static diagram with only the key events. */
-export function renderIncidentTimeline(incident: DrawnIncident, title: string): RenderedLanes {
+export function renderIncidentTimeline(incident: DiagramIncident, title: string): RenderedLanes {
   return renderLanes(incidentLanes(withKeyEventsOnly(incident), title));
 }
 
 /** Expands the range to all of the logs at the same scale, for the interactive page. */
-export function withFullRange(incident: DrawnIncident): DrawnIncident {
+export function withFullRange(incident: DiagramIncident): DiagramIncident {
   const { fromMs, untilMs, wholeFromMs, wholeUntilMs } = incident;
   return { ...incident, fromMs: wholeFromMs, untilMs: wholeUntilMs, focus: { fromMs, untilMs } };
 }
 
-export function withKeyEventsOnly(incident: DrawnIncident): DrawnIncident {
-  return { ...incident, events: incident.events.filter(({ isDecisive }) => isDecisive), eventsLeftOut: 0 };
+export function withKeyEventsOnly(incident: DiagramIncident): DiagramIncident {
+  return { ...incident, events: incident.events.filter(({ isDecisive }) => isDecisive), omittedEvents: 0 };
 }
 
-export function incidentLanes(fullIncident: DrawnIncident, title: string): LaneDiagram {
+export function incidentLanes(fullIncident: DiagramIncident, title: string): LaneDiagram {
   const incident = { ...fullIncident, nodes: fullIncident.nodes.slice(0, NODES_MAX) };
-  const { nodes, reigns: leadershipPeriods, evidence, fromMs, untilMs } = incident;
+  const { nodes, leadershipPeriods, evidence, fromMs, untilMs } = incident;
   const lanes = nodes.map((_, node): IncidentLane => {
     const groups = [...new Set(leadershipPeriods.filter((period) => period.node === node).map(({ group }) => group))];
     const bars = Math.max(1, Math.min(groups.length, GROUPS_MAX));
@@ -93,19 +93,19 @@ export function incidentLanes(fullIncident: DrawnIncident, title: string): LaneD
   };
 }
 
-function subtitleOf(incident: DrawnIncident): string {
-  const { fromMs, untilMs, wholeFromMs, wholeUntilMs, nodes, eventsLeftOut } = incident;
+function subtitleOf(incident: DiagramIncident): string {
+  const { fromMs, untilMs, wholeFromMs, wholeUntilMs, nodes, omittedEvents: eventsLeftOut } = incident;
   const isWhole = fromMs <= wholeFromMs && untilMs >= wholeUntilMs;
-  const timeOf = (ms: number): string => momentText(ms).slice(0, 19).replace('T', ' ');
+  const timeOf = (ms: number): string => formatTimestamp(ms).slice(0, 19).replace('T', ' ');
   const logs = `The logs cover ${timeOf(wholeFromMs)} to ${timeOf(wholeUntilMs)} UTC.`;
   const omitted = [
     ...(nodes.length > NODES_MAX ? [` Nodes not shown: ${nodes.length - NODES_MAX}.`] : []),
-    ...(eventsLeftOut > 0 ? [` Events not shown: ${grouped(eventsLeftOut)}.`] : []),
+    ...(eventsLeftOut > 0 ? [` Events not shown: ${formatThousands(eventsLeftOut)}.`] : []),
   ].join('');
   return isWhole ? `${logs}${omitted}` : `${logs} The diagram shows the time around the cause.${omitted}`;
 }
 
-function noteOf({ log, clock }: DrawnLogNode): { readonly note?: string } {
+function noteOf({ log, clock }: DiagramLogNode): { readonly note?: string } {
   if (log === undefined) return { note: 'no log' };
   if (clock === undefined || clock.offsetMs === 0) return {};
   const direction = clock.offsetMs > 0 ? 'ahead' : 'behind';
@@ -118,7 +118,7 @@ function secondsText(ms: number): string {
 
 type XOf = (ms: number) => number;
 
-function coverageSpans({ nodes }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
+function coverageSpans({ nodes }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
   return nodes.flatMap(({ log }, lane) =>
     log === undefined
       ? []
@@ -143,7 +143,7 @@ function coverageYOf(lanes: readonly IncidentLane[], node: number): number {
 }
 
 function leadershipSpans(
-  { reigns: leadershipPeriods, fromMs, untilMs }: DrawnIncident,
+  { leadershipPeriods, fromMs, untilMs }: DiagramIncident,
   lanes: readonly IncidentLane[],
   xOf: XOf,
 ): Span[] {
@@ -168,11 +168,7 @@ function leadershipSpans(
   });
 }
 
-function faultSpans(
-  { troubles: faults, fromMs, untilMs }: DrawnIncident,
-  lanes: readonly IncidentLane[],
-  xOf: XOf,
-): Span[] {
+function faultSpans({ faults, fromMs, untilMs }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
   return faults
     .filter((fault) => fault.node < lanes.length && fault.fromMs <= untilMs && fault.untilMs >= fromMs)
     .map((fault) => {
@@ -190,7 +186,7 @@ function faultSpans(
 }
 
 /** The clock uncertainty of each evidence line, if it is wide enough to be visible. */
-function uncertaintySpans({ evidence, nodes }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
+function uncertaintySpans({ evidence, nodes }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Span[] {
   return evidence.flatMap(({ node, atMs }) => {
     const uncertaintyMs = nodes[node]?.clock?.uncertaintyMs ?? 0;
     const span = between({ fromMs: atMs - uncertaintyMs, untilMs: atMs + uncertaintyMs }, xOf);
@@ -203,7 +199,7 @@ function uncertaintySpans({ evidence, nodes }: DrawnIncident, lanes: readonly In
 
 const UNCERTAINTY_MIN_PX = 6;
 
-function eventMarks({ events, fromMs, untilMs }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
+function eventMarks({ events, fromMs, untilMs }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
   const dot = { tone: 'dot', legend: 'key event' } as const;
   const small = { tone: 'small', legend: 'other event' } as const;
   return events
@@ -217,7 +213,7 @@ function eventMarks({ events, fromMs, untilMs }: DrawnIncident, lanes: readonly 
     }));
 }
 
-function evidenceMarks({ evidence }: DrawnIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
+function evidenceMarks({ evidence }: DiagramIncident, lanes: readonly IncidentLane[], xOf: XOf): Mark[] {
   return evidence.map(({ node, atMs, place, text }, index) => ({
     lane: node,
     xPx: xOf(atMs),
@@ -230,7 +226,7 @@ function evidenceMarks({ evidence }: DrawnIncident, lanes: readonly IncidentLane
 
 /** `10:20:57.255` */
 function timeOf(ms: number): string {
-  return momentText(ms).slice(11, 23);
+  return formatTimestamp(ms).slice(11, 23);
 }
 
 const SECOND_MS = 1000;
@@ -258,7 +254,7 @@ function ticksOf(fromMs: number, untilMs: number, minStepMs: number): { readonly
   const first = Math.ceil(fromMs / stepMs);
   return Array.from({ length: Math.max(0, Math.floor(untilMs / stepMs) - first + 1) }, (_, index) => {
     const ms = (first + index) * stepMs;
-    const text = momentText(ms);
+    const text = formatTimestamp(ms);
     const time = text.slice(11, stepMs < SECOND_MS ? 23 : stepMs < MINUTE_MS ? 19 : 16);
     return { ms, text: stepMs >= DAY_MS ? text.slice(0, 10) : time };
   });

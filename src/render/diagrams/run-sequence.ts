@@ -6,7 +6,7 @@
  * messages are counted in notes. Mermaid rejects sources above 50,000 characters, so the diagram shrinks until it fits.
  */
 
-import { grouped, timeText } from '../../kernel/time-text.ts';
+import { formatThousands, formatTime } from '../../kernel/format-time.ts';
 import { describeEvent, distinctNames, LOSS_LABELS, messageKind, oneLine } from './describe-event.ts';
 import { renderSequenceDiagram, type SequenceStep } from './sequence-diagram.ts';
 import type { DiagramMessage, DiagramState, DiagramTrace } from './trace-data.ts';
@@ -62,7 +62,7 @@ function draw(trace: DiagramTrace, limit: number): string {
   const note = (text: string, node?: number): SequenceStep => ({ kind: 'note', over: over(node), text });
   const nameOf = (node: number): string => names[node] ?? '';
   const steps = inOrder<PlacedMessage | Note>([...visible, ...notes]).flatMap((item): SequenceStep[] => {
-    if ('text' in item) return [note(`${timeText(item.atUs)}: ${oneLine(item.text, NOTE_LENGTH_MAX)}`, item.node)];
+    if ('text' in item) return [note(`${formatTime(item.atUs)}: ${oneLine(item.text, NOTE_LENGTH_MAX)}`, item.node)];
     const gap = gapBefore(item, visible, messages);
     const gapNotes =
       gap.length < GAP_MIN ? [] : [note(summaryOf(gap, visible[0] === item ? 'before this' : 'meanwhile'))];
@@ -226,10 +226,10 @@ function summaryOf(messages: readonly PlacedMessage[], when: string): string {
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
   const kinds = [...counts].sort(([a, countA], [b, countB]) => countB - countA || (a < b ? -1 : 1));
-  const gapNotes = kinds.slice(0, KINDS_MAX).map(([kind, count]) => `${kind} ×${grouped(count)}`);
+  const gapNotes = kinds.slice(0, KINDS_MAX).map(([kind, count]) => `${kind} ×${formatThousands(count)}`);
   const others = kinds.length > KINDS_MAX ? [`${kinds.length - KINDS_MAX} other kinds`] : [];
   const unit = messages.length === 1 ? 'message' : 'messages';
-  return `${when} ${grouped(messages.length)} ${unit}: ${[...gapNotes, ...others].join(', ')}`;
+  return `${when} ${formatThousands(messages.length)} ${unit}: ${[...gapNotes, ...others].join(', ')}`;
 }
 
 function isAfter(each: PlacedMessage, other: PlacedMessage): boolean {

@@ -8,7 +8,7 @@
  * logged in send order. Network-wide faults and violations without a node have no host and are omitted.
  */
 
-import { timeText } from '../../kernel/time-text.ts';
+import { formatTime } from '../../kernel/format-time.ts';
 import { describeEvent, describeFault, distinctNames, oneLine } from './describe-event.ts';
 import type { DiagramEvent, DiagramMessage, DiagramTrace } from './trace-data.ts';
 
@@ -32,7 +32,7 @@ export function renderShiviz(trace: DiagramTrace, eventsMax = EVENTS_MAX): Shivi
   const record = (node: number, text: string, atUs: number, received?: Clock): Clock => {
     const clock = clocks.tick(node, received);
     count += 1;
-    if (count <= eventsMax) lines.push(`${timeText(atUs)} ${oneLine(text)}`, clocks.stamp(node, clock));
+    if (count <= eventsMax) lines.push(`${formatTime(atUs)} ${oneLine(text)}`, clocks.stamp(node, clock));
     return clock;
   };
   const network = new Network(({ message, clock }) => {

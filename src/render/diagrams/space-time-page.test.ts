@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { VOTE_AMNESIA } from '../../engines/simulator/testdata/vote-amnesia-trace.ts';
 import { renderSpaceTimePage } from './space-time-page.ts';
 import { randomTrace } from './testdata/random-trace.ts';
-import { markupFaults, pageMarkup } from './testdata/xml-checker.ts';
+import { markupErrors, pageMarkup } from './testdata/xml-checker.ts';
 
 const PAGE = {
   title: 'Raft & friends',
@@ -28,7 +28,7 @@ test('the page contains the diagram, the explanation, the timeline, the faults a
   ]) {
     expect(html.includes(part), part).toBe(true);
   }
-  expect(markupFaults(pageMarkup(html))).toEqual([]);
+  expect(markupErrors(pageMarkup(html))).toEqual([]);
 });
 
 test('the page has no external resources or links', () => {
@@ -48,7 +48,7 @@ test('escapes any text in a run', () => {
       const explanation = { summary: hostile, steps: rows };
       const html = renderSpaceTimePage({ title: hostile, trace, timeline: rows, explanation, reproduce: hostile });
       expect(html.match(/<script/g)).toHaveLength(SCRIPTS);
-      expect(markupFaults(pageMarkup(html))).toEqual([]);
+      expect(markupErrors(pageMarkup(html))).toEqual([]);
     }),
     { seed: 42, numRuns: 60 },
   );

@@ -4,7 +4,7 @@
  * without JavaScript.
  */
 
-import { grouped, timeText } from '../../kernel/time-text.ts';
+import { formatThousands, formatTime } from '../../kernel/format-time.ts';
 import { describeFault, nameOf } from './describe-event.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
@@ -24,7 +24,7 @@ export interface SpaceTimePage {
   /** The key events, in order. */
   readonly timeline: readonly PageRow[];
   /** The number of events omitted from the timeline. */
-  readonly timelineLeftOut?: number;
+  readonly timelineOmitted?: number;
   /** The explanation of a violation. */
   readonly explanation?: { readonly summary: string; readonly steps: readonly PageRow[] };
   /** The command that reproduces the run. */
@@ -41,8 +41,8 @@ const FAULTS_MAX = 200;
 const STATIC_EVENTS_MAX = 600;
 
 export function renderSpaceTimePage(page: SpaceTimePage): string {
-  const { title, trace, timeline, timelineLeftOut = 0, explanation, reproduce, window } = page;
-  const omittedNote = timelineLeftOut > 0 ? `<p>${grouped(timelineLeftOut)} minor events are omitted.</p>` : '';
+  const { title, trace, timeline, timelineOmitted: timelineLeftOut = 0, explanation, reproduce, window } = page;
+  const omittedNote = timelineLeftOut > 0 ? `<p>${formatThousands(timelineLeftOut)} minor events are omitted.</p>` : '';
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
     ...(page.verdict === undefined ? [] : [verdictBanner(page.verdict)]),
@@ -62,7 +62,7 @@ export function renderSpaceTimePage(page: SpaceTimePage): string {
         ? '<p>No key events.</p>'
         : table(
             ['Time', 'What happened'],
-            timeline.map(({ atUs, text }) => [timeText(atUs), text]),
+            timeline.map(({ atUs, text }) => [formatTime(atUs), text]),
           ) + omittedNote,
     ),
     section('Faults', faultTable(trace)),
@@ -82,7 +82,7 @@ function trimForDiagram(trace: VisibleTrace): VisibleTrace {
 }
 
 function explanationSection({ summary, steps }: NonNullable<SpaceTimePage['explanation']>): string {
-  const items = steps.map(({ atUs, text }) => `<li><b>${escapeXml(timeText(atUs))}</b> ${escapeXml(text)}</li>`);
+  const items = steps.map(({ atUs, text }) => `<li><b>${escapeXml(formatTime(atUs))}</b> ${escapeXml(text)}</li>`);
   return `<section class="violation"><h2>${escapeXml(summary)}</h2>\n<ol>\n${items.join('\n')}\n</ol></section>`;
 }
 
@@ -91,11 +91,11 @@ function faultTable({ events, names, endUs }: DiagramTrace): string {
   if (faults.length === 0) return '<p>None.</p>';
   const lines = faults.slice(0, FAULTS_MAX).map((fault) => {
     const { atUs, untilUs, nodes } = fault;
-    const until = untilUs === undefined || untilUs > endUs ? '' : timeText(untilUs);
+    const until = untilUs === undefined || untilUs > endUs ? '' : formatTime(untilUs);
     const where = nodes.length === 0 ? 'the network' : nodes.map((node) => nameOf(node, names)).join(', ');
-    return [timeText(atUs), until, where, describeFault(fault, names)];
+    return [formatTime(atUs), until, where, describeFault(fault, names)];
   });
   const more =
-    faults.length > FAULTS_MAX ? `<p>${grouped(faults.length - FAULTS_MAX)} more faults are omitted.</p>` : '';
+    faults.length > FAULTS_MAX ? `<p>${formatThousands(faults.length - FAULTS_MAX)} more faults are omitted.</p>` : '';
   return table(['From', 'Until', 'Where', 'Fault'], lines) + more;
 }

@@ -4,7 +4,7 @@ import { VOTE_AMNESIA } from '../../engines/simulator/testdata/vote-amnesia-trac
 import type { Trace } from '../../engines/simulator/trace.ts';
 import { renderSpaceTime, SPACE_TIME_EVENTS_MAX, spaceTimeLanes, tickStep } from './space-time.ts';
 import { randomTrace } from './testdata/random-trace.ts';
-import { markupFaults } from './testdata/xml-checker.ts';
+import { markupErrors } from './testdata/xml-checker.ts';
 import type { DiagramEvent, DiagramTrace } from './trace-data.ts';
 import { px } from './xml.ts';
 
@@ -20,7 +20,7 @@ describe('the markup checker', () => {
     ['<a>', ['<a> is never closed']],
     ['<a b="1" b="2"/>', ['b twice in <a>']],
   ])('%s', (markup, faults) => {
-    expect(markupFaults(markup)).toEqual(faults);
+    expect(markupErrors(markup)).toEqual(faults);
   });
 });
 
@@ -115,7 +115,7 @@ describe('for any trace', () => {
     fc.assert(
       fc.property(randomTrace(), (trace) => {
         const svg = renderSpaceTime(trace, { title: trace.names.join('<') });
-        expect(markupFaults(svg)).toEqual([]);
+        expect(markupErrors(svg)).toEqual([]);
         expect(svg.replaceAll(/>[^<]*</g, '><')).not.toMatch(/NaN|Infinity|undefined/);
         expect(renderSpaceTime(trace, { title: trace.names.join('<') })).toBe(svg);
       }),

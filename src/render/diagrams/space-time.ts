@@ -7,7 +7,7 @@
  * A static diagram shows at most 10,000 events and an interactive page 100,000; omissions are reported. This module
  * does no analysis: the timeline and the violation's explanation identify the relevant events.
  */
-import { grouped, millisecondsText, timeText } from '../../kernel/time-text.ts';
+import { formatMilliseconds, formatThousands, formatTime } from '../../kernel/format-time.ts';
 import { describeEvent, nameOf, oneLine } from './describe-event.ts';
 import type { Arrow, HeadLine, LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
 import { renderLanes } from './lanes/render-lanes.ts';
@@ -82,7 +82,7 @@ export function visibleTraceLanes(trace: VisibleTrace, titleText: string): LaneD
     moments: violations.map((event) => ({
       xPx: scale.xOf(event.atUs),
       label: oneLine(event.property, 40),
-      hover: () => `${timeText(event.atUs)}: ${describeEvent(event, names)}`,
+      hover: () => `${formatTime(event.atUs)}: ${describeEvent(event, names)}`,
     })),
     foot: [],
     ...(first === undefined ? {} : { focus: { fromPx: first, toPx: first } }),
@@ -110,9 +110,9 @@ function headOf(title: string, subtitle: string, violations: readonly DiagramVio
 function bannersOf(violations: readonly DiagramViolation[]): string[] {
   const banners = violations
     .slice(0, BANNERS_MAX)
-    .map(({ property, text, atUs }) => oneLine(`${timeText(atUs)}: ${property} is violated: ${text}`, 150));
+    .map(({ property, text, atUs }) => oneLine(`${formatTime(atUs)}: ${property} is violated: ${text}`, 150));
   const more = violations.length - banners.length;
-  return more > 0 ? [...banners, `and ${grouped(more)} more violations`] : banners;
+  return more > 0 ? [...banners, `and ${formatThousands(more)} more violations`] : banners;
 }
 
 function subtitleOf(
@@ -120,11 +120,11 @@ function subtitleOf(
   events: number,
 ): string {
   return [
-    `${millisecondsText(fromUs)} to ${timeText(toUs)} of ${timeText(endUs)}`,
-    `${grouped(events)} events`,
-    ...(hiddenEvents > 0 ? [`${grouped(hiddenEvents)} more events are not shown`] : []),
-    ...(omittedNodes > 0 ? [`${grouped(omittedNodes)} more nodes are not shown`] : []),
-    ...(omitted > 0 ? [`${grouped(omitted)} events were not recorded`] : []),
+    `${formatMilliseconds(fromUs)} to ${formatTime(toUs)} of ${formatTime(endUs)}`,
+    `${formatThousands(events)} events`,
+    ...(hiddenEvents > 0 ? [`${formatThousands(hiddenEvents)} more events are not shown`] : []),
+    ...(omittedNodes > 0 ? [`${formatThousands(omittedNodes)} more nodes are not shown`] : []),
+    ...(omitted > 0 ? [`${formatThousands(omitted)} events were not recorded`] : []),
   ].join(', ');
 }
 
@@ -172,8 +172,8 @@ function arrowsOf(
     const endPx = xOf(atUs + ((deliveredUs ?? atUs + medianDelayUs) - atUs) * fraction);
     const end = deliveredUs !== undefined ? 'arrived' : lostBecause === 'unfinished' ? 'in flight' : 'lost';
     const hover = (): string => {
-      const delay = deliveredUs === undefined ? '' : `, arrives ${timeText(deliveredUs - atUs)} later`;
-      return `${timeText(atUs)}: ${describeEvent(message, trace.names)}${delay}${isDuplicate ? ' (duplicate)' : ''}`;
+      const delay = deliveredUs === undefined ? '' : `, arrives ${formatTime(deliveredUs - atUs)} later`;
+      return `${formatTime(atUs)}: ${describeEvent(message, trace.names)}${delay}${isDuplicate ? ' (duplicate)' : ''}`;
     };
     return {
       from: start,
@@ -225,7 +225,7 @@ function markOf(event: DiagramEvent, scale: Scale): Mark | undefined {
 }
 
 function markAt(event: DiagramEvent, lane: number, style: Mark['style'], yPx: number, { trace, xOf }: Scale): Mark {
-  const hover = (): string => `${timeText(event.atUs)}: ${describeEvent(event, trace.names)}`;
+  const hover = (): string => `${formatTime(event.atUs)}: ${describeEvent(event, trace.names)}`;
   return { lane, xPx: xOf(event.atUs), yPx, style, hover };
 }
 
@@ -235,7 +235,7 @@ function ticksOf({ fromUs, toUs }: TimeWindow, stepUs: number): { readonly us: n
   const first = Math.ceil(fromUs / stepUs);
   return Array.from({ length: Math.max(0, Math.floor(toUs / stepUs) - first + 1) }, (_, index) => {
     const us = (first + index) * stepUs;
-    return { us, text: `${grouped(Math.round((us / Number(unitUs)) * 1000) / 1000)} ${unit}` };
+    return { us, text: `${formatThousands(Math.round((us / Number(unitUs)) * 1000) / 1000)} ${unit}` };
   });
 }
 

@@ -6,20 +6,20 @@ import { oneLine } from './describe-event.ts';
 import type { Arrow, LaneDiagram, Mark, Span } from './lanes/lane-diagram.ts';
 import { renderLanes } from './lanes/render-lanes.ts';
 
-export interface DrawnSteps {
+export interface DiagramSteps {
   readonly title: string;
   /** A sentence that describes the violation. */
-  readonly breach: string;
+  readonly violation: string;
   /** The name of the violated property. */
   readonly property: string;
-  readonly lanes: readonly DrawnLane[];
+  readonly lanes: readonly DiagramLane[];
   /** The first is the initial state. */
   readonly steps: readonly DiagramStep[];
   /** For a lasso, the step to which the last step loops back. */
   readonly backTo?: number;
 }
 
-export interface DrawnLane {
+export interface DiagramLane {
   readonly name: string;
   /** The lane's values after each step. */
   readonly states: readonly (readonly string[])[];
@@ -37,11 +37,11 @@ const LANE_PX = 56;
 const BAND_PX = 22;
 export const STEPS_MAX = 200;
 
-export function renderStepLanes(counterexample: DrawnSteps): string {
+export function renderStepLanes(counterexample: DiagramSteps): string {
   return renderLanes(stepLanes(counterexample)).svg;
 }
 
-export function stepLanes({ title, breach: violation, property, lanes, steps, backTo }: DrawnSteps): LaneDiagram {
+export function stepLanes({ title, violation, property, lanes, steps, backTo }: DiagramSteps): LaneDiagram {
   const visible = steps.slice(0, STEPS_MAX);
   const omitted = steps.length - visible.length;
   const lengthPx = visible.length * STEP_PX;
@@ -79,7 +79,7 @@ function xOf(step: number): number {
 }
 
 /** One band per run of unchanged values. */
-function spansOf({ states }: DrawnLane, lane: number, steps: number): Span[] {
+function spansOf({ states }: DiagramLane, lane: number, steps: number): Span[] {
   const spans: Span[] = [];
   for (let first = 0; first < steps; ) {
     const values = states[first] ?? [];

@@ -6,13 +6,13 @@ import { oneLine } from './describe-event.ts';
 import { renderHtmlPage } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
-import { type DrawnSteps, STEPS_MAX, stepLanes } from './step-lanes.ts';
+import { type DiagramSteps, STEPS_MAX, stepLanes } from './step-lanes.ts';
 import { escapeXml } from './xml.ts';
 
 const TEXT_LENGTH_MAX = 2000;
 
-export function renderStepsPage(counterexample: DrawnSteps): string {
-  const { title, breach: violation, steps } = counterexample;
+export function renderStepsPage(counterexample: DiagramSteps): string {
+  const { title, violation, steps } = counterexample;
   const visible = steps.slice(0, STEPS_MAX);
   const body = [
     `<h1>${escapeXml(oneLine(title))}</h1>`,
@@ -36,7 +36,7 @@ const STYLE = [
 ].join('\n');
 
 /** Highlights the values that the step changed. */
-function stateAfter({ lanes, steps, backTo }: DrawnSteps, index: number): string {
+function stateAfter({ lanes, steps, backTo }: DiagramSteps, index: number): string {
   const rows = lanes.map(({ name, states }) => {
     const before = states[index - 1];
     const values = (states[index] ?? []).map((value) => {

@@ -12,7 +12,7 @@ const digestsOf = (html: string): string[] =>
 
 const STEPS = renderStepsPage({
   title: 'A <b>',
-  breach: 'x is 2',
+  violation: 'x is 2',
   property: 'p',
   lanes: [{ name: 'x', states: [['1'], ['2']] }],
   steps: [{ text: 'initial state' }, { text: 'add' }],

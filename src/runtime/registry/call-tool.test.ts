@@ -6,12 +6,12 @@ import { createMemoryCheckpointStore } from '../runs/checkpoint-store.ts';
 import { createMemoryRunStore } from '../runs/memory-run-store.ts';
 import { createTextFiles } from '../runs/text-files.ts';
 import { createToolContext } from '../runs/tool-context.ts';
-import { ANSWER_BYTES_MAX } from './bound-answer.ts';
 import { callTool, renderOutcome } from './call-tool.ts';
 import { INPUT_DEPTH_MAX, INPUT_VALUES_MAX } from './check-input.ts';
-import type { ToolAnswer } from './define-tool.ts';
+import type { ToolResult } from './define-tool.ts';
 import { defineTool, describeTool, READ_ONLY } from './define-tool.ts';
 import { inputOutlineOf, inputSchemaOf, outputOutlineOf, outputSchemaOf } from './json-schema.ts';
+import { RESULT_BYTES_MAX } from './limit-result-size.ts';
 import { type AnyTool, createRegistry } from './tool-registry.ts';
 
 const sumTool = defineTool({
@@ -73,7 +73,7 @@ const sumTool = defineTool({
   },
 });
 
-const call = (args: unknown, tool: AnyTool = sumTool, runs = createMemoryRunStore()): Promise<Result<ToolAnswer>> => {
+const call = (args: unknown, tool: AnyTool = sumTool, runs = createMemoryRunStore()): Promise<Result<ToolResult>> => {
   const { signal } = new AbortController();
   const checkpoints = createMemoryCheckpointStore();
   const files = createTextFiles([]);
@@ -306,7 +306,7 @@ describe('the result size limit', () => {
     const runs = createMemoryRunStore();
     const outcome = await call(many, sumTool, runs);
     invariant(outcome.ok, 'an oversized result succeeds');
-    expect(Buffer.byteLength(JSON.stringify(outcome.value))).toBeLessThanOrEqual(ANSWER_BYTES_MAX);
+    expect(Buffer.byteLength(JSON.stringify(outcome.value))).toBeLessThanOrEqual(RESULT_BYTES_MAX);
     const { id } = outcome.value.run as { id: string };
     const returned = (outcome.value.partial as { sums: number[] }).sums;
     expect(returned.length).toBeGreaterThan(100);

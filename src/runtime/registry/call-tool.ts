@@ -8,12 +8,12 @@ import { type Failure, FailureError, type Result, renderFailure } from '../../ke
 import { describeIgnored } from '../../kernel/ignored-arguments.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { type Exercised, isAnythingExercised, withNotes } from '../../kernel/verdict.ts';
-import { limitResultSize } from './bound-answer.ts';
-import { briefAnswer, isBrief } from './brief-answer.ts';
+import { isBrief, toBriefResult } from './brief-result.ts';
 import { reproduceCommand } from './call-command.ts';
 import { checkInput } from './check-input.ts';
-import type { ToolAnswer, ToolContext } from './define-tool.ts';
-import { runWithPage } from './person-page.ts';
+import type { ToolContext, ToolResult } from './define-tool.ts';
+import { limitResultSize } from './limit-result-size.ts';
+import { runWithPage } from './result-page.ts';
 import type { AnyTool } from './tool-registry.ts';
 
 /**
@@ -23,7 +23,7 @@ export async function callTool(
   tool: AnyTool,
   args: unknown,
   makeContext: (input: { readonly seed?: number; readonly time_limit_ms?: number }) => ToolContext,
-): Promise<Result<ToolAnswer>> {
+): Promise<Result<ToolResult>> {
   let seed: number | undefined;
   try {
     const input = checkInput(tool, args);
@@ -31,9 +31,9 @@ export async function callTool(
     seed = context.seed;
     // Use the raw arguments: without defaults, the command is shorter and equivalent.
     const reproduce = reproduceCommand(tool.name, args);
-    const output = tool.output.parse({ ...(await runWithPage(tool, input, context)), reproduce }) as ToolAnswer;
+    const output = tool.output.parse({ ...(await runWithPage(tool, input, context)), reproduce }) as ToolResult;
     assertEvidence(output);
-    const formatted = isBrief(args, context.showPage !== undefined) ? briefAnswer(tool, input, output) : output;
+    const formatted = isBrief(args, context.showPage !== undefined) ? toBriefResult(tool, input, output) : output;
     const ignored = describeIgnored(args, (isProvided) => tool.ignored?.(input, isProvided) ?? []);
     const result =
       ignored.length === 0 ? formatted : withNotes({ ...formatted, summary: String(formatted.summary) }, ignored);
@@ -45,7 +45,7 @@ export async function callTool(
 }
 
 /** The type of `run` also enforces this, but a cast or a result from another thread can bypass the type. */
-function assertEvidence({ verdict, basis, exercised }: ToolAnswer): void {
+function assertEvidence({ verdict, basis, exercised }: ToolResult): void {
   if (verdict === undefined) return;
   invariant(basis !== undefined, 'a verdict has a basis');
   invariant(
@@ -55,7 +55,7 @@ function assertEvidence({ verdict, basis, exercised }: ToolAnswer): void {
 }
 
 /** Renders a result or failure as text, for hosts that do not support structured content. */
-export function renderOutcome(outcome: Result<ToolAnswer>): string {
+export function renderOutcome(outcome: Result<ToolResult>): string {
   return outcome.ok ? JSON.stringify(outcome.value) : renderFailure(outcome.failure);
 }
 

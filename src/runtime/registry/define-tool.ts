@@ -4,11 +4,11 @@
  */
 
 import type * as z from 'zod';
-import type { BriefAnswer } from '../../kernel/brief-answer.ts';
+import type { BriefResult } from '../../kernel/brief-result.ts';
 import type { Budget } from '../../kernel/budget.ts';
 import type { CheckpointStore, PartsRunner, TextFiles } from '../../kernel/call-services.ts';
 import type { FailureCode } from '../../kernel/failure.ts';
-import type { IgnoredArgument, IsGiven } from '../../kernel/ignored-arguments.ts';
+import type { IgnoredArgument, IsProvided } from '../../kernel/ignored-arguments.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { Seed } from '../../kernel/units.ts';
 import type { WithOptionalVerdict } from '../../kernel/verdict.ts';
@@ -104,15 +104,15 @@ export interface ToolExample<Input> {
 }
 
 /** The structured result of a tool: a JSON object that satisfies its output schema. */
-export type ToolAnswer = Readonly<Record<string, unknown>>;
+export type ToolResult = Readonly<Record<string, unknown>>;
 
 export interface DiagramField {
   /** The result field that contains the diagram. */
   readonly field: string;
   /** Returns the input modified to request the diagram. */
-  readonly asked: (input: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
+  readonly requestDiagram: (input: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
   /** Renders the diagram as an HTML page (see `src/render/diagrams`). */
-  readonly pageOf: (diagram: unknown) => string;
+  readonly renderPage: (diagram: unknown) => string;
 }
 
 /** The argument of {@link defineTool}. */
@@ -133,20 +133,20 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   /** The tool is served only if the operator allows starting programs. */
   readonly startsPrograms?: true;
   /** A typical call takes seconds, so the server schedules it in the long lane. */
-  readonly takesLong?: true;
+  readonly isLongRunning?: true;
   /** The tool can display an HTML page: either its diagram field or a page that `run` passes to `showPage`. */
   readonly showsPage?: true;
-  readonly drawn?: DiagramField;
+  readonly diagram?: DiagramField;
   /** Executed by the contract test and printed in the reference; the first is quoted in messages about bad input. */
   readonly examples: readonly ToolExample<z.input<Input>>[];
-  readonly run: (input: z.output<Input>, context: ToolContext) => Promise<AnswerBody<Output>> | AnswerBody<Output>;
+  readonly run: (input: z.output<Input>, context: ToolContext) => Promise<ResultBody<Output>> | ResultBody<Output>;
   /** The arguments that have no effect for this input. The summary names any of them that the caller sent. */
-  readonly ignored?: (input: z.output<Input>, isProvided: IsGiven) => readonly IgnoredArgument[];
+  readonly ignored?: (input: z.output<Input>, isProvided: IsProvided) => readonly IgnoredArgument[];
   /**
    * Selects the fields of a brief result, which add to or override the summary, verdict, assumptions, reference ids and
    * next steps. It may omit nested fields but must not add any. Defaults to all tool-specific fields.
    */
-  readonly brief?: (result: z.output<Output>, input: z.output<Input>) => BriefAnswer<z.output<Output>>;
+  readonly brief?: (result: z.output<Output>, input: z.output<Input>) => BriefResult<z.output<Output>>;
   /**
    * Computes one part for `context.inParts`. Input and output are JSON, and the result must not depend on the thread.
    */
@@ -159,7 +159,7 @@ export interface ToolDefinition<Input extends z.ZodObject = z.ZodObject, Output 
 }
 
 /** The result that `run` returns; the `reproduce` command is added later. */
-export type AnswerBody<Output extends z.ZodObject> = WithKernelVerdict<Omit<z.input<Output>, 'reproduce'>>;
+export type ResultBody<Output extends z.ZodObject> = WithKernelVerdict<Omit<z.input<Output>, 'reproduce'>>;
 
 /** Ensures that a result's `verdict` was constructed by `src/kernel/verdict.ts`. */
 type WithKernelVerdict<Body> = 'verdict' extends keyof Body ? WithOptionalVerdict<Body> : Body;

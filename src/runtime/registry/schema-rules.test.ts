@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
 import type { JsonSchema } from './json-schema.ts';
-import { inputFaults, outputFaults } from './schema-rules.ts';
+import { inputSchemaViolations, outputSchemaViolations } from './schema-rules.ts';
 
 const described = z.string().describe('a name');
 const schemaOf = (schema: z.ZodType): JsonSchema => z.toJSONSchema(schema, { io: 'input' }) as JsonSchema;
 const violationsOf = (schema: z.ZodType): string[] =>
-  inputFaults(schemaOf(schema)).map(({ path, message }) => `${path}: ${message}`);
+  inputSchemaViolations(schemaOf(schema)).map(({ path, message }) => `${path}: ${message}`);
 
 test('accepts a plain object with described and bounded properties', () => {
   const schema = z.strictObject({
@@ -63,7 +63,7 @@ describe('reports each rule violation', () => {
       'a reference',
     ],
   ])('%s', (_, schema, message) => {
-    expect(inputFaults(schema).map((each) => each.message)).toContain(message);
+    expect(inputSchemaViolations(schema).map((each) => each.message)).toContain(message);
   });
 });
 
@@ -73,5 +73,5 @@ test('output schemas may allow extra fields and share definitions', () => {
     properties: { a: { $ref: '#/$defs/b', description: 'x' } },
     $defs: { b: { type: 'string' } },
   };
-  expect(outputFaults(schema)).toEqual([]);
+  expect(outputSchemaViolations(schema)).toEqual([]);
 });

@@ -18,12 +18,12 @@ const ROUND_TRIPPED_PATH = /(?:^|\.)(?:evidence|references)\[\]$/;
 const PROPERTY_NAME = /^[a-zA-Z0-9_.-]{1,64}$/;
 
 /** Checks an input schema and returns its violations, outermost first. */
-export function inputFaults(root: JsonSchema): SchemaViolation[] {
+export function inputSchemaViolations(root: JsonSchema): SchemaViolation[] {
   return [...rootViolations(root), ...subschemaViolations(root, '', { input: true })];
 }
 
 /** Checks an output schema. Shared definitions are allowed here, since hosts do not show this schema to models. */
-export function outputFaults(root: JsonSchema): SchemaViolation[] {
+export function outputSchemaViolations(root: JsonSchema): SchemaViolation[] {
   return [...rootViolations(root), ...subschemaViolations(root, '', { input: false })];
 }
 

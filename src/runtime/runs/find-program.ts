@@ -34,12 +34,12 @@ export function findProgram([name = '', ...args]: readonly string[], scope: Prog
   }
   if (scope.isConfined) return failOutsideScope(name);
   const folders = name.includes(sep) ? [] : scope.path.split(delimiter);
-  const found = programIn(folders, name);
+  const found = findExecutable(folders, name);
   return found === undefined ? failNotFound(name) : [found, ...args];
 }
 
 /** Returns the path of the first executable with this name in `folders`. */
-export function programIn(folders: readonly string[], name: string): string | undefined {
+export function findExecutable(folders: readonly string[], name: string): string | undefined {
   const files = folders.filter((folder) => folder !== '').map((folder) => join(folder, name));
   return files.find((file) => isFile(file) && isExecutable(file));
 }

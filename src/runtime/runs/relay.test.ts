@@ -70,7 +70,7 @@ test('a partition drops data in flight', async () => {
   relay.refresh();
   await closed;
   expect(received).toBe('');
-  expect(relay.silenced).toBe(1);
+  expect(relay.blackholed).toBe(1);
   relay.close();
 });
 

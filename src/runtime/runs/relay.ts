@@ -55,11 +55,11 @@ export async function openRelay(
     get accepted() {
       return accepted;
     },
-    get silenced() {
+    get blackholed() {
       return blackholedCount;
     },
-    keepAnswersAfter: (chunks) => responses.holdAfter(chunks),
-    endConnections: () => {
+    holdResponsesAfter: (chunks) => responses.holdAfter(chunks),
+    closeConnections: () => {
       responses.reset();
       for (const connection of connections) abort(connection);
     },

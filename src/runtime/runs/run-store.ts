@@ -13,7 +13,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { canonicalJson } from '../../kernel/canonical-json.ts';
 import { fail } from '../../kernel/failure.ts';
 import { murmurHash3 } from '../../kernel/fingerprint.ts';
-import { isNewer, newerFormat } from '../../kernel/newer-format.ts';
+import { isNewer, newerFormatFailure } from '../../kernel/newer-format.ts';
 import type { RunContent, RunReader, RunWriter } from '../registry/define-tool.ts';
 import { describeRun, failOnMissingRun, pageOf, runReference } from './run-pages.ts';
 import { type FileKind, fileOf, freshSize, ignoreNotFound, storeFile, withStoreErrors } from './stored-files.ts';
@@ -78,7 +78,8 @@ async function readRun(file: string, runId: string): Promise<RunContent> {
     return failOnMissingRun(runId);
   }
   const run = JSON.parse(new TextDecoder().decode(bytes)) as RunContent & { readonly format?: unknown };
-  if (isNewer(run.format, FORMAT)) fail('run/store_unavailable', newerFormat('the run', file, run.format, FORMAT));
+  if (isNewer(run.format, FORMAT))
+    fail('run/store_unavailable', newerFormatFailure('the run', file, run.format, FORMAT));
   return run;
 }
 

@@ -7,7 +7,7 @@
 import { closeSync, constants, fstatSync, openSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { FILE_IS_ABSENT, type TextFile, type TextFiles } from '../../kernel/call-services.ts';
+import { FILE_NOT_FOUND, type TextFile, type TextFiles } from '../../kernel/call-services.ts';
 import { fail } from '../../kernel/failure.ts';
 import { listFiles } from './folder-files.ts';
 import { FileDecoder } from './text-decoder.ts';
@@ -189,7 +189,7 @@ const REASONS: Readonly<Record<string, string>> = {
 function failOnFile(path: string, code: string): never {
   const isNotFound = code === 'ENOENT' || code === 'ENOTDIR';
   return fail('file/unreadable', {
-    message: isNotFound ? FILE_IS_ABSENT : `the file ${REASONS[code] ?? `cannot be read (${code})`}`,
+    message: isNotFound ? FILE_NOT_FOUND : `the file ${REASONS[code] ?? `cannot be read (${code})`}`,
     received: formatPath(path),
     expected: 'a text file, or one compressed with gzip',
     nextStep: 'Check the path.',

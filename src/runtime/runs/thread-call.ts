@@ -1,7 +1,7 @@
 /** Runs one call on a pool thread. */
 import { type Pool, TerminateError } from 'workerpool';
 import type { Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../registry/define-tool.ts';
+import type { ToolResult } from '../registry/define-tool.ts';
 import type { InputFile } from './input-files.ts';
 import type { CallOptions } from './tool-executor.ts';
 import type { WorkerCall, WorkerEvent } from './tool-worker.ts';
@@ -28,7 +28,7 @@ export async function runOnThread(
   { progress, showPage, onInputs, interruption, ...call }: ThreadCall,
   onStart: (thread: string | undefined) => void,
   stopSignal: AbortSignal,
-): Promise<Result<ToolAnswer> | undefined> {
+): Promise<Result<ToolResult> | undefined> {
   for (let attempts = 1; !stopSignal.aborted; ) {
     const cancelled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
     let hasStarted = false;
@@ -58,7 +58,7 @@ export async function runOnThread(
     interruption?.addEventListener('abort', exhaustBudget, { once: true });
     stopSignal.addEventListener('abort', stop, { once: true });
     try {
-      return (await task) as Result<ToolAnswer>;
+      return (await task) as Result<ToolResult>;
     } catch (error) {
       if (stopSignal.aborted) return undefined;
       wakeQueue(pool);

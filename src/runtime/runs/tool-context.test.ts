@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
-import { TIME_LIMIT_MS_MAX } from '../schemas/answer.ts';
+import { TIME_LIMIT_MS_MAX } from '../schemas/common-fields.ts';
 import { createMemoryCheckpointStore } from './checkpoint-store.ts';
 import { createMemoryRunStore } from './memory-run-store.ts';
 import { poolTools } from './testdata/pool-tools.ts';

@@ -12,7 +12,7 @@ import { createBudget } from '../../kernel/budget.ts';
 import { FailureError, type Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { callTool } from '../registry/call-tool.ts';
-import type { ToolAnswer } from '../registry/define-tool.ts';
+import type { ToolResult } from '../registry/define-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
 import { createFileCheckpointStore } from './checkpoint-store.ts';
 import { confinedTo } from './find-program.ts';
@@ -101,7 +101,7 @@ export function startToolWorker(findTool: FindTool): void {
     });
   }
 
-  async function call(this: PooledMethod, request: WorkerCall): Promise<Result<ToolAnswer>> {
+  async function call(this: PooledMethod, request: WorkerCall): Promise<Result<ToolResult>> {
     clearTimeout(idleExitTimer);
     const { toolName, argsText, timeLeftMs, wantsProgress, wantsPage, cancelled } = request;
     const args: unknown = argsText === undefined ? undefined : JSON.parse(argsText);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { Result } from '../../kernel/failure.ts';
-import type { ToolAnswer } from '../registry/define-tool.ts';
+import type { ToolResult } from '../registry/define-tool.ts';
 import { createInProcessExecutor } from './in-process-executor.ts';
 import { createFileRunStore } from './run-store.ts';
 import { bundle } from './testdata/bundle.ts';
@@ -31,8 +31,8 @@ function startPool(options: Partial<PooledExecutorOptions> = {}): ToolExecutor {
   return executor;
 }
 
-const codeOf = (outcome: Result<ToolAnswer>): string => (outcome.ok ? 'ok' : outcome.failure.code);
-const summaryOf = (outcome: Result<ToolAnswer>): unknown => (outcome.ok ? outcome.value.summary : outcome.failure);
+const codeOf = (outcome: Result<ToolResult>): string => (outcome.ok ? 'ok' : outcome.failure.code);
+const summaryOf = (outcome: Result<ToolResult>): unknown => (outcome.ok ? outcome.value.summary : outcome.failure);
 const threadOf = async (pool: ToolExecutor): Promise<unknown> => {
   const outcome = await pool.call('misbehave', { how: 'print' });
   return outcome.ok ? outcome.value.thread : outcome.failure;
@@ -208,7 +208,7 @@ test('a full queue rejects calls, and accepts them again once it is empty', asyn
 test('rejects calls that would miss their deadline, immediately once the lane has stalled', async () => {
   const pool = startPool({ callTimeMaxMs: 5_500, stallTimeoutMs: 200 });
   const settled: string[] = [];
-  const search = async (name: string, timeLimitMs: number): Promise<Result<ToolAnswer>> => {
+  const search = async (name: string, timeLimitMs: number): Promise<Result<ToolResult>> => {
     const outcome = await pool.call('compute_slowly', { million_steps: 1_000_000, time_limit_ms: timeLimitMs });
     settled.push(`${name}: ${codeOf(outcome)}`);
     return outcome;

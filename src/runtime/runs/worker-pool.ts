@@ -18,7 +18,7 @@ import type { Pool } from 'workerpool';
 import { attempt, fail, type Result } from '../../kernel/failure.ts';
 import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import { INPUT_DEPTH_MAX } from '../registry/check-input.ts';
-import type { ToolAnswer } from '../registry/define-tool.ts';
+import type { ToolResult } from '../registry/define-tool.ts';
 import { cancelledCall, crashedCall, longWaitCall, queueFullCall, timedOutCall } from './call-failures.ts';
 import { createLanes, type Lanes, type Ticket } from './lanes.ts';
 import { runDirectory } from './state-directory.ts';
@@ -153,7 +153,7 @@ async function runInLane(
   toolName: string,
   args: unknown,
   { client = '', signal, progress, showPage }: CallOptions,
-): Promise<Result<ToolAnswer>> {
+): Promise<Result<ToolResult>> {
   const { pool, lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, quickMs, closing } = queue;
   if (signal?.aborted === true) return cancelledCall(toolName);
   const argsText = attempt(() => serializeArgs(args));
@@ -201,7 +201,7 @@ async function runWhenScheduled(
   quickMs: number,
   createCall: () => ThreadCall,
   pool: Pool,
-): Promise<Result<ToolAnswer>> {
+): Promise<Result<ToolResult>> {
   for (;;) {
     await Promise.race([ticket.turn(), earlyExit.ended]);
     if (earlyExit.outcome() !== undefined) return earlyExit.ended;
@@ -242,20 +242,20 @@ function monitorCall(quickMs: number, onLong: () => void): CallMonitor {
 
 /** Ends a call early, before the tool returns: on cancellation, timeout or rejection. */
 interface EarlyExit {
-  readonly end: (outcome: Result<ToolAnswer>) => void;
-  readonly outcome: () => Result<ToolAnswer> | undefined;
-  readonly ended: Promise<Result<ToolAnswer>>;
+  readonly end: (outcome: Result<ToolResult>) => void;
+  readonly outcome: () => Result<ToolResult> | undefined;
+  readonly ended: Promise<Result<ToolResult>>;
   readonly signal: AbortSignal;
 }
 
 function createEarlyExit(): EarlyExit {
   const controller = new AbortController();
-  let outcome: Result<ToolAnswer> | undefined;
-  let resolveEnded: (first: Result<ToolAnswer>) => void = () => {};
-  const ended = new Promise<Result<ToolAnswer>>((resolve) => {
+  let outcome: Result<ToolResult> | undefined;
+  let resolveEnded: (first: Result<ToolResult>) => void = () => {};
+  const ended = new Promise<Result<ToolResult>>((resolve) => {
     resolveEnded = resolve;
   });
-  const end = (first: Result<ToolAnswer>): void => {
+  const end = (first: Result<ToolResult>): void => {
     outcome ??= first;
     resolveEnded(outcome);
     controller.abort();

@@ -1,7 +1,7 @@
 /** `distributed_solution`: the solution to a problem. The first four fields and their shapes are fixed. */
 import * as z from 'zod';
-import { closingFields, evidenceSchema, referenceSchema, summaryField } from './answer.ts';
 import { claimSchema, proposedClaimSchema } from './claim.ts';
+import { evidenceSchema, referenceSchema, summaryField, trailingFields } from './common-fields.ts';
 import { handoffSchema } from './handoff.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
 import { unlisted } from './unlisted.ts';
@@ -83,7 +83,7 @@ export const solutionSchema = z.object({
   diagram: z.string().describe('Mermaid diagram of one committed operation.'),
   handoff: handoffSchema.optional().describe('A follow-up question for another agent, with its context.'),
   specification: startingSpecificationSchema.optional(),
-  ...closingFields,
+  ...trailingFields,
 });
 
 const claimedValue = z.union([z.number(), z.string().max(2_000), z.boolean()]);
@@ -168,5 +168,5 @@ export const proposedSolutionSchema = z.strictObject({
 });
 
 export type DistributedSolution = z.input<typeof solutionSchema>;
-export type SolutionAnswer = z.output<typeof solutionSchema>;
+export type SolutionResult = z.output<typeof solutionSchema>;
 export type ProposedSolution = z.output<typeof proposedSolutionSchema>;

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { defined } from '../../kernel/defined.ts';
 import { type Failure, FailureError, type Result } from '../../kernel/failure.ts';
 import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
-import type { ToolAnswer } from '../registry/define-tool.ts';
+import type { ToolResult } from '../registry/define-tool.ts';
 import { INPUT_KINDS, type InputFile } from '../runs/input-files.ts';
 
 const countsSchema = z.record(z.string(), z.number());
@@ -40,7 +40,7 @@ export type JobOutcome = z.output<typeof outcomeSchema>;
 /** Numeric result fields that are summed over jobs. */
 const SUMMED_FIELDS = ['runs_done', 'runs_broken', 'states', 'claims_checked'] as const;
 
-export function outcomeOf(result: Result<ToolAnswer>, inputs: readonly InputFile[] | undefined): JobOutcome {
+export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile[] | undefined): JobOutcome {
   if (!result.ok) return { ...failedOutcome(result.failure), ...defined({ inputs }) };
   const { summary, verdict, basis, exercised, hash, reproduce } = result.value;
   const counts = SUMMED_FIELDS.flatMap((name) => {

@@ -4,8 +4,9 @@
  *
  * Strategies are compared by the number of updates they lose when two replicas write concurrently.
  */
-import { judgeStrategy } from '../../../src/engines/conflicts/script/judge-strategy.ts';
-import { knownUpdates } from '../../../src/engines/conflicts/script/known-updates.ts';
+
+import { buildScript } from '../../../src/engines/conflicts/script/causal-script.ts';
+import { evaluateStrategy } from '../../../src/engines/conflicts/script/evaluate-strategy.ts';
 import { readScript } from '../../../src/engines/conflicts/script/read-script.ts';
 import { strategiesFor } from '../../../src/engines/conflicts/script/strategies.ts';
 import { alternativesTo } from '../solution/candidates.ts';
@@ -47,11 +48,11 @@ function compareStrategies(): Losses {
   let dataTypes = 0;
   for (const family of ['set', 'counter', 'register', 'map'] as const) {
     const { type, steps } = SCRIPTS[family];
-    const script = knownUpdates(readScript(steps));
+    const script = buildScript(readScript(steps));
     const lostBy = (name: string): number =>
       strategiesFor(family, script)
         .filter((strategy) => strategy.name === name)
-        .reduce((sum, strategy) => sum + judgeStrategy(strategy, family, script).lost.length, 0);
+        .reduce((sum, strategy) => sum + evaluateStrategy(strategy, family, script).lost.length, 0);
     updates += script.updates.length;
     lastWriteWins += lostBy('lww');
     dataTypes += lostBy(type);

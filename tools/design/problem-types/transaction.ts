@@ -12,7 +12,7 @@ import { NO_REQUIREMENTS } from '../../../src/engines/transactions/requirements.
 import type { Step } from '../../../src/engines/transactions/step.ts';
 import { alternativesTo } from '../solution/candidates.ts';
 import { describeRuns } from '../solution/describe-results.ts';
-import { precomputedExploration } from '../solution/explored.ts';
+import { precomputedExploration } from '../solution/explore.ts';
 import { chooseGroup } from '../solution/group-choice.ts';
 import { observe } from '../solution/observe.ts';
 import type { Layer, NamedObservation, Plan, SolveContext } from '../solution/plan.ts';

@@ -1,7 +1,7 @@
 /** The result of recomputing one claim of a solution. */
 
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
-import type { Situation } from '../../analyze-quorum/situation.ts';
+import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
 import type { ClaimedSettings } from './settings.ts';
 
 export interface Check {
@@ -29,5 +29,5 @@ export interface ReviewContext {
   /** Whether the cluster is larger than one replica group. */
   readonly hasSeveralGroups: boolean;
   /** Set if the problem gives sites, failed nodes or a product. */
-  readonly situation: Situation | undefined;
+  readonly situation: DeploymentAnalysis | undefined;
 }

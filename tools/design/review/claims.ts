@@ -14,7 +14,7 @@ import { formatNumber, formatPercent, plural } from '../../../src/kernel/format.
 import type { VerdictStatus } from '../../../src/kernel/verdict.ts';
 import type { ClaimKind, ProposedClaim } from '../../../src/runtime/schemas/claim.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
-import type { Situation } from '../../analyze-quorum/situation.ts';
+import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
 import type { Refutation, ReviewContext } from './check.ts';
 import { productFact } from './products.ts';
 import { MODULO, RING } from './protocol-names.ts';
@@ -49,7 +49,7 @@ export function numberFieldOf(kind: ClaimKind): string | undefined {
 }
 
 /** Claim kinds that depend on node placement and on which nodes are down. */
-const TOPOLOGY_CLAIMS: Partial<Record<ClaimKind, (situation: Situation | undefined) => ClaimResult>> = {
+const TOPOLOGY_CLAIMS: Partial<Record<ClaimKind, (situation: DeploymentAnalysis | undefined) => ClaimResult>> = {
   survives_site_loss: (situation) => {
     if (situation?.sitesSurvived === undefined) return notChecked('set problem.sites, e.g. {"paris":3,"rome":2}');
     const computed = situation.sentences.join(' ').replace(/\.$/, '');

@@ -2,7 +2,7 @@
 
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
-import { situationOf } from '../../analyze-quorum/situation.ts';
+import { analyzeDeployment } from '../../analyze-quorum/deployment.ts';
 import { consistencyOf, nodesOf } from '../solution/requirements.ts';
 import type { ReviewContext } from './check.ts';
 import { COORDINATED, INDEPENDENT } from './protocol-names.ts';
@@ -20,7 +20,7 @@ export function reviewContext(input: DistributedProblem, solution: ProposedSolut
     situation:
       clusterSize === undefined && problem.system === undefined
         ? undefined
-        : situationOf({ ...problem, nodes: clusterSize }),
+        : analyzeDeployment({ ...problem, nodes: clusterSize }),
     settings,
     nodes,
     faultModel: problem.network_assumptions?.byzantine_tolerance === true ? 'byzantine' : 'crash',

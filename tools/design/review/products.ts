@@ -3,11 +3,14 @@
  * protocol name is not enough: Patroni with etcd elects its leader by consensus, yet can lose commits in a failover.
  */
 
-import { settingsOf, systemNamed, systemsNamedIn } from '../../../src/catalog/products/catalogue.ts';
-import type { Known } from '../../../src/catalog/products/system.ts';
-import { hazardsOf, losesAnsweredWrites } from '../../../src/engines/consistency/guarantees/hazards.ts';
-import { judgeSetUp } from '../../../src/engines/consistency/guarantees/judge-set-up.ts';
-import { completeSetUp, type SetUp } from '../../../src/engines/consistency/guarantees/set-up.ts';
+import { productsNamedIn, resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
+import type { ProductFacet } from '../../../src/catalog/products/product.ts';
+import { analyzeGuarantees } from '../../../src/engines/consistency/guarantees/analyze-guarantees.ts';
+import { hazardsOf, losesAcknowledgedWrites } from '../../../src/engines/consistency/guarantees/hazards.ts';
+import {
+  type ReplicationConfig,
+  resolveConfig,
+} from '../../../src/engines/consistency/guarantees/replication-config.ts';
 import { isSatisfied } from '../../../src/engines/quorum/expressions/expression.ts';
 import type { ClaimKind } from '../../../src/runtime/schemas/claim.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
@@ -24,7 +27,7 @@ export interface ProductFact {
   readonly isDecisive: boolean;
 }
 
-type ReplicatedProduct = Known<'replication'>;
+type ReplicatedProduct = ProductFacet<'replication'>;
 type Guarantee = Pick<ProductFact, 'holds' | 'because'>;
 
 const REPLICAS_ASSUMED = 3;
@@ -40,8 +43,8 @@ export function productFact(
 ): ProductFact | undefined {
   const { system, settings = {} } = problem;
   const isGiven = system !== undefined;
-  const named = systemsNamedIn(protocol, 'replication');
-  const products = isGiven ? [systemNamed(system, 'replication')] : named;
+  const named = productsNamedIn(protocol, 'replication');
+  const products = isGiven ? [resolveProduct(system, 'replication')] : named;
   const isNamed = ({ id }: ReplicatedProduct): boolean => named.some((each) => each.id === id);
   const facts = products.flatMap((product): ProductFact[] => {
     const guarantee = guaranteeOf(kind, product, isGiven ? settings : {}, replicas);
@@ -62,20 +65,20 @@ function guaranteeOf(
   const replicated = product.consistency?.(settings, replicas);
   if (replicated === undefined)
     return kind === 'loses_nothing' ? checkSingleReplicaAck(product, overrides, replicas) : undefined;
-  const setup = completeSetUp({ ...replicated, replicas });
+  const setup = resolveConfig({ ...replicated, replicas });
   if (kind === 'linearizable') return isLinearizable(setup);
   return kind === 'loses_nothing' ? losesNothing(setup) : undefined;
 }
 
-function isLinearizable(setup: SetUp): Guarantee {
-  const violation = judgeSetUp(setup).violates.find(({ model }) => model === 'linearizable');
+function isLinearizable(setup: ReplicationConfig): Guarantee {
+  const violation = analyzeGuarantees(setup).violates.find(({ model }) => model === 'linearizable');
   return { holds: violation === undefined, because: violation?.because ?? 'reads return the last acknowledged write' };
 }
 
-function losesNothing(setup: SetUp): Guarantee {
+function losesNothing(setup: ReplicationConfig): Guarantee {
   const hazard = hazardsOf(setup).find(({ losesOwnWrites }) => losesOwnWrites === true);
   if (hazard !== undefined) return { holds: false, because: hazard.because };
-  return losesAnsweredWrites(setup)
+  return losesAcknowledgedWrites(setup)
     ? { holds: false, because: 'a failover loses acknowledged writes that have not reached the new leader' }
     : { holds: true, because: 'the next leader has every acknowledged write' };
 }

@@ -1,7 +1,7 @@
 /** Checks that citations of known works are correct, and that the listed implementations use the proposed protocol. */
 import { bibliography } from '../../../src/catalog/knowledge/bibliography.ts';
 import { protocolCards } from '../../../src/catalog/knowledge/protocol-cards.ts';
-import type { Reference } from '../../../src/runtime/schemas/answer.ts';
+import type { Reference } from '../../../src/runtime/schemas/common-fields.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
 import type { Check, ReviewContext } from './check.ts';
 import { COORDINATED } from './protocol-names.ts';

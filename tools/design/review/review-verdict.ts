@@ -1,7 +1,7 @@
 /** The verdict on a reviewed solution: `holds` only if it makes at least one claim and every statement was checked. */
 import { plural } from '../../../src/kernel/format.ts';
 import { type Basis, holdsIfExercised, type Verdict, violated, withNotes } from '../../../src/kernel/verdict.ts';
-import type { Reference } from '../../../src/runtime/schemas/answer.ts';
+import type { Reference } from '../../../src/runtime/schemas/common-fields.ts';
 import type { CheckedClaim } from './claims.ts';
 import type { ClaimedText } from './texts.ts';
 

@@ -2,8 +2,8 @@
  * An election timeout must exceed the heartbeat interval and the round trip, or healthy leaders are deposed.
  */
 
-import { systemNamed } from '../../../src/catalog/products/catalogue.ts';
-import type { Sum } from '../../../src/engines/elections/election-system.ts';
+import { resolveProduct } from '../../../src/catalog/products/catalog.ts';
+import type { DurationFormula } from '../../../src/engines/elections/election-system.ts';
 import { fitSettings } from '../../../src/engines/elections/fitted-settings.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
 import { ruleText } from '../../tune-timeouts/warnings.ts';
@@ -51,7 +51,7 @@ export function checkTimeouts({ settings, problem }: ReviewContext): Check[] {
 function checkProductRules({ settings, problem }: Pick<ReviewContext, 'settings' | 'problem'>): Check[] {
   const { electionMinMs: timeout, heartbeatMs: heartbeat } = settings;
   const { system: name } = problem;
-  const product = name === undefined ? undefined : attempt(() => systemNamed(name, 'elections'));
+  const product = name === undefined ? undefined : attempt(() => resolveProduct(name, 'elections'));
   if (timeout === undefined || heartbeat === undefined || product?.ok !== true) return [];
   const system = product.value;
   const timeoutName = soleSetting(system.timeout);
@@ -62,8 +62,9 @@ function checkProductRules({ settings, problem }: Pick<ReviewContext, 'settings'
     [timeoutName]: timeout.value / unitOf(timeoutName),
     [heartbeatName]: heartbeat.value / unitOf(heartbeatName),
   };
-  const rule = fitSettings(system, 1, values).broken.find(
-    ({ setting, atLeast, isAdvice }) => !isAdvice && [setting, ...Object.keys(atLeast)].every((each) => each in values),
+  const rule = fitSettings(system, 1, values).violatedRules.find(
+    ({ setting, atLeast, isRecommendation: isAdvice }) =>
+      !isAdvice && [setting, ...Object.keys(atLeast)].every((each) => each in values),
   );
   const claim = `${system.title} accepts an election timeout of ${timeout.value} ms with a heartbeat every ${heartbeat.value} ms`;
   const refutation = rule && { computed: ruleText(system, rule), evidence: rule.source };
@@ -71,7 +72,7 @@ function checkProductRules({ settings, problem }: Pick<ReviewContext, 'settings'
 }
 
 /** The name of the setting, if the duration equals a single setting rather than a sum. */
-function soleSetting(sum: Sum): string | undefined {
+function soleSetting(sum: DurationFormula): string | undefined {
   const [[name, times] = ['ms', 0], ...others] = Object.entries(sum);
   return others.length === 0 && times === 1 && name !== 'ms' ? name : undefined;
 }

@@ -1,9 +1,9 @@
 /** The brief form of a solution: the required fields, the configuration, and the scenarios that show its limits. */
-import type { BriefAnswer } from '../../../src/kernel/brief-answer.ts';
-import type { SolutionAnswer } from '../../../src/runtime/schemas/solution.ts';
+import type { BriefResult } from '../../../src/kernel/brief-result.ts';
+import type { SolutionResult } from '../../../src/runtime/schemas/solution.ts';
 import { lossScenario, sideScenario } from './scenarios.ts';
 
-export function briefSolution(solution: SolutionAnswer): BriefAnswer<SolutionAnswer> {
+export function briefSolution(solution: SolutionResult): BriefResult<SolutionResult> {
   const { protocol, correctness_proof, failure_scenarios: scenarios, performance_characteristics } = solution;
   const { retry: _, ...configuration } = solution.configuration;
   const limits = limitsOf(configuration);
@@ -24,7 +24,7 @@ export function briefSolution(solution: SolutionAnswer): BriefAnswer<SolutionAns
  * The smallest node loss that causes an outage, and the minority side of a partition. The summary already states the
  * fault tolerance.
  */
-function limitsOf({ nodes, replicas = nodes, ...sizes }: Omit<SolutionAnswer['configuration'], 'retry'>): string[] {
+function limitsOf({ nodes, replicas = nodes, ...sizes }: Omit<SolutionResult['configuration'], 'retry'>): string[] {
   const { failure_tolerance: failures, quorum_size: quorum } = sizes;
   const tooMany = replicas === nodes ? nodes - quorum + 1 : failures + 1;
   return [lossScenario(tooMany, nodes), sideScenario(failures, replicas)];

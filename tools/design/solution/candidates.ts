@@ -5,7 +5,7 @@
 
 import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
 import { protocolCard } from '../../../src/catalog/knowledge/protocol-cards.ts';
-import { PROTOCOLS } from '../../../src/engines/protocols/catalogue.ts';
+import { PROTOCOLS } from '../../../src/engines/protocols/catalog.ts';
 import type { ReplicaDesign } from '../../../src/engines/protocols/kit/replica-design.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
@@ -18,7 +18,7 @@ export interface Candidate extends ReplicaDesign {
 
 /** The candidates for `purpose`, strongest consistency first, and crash-tolerant before Byzantine-tolerant. */
 export function candidatesFor(purpose: ReplicaDesign['serves'][number]): readonly Candidate[] {
-  const rank = ({ gives, faultModel }: Candidate): number =>
+  const rank = ({ consistency: gives, faultModel }: Candidate): number =>
     2 * -CONSISTENCIES.indexOf(gives) + (faultModel === 'byzantine' ? 1 : 0);
   return PROTOCOLS.flatMap(({ card, design }): Candidate[] =>
     // Card IDs are validated when the knowledge base is generated.
@@ -38,17 +38,17 @@ const CRITERIA: readonly Criterion[] = [
     cost: required.faultModel === 'byzantine' && faultModel === 'crash' ? Infinity : 0,
     reason: 'Tolerates only crashes; a Byzantine node can violate agreement.',
   }),
-  ({ gives }, { consistency }) => ({
+  ({ consistency: gives }, { consistency }) => ({
     cost: CONSISTENCIES.indexOf(gives) < CONSISTENCIES.indexOf(consistency) ? Infinity : 0,
     reason: `Gives ${gives} consistency, not ${consistency}.`,
   }),
   ({ needs }) => ({ cost: needs === undefined ? 0 : Infinity, reason: `Needs ${needs}.` }),
-  ({ servesEverySide }, { consistency }) => ({
+  ({ isMinorityWritable: servesEverySide }, { consistency }) => ({
     cost: consistency !== 'linearizable' && !servesEverySide ? 1 : 0,
     reason: `Stops on the minority side of a partition, which ${consistency} consistency does not require.`,
   }),
   ({ restriction }) => ({ cost: restriction === undefined ? 0 : 1, reason: `${restriction}.` }),
-  ({ copiesPerFailure }, { failures }) => ({
+  ({ replicasPerFailure: copiesPerFailure }, { failures }) => ({
     cost: copiesPerFailure,
     reason:
       failures === 0

@@ -1,7 +1,7 @@
 /** Formats simulation and model-checking results as sentences and as evidence. */
 
 import { plural } from '../../../src/kernel/format.ts';
-import type { Evidence } from '../../../src/runtime/schemas/answer.ts';
+import type { Evidence } from '../../../src/runtime/schemas/common-fields.ts';
 import type { Exploration } from './exploration.ts';
 import type { Observation, ObservedRun } from './observe.ts';
 

@@ -10,14 +10,14 @@ import type { Requirements } from './requirements.ts';
  */
 export function checkFeasible(candidate: Candidate, requirements: Requirements): void {
   const { nodes, failures, nodeAvailability } = requirements;
-  if (nodes !== undefined && nodes < candidate.copiesPerFailure * failures + 1) {
+  if (nodes !== undefined && nodes < candidate.replicasPerFailure * failures + 1) {
     failTooFewNodes(candidate, nodes, requirements);
   }
   if (nodeAvailability <= 0 && nodes !== 1) failAlwaysPartitioned(requirements);
 }
 
 function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requirements): never {
-  const { copiesPerFailure } = candidate;
+  const { replicasPerFailure: copiesPerFailure } = candidate;
   const { failures, faultModel } = requirements;
   const needed = copiesPerFailure * failures + 1;
   const maxFailures = Math.floor((nodes - 1) / copiesPerFailure);
@@ -38,7 +38,7 @@ function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requ
   });
 }
 
-function theoremOf({ gives }: Candidate, { faultModel, type }: Requirements): string {
+function theoremOf({ consistency: gives }: Candidate, { faultModel, type }: Requirements): string {
   if (faultModel === 'byzantine') {
     return 'Byzantine agreement is impossible with n <= 3f (Pease, Shostak and Lamport 1980; Castro and Liskov 1999)';
   }
@@ -50,7 +50,7 @@ function theoremOf({ gives }: Candidate, { faultModel, type }: Requirements): st
 
 /** Deciding the next log entry or the outcome of a transaction requires consensus, however weak the reads are. */
 function isFeasibleWithEventual(
-  { gives }: Candidate,
+  { consistency: gives }: Candidate,
   nodes: number,
   { faultModel, type, failures }: Requirements,
 ): boolean {

@@ -1,6 +1,6 @@
 /** Maps a replica group to a simulated cluster: the simulator's protocol, with the sizes and timeouts of the design. */
-import { protocolOfCard } from '../../../src/engines/protocols/catalogue.ts';
-import { settingTexts } from '../../../src/engines/protocols/settings.ts';
+import { protocolOfCard } from '../../../src/engines/protocols/catalog.ts';
+import { stringifySettings } from '../../../src/engines/protocols/settings.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import type { ClusterConfig } from './simulation-request.ts';
 import { gossipMsOf } from './timeouts.ts';
@@ -14,8 +14,14 @@ export function groupClusterConfig(group: ReplicaGroup): ClusterConfig | undefin
   const protocol = protocolOfCard(candidate.id);
   if (protocol === undefined || replicas > NODES_MAX) return undefined;
   const nodes = Math.min(group.nodes, NODES_MAX);
-  const cluster = candidate.bed?.({ ...group, nodes, gossipMs: gossipMsOf(oneWayMs) });
+  const cluster = candidate.clusterConfig?.({ ...group, nodes, gossipMs: gossipMsOf(oneWayMs) });
   return (
-    cluster && { ...cluster, protocol: protocol.name, settings: settingTexts(cluster.settings), noticeMs, oneWayMs }
+    cluster && {
+      ...cluster,
+      protocol: protocol.name,
+      settings: stringifySettings(cluster.settings),
+      noticeMs,
+      oneWayMs,
+    }
   );
 }

@@ -2,15 +2,15 @@
  * Computed evidence for a replica group: quorum intersection, fault tolerance, availability and client-visible
  * consistency.
  */
-import { judgeSetUp } from '../../../src/engines/consistency/guarantees/judge-set-up.ts';
-import { completeSetUp } from '../../../src/engines/consistency/guarantees/set-up.ts';
+import { analyzeGuarantees } from '../../../src/engines/consistency/guarantees/analyze-guarantees.ts';
+import { resolveConfig } from '../../../src/engines/consistency/guarantees/replication-config.ts';
 import type { QuorumSizes } from '../../../src/engines/quorum/fault-model.ts';
 import { intersections } from '../../../src/engines/quorum/intersections/intersection.ts';
 import { resilience } from '../../../src/engines/quorum/resilience.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
-import type { Evidence } from '../../../src/runtime/schemas/answer.ts';
+import type { Evidence } from '../../../src/runtime/schemas/common-fields.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 
 /** Each query takes one pass over a threshold system. The limit only guards against an infinite loop. */
@@ -57,7 +57,7 @@ function consistencyEvidence({ candidate, replicas, readQuorum, writeQuorum }: R
   const { replication } = candidate;
   if (replication === undefined) return [];
   const quorums = replication === 'leaderless' ? { readQuorum, writeQuorum } : {};
-  const { guarantees, violates } = judgeSetUp(completeSetUp({ replication, replicas, ...quorums }));
+  const { guarantees, violates } = analyzeGuarantees(resolveConfig({ replication, replicas, ...quorums }));
   const [strongest = 'nothing beyond convergence'] = guarantees;
   const weakestViolated = violates.at(-1);
   return [

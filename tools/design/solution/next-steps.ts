@@ -17,7 +17,7 @@ export function nextSteps(group: ReplicaGroup, { nodeAvailability, faultModel, f
 
 /** Voters beyond those needed for the fault tolerance make every quorum larger and slower. */
 export function fewerVoters({ candidate, replicas }: ReplicaGroup, failures: number): string[] {
-  const voters = candidate.copiesPerFailure * failures + 1;
+  const voters = candidate.replicasPerFailure * failures + 1;
   if (voters >= replicas) return [];
   return [
     `Let ${plural(voters, 'node')} vote, which is enough for failure_tolerance ${failures}, and make the other ` +

@@ -66,7 +66,7 @@ function observeRuns(request: SimulationRequest, budget: Budget): Observation | 
     const result = run(options);
     const summary = summarizeRun(options, result);
     if (summary.exhausted !== undefined || summary.undecided !== undefined) return undefined;
-    for (const { property } of summary.broken) violated.add(property);
+    for (const { property } of summary.violations) violated.add(property);
     const { seed, events, hash, lostWrites } = summary;
     runs.push({ seed, events, hash, lostWrites, ...writesAround(result.operations, request) });
   }

@@ -4,7 +4,7 @@
 
 import type { ReferenceId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
 import type { Budget, Progress } from '../../../src/kernel/budget.ts';
-import type { Evidence } from '../../../src/runtime/schemas/answer.ts';
+import type { Evidence } from '../../../src/runtime/schemas/common-fields.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import type { Exploration } from './exploration.ts';
 import type { Observation } from './observe.ts';

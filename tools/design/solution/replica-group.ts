@@ -51,10 +51,10 @@ export function replicaGroup(
   { isOneOfMany = false }: GroupOptions = {},
 ): ReplicaGroup {
   const { failures, nodeAvailability, oneWayMs } = requirements;
-  const needed = candidate.copiesPerFailure * failures + 1;
+  const needed = candidate.replicasPerFailure * failures + 1;
   const nodes = requirements.nodes ?? Math.max(needed, replicasFor(failures));
   const shape =
-    candidate.gives === 'linearizable'
+    candidate.consistency === 'linearizable'
       ? consensusShape(candidate, isOneOfMany ? Math.min(nodes, needed) : nodes)
       : independentShape(candidate, nodes, failures);
   const system = thresholdSystem(shape);

@@ -61,7 +61,7 @@ function scenariosOf(group: ReplicaGroup, cluster: ClusterConfig): NamedScenario
         count === 1 ? { kind: 'leader_down' } : { kind: 'nodes_down', count },
       ],
     );
-  const byzantineSettings = failures === 0 ? undefined : candidate.lying?.(failures);
+  const byzantineSettings = failures === 0 ? undefined : candidate.byzantineSettings?.(failures);
   return [
     ...losses,
     ...(failures === 0 ? [] : [[PARTITION, { kind: 'partition', count: failures }] as const]),

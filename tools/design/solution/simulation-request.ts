@@ -7,10 +7,10 @@
 
 import type { Fault } from '../../../src/engines/protocols/kit/fault.ts';
 import {
+  DEFAULT_NETWORK,
+  DEFAULT_REQUEST,
+  DEFAULT_WORKLOAD,
   type SimulationRequest,
-  STANDARD_NETWORK,
-  STANDARD_REQUEST,
-  STANDARD_WORKLOAD,
 } from '../../../src/engines/simulator/request.ts';
 import type { Milliseconds } from '../../../src/kernel/units.ts';
 
@@ -40,23 +40,23 @@ const DURATION = 10;
 const SETTLING = 8;
 
 export function requestFor(
-  { noticeMs, oneWayMs, clients = STANDARD_WORKLOAD.clients, ...cluster }: ClusterConfig,
+  { noticeMs, oneWayMs, clients = DEFAULT_WORKLOAD.clients, ...cluster }: ClusterConfig,
   scenario: FaultScenario,
 ): SimulationRequest {
   return {
-    ...STANDARD_REQUEST,
+    ...DEFAULT_REQUEST,
     ...cluster,
     runs: RUNS,
     durationMs: noticeMs * DURATION,
     settleMs: noticeMs * SETTLING,
     scenario: 'none',
     faults: faultsOf(scenario, cluster.nodes, noticeMs),
-    network: { ...STANDARD_NETWORK, oneWayMs, spreadMs: oneWayMs / 5, clientOneWayMs: Math.min(1, oneWayMs) },
+    network: { ...DEFAULT_NETWORK, oneWayMs, spreadMs: oneWayMs / 5, clientOneWayMs: Math.min(1, oneWayMs) },
     workload: {
-      ...STANDARD_WORKLOAD,
+      ...DEFAULT_WORKLOAD,
       clients,
       thinkMs: noticeMs / 3,
-      retry: { ...STANDARD_WORKLOAD.retry, timeoutMs: noticeMs },
+      retry: { ...DEFAULT_WORKLOAD.retry, timeoutMs: noticeMs },
     },
   };
 }

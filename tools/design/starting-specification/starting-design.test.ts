@@ -4,7 +4,7 @@ import { stepBudget } from '../../../src/kernel/budget.ts';
 import { createMemoryCheckpointStore } from '../../../src/runtime/runs/checkpoint-store.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { StartingSpecification } from '../../../src/runtime/schemas/starting-specification.ts';
-import { answerSpecification } from '../../check-specification/handler.ts';
+import { handleCheckSpecification } from '../../check-specification/handler.ts';
 import { type SpecificationReport, specificationRequestSchema } from '../../check-specification/schema.ts';
 import { solve } from '../solve.ts';
 import { startingSpecification } from './starting-design.ts';
@@ -18,7 +18,7 @@ function check(specification: StartingSpecification): Promise<SpecificationRepor
   const noFiles = () => {
     throw new Error('no file is read');
   };
-  return answerSpecification(specificationRequestSchema.parse(specification), {
+  return handleCheckSpecification(specificationRequestSchema.parse(specification), {
     budget: stepBudget(1e9),
     progress: () => {},
     elapsedMs: () => 0,

@@ -70,7 +70,7 @@ function readStep(fields: LooseFields, index: number, defaultParticipant: string
     action,
     participant: readParticipantName(fields) ?? defaultParticipant ?? name,
     dependsOn: fields.strings(DEPENDS_ON),
-    isOutside: isOutside(fields, `${name} ${action}`, compensation),
+    hasExternalEffect: isOutside(fields, `${name} ${action}`, compensation),
     ...defined({
       kind,
       compensation,

@@ -79,6 +79,12 @@ const NEVER_REJECTED = new RegExp(
   ].join('|')})\\b`,
 );
 
-function isNeverRejected({ name, action, participant, compensation, isOutside }: KindlessStep): boolean {
+function isNeverRejected({
+  name,
+  action,
+  participant,
+  compensation,
+  hasExternalEffect: isOutside,
+}: KindlessStep): boolean {
   return compensation === undefined && (isOutside || NEVER_REJECTED.test(wordsOf(`${name} ${action} ${participant}`)));
 }

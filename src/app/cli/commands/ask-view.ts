@@ -5,7 +5,7 @@
 
 import { renderFailure } from '../../../kernel/failure.ts';
 import { callCommand } from '../../../runtime/registry/call-command.ts';
-import { type AgentEvent, type Asked, type AskLimits, type Ending, refusalText } from '../../agent/ask.ts';
+import { type AgentEvent, type AskLimits, type AskResult, type Ending, formatRefusal } from '../../agent/ask.ts';
 import type { ToolCall, ToolUse } from '../../agent/conversation.ts';
 import { FINAL_ANSWER } from '../../agent/final-answer.ts';
 import { PRICES_AS_OF } from '../../agent/models.ts';
@@ -64,11 +64,11 @@ function resultText({ name, outcome }: ToolCall): string {
 }
 
 /** Why there is no answer; undefined if there is one. */
-export function describeEnding(result: Asked, limits: Pick<AskLimits, 'turns'>): string | undefined {
+export function describeEnding(result: AskResult, limits: Pick<AskLimits, 'turns'>): string | undefined {
   const { ending, failure, refusal, stopReason } = result;
   const reasons: Readonly<Record<Ending, string | undefined>> = {
     answered: undefined,
-    refused: `the model refused to answer${refusalText(refusal)}`,
+    refused: `the model refused to answer${formatRefusal(refusal)}`,
     not_accepted:
       failure === undefined
         ? `the model kept ending its turns without an answer (${stopReason})`
@@ -88,7 +88,7 @@ export function describeEnding(result: Asked, limits: Pick<AskLimits, 'turns'>):
 }
 
 /** One line: the model, its turns and calls, and the cost. */
-export function describeUsage({ turns, calls, usage, costUsd }: Asked, backend: string): string {
+export function describeUsage({ turns, calls, usage, costUsd }: AskResult, backend: string): string {
   const steps = `${backend}: ${turns} turns, ${calls.length} tool calls`;
   const read = usage.input + usage.cacheRead + usage.cacheWrite;
   if (read === 0) return steps;

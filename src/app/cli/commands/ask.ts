@@ -5,16 +5,16 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
-import { answeringIn, RESPONSE_FORMATS } from '../../../runtime/runs/answer-format.ts';
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
+import { RESPONSE_FORMATS, withDefaultFormat } from '../../../runtime/runs/response-format.ts';
 import { writeErrorReason } from '../../../runtime/runs/write-failure.ts';
 import { registryTools } from '../../agent/agent-tools.ts';
-import { ASK_LIMITS, type Asked, ask } from '../../agent/ask.ts';
+import { ASK_LIMITS, type AskResult, ask } from '../../agent/ask.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
 import type { Entry } from '../../agent/conversation.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import { reopenTranscript, writeEntry } from '../../agent/transcript.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { readText, STANDARD_INPUT } from '../input/read-input.ts';
@@ -80,7 +80,7 @@ export function addAskCommand(program: Command, cli: CommandContext): void {
     });
 }
 
-async function runAsk(cli: CommandLine, argument: string | undefined, flags: AskFlags): Promise<ExitCode> {
+async function runAsk(cli: CliContext, argument: string | undefined, flags: AskFlags): Promise<ExitCode> {
   const { terminal, registry, runs, createPooledExecutor, interruption } = cli;
   const { resume, json } = flags;
   const question = argument === STANDARD_INPUT ? await readText(argument, terminal.stdin.chunks) : argument;
@@ -95,7 +95,7 @@ async function runAsk(cli: CommandLine, argument: string | undefined, flags: Ask
   const backend = await createBackend(cli, flags);
   const path = flags.transcript ?? resume ?? (await newTranscript(cli));
   const transcript = transcriptWriter(path);
-  const executor = answeringIn(answers, createPooledExecutor());
+  const executor = withDefaultFormat(answers, createPooledExecutor());
   const view = createAskView(terminal);
   const outcome = await ask(question, {
     backend,
@@ -118,7 +118,7 @@ async function runAsk(cli: CommandLine, argument: string | undefined, flags: Ask
   return exitCodeOf(outcome);
 }
 
-async function createBackend({ terminal }: CommandLine, flags: AskFlags): Promise<ModelBackend> {
+async function createBackend({ terminal }: CliContext, flags: AskFlags): Promise<ModelBackend> {
   if (flags.backend?.startsWith(SCRIPTED) === true) {
     const path = flags.backend.slice(SCRIPTED.length);
     const { createScriptedBackend } = await import('../../agent/scripted-backend.ts');
@@ -128,7 +128,7 @@ async function createBackend({ terminal }: CommandLine, flags: AskFlags): Promis
   return createModelBackend(terminal, flags);
 }
 
-async function newTranscript({ stateDirectory }: CommandLine): Promise<string> {
+async function newTranscript({ stateDirectory }: CliContext): Promise<string> {
   const directory = join(stateDirectory, 'conversations');
   // If this fails, the first write fails too and reports the error.
   await createDirectory(directory).catch(() => {});
@@ -162,7 +162,7 @@ function transcriptWriter(path: string): TranscriptWriter {
   };
 }
 
-function writeAnswer({ terminal }: CommandLine, outcome: Asked, { name }: ModelBackend, json: boolean): void {
+function writeAnswer({ terminal }: CliContext, outcome: AskResult, { name }: ModelBackend, json: boolean): void {
   if (json) {
     terminal.out.write(`${JSON.stringify({ backend: name, ...outcome })}\n`);
   } else if (outcome.answer !== undefined) {
@@ -171,7 +171,7 @@ function writeAnswer({ terminal }: CommandLine, outcome: Asked, { name }: ModelB
   }
 }
 
-function exitCodeOf({ ending, failure }: Asked): ExitCode {
+function exitCodeOf({ ending, failure }: AskResult): ExitCode {
   if (ending === 'answered') return EXIT.done;
   return ending === 'failed' && failure !== undefined ? exitCodeOfFailure(failure) : EXIT.unknown;
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
-import { RETRY_TARGETS } from '../../../engines/retry/targets/catalogue.ts';
+import { RETRY_TARGETS } from '../../../engines/retry/targets/catalog.ts';
 import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
 import { runCommandLine } from '../command-line.ts';

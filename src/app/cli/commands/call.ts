@@ -4,7 +4,7 @@ import { attempt, type Failure, fail, type Result } from '../../../kernel/failur
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
 import { inputSchemaOf, type ObjectSchema } from '../../../runtime/registry/json-schema.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOf, worstOf } from '../exit-code.ts';
 import { addCommand, type Examples, examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
@@ -62,7 +62,7 @@ export function addCallCommand(program: Command, cli: CommandContext): void {
 }
 
 /** `quorate call plan_recovery --help` describes the tool. */
-function helpWithTool(call: Command, { registry, terminal }: CommandLine): void {
+function helpWithTool(call: Command, { registry, terminal }: CliContext): void {
   const named = (): AnyTool | undefined => registry.tools.find(({ name }) => name === call.args[0]);
   const defaultHelp = call.createHelp();
   call
@@ -81,7 +81,7 @@ function helpWithTool(call: Command, { registry, terminal }: CommandLine): void 
 }
 
 async function callOnce(
-  cli: CommandLine,
+  cli: CliContext,
   tool: AnyTool,
   assignments: readonly string[],
   flags: CallFlags,
@@ -126,7 +126,7 @@ function failOnFolder(): never {
 }
 
 async function callEachLine(
-  { terminal, createExecutor }: CommandLine,
+  { terminal, createExecutor }: CliContext,
   tool: AnyTool,
   assignments: readonly string[],
   { input: source = STANDARD_INPUT }: CallFlags,

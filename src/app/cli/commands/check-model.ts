@@ -1,9 +1,9 @@
 /** `quorate check-model`: bounded model checking of a protocol or reference model, using the tool `check_model`. */
 
 import type { Command } from 'commander';
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
+import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/common-fields.ts';
 import type { CommandContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
@@ -101,7 +101,7 @@ export function addCheckModelCommand(program: Command, cli: CommandContext): voi
 const LONG_SLICE = { time_limit_ms: TIME_LIMIT_MS_MAX };
 
 /** A search that hit the time limit is resumed automatically; a search that hit the state limit is not. */
-function nextSlice({ checkpoint, stopped_by }: ToolAnswer, include: object): object | undefined {
+function nextSlice({ checkpoint, stopped_by }: ToolResult, include: object): object | undefined {
   if (typeof checkpoint !== 'string' || !String(stopped_by).startsWith('time limit')) return undefined;
   return { continue: checkpoint, ...LONG_SLICE, ...include };
 }

@@ -9,11 +9,11 @@ import { defined } from '../../../kernel/defined.ts';
 import { FailureError, fail, renderFailure } from '../../../kernel/failure.ts';
 import { plural } from '../../../kernel/format.ts';
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
-import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/common-fields.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOf, exitCodeOfFailure, worstOf } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
@@ -90,7 +90,7 @@ export function addCheckCommand(program: Command, cli: CommandContext): void {
     });
 }
 
-async function check(cli: CommandLine, sources: readonly string[], flags: CheckFlags): Promise<ExitCode> {
+async function check(cli: CliContext, sources: readonly string[], flags: CheckFlags): Promise<ExitCode> {
   const { registry, terminal, createExecutor } = cli;
   const tool = registry.find('check_history');
   const diagrams = outputFiles(FILES, flags);
@@ -149,7 +149,7 @@ async function checkEach(
   files: readonly HistoryFile[],
   input: object,
   flags: CheckFlags,
-  cli: CommandLine,
+  cli: CliContext,
   executor: ToolExecutor,
 ): Promise<ExitCode> {
   const { out, err } = cli.terminal;
@@ -185,16 +185,16 @@ async function checkEach(
 
 const VERDICT_COLUMNS = 'violated'.length;
 
-function verdictOf({ verdict }: ToolAnswer): string {
+function verdictOf({ verdict }: ToolResult): string {
   return String(verdict).padEnd(VERDICT_COLUMNS);
 }
 
 async function checkFile(
   file: string,
   input: object,
-  { terminal }: CommandLine,
+  { terminal }: CliContext,
   executor: ToolExecutor,
-): Promise<ToolAnswer> {
+): Promise<ToolResult> {
   const bar = createProgressBar(terminal);
   const request = await withHistory(input, file, terminal);
   const outcome = await executor.call('check_history', request, defined({ progress: bar.report }));

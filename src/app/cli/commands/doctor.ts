@@ -3,7 +3,7 @@
  * inferring from the environment.
  */
 import type { Command } from 'commander';
-import type { CommandContext, CommandLine } from '../context.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import {
   type CheckResult,
   checkNode,
@@ -48,7 +48,7 @@ export function addDoctorCommand(program: Command, cli: CommandContext): void {
     });
 }
 
-async function runChecks(cli: CommandLine, { server }: DoctorFlags): Promise<CheckResult[]> {
+async function runChecks(cli: CliContext, { server }: DoctorFlags): Promise<CheckResult[]> {
   const { nodeVersion, stateDirectory, registry, createPooledExecutor, terminal, installation } = cli;
   return [
     checkNode(nodeVersion),

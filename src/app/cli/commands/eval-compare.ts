@@ -5,12 +5,12 @@ import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { type EvalResult, readResults } from '../../evals/result-store.ts';
 import { armsOf, compareResults } from '../../evals/summary.ts';
-import type { CommandLine } from '../context.ts';
+import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { renderComparison } from '../render/eval-outcome.ts';
 import { pageFor } from '../render/page.ts';
 
-export function addCompareCommand(command: Command, { terminal }: CommandLine): void {
+export function addCompareCommand(command: Command, { terminal }: CliContext): void {
   addCommand(command, 'compare', {
     summary: 'compare two result files, or two arms, question by question',
     examples: [

@@ -8,14 +8,21 @@ import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
-import { failOnWrite, writing } from '../../../runtime/runs/write-failure.ts';
+import { failOnWrite, withWriteErrors } from '../../../runtime/runs/write-failure.ts';
 import type { Arm } from '../../evals/arms/arm.ts';
 import { readCases } from '../../evals/cases/read-cases.ts';
-import { casesOf, type HandedIn, handedInArm, handOut, readHandedIn, strangersIn } from '../../evals/exchange.ts';
-import { readNotedEffort } from '../../evals/noted-effort.ts';
+import { readEffortLog } from '../../evals/effort-log.ts';
+import {
+  casesOf,
+  exportQuestions,
+  readSubmission,
+  type Submission,
+  submissionArm,
+  unknownEntriesIn,
+} from '../../evals/exchange.ts';
 import { openResultStore } from '../../evals/result-store.ts';
 import { runEvals } from '../../evals/run-evals.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { renderEvalOutcome } from '../render/eval-outcome.ts';
@@ -24,7 +31,7 @@ import { withoutControls } from '../render/wrap.ts';
 import { exitCodeOfOutcome } from './eval-exit-code.ts';
 import { CASES } from './eval-questions.ts';
 
-export function addExportCommand(command: Command, { terminal }: CommandLine): void {
+export function addExportCommand(command: Command, { terminal }: CliContext): void {
   addCommand(command, 'export', {
     summary: 'write questions and their files, without the answers',
     description:
@@ -40,7 +47,7 @@ export function addExportCommand(command: Command, { terminal }: CommandLine): v
         const isLarge = large === true;
         const chosen = readCases(shippedPath(cases), { names, large: isLarge });
         await createDirectory(folder, 0o777).catch((error: unknown) => failOnWrite(folder, error));
-        const paths = handOut(chosen, folder, isLarge);
+        const paths = exportQuestions(chosen, folder, isLarge);
         terminal.out.write(`${chosen.length} questions and ${paths.length} files are in ${folder}.\n`);
       },
     );
@@ -62,13 +69,13 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Com
     .option('--cases <folder>', 'folder of YAML case files', CASES)
     .option('--json', 'print each result as JSON, one per line')
     .action(async (paths: string[], { results, cases: folder, json }: GradeFlags) => {
-      const files = paths.map((path) => ({ path, ...readHandedIn(path) }));
+      const files = paths.map((path) => ({ path, ...readSubmission(path) }));
       const large = sizeOf(files);
       const all = readCases(shippedPath(folder), { large });
-      const ignored = [...new Set(files.flatMap((each) => strangersIn(each, all)))];
+      const ignored = [...new Set(files.flatMap((each) => unknownEntriesIn(each, all)))];
       if (ignored.length > 0)
         terminal.err.write(`Ignored unknown questions or fields: ${withoutControls(ignored.join(', '))}.\n`);
-      const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
+      const directory = withWriteErrors(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
       const outcome = await runEvals({
         cases: casesOf(files, all),
         arms: armsOfFiles(files),
@@ -95,7 +102,7 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Com
     });
 }
 
-type SubmissionFile = HandedIn & { readonly path: string };
+type SubmissionFile = Submission & { readonly path: string };
 
 /** Whether the large question size was used; all files must agree. */
 function sizeOf(files: readonly SubmissionFile[]): boolean {
@@ -115,9 +122,9 @@ function sizeOf(files: readonly SubmissionFile[]): boolean {
 function armsOfFiles(files: readonly SubmissionFile[]): Arm[] {
   return files.map((file) => {
     const hasDuplicateName = files.filter(({ agent }) => agent === file.agent).length > 1;
-    return handedInArm(
+    return submissionArm(
       { ...file, agent: hasDuplicateName ? file.path : file.agent },
-      readNotedEffort(file.path),
+      readEffortLog(file.path),
       dirname(file.path),
     );
   });

@@ -5,8 +5,8 @@ import { createDirectory } from '../../../runtime/runs/create-directory.ts';
 import { failOnWrite } from '../../../runtime/runs/write-failure.ts';
 import { readCases } from '../../evals/cases/read-cases.ts';
 import { writeCaseFile } from '../../evals/cases/write-case-file.ts';
-import { FAMILIES, generateCase } from '../../evals/families/catalogue.ts';
-import type { CommandLine } from '../context.ts';
+import { FAMILIES, generateCase } from '../../evals/families/catalog.ts';
+import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { parseInteger } from './parse-integer.ts';
@@ -19,7 +19,7 @@ interface GenerateFlags {
   readonly out?: string;
 }
 
-export function addGenerateCommand(command: Command, { terminal }: CommandLine): void {
+export function addGenerateCommand(command: Command, { terminal }: CliContext): void {
   const families = FAMILIES.map(({ name, unit }) => `${name} (${unit})`).join(', ');
   addCommand(command, 'generate', {
     summary: 'generate a question of any size, with its answer',
@@ -49,7 +49,7 @@ export function addGenerateCommand(command: Command, { terminal }: CommandLine):
     });
 }
 
-export function addListCommand(command: Command, { terminal }: CommandLine): void {
+export function addListCommand(command: Command, { terminal }: CliContext): void {
   addCommand(command, 'list', {
     summary: 'list all cases: topic, id, and the tools that answer them',
   })

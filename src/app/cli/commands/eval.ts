@@ -9,19 +9,19 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
-import { writing } from '../../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../../runtime/runs/write-failure.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import type { Arm } from '../../evals/arms/arm.ts';
-import { callsInTurn } from '../../evals/arms/calls-in-turn.ts';
-import { ARM_NAMES, type ArmServices, createArm, MODEL_ALONE, OFFLINE } from '../../evals/arms/catalogue.ts';
+import { ARM_NAMES, type ArmServices, createArm, MODEL_ALONE, OFFLINE } from '../../evals/arms/catalog.ts';
+import { limitConcurrency } from '../../evals/arms/limit-concurrency.ts';
 import { readCases } from '../../evals/cases/read-cases.ts';
 import { createJudge, type Judge } from '../../evals/grading/judge.ts';
 import { renderHtmlReport } from '../../evals/reports/html-report.ts';
 import { renderJunitReport } from '../../evals/reports/junit-report.ts';
 import { openResultStore } from '../../evals/result-store.ts';
 import { type EvalOutcome, runEvals } from '../../evals/run-evals.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
@@ -116,7 +116,7 @@ function addRunCommand(command: Command, cli: CommandContext): void {
     .action(async (names: string[], flags: EvalFlags) => cli.setExitCode(await run(cli, names, flags)));
 }
 
-async function run(cli: CommandLine, names: readonly string[], flags: EvalFlags): Promise<ExitCode> {
+async function run(cli: CliContext, names: readonly string[], flags: EvalFlags): Promise<ExitCode> {
   const { terminal } = cli;
   const limits = {
     repeats: parseInteger('--repeats', flags.repeats, { max: REPEATS_MAX }),
@@ -124,7 +124,7 @@ async function run(cli: CommandLine, names: readonly string[], flags: EvalFlags)
     spendUsdMax: parseUsd(flags.spendUsd),
   };
   const cases = readCases(shippedPath(flags.cases), { names, large: flags.large === true });
-  const directory = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
+  const directory = withWriteErrors(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
   const bar = createProgressBar(terminal);
   const services = createServices(cli, directory, flags, bar.clear);
   const isLarge = flags.large === true;
@@ -167,7 +167,7 @@ interface EvalServices extends ArmServices {
 }
 
 function createServices(
-  { terminal, registry, runs, version, createExecutor, createPooledExecutor }: CommandLine,
+  { terminal, registry, runs, version, createExecutor, createPooledExecutor }: CliContext,
   directory: string,
   flags: EvalFlags,
   clearBar: () => void,
@@ -182,10 +182,10 @@ function createServices(
   };
   // Questions can include programs to run.
   const pool = createPooledExecutor([directory], directory);
-  const executor = callsInTurn(pool, CONCURRENT_CALLS);
+  const executor = limitConcurrency(pool, CONCURRENT_CALLS);
   const isBatched = flags.batch === true;
   const isLarge = flags.large === true;
-  const longRunning = callsInTurn(createExecutor([directory], LARGE_TIME_LIMIT_MS), CONCURRENT_CALLS);
+  const longRunning = limitConcurrency(createExecutor([directory], LARGE_TIME_LIMIT_MS), CONCURRENT_CALLS);
   // Programs start slowly on a busy machine, so those tools also get the long time limit.
   const startsPrograms = (name: string): boolean =>
     registry.tools.some((tool) => tool.name === name && tool.startsPrograms === true);

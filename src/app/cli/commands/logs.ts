@@ -9,8 +9,8 @@ import type { LogReport } from '../../../../tools/interpret-logs/schema.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
-import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/common-fields.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { expandFiles, globMatcher } from '../input/expand-files.ts';
@@ -75,7 +75,7 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
 }
 
 async function interpret(
-  { terminal, createExecutor }: CommandLine,
+  { terminal, createExecutor }: CliContext,
   sources: readonly string[],
   flags: LogsFlags,
   spool: string,

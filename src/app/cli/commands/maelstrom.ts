@@ -4,7 +4,7 @@
  */
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
-import { listed } from '../../../kernel/format.ts';
+import { formatList } from '../../../kernel/format.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import type { CommandContext } from '../context.ts';
 import { addCommand } from '../help.ts';
@@ -145,7 +145,7 @@ function faultsOf(nemesis: string, nodes: number, seconds: number): readonly str
 function ignoredFlagNotes(flags: MaelstromFlags): string[] {
   const note = (values: Readonly<Record<string, unknown>>, reason: string): string[] => {
     const names = Object.keys(values).filter((name) => values[name] !== undefined);
-    return names.length === 0 ? [] : [`${listed(names)} had no effect: ${reason}.`];
+    return names.length === 0 ? [] : [`${formatList(names)} had no effect: ${reason}.`];
   };
   const { nemesisInterval, logStderr, logNetSend, logNetRecv, nodes, nodeCount } = flags;
   return [

@@ -7,9 +7,9 @@
 import { join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
-import { ANSWER_BYTES_MAX } from '../../../runtime/registry/bound-answer.ts';
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { JsonSchema, ObjectSchema } from '../../../runtime/registry/json-schema.ts';
+import { RESULT_BYTES_MAX } from '../../../runtime/registry/limit-result-size.ts';
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
@@ -49,10 +49,10 @@ export function requestDiagrams(input: unknown, { properties }: ObjectSchema): u
 /** Returns the result with paths in place of file contents; it stays truncated only if it is still too long. */
 export async function writeToFolder(
   folder: string,
-  result: ToolAnswer,
+  result: ToolResult,
   executor: ToolExecutor,
   terminal: Pick<Terminal, 'err'>,
-): Promise<ToolAnswer> {
+): Promise<ToolResult> {
   const full = await restoreResult(result, executor);
   const paths = new Map<string, string>();
   for (const { location, name, text } of findEmbeddedFiles(full, '')) {
@@ -65,8 +65,8 @@ export async function writeToFolder(
     const note = `Nothing was written to ${folder}: the result contains no settings, diagram or page.`;
     return withNotes({ ...result, summary: String(result.summary) }, [note]);
   }
-  const named = withPaths(full, '', paths) as ToolAnswer;
-  return JSON.stringify(named).length <= ANSWER_BYTES_MAX ? named : (withPaths(result, '', paths) as ToolAnswer);
+  const named = withPaths(full, '', paths) as ToolResult;
+  return JSON.stringify(named).length <= RESULT_BYTES_MAX ? named : (withPaths(result, '', paths) as ToolResult);
 }
 
 interface EmbeddedFile {

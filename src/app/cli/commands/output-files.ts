@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
 import { restoreResult } from './restore-result.ts';
@@ -32,11 +32,11 @@ export function outputFiles<Flag extends string>(
  * Writes the files and returns the rest of the result. The summary names any file for which the result has no content.
  */
 export async function writeOutputFiles(
-  result: ToolAnswer,
+  result: ToolResult,
   files: readonly OutputFile[],
   executor: ToolExecutor,
   terminal: Pick<Terminal, 'err'>,
-): Promise<ToolAnswer> {
+): Promise<ToolResult> {
   const isFile = (name: string): boolean => files.some(({ field }) => field === name);
   const full = await restoreResult(result, executor, isFile);
   const unwritten: string[] = [];

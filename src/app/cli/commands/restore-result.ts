@@ -1,25 +1,25 @@
 /** Restores a truncated result by reading the missing content back from its stored run. */
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
-import { withoutNotice } from '../../../runtime/registry/bound-answer.ts';
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
+import { withoutNotice } from '../../../runtime/registry/limit-result-size.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 
 type Parts = ReadonlyMap<string, readonly unknown[]>;
 
 /** Reads only the wanted parts. A part's name is the path of a list or string, such as `configs[2].content`. */
 export async function restoreResult(
-  result: ToolAnswer,
+  result: ToolResult,
   executor: ToolExecutor,
   isWanted: (part: string) => boolean = () => true,
-): Promise<ToolAnswer> {
+): Promise<ToolResult> {
   const run = result.run as { readonly id: string } | undefined;
   if (run === undefined) return result;
   const { parts } = await readRun(executor, { run_id: run.id });
   const names = (parts as readonly { readonly name: string }[]).map(({ name }) => name);
   const stored = new Map<string, readonly unknown[]>();
   for (const name of names.filter(isWanted)) stored.set(name, await readPart(executor, run.id, name));
-  const full = restoreValue(result, '', stored) as ToolAnswer;
+  const full = restoreValue(result, '', stored) as ToolResult;
   return stored.size === names.length ? withoutNotice(full) : full;
 }
 
@@ -55,7 +55,7 @@ async function readPart(executor: ToolExecutor, runId: string, part: string): Pr
   return all;
 }
 
-async function readRun(executor: ToolExecutor, request: object): Promise<ToolAnswer> {
+async function readRun(executor: ToolExecutor, request: object): Promise<ToolResult> {
   const outcome = await executor.call('read_run', request);
   if (!outcome.ok) throw new FailureError(outcome.failure);
   return outcome.value;

@@ -5,14 +5,14 @@
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
-import type { CommandLine } from '../context.ts';
+import type { CliContext } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { createProgressBar } from '../progress-bar.ts';
-import { renderAnswer } from '../render/answer.ts';
 import { pageFor } from '../render/page.ts';
+import { renderResult } from '../render/result.ts';
 
 export interface RunCallOptions {
   readonly json: boolean;
@@ -20,13 +20,13 @@ export interface RunCallOptions {
   readonly folders?: readonly string[];
   readonly timeLimitMs?: number;
   /** Returns the input of a follow-up call that continues this result, or undefined if the result is final. */
-  readonly nextInput?: (result: ToolAnswer) => object | undefined;
+  readonly nextInput?: (result: ToolResult) => object | undefined;
   /** Transforms the result before it is printed, e.g. to move parts of it to files. */
-  readonly postProcess?: (result: ToolAnswer, executor: ToolExecutor) => Promise<ToolAnswer>;
+  readonly postProcess?: (result: ToolResult, executor: ToolExecutor) => Promise<ToolResult>;
 }
 
 export async function runCall(
-  { terminal, createExecutor, interruption: listenForInterrupt }: CommandLine,
+  { terminal, createExecutor, interruption: listenForInterrupt }: CliContext,
   tool: AnyTool,
   input: unknown,
   {
@@ -41,7 +41,7 @@ export async function runCall(
   const bar = createProgressBar(terminal);
   // Other tools have no state to save, so Ctrl-C simply terminates the process.
   const interruption = isResumable(tool) ? listenForInterrupt() : undefined;
-  const call = async (each: unknown): Promise<ToolAnswer> => {
+  const call = async (each: unknown): Promise<ToolResult> => {
     const outcome = await executor.call(tool.name, each, defined({ progress: bar.report, interruption }));
     bar.clear();
     if (!outcome.ok) throw new FailureError(outcome.failure);
@@ -54,7 +54,7 @@ export async function runCall(
     // The sequence of calls is equivalent to the first call with a longer time limit.
     const value = await postProcess({ ...last, reproduce: first.reproduce }, executor);
     const page = pageFor(terminal.out, terminal.environment);
-    terminal.out.write(json ? `${renderOutcome({ ok: true, value })}\n` : renderAnswer(value, page));
+    terminal.out.write(json ? `${renderOutcome({ ok: true, value })}\n` : renderResult(value, page));
     if (interruption?.aborted === true) terminal.err.write(describeInterrupt(value));
     return exitCodeOf({ ok: true, value });
   } finally {
@@ -66,7 +66,7 @@ function isResumable(tool: AnyTool): boolean {
   return 'continue' in tool.input.shape;
 }
 
-function describeInterrupt({ checkpoint }: ToolAnswer): string {
+function describeInterrupt({ checkpoint }: ToolResult): string {
   return typeof checkpoint === 'string'
     ? `Interrupted. The search can be resumed from checkpoint ${checkpoint}.\n`
     : 'Interrupted.\n';

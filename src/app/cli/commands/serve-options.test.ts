@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
-import type { CommandLine } from '../context.ts';
+import type { CliContext } from '../context.ts';
 import { addServeCommand } from './serve.ts';
 import { quickServeOptions, type ServeOptions } from './serve-options.ts';
 
@@ -18,7 +18,7 @@ async function parseFully(args: readonly string[]): Promise<ServeOptions | strin
     options = parsed;
   };
   const program = new Command().exitOverride().configureOutput({ writeErr: () => {} });
-  addServeCommand(program, { registry, terminal: { environment: {} }, serve } as unknown as CommandLine);
+  addServeCommand(program, { registry, terminal: { environment: {} }, serve } as unknown as CliContext);
   for (const command of program.commands) command.exitOverride().configureOutput({ writeErr: () => {} });
   try {
     await program.parseAsync(args, { from: 'user' });

@@ -8,7 +8,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { attempt, fail } from '../../../kernel/failure.ts';
 import { selectTools } from '../../../runtime/registry/tool-groups.ts';
 import type { ToolRegistry } from '../../../runtime/registry/tool-registry.ts';
-import { type AnswerFormat, RESPONSE_FORMATS } from '../../../runtime/runs/answer-format.ts';
+import { RESPONSE_FORMATS, type ResponseFormat } from '../../../runtime/runs/response-format.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
 
 export interface ServeOptions {
@@ -17,7 +17,7 @@ export interface ServeOptions {
   /** Folder whose programs `test_implementation` may start. Absent: that tool is not served. */
   readonly programsFolder?: string;
   /** The default response format; `concise` if absent. */
-  readonly answers?: AnswerFormat;
+  readonly answers?: ResponseFormat;
   /** Names of tools and groups; all tools when absent. */
   readonly tools?: readonly string[];
   /** Unparsed server limits, e.g. `threads=4`. */
@@ -96,7 +96,7 @@ export function commonOptions({ files, run, answers, tools }: CommonFlags, regis
 }
 
 /** Also used by `quorate ask`, which has the same flag. */
-export function parseResponseFormat(text: string): AnswerFormat {
+export function parseResponseFormat(text: string): ResponseFormat {
   const format = RESPONSE_FORMATS.find((each) => each === text);
   if (format !== undefined) return format;
   return fail('input/invalid', {

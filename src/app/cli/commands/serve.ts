@@ -5,8 +5,8 @@ import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { TOOL_GROUPS } from '../../../runtime/registry/tool-groups.ts';
-import { RESPONSE_FORMATS } from '../../../runtime/runs/answer-format.ts';
-import type { CommandLine } from '../context.ts';
+import { RESPONSE_FORMATS } from '../../../runtime/runs/response-format.ts';
+import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { type CommonFlags, commonOptions, type ServeOptions } from './serve-options.ts';
 
@@ -40,7 +40,7 @@ const ISSUER_FLAGS = { jwksUrl: '--jwks-url', audience: '--audience' } as const;
 const LOOPBACK = '127.0.0.1';
 const PORT_MAX = 65_535;
 
-export function addServeCommand(program: Command, cli: CommandLine): void {
+export function addServeCommand(program: Command, cli: CliContext): void {
   const collect = (value: string, earlier: readonly string[] | true = []): readonly string[] =>
     earlier === true ? [value] : [...earlier, value];
   const overridden: string[] = [];
@@ -109,7 +109,7 @@ export function addServeCommand(program: Command, cli: CommandLine): void {
     });
 }
 
-function serveOptions(flags: ServeFlags, { registry, terminal }: CommandLine): ServeOptions {
+function serveOptions(flags: ServeFlags, { registry, terminal }: CliContext): ServeOptions {
   requirePrerequisite('--http', flags.http, HTTP_FLAGS, flags);
   const { files, limit: limits, ...others } = flags;
   const common = {

@@ -10,7 +10,7 @@ import { findHost, hostFile } from '../../setup/find-host.ts';
 import { HOSTS } from '../../setup/host-table.ts';
 import { instructions, report } from '../../setup/instructions.ts';
 import { startCommand } from '../../setup/start-command.ts';
-import type { CommandLine } from '../context.ts';
+import type { CliContext } from '../context.ts';
 import { checkNode } from '../doctor/checks.ts';
 import { addCommand } from '../help.ts';
 
@@ -28,7 +28,7 @@ interface SetupFlags {
  */
 const SERVER_NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
 
-export function addSetupCommand(program: Command, { terminal, installation, nodeVersion }: CommandLine): void {
+export function addSetupCommand(program: Command, { terminal, installation, nodeVersion }: CliContext): void {
   addCommand(program, 'setup', {
     summary: 'add the MCP server to Claude, Cursor, VS Code and others',
     description:

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
-import { reportOnSimulation } from '../../../../tools/run-simulation/report.ts';
+import { handleRunSimulation } from '../../../../tools/run-simulation/handler.ts';
 import { simulationRequestSchema } from '../../../../tools/run-simulation/schema.ts';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { ANSWER_BYTES_MAX } from '../../../runtime/registry/bound-answer.ts';
+import { RESULT_BYTES_MAX } from '../../../runtime/registry/limit-result-size.ts';
 import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
 import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
 import { runCommandLine } from '../command-line.ts';
@@ -53,7 +53,7 @@ describe('files', () => {
       ...['--svg', paths.svg, '--html', paths.html, '--shiviz', paths.shiviz],
     );
     expect(exitCode).toBe(0);
-    const full = await reportOnSimulation(
+    const full = await handleRunSimulation(
       simulationRequestSchema.parse({
         protocol: 'abd-register',
         nodes: 3,
@@ -66,7 +66,7 @@ describe('files', () => {
     );
     const files = [paths.svg, paths.html, paths.shiviz].map((path) => readFileSync(path, 'utf8'));
     expect(files).toEqual([full.space_time_svg, full.page_html, full.shiviz]);
-    expect(files.join('').length).toBeGreaterThan(3 * ANSWER_BYTES_MAX);
+    expect(files.join('').length).toBeGreaterThan(3 * RESULT_BYTES_MAX);
     expect(files[0]).toMatch(/^<svg(?:.|\n)*<\/svg>\s*$/);
     expect(files[1]).toMatch(/<\/html>\s*$/);
     expect(err).toContain(`wrote ${paths.shiviz}`);

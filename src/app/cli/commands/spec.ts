@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
@@ -68,7 +68,7 @@ export function addSpecCommand(program: Command, cli: CommandContext): void {
     });
 }
 
-async function check(cli: CommandLine, file: string, flags: SpecFlags): Promise<ExitCode> {
+async function check(cli: CliContext, file: string, flags: SpecFlags): Promise<ExitCode> {
   const tool = cli.registry.find('check_specification');
   const config = flags.config === undefined ? undefined : resolve(flags.config);
   const { path, readable } = specificationFiles(resolve(file), config);

@@ -5,13 +5,13 @@ import type { Command } from 'commander';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { createTextFiles, rootsOfDirectory } from '../../../runtime/runs/text-files.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
-import type { CommandContext, CommandLine } from '../context.ts';
+import type { CliContext, CommandContext } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
 import { createProgressBar, type ProgressBar } from '../progress-bar.ts';
-import { renderAnswer } from '../render/answer.ts';
 import { pageFor } from '../render/page.ts';
+import { renderResult } from '../render/result.ts';
 import { withoutControls } from '../render/wrap.ts';
 import type { Terminal } from '../terminal.ts';
 import { parseInteger } from './parse-integer.ts';
@@ -62,7 +62,7 @@ export function addSweepCommand(program: Command, cli: CommandContext): void {
     });
 }
 
-async function runSweepCommand(cli: CommandLine, { sweep, notes }: SweepPlan, flags: SweepFlags): Promise<ExitCode> {
+async function runSweepCommand(cli: CliContext, { sweep, notes }: SweepPlan, flags: SweepFlags): Promise<ExitCode> {
   const { terminal, version, stateDirectory, createJobRunner } = cli;
   const directory = resolve();
   const fileRoots = [...rootsOfDirectory(directory), ...flags.files.map((folder) => existingFolder(folder))];
@@ -95,7 +95,7 @@ async function runSweepCommand(cli: CommandLine, { sweep, notes }: SweepPlan, fl
   const report = { ...withNotes(result, notes) };
   if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
   const page = pageFor(terminal.out, terminal.environment);
-  terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderAnswer(report, page));
+  terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderResult(report, page));
   return exitCodeOf({ ok: true, value: report });
 }
 
@@ -117,7 +117,7 @@ interface WorkerFlags {
   readonly files: readonly string[];
 }
 
-export function addWorkerCommand(program: Command, cli: CommandLine): void {
+export function addWorkerCommand(program: Command, cli: CliContext): void {
   addCommand(program, 'worker', {
     summary: 'run sweep jobs from a queue',
     description:

@@ -11,7 +11,7 @@ import { repeatable } from '../input/repeatable.ts';
 import { loadReplayInput } from '../input/replay-input.ts';
 import { splitShellWords } from '../input/shell-words.ts';
 import { withoutReplay } from '../render/test-run.ts';
-import { renderTrialJunit } from '../render/trial-junit.ts';
+import { renderTestRunJunit } from '../render/test-run-junit.ts';
 import { type FileFlags, type OutputFile, outputFiles, writeOutputFiles, writeText } from './output-files.ts';
 import { runCall } from './run-call.ts';
 
@@ -133,7 +133,7 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
       const { terminal } = cli;
       const seconds = (terminal.nowMs() - startMs) / 1_000;
       const annotated = withNotes({ ...result, summary: String(result.summary) }, notes);
-      const report = renderTrialJunit(annotated, `quorate test ${programArgs.join(' ')}`.trim(), seconds);
+      const report = renderTestRunJunit(annotated, `quorate test ${programArgs.join(' ')}`.trim(), seconds);
       if (flags.junit !== undefined) await writeText(flags.junit, report, terminal);
       const remaining = await writeOutputFiles(annotated, files, executor, terminal);
       return flags.json === true ? remaining : withoutReplay(remaining);

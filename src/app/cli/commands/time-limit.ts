@@ -1,7 +1,7 @@
 /** The time limit for calls that read files. It grows with the file size and may exceed a host's timeout. */
 import { statSync } from 'node:fs';
 import { fail } from '../../../kernel/failure.ts';
-import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/answer.ts';
+import { TIME_LIMIT_MS_MAX } from '../../../runtime/schemas/common-fields.ts';
 
 const BYTES_PER_MS = 1000;
 

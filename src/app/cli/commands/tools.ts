@@ -5,7 +5,7 @@ import { describeTool, type ToolExample } from '../../../runtime/registry/define
 import { inputSchemaOf, outputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import { type SchemaRow, schemaRows } from '../../../runtime/registry/schema-rows.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
-import type { CommandLine } from '../context.ts';
+import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { indented, narrower } from '../render/layout.ts';
 import { type Page, pageFor } from '../render/page.ts';
@@ -17,7 +17,7 @@ interface ToolsFlags {
   readonly answer?: true;
 }
 
-export function addToolsCommand(program: Command, { registry, terminal }: CommandLine): void {
+export function addToolsCommand(program: Command, { registry, terminal }: CliContext): void {
   addCommand(program, 'tools', {
     summary: 'list the tools, or describe one',
     description: 'Lists the tools. With a name, shows the parameters and result fields of that tool, with examples.',

@@ -6,7 +6,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import type { ToolRegistry } from '../../../runtime/registry/tool-registry.ts';
 import { createDirectory } from '../../../runtime/runs/create-directory.ts';
-import { programIn } from '../../../runtime/runs/find-program.ts';
+import { findExecutable } from '../../../runtime/runs/find-program.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 
 export interface CheckResult {
@@ -78,7 +78,7 @@ export function checkProgram(
   environment: Readonly<Record<string, string | undefined>>,
 ): CheckResult {
   const subject = `${name} (${purpose})`;
-  const path = programIn((environment.PATH ?? '').split(delimiter), name);
+  const path = findExecutable((environment.PATH ?? '').split(delimiter), name);
   if (path !== undefined) return { status: 'ok', subject, detail: path };
   return { status: 'absent', subject, detail: 'not on the PATH; optional' };
 }

@@ -3,13 +3,13 @@
  */
 import { type Effort, effortByFamily } from '../../evals/effort.ts';
 import type { EvalResult } from '../../evals/result-store.ts';
-import type { EvalOutcome, LeftOut } from '../../evals/run-evals.ts';
-import { type ArmSummary, type Comparison, rateOf, summarize } from '../../evals/summary.ts';
+import type { EvalOutcome, SkipReason } from '../../evals/run-evals.ts';
+import { type ArmSummary, type Comparison, costPerCorrectAnswer, summarize } from '../../evals/summary.ts';
 import type { Page } from './page.ts';
 import { renderTable, type Table } from './table.ts';
 import { withoutControls, wrapText } from './wrap.ts';
 
-export function renderEvalOutcome({ results, leftOut, spentUsd }: EvalOutcome, page: Page): string {
+export function renderEvalOutcome({ results, skipped: leftOut, spentUsd }: EvalOutcome, page: Page): string {
   const summaries = summarize(results);
   const paid = summaries.filter(({ spent }) => spent.tokens > 0);
   const wrap = (text: string): string[] => wrapText(withoutControls(text), page.columns);
@@ -31,20 +31,22 @@ function tableLines({ head, rows }: Table, page: Page): readonly string[] {
 
 /** Compares the arms side by side. Effort is shown for correct answers first, then for wrong answers. */
 function familyLines(results: readonly EvalResult[], page: Page): readonly string[] {
-  const rows = effortByFamily(results).map(({ family, arm, right, asked, interval, ofRight, ofWrong }) => {
-    const pair = (of: (effort: Effort) => number, digits = 0): string =>
-      [ofRight, ofWrong].map((each) => (each === undefined ? '–' : of(each).toFixed(digits))).join(' / ');
-    return [
-      family,
-      arm,
-      `${right} of ${asked}`,
-      `${percent(interval.low)} to ${percent(interval.high)}`,
-      pair(({ written }) => written),
-      pair(({ read }) => read),
-      pair(({ calls }) => calls, 1),
-      pair(({ seconds }) => seconds, 1),
-    ];
-  });
+  const rows = effortByFamily(results).map(
+    ({ family, arm, right, asked, interval, correctEffort: ofRight, incorrectEffort: ofWrong }) => {
+      const pair = (of: (effort: Effort) => number, digits = 0): string =>
+        [ofRight, ofWrong].map((each) => (each === undefined ? '–' : of(each).toFixed(digits))).join(' / ');
+      return [
+        family,
+        arm,
+        `${right} of ${asked}`,
+        `${percent(interval.low)} to ${percent(interval.high)}`,
+        pair(({ written }) => written),
+        pair(({ read }) => read),
+        pair(({ calls }) => calls, 1),
+        pair(({ seconds }) => seconds, 1),
+      ];
+    },
+  );
   const head = ['family', 'arm', 'correct', '95% interval', 'written', 'read', 'calls', 'seconds'];
   const note = 'Characters written and read, calls and seconds: mean for correct answers / mean for wrong answers.';
   return [...tableLines({ head, rows }, page), ...wrapText(note, page.columns)];
@@ -92,7 +94,7 @@ function tableOf(summaries: readonly ArmSummary[]) {
     head: ['arm', 'correct', 'asked', '95% interval', 'not covered', 'errors'],
     rows: summaries.map((each) => [
       each.arm,
-      String(each.right),
+      String(each.correct),
       String(each.asked),
       `${percent(each.interval.low)} to ${percent(each.interval.high)}`,
       String(each.notCovered),
@@ -103,7 +105,7 @@ function tableOf(summaries: readonly ArmSummary[]) {
 
 function ratesOf(summaries: readonly ArmSummary[]) {
   const rows = summaries.map((each) => {
-    const { tokens, calls, seconds, usd } = rateOf(each);
+    const { tokens, calls, seconds, usd } = costPerCorrectAnswer(each);
     return [each.arm, tokens, calls, seconds, usd];
   });
   return { head: ['per correct answer', 'tokens', 'calls', 'seconds', 'dollars'], rows };
@@ -114,15 +116,15 @@ function repeatsOf({ arm, repeats, passAtK, passHatK }: ArmSummary): string[] {
   return [`${arm}: ${percent(passAtK)} correct at least once in ${repeats} attempts, ${percent(passHatK)} always.`];
 }
 
-const REASONS: Readonly<Record<LeftOut, string>> = {
+const REASONS: Readonly<Record<SkipReason, string>> = {
   spent: 'the --spend-usd budget is exhausted',
   price_unknown: 'the price of the model is unknown, so --spend-usd cannot be enforced',
   interrupted: 'interrupted',
   arm_failed: 'too many consecutive requests failed',
 };
 
-function describeSkipped(leftOut: readonly LeftOut[]): string[] {
-  return (Object.keys(REASONS) as LeftOut[]).flatMap((reason) => {
+function describeSkipped(leftOut: readonly SkipReason[]): string[] {
+  return (Object.keys(REASONS) as SkipReason[]).flatMap((reason) => {
     const count = leftOut.filter((each) => each === reason).length;
     return count === 0
       ? []
@@ -143,7 +145,7 @@ export interface ResultSet {
 
 export function renderComparison(
   resultSets: readonly ResultSet[],
-  { common, rightA, rightB, onlyA, onlyB, pValue }: Comparison,
+  { common, correctA: rightA, correctB: rightB, onlyA, onlyB, pValue }: Comparison,
   page: Page,
 ): string {
   const [a, b] = resultSets.map(({ name }) => name);

@@ -5,7 +5,7 @@
 
 import type { LogReport } from '../../../../tools/interpret-logs/schema.ts';
 import { plural } from '../../../kernel/format.ts';
-import { measuredTime } from '../../../kernel/measured-time.ts';
+import { formatMeasuredTime } from '../../../kernel/measured-time.ts';
 import { bullets, hanging, indented, narrower } from './layout.ts';
 import type { Page } from './page.ts';
 import { withoutControls, wrapText } from './wrap.ts';
@@ -132,5 +132,5 @@ function eventText({ time = '', node, type, about, term, detail, source, line, c
 }
 
 function clockText({ node, offset_ms: offset, uncertainty_ms: uncertainty }: LogReport['clock_skew'][number]): string {
-  return `the clock of ${node} was ${measuredTime(Math.abs(offset), uncertainty)} ${offset > 0 ? 'ahead' : 'behind'}`;
+  return `the clock of ${node} was ${formatMeasuredTime(Math.abs(offset), uncertainty)} ${offset > 0 ? 'ahead' : 'behind'}`;
 }

@@ -1,6 +1,6 @@
 /** Removes the exact fault schedule from human-readable output; `--replay` reads it from the `--json` output. */
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 
-export function withoutReplay(result: ToolAnswer): ToolAnswer {
+export function withoutReplay(result: ToolResult): ToolResult {
   return Object.fromEntries(Object.entries(result).filter(([name]) => name !== 'replay'));
 }

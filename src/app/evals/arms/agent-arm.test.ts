@@ -7,7 +7,7 @@ import { createInProcessExecutor } from '../../../runtime/runs/in-process-execut
 import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
 import type { ModelBackend, ModelRequest } from '../../agent/backend.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
-import { ARM_NAMES, createArm } from './catalogue.ts';
+import { ARM_NAMES, createArm } from './catalog.ts';
 import { createCodeTool } from './code-tool.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-arm-'));

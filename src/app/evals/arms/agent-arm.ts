@@ -9,7 +9,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { renderFailure } from '../../../kernel/failure.ts';
 import type { RunReader, RunWriter } from '../../../runtime/registry/define-tool.ts';
 import type { AgentTool } from '../../agent/agent-tools.ts';
-import { type Asked, ask, refusalText } from '../../agent/ask.ts';
+import { type AskResult, ask, formatRefusal } from '../../agent/ask.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
 import type { Entry } from '../../agent/conversation.ts';
 import { FINAL_ANSWER } from '../../agent/final-answer.ts';
@@ -80,8 +80,9 @@ function schemaOf(value: unknown): z.ZodType {
   return z.string();
 }
 
-function answerOf({ ending, answer, failure, refusal, usage, costUsd }: Asked, steps: readonly Step[]): ArmAnswer {
-  const reason = failure === undefined ? `${ending.replace('_', ' ')}${refusalText(refusal)}` : renderFailure(failure);
+function answerOf({ ending, answer, failure, refusal, usage, costUsd }: AskResult, steps: readonly Step[]): ArmAnswer {
+  const reason =
+    failure === undefined ? `${ending.replace('_', ' ')}${formatRefusal(refusal)}` : renderFailure(failure);
   return {
     steps,
     tokens: { input: usage.input + usage.cacheRead + usage.cacheWrite, output: usage.output },

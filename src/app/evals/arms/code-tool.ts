@@ -8,7 +8,7 @@
 import { spawn } from 'node:child_process';
 import { allowedNodeEnvironmentFlags, execPath } from 'node:process';
 import { attempt, fail, type Result } from '../../../kernel/failure.ts';
-import type { ToolAnswer } from '../../../runtime/registry/define-tool.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { AgentTool } from '../../agent/agent-tools.ts';
 
 const TIME_LIMIT_MS = 60_000;
@@ -47,7 +47,7 @@ function codeOf(input: unknown): string {
   });
 }
 
-function run(code: string, directory: string, signal: AbortSignal): Promise<Result<ToolAnswer>> {
+function run(code: string, directory: string, signal: AbortSignal): Promise<Result<ToolResult>> {
   const permission = allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission';
   const flags = [permission, `--allow-fs-read=${directory}/*`, `--max-old-space-size=${MEMORY_MB}`, '--no-warnings'];
   return new Promise((resolve) => {

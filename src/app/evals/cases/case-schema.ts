@@ -5,9 +5,9 @@
  */
 import * as z from 'zod';
 import { PARSER_NAMES } from '../grading/real-parsers.ts';
-import { outageSchema } from '../recovery/try-recovery.ts';
+import { outageSchema } from '../recovery/check-recovery.ts';
 import { PROGRAM_NAMES } from '../settings/check-settings.ts';
-import { requirementSchema } from '../settings/wish.ts';
+import { requirementSchema } from '../settings/requirement.ts';
 
 const jsonSchema = z.json();
 const answerSchema = z.record(z.string().min(1), jsonSchema);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { attempt, renderFailure } from '../../../kernel/failure.ts';
-import { FAMILIES, generateCase } from '../families/catalogue.ts';
+import { FAMILIES, generateCase } from '../families/catalog.ts';
 import { type CaseSelection, readCases } from './read-cases.ts';
 
 let folder = '';

@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import type * as z from 'zod';
 import { defined } from '../../../kernel/defined.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { generateCase } from '../families/catalogue.ts';
+import { generateCase } from '../families/catalog.ts';
 import { caseFileSchema, caseKinds, type GeneratedCase, type WrittenCase } from './case-schema.ts';
 import type { EvalCase } from './eval-case.ts';
 

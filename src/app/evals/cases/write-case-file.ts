@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
-import { writing } from '../../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../../runtime/runs/write-failure.ts';
 
 /** Writes a file that a question refers to. Files that start with `#!` are made executable. */
 export function writeCaseFile(path: string, text: string): void {
-  writing(path, () => writeFileSync(path, text, text.startsWith('#!') ? { mode: 0o755 } : {}));
+  withWriteErrors(path, () => writeFileSync(path, text, text.startsWith('#!') ? { mode: 0o755 } : {}));
 }

@@ -7,8 +7,8 @@
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { DirectCall } from '../cases/case-schema.ts';
+import { type Outage, peerUrlOf } from '../recovery/check-recovery.ts';
 import { DATA_DIR } from '../recovery/etcd-commands.ts';
-import { type Outage, peerUrlOf } from '../recovery/try-recovery.ts';
 import { type Family, type Instance, upTo } from './family.ts';
 
 export const etcdRecovery: Family = { name: 'etcd-recovery', unit: 'members', sizeMin: 3, sizeMax: 9, generate };

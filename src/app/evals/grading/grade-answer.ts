@@ -6,7 +6,7 @@
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { renderReceived } from '../../../kernel/failure.ts';
 import type { AnswerFields, Grading } from '../cases/case-schema.ts';
-import { checkRecovery } from '../recovery/try-recovery.ts';
+import { checkRecovery } from '../recovery/check-recovery.ts';
 import { checkSettings } from '../settings/check-settings.ts';
 import { parseWith } from './real-parsers.ts';
 import { selectValue } from './selector.ts';

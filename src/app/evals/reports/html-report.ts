@@ -4,7 +4,7 @@
  */
 import type { EvalCase } from '../cases/eval-case.ts';
 import type { EvalResult } from '../result-store.ts';
-import { armsOf, compareResults, rateOf, summarize } from '../summary.ts';
+import { armsOf, compareResults, costPerCorrectAnswer, summarize } from '../summary.ts';
 
 export function renderHtmlReport(results: readonly EvalResult[], cases: readonly EvalCase[]): string {
   const answered = cases
@@ -63,12 +63,12 @@ function renderArms(results: readonly EvalResult[]): string {
   const summaries = summarize(results);
   const shares = summaries.map((arm) => [
     arm.arm,
-    `${arm.right} of ${arm.asked}`,
+    `${arm.correct} of ${arm.asked}`,
     `${percent(arm.interval.low)} to ${percent(arm.interval.high)}`,
     `${percent(arm.passAtK)} / ${percent(arm.passHatK)} of ${arm.repeats}`,
     ...[arm.notCovered, arm.errors, arm.trajectoryDeviations, arm.unsourced].map(String),
   ]);
-  const rates = summaries.map((arm) => [arm.arm, ...Object.values(rateOf(arm))]);
+  const rates = summaries.map((arm) => [arm.arm, ...Object.values(costPerCorrectAnswer(arm))]);
   const arms = armsOf(results);
   const pairs = arms.flatMap((a, index) => arms.slice(index + 1).map((b) => [a, b] as const));
   const head = [
@@ -100,7 +100,7 @@ function renderTopics(results: readonly EvalResult[]): string {
     topic,
     ...arms.map((arm) => {
       const [summary] = summarize(results.filter((result) => result.topic === topic && result.arm === arm));
-      return summary === undefined || summary.asked === 0 ? '–' : `${summary.right} of ${summary.asked}`;
+      return summary === undefined || summary.asked === 0 ? '–' : `${summary.correct} of ${summary.asked}`;
     }),
   ]);
   return table(['topic', ...arms], rows);

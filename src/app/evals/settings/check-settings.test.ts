@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { generateCase } from '../families/catalogue.ts';
+import { generateCase } from '../families/catalog.ts';
 import { gradeAnswer } from '../grading/grade-answer.ts';
 
 /** Questions about a gRPC server restart, NGINX and Envoy. */

@@ -4,7 +4,7 @@ import { ENVOY } from './envoy.ts';
 import { GRPC_CLIENT } from './grpc-client.ts';
 import { NGINX } from './nginx.ts';
 import type { Program } from './program.ts';
-import { type Requirement, violationOf } from './wish.ts';
+import { type Requirement, violationOf } from './requirement.ts';
 
 const PROGRAMS = { 'grpc-js': GRPC_CLIENT, nginx: NGINX, envoy: ENVOY } satisfies Readonly<Record<string, Program>>;
 

@@ -6,7 +6,7 @@
  */
 import type * as grpcJs from '@grpc/grpc-js';
 import { CALL_TIMEOUT_MS, installedModule, type Program, type SettingsError, withoutFences } from './program.ts';
-import { failureOf, type ObservedCall, type Situation, sum } from './wish.ts';
+import { failureOf, type ObservedCall, type Scenario, sum } from './requirement.ts';
 
 export const GRPC_CLIENT: Program = {
   title: 'grpc-js',
@@ -87,7 +87,7 @@ function patchJitter(): boolean {
   return true;
 }
 
-async function callServer(settings: string, situation: Situation, jitter: number): Promise<readonly ObservedCall[]> {
+async function callServer(settings: string, situation: Scenario, jitter: number): Promise<readonly ObservedCall[]> {
   const grpc = installedModule('@grpc/grpc-js') as typeof grpcJs;
   const { address, stop } = await startServer(grpc, situation);
   const client = new grpc.Client(address, grpc.credentials.createInsecure(), { 'grpc.service_config': settings });
@@ -125,7 +125,7 @@ async function observeCall(
 
 async function startServer(
   grpc: typeof grpcJs,
-  situation: Situation,
+  situation: Scenario,
 ): Promise<{ readonly address: string; readonly stop: () => void }> {
   const server = new grpc.Server();
   const bytes = {

@@ -7,7 +7,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { CALL_TIMEOUT_MS } from './program.ts';
-import { failureOf, type ObservedCall, type Situation } from './wish.ts';
+import { failureOf, type ObservedCall, type Scenario } from './requirement.ts';
 
 /** Identifies the call to which an attempt belongs. */
 const CALL_HEADER = 'x-call';
@@ -20,7 +20,7 @@ export interface HttpServers {
   readonly stop: () => void;
 }
 
-export async function startHttpServers(folder: string, count: number, situation: Situation): Promise<HttpServers> {
+export async function startHttpServers(folder: string, count: number, situation: Scenario): Promise<HttpServers> {
   const attempts = new Map<string, number>();
   let allArrived = (): void => {};
   // Hold failures until all concurrent calls have arrived, so that they fail together even on a busy machine.

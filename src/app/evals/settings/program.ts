@@ -3,7 +3,7 @@
  * failures.
  */
 import { createRequire } from 'node:module';
-import type { ObservedCall, Situation } from './wish.ts';
+import type { ObservedCall, Scenario } from './requirement.ts';
 
 export interface Program {
   /** The name used in messages. */
@@ -13,7 +13,7 @@ export interface Program {
   /** Validates the settings with the program itself. */
   readonly check: (settings: string) => Promise<SettingsError | undefined>;
   /** The observed calls of each run. A program with randomized behavior runs once per extreme. */
-  readonly observe: (settings: string, situation: Situation) => Promise<readonly (readonly ObservedCall[])[]>;
+  readonly observe: (settings: string, situation: Scenario) => Promise<readonly (readonly ObservedCall[])[]>;
 }
 
 export interface ParsedSettings {

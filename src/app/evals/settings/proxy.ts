@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isListening, startHttpServers } from './http-servers.ts';
 import type { Program, SettingsError } from './program.ts';
-import type { ObservedCall, Situation } from './wish.ts';
+import type { ObservedCall, Scenario } from './requirement.ts';
 
 const OUTPUT_LENGTH_MAX = 400;
 
@@ -62,7 +62,7 @@ async function check(proxy: ProxyKind, settings: string, folder: string): Promis
 async function observe(
   proxy: ProxyKind,
   settings: string,
-  situation: Situation,
+  situation: Scenario,
   folder: string,
 ): Promise<readonly ObservedCall[]> {
   const servers = await startHttpServers(folder, proxy.serverCount, situation);

@@ -11,7 +11,7 @@
 import { createServer, type Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { McpServerFactory } from '@modelcontextprotocol/server';
-import { ENDPOINT_PATH, handleRequest } from './answer-request.ts';
+import { ENDPOINT_PATH, handleRequest } from './handle-request.ts';
 import { isLoopback, urlHostname } from './host-guard.ts';
 import { type HttpOptions, openService, type Service } from './http-service.ts';
 import { respondOnSocket, unreadableRequest } from './unreadable-request.ts';

@@ -1,4 +1,4 @@
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 /** The logistic approximation of the normal tail: 1 / (1 + e^(1.5976 y + 0.070566 y³)). */
 const TAIL = { linear: 1.5976, cubic: 0.070566 } as const;
@@ -9,10 +9,10 @@ export const akka: Product = {
   aliases: ['akka-cluster'],
   elections: {
     settings: [
-      { name: 'heartbeat-interval', standard: 1000, grows: true },
-      { name: 'acceptable-heartbeat-pause', standard: 3000, grows: true },
-      { name: 'min-std-deviation', standard: 100, grows: true },
-      { name: 'stable-after', standard: 20_000, grows: true },
+      { name: 'heartbeat-interval', defaultValue: 1000, scalesWithLatency: true },
+      { name: 'acceptable-heartbeat-pause', defaultValue: 3000, scalesWithLatency: true },
+      { name: 'min-std-deviation', defaultValue: 100, scalesWithLatency: true },
+      { name: 'stable-after', defaultValue: 20_000, scalesWithLatency: true },
     ],
     heartbeat: { 'heartbeat-interval': 1 },
     timeout: {

@@ -4,12 +4,12 @@ export const elections: ElectionSettings = {
   settings: [
     {
       name: 'phi_convict_threshold',
-      standard: 8,
+      defaultValue: 8,
       // Intervals are modeled as exponential, so each unit of phi is ln 10 intervals. Gossip runs once per second.
       unit: 1000 * Math.LN10,
       min: 5,
       max: 16,
-      grows: true,
+      scalesWithLatency: true,
     },
   ],
   heartbeat: { ms: 1000 },

@@ -1,5 +1,5 @@
 /** Ceph monitors: the monitor log, the cluster log, and errors of clients that look for a monitor. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const cephMon: Product = {
   title: 'Ceph monitors',

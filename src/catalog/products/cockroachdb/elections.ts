@@ -12,22 +12,22 @@ const cockroachLease = (setting: string, roundTrips: readonly { part: string; co
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'COCKROACH_RAFT_TICK_INTERVAL', standard: 500, grows: true },
+    { name: 'COCKROACH_RAFT_TICK_INTERVAL', defaultValue: 500, scalesWithLatency: true },
     {
       name: 'COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS',
-      standard: 2,
+      defaultValue: 2,
       unit: 'COCKROACH_RAFT_TICK_INTERVAL',
-      grows: false,
+      scalesWithLatency: false,
     },
     {
       name: 'COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS',
-      standard: 4,
+      defaultValue: 4,
       unit: 'COCKROACH_RAFT_TICK_INTERVAL',
-      grows: false,
+      scalesWithLatency: false,
     },
-    { name: 'COCKROACH_RANGE_LEASE_DURATION', standard: 6000, grows: true },
-    { name: 'COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL', standard: 1000, grows: true },
-    { name: 'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION', standard: 3000, grows: true },
+    { name: 'COCKROACH_RANGE_LEASE_DURATION', defaultValue: 6000, scalesWithLatency: true },
+    { name: 'COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL', defaultValue: 1000, scalesWithLatency: true },
+    { name: 'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION', defaultValue: 3000, scalesWithLatency: true },
   ],
   heartbeat: { COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS: 1 },
   timeout: { COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS: 1 },

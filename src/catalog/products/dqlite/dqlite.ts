@@ -2,7 +2,7 @@
  * Logs of dqlite's Go client, in applications such as LXD and MicroK8s. The client tries each server in turn to find
  * the leader.
  */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const dqlite: Product = {
   title: 'dqlite',

@@ -4,9 +4,9 @@ const CHECK = 'cluster.fault_detection.leader_check';
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: `${CHECK}.interval`, standard: 1000, min: 100, grows: true },
-    { name: `${CHECK}.timeout`, standard: 10_000, min: 1, grows: true },
-    { name: `${CHECK}.retry_count`, standard: 3, unit: `${CHECK}.timeout`, min: 1, grows: false },
+    { name: `${CHECK}.interval`, defaultValue: 1000, min: 100, scalesWithLatency: true },
+    { name: `${CHECK}.timeout`, defaultValue: 10_000, min: 1, scalesWithLatency: true },
+    { name: `${CHECK}.retry_count`, defaultValue: 3, unit: `${CHECK}.timeout`, min: 1, scalesWithLatency: false },
   ],
   heartbeat: { [`${CHECK}.interval`]: 1 },
   pings: true,

@@ -1,7 +1,7 @@
 /**
  * Messages of the Erlang runtime and its Mnesia database, as they appear in the logs of RabbitMQ, ejabberd and others.
  */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const erlang: Product = {
   title: 'Erlang',

@@ -3,8 +3,8 @@ import { atLeast, raftElection } from '../raft/elections.ts';
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'heartbeat-interval', standard: 100, min: 1, grows: true },
-    { name: 'election-timeout', standard: 1000, max: 50_000, grows: true },
+    { name: 'heartbeat-interval', defaultValue: 100, min: 1, scalesWithLatency: true },
+    { name: 'election-timeout', defaultValue: 1000, max: 50_000, scalesWithLatency: true },
   ],
   heartbeat: { 'heartbeat-interval': 1 },
   timeout: { 'election-timeout': 1 },

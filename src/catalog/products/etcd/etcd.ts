@@ -1,5 +1,5 @@
+import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { Product } from '../system.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';

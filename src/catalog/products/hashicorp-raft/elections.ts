@@ -21,7 +21,15 @@ export const multiplierElections = (name: string, standard: number, production?:
   ({
     heartbeatsBypassDisk: true,
     settings: [
-      { name, standard, ...(production === undefined ? {} : { production }), unit: 1000, min: 1, max: 10, grows: true },
+      {
+        name,
+        defaultValue: standard,
+        ...(production === undefined ? {} : { production }),
+        unit: 1000,
+        min: 1,
+        max: 10,
+        scalesWithLatency: true,
+      },
     ],
     heartbeat: { [name]: 0.2 },
     timeout: { [name]: 1 },
@@ -36,9 +44,9 @@ export const multiplierElections = (name: string, standard: number, production?:
 export const elections: ElectionSettings = {
   heartbeatsBypassDisk: true,
   settings: [
-    { name: 'HeartbeatTimeout', standard: 1000, min: 5, grows: true },
-    { name: 'ElectionTimeout', standard: 1000, min: 5, grows: true },
-    { name: 'LeaderLeaseTimeout', standard: 500, min: 5, grows: true },
+    { name: 'HeartbeatTimeout', defaultValue: 1000, min: 5, scalesWithLatency: true },
+    { name: 'ElectionTimeout', defaultValue: 1000, min: 5, scalesWithLatency: true },
+    { name: 'LeaderLeaseTimeout', defaultValue: 500, min: 5, scalesWithLatency: true },
   ],
   heartbeat: { HeartbeatTimeout: 0.2 },
   timeout: { HeartbeatTimeout: 1 },

@@ -1,5 +1,5 @@
 /** HDFS with high availability: NameNodes, JournalNodes, and the failover controllers that hold a lock in ZooKeeper. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const hdfs: Product = {
   title: 'HDFS',

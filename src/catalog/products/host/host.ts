@@ -1,5 +1,5 @@
 /** Crash and error messages from the operating system, container runtime and language runtime, for any server. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const host: Product = {
   title: 'the machine',

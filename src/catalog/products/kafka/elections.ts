@@ -8,9 +8,9 @@ const KIP_1236 =
 
 export const controllers: ElectionSettings = {
   settings: [
-    { name: 'controller.quorum.fetch.timeout.ms', standard: 2000, min: 1, grows: true },
-    { name: 'controller.quorum.election.timeout.ms', standard: 1000, min: 1, grows: true },
-    { name: 'controller.quorum.election.backoff.max.ms', standard: 1000, min: 1, grows: true },
+    { name: 'controller.quorum.fetch.timeout.ms', defaultValue: 2000, min: 1, scalesWithLatency: true },
+    { name: 'controller.quorum.election.timeout.ms', defaultValue: 1000, min: 1, scalesWithLatency: true },
+    { name: 'controller.quorum.election.backoff.max.ms', defaultValue: 1000, min: 1, scalesWithLatency: true },
   ],
   heartbeat: { ms: 500 },
   timeout: { 'controller.quorum.fetch.timeout.ms': 1 },
@@ -24,7 +24,9 @@ export const controllers: ElectionSettings = {
       ],
     },
   ],
-  rules: [{ setting: 'controller.quorum.fetch.timeout.ms', atLeast: { ms: 1000 }, isAdvice: true, source: KIP_1236 }],
+  rules: [
+    { setting: 'controller.quorum.fetch.timeout.ms', atLeast: { ms: 1000 }, isRecommendation: true, source: KIP_1236 },
+  ],
   config: {
     file: 'controller.properties',
     text:
@@ -38,10 +40,10 @@ export const controllers: ElectionSettings = {
 };
 
 export const brokers: ElectionSettings = {
-  decidedElsewhere: true,
+  hasExternalCoordinator: true,
   settings: [
-    { name: 'broker.heartbeat.interval.ms', standard: 2000, min: 1, grows: true },
-    { name: 'broker.session.timeout.ms', standard: 9000, min: 1, grows: true },
+    { name: 'broker.heartbeat.interval.ms', defaultValue: 2000, min: 1, scalesWithLatency: true },
+    { name: 'broker.session.timeout.ms', defaultValue: 9000, min: 1, scalesWithLatency: true },
   ],
   heartbeat: { 'broker.heartbeat.interval.ms': 1 },
   timeout: { 'broker.session.timeout.ms': 1 },
@@ -71,11 +73,11 @@ export const brokers: ElectionSettings = {
 
 /** For the classic group protocol. Kafka 4's consumer protocol configures these timeouts on the brokers. */
 export const consumers: ElectionSettings = {
-  decidedElsewhere: true,
+  hasExternalCoordinator: true,
   heartbeatsBypassDisk: true,
   settings: [
-    { name: 'session.timeout.ms', standard: 45_000, min: 6000, max: 1_800_000, grows: true },
-    { name: 'heartbeat.interval.ms', standard: 3000, min: 1, grows: true },
+    { name: 'session.timeout.ms', defaultValue: 45_000, min: 6000, max: 1_800_000, scalesWithLatency: true },
+    { name: 'heartbeat.interval.ms', defaultValue: 3000, min: 1, scalesWithLatency: true },
   ],
   heartbeat: { 'heartbeat.interval.ms': 1 },
   timeout: { 'session.timeout.ms': 1 },
@@ -91,7 +93,12 @@ export const consumers: ElectionSettings = {
     },
   ],
   rules: [
-    { setting: 'session.timeout.ms', atLeast: { 'heartbeat.interval.ms': 3 }, isAdvice: true, source: KAFKA_CONSUMER },
+    {
+      setting: 'session.timeout.ms',
+      atLeast: { 'heartbeat.interval.ms': 3 },
+      isRecommendation: true,
+      source: KAFKA_CONSUMER,
+    },
   ],
   config: {
     file: 'consumer.properties',

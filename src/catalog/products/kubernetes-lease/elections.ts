@@ -3,16 +3,16 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 const CLIENT_GO = 'https://github.com/kubernetes/client-go/blob/master/tools/leaderelection/leaderelection.go';
 
 export const elections: ElectionSettings = {
-  decidedElsewhere: true,
+  hasExternalCoordinator: true,
   settings: [
-    { name: 'leader-elect-lease-duration', standard: 15, unit: 1000, min: 1, grows: true },
-    { name: 'leader-elect-renew-deadline', standard: 10, unit: 1000, min: 1, grows: true },
-    { name: 'leader-elect-retry-period', standard: 2, unit: 1000, min: 1, grows: true },
+    { name: 'leader-elect-lease-duration', defaultValue: 15, unit: 1000, min: 1, scalesWithLatency: true },
+    { name: 'leader-elect-renew-deadline', defaultValue: 10, unit: 1000, min: 1, scalesWithLatency: true },
+    { name: 'leader-elect-retry-period', defaultValue: 2, unit: 1000, min: 1, scalesWithLatency: true },
   ],
   heartbeat: { 'leader-elect-retry-period': 1 },
   timeout: { 'leader-elect-renew-deadline': 1 },
   lease: { 'leader-elect-renew-deadline': 1 },
-  quiet: { 'leader-elect-lease-duration': 1 },
+  voteHoldoff: { 'leader-elect-lease-duration': 1 },
   windows: [
     {
       until: 'another candidate holds the lease',

@@ -2,8 +2,8 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'heartbeatIntervalMillis', standard: 2000, min: 1, grows: true },
-    { name: 'electionTimeoutMillis', standard: 10_000, min: 1, grows: true },
+    { name: 'heartbeatIntervalMillis', defaultValue: 2000, min: 1, scalesWithLatency: true },
+    { name: 'electionTimeoutMillis', defaultValue: 10_000, min: 1, scalesWithLatency: true },
   ],
   heartbeat: { heartbeatIntervalMillis: 1 },
   timeout: { electionTimeoutMillis: 1 },

@@ -2,7 +2,14 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'group_replication_member_expel_timeout', standard: 5, unit: 1000, min: 0, max: 3600, grows: true },
+    {
+      name: 'group_replication_member_expel_timeout',
+      defaultValue: 5,
+      unit: 1000,
+      min: 0,
+      max: 3600,
+      scalesWithLatency: true,
+    },
   ],
   heartbeat: { ms: 1000 },
   timeout: { ms: 5000, group_replication_member_expel_timeout: 1 },

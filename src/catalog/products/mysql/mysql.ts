@@ -1,5 +1,5 @@
 /** MySQL 5.6 to 9, MariaDB and Percona Server: process lifecycle, asynchronous replication and InnoDB. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const mysql: Product = {
   title: 'MySQL',

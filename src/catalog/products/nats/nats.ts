@@ -2,7 +2,7 @@
  * NATS servers with JetStream. `group` is a stream or consumer (`account > stream > consumer`), or `meta` for the group
  * that assigns them to servers.
  */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 const META = { group: 'meta' } as const;
 

@@ -1,5 +1,5 @@
+import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
-import type { Product } from '../system.ts';
 
 export const opensearch: Product = {
   title: 'OpenSearch',

@@ -3,11 +3,11 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 const PATRONI = 'https://patroni.readthedocs.io/en/latest/dynamic_configuration.html';
 
 export const elections: ElectionSettings = {
-  decidedElsewhere: true,
+  hasExternalCoordinator: true,
   settings: [
-    { name: 'ttl', standard: 30, unit: 1000, min: 20, grows: true },
-    { name: 'loop_wait', standard: 10, unit: 1000, min: 1, grows: true },
-    { name: 'retry_timeout', standard: 10, unit: 1000, min: 3, grows: true },
+    { name: 'ttl', defaultValue: 30, unit: 1000, min: 20, scalesWithLatency: true },
+    { name: 'loop_wait', defaultValue: 10, unit: 1000, min: 1, scalesWithLatency: true },
+    { name: 'retry_timeout', defaultValue: 10, unit: 1000, min: 3, scalesWithLatency: true },
   ],
   heartbeat: { loop_wait: 1 },
   timeout: { ttl: 1 },

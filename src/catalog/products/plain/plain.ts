@@ -6,7 +6,7 @@
  *
  * If `event_name` is an event type, the line has that type regardless of its message.
  */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const plain: Product = {
   title: '`[LEVEL] event_name: message`',

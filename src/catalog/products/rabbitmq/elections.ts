@@ -1,7 +1,7 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
 
 export const elections: ElectionSettings = {
-  settings: [{ name: 'net_ticktime', standard: 60, unit: 1000, min: 1, grows: true }],
+  settings: [{ name: 'net_ticktime', defaultValue: 60, unit: 1000, min: 1, scalesWithLatency: true }],
   heartbeat: { net_ticktime: 0.25 },
   timeout: { net_ticktime: 0.75 },
   windows: [

@@ -20,10 +20,10 @@ export const atLeast = (setting: string, times: number, other: string, source: s
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'heartbeat_ms', standard: 50, grows: true },
-    { name: 'election_timeout_min_ms', standard: 150, grows: true },
-    { name: 'election_timeout_max_ms', standard: 300, grows: true },
-    { name: 'leader_lease_ms', standard: 135, grows: true },
+    { name: 'heartbeat_ms', defaultValue: 50, scalesWithLatency: true },
+    { name: 'election_timeout_min_ms', defaultValue: 150, scalesWithLatency: true },
+    { name: 'election_timeout_max_ms', defaultValue: 300, scalesWithLatency: true },
+    { name: 'leader_lease_ms', defaultValue: 135, scalesWithLatency: true },
   ],
   heartbeat: { heartbeat_ms: 1 },
   timeout: { election_timeout_min_ms: 1 },

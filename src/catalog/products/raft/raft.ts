@@ -1,4 +1,4 @@
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 import { elections } from './elections.ts';
 
 export const raft: Product = {

@@ -1,7 +1,7 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
 
 export const elections: ElectionSettings = {
-  settings: [{ name: 'cluster-node-timeout', standard: 15_000, min: 1, grows: true }],
+  settings: [{ name: 'cluster-node-timeout', defaultValue: 15_000, min: 1, scalesWithLatency: true }],
   heartbeat: { 'cluster-node-timeout': 0.5 },
   pings: true,
   timeout: { 'cluster-node-timeout': 1 },

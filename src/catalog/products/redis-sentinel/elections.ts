@@ -2,8 +2,8 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'down-after-milliseconds', standard: 30_000, min: 1, grows: true },
-    { name: 'failover-timeout', standard: 180_000, min: 1, grows: true },
+    { name: 'down-after-milliseconds', defaultValue: 30_000, min: 1, scalesWithLatency: true },
+    { name: 'failover-timeout', defaultValue: 180_000, min: 1, scalesWithLatency: true },
   ],
   heartbeat: { ms: 1000 },
   pings: true,

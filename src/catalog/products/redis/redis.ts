@@ -2,7 +2,7 @@
  * Redis and Valkey 2.8 to 8: process lifecycle, replication and persistence. Messages use "slave" before version 5 and
  * "replica" since.
  */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const redis: Product = {
   title: 'Redis',

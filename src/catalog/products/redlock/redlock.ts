@@ -1,4 +1,4 @@
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 import { majorityQuorums } from '../voting.ts';
 
 export const redlock: Product = {

@@ -1,5 +1,5 @@
 /** repmgr 4 and 5 and its daemon repmgrd, which identify a node as `"<name>" (ID: <number>)` or by number alone. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const repmgr: Product = {
   title: 'repmgr',

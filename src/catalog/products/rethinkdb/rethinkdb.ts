@@ -1,5 +1,5 @@
 /** RethinkDB 2, which runs one Raft group per table. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const rethinkdb: Product = {
   title: 'RethinkDB',

@@ -1,5 +1,5 @@
 /** rqlite's own messages. Its Raft messages come from hashicorp/raft. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const rqlite: Product = {
   title: 'rqlite',

@@ -1,6 +1,6 @@
 /** stolon: sentinels choose a master among the keepers' databases, and proxies route clients to it. */
 import type { FormatRow } from '../../../engines/logs/log-format.ts';
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const stolon: Product = {
   title: 'stolon',

@@ -1,5 +1,5 @@
 /** The TiDB SQL server, in TiDB's unified log format: `["message"] [name=value]`. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const tidb: Product = {
   title: 'TiDB',

@@ -3,13 +3,18 @@ import { raftElection } from '../raft/elections.ts';
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'raft-base-tick-interval', standard: 1000, grows: true },
-    { name: 'raft-heartbeat-ticks', standard: 2, unit: 'raft-base-tick-interval', grows: false },
-    { name: 'raft-election-timeout-ticks', standard: 10, unit: 'raft-base-tick-interval', grows: false },
+    { name: 'raft-base-tick-interval', defaultValue: 1000, scalesWithLatency: true },
+    { name: 'raft-heartbeat-ticks', defaultValue: 2, unit: 'raft-base-tick-interval', scalesWithLatency: false },
+    {
+      name: 'raft-election-timeout-ticks',
+      defaultValue: 10,
+      unit: 'raft-base-tick-interval',
+      scalesWithLatency: false,
+    },
     {
       name: 'raft-store-max-leader-lease',
-      standard: 9000,
-      grows: true,
+      defaultValue: 9000,
+      scalesWithLatency: true,
       atMost: { 'raft-election-timeout-ticks': 1, 'raft-base-tick-interval': -1 },
     },
   ],

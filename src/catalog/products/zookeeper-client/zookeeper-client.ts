@@ -1,5 +1,5 @@
 /** The ZooKeeper Java client, whose messages appear in the logs of Kafka, HBase, Hadoop and others. */
-import type { Product } from '../system.ts';
+import type { Product } from '../product.ts';
 
 export const zookeeperClient: Product = {
   title: 'ZooKeeper clients',

@@ -2,9 +2,9 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 
 export const elections: ElectionSettings = {
   settings: [
-    { name: 'tickTime', standard: 2000, min: 1, grows: true },
-    { name: 'initLimit', standard: 10, unit: 'tickTime', grows: false },
-    { name: 'syncLimit', standard: 5, unit: 'tickTime', grows: false },
+    { name: 'tickTime', defaultValue: 2000, min: 1, scalesWithLatency: true },
+    { name: 'initLimit', defaultValue: 10, unit: 'tickTime', scalesWithLatency: false },
+    { name: 'syncLimit', defaultValue: 5, unit: 'tickTime', scalesWithLatency: false },
   ],
   heartbeat: { tickTime: 0.5 },
   timeout: { syncLimit: 1 },

@@ -8,7 +8,7 @@
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { type Clock, holdsClock, NO_CLOCK } from '../../protocols/vector-clock.ts';
+import { type Clock, dominates, NO_CLOCK } from '../../protocols/vector-clock.ts';
 import { type ClockedVersion, type ClockKind, isCount, isRecord, relationOf, type Version } from './clock-kind.ts';
 
 export const vectorClocks: ClockKind = {
@@ -23,7 +23,7 @@ export const vectorClocks: ClockKind = {
     return (one, other) => {
       const first = clocks[one] ?? NO_CLOCK;
       const second = clocks[other] ?? NO_CLOCK;
-      return relationOf(holdsClock(second, first), holdsClock(first, second));
+      return relationOf(dominates(second, first), dominates(first, second));
     };
   },
 };
@@ -81,7 +81,7 @@ function validateClocks(versions: readonly ClockedVersion[], clocks: readonly Cl
     if (own === 0) failOnUncountedNode(version, index);
     if (owner === undefined || own === undefined) continue;
     const inconsistent = clocks.findIndex(
-      (clock) => (clock[owner] ?? 0) >= own && !holdsClock(clock, clocks[index] ?? []),
+      (clock) => (clock[owner] ?? 0) >= own && !dominates(clock, clocks[index] ?? []),
     );
     if (inconsistent !== -1) failOnContradiction(version, versions[inconsistent] as ClockedVersion, inconsistent);
   }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson, type Json } from '../../../kernel/canonical-json.ts';
-import { type Clock, holdsClock, joinClocks, NO_CLOCK, withEntry } from '../../protocols/vector-clock.ts';
+import { type Clock, dominates, joinClocks, NO_CLOCK, withEntry } from '../../protocols/vector-clock.ts';
+import { buildScript, type CausalUpdate, observes, type Script } from '../script/causal-script.ts';
 import { FAMILIES, type FamilyName } from '../script/families.ts';
-import { type CausalUpdate, knownUpdates, observes, type Script } from '../script/known-updates.ts';
 import { runScript } from '../script/run-script.ts';
 import type { Step } from '../script/steps.ts';
 import { type CatalogEntry, DATA_TYPES } from './catalog.ts';
@@ -15,7 +15,7 @@ const NODES = ['A', 'B', 'C'];
 /** Random updates and merges by three nodes, on few elements so that they conflict. */
 const scriptOf = (family: FamilyName): fc.Arbitrary<Script> =>
   fc.array(fc.tuple(fc.nat(2), fc.nat(4), fc.nat(2), fc.nat(6)), { minLength: 6, maxLength: 24 }).map((moves) =>
-    knownUpdates(
+    buildScript(
       moves.map(([node, kind, choice, position], index): Step => {
         const id = `e${index + 1}`;
         const at = NODES[index < 3 ? index : node] ?? '';
@@ -111,7 +111,7 @@ function delivered(deliveries: readonly Delivery[], type: AnyType, choices: Iter
   for (let count = 0; count < total; ) {
     const delivery = deliveries[(choices.next().value as number) % total] as Delivery;
     const { nodeIndex: number, ordinal, context } = delivery.update;
-    if ((clock[number] ?? 0) !== ordinal - 1 || !holdsClock(clock, context)) continue;
+    if ((clock[number] ?? 0) !== ordinal - 1 || !dominates(clock, context)) continue;
     state = applied(state, delivery, type, createValueInterner([]));
     clock = withEntry(clock, number, ordinal);
     count += 1;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../kernel/canonical-json.ts';
-import { knownUpdates } from '../script/known-updates.ts';
+import { buildScript } from '../script/causal-script.ts';
 import { readScript } from '../script/read-script.ts';
 import { runScript, type ScriptRun } from '../script/run-script.ts';
 import { createValueInterner, replicaOf } from './replica-of.ts';
@@ -10,7 +10,7 @@ import { fugue, rga } from './sequences.ts';
 type Sequence = typeof fugue;
 
 function run(type: Sequence, lines: readonly string[]): ScriptRun {
-  return runScript(knownUpdates(readScript(lines)), () => replicaOf(type, createValueInterner([])) as never);
+  return runScript(buildScript(readScript(lines)), () => replicaOf(type, createValueInterner([])) as never);
 }
 
 const insert = (node: string, text: Iterable<string>, at: (offset: number) => number): string[] =>

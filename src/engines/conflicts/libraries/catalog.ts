@@ -1,7 +1,7 @@
 /** The third-party CRDT libraries by name, loaded on demand. */
 import { fail } from '../../../kernel/failure.ts';
+import type { Script } from '../script/causal-script.ts';
 import type { FamilyName } from '../script/families.ts';
-import type { Script } from '../script/known-updates.ts';
 import type { Strategy } from '../script/strategies.ts';
 import { automerge } from './automerge.ts';
 import type { Documents, Library } from './library.ts';

@@ -1,9 +1,9 @@
 /** Checks the real libraries against their published behavior, and our sequence CRDTs against them. */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { buildScript } from '../script/causal-script.ts';
+import { evaluateStrategy, type Outcome } from '../script/evaluate-strategy.ts';
 import type { FamilyName } from '../script/families.ts';
-import { judgeStrategy, type Outcome } from '../script/judge-strategy.ts';
-import { knownUpdates } from '../script/known-updates.ts';
 import { markText } from '../script/marked-text.ts';
 import { readScript } from '../script/read-script.ts';
 import { strategiesFor } from '../script/strategies.ts';
@@ -12,7 +12,7 @@ import { LIBRARIES, type LibraryName, libraryStrategies } from './catalog.ts';
 const NAMES = Object.keys(LIBRARIES) as LibraryName[];
 
 beforeAll(async () => {
-  await libraryStrategies(NAMES, 'text', knownUpdates([]));
+  await libraryStrategies(NAMES, 'text', buildScript([]));
 });
 
 /** The outcome of each strategy, with text decoded. */
@@ -20,9 +20,9 @@ async function compare(family: FamilyName, lines: readonly string[]): Promise<Re
   const steps = readScript(lines);
   const { steps: marked, decode } =
     family === 'text' ? markText(steps, false) : { steps, decode: (value: Outcome['merged']) => value };
-  const script = knownUpdates(marked);
+  const script = buildScript(marked);
   const strategies = [...(await libraryStrategies(NAMES, family, script)), ...strategiesFor(family, script)];
-  const outcomes = strategies.map((strategy) => judgeStrategy(strategy, family, script));
+  const outcomes = strategies.map((strategy) => evaluateStrategy(strategy, family, script));
   return Object.fromEntries(
     outcomes.map((outcome) => [outcome.strategy.name, { ...outcome, merged: decode(outcome.merged) }]),
   );

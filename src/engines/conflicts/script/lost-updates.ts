@@ -7,8 +7,8 @@
  * that choice distinguishes the types. Quadratic in the updates.
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
+import { type CausalUpdate, observes } from './causal-script.ts';
 import { areEqual, type FamilyName, isWithin } from './families.ts';
-import { type CausalUpdate, observes } from './known-updates.ts';
 import type { ScriptRun } from './run-script.ts';
 import type { Action } from './steps.ts';
 

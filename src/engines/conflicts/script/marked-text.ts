@@ -7,7 +7,7 @@
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail } from '../../../kernel/failure.ts';
-import { type CausalUpdate, observes, type Script } from './known-updates.ts';
+import { type CausalUpdate, observes, type Script } from './causal-script.ts';
 import type { LostUpdate } from './lost-updates.ts';
 import type { MakeReplica } from './replica.ts';
 import type { ScriptRun } from './run-script.ts';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { knownUpdates } from './known-updates.ts';
+import { buildScript } from './causal-script.ts';
 import { transformedText } from './operational-transform.ts';
 import { readScript } from './read-script.ts';
 import { runScript, type ScriptRun } from './run-script.ts';
 
-const run = (lines: readonly string[]): ScriptRun => runScript(knownUpdates(readScript(lines)), transformedText);
+const run = (lines: readonly string[]): ScriptRun => runScript(buildScript(readScript(lines)), transformedText);
 
 /** Ellis and Gibbs 1989, section 4: a position is shifted by concurrent edits. */
 test('an edit is shifted by a concurrent edit at an earlier position', () => {

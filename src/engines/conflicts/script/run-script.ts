@@ -6,8 +6,8 @@
  */
 import type { Json } from '../../../kernel/canonical-json.ts';
 import type { Clock } from '../../protocols/vector-clock.ts';
+import type { Script } from './causal-script.ts';
 import { areEqual } from './families.ts';
-import type { Script } from './known-updates.ts';
 import type { MakeReplica } from './replica.ts';
 
 export interface ScriptRun {

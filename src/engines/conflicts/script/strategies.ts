@@ -1,8 +1,8 @@
 /** The conflict resolution strategies for a data family: CRDTs, and whole values with application-level merges. */
 import { DATA_TYPES } from '../data-types/catalog.ts';
 import { createValueInterner, replicaOf } from '../data-types/replica-of.ts';
+import type { Script } from './causal-script.ts';
 import { FAMILIES, type FamilyName } from './families.ts';
-import type { Script } from './known-updates.ts';
 import { TRANSFORMED_MAX, transformedText } from './operational-transform.ts';
 import type { MakeReplica, Replica } from './replica.ts';
 import type { Action } from './steps.ts';

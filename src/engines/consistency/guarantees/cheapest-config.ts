@@ -4,11 +4,18 @@
  * replicas, the configuration must tolerate the loss of one. Enumerates all combinations, O(replicas²).
  */
 import { implies, type ObjectModel } from '../../histories/object-consistency/object-models.ts';
-import { judgeSetUp } from './judge-set-up.ts';
-import { majorityOf, READ_PATHS, REPLICATIONS, type SetUp, VERSION_SOURCES, writeQuorumRange } from './set-up.ts';
+import { analyzeGuarantees } from './analyze-guarantees.ts';
+import {
+  majorityOf,
+  READ_PATHS,
+  REPLICATIONS,
+  type ReplicationConfig,
+  VERSION_SOURCES,
+  writeQuorumRange,
+} from './replication-config.ts';
 
 export interface PricedConfig {
-  readonly config: SetUp;
+  readonly config: ReplicationConfig;
   /** Replica responses that an operation waits for, summed over its rounds. */
   readonly readWaits: number;
   readonly writeWaits: number;
@@ -17,7 +24,7 @@ export interface PricedConfig {
 /** Sorted by cost. */
 export function cheapestConfigs(replicas: number, required: readonly ObjectModel[]): readonly PricedConfig[] {
   const satisfiesRequired = ({ config }: PricedConfig): boolean => {
-    const { guarantees } = judgeSetUp(config);
+    const { guarantees } = analyzeGuarantees(config);
     return required.every((model) => guarantees.some((guaranteed) => implies(guaranteed, model)));
   };
   return [leaderBasedConfigs(replicas), leaderlessConfigs(replicas)]
@@ -44,7 +51,7 @@ function maxQuorumSize(replicas: number): number {
 const BASE_CONFIG = { readRepair: 'none', versions: 'wall_clock', sloppyQuorum: false } as const;
 const SESSIONS = [false, true];
 
-function leaderBasedConfigs(replicas: number): SetUp[] {
+function leaderBasedConfigs(replicas: number): ReplicationConfig[] {
   const withLeader = REPLICATIONS.filter((replication) => replication !== 'leaderless');
   return withLeader.toReversed().flatMap((replication) => {
     const [writeQuorum] = writeQuorumRange(replication, replicas);
@@ -63,7 +70,7 @@ function leaderBasedConfigs(replicas: number): SetUp[] {
   });
 }
 
-function leaderlessConfigs(replicas: number): SetUp[] {
+function leaderlessConfigs(replicas: number): ReplicationConfig[] {
   const quorums = Array.from({ length: maxQuorumSize(replicas) }, (_, index) => index + 1);
   const shared = { ...BASE_CONFIG, replication: 'leaderless', replicas, reads: 'any' } as const;
   return quorums.flatMap((readQuorum) =>
@@ -84,7 +91,7 @@ function leaderlessConfigs(replicas: number): SetUp[] {
   );
 }
 
-function priced(config: SetUp): PricedConfig {
+function priced(config: ReplicationConfig): PricedConfig {
   const { replication, replicas, readQuorum, writeQuorum, readRepair, versions, reads } = config;
   if (replication !== 'leaderless') {
     return { config, readWaits: reads === 'confirmed' ? majorityOf(replicas) : 1, writeWaits: writeQuorum };

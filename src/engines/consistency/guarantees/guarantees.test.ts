@@ -5,9 +5,9 @@ import { createPrng } from '../../../kernel/prng.ts';
 import type { History } from '../../histories/history.ts';
 import { checkObjectConsistency } from '../../histories/object-consistency/check-object-consistency.ts';
 import { OBJECT_MODELS, type ObjectModel } from '../../histories/object-consistency/object-models.ts';
+import { analyzeGuarantees, checkShortHistory } from './analyze-guarantees.ts';
 import { cheapestConfigs } from './cheapest-config.ts';
-import { checkShortHistory, judgeSetUp } from './judge-set-up.ts';
-import { completeSetUp, type GivenSetUp, type SetUp } from './set-up.ts';
+import { type PartialReplicationConfig, type ReplicationConfig, resolveConfig } from './replication-config.ts';
 import { historyOf, SHORT_HISTORIES, type ShortHistory, type Step } from './short-histories.ts';
 import { randomRun, randomStore } from './testdata/random-store.ts';
 import { tradeOffOf } from './trade-off.ts';
@@ -17,10 +17,10 @@ const RUNS = Number(process.env.RUNS ?? 60);
 const ATTEMPTS = 200_000;
 const OPERATIONS = 7;
 
-const threeReplicas = (overrides: Partial<GivenSetUp>): SetUp =>
-  completeSetUp({ replicas: 3, replication: 'leaderless', ...overrides });
+const threeReplicas = (overrides: Partial<PartialReplicationConfig>): ReplicationConfig =>
+  resolveConfig({ replicas: 3, replication: 'leaderless', ...overrides });
 
-const leaderless: readonly Partial<GivenSetUp>[] = [
+const leaderless: readonly Partial<PartialReplicationConfig>[] = [
   {},
   { readQuorum: 1, writeQuorum: 1 },
   { readQuorum: 3, writeQuorum: 1, versions: 'quorum' },
@@ -29,7 +29,7 @@ const leaderless: readonly Partial<GivenSetUp>[] = [
   { readRepair: 'before_answer', versions: 'quorum' },
   { readRepair: 'before_answer', versions: 'quorum', sloppyQuorum: true },
 ];
-const leaderBased: readonly Partial<GivenSetUp>[] = [
+const leaderBased: readonly Partial<PartialReplicationConfig>[] = [
   ...(['any', 'leader', 'confirmed'] as const).flatMap((reads) =>
     (['asynchronous', 'semi_synchronous', 'synchronous', 'consensus'] as const).map((replication) => ({
       replication,
@@ -44,7 +44,7 @@ const configs = [...leaderless, ...leaderBased].flatMap((overrides) => [
   { ...overrides, stickySessions: true },
 ]);
 
-function violatedInRuns(config: SetUp, hasFaults: boolean): Set<ObjectModel> {
+function violatedInRuns(config: ReplicationConfig, hasFaults: boolean): Set<ObjectModel> {
   const rng = createPrng(7);
   const runs = Array.from({ length: RUNS }, () => ruledOut(randomRun(config, hasFaults, OPERATIONS, rng)));
   return new Set(runs.flat());
@@ -53,7 +53,7 @@ function violatedInRuns(config: SetUp, hasFaults: boolean): Set<ObjectModel> {
 describe('a replicated store', () => {
   it.each(configs.map((overrides) => [JSON.stringify(overrides), overrides] as const))('%s', (_, overrides) => {
     const config = threeReplicas(overrides);
-    const { violates, guarantees, guaranteesWithoutFaults } = judgeSetUp(config);
+    const { violates, guarantees, guaranteesWithoutFaults } = analyzeGuarantees(config);
     const violated = violatedInRuns(config, true);
     expect(guarantees.filter((model) => violated.has(model))).toEqual([]);
     const withoutFaults = violatedInRuns(config, false);
@@ -65,7 +65,7 @@ describe('a replicated store', () => {
 });
 
 /** Whether some random run reproduces the results of the history. */
-function canHappen(steps: readonly Step[], config: SetUp, hasFaults: boolean): boolean {
+function canHappen(steps: readonly Step[], config: ReplicationConfig, hasFaults: boolean): boolean {
   const rng = createPrng(11);
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const store = randomStore(config, hasFaults, rng);
@@ -101,7 +101,7 @@ function ruledOut(history: History): readonly ObjectModel[] {
 }
 
 describe('PACELC, as Abadi classifies systems', () => {
-  it.each<[string, Partial<GivenSetUp>, string]>([
+  it.each<[string, Partial<PartialReplicationConfig>, string]>([
     ['Dynamo, Cassandra and Riak by default', { readQuorum: 1, writeQuorum: 1 }, 'PA/EL'],
     ['Dynamo with R + W > N and a sloppy quorum', { sloppyQuorum: true }, 'PA/EC'],
     ['MongoDB with its old defaults', { replication: 'asynchronous' }, 'PA/EC'],
@@ -136,7 +136,7 @@ describe('the cheapest configuration', () => {
   it('guarantees the required model and tolerates the loss of a replica', () => {
     for (const model of OBJECT_MODELS) {
       for (const { config } of cheapestConfigs(5, [model])) {
-        expect(judgeSetUp(config).guarantees).toContain(model);
+        expect(analyzeGuarantees(config).guarantees).toContain(model);
         expect(Math.max(config.readQuorum, config.writeQuorum)).toBeLessThan(5);
       }
     }
@@ -144,7 +144,7 @@ describe('the cheapest configuration', () => {
 });
 
 describe('rejects a contradictory configuration', () => {
-  it.each<[Partial<GivenSetUp>, string]>([
+  it.each<[Partial<PartialReplicationConfig>, string]>([
     [{ readQuorum: 4 }, 'read_quorum'],
     [{ writeQuorum: 4 }, 'write_quorum'],
     [{ replication: 'asynchronous', writeQuorum: 2 }, 'write_quorum'],

@@ -8,7 +8,7 @@
  * Bar-Noy, D. Dolev, JACM 42(1), 1995) or to query all replicas.
  */
 import { unreachable } from '../../../kernel/invariant.ts';
-import { majorityOf, type SetUp } from './set-up.ts';
+import { majorityOf, type ReplicationConfig } from './replication-config.ts';
 import type { ShortHistory } from './short-histories.ts';
 
 export interface Hazard {
@@ -29,17 +29,17 @@ const ALL_ANOMALIES: readonly ShortHistory[] = [
   'effectWithoutCause',
 ];
 
-export function hazardsOf(config: SetUp): readonly Hazard[] {
+export function hazardsOf(config: ReplicationConfig): readonly Hazard[] {
   const hazards = config.replication === 'leaderless' ? leaderlessHazards(config) : leaderHazards(config);
   return hazards.filter(({ histories }) => histories.length > 0);
 }
 
 /** Whether every read quorum includes a replica that has the last completed write. */
-export function quorumsIntersect({ replicas, readQuorum, writeQuorum, sloppyQuorum }: SetUp): boolean {
+export function quorumsIntersect({ replicas, readQuorum, writeQuorum, sloppyQuorum }: ReplicationConfig): boolean {
   return readQuorum + writeQuorum > replicas && !sloppyQuorum;
 }
 
-function leaderlessHazards(config: SetUp): Hazard[] {
+function leaderlessHazards(config: ReplicationConfig): Hazard[] {
   const { replicas, readQuorum, writeQuorum, readRepair, versions, stickySessions } = config;
   const unlessSticky = (...histories: ShortHistory[]): ShortHistory[] => (stickySessions ? [] : histories);
   const hazards: Hazard[] = [];
@@ -77,10 +77,10 @@ function leaderlessHazards(config: SetUp): Hazard[] {
   return hazards;
 }
 
-function leaderHazards(config: SetUp): Hazard[] {
+function leaderHazards(config: ReplicationConfig): Hazard[] {
   if (config.replicas === 1) return [];
   const hazards: Hazard[] = [];
-  if (losesAnsweredWrites(config)) {
+  if (losesAcknowledgedWrites(config)) {
     hazards.push({
       because: 'a failover loses acknowledged writes that have not reached the new leader',
       needsFault: true,
@@ -98,7 +98,7 @@ function leaderHazards(config: SetUp): Hazard[] {
 }
 
 /** Whether a new leader may lack an acknowledged write. */
-export function losesAnsweredWrites({ replication, replicas, writeQuorum }: SetUp): boolean {
+export function losesAcknowledgedWrites({ replication, replicas, writeQuorum }: ReplicationConfig): boolean {
   if (replicas === 1 || replication === 'leaderless') return false;
   return replication === 'asynchronous' || majorityMayMiss(writeQuorum, replicas);
 }
@@ -108,7 +108,7 @@ function majorityMayMiss(copies: number, replicas: number): boolean {
   return copies + majorityOf(replicas) <= replicas;
 }
 
-function readHazards({ reads, replication, stickySessions }: SetUp): Hazard[] {
+function readHazards({ reads, replication, stickySessions }: ReplicationConfig): Hazard[] {
   const isBehind = replication !== 'synchronous';
   const baseAnomalies: ShortHistory[] = isBehind ? ['staleRead', 'newThenOld'] : ['newThenOld'];
   const unlessSticky: readonly ShortHistory[] = isBehind ? ALL_ANOMALIES : ['readsGoBack'];

@@ -1,7 +1,7 @@
 /** The findings of a test run. */
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
-import { listed } from '../../../kernel/format.ts';
+import { formatList } from '../../../kernel/format.ts';
 import type { ClientOperation } from '../clients.ts';
 import type { TestPlan } from '../test-plan.ts';
 import type { TestRecord } from '../test-record.ts';
@@ -62,7 +62,7 @@ export interface TestRun {
 
 export function namesOf({ plan }: Pick<TestRun, 'plan'>, nodes: readonly number[]): string {
   const names = nodes.map((node) => plan.nodes[node] ?? `node ${node}`);
-  return names.length === 0 ? 'no node' : listed(names);
+  return names.length === 0 ? 'no node' : formatList(names);
 }
 
 const VALUE_LENGTH_MAX = 80;

@@ -11,7 +11,7 @@ import { FrontierSearch } from '../linearizability/frontier-search.ts';
 import { LinearizabilityStream } from '../linearizability/linearizability-stream.ts';
 import { interpretAll } from '../linearizability/partition.ts';
 import { decisionProblem } from '../linearizability/search-problem.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import { checkTransactions } from '../transactions/check-transactions.ts';
 import { someCommitOrder } from '../transactions/testdata/every-commit-order.ts';
 import { randomTransactions, type TransactionShape } from '../transactions/testdata/random-transactions.ts';

@@ -6,7 +6,7 @@ import type { History, Operation } from '../history.ts';
 import { checkLinearizability } from '../linearizability/linearizability.ts';
 import { interpretAll } from '../linearizability/partition.ts';
 import { possibleFinalStates, possibleResults } from '../linearizability/possible-outcomes.ts';
-import { modelOf } from '../models/catalogue.ts';
+import { modelOf } from '../models/catalog.ts';
 import { ObjectChecker } from '../object-consistency/object-checker.ts';
 import { implies, OBJECT_MODELS } from '../object-consistency/object-models.ts';
 import { sequentialFinalStates } from '../object-consistency/sequential-outcomes.ts';

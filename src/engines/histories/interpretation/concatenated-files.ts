@@ -5,9 +5,9 @@
  */
 import type { Operation, Remark } from '../history.ts';
 import { withSlack } from '../linearizability/clock-slack.ts';
-import type { ReadHistory } from '../readers/read-history.ts';
+import type { ParsedHistory } from '../readers/read-history.ts';
 
-export function mergeConcatenatedFiles(history: ReadHistory): ReadHistory {
+export function mergeConcatenatedFiles(history: ParsedHistory): ParsedHistory {
   const { operations, remarks } = history;
   if (!remarks.some(({ kind }) => kind === 'time_goes_back')) return history;
   const files = filesOf(operations);

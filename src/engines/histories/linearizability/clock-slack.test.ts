@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
-import { minimiseViolation } from '../explanation/minimise-history.ts';
+import { minimizeViolation } from '../explanation/minimize-history.ts';
 import type { History } from '../history.ts';
-import { modelOf } from '../models/catalogue.ts';
+import { modelOf } from '../models/catalog.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { type ClockSlack, findClockSlack } from './clock-slack.ts';
 import { checkLinearizability } from './linearizability.ts';
@@ -52,7 +52,7 @@ describe('the clock slack that explains a violation', () => {
       const { violation } = checkLinearizability(history, REGISTER.spec, {}, stepBudget(1e6));
       if (violation === undefined) continue;
       const actual = findClockSlack(history, REGISTER.spec, stepBudget(1e7));
-      const proof = minimiseViolation(violation, REGISTER.spec, stepBudget(1e6)).operations;
+      const proof = minimizeViolation(violation, REGISTER.spec, stepBudget(1e6)).operations;
       expect(findClockSlack(history, REGISTER.spec, stepBudget(1e7), proof)).toEqual(actual);
       const expected = bruteForceSlack(history, orders);
       if (JSON.stringify(actual) !== JSON.stringify(expected)) expect({ history, found: actual }).toEqual(expected);

@@ -6,9 +6,9 @@
  * Operations of the same client are widened too, although one clock orders them, so the result is a lower bound on the
  * real clock error.
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import type { History, Operation } from '../history.ts';
-import type { ModelSpec } from '../models/catalogue.ts';
+import type { ModelSpec } from '../models/catalog.ts';
 import { checkLinearizability } from './linearizability.ts';
 
 export type ClockSlack =
@@ -48,7 +48,7 @@ function searchSlack(history: History, spec: ModelSpec, budget: Budget, lowerBou
     let slackNs = Math.min(lowerBoundNs ?? FIRST_SLACK_NS, spanNs);
     holdsNs === undefined || holdsNs - violatedNs > 1;
   ) {
-    const share = shareOf(budget, STEPS_PER_CHECK);
+    const share = subBudget(budget, STEPS_PER_CHECK);
     const { verdict, unknown } = checkLinearizability(withSlack(history, slackNs), spec, { explain: false }, share);
     if (verdict === 'unknown') return { outcome: 'unknown', violatedNs, reason: unknown?.sentence ?? '' };
     if (verdict === 'holds') holdsNs = slackNs;

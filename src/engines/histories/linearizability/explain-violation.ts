@@ -28,24 +28,24 @@ export interface ViolatedPartition {
 }
 
 /** Formats the process and the location of an operation for messages. */
-export interface Naming {
+export interface OperationLabels {
   /** `process 3` */
   readonly process: (operation: Operation) => string;
   /** `line 12` */
-  readonly place: (operation: Operation) => string;
+  readonly location: (operation: Operation) => string;
 }
 
 /** Labels operations with the process names and line numbers of the source. */
-export function sourceLabels({ processes }: Pick<History, 'processes'>): Naming {
+export function sourceLabels({ processes }: Pick<History, 'processes'>): OperationLabels {
   return {
     process: ({ process }) => `process ${processes[process] ?? process}`,
-    place: ({ completedLine, invokedLine }) => `line ${completedLine ?? invokedLine}`,
+    location: ({ completedLine, invokedLine }) => `line ${completedLine ?? invokedLine}`,
   };
 }
 
 export function explainViolation(
   partition: ViolatedPartition,
-  labels: Naming,
+  labels: OperationLabels,
   model: Model,
   budget: Budget,
 ): Violation {
@@ -57,7 +57,7 @@ export function explainViolation(
   const states = isShort ? possibleStates(before, culprit, model, budget) : [];
   const longestPrefix = isShort ? findLinearization(before, model, budget) : undefined;
   const describeEntry = ({ action, operation }: ActionEntry): string =>
-    `${labels.process(operation)} ${model.describe(action)} (${labels.place(operation)})`;
+    `${labels.process(operation)} ${model.describe(action)} (${labels.location(operation)})`;
   const unwritten = explainUnwrittenValue(partition, labels, model);
   const reason =
     unwritten ??
@@ -79,7 +79,7 @@ export function explainViolation(
 /** Undefined if some write may have produced the value that the culprit observed, or if it observed no single value. */
 function explainUnwrittenValue(
   { actions, culprit, failed }: ViolatedPartition,
-  labels: Naming,
+  labels: OperationLabels,
   model: Model,
 ): string | undefined {
   const { lookAhead, initial } = model;
@@ -92,10 +92,10 @@ function explainUnwrittenValue(
     return intended !== undefined && lookAhead.provides(intended, action);
   });
   if (failedWrite === undefined) return 'a value that was never written';
-  return `a value written only by a failed ${failedWrite.f} (${labels.place(failedWrite)})`;
+  return `a value written only by a failed ${failedWrite.f} (${labels.location(failedWrite)})`;
 }
 
-function describeStates(states: readonly PossibleState[], key: Value | undefined, labels: Naming): string {
+function describeStates(states: readonly PossibleState[], key: Value | undefined, labels: OperationLabels): string {
   if (states.length === 0) return 'which no linearization allows';
   const listed = states.slice(0, LISTED_STATES_MAX).map(({ state, writers }) => {
     const names = [...new Set(writers.map(labels.process))].slice(0, 3);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
-import { modelOf } from '../models/catalogue.ts';
+import { modelOf } from '../models/catalog.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { checkByFastPath } from './fast-path.ts';
 import type { FastPathAlgorithm } from './fast-path-verdict.ts';

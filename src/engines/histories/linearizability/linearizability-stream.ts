@@ -8,10 +8,10 @@
  * unresolved invocation. To resolve an operation that will never complete, pass it to `complete` with the outcome
  * `open`. Each key is a separate object.
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Operation } from '../history.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { Action, Model } from '../models/model.ts';
 import { FrontierSearch } from './frontier-search.ts';
 import { StreamProblem } from './stream-problem.ts';
@@ -158,7 +158,7 @@ class ObjectStream {
     }
     const index = this.indexById.get(operation.id);
     if (index === undefined || operation.completed === Infinity) return undefined;
-    const share = shareOf(budget, Infinity);
+    const share = subBudget(budget, Infinity);
     this.search.feed(~index);
     for (;;) {
       const outcome = this.search.settle(SLICE_STEPS);

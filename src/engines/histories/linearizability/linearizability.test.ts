@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import type { History, Operation, Value } from '../history.ts';
-import type { ModelSpec } from '../models/catalogue.ts';
+import type { ModelSpec } from '../models/catalog.ts';
 import { checkLinearizability } from './linearizability.ts';
 import { LinearizabilityStream } from './linearizability-stream.ts';
 import { possibleFinalStates, possibleResults } from './possible-outcomes.ts';

@@ -8,9 +8,9 @@
  * Comput. 26(4), 1997), so the searches have step and memory limits. If a partition exceeds them, the verdict is
  * unknown unless another partition is violated.
  */
-import { type Budget, type Progress, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, type Progress, subBudget } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { findCulprit } from './culprit.ts';
 import { type DecidedPartition, type DovetailResult, dovetail, type UndecidedPartition } from './dovetail.ts';
@@ -18,7 +18,7 @@ import {
   checkBySearch,
   explainViolation,
   findLinearization,
-  type Naming,
+  type OperationLabels,
   sourceLabels,
   type ViolatedPartition,
 } from './explain-violation.ts';
@@ -35,7 +35,7 @@ export interface LinearizabilityOptions {
   /** Explain a violation, which costs more than detecting it. Default true. */
   readonly explain?: boolean;
   /** Labels for operations in messages. Defaults to source line numbers. */
-  readonly naming?: Naming;
+  readonly naming?: OperationLabels;
 }
 
 const BYTES_MAX = 150_000_000;
@@ -80,7 +80,7 @@ export function checkLinearizability(
   });
   const violated = (partition: Partition, blame: (share: Budget) => Blame): LinearizabilityResult => {
     if (!explain) return toResult('violated');
-    const share = shareOf(budget, EXPLANATION_STEPS);
+    const share = subBudget(budget, EXPLANATION_STEPS);
     const failed = history.operations.filter(({ outcome }) => outcome === 'failed');
     const violation = explainViolation({ ...partition, ...blame(share), failed }, naming, model, share);
     return toResult('violated', { violation });

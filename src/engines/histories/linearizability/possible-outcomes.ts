@@ -8,7 +8,7 @@
 import type { Budget } from '../../../kernel/budget.ts';
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { History, Operation, Value } from '../history.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { checkBySearch } from './explain-violation.ts';
 import { FrontierSearch } from './frontier-search.ts';

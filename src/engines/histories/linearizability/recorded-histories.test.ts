@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { minimiseViolation } from '../explanation/minimise-history.ts';
+import { minimizeViolation } from '../explanation/minimize-history.ts';
 import type { History, Operation, Value } from '../history.ts';
-import type { ModelSpec } from '../models/catalogue.ts';
+import type { ModelSpec } from '../models/catalog.ts';
 import { checkLinearizability } from './linearizability.ts';
 
 interface Line {
@@ -106,7 +106,7 @@ describe('third-party histories', () => {
     expect(violation!.sentence).toMatchInlineSnapshot(
       `"process 11 read 2 (line 86), but at that point the value had to be 1 (written by process 0 or process 4 or process 1) or 3 (written by process 4 or process 3 or process 9) or 4 (written by process 2 or process 14) or 0 (written by process 2 or process 3)"`,
     );
-    const minimal = minimiseViolation(violation!, ETCD, stepBudget(1e6));
+    const minimal = minimizeViolation(violation!, ETCD, stepBudget(1e6));
     expect(minimal.isMinimal).toBe(true);
     expect(formatOperations(minimal.operations)).toMatchInlineSnapshot(`
       [
@@ -126,7 +126,7 @@ describe('third-party histories', () => {
     expect(violation!.sentence).toMatchInlineSnapshot(
       `"process 8 read "" (line 157), but at that point key 7 had to be "x 5 2 yx 9 2 yx 9 7 yx 0 7 y" (written by process 0)"`,
     );
-    expect(formatOperations(minimiseViolation(violation!, KV, stepBudget(1e6)).operations)).toMatchInlineSnapshot(`
+    expect(formatOperations(minimizeViolation(violation!, KV, stepBudget(1e6)).operations)).toMatchInlineSnapshot(`
       [
         "0 append "x 0 7 y"",
         "8 get null",

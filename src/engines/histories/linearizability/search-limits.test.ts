@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
-import { modelOf } from '../models/catalogue.ts';
+import { modelOf } from '../models/catalog.ts';
 import { readHistory } from '../readers/read-history.ts';
 import { dovetail } from './dovetail.ts';
 import { FrontierSearch } from './frontier-search.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng } from '../../../kernel/prng.ts';
-import { minimiseViolation } from '../explanation/minimise-history.ts';
+import { minimizeViolation } from '../explanation/minimize-history.ts';
 import type { History } from '../history.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { RANDOM_OBJECTS, type RandomObject, randomHistory } from '../testdata/random-histories.ts';
 import { prefixOf } from './culprit.ts';
@@ -126,7 +126,7 @@ function expectExplanation(
   const actions = interpretAll(operations, model);
   const isFirst = orders.hasLegalOrder(prefixOf(actions, model, culprit.completed - 1));
   const isCulprit = !orders.hasLegalOrder(prefixOf(actions, model, culprit.completed));
-  const minimal = minimiseViolation(violation!, spec, stepBudget(1e6));
+  const minimal = minimizeViolation(violation!, spec, stepBudget(1e6));
   const isViolated = !orders.hasLegalOrder(interpretAll(minimal.operations, model));
   if (!isFirst || !isCulprit || !isViolated || !minimal.isMinimal) {
     expect({ history, violation, minimal, isFirst, isOne: isCulprit, isViolated }).toBeUndefined();

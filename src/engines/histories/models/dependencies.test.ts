@@ -5,7 +5,7 @@ import type { History } from '../history.ts';
 import { checkLinearizability } from '../linearizability/linearizability.ts';
 import { interpretAll } from '../linearizability/partition.ts';
 import { readHistory } from '../readers/read-history.ts';
-import { modelOf } from './catalogue.ts';
+import { modelOf } from './catalog.ts';
 import { findPriorValues } from './prior-values.ts';
 
 /** The operations are sequential unless they specify their own times. */

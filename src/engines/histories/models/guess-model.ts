@@ -5,7 +5,7 @@ import type { Operation } from '../history.ts';
 import { isMessageLogHistory } from '../messages/read-messages.ts';
 import { isList } from '../values.ts';
 import { balancesIn } from './bank.ts';
-import { type ModelSpec, modelOf } from './catalogue.ts';
+import { type ModelSpec, modelOf } from './catalog.ts';
 
 /** The models that need no options, simplest first. */
 const CANDIDATES = [

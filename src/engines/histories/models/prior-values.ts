@@ -8,7 +8,7 @@
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Operation, Value } from '../history.ts';
-import type { ReadHistory } from '../readers/read-history.ts';
+import type { ParsedHistory } from '../readers/read-history.ts';
 import { identityOf, isList, lineOf } from '../values.ts';
 import { type Access, accessesOf } from './guess-initial.ts';
 
@@ -60,7 +60,7 @@ export function findReadOfUnrecordedWrites(operations: readonly Operation[]): Pr
 }
 
 /** Prepends writes of the prior values, issued by a separate process. */
-export function withPriorValues(history: ReadHistory, prior: readonly PriorValue[]): ReadHistory {
+export function withPriorValues(history: ParsedHistory, prior: readonly PriorValue[]): ParsedHistory {
   const { operations, processes } = history;
   const [first] = operations;
   const writeFunction = operations.find((operation) => accessesOf(operation).some(isWrite))?.f ?? 'write';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { History, Operation, Value } from '../history.ts';
-import type { ModelSpec } from '../models/catalogue.ts';
+import type { ModelSpec } from '../models/catalog.ts';
 import { checkObjectConsistency } from './check-object-consistency.ts';
 import { ObjectChecker } from './object-checker.ts';
 import { implies, OBJECT_MODELS, type ObjectModel } from './object-models.ts';

@@ -11,10 +11,10 @@
  * Causal models are decided only for reads and writes: for other objects it is unknown which update an operation
  * observed.
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import type { History, Operation } from '../history.ts';
 import type { RuledOutModels } from '../lattice.ts';
-import type { ModelSpec } from '../models/catalogue.ts';
+import type { ModelSpec } from '../models/catalog.ts';
 import { type ModelResult, ObjectChecker } from './object-checker.ts';
 import { implies, OBJECT_MODELS, type ObjectModel, ruleOut } from './object-models.ts';
 
@@ -59,7 +59,7 @@ export function checkObjectConsistency(history: History, options: ObjectCheckOpt
   const { consistency, model: spec, hasRealTime = true } = options;
   const checker = new ObjectChecker(history, spec);
   const checkModel = (model: ObjectModel): ModelResult =>
-    checker.check(model, model === consistency ? budget : shareOf(budget, SECONDARY_MODEL_STEPS));
+    checker.check(model, model === consistency ? budget : subBudget(budget, SECONDARY_MODEL_STEPS));
   const results = new Map<ObjectModel, ModelResult>();
   const linearizable = checkModel('linearizable');
   results.set('linearizable', hasRealTime ? linearizable : { verdict: 'unknown', reason: NO_REAL_TIME });
@@ -67,7 +67,7 @@ export function checkObjectConsistency(history: History, options: ObjectCheckOpt
   const sequential =
     linearizable.verdict === 'holds'
       ? linearizable
-      : checker.check('sequential', shareOf(budget, SECONDARY_MODEL_STEPS));
+      : checker.check('sequential', subBudget(budget, SECONDARY_MODEL_STEPS));
   if (sequential.verdict !== 'unknown') results.set('sequential', sequential);
   const implied = WEAKEST_FIRST.filter((model) => implies(consistency, model));
   for (const model of new Set([...implied, ...WEAKEST_FIRST])) {

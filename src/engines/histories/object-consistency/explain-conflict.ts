@@ -4,7 +4,7 @@
  */
 
 import type { History, Operation, Value } from '../history.ts';
-import { type Naming, sourceLabels } from '../linearizability/explain-violation.ts';
+import { type OperationLabels, sourceLabels } from '../linearizability/explain-violation.ts';
 import { show } from '../values.ts';
 import type { Edge } from './precedence-graph.ts';
 import type { RegisterConflict } from './reads-from-search.ts';
@@ -84,7 +84,7 @@ function mergeProcessOrder(links: readonly Link[]): readonly Link[] {
 
 class StepFormatter {
   private readonly table: RegisterTable;
-  private readonly naming: Naming;
+  private readonly naming: OperationLabels;
 
   constructor(table: RegisterTable, history: History) {
     this.table = table;
@@ -137,7 +137,7 @@ class StepFormatter {
   }
 
   private location(step: number): string {
-    return this.naming.place(this.operation(step));
+    return this.naming.location(this.operation(step));
   }
 
   private operation(step: number): Operation {

@@ -1,12 +1,12 @@
 /** Checks one history against one consistency model at a time, and explains violations with a small counterexample. */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
-import { minimiseViolation, minimize } from '../explanation/minimise-history.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
+import { minimize, minimizeViolation } from '../explanation/minimize-history.ts';
 import type { History, Operation } from '../history.ts';
 import type { CheckFunction } from '../linearizability/culprit.ts';
 import { sourceLabels } from '../linearizability/explain-violation.ts';
 import { checkLinearizability } from '../linearizability/linearizability.ts';
 import { interpretAll } from '../linearizability/partition.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { explainConflict } from './explain-conflict.ts';
 import type { OrderProblem } from './legal-order-search.ts';
@@ -67,7 +67,7 @@ export class ObjectChecker {
     const result = checkLinearizability(this.history, this.spec, {}, budget);
     if (result.verdict === 'holds') return { verdict: 'holds' };
     if (result.violation === undefined) return unknown(result.unknown?.sentence);
-    const { operations } = minimiseViolation(result.violation, this.spec, shareOf(budget, STEPS_TO_EXPLAIN));
+    const { operations } = minimizeViolation(result.violation, this.spec, subBudget(budget, STEPS_TO_EXPLAIN));
     return { verdict: 'violated', sentence: result.violation.sentence, operations };
   }
 
@@ -81,7 +81,7 @@ export class ObjectChecker {
     if (result.verdict === 'unknown') return unknown(result.reason);
     if (result.verdict === 'holds') return { verdict: 'holds' };
     const check: CheckFunction = (subset) =>
-      searchSequentialOrder(subset, model, [], shareOf(budget, STEPS_PER_CHECK)).verdict;
+      searchSequentialOrder(subset, model, [], subBudget(budget, STEPS_PER_CHECK)).verdict;
     return this.minimizedViolation(
       actions,
       check,
@@ -119,7 +119,7 @@ export class ObjectChecker {
     if (result.verdict === 'holds') return { verdict: 'holds' };
     const name = this.history.processes[result.process ?? -1] ?? result.process;
     const check: CheckFunction = (subset) =>
-      searchViews(viewModel, subset, model, shareOf(budget, STEPS_PER_CHECK)).verdict;
+      searchViews(viewModel, subset, model, subBudget(budget, STEPS_PER_CHECK)).verdict;
     return this.minimizedViolation(
       actions,
       check,
@@ -136,12 +136,12 @@ export class ObjectChecker {
   ): ModelResult {
     const { model } = this;
     const naming = sourceLabels(this.history);
-    const { operations } = minimize(actions, undefined, model, check, shareOf(budget, STEPS_TO_EXPLAIN));
+    const { operations } = minimize(actions, undefined, model, check, subBudget(budget, STEPS_TO_EXPLAIN));
     const descriptions = interpretAll(operations, model)
       .slice(0, LISTED_OPERATIONS_MAX)
       .map(
         ({ action, operation }) =>
-          `${naming.process(operation)} ${model.describe(action)} (${naming.place(operation)})`,
+          `${naming.process(operation)} ${model.describe(action)} (${naming.location(operation)})`,
       );
     const more = operations.length - descriptions.length;
     return {

@@ -3,7 +3,7 @@ import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import { interpretAll } from '../linearizability/partition.ts';
 import { BruteForceChecker } from '../linearizability/testdata/brute-force.ts';
-import { modelOf } from '../models/catalogue.ts';
+import { modelOf } from '../models/catalog.ts';
 import type { Action, ActionEntry } from '../models/model.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import {

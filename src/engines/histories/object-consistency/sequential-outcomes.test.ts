@@ -4,7 +4,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import type { Value } from '../history.ts';
 import { interpretAll } from '../linearizability/partition.ts';
-import { modelOf } from '../models/catalogue.ts';
+import { modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { sequentialFinalStates, sequentialResults } from './sequential-outcomes.ts';

@@ -10,7 +10,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { History, Operation, Value } from '../history.ts';
 import { interpretAll } from '../linearizability/partition.ts';
 import { type FinalStates, type PossibleResults, resultsIn } from '../linearizability/possible-outcomes.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { Model } from '../models/model.ts';
 import { searchFinalStates } from './legal-order-search.ts';
 import { searchSequentialOrder, sequentialProblem } from './object-views.ts';

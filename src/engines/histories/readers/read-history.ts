@@ -47,7 +47,7 @@ export interface SourceMetadata {
   readonly initial: Value;
 }
 
-export interface ReadHistory extends History, SourceMetadata {}
+export interface ParsedHistory extends History, SourceMetadata {}
 
 /** `processes`, `remarks` and `hasRealTime` are updated as the events are consumed. */
 export interface HistoryStream extends SourceMetadata {
@@ -56,7 +56,7 @@ export interface HistoryStream extends SourceMetadata {
   readonly remarks: readonly Remark[];
 }
 
-export function readHistory(chunks: Iterable<string>, options: ReadOptions = {}): ReadHistory {
+export function readHistory(chunks: Iterable<string>, options: ReadOptions = {}): ParsedHistory {
   const { operationsMax = OPERATIONS_MAX } = options;
   const stream = openHistory(chunks, options);
   const operations: Operation[] = [];

@@ -4,7 +4,7 @@
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import type { History, Operation, Outcome, Value } from '../history.ts';
-import { type ModelSpec, modelOf } from '../models/catalogue.ts';
+import { type ModelSpec, modelOf } from '../models/catalog.ts';
 
 export interface RandomObject {
   readonly name: string;

@@ -6,7 +6,7 @@
  * end in `unknown`.
  */
 import type { Budget } from '../../../kernel/budget.ts';
-import { grouped } from '../../../kernel/time-text.ts';
+import { formatThousands } from '../../../kernel/format-time.ts';
 import { type Closure, closureOf, copyOf, extend, reaches } from './closure.ts';
 import { type CommitProblem, someEdgeOfOrder } from './commit-order-problem.ts';
 import { shortestCycleIn } from './cycle-search.ts';
@@ -65,7 +65,10 @@ export function searchCommitOrder(problem: CommitProblem, budget: Budget): Commi
   if (nodes > NODES_MAX) return { verdict: 'unknown', reason: describeSizeLimit(problem) };
   const open = openPairs(problem);
   if (open === undefined)
-    return { verdict: 'unknown', reason: `more than ${grouped(PAIRS_MAX)} pairs of writes have no known order` };
+    return {
+      verdict: 'unknown',
+      reason: `more than ${formatThousands(PAIRS_MAX)} pairs of writes have no known order`,
+    };
   const closure = closureOf(known, nodes);
   if (closure === undefined) return { verdict: 'unknown', reason: 'the graph changed during the search' };
   const counter = { refuted: 0 };
@@ -76,7 +79,7 @@ export function searchCommitOrder(problem: CommitProblem, budget: Budget): Commi
 function describeSizeLimit({ nodes, transactionOf }: CommitProblem): string {
   const count = new Set(transactionOf.filter((transaction) => transaction >= 0)).size;
   const limit = Math.floor((count * NODES_MAX) / nodes);
-  return `the reads do not reveal the version order, and the search for it supports at most ${grouped(limit)} transactions, not ${grouped(count)}`;
+  return `the reads do not reveal the version order, and the search for it supports at most ${formatThousands(limit)} transactions, not ${formatThousands(count)}`;
 }
 
 function openPairs({ writers }: CommitProblem): WritePair[] | undefined {

@@ -6,7 +6,7 @@
  *
  * Quadratic in the edges of a component. If the budget of a class runs out, the shortest cycle so far is returned.
  */
-import { type Budget, shareOf, stepBudget } from '../../../kernel/budget.ts';
+import { type Budget, stepBudget, subBudget } from '../../../kernel/budget.ts';
 import type { CycleAnomaly } from './anomaly.ts';
 import { EdgeList, PROCESS, REALTIME, type Rows, RW, rowsOf, WR, WW } from './edge-list.ts';
 import { type Components, strongComponents } from './strong-components.ts';
@@ -81,7 +81,14 @@ export function cyclesOf(
   for (const order of ORDERS) {
     for (const kind of CLASSES) {
       if (kind.impliedBy.some((name) => found.has(name))) continue;
-      const search = newSearch(subgraph, nodes, transactions, kind, order.kinds, shareOf(budget, STEPS_PER_CLASS_MAX));
+      const search = newSearch(
+        subgraph,
+        nodes,
+        transactions,
+        kind,
+        order.kinds,
+        subBudget(budget, STEPS_PER_CLASS_MAX),
+      );
       const cycle = shortestCycle(search);
       if (cycle !== undefined) {
         found.add(kind.name);
@@ -106,7 +113,7 @@ export function shortestCycleIn(
   const any: CycleShape = { through: ~0, back: ~0, isNonadjacent: false };
   // A cycle must be returned even without budget. A linear fallback suffices, since every edge of a component is on a
   // cycle.
-  const search = newSearch(subgraph, component, nodes, any, 0, shareOf(budget, STEPS_PER_CLASS_MAX));
+  const search = newSearch(subgraph, component, nodes, any, 0, subBudget(budget, STEPS_PER_CLASS_MAX));
   const fallback = { ...search, seenIn: search.seenIn.slice(), budget: stepBudget(2 * (list.count + nodes) + 2) };
   const cycle = shortestCycle(search) ?? shortestCycle(fallback);
   return (cycle ?? []).map((e) => subgraph.origin[e] as number);

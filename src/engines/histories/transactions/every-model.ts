@@ -2,7 +2,7 @@
  * Extends the verdict for one model to all supported models. Undecided models are checked strongest first, because a
  * model that holds also decides every model it implies.
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
 import {
   checkTransactions,
@@ -50,13 +50,13 @@ export function decideEveryModel(
   };
   for (const model of models) if ([...first.not, ...first.alsoNot].includes(model)) record(model, 'violated');
   record(consistency, first.verdict);
-  const share = shareOf(budget, TOTAL_STEPS);
+  const share = subBudget(budget, TOTAL_STEPS);
   for (const model of models.toReversed()) {
     if (verdicts.has(model)) continue;
     const lacksRealTime = hasRealTime === false && REAL_TIME_MODEL.test(model);
     if (lacksRealTime || history.operations.length > TRANSACTIONS_MAX || share.exhausted !== undefined) continue;
     const modelOptions = { ...options, consistency: model };
-    record(model, checkTransactions(history, modelOptions, shareOf(share, STEPS_PER_MODEL)).verdict);
+    record(model, checkTransactions(history, modelOptions, subBudget(share, STEPS_PER_MODEL)).verdict);
   }
   return new Map(models.map((model) => [model, verdicts.get(model) ?? 'unknown']));
 }

@@ -4,7 +4,7 @@
  *
  * A time zone difference is not reported as skew.
  */
-import { measuredTime } from '../../../kernel/measured-time.ts';
+import { formatMeasuredTime } from '../../../kernel/measured-time.ts';
 import { findClockJumps } from '../analysis/clock-jumps.ts';
 import { HARMFUL_OFFSET_MS, SAME_MOMENT_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -37,7 +37,7 @@ export function detectClockSkew(situation: Situation): readonly Finding[] {
   if (skewed.length === 0) return [];
   const descriptions = skewed.map(({ node, skewMs, uncertaintyMs }) => {
     const direction = skewMs > 0 ? 'ahead' : 'behind';
-    return `${formatNodes([node], names)} is ${measuredTime(Math.abs(skewMs), uncertaintyMs)} ${direction}`;
+    return `${formatNodes([node], names)} is ${formatMeasuredTime(Math.abs(skewMs), uncertaintyMs)} ${direction}`;
   });
   return [
     {

@@ -1,5 +1,5 @@
 /** Formats node names and durations for findings. */
-import { listed } from '../../../kernel/format.ts';
+import { formatList } from '../../../kernel/format.ts';
 import type { NodeNames } from '../timeline/names.ts';
 
 const NAMED_MAX = 4;
@@ -14,7 +14,7 @@ export function formatNodes(nodes: readonly number[], { names }: NodeNames): str
     .map((node) => names[node]?.replace(PLACEHOLDER_NAME, 'this node') ?? 'a node');
   const more = unique.length - named.length;
   const all = more > 0 ? [...named, `${more} more`] : named;
-  return all.length === 0 ? 'a node' : listed(all);
+  return all.length === 0 ? 'a node' : formatList(all);
 }
 
 /** Capitalizes a sentence unless it begins with a name: `pg1 died`, not `Pg1 died`. */

@@ -9,7 +9,7 @@
  * Each log then starts with `== <name>`.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { KnownIncident } from './cuts.ts';
+import type { KnownIncident } from './mutations.ts';
 
 export interface TestIncident extends KnownIncident {
   readonly never: readonly string[];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readAll } from '../testdata/cuts.ts';
+import { diagnoseMutation } from '../testdata/mutations.ts';
 
 const ID = '54eefa6fe3f04fbb';
 const IDS: Readonly<Record<string, string>> = {
@@ -15,7 +15,7 @@ function namesIn(members: readonly string[], before = ''): readonly string[] {
     name,
     text: `${before}raft2026/03/04 08:18:15 INFO: raft.node: ${IDS[name]} elected leader ${ID} at term 33`,
   }));
-  return readAll({ name: 'whole', logs }).situation.names.names;
+  return diagnoseMutation({ name: 'whole', logs }).situation.names.names;
 }
 
 test.each([

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { momentText } from '../../../kernel/calendar.ts';
+import { formatTimestamp } from '../../../kernel/calendar.ts';
 import { assembleTestIncident, readTestLog } from '../testdata/all-formats.ts';
 
 const DATED = '2026-01-01 00:00:05.000000 I | etcdmain: etcd Version: 3.4.23';
 
 function times(...texts: readonly string[]): readonly string[] {
   const logs = texts.map((text, source) => readTestLog({ name: `node${source}`, text: [text] }, source));
-  return assembleTestIncident(logs).events.map(({ timeMs }) => momentText(timeMs));
+  return assembleTestIncident(logs).events.map(({ timeMs }) => formatTimestamp(timeMs));
 }
 
 test('infers a missing year from other logs, across the new year', () => {

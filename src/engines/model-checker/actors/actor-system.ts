@@ -6,7 +6,7 @@
  *
  * Action codes: a step is twice its outcome id; a message loss or an idle delivery is odd.
  */
-import type { ByteReader, ByteWriter } from '../explore/saved-bytes.ts';
+import type { ByteReader, ByteWriter } from '../explore/checkpoint-codec.ts';
 import { ExactSet } from '../explore/state-set.ts';
 import { Successors } from '../successors.ts';
 import type { ActionDescription, StateDescription, SystemProperty, TransitionSystem } from '../transition-system.ts';

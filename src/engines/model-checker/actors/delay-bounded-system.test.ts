@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { attempt } from '../../../kernel/failure.ts';
-import { protocolNamed } from '../../protocols/catalogue.ts';
-import { standardSettings } from '../../protocols/settings.ts';
-import { type CheckRequest, STANDARD_SEARCH } from '../check-request.ts';
+import { getProtocol } from '../../protocols/catalog.ts';
+import { defaultSettings } from '../../protocols/settings.ts';
+import { type CheckRequest, DEFAULT_SEARCH } from '../check-request.ts';
 import { type ClusterRequest, NO_FAULTS } from '../cluster/cluster-request.ts';
 import { successorsOf } from '../explore/path.ts';
 import { prepareSubject } from '../subject.ts';
@@ -15,16 +15,16 @@ function systemOf(lateStepsMax: number | undefined, firstSteps: readonly string[
   const cluster: ClusterRequest = {
     protocol: 'raft',
     nodes: 2,
-    settings: standardSettings(protocolNamed('raft').settings),
+    settings: defaultSettings(getProtocol('raft').settings),
     network: 'unordered_non_duplicating',
     bounds: { termMax: 2, timeoutsMax: 2, attemptsMax: 1, ...(lateStepsMax === undefined ? {} : { lateStepsMax }) },
     faults: { ...NO_FAULTS, crashes: 1, partitions: 1 },
     operations: [[{ kind: 'write', key: 0, value: 1 }]],
-    judgesHistory: false,
+    checksHistory: false,
   };
   const request: CheckRequest = {
     subject: { kind: 'protocol', cluster },
-    search: STANDARD_SEARCH,
+    search: DEFAULT_SEARCH,
     properties: [],
     fairness: 'none',
     firstSteps,

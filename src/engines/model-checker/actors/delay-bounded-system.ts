@@ -11,7 +11,7 @@
  * A state is a state of the unbounded system, followed by the id of the delivery queue and the number of delayed steps.
  */
 import { invariant } from '../../../kernel/invariant.ts';
-import type { ByteReader, ByteWriter } from '../explore/saved-bytes.ts';
+import type { ByteReader, ByteWriter } from '../explore/checkpoint-codec.ts';
 import { Successors } from '../successors.ts';
 import type { ActionDescription, StateDescription, SystemProperty, TransitionSystem } from '../transition-system.ts';
 import type { ActorSystem } from './actor-system.ts';

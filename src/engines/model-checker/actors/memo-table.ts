@@ -3,8 +3,9 @@
  * system assigns the same ids to cells, inboxes and outcomes. Checkpoints store this log because it is far smaller than
  * the tables.
  */
-import { GrowingWords } from '../explore/growing-words.ts';
-import { type ByteReader, type ByteWriter, failForeign } from '../explore/saved-bytes.ts';
+
+import { type ByteReader, type ByteWriter, failIncompatibleCheckpoint } from '../explore/checkpoint-codec.ts';
+import { ChunkedWordArray } from '../explore/chunked-word-array.ts';
 import { ABSENT, PairTable } from './pair-table.ts';
 
 /** Each table has two integer keys. Checkpoints store indexes into this list, so do not reorder it. */
@@ -23,7 +24,7 @@ const TABLE_NAMES = [
 type TableName = (typeof TABLE_NAMES)[number];
 
 export class MemoLog {
-  private readonly words = new GrowingWords();
+  private readonly words = new ChunkedWordArray();
   private readonly tables = new Map<TableName, MemoTable>();
 
   get count(): number {
@@ -52,17 +53,17 @@ export class MemoLog {
   replay(from: ByteReader, getFingerprint: () => number): void {
     const count = from.number();
     for (let left = count; left > 0; left--) {
-      const name = TABLE_NAMES[from.number()] ?? failForeign();
+      const name = TABLE_NAMES[from.number()] ?? failIncompatibleCheckpoint();
       const first = from.number();
       const second = from.number();
       // If earlier results differ from the saved run, an entry may refer to an id that does not exist.
       try {
         this.tables.get(name)?.get(first, second);
       } catch {
-        failForeign();
+        failIncompatibleCheckpoint();
       }
     }
-    if (this.count !== count || from.lane() !== getFingerprint()) failForeign();
+    if (this.count !== count || from.lane() !== getFingerprint()) failIncompatibleCheckpoint();
   }
 }
 

@@ -6,7 +6,7 @@
  * response.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import type { Answered } from '../../protocols/property.ts';
+import type { CompletedRequest } from '../../protocols/property.ts';
 import type { Command, Response } from '../../protocols/protocol.ts';
 import {
   emptyHistory,
@@ -66,7 +66,7 @@ export function initialEnvironment(request: ClusterRequest): ClusterEnvironment 
 }
 
 /** Linearizability is checked only if all operations are register operations. */
-export function judgesHistory({ judgesHistory: isRequested, operations }: ClusterRequest): boolean {
+export function judgesHistory({ checksHistory: isRequested, operations }: ClusterRequest): boolean {
   return isRequested && operations.flat().every((command) => registerOperation(command) !== undefined);
 }
 
@@ -206,7 +206,7 @@ function hasEnoughResponses(
 export function answeredOf(
   environment: ClusterEnvironment,
   operations: readonly (readonly Command[])[],
-): readonly Answered[] {
+): readonly CompletedRequest[] {
   return environment.clients.flatMap(({ answers }, client) =>
     answers.map(({ number, response, node }) => {
       const command = operations[client]?.[number - 1] ?? { kind: 'unknown' };

@@ -17,7 +17,7 @@ export interface ClusterRequest {
   /** The sequence of operations of each client. */
   readonly operations: readonly (readonly Command[])[];
   /** Whether to check the client history, for protocols that guarantee linearizability. */
-  readonly judgesHistory: boolean;
+  readonly checksHistory: boolean;
   /** Treat a delivery that changes nothing and sends nothing as a step that removes the message. */
   readonly exploresIdleDeliveries?: boolean;
 }

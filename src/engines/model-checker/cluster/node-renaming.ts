@@ -3,14 +3,14 @@
  * list indexed by node. This enables symmetry reduction, which merges up to six states into one with three nodes.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import type { AnyDefinition, NodeMembers } from '../../protocols/definition.ts';
+import type { AnyDefinition, NodeFields } from '../../protocols/definition.ts';
 import type { ActorModel } from '../actors/actor-model.ts';
 import type { ClusterAction } from './cluster-actions.ts';
 import type { ClusterEnvironment, ClusterObservation } from './cluster-environment.ts';
 import type { NodeCell } from './node-step.ts';
 
 /** `names` maps each node to its new index. Field order is preserved, so equal states still serialize identically. */
-export function renameNodes(value: unknown, fields: NodeMembers, names: readonly NodeIndex[]): unknown {
+export function renameNodes(value: unknown, fields: NodeFields, names: readonly NodeIndex[]): unknown {
   return new NodeRenaming(fields, names).rename(value);
 }
 
@@ -20,10 +20,10 @@ export function renameNodes(value: unknown, fields: NodeMembers, names: readonly
  */
 class NodeRenaming {
   private readonly names: readonly NodeIndex[];
-  private readonly kinds = new Map<string, keyof NodeMembers | 'config'>([['config', 'config']]);
+  private readonly kinds = new Map<string, keyof NodeFields | 'config'>([['config', 'config']]);
   private readonly cache = new WeakMap<object, unknown>();
 
-  constructor(fields: NodeMembers, names: readonly NodeIndex[]) {
+  constructor(fields: NodeFields, names: readonly NodeIndex[]) {
     this.names = names;
     for (const kind of ['node', 'nodes', 'byNode'] as const)
       for (const field of fields[kind]) if (!this.kinds.has(field)) this.kinds.set(field, kind);
@@ -87,7 +87,7 @@ const PERMUTED_NODES_MAX = 5;
 
 /** The node symmetry of a protocol that declares which of its fields hold node ids. */
 export function symmetryOf(definition: AnyDefinition, config: unknown, nodes: number): Pick<Model, 'symmetry'> {
-  const fields = definition.nodeMembers?.(config);
+  const fields = definition.nodeFields?.(config);
   if (fields === undefined || nodes > PERMUTED_NODES_MAX) return {};
   const permutations = permutationsOf(nodes);
   const renameInProtocol = renamer(fields, permutations);
@@ -107,7 +107,7 @@ export function symmetryOf(definition: AnyDefinition, config: unknown, nodes: nu
 }
 
 /** The returned function requires `names` to be an element of `permutations`. */
-function renamer(fields: NodeMembers, permutations: readonly (readonly NodeIndex[])[]) {
+function renamer(fields: NodeFields, permutations: readonly (readonly NodeIndex[])[]) {
   const renamings = new Map(permutations.map((names) => [names, new NodeRenaming(fields, names)]));
   return <Value>(value: Value, names: readonly NodeIndex[]): Value => renamings.get(names)?.rename(value) as Value;
 }

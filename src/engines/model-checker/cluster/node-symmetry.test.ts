@@ -4,17 +4,17 @@
  */
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { protocolNamed } from '../../protocols/catalogue.ts';
+import { getProtocol } from '../../protocols/catalog.ts';
 import { readSettings } from '../../protocols/settings.ts';
 import { Check } from '../check.ts';
-import { type SearchRequest, STANDARD_SEARCH } from '../check-request.ts';
+import { DEFAULT_SEARCH, type SearchRequest } from '../check-request.ts';
 import { pathOf, successorsOf } from '../explore/path.ts';
 import { type ClusterRequest, NO_FAULTS } from './cluster-request.ts';
 
 const GENERATED_MAX = 5_000_000;
 
 function raft(nodes: number, overrides: Partial<ClusterRequest>): ClusterRequest {
-  const { name, settings } = protocolNamed('raft');
+  const { name, settings } = getProtocol('raft');
   return {
     protocol: name,
     nodes,
@@ -23,7 +23,7 @@ function raft(nodes: number, overrides: Partial<ClusterRequest>): ClusterRequest
     bounds: { attemptsMax: 1, messagesPerLinkMax: 1, termMax: 1 },
     faults: NO_FAULTS,
     operations: [],
-    judgesHistory: false,
+    checksHistory: false,
     ...overrides,
   };
 }
@@ -31,7 +31,7 @@ function raft(nodes: number, overrides: Partial<ClusterRequest>): ClusterRequest
 function explore(cluster: ClusterRequest, search: Partial<SearchRequest>): Check {
   const check = new Check({
     subject: { kind: 'protocol', cluster },
-    search: { ...STANDARD_SEARCH, continueAfterViolation: true, ...search },
+    search: { ...DEFAULT_SEARCH, continueAfterViolation: true, ...search },
     properties: [],
     fairness: 'weak',
   });
@@ -75,7 +75,7 @@ describe('symmetry reduction', () => {
     const all = explore(cluster, { usesSymmetry: false });
     const orbits = explore(cluster, { usesSymmetry: true });
     expect(verdictsOf(orbits)).toEqual(verdictsOf(all));
-    expect([all.measures.unique, orbits.measures.unique]).toEqual(counts);
+    expect([all.statistics.unique, orbits.statistics.unique]).toEqual(counts);
     for (const finding of orbits.explorer.findings) {
       const { system } = orbits.subject;
       const path = pathOf(system, finding.actions, true);

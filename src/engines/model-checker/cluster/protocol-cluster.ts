@@ -78,7 +78,7 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
 
 function clientRules({ clients }: AnyDefinition, config: unknown, request: ClusterRequest): ClientRules {
   const { operations, bounds } = request;
-  return { operations, attemptsMax: bounds.attemptsMax, responsesNeeded: clients.answersNeeded?.(config) ?? 1 };
+  return { operations, attemptsMax: bounds.attemptsMax, responsesNeeded: clients.responsesNeeded?.(config) ?? 1 };
 }
 
 function boundary({ protocol }: AnyDefinition, termMax: number | undefined): Pick<Model, 'isWithinBoundary'> {

@@ -6,18 +6,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { PROTOCOLS, protocolNamed } from '../../protocols/catalogue.ts';
+import { getProtocol, PROTOCOLS } from '../../protocols/catalog.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
 import type { Fault } from '../../protocols/kit/fault.ts';
 import type { Command, Input, NodeState, Output } from '../../protocols/protocol.ts';
 import { readSettings } from '../../protocols/settings.ts';
 import { prepare } from '../../simulator/prepare.ts';
 import {
+  DEFAULT_NETWORK,
+  DEFAULT_REQUEST,
   DEFAULT_RETRY,
+  DEFAULT_WORKLOAD,
   type SimulationRequest,
-  STANDARD_NETWORK,
-  STANDARD_REQUEST,
-  STANDARD_WORKLOAD,
 } from '../../simulator/request.ts';
 import { run } from '../../simulator/run/run.ts';
 import type { NetworkKind } from '../actors/actor-model.ts';
@@ -233,7 +233,7 @@ function replayInModel(
   network: NetworkKind,
   editTurns: (turns: readonly Turn[]) => readonly Turn[] = (turns) => turns,
 ) {
-  const definition = protocolNamed(request.protocol);
+  const definition = getProtocol(request.protocol);
   const { definition: observed, records } = withRecording(definition);
   const prepared = prepare(request);
   run({ ...prepared.optionsOf(request.seed, stepBudget(1e6)), definition: observed });
@@ -246,7 +246,7 @@ function replayInModel(
     bounds: { attemptsMax: 1e6 },
     faults: { crashes: 1e6, diskLosses: 1e6, losses: network === 'ordered' ? 1e6 : 0, partitions: 0 },
     operations: operationsOf(records),
-    judgesHistory: false,
+    checksHistory: false,
   };
   const system = actorSystem(protocolCluster(definition, prepared.config, cluster));
   const walk = new Walk(system, network === 'ordered');
@@ -311,7 +311,7 @@ const arbitraryRequest = (
     .map(({ seed, faults, lossProbability, reorderingProbability, network }) => ({
       network,
       request: {
-        ...STANDARD_REQUEST,
+        ...DEFAULT_REQUEST,
         protocol: definition.name,
         settings,
         nodes: Math.max(definition.nodes.min, Math.min(3, definition.nodes.max)),
@@ -320,7 +320,7 @@ const arbitraryRequest = (
         durationMs: DURATION_MS,
         settleMs: 0,
         network: {
-          ...STANDARD_NETWORK,
+          ...DEFAULT_NETWORK,
           lossProbability,
           reorderingProbability,
           reorderingMs: 30,
@@ -328,7 +328,7 @@ const arbitraryRequest = (
           fifo: network === 'ordered',
         },
         workload: {
-          ...STANDARD_WORKLOAD,
+          ...DEFAULT_WORKLOAD,
           clients: 2,
           operationsMax: 5,
           retry: { ...DEFAULT_RETRY, timeoutMs: 60, attempts: 1000, maxDelayMs: 100 },
@@ -349,7 +349,7 @@ describe('every run of the simulator is a path of the model', () => {
   test.each(SUBJECTS)('%s %o', (name, settings) => {
     let steps = 0;
     fc.assert(
-      fc.property(arbitraryRequest(protocolNamed(name), settings), ({ request, network }) => {
+      fc.property(arbitraryRequest(getProtocol(name), settings), ({ request, network }) => {
         const { mismatch, walk } = replayInModel(request, network);
         expect(mismatch).toBeUndefined();
         steps += walk.steps;
@@ -361,8 +361,8 @@ describe('every run of the simulator is a path of the model', () => {
 });
 
 describe('the model rejects a corrupted run with', () => {
-  const [sampled] = fc.sample(arbitraryRequest(protocolNamed('raft'), {}), { seed: 1, numRuns: 1 });
-  const faultFree = { ...(sampled as { request: SimulationRequest }).request, network: STANDARD_NETWORK, faults: [] };
+  const [sampled] = fc.sample(arbitraryRequest(getProtocol('raft'), {}), { seed: 1, numRuns: 1 });
+  const faultFree = { ...(sampled as { request: SimulationRequest }).request, network: DEFAULT_NETWORK, faults: [] };
   const isDelivery = ({ first, isIdle }: Turn): boolean =>
     !isIdle && first.kind === 'input' && first.input.kind === 'message';
 

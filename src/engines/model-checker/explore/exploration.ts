@@ -8,8 +8,8 @@
  */
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
+import { type ByteReader, type ByteWriter, failIncompatibleCheckpoint } from './checkpoint-codec.ts';
 import { successorsOf } from './path.ts';
-import { type ByteReader, type ByteWriter, failForeign } from './saved-bytes.ts';
 import type { StateSet } from './state-set.ts';
 import { NO_STATE, StoredSearch, type StoredSearchOptions } from './stored-search.ts';
 
@@ -113,7 +113,7 @@ export class Exploration extends StoredSearch {
     for (const part of [this.set, this.parents, this.actions, this.frontier]) part.restore(from);
     for (const numbers of [this.stackedStates, this.stackedDepths])
       for (let left = from.number(); left > 0; left--) numbers.push(from.number());
-    if (this.frontier.count > 0 && !this.canReplayNewestState()) failForeign();
+    if (this.frontier.count > 0 && !this.canReplayNewestState()) failIncompatibleCheckpoint();
   }
 
   private canReplayNewestState(): boolean {

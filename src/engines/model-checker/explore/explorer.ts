@@ -6,8 +6,8 @@ import type { Budget } from '../../../kernel/budget.ts';
 import type { SearchRequest } from '../check-request.ts';
 import { Successors } from '../successors.ts';
 import type { TransitionSystem } from '../transition-system.ts';
+import type { ByteWriter } from './checkpoint-codec.ts';
 import { PropertyChecker } from './property-checker.ts';
-import type { ByteWriter } from './saved-bytes.ts';
 
 export type Termination =
   /** Every state within the bounds was explored. */

@@ -5,8 +5,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
-import { modelNamed } from '../models/catalogue.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
+import { modelNamed } from '../models/catalog.ts';
 import type { SystemProperty, TransitionSystem } from '../transition-system.ts';
 import { DEFAULT_EXPLORATION, Exploration, type ExplorationOptions } from './exploration.ts';
 import type { Explorer } from './explorer.ts';
@@ -209,7 +209,7 @@ describe('reference models', () => {
     (name, settings) => {
       const build = (): TransitionSystem => {
         const model = modelNamed(name);
-        return model.build({ ...standardSettings(model.settings), ...settings });
+        return model.build({ ...defaultSettings(model.settings), ...settings });
       };
       const breadth = explore(build(), {});
       const { unique, generated, depth } = breadth.statistics;
@@ -230,7 +230,7 @@ describe('reference models', () => {
 describe('limits', () => {
   const build = (): TransitionSystem => {
     const model = modelNamed('two_phase_commit');
-    return model.build({ ...standardSettings(model.settings), rms: 6 });
+    return model.build({ ...defaultSettings(model.settings), rms: 6 });
   };
 
   it.each(['breadth_first', 'depth_first'] as const)(

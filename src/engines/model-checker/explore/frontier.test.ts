@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
+import { ChunkedWordArray } from './chunked-word-array.ts';
 import { Frontier } from './frontier.ts';
-import { GrowingWords } from './growing-words.ts';
 
 const WIDTH = 2;
 
@@ -51,7 +51,7 @@ describe('the frontier', () => {
 
 describe('a chunked word array', () => {
   it('stores pushed words across many chunks', () => {
-    const words = new GrowingWords();
+    const words = new ChunkedWordArray();
     const count = 200_000;
     for (let word = 0; word < count; word++) words.push(word * 3 - 7);
     expect(words.length).toBe(count);

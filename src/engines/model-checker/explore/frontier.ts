@@ -2,7 +2,7 @@
  * The states that are discovered but not yet explored, stored as rows in chunks. Works as a queue (breadth-first;
  * consumed chunks are released) or as a stack (depth-first; one spare chunk is kept).
  */
-import type { ByteReader, ByteWriter } from './saved-bytes.ts';
+import type { ByteReader, ByteWriter } from './checkpoint-codec.ts';
 
 const ROWS_PER_CHUNK = 1 << 12;
 

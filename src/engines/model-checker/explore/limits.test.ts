@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { TransitionSystem } from '../transition-system.ts';
+import { ByteReader, ByteWriter } from './checkpoint-codec.ts';
 import { DEFAULT_EXPLORATION, Exploration } from './exploration.ts';
 import { IterativeDeepening } from './iterative-deepening.ts';
-import { ByteReader, ByteWriter } from './saved-bytes.ts';
 import { ExactSet } from './state-set.ts';
 
 /** A complete binary tree with the nodes 1 to 2^depth - 1, and an edge from every node back to the root. */

@@ -1,8 +1,8 @@
 /** Counterexamples from random walks and depth-first searches, before and after shrinking. */
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
-import { modelNamed } from '../models/catalogue.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
+import { modelNamed } from '../models/catalog.ts';
 import type { TransitionSystem } from '../transition-system.ts';
 import { DEFAULT_EXPLORATION, Exploration } from './exploration.ts';
 import type { Finding } from './explorer.ts';
@@ -14,7 +14,7 @@ const STEPS_MAX = 10_000_000;
 
 function build(name: string, settings: Readonly<Record<string, SettingValue>>): TransitionSystem {
   const model = modelNamed(name);
-  return model.build({ ...standardSettings(model.settings), ...settings });
+  return model.build({ ...defaultSettings(model.settings), ...settings });
 }
 
 function runWalks(system: TransitionSystem, options: Partial<RandomWalkOptions>): RandomWalk {

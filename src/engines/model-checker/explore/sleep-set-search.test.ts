@@ -6,12 +6,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { attempt } from '../../../kernel/failure.ts';
-import { protocolNamed } from '../../protocols/catalogue.ts';
+import { getProtocol } from '../../protocols/catalog.ts';
 import { readSettings } from '../../protocols/settings.ts';
 import type { ActorModel, ActorStep, NetworkKind } from '../actors/actor-model.ts';
 import { actorSystem } from '../actors/actor-system.ts';
 import { Check } from '../check.ts';
-import { type CheckRequest, type SearchRequest, STANDARD_SEARCH } from '../check-request.ts';
+import { type CheckRequest, DEFAULT_SEARCH, type SearchRequest } from '../check-request.ts';
 import { type ClusterRequest, NO_FAULTS } from '../cluster/cluster-request.ts';
 import { DEFAULT_EXPLORATION, Exploration } from './exploration.ts';
 import type { Finding } from './explorer.ts';
@@ -31,7 +31,7 @@ function cluster(
   nodes: number,
   overrides: Partial<Omit<ClusterRequest, 'settings'>> & { readonly settings?: Readonly<Record<string, string>> },
 ): CheckRequest['subject'] {
-  const definition = protocolNamed(protocol);
+  const definition = getProtocol(protocol);
   const { settings = {}, ...rest } = overrides;
   return {
     kind: 'protocol',
@@ -43,7 +43,7 @@ function cluster(
       bounds: { attemptsMax: 1 },
       faults: NO_FAULTS,
       operations: [],
-      judgesHistory: false,
+      checksHistory: false,
       ...rest,
     },
   };
@@ -51,7 +51,7 @@ function cluster(
 
 function explore(subject: CheckRequest['subject'], search: Partial<SearchRequest>): Check {
   const request = { subject, properties: [], fairness: 'weak' } as const;
-  const full = { ...STANDARD_SEARCH, order: 'depth_first', usesSymmetry: false, continueAfterViolation: true } as const;
+  const full = { ...DEFAULT_SEARCH, order: 'depth_first', usesSymmetry: false, continueAfterViolation: true } as const;
   const check = new Check({ ...request, search: { ...full, ...search } });
   expect(check.run(stepBudget(GENERATED_MAX))).toBe(true);
   return check;
@@ -175,13 +175,13 @@ describe('sleep sets', () => {
     const full = explore(comparison.subject, {});
     const reduced = explore(comparison.subject, { usesSleepSets: true });
     expect(verdictsOf(reduced)).toEqual(verdictsOf(full));
-    expect(reduced.ending).toEqual(full.ending);
+    expect(reduced.termination).toEqual(full.termination);
     expect({
-      unique: full.measures.unique,
-      full: full.measures.generated,
-      taken: reduced.measures.generated,
+      unique: full.statistics.unique,
+      full: full.statistics.generated,
+      taken: reduced.statistics.generated,
     }).toEqual({ unique: comparison.unique, full: comparison.full, taken: comparison.taken });
-    expect(reduced.measures).toMatchObject({ unique: comparison.unique, frontier: 0 });
+    expect(reduced.statistics).toMatchObject({ unique: comparison.unique, frontier: 0 });
     expect(reduced.explorer.reached.toSorted()).toEqual(full.explorer.reached.toSorted());
   });
 
@@ -224,16 +224,19 @@ describe('sleep sets', () => {
   it('stop at the state, memory and depth limits and report the limit', () => {
     const subject = model('two_phase_commit', { rms: '5' });
     const stopped = (search: Partial<SearchRequest>) => explore(subject, { usesSleepSets: true, ...search });
-    expect(stopped({ statesMax: 1000 }).ending).toEqual({
+    expect(stopped({ statesMax: 1000 }).termination).toEqual({
       kind: 'stopped',
       reason: 'the limit of 1000 states was reached',
     });
-    expect(stopped({ bytesMax: 500_000 }).ending).toEqual({
+    expect(stopped({ bytesMax: 500_000 }).termination).toEqual({
       kind: 'stopped',
       reason: 'the limit of 500000 bytes was reached',
     });
-    expect(stopped({ depthMax: 4 }).ending).toEqual({ kind: 'stopped', reason: 'the limit of depth 4 was reached' });
-    expect(stopped({ statesMax: 1000 }).measures.frontier).toBeGreaterThan(0);
+    expect(stopped({ depthMax: 4 }).termination).toEqual({
+      kind: 'stopped',
+      reason: 'the limit of depth 4 was reached',
+    });
+    expect(stopped({ statesMax: 1000 }).statistics.frontier).toBeGreaterThan(0);
   });
 
   it('reject incompatible options with an explanation', () => {

@@ -8,8 +8,8 @@
  * Both use open addressing with linear probing and a load factor of at most 2/3.
  */
 import { invariant } from '../../../kernel/invariant.ts';
+import type { ByteReader, ByteWriter } from './checkpoint-codec.ts';
 import { hashWords } from './hash-words.ts';
-import type { ByteReader, ByteWriter } from './saved-bytes.ts';
 
 export interface StateSet {
   /** Number of states. */

@@ -4,9 +4,9 @@
  */
 import type { SearchRequest } from '../check-request.ts';
 import type { TransitionSystem } from '../transition-system.ts';
+import { ChunkedWordArray } from './chunked-word-array.ts';
 import { Explorer, expectedCollisions, type SearchStatistics } from './explorer.ts';
 import { Frontier } from './frontier.ts';
-import { GrowingWords } from './growing-words.ts';
 import { ExactSet, FingerprintSet } from './state-set.ts';
 
 export type StoredSearchOptions = Pick<
@@ -20,8 +20,8 @@ const STATES_PER_BATCH = 256;
 /** A location is a state id. */
 export abstract class StoredSearch extends Explorer<number> {
   protected readonly set: ExactSet | FingerprintSet;
-  protected readonly parents = new GrowingWords();
-  protected readonly actions = new GrowingWords();
+  protected readonly parents = new ChunkedWordArray();
+  protected readonly actions = new ChunkedWordArray();
   protected readonly frontier: Frontier;
   protected hitDepthLimit = false;
   private readonly limits: StoredSearchOptions;

@@ -1,5 +1,5 @@
 /** Expression values, which are plain JSON: their types, equality and formatting. */
-import { listed } from '../../../kernel/format.ts';
+import { formatList } from '../../../kernel/format.ts';
 export interface Values {
   null: null;
   boolean: boolean;
@@ -14,7 +14,7 @@ export type ValueKind = keyof Values;
 /** `a list, a record or a string`. */
 export function describeKinds(kinds: readonly ValueKind[]): string {
   if (kinds[0] === 'boolean') return 'true or false';
-  return listed(
+  return formatList(
     kinds.map((kind) => `a ${kind}`),
     'or',
   );

@@ -9,7 +9,7 @@ import type { Budget } from '../../../kernel/budget.ts';
 import type { Fairness } from '../check-request.ts';
 import type { PropertyOf, TransitionSystem } from '../transition-system.ts';
 import { componentsOf, OUTSIDE } from './components.ts';
-import { type Demand, loopThrough, shortestStem } from './lasso.ts';
+import { loopThrough, type Obligation, shortestStem } from './lasso.ts';
 import { buildStateGraph, type GraphLimits, type StateGraph } from './state-graph.ts';
 
 export type LivenessProperty = PropertyOf<'eventually'> | PropertyOf<'leads_to'>;
@@ -111,7 +111,7 @@ function obligationsOf(
   graph: StateGraph,
   trap: ReadonlySet<number>,
   fairness: Fairness,
-): readonly Demand[] {
+): readonly Obligation[] {
   const classOf = (state: number, edge: number): number =>
     system.fairnessClass?.(graph.states.chunkOf(state), graph.states.offsetOf(state), graph.action(edge)) ?? -1;
   const enabledIn = (state: number): number[] => {
@@ -121,7 +121,7 @@ function obligationsOf(
   const classes = new Set([...trap].flatMap(enabledIn));
   classes.delete(-1);
   return [...classes].map(
-    (number): Demand =>
+    (number): Obligation =>
       (state, edge) =>
         classOf(state, edge) === number || (fairness === 'weak' && !enabledIn(state).includes(number)),
   );

@@ -52,43 +52,44 @@ function actionsTo(node: number, parents: Int32Array, actions: Int32Array): read
 }
 
 /** An edge with its source state. */
-export interface Taken {
+export interface PathEdge {
   readonly state: number;
   readonly edge: number;
 }
 
 /** A fairness obligation. Returns whether taking this edge from this state meets it. */
-export type Demand = (state: number, edge: number) => boolean;
+export type Obligation = (state: number, edge: number) => boolean;
 
 /** A cycle through `start` that stays in `isInside` and meets every obligation. */
 export function loopThrough(
   graph: Edges,
   isInside: (state: number) => boolean,
   start: number,
-  obligations: readonly Demand[],
-  isMetBy: (step: Taken, obligation: Demand) => boolean = ({ state, edge }, obligation) => obligation(state, edge),
-): readonly Taken[] {
-  const loop: Taken[] = [];
+  obligations: readonly Obligation[],
+  isMetBy: (step: PathEdge, obligation: Obligation) => boolean = ({ state, edge }, obligation) =>
+    obligation(state, edge),
+): readonly PathEdge[] {
+  const loop: PathEdge[] = [];
   let at = start;
   for (const obligation of obligations) {
     if (loop.some((step) => isMetBy(step, obligation))) continue;
-    loop.push(...walk(graph, [at], isInside, obligation));
-    at = graph.target((loop.at(-1) as Taken).edge);
+    loop.push(...shortestPath(graph, [at], isInside, obligation));
+    at = graph.target((loop.at(-1) as PathEdge).edge);
   }
   // A cycle needs at least one edge, which may be a self-loop.
   if (at !== start || loop.length === 0)
-    loop.push(...walk(graph, [at], isInside, (_, edge) => graph.target(edge) === start));
+    loop.push(...shortestPath(graph, [at], isInside, (_, edge) => graph.target(edge) === start));
   return loop;
 }
 
 /** The shortest path within `isInside` whose last edge satisfies `isGoal`. */
-export function walk(
+export function shortestPath(
   graph: Edges,
   starts: readonly number[],
   isInside: (state: number) => boolean,
-  isGoal: Demand,
-): readonly Taken[] {
-  const predecessors = new Map<number, Taken | undefined>(starts.map((state) => [state, undefined]));
+  isGoal: Obligation,
+): readonly PathEdge[] {
+  const predecessors = new Map<number, PathEdge | undefined>(starts.map((state) => [state, undefined]));
   // The map doubles as the breadth-first queue.
   for (const state of predecessors.keys())
     for (let edge = graph.firstEdge(state); edge < graph.firstEdge(state + 1); edge++) {
@@ -100,8 +101,8 @@ export function walk(
   invariant(false, 'the states of a trap must be strongly connected');
 }
 
-function pathTo(predecessors: ReadonlyMap<number, Taken | undefined>, state: number): readonly Taken[] {
-  const path: Taken[] = [];
+function pathTo(predecessors: ReadonlyMap<number, PathEdge | undefined>, state: number): readonly PathEdge[] {
+  const path: PathEdge[] = [];
   for (let each = predecessors.get(state); each !== undefined; each = predecessors.get(each.state)) path.push(each);
   return path.reverse();
 }

@@ -3,7 +3,7 @@
  * the fairness obligations of different processes. Memory: 4 bytes per state word and 8 bytes per edge.
  */
 import type { Budget } from '../../../kernel/budget.ts';
-import { GrowingWords } from '../explore/growing-words.ts';
+import { ChunkedWordArray } from '../explore/chunked-word-array.ts';
 import { ExactSet } from '../explore/state-set.ts';
 import { Successors } from '../successors.ts';
 import type { TransitionSystem } from '../transition-system.ts';
@@ -29,9 +29,9 @@ export interface GraphLimits {
 /** Returns undefined if a limit is reached or the budget runs out. */
 export function buildStateGraph(system: TransitionSystem, limits: GraphLimits, budget: Budget): StateGraph | undefined {
   const states = new ExactSet(system.width);
-  const firstEdges = new GrowingWords();
-  const targets = new GrowingWords();
-  const actions = new GrowingWords();
+  const firstEdges = new ChunkedWordArray();
+  const targets = new ChunkedWordArray();
+  const actions = new ChunkedWordArray();
   const successors = new Successors(system.width);
   system.initial(successors);
   for (let index = 0; index < successors.count; index++) states.insert(successors.words, index * system.width);
@@ -60,8 +60,8 @@ function addEdges(
   system: TransitionSystem,
   { words, actions: codes, count, width }: Successors,
   states: ExactSet,
-  targets: GrowingWords,
-  actions: GrowingWords,
+  targets: ChunkedWordArray,
+  actions: ChunkedWordArray,
 ): void {
   for (let index = 0; index < count; index++) {
     const at = index * width;

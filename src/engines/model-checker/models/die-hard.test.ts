@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { attempt } from '../../../kernel/failure.ts';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
 import type { TransitionSystem } from '../transition-system.ts';
 import { dieHardModel } from './die-hard.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
 import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
-  return dieHardModel.build({ ...standardSettings(dieHardModel.settings), ...settings });
+  return dieHardModel.build({ ...defaultSettings(dieHardModel.settings), ...settings });
 }
 
 describe('the water jugs of Die Hard', () => {

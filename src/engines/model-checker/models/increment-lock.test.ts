@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
 import type { TransitionSystem } from '../transition-system.ts';
 import { incrementLockModel } from './increment-lock.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
 import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
-  return incrementLockModel.build({ ...standardSettings(incrementLockModel.settings), ...settings });
+  return incrementLockModel.build({ ...defaultSettings(incrementLockModel.settings), ...settings });
 }
 
 describe('increments of a shared counter', () => {

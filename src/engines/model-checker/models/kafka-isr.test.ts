@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
 import type { TransitionSystem } from '../transition-system.ts';
 import { kafkaIsrModel } from './kafka-isr.ts';
 import { exploreFully, exploreToViolation } from './testdata/explore-fully.ts';
 import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
-  return kafkaIsrModel.build({ ...standardSettings(kafkaIsrModel.settings), ...settings });
+  return kafkaIsrModel.build({ ...defaultSettings(kafkaIsrModel.settings), ...settings });
 }
 
 // All expected values come from TLC on the modules of hachikuji/kafka-specification, with LogSize, MaxRecords and

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
 import type { TransitionSystem } from '../transition-system.ts';
 import { linearEquationModel } from './linear-equation.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
-  return linearEquationModel.build({ ...standardSettings(linearEquationModel.settings), ...settings });
+  return linearEquationModel.build({ ...defaultSettings(linearEquationModel.settings), ...settings });
 }
 
 it('has 65,536 states if the equation has no solution', () => {

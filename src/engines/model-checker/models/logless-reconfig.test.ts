@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
 import type { StateDescription, TransitionSystem } from '../transition-system.ts';
 import { loglessReconfigModel } from './logless-reconfig.ts';
 import { exploreFully, exploreToViolation } from './testdata/explore-fully.ts';
 import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
-  return loglessReconfigModel.build({ ...standardSettings(loglessReconfigModel.settings), ...settings });
+  return loglessReconfigModel.build({ ...defaultSettings(loglessReconfigModel.settings), ...settings });
 }
 
 describe('logless reconfiguration of Raft', () => {

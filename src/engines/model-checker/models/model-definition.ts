@@ -1,5 +1,5 @@
 /** A reference model: its settings, a builder for its transition system, and its seeded bugs. */
-import type { Texts } from '../../protocols/kit/mistake.ts';
+import type { SettingStrings } from '../../protocols/kit/seeded-bug.ts';
 import {
   choice,
   type DeclaredSettings,
@@ -47,9 +47,9 @@ export const symmetrySetting = (defaultValue: 'none' | 'orbits', difference: str
 /** A bug that the model has under certain settings, with the length of its shortest counterexample. */
 export interface ModelBug {
   /** Settings shared by the buggy and the correct version. */
-  readonly config?: Texts;
-  readonly buggy: Texts;
-  readonly correct?: Texts;
+  readonly config?: SettingStrings;
+  readonly buggy: SettingStrings;
+  readonly correct?: SettingStrings;
   readonly violates: string;
   /** Length of the shortest counterexample, in steps. */
   readonly steps: number;

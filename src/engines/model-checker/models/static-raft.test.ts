@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
 import type { TransitionSystem } from '../transition-system.ts';
 import { staticRaftModel } from './static-raft.ts';
 import { exploreFully, exploreToViolation } from './testdata/explore-fully.ts';
 import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
-  return staticRaftModel.build({ ...standardSettings(staticRaftModel.settings), ...settings });
+  return staticRaftModel.build({ ...defaultSettings(staticRaftModel.settings), ...settings });
 }
 
 describe('abstract Raft', () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type SettingValue, standardSettings } from '../../protocols/settings.ts';
+import { defaultSettings, type SettingValue } from '../../protocols/settings.ts';
 import type { StateDescription, TransitionSystem } from '../transition-system.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
 import { referenceSearch, stateAfter } from './testdata/reference-search.ts';
 import { twoPhaseCommitModel } from './two-phase-commit.ts';
 
 function build(settings: Record<string, SettingValue>): TransitionSystem {
-  return twoPhaseCommitModel.build({ ...standardSettings(twoPhaseCommitModel.settings), ...settings });
+  return twoPhaseCommitModel.build({ ...defaultSettings(twoPhaseCommitModel.settings), ...settings });
 }
 
 describe('two-phase commit', () => {

@@ -14,7 +14,7 @@ export const abdRegisterDefinition = defineProtocol<AbdConfig, AbdState, AbdMess
   description:
     'Linearizable reads and writes in two majority phases, without consensus (Attiya, Bar-Noy, Dolev, JACM 1995; multi-writer: Lynch, Shvartsman, FTCS 1997).',
   card: 'abd-register',
-  nodes: { min: 1, max: 25, standard: 3 },
+  nodes: { min: 1, max: 25, default: 3 },
   settings: Object.values(SETTINGS),
   variants: abdRegisterBugs,
   protocol: abdRegister,

@@ -1,14 +1,15 @@
 /** Seeded bugs for ABD. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { ONE_MESSAGE_PER_LINK, READ, UNRELIABLE_NETWORK, WRITE } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import type { AbdConfig } from './abd-register-state.ts';
 
-export const abdRegisterBugs: readonly Mistake<AbdConfig>[] = [
+export const abdRegisterBugs: readonly SeededBug<AbdConfig>[] = [
   {
     name: 'quorum-no-read-repair',
     statement:
       'A read responds without writing its value back to a majority, so a later read may return an older value.',
-    breaks: 'linearizability',
+    violates: 'linearizability',
     source: 'Attiya, Bar-Noy, Dolev 1995; Kleppmann, Designing Data-Intensive Applications, Fig. 9-6',
     overrides: () => ({ writesBack: false }),
     search: {
@@ -22,7 +23,7 @@ export const abdRegisterBugs: readonly Mistake<AbdConfig>[] = [
       settings: { gateways: '2' },
       bounds: { ...ONE_MESSAGE_PER_LINK, timeoutsMax: 0, lateStepsMax: 2 },
       operations: [[WRITE], [READ, READ]],
-      judgesHistory: true,
+      checksHistory: true,
       steps: 20,
       isLarge: true,
     },
@@ -31,7 +32,7 @@ export const abdRegisterBugs: readonly Mistake<AbdConfig>[] = [
     name: 'quorums-do-not-meet',
     statement:
       'A phase completes after replies from half of the servers, rounded down (at least one), so two quorums may not intersect.',
-    breaks: 'stored by a quorum',
+    violates: 'stored by a quorum',
     source: 'Attiya, Bar-Noy, Dolev 1995: n > 2f is necessary',
     overrides: ({ servers }) => ({ quorum: Math.max(1, Math.floor(servers / 2)) }),
     search: {

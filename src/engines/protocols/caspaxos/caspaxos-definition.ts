@@ -12,8 +12,8 @@ export const caspaxosDefinition = defineProtocol<CasConfig, CasState, CasMessage
   title: 'CASPaxos',
   description:
     'Linearizable registers using Paxos without a leader or a log: each change runs its own ballot (Rystsov, arXiv:1802.07000, 2018).',
-  nodes: { min: 1, max: 25, standard: 3 },
-  firstBounds: { timeouts: 1 },
+  nodes: { min: 1, max: 25, default: 3 },
+  defaultBounds: { timeouts: 1 },
   settings: Object.values(SETTINGS),
   variants: caspaxosBugs,
   protocol: caspaxos,

@@ -1,14 +1,15 @@
 /** Seeded bugs for CASPaxos. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { execute } from '../kit/register-store.ts';
 import { ONE_MESSAGE_PER_LINK, READ, UNRELIABLE_NETWORK, WRITE } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import type { CasConfig } from './caspaxos-state.ts';
 
-export const caspaxosBugs: readonly Mistake<CasConfig>[] = [
+export const caspaxosBugs: readonly SeededBug<CasConfig>[] = [
   {
     name: 'reads-skip-accept',
     statement: 'A read responds after phase 1, although the value that it found may be stored on only one node.',
-    breaks: 'linearizability',
+    violates: 'linearizability',
     source: 'Rystsov, arXiv:1802.07000, section 2.2: a read is a change as well',
     overrides: () => ({ isDecided: (requests) => requests.every(({ command }) => command.kind === 'read') }),
     search: {
@@ -22,7 +23,7 @@ export const caspaxosBugs: readonly Mistake<CasConfig>[] = [
       nodes: 3,
       bounds: { ...ONE_MESSAGE_PER_LINK, timeoutsMax: 0, lateStepsMax: 2 },
       operations: [[WRITE], [READ, READ]],
-      judgesHistory: true,
+      checksHistory: true,
       steps: 14,
       isLarge: true,
     },
@@ -30,7 +31,7 @@ export const caspaxosBugs: readonly Mistake<CasConfig>[] = [
   {
     name: 'repeats-requests',
     statement: 'Without the client table, a retried write takes effect twice.',
-    breaks: 'linearizability',
+    violates: 'linearizability',
     source: 'Ongaro dissertation, section 6.3: linearizable semantics need to filter duplicates',
     overrides: () => ({
       apply: (cell, request) => {

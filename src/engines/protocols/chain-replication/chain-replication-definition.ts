@@ -15,9 +15,9 @@ export const chainReplicationDefinition = defineProtocol<ChainConfig, ChainState
   description:
     'Updates flow from the head of a chain to its tail, which responds to clients; a master repairs the chain (van Renesse and Schneider, OSDI 2004).',
   card: 'chain-replication',
-  nodes: { min: 2, max: SERVERS_MAX, standard: 3 },
-  firstBounds: { timeouts: 1 },
-  design: { ...LEADER_LOG, serves: ['copies'], copiesPerFailure: 1, needs: AUTHORITY },
+  nodes: { min: 2, max: SERVERS_MAX, default: 3 },
+  defaultBounds: { timeouts: 1 },
+  design: { ...LEADER_LOG, serves: ['copies'], replicasPerFailure: 1, needs: AUTHORITY },
   settings: Object.values(SETTINGS),
   variants: chainReplicationBugs,
   protocol: chainReplication,

@@ -1,6 +1,6 @@
 /** Properties of chain replication: the paper's two invariants and the guarantees that follow from them. */
 import { countMissing } from '../lost-writes.ts';
-import type { AlwaysProperty, Answered, ClusterView, Property, ViolationMessage } from '../property.ts';
+import type { AlwaysProperty, ClusterView, CompletedRequest, Property, ViolationMessage } from '../property.ts';
 import { checkedOnChanges, firstViolation } from '../property.ts';
 import type { ChainConfig, ChainState, Server, Update, View } from './chain-state.ts';
 import { predecessorOf, successorOf } from './chain-state.ts';
@@ -107,7 +107,7 @@ function membersOf({ states }: Pick<ClusterView<State>, 'states'>, servers: numb
   });
 }
 
-function checkLostWrites({ self, hist, seen }: Server, acknowledged: readonly Answered[]): ViolationMessage {
+function checkLostWrites({ self, hist, seen }: Server, acknowledged: readonly CompletedRequest[]): ViolationMessage {
   const lost = acknowledged.filter(({ request: { client, number } }) => {
     const last = seen.find((each) => each.client === client);
     if (last === undefined || last.number < number) return true;
@@ -136,7 +136,7 @@ function checkUpdatesReachTail(view: ClusterView<State>, servers: number): Viola
     : `${nameOf(ahead)} has ${ahead.hist.length} updates, of which ${ahead.acked} are acknowledged; its tail ${nameOf(tail)} has ${tail.hist.length}`;
 }
 
-function isAcknowledgedWrite({ request, response }: Answered): boolean {
+function isAcknowledgedWrite({ request, response }: CompletedRequest): boolean {
   return request.command.kind === 'write' && response.status === 'ok';
 }
 

@@ -1,14 +1,15 @@
 /** Seeded bugs for chain replication. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { crash } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import type { ChainConfig } from './chain-state.ts';
 
-export const chainReplicationBugs: readonly Mistake<ChainConfig>[] = [
+export const chainReplicationBugs: readonly SeededBug<ChainConfig>[] = [
   {
     name: 'chain-middle-failure-drops-inflight',
     statement:
       'A server does not keep forwarded updates in its Sent list, so it cannot resend them to a new successor.',
-    breaks: 'update propagation',
+    violates: 'update propagation',
     source: 'van Renesse and Schneider, OSDI 2004, section 3: Sent lists',
     overrides: () => ({ keepsSent: false }),
     search: {

@@ -18,7 +18,7 @@ export const crdtGossipDefinition = defineProtocol<CrdtConfig, CrdtState, CrdtMe
   description:
     'Replicas accept updates locally and converge: state-based or operation-based counters, sets and registers (Shapiro et al., SSS 2011).',
   card: 'crdt-gossip',
-  nodes: { min: 2, max: 25, standard: 3 },
+  nodes: { min: 2, max: 25, default: 3 },
   smallCluster: {
     nodes: 3,
     bounds: { timeoutsMax: 3 },
@@ -27,15 +27,15 @@ export const crdtGossipDefinition = defineProtocol<CrdtConfig, CrdtState, CrdtMe
   },
   design: {
     serves: ['copies'],
-    gives: 'causal',
+    consistency: 'causal',
     faultModel: 'crash',
-    copiesPerFailure: 1,
+    replicasPerFailure: 1,
     messageDelays: 0,
-    servesEverySide: true,
+    isMinorityWritable: true,
     restriction: 'Stores only data types that can be merged',
     argument:
       'Replicas that received the same updates have equal states. The merge ⊔ is commutative, associative and idempotent, so messages may be reordered, duplicated, or lost and resent.',
-    bed: ({ replicas, gossipMs }) =>
+    clusterConfig: ({ replicas, gossipMs }) =>
       replicas < 2 ? undefined : { nodes: replicas, settings: { gossip_interval_ms: gossipMs }, clients: replicas },
     write: ([first, ...rest]) => [
       message('client', 'n1', 'update'),

@@ -7,7 +7,7 @@ import {
   type Property,
   type ViolationMessage,
 } from '../property.ts';
-import { type Clock, holdsClock, NO_CLOCK } from '../vector-clock.ts';
+import { type Clock, dominates, NO_CLOCK } from '../vector-clock.ts';
 import { type CrdtConfig, type CrdtState, describeValue, valueAt } from './crdt-gossip-state.ts';
 import { areSameValues, type Payload } from './data-types.ts';
 
@@ -36,7 +36,7 @@ export function crdtProperties({ dataType }: CrdtConfig): readonly Property<Crdt
       statement: 'Two replicas each have an update that the other lacks.',
       reached: ({ states }) =>
         states.some(({ clock }) =>
-          states.some((other) => !holdsClock(clock, other.clock) && !holdsClock(other.clock, clock)),
+          states.some((other) => !dominates(clock, other.clock) && !dominates(other.clock, clock)),
         ),
     },
     {
@@ -54,7 +54,7 @@ function checkSameUpdatesSameValues(state: CrdtState, states: readonly CrdtState
   if (state.pending.length > 0) return undefined;
   return firstViolation(states, (other) => {
     if (other === state || other.pending.length > 0) return undefined;
-    if (!holdsClock(state.clock, other.clock) || !holdsClock(other.clock, state.clock)) return undefined;
+    if (!dominates(state.clock, other.clock) || !dominates(other.clock, state.clock)) return undefined;
     const violation = describeDifference(state, other);
     return violation && `with the same updates, ${violation}`;
   });

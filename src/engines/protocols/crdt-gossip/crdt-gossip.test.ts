@@ -125,7 +125,7 @@ describe('seeded bugs', () => {
     expect(runTranscript({ definition, config: correct, script: REPEATED })).toContain('n2 replica: key 0: 3;');
   });
 
-  test.each(crdtGossipDefinition.variants.map((bug) => [bug.name, bug.breaks]))(
+  test.each(crdtGossipDefinition.variants.map((bug) => [bug.name, bug.violates]))(
     '%s violates `%s` in random schedules',
     (variant, property) => {
       const config = configOf({ variant });

@@ -19,7 +19,7 @@ import { byKind } from '../kit/messages.ts';
 import { rejectRequest, replyWith } from '../kit/responses.ts';
 import { createStep, respond, send, setTimer, unchanged } from '../kit/steps.ts';
 import { NO_OUTPUTS, type Output, type Protocol, type Request, type Step } from '../protocol.ts';
-import { type Clock, holdsClock, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts';
+import { type Clock, dominates, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts';
 import { crdtProperties } from './crdt-gossip-properties.ts';
 import {
   type CrdtConfig,
@@ -209,7 +209,7 @@ function deliverReady(state: CrdtState): CrdtState {
   const { config, clock, pending } = state;
   const ready = pending.find(
     ({ node, count, context }) =>
-      count === (clock[node] ?? 0) + 1 && (config.appliesOnArrival || holdsClock(clock, context)),
+      count === (clock[node] ?? 0) + 1 && (config.appliesOnArrival || dominates(clock, context)),
   );
   if (ready === undefined) return state;
   const rest = { ...state, pending: pending.filter((each) => each !== ready) };

@@ -303,7 +303,7 @@ describe('random schedules', () => {
     ).filter((violation) => violation !== undefined);
     expect(violations).not.toEqual([]);
     for (const violation of violations) expect(violation).toContain(`${property}: `);
-    expect(dynamoDefinition.variants.find(({ name }) => name === variant)?.breaks).toBe(property);
+    expect(dynamoDefinition.variants.find(({ name }) => name === variant)?.violates).toBe(property);
   });
 });
 

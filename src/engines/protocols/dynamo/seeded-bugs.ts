@@ -1,13 +1,14 @@
 /** Seeded bugs for Dynamo-style quorums. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { crash, UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import type { DynamoConfig } from './dynamo-state.ts';
 
-export const dynamoBugs: readonly Mistake<DynamoConfig>[] = [
+export const dynamoBugs: readonly SeededBug<DynamoConfig>[] = [
   {
     name: 'quorum-no-read-repair',
     statement: 'Reads with R + W > N are assumed to be monotonic, although there is no read repair.',
-    breaks: 'monotonic reads',
+    violates: 'monotonic reads',
     source: 'Attiya, Bar-Noy, Dolev 1995; Kleppmann, Designing Data-Intensive Applications, Fig. 9-6',
     overrides: (config) => ({ isSloppy: false, readRepair: 'none', claimsMonotonicReads: config.gcGraceMs === 0 }),
     search: {
@@ -21,7 +22,7 @@ export const dynamoBugs: readonly Mistake<DynamoConfig>[] = [
   {
     name: 'tombstone-gc-resurrection',
     statement: 'Tombstones are collected after one second, which is shorter than an outage.',
-    breaks: 'a deleted key stays deleted',
+    violates: 'a deleted key stays deleted',
     source: 'Apache Cassandra documentation, gc_grace_seconds',
     overrides: ({ gcGraceMs }) => ({ gcGraceMs: gcGraceMs || 1000, claimsMonotonicReads: false }),
     search: {

@@ -13,7 +13,7 @@
  * the number of siblings, which is small.
  */
 import type { Milliseconds, NodeIndex } from '../../../kernel/units.ts';
-import { type Clock, holdsClock, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts';
+import { type Clock, dominates, joinClocks, NO_CLOCK, withEntry } from '../vector-clock.ts';
 
 type Versioning = 'vector_clock' | 'last_writer_wins';
 
@@ -53,7 +53,7 @@ function withVersion(siblings: Siblings, version: Version): Siblings {
   let duplicate: Version | undefined;
   for (const each of siblings) {
     const isDuplicate = isSameRequest(each, version);
-    if ((isDuplicate || supersedes(each, version)) && holdsClock(each.context, version.context)) return siblings;
+    if ((isDuplicate || supersedes(each, version)) && dominates(each.context, version.context)) return siblings;
     if (isDuplicate) duplicate = each;
   }
   const joined = duplicate === undefined ? version : withContext(duplicate, version.context);

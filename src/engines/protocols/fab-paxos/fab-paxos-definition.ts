@@ -13,9 +13,9 @@ export const fabPaxosDefinition = defineProtocol<FabConfig, FabState, FabMessage
   description:
     "Parameterized Fast Byzantine Paxos: decides one value in two message delays among 3f + 2t + 1 nodes (Martin, Alvisi, TDSC 2006), with Thelma's view change.",
   card: 'fab-paxos',
-  nodes: { min: 4, max: 25, standard: 4 },
-  firstBounds: { timeouts: 1, lateSteps: 1 },
-  design: { ...LEADER_LOG, serves: ['decisions'], faultModel: 'byzantine', copiesPerFailure: 5 },
+  nodes: { min: 4, max: 25, default: 4 },
+  defaultBounds: { timeouts: 1, lateSteps: 1 },
+  design: { ...LEADER_LOG, serves: ['decisions'], faultModel: 'byzantine', replicasPerFailure: 5 },
   settings: Object.values(SETTINGS),
   variants: fabPaxosBugs,
   protocol: fabPaxos,
@@ -49,9 +49,9 @@ export const fabPaxosDefinition = defineProtocol<FabConfig, FabState, FabMessage
   clients: {
     contacts: ({ nodes }) => nodeRange(nodes),
     choice: 'leader',
-    asksAll: true,
-    repeatsToAll: true,
-    answersNeeded: ({ faults }) => faults + 1,
+    broadcastsRequests: true,
+    broadcastsRetries: true,
+    responsesNeeded: ({ faults }) => faults + 1,
   },
   workload: {
     command: (_, sequence) => ({ kind: 'propose', value: sequence }),

@@ -284,7 +284,7 @@ describe('a Byzantine node', () => {
     expect(learned(cluster).slice(1)).toEqual([9, 9, 9]);
     cluster.request(0, 0, 1, { kind: 'propose', value: 9 });
     expect(cluster.answered.at(-1)?.response).toEqual({ status: 'ok', value: -1 });
-    expect(fabPaxosDefinition.clients.answersNeeded?.(configOf(options))).toBe(2);
+    expect(fabPaxosDefinition.clients.responsesNeeded?.(configOf(options))).toBe(2);
   });
 
   test('cannot block progress by withholding messages', () => {

@@ -1,13 +1,13 @@
 /** Seeded bugs for FaB Paxos. */
-import type { Mistake } from '../kit/mistake.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import type { FabConfig } from './fab-paxos-state.ts';
 
-export const fabPaxosBugs: readonly Mistake<FabConfig>[] = [
+export const fabPaxosBugs: readonly SeededBug<FabConfig>[] = [
   {
     name: 'vouches-by-paper-rule',
     statement:
       'A certificate vouches for a value only if no other value appears in ⌈(n - f + 1)/2⌉ of its reports or has a commit proof. If two values qualify, it vouches for none.',
-    breaks: 'eventual decision',
+    violates: 'eventual decision',
     source: 'Abraham, Gueta, Malkhi, Alvisi, Kotla, Martin, arXiv:1712.01367, §3',
     overrides: () => ({ vouching: 'no_other_value' }),
     search: {
@@ -25,7 +25,7 @@ export const fabPaxosBugs: readonly Mistake<FabConfig>[] = [
   {
     name: 'vouches-without-commit-proofs',
     statement: 'The commit proofs in a certificate are ignored, as in basic FaB, where t = f.',
-    breaks: 'at most one value chosen',
+    violates: 'at most one value chosen',
     source: 'Martin, Alvisi, TDSC 3(3), 2006, parameterized FaB Paxos: reports hold commit proofs',
     overrides: () => ({ vouching: 'reports_alone' }),
     search: {

@@ -15,8 +15,8 @@ export const isrLogDefinition = defineProtocol<IsrLogConfig, IsrLogState, IsrLog
   description:
     'Kafka replication: followers fetch from a leader, a record is committed when all in-sync replicas have it, and a controller elects leaders from the ISR (KIP-101, 279, 320).',
   card: 'isr-log',
-  nodes: { min: 2, max: REPLICAS_MAX, standard: 3 },
-  firstBounds: { timeouts: 1, lateSteps: 1 },
+  nodes: { min: 2, max: REPLICAS_MAX, default: 3 },
+  defaultBounds: { timeouts: 1, lateSteps: 1 },
   settings: Object.values(SETTINGS),
   variants: isrLogBugs,
   protocol: isrLog,

@@ -1,6 +1,6 @@
 /** The properties from Kafka's TLA+ specification, plus durability of acknowledged records. */
 import { countMissing } from '../lost-writes.ts';
-import type { AlwaysProperty, Answered, ClusterView, Property, ViolationMessage } from '../property.ts';
+import type { AlwaysProperty, ClusterView, CompletedRequest, Property, ViolationMessage } from '../property.ts';
 import { checkedOnChanges, firstViolation } from '../property.ts';
 import type { IsrLogConfig, IsrLogState, LogRecord, Replica } from './isr-log-state.ts';
 
@@ -118,7 +118,7 @@ function survivingRecords(view: ClusterView<State>): readonly LogRecord[] {
   return leader?.log ?? view.states.flatMap((state) => (state.role === 'replica' ? state.log : []));
 }
 
-function checkLostRecords(leader: Replica, acknowledged: readonly Answered[]): ViolationMessage {
+function checkLostRecords(leader: Replica, acknowledged: readonly CompletedRequest[]): ViolationMessage {
   const logged = new Set(leader.log.map(({ client, number }) => `${client}/${number}`));
   const lost = acknowledged.filter(({ request }) => !logged.has(`${request.client}/${request.number}`));
   if (lost.length === 0) return undefined;
@@ -176,6 +176,6 @@ function latestLeader({ states }: Pick<ClusterView<State>, 'states'>): Replica |
   return undefined;
 }
 
-function isAcknowledged({ request: { command }, response }: Answered): boolean {
+function isAcknowledged({ request: { command }, response }: CompletedRequest): boolean {
   return response.status === 'ok' && (command.kind === 'write' || command.kind === 'append');
 }

@@ -1,9 +1,10 @@
 /** Seeded bugs for Kafka replication. Most are historical versions of the protocol. */
-import type { Mistake, Texts } from '../kit/mistake.ts';
+
 import { crash, every, ONE_MESSAGE_PER_LINK, partition, UNRELIABLE_NETWORK, WRITE } from '../kit/search-presets.ts';
+import type { SeededBug, SettingStrings } from '../kit/seeded-bug.ts';
 import type { IsrLogConfig, Truncation } from './isr-log-state.ts';
 
-const FAST_ISR: Texts = { heartbeat_ms: '20', session_ms: '80', lag_ms: '80', retry_ms: '40' };
+const FAST_ISR: SettingStrings = { heartbeat_ms: '20', session_ms: '80', lag_ms: '80', retry_ms: '40' };
 
 const SPECIFICATION = 'github hachikuji/kafka-specification';
 
@@ -12,11 +13,11 @@ const withTruncation =
   (truncation: Truncation) =>
   ({ rebalanceMs }: IsrLogConfig): Partial<IsrLogConfig> => ({ truncation, rebalanceMs: rebalanceMs || 300 });
 
-export const isrLogBugs: readonly Mistake<IsrLogConfig>[] = [
+export const isrLogBugs: readonly SeededBug<IsrLogConfig>[] = [
   {
     name: 'kafka-truncate-to-hw',
     statement: "A follower truncates its log to its own high watermark, which lags the leader's.",
-    breaks: 'strong ISR',
+    violates: 'strong ISR',
     source: `KIP-101; ${SPECIFICATION} KafkaTruncateToHighWatermark.tla`,
     overrides: withTruncation('high_watermark'),
     search: {
@@ -31,7 +32,7 @@ export const isrLogBugs: readonly Mistake<IsrLogConfig>[] = [
     name: 'kafka-kip101',
     statement:
       "A follower truncates to the end of its last epoch in the leader's log, even if the leader never had that epoch. Requests are not fenced by epoch.",
-    breaks: 'strong ISR',
+    violates: 'strong ISR',
     source: `KIP-279; ${SPECIFICATION} Kip101.tla`,
     overrides: withTruncation('kip_101'),
     search: {
@@ -46,7 +47,7 @@ export const isrLogBugs: readonly Mistake<IsrLogConfig>[] = [
     name: 'kafka-kip279',
     statement:
       'The truncation offset is computed correctly, but the leader and follower may be in different epochs. Fails with three replicas, but not with two.',
-    breaks: 'strong ISR',
+    violates: 'strong ISR',
     source: `KIP-320; ${SPECIFICATION} Kip279.tla`,
     overrides: withTruncation('kip_279'),
     search: {
@@ -65,7 +66,7 @@ export const isrLogBugs: readonly Mistake<IsrLogConfig>[] = [
     name: 'kafka-kip320-first-try',
     statement:
       'Fetches are validated by the epoch of the last record instead of the current epoch, so the high watermark may count a follower from an older epoch. Fails with three replicas, but not with two.',
-    breaks: 'strong ISR',
+    violates: 'strong ISR',
     source: `${SPECIFICATION} Kip320FirstTry.tla`,
     overrides: withTruncation('kip_320_first_try'),
     search: {
@@ -78,13 +79,13 @@ export const isrLogBugs: readonly Mistake<IsrLogConfig>[] = [
   {
     name: 'kafka-unclean-election',
     statement: 'Any live replica may become leader (the unclean_election setting), with min_isr 1.',
-    breaks: 'no acknowledged record is lost',
+    violates: 'no acknowledged record is lost',
     source: 'Kafka documentation, unclean.leader.election.enable; KIP-966',
     overrides: () => ({ minIsr: 1, allowsUnclean: true }),
     search: {
       nodes: 2,
       // A run stops at the first violation, and this one occurs at the election, before the new leader takes over.
-      breaks: 'strong ISR',
+      violates: 'strong ISR',
       settings: FAST_ISR,
       scenario: 'none',
       faults: [partition(200, 400, 'follower'), crash(390, 800, 'leader')],
@@ -95,7 +96,7 @@ export const isrLogBugs: readonly Mistake<IsrLogConfig>[] = [
       bounds: { ...ONE_MESSAGE_PER_LINK, timeoutsMax: 2 },
       faults: { crashes: 1 },
       operations: [[WRITE]],
-      breaks: 'strong ISR',
+      violates: 'strong ISR',
       steps: 5,
       isLarge: true,
     },

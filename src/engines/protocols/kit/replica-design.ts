@@ -3,20 +3,20 @@
  * the sequence diagram of a write.
  */
 import type { Milliseconds } from '../../../kernel/units.ts';
-import type { Texts } from './mistake.ts';
+import type { SettingStrings } from './seeded-bug.ts';
 import { acknowledgedWrite, type WriteSteps } from './write-steps.ts';
 
 export interface ReplicaDesign {
   /** `decisions`: provides a final total order (consensus). `copies`: is a common way to replicate data. */
   readonly serves: readonly ('decisions' | 'copies')[];
-  readonly gives: 'eventual' | 'causal' | 'linearizable';
+  readonly consistency: 'eventual' | 'causal' | 'linearizable';
   readonly faultModel: 'crash' | 'byzantine';
   /** Tolerating f failures takes f times this many replicas, plus one. */
-  readonly copiesPerFailure: number;
+  readonly replicasPerFailure: number;
   /** Sequential message delays between nodes before a write is acknowledged. */
   readonly messageDelays: number;
   /** Whether clients on the minority side of a partition can still write. */
-  readonly servesEverySide: boolean;
+  readonly isMinorityWritable: boolean;
   /** External components that the protocol requires. */
   readonly needs?: string;
   /** Limits on the data or operations that the protocol supports. */
@@ -26,9 +26,9 @@ export interface ReplicaDesign {
   /** The replication model used to analyze which anomalies clients can observe. */
   readonly replication?: 'consensus' | 'leaderless';
   /** The simulator config for the group. Undefined if this size is unsupported or too slow to simulate. */
-  bed?(group: GroupShape): GroupClusterConfig | undefined;
+  clusterConfig?(group: GroupShape): GroupClusterConfig | undefined;
   /** Settings that make `count` nodes Byzantine. */
-  lying?(count: number): Texts;
+  byzantineSettings?(count: number): SettingStrings;
   /** The sequence diagram of one write. Defaults to `LOGGED_WRITE`. */
   readonly write?: WriteSteps;
 }

@@ -2,7 +2,7 @@
 import type { Command } from '../protocol.ts';
 import type { ClusterBounds, NetworkRequest } from './conditions.ts';
 import type { Fault, PartitionFault } from './fault.ts';
-import type { SearchWorkload, Texts } from './mistake.ts';
+import type { SearchWorkload, SettingStrings } from './seeded-bug.ts';
 
 /** Any message may be dropped, duplicated or delayed by up to a few election timeouts. */
 export const UNRELIABLE_NETWORK: Partial<NetworkRequest> = {
@@ -13,7 +13,7 @@ export const UNRELIABLE_NETWORK: Partial<NetworkRequest> = {
 };
 
 /** Timeouts of tens of milliseconds, which produce many elections in a short run. */
-export const SHORT_TIMEOUTS: Texts = {
+export const SHORT_TIMEOUTS: SettingStrings = {
   election_timeout_min_ms: '50',
   election_timeout_max_ms: '100',
   heartbeat_ms: '20',

@@ -16,8 +16,8 @@ export const leaseLockDefinition = defineProtocol<LeaseLockConfig, LeaseLockStat
   description:
     'Workers write to a resource under an expiring lock, held on one node or on a majority (Redlock), with or without fencing tokens (Kleppmann 2016).',
   card: 'lease-lock',
-  nodes: { min: 1, max: 15, standard: 5 },
-  firstBounds: { timeouts: 2 },
+  nodes: { min: 1, max: 15, default: 5 },
+  defaultBounds: { timeouts: 2 },
   settings: Object.values(SETTINGS),
   variants: leaseLockBugs,
   protocol: leaseLock,

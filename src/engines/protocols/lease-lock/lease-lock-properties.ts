@@ -5,7 +5,14 @@
  * is claimed only without fencing, where safety depends on it. It assumes no clock jumps, no process pauses and fast
  * messages.
  */
-import type { AlwaysProperty, Answered, ClusterView, Monitor, Property, ViolationMessage } from '../property.ts';
+import type {
+  AlwaysProperty,
+  ClusterView,
+  CompletedRequest,
+  Monitor,
+  Property,
+  ViolationMessage,
+} from '../property.ts';
 import { checkedOnResponses } from '../property.ts';
 import type { Lease, LeaseLockConfig, LeaseLockState, Resource, Worker } from './lease-lock-state.ts';
 import { assumesLockHeld, describeLease, isSameLease, tokenOf } from './lease-lock-state.ts';
@@ -46,7 +53,7 @@ export function leaseLockProperties(config: LeaseLockConfig): readonly Property<
 
 /** Relies on the resource keeping each client's latest request forever. */
 function checkAccepted(
-  { request: { client, number }, response }: Answered,
+  { request: { client, number }, response }: CompletedRequest,
   resource: Resource | undefined,
 ): ViolationMessage {
   const isDone = resource?.done.some((each) => each.client === client && each.number >= number) === true;

@@ -1,13 +1,14 @@
 /** Seeded bugs for lease locks. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { every, UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import type { LeaseLockConfig } from './lease-lock-state.ts';
 
-export const leaseLockBugs: readonly Mistake<LeaseLockConfig>[] = [
+export const leaseLockBugs: readonly SeededBug<LeaseLockConfig>[] = [
   {
     name: 'redlock-clock-jump-or-pause',
     statement: 'The resource ignores fencing tokens, so a clock jump or a process pause can violate mutual exclusion.',
-    breaks: 'mutual exclusion at the resource',
+    violates: 'mutual exclusion at the resource',
     source: 'Kleppmann, How to do distributed locking, 2016; Sanfilippo, Is Redlock safe?, 2016',
     overrides: () => ({ isFenced: false }),
     search: {
@@ -24,7 +25,7 @@ export const leaseLockBugs: readonly Mistake<LeaseLockConfig>[] = [
     name: 'unlocks-without-comparing',
     statement:
       'A release frees the lock regardless of its holder (DEL instead of compare-and-delete), and there is no fencing.',
-    breaks: 'at most one holder',
+    violates: 'at most one holder',
     source: 'Redis documentation, Distributed Locks with Redis: correct implementation with a single instance',
     overrides: () => ({ isFenced: false, comparesOnRelease: false }),
     search: {

@@ -27,8 +27,8 @@ export const multiPaxosDefinition = defineProtocol<
   description:
     'A replicated log with a stable leader: phase 1 once, then one round trip per request (Lamport, TOCS 1998), with the quorums of Flexible Paxos (Howard, Malkhi, Spiegelman 2016).',
   card: 'multi-paxos',
-  nodes: { min: 1, max: 25, standard: 3 },
-  firstBounds: { timeouts: 2 },
+  nodes: { min: 1, max: 25, default: 3 },
+  defaultBounds: { timeouts: 2 },
   design: { ...LEADER_LOG, serves: ['decisions'] },
   settings: Object.values(SETTINGS),
   variants: multiPaxosBugs,

@@ -1,16 +1,17 @@
 /** The seeded bugs of Paxos, applied to Multi-Paxos. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { FAST_RETRY_WRITERS, partition, SHORT_TIMEOUTS, UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import { ANY_REPORTED, DISJOINT, FEW_PROMISES, KEPT_PROMISE, STALE_PROMISE } from '../paxos/seeded-bugs.ts';
 import type { MultiPaxosConfig } from './multi-paxos-state.ts';
 
 const PROPERTY = 'at most one value chosen per slot';
 
-export const multiPaxosBugs: readonly Mistake<MultiPaxosConfig>[] = [
+export const multiPaxosBugs: readonly SeededBug<MultiPaxosConfig>[] = [
   {
     ...ANY_REPORTED,
     statement: 'A new leader proposes the last value reported for a slot instead of the value with the highest ballot.',
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: {
       nodes: 3,
       settings: { election_timeout_min_ms: '40', election_timeout_max_ms: '48', heartbeat_ms: '30' },
@@ -21,7 +22,7 @@ export const multiPaxosBugs: readonly Mistake<MultiPaxosConfig>[] = [
   },
   {
     ...STALE_PROMISE,
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: {
       nodes: 3,
       settings: { election_timeout_min_ms: '20', election_timeout_max_ms: '40', heartbeat_ms: '10' },
@@ -32,7 +33,7 @@ export const multiPaxosBugs: readonly Mistake<MultiPaxosConfig>[] = [
   },
   {
     ...KEPT_PROMISE,
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: {
       nodes: 5,
       settings: { ...SHORT_TIMEOUTS, ...FEW_PROMISES },
@@ -49,7 +50,7 @@ export const multiPaxosBugs: readonly Mistake<MultiPaxosConfig>[] = [
   },
   {
     ...DISJOINT,
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: { nodes: 2, settings: SHORT_TIMEOUTS, scenario: 'none', network: UNRELIABLE_NETWORK, durationMs: 500 },
   },
 ];

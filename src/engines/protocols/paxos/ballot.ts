@@ -30,7 +30,7 @@ export function formatBallot(ballot: Ballot): string {
 }
 
 /** Parses the output of `formatBallot`. Returns undefined for invalid input. */
-export function readBallot(text: string, nodes: number): Ballot | undefined {
+export function parseBallot(text: string, nodes: number): Ballot | undefined {
   if (text === 'none') return NO_BALLOT;
   const [, round, node] = /^([1-9]\d{0,8})\.n([1-9]\d?)$/.exec(text) ?? [];
   return round === undefined || Number(node) > nodes ? undefined : Number(round) * STRIDE + Number(node) - 1;

@@ -12,7 +12,7 @@ export const paxosDefinition = defineProtocol<PaxosConfig, PaxosState, PaxosMess
   title: 'Single-decree Paxos',
   description: 'Agreement on one value using two-phase ballots (Lamport, Paxos Made Simple, SIGACT News 2001).',
   card: 'paxos',
-  nodes: { min: 1, max: 25, standard: 3 },
+  nodes: { min: 1, max: 25, default: 3 },
   settings: Object.values(SETTINGS),
   variants: paxosBugs,
   protocol: paxos,

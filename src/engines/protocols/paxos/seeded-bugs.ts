@@ -1,14 +1,14 @@
 /** Seeded bugs shared by Paxos and Multi-Paxos, and the searches that find them in single-decree Paxos. */
 
-import type { Mistake, Texts } from '../kit/mistake.ts';
 import { ONE_MESSAGE_PER_LINK, UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
+import type { SeededBug, SettingStrings } from '../kit/seeded-bug.ts';
 import type { Command } from '../protocol.ts';
 import type { PaxosConfig, PaxosSwitches } from './paxos-state.ts';
 
 /** The protocol as published. */
 export const NO_BUGS = { takesAnyReported: false, countsStalePromises: false, acceptKeepsPromise: false } as const;
 
-type SharedBug = Omit<Mistake<PaxosSwitches>, 'breaks' | 'search' | 'check'>;
+type SharedBug = Omit<SeededBug<PaxosSwitches>, 'breaks' | 'search' | 'check'>;
 
 export const ANY_REPORTED: Omit<SharedBug, 'statement'> = {
   name: 'paxos-any-reported-value',
@@ -34,7 +34,7 @@ export const KEPT_PROMISE: SharedBug = {
 export const DISJOINT_QUORUMS = 'disjoint-quorums';
 
 /** `nodes` is in both configs. */
-export const DISJOINT: Omit<Mistake<PaxosSwitches & { readonly nodes: number }>, 'breaks' | 'search'> = {
+export const DISJOINT: Omit<SeededBug<PaxosSwitches & { readonly nodes: number }>, 'breaks' | 'search'> = {
   name: DISJOINT_QUORUMS,
   statement:
     'Each phase completes after replies from half of the nodes, rounded down (at least one), so two quorums may not intersect.',
@@ -49,7 +49,7 @@ export const DISJOINT: Omit<Mistake<PaxosSwitches & { readonly nodes: number }>,
  * With phase-1 quorums of two and phase-2 quorums of four among five nodes, most acceptors get accepts for ballots that
  * they never promised.
  */
-export const FEW_PROMISES: Texts = { phase1_quorum: '2', phase2_quorum: '4' };
+export const FEW_PROMISES: SettingStrings = { phase1_quorum: '2', phase2_quorum: '4' };
 
 const PROPERTY = 'at most one value chosen';
 
@@ -58,11 +58,11 @@ const TWO_PROPOSALS: readonly (readonly Command[])[] = [
   [{ kind: 'propose', value: 2 }],
 ];
 
-export const paxosBugs: readonly Mistake<PaxosConfig>[] = [
+export const paxosBugs: readonly SeededBug<PaxosConfig>[] = [
   {
     ...ANY_REPORTED,
     statement: 'A proposer adopts the last value reported instead of the value with the highest ballot.',
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: {
       nodes: 3,
       settings: { retry_min_ms: '20', retry_max_ms: '60' },
@@ -80,7 +80,7 @@ export const paxosBugs: readonly Mistake<PaxosConfig>[] = [
   },
   {
     ...STALE_PROMISE,
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: { nodes: 3, network: UNRELIABLE_NETWORK, workload: { readFraction: 0 }, durationMs: 2000 },
     check: {
       nodes: 3,
@@ -92,7 +92,7 @@ export const paxosBugs: readonly Mistake<PaxosConfig>[] = [
   },
   {
     ...KEPT_PROMISE,
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: {
       nodes: 5,
       runsMax: 1000,
@@ -105,7 +105,7 @@ export const paxosBugs: readonly Mistake<PaxosConfig>[] = [
   },
   {
     ...DISJOINT,
-    breaks: PROPERTY,
+    violates: PROPERTY,
     search: { nodes: 2, scenario: 'none', workload: { readFraction: 0 }, durationMs: 500 },
   },
 ];

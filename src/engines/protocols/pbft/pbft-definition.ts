@@ -16,8 +16,8 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
   description:
     'Practical Byzantine Fault Tolerance: three phases order requests among 3f + 1 replicas of which f may be Byzantine (Castro, Liskov, OSDI 1999).',
   card: 'pbft',
-  nodes: { min: 4, max: 25, standard: 4 },
-  firstBounds: { timeouts: 2, lateSteps: 1 },
+  nodes: { min: 4, max: 25, default: 4 },
+  defaultBounds: { timeouts: 2, lateSteps: 1 },
   smallCluster: {
     nodes: 4,
     bounds: { termMax: 1, timeoutsMax: 1, lateStepsMax: 2 },
@@ -28,12 +28,12 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
     ...LEADER_LOG,
     serves: ['decisions', 'copies'],
     faultModel: 'byzantine',
-    copiesPerFailure: 3,
+    replicasPerFailure: 3,
     messageDelays: 3,
     argument:
       'No two correct replicas execute different requests at the same sequence number. Any two quorums share f + 1 replicas, including a correct one. That replica never signs two requests for one sequence number, and reports its prepared requests to every later view.',
     // Limited to seven replicas because the message count is quadratic.
-    bed: ({ replicas, noticeMs }) =>
+    clusterConfig: ({ replicas, noticeMs }) =>
       replicas < 4 || replicas > 7
         ? undefined
         : {
@@ -41,7 +41,7 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
             settings: { request_timeout_ms: noticeMs, retransmit_ms: Math.ceil(noticeMs / 2) },
             clients: 2,
           },
-    lying: (count) => ({ byzantine_nodes: String(count) }),
+    byzantineSettings: (count) => ({ byzantine_nodes: String(count) }),
     write: (backups, quorum) => {
       const ends = ['n1', backups.at(-1)?.name ?? 'n1'];
       return [
@@ -84,9 +84,9 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
   clients: {
     contacts: ({ nodes }) => nodeRange(nodes),
     choice: 'leader',
-    asksAll: true,
-    repeatsToAll: true,
-    answersNeeded: ({ clientReplies }) => clientReplies,
+    broadcastsRequests: true,
+    broadcastsRetries: true,
+    responsesNeeded: ({ clientReplies }) => clientReplies,
   },
   workload: registerWorkload,
   history: () => 'linearizable',

@@ -1,8 +1,8 @@
 /** Properties of PBFT (§4.5.1), stated over the honest replicas. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import {
-  type Answered,
   type ClusterView,
+  type CompletedRequest,
   checkedOnChanges,
   checkedOnResponses,
   type Monitor,
@@ -142,8 +142,8 @@ function createOrderCheck({ byzantine }: PbftConfig): ChangeHandler {
 }
 
 /** Compares each response with the first response to the client's latest request. */
-function createResponseCheck({ byzantine }: PbftConfig): (completed: Answered) => ViolationMessage {
-  const latest: Answered[] = [];
+function createResponseCheck({ byzantine }: PbftConfig): (completed: CompletedRequest) => ViolationMessage {
+  const latest: CompletedRequest[] = [];
   return (completed) => {
     if (completed.node < byzantine) return undefined;
     const { client, number } = completed.request;
@@ -157,7 +157,7 @@ function createResponseCheck({ byzantine }: PbftConfig): (completed: Answered) =
   };
 }
 
-function formatResponse({ response }: Answered): string {
+function formatResponse({ response }: CompletedRequest): string {
   if (response.status === 'failed') return response.reason;
   return response.status === 'ok' && response.value !== undefined ? String(response.value) : response.status;
 }

@@ -26,9 +26,9 @@ export const primaryBackupDefinition = defineProtocol<
   description:
     'One primary accepts writes and ships its log asynchronously, synchronously or semi-synchronously; a coordination store performs failover using leases and epochs (Alsberg and Day 1976).',
   card: 'primary-backup',
-  nodes: { min: 2, max: 9, standard: 3 },
-  firstBounds: { timeouts: 1 },
-  design: { ...LEADER_LOG, serves: ['copies'], copiesPerFailure: 1, needs: AUTHORITY },
+  nodes: { min: 2, max: 9, default: 3 },
+  defaultBounds: { timeouts: 1 },
+  design: { ...LEADER_LOG, serves: ['copies'], replicasPerFailure: 1, needs: AUTHORITY },
   settings: Object.values(SETTINGS),
   variants: primaryBackupBugs,
   protocol: primaryBackup,

@@ -3,7 +3,14 @@
  * entries.
  */
 import { countMissing } from '../lost-writes.ts';
-import type { AlwaysProperty, Answered, ClusterView, Monitor, Property, ViolationMessage } from '../property.ts';
+import type {
+  AlwaysProperty,
+  ClusterView,
+  CompletedRequest,
+  Monitor,
+  Property,
+  ViolationMessage,
+} from '../property.ts';
 import { oneLeaderPerEpoch } from '../property.ts';
 import type { Entry, PrimaryBackupState, Replica } from './primary-backup-state.ts';
 
@@ -79,7 +86,7 @@ function lossMonitor(): Monitor<State> {
   };
 }
 
-function checkLostWrites(primary: Replica, acknowledged: readonly Answered[]): ViolationMessage {
+function checkLostWrites(primary: Replica, acknowledged: readonly CompletedRequest[]): ViolationMessage {
   const logged = new Set(primary.log.map(({ client, number }) => `${client}/${number}`));
   const lost = acknowledged.filter(({ request }) => !logged.has(`${request.client}/${request.number}`));
   if (lost.length === 0) return undefined;
@@ -158,7 +165,7 @@ function latestPrimary({ states }: Pick<ClusterView<State>, 'states'>): Replica 
   return undefined;
 }
 
-function isAcknowledgedWrite({ request, response }: Answered): boolean {
+function isAcknowledgedWrite({ request, response }: CompletedRequest): boolean {
   return request.command.kind === 'write' && response.status === 'ok';
 }
 

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { attempt } from '../../../kernel/failure.ts';
-import { standardSettings } from '../settings.ts';
-import { analyseGivenStates } from './given-analysis.ts';
+import { defaultSettings } from '../settings.ts';
+import { analyzeGivenStates } from './given-analysis.ts';
 import { type GivenNode, givenRaftSteps } from './given-state.ts';
 import { raftDefinition } from './raft-definition.ts';
 
 function analyze(nodes: readonly Partial<GivenNode>[]) {
   const given = givenOf(nodes);
-  return analyseGivenStates(configOf(given.length), given);
+  return analyzeGivenStates(configOf(given.length), given);
 }
 
 function configOf(nodes: number) {
-  return raftDefinition.configure({ nodes, settings: standardSettings(raftDefinition.settings) });
+  return raftDefinition.configure({ nodes, settings: defaultSettings(raftDefinition.settings) });
 }
 
 function givenOf(nodes: readonly Partial<GivenNode>[]): GivenNode[] {
@@ -245,7 +245,7 @@ test('an entry can be lost exactly when the reference model can lose it', () => 
   const verdicts = new Set<boolean>();
   fc.assert(
     fc.property(givenStates, (given) => {
-      for (const line of analyseGivenStates(configOf(3), given).entries) {
+      for (const line of analyzeGivenStates(configOf(3), given).entries) {
         const [index = 0, term = 0] = (line.match(/^\d+:\d+/)?.[0] ?? '').split(':').map(Number);
         const isSafe = line.includes('committed for certain');
         verdicts.add(isSafe);

@@ -24,7 +24,7 @@ export interface GivenFindings {
 }
 
 /** Expects states that `givenRaftSteps` has validated. */
-export function analyseGivenStates(config: RaftConfig, given: readonly GivenNode[]): GivenFindings {
+export function analyzeGivenStates(config: RaftConfig, given: readonly GivenNode[]): GivenFindings {
   const cluster: GivenCluster = { config, given, majority: majorityOf(config) };
   const elections = given.map((_, node) => nextElection(cluster, node));
   const first = firstCandidate(cluster, elections);

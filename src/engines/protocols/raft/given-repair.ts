@@ -27,7 +27,7 @@ export function describeRepair(
     protocol: raft,
     config,
     nodeCount: given.length,
-    given: givenRaftSteps(config, given),
+    initialSteps: givenRaftSteps(config, given),
     onEvent: (event) => lines.push(...linesOf(event, given)),
   });
   for (const node of given.keys()) if (!reachable.includes(node)) cluster.crash(node);

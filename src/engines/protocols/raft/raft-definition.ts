@@ -1,7 +1,7 @@
 /** The Raft protocol definition: cluster sizes, settings and seeded bugs. */
 
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { type Draw, registerWorkload } from '../definition.ts';
+import { registerWorkload, type WorkloadRng } from '../definition.ts';
 import { defineProtocol, nodeRange, PEER_NODES } from '../kit/define-protocol.ts';
 import { type GroupClusterConfig, type GroupShape, LEADER_LOG, LOGGED_WRITE } from '../kit/replica-design.ts';
 import { WRITE } from '../kit/search-presets.ts';
@@ -51,8 +51,8 @@ export const raftDefinition = defineProtocol<RaftConfig, RaftState, RaftMessage,
   title: 'Raft',
   description: 'Consensus by an elected leader that replicates a log (Ongaro and Ousterhout, USENIX ATC 2014).',
   card: 'raft',
-  nodes: { min: 1, max: 50, standard: 5 },
-  firstBounds: { timeouts: 2 },
+  nodes: { min: 1, max: 50, default: 5 },
+  defaultBounds: { timeouts: 2 },
   smallCluster: { nodes: 3, bounds: { termMax: 2, timeoutsMax: 2 }, crashes: 1, operations: [[WRITE]] },
   design: {
     ...LEADER_LOG,
@@ -60,7 +60,7 @@ export const raftDefinition = defineProtocol<RaftConfig, RaftState, RaftMessage,
     replication: 'consensus',
     argument:
       'No two nodes apply different entries at the same index. Any two majorities share a node, |Q₁| + |Q₂| > n, and a node votes once per term, so each term has at most one leader. Nodes vote only for a log at least as up to date as their own, so every later leader holds every committed entry.',
-    bed: ({ replicas, timeouts }) => ({
+    clusterConfig: ({ replicas, timeouts }) => ({
       nodes: replicas,
       settings: timeouts === undefined ? {} : settingsOf(timeouts),
     }),
@@ -83,7 +83,7 @@ export const raftDefinition = defineProtocol<RaftConfig, RaftState, RaftMessage,
         : registerWorkload.command(rng, sequence, options, config),
     isWrite: ({ kind }) => kind === 'write' || kind === 'cas',
   },
-  nodeMembers: ({ nodes, members, witnesses }) =>
+  nodeFields: ({ nodes, members, witnesses }) =>
     members === nodes && witnesses === 0
       ? {
           node: ['self', 'votedFor', 'leader', 'transferee'],
@@ -96,7 +96,7 @@ export const raftDefinition = defineProtocol<RaftConfig, RaftState, RaftMessage,
 });
 
 /** For single-server changes, all nodes or all but one. Otherwise a random nonempty subset. */
-function randomVoters(rng: Draw, { nodes, membership }: RaftConfig): readonly number[] {
+function randomVoters(rng: WorkloadRng, { nodes, membership }: RaftConfig): readonly number[] {
   const all = nodeRange(nodes);
   if (membership === 'single') {
     const excluded = rng.nextInt(nodes + 1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standardSettings } from '../settings.ts';
+import { defaultSettings } from '../settings.ts';
 import { runTranscript } from '../testdata/transcript.ts';
 import { givenRaftSteps } from './given-state.ts';
 import { raftDefinition } from './raft-definition.ts';
@@ -29,7 +29,7 @@ state n2 n3 n4 n5
 `;
 
 test('Figure 8 (e): a current-term entry on a majority makes all earlier entries safe', async () => {
-  const config = raftDefinition.configure({ nodes: 5, settings: standardSettings(raftDefinition.settings) });
+  const config = raftDefinition.configure({ nodes: 5, settings: defaultSettings(raftDefinition.settings) });
   const node = { term: 4, votedFor: 0, commitIndex: 1, role: 'follower', reachable: true } as const;
   const text = runTranscript({
     definition: raftDefinition,

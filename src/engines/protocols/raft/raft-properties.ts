@@ -5,8 +5,8 @@
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { countMissing } from '../lost-writes.ts';
 import {
-  type Answered,
   type ClusterView,
+  type CompletedRequest,
   checkedOnSteps,
   type Monitor,
   type Property,
@@ -54,7 +54,7 @@ const ELECTION_SAFETY: Property<RaftState> = {
   monitor: () => {
     const leaders = new Map<number, NodeIndex>();
     return {
-      concerns: leadershipChanged,
+      isRelevant: leadershipChanged,
       changed: (node, before, after) => {
         if (after.role !== 'leader' || (before?.role === 'leader' && before.term === after.term)) return undefined;
         const previousLeader = leaders.get(after.term);
@@ -128,7 +128,7 @@ function mismatch(a: NodeIndex, left: RaftState, b: NodeIndex, right: RaftState)
 function matchingMonitor(): Monitor<RaftState> {
   const firstStored = new FirstStored();
   return {
-    concerns: logChanged,
+    isRelevant: logChanged,
     changed: (node, before, after) => {
       const { log } = after;
       if (before?.log === log) return undefined;
@@ -161,7 +161,7 @@ const LEADER_COMPLETENESS: Property<RaftState> = {
     const committed = new FirstCommitted();
     let latestLeaderTerm = 0;
     return {
-      concerns: commitOrLeadershipChanged,
+      isRelevant: commitOrLeadershipChanged,
       changed: (node, before, after, { states }) => {
         committed.record(node, before, after);
         if (after.role === 'leader' && after.term > latestLeaderTerm) latestLeaderTerm = after.term;
@@ -229,7 +229,7 @@ const STATE_MACHINE_SAFETY: Property<RaftState> = {
   monitor: () => {
     const committed = new FirstCommitted();
     return {
-      concerns: commitOrLeadershipChanged,
+      isRelevant: commitOrLeadershipChanged,
       changed: (node, before, after) => {
         const index = committed.record(node, before, after);
         const first = committed.at(index);
@@ -321,7 +321,7 @@ function holdsRequest({ log }: RaftState, client: number, number: number): boole
 }
 
 interface AcknowledgedWrite {
-  readonly completed: Answered;
+  readonly completed: CompletedRequest;
   readonly index: number;
   readonly entry: Entry;
   readonly term: number;
@@ -331,7 +331,7 @@ function lostWriteMonitor(): Monitor<RaftState> {
   let acknowledged: AcknowledgedWrite[] = [];
   let count = 0;
   return {
-    concerns: leadershipChanged,
+    isRelevant: leadershipChanged,
     answered: (completed, { states }) => {
       const { request, response, node } = completed;
       const state = states[node];
@@ -373,7 +373,7 @@ const STABLE_LEADER: Property<RaftState> = {
   statement: 'A leader in contact with a majority is not deposed by a server that repeatedly timed out in isolation.',
   source: 'ongaro2014dissertation',
   monitor: () => ({
-    concerns: leadershipChanged,
+    isRelevant: leadershipChanged,
     changed: (node, before, after, { states, up }: View) => {
       if (before?.role !== 'leader' || after.role === 'leader' || after.term <= before.term + 1) return undefined;
       const followers = states.filter(

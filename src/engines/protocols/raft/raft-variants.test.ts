@@ -244,7 +244,7 @@ const SCHEDULES: Readonly<Record<string, Schedule>> = {
 describe('a seeded bug violates its property, and correct Raft under the same schedule violates none', () => {
   test.each(Object.entries(SCHEDULES))('%s', (name, schedule) => {
     const variant = raftDefinition.variants.find((each) => each.name === name);
-    expect(violatedProperties(schedule, name)).toContain(variant?.breaks);
+    expect(violatedProperties(schedule, name)).toContain(variant?.violates);
     expect(violatedProperties(schedule)).toEqual([]);
   });
 

@@ -1,6 +1,5 @@
 /** Seeded bugs for Raft. Each replaces one of the rules in `rules.ts`, or forces an unsafe setting. */
 import type { Fault } from '../kit/fault.ts';
-import type { Mistake, SearchWorkload } from '../kit/mistake.ts';
 import {
   crash,
   every,
@@ -12,6 +11,7 @@ import {
   UNRELIABLE_NETWORK,
   WRITE,
 } from '../kit/search-presets.ts';
+import type { SearchWorkload, SeededBug } from '../kit/seeded-bug.ts';
 import { changeTo, withVoters } from './membership.ts';
 import { emptyLog } from './raft.ts';
 import { lastIndexOf, type RaftLog, termAt } from './raft-log.ts';
@@ -40,11 +40,11 @@ const STALE_READERS: SearchWorkload = {
   retry: { timeoutMs: 100, initialDelayMs: 5, maxDelayMs: 50 },
 };
 
-export const raftBugs: readonly Mistake<RaftConfig>[] = [
+export const raftBugs: readonly SeededBug<RaftConfig>[] = [
   {
     name: 'commits-earlier-terms',
     statement: 'The leader commits an entry of an earlier term by counting replicas.',
-    breaks: 'leader completeness',
+    violates: 'leader completeness',
     source: 'raft-fig8-commit-old-term: Raft paper, section 5.4.2 and Figure 8; logcabin issue 44',
     overrides: withRules({
       beginTerm: (log) => log,
@@ -69,14 +69,14 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
         'n1 receives vote term 1 from n2; what it sends is late',
         `client 0 asks n1: ${JSON.stringify(WRITE)}`,
       ],
-      breaks: 'no acknowledged write is lost',
+      violates: 'no acknowledged write is lost',
       steps: 31,
     },
   },
   {
     name: 'forgets-vote',
     statement: 'A server does not persist its vote, so after a restart it can vote again in the same term.',
-    breaks: 'election safety',
+    violates: 'election safety',
     source: 'raft-vote-amnesia: cornerstone issue 65; tikv issue 1610',
     overrides: withRules({ restore: (...start) => ({ ...RULES.restore(...start), votedFor: null }) }),
     search: {
@@ -97,7 +97,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'forgets-log',
     statement: 'A restarted server loses entries that it had acknowledged.',
-    breaks: 'leader completeness',
+    violates: 'leader completeness',
     source: 'raft-log-lost-on-restart: Raft paper, Figure 2, persistent state',
     overrides: withRules({
       restore: (config, durable, incarnation) => ({
@@ -120,7 +120,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'commit-index-regresses',
     statement: "A follower sets its commit index to the leader's value even if that is lower.",
-    breaks: 'commit index is monotonic',
+    violates: 'commit index is monotonic',
     source: 'raft-commit-index-regresses: SandTable, EuroSys 2024, Table 2',
     overrides: withRules({ commitIndexOf: (_current, leaderCommit) => leaderCommit }),
     search: {
@@ -139,7 +139,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'truncates-matching-entries',
     statement: 'A delayed AppendEntries makes a follower remove matching entries.',
-    breaks: 'committed entries stay',
+    violates: 'committed entries stay',
     source: 'raft-stale-append-truncates: Raft paper, section 5.3; SandTable, EuroSys 2024, Table 2',
     overrides: withRules({ append: appendAlwaysTruncating }),
     search: {
@@ -158,7 +158,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'no-pre-vote',
     statement: 'A partitioned server rejoins with a high term and deposes a healthy leader.',
-    breaks: 'stable leader',
+    violates: 'stable leader',
     source: 'raft-no-prevote-disruption: Ongaro dissertation, section 9.6',
     overrides: () => ({ preVote: false, checkQuorum: false, claimsStableLeader: true }),
     search: {
@@ -174,7 +174,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
     name: 'lease-trusts-clocks',
     statement:
       'A leader serves reads under a lease as long as the election timeout, with no allowance for clock drift.',
-    breaks: 'linearizability',
+    violates: 'linearizability',
     source: 'raft-lease-read-clock-drift: Ongaro dissertation, section 6.4.1',
     overrides: withRules({ leaseMs: ({ electionTimeoutMinMs }) => electionTimeoutMinMs }, { reads: 'lease' }),
     search: {
@@ -194,7 +194,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'local-reads',
     statement: 'A leader serves reads from its local state without confirming that it is still the leader.',
-    breaks: 'linearizability',
+    violates: 'linearizability',
     source: 'raft-local-read-stale: Raft paper, section 8',
     overrides: () => ({ reads: 'local' }),
     search: {
@@ -209,7 +209,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
       nodes: 3,
       bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 2 },
       operations: [[WRITE], [READ]],
-      judgesHistory: true,
+      checksHistory: true,
       steps: 12,
       isLarge: true,
     },
@@ -217,7 +217,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'reuses-identity',
     statement: 'A server that lost its disk rejoins under its old identity and votes.',
-    breaks: 'leader completeness',
+    violates: 'leader completeness',
     source: 'raft-identity-reuse-after-removal: Ongaro dissertation, chapter 4',
     overrides: withRules({ restore: (...start) => ({ ...RULES.restore(...start), isWiped: false }) }),
     search: {
@@ -234,7 +234,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
       nodes: 3,
       bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 1, timeoutsMax: 2 },
       faults: { diskLosses: 1 },
-      breaks: 'election safety',
+      violates: 'election safety',
       steps: 8,
     },
   },
@@ -242,7 +242,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
     name: 'swaps-configuration',
     statement:
       'A new configuration takes effect immediately, although its majorities may not intersect those of the old one.',
-    breaks: 'election safety',
+    violates: 'election safety',
     source: 'raft-naive-config-swap: Raft paper, section 6 and Figure 10',
     overrides: withRules(
       { changeTo: ({ membership }, voters) => withVoters(membership, voters, null) },
@@ -251,7 +251,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
     search: {
       nodes: 4,
       settings: SHORT_TIMEOUTS,
-      right: { membership_changes_percent: '10' },
+      correctSettings: { membership_changes_percent: '10' },
       scenario: 'none',
       // If n1 leads, it makes itself the only member while partitioned, so one vote competes with three of four.
       faults: [
@@ -265,7 +265,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'changes-before-commit',
     statement: 'A leader starts a single-server change before it has committed an entry in its own term.',
-    breaks: 'leader completeness',
+    violates: 'leader completeness',
     source: 'raft-dev, July 2015: bug in single-server membership changes',
     overrides: withRules(
       { changeTo: (state, voters) => changeTo(state, voters, () => true) },
@@ -304,7 +304,7 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
   {
     name: 'acknowledges-alone',
     statement: 'The leader acknowledges a write that only it has stored.',
-    breaks: 'no acknowledged write is lost',
+    violates: 'no acknowledged write is lost',
     source: 'mongo-w1-rollback: MongoDB manual, write concern w: 1',
     overrides: withRules({
       mayCommit: ({ log, term, self }, matchIndex, index) =>
@@ -321,14 +321,14 @@ export const raftBugs: readonly Mistake<RaftConfig>[] = [
       nodes: 3,
       bounds: { ...ONE_MESSAGE_PER_LINK, termMax: 2, timeoutsMax: 2 },
       operations: [[WRITE]],
-      breaks: 'leader completeness',
+      violates: 'leader completeness',
       steps: 6,
     },
   },
   {
     name: 'election-below-majority',
     statement: 'A single vote is enough to elect a leader.',
-    breaks: 'election safety',
+    violates: 'election safety',
     source: 'elasticsearch-min-master-nodes: minimum_master_nodes below a majority',
     overrides: withRules({ isElected: ({ votes }) => votes.includes(true) }),
     search: {

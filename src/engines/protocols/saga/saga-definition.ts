@@ -18,8 +18,8 @@ export const sagaDefinition = defineProtocol<SagaConfig, SagaState, SagaMessage,
   description:
     'A long transaction as a logged, orchestrated sequence of local transactions with compensations (Garcia-Molina, Salem, SIGMOD 1987).',
   card: 'saga',
-  nodes: { min: 2, max: 25, standard: 3 },
-  firstBounds: { timeouts: 4 },
+  nodes: { min: 2, max: 25, default: 3 },
+  defaultBounds: { timeouts: 4 },
   smallCluster: {
     nodes: 3,
     bounds: { timeoutsMax: 2 },

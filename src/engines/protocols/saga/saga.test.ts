@@ -213,7 +213,7 @@ describe('random schedules', () => {
     expect([...reached].sort()).toEqual(['a saga is compensated', 'a saga is completed']);
   });
 
-  test.each(sagaDefinition.variants.map((bug) => [bug.name, bug.breaks]))('expose %s', (variant, property) => {
+  test.each(sagaDefinition.variants.map((bug) => [bug.name, bug.violates]))('expose %s', (variant, property) => {
     const config = configOf({ variant, nodes: 3 });
     const runs = Array.from({ length: 40 }, (_, seed) => runRandomSchedule({ definition, config, seed, steps: 300 }));
     expect(runs.some(({ byHolds }) => byHolds?.startsWith(property) === true)).toBe(true);

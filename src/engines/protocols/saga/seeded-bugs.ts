@@ -1,15 +1,16 @@
 /** Seeded bugs for sagas. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import { ALL_OR_COMPENSATED, BALANCES_SUM } from './saga-properties.ts';
 import type { SagaConfig } from './saga-types.ts';
 
-export const sagaBugs: readonly Mistake<SagaConfig>[] = [
+export const sagaBugs: readonly SeededBug<SagaConfig>[] = [
   {
     name: 'saga-dirty-read-lost-update',
     statement:
       'A compensation restores the balance from before its step, overwriting the updates that other sagas have made since.',
-    breaks: BALANCES_SUM,
+    violates: BALANCES_SUM,
     source: 'Garcia-Molina, Salem 1987; Richardson, Microservices Patterns, section 4.3: countermeasures',
     overrides: () => ({ isolation: 'commutative', restoresBalance: true }),
     search: {
@@ -28,7 +29,7 @@ export const sagaBugs: readonly Mistake<SagaConfig>[] = [
     name: 'saga-compensation-overtakes-step',
     statement:
       'A compensation that arrives before its step leaves no marker, so the step runs afterwards and is never undone (steps time out at the first retry).',
-    breaks: ALL_OR_COMPENSATED,
+    violates: ALL_OR_COMPENSATED,
     source: 'apache/incubator-seata: empty rollback and suspension',
     overrides: () => ({ stepRounds: 0, leavesMarks: false }),
     search: {
@@ -41,7 +42,7 @@ export const sagaBugs: readonly Mistake<SagaConfig>[] = [
   {
     name: 'saga-step-not-idempotent',
     statement: 'A retried step is executed again.',
-    breaks: BALANCES_SUM,
+    violates: BALANCES_SUM,
     source: 'Garcia-Molina, Salem 1987, section 4: restarted sagas repeat steps',
     overrides: () => ({ isIdempotent: false }),
     search: {

@@ -4,7 +4,7 @@
  * properties are checked. Each client has one outstanding request, which it retries and sometimes abandons.
  */
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
-import type { AnyDefinition, Draw } from '../definition.ts';
+import type { AnyDefinition, WorkloadRng } from '../definition.ts';
 import type { AlwaysProperty, ClusterView } from '../property.ts';
 import type { Command, NodeState } from '../protocol.ts';
 import { createScriptedCluster, type InFlight, type ScriptedCluster, type ScriptedEvent } from '../scripted-cluster.ts';
@@ -126,7 +126,7 @@ function createClients(
   const contacts = definition.clients.contacts(config);
   const open: (Command | undefined)[] = Array.from({ length: clients }, () => undefined);
   const numbers = open.map(() => 0);
-  const workloadRng: Draw = {
+  const workloadRng: WorkloadRng = {
     nextInt: (bound) => rng.nextInt(bound),
     nextFloat: () => rng.nextFloat(),
     key: () => rng.nextInt(keys),

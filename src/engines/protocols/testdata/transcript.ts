@@ -27,7 +27,7 @@ export function runTranscript({ definition, config, script, initialSteps }: Tran
     protocol,
     config,
     nodeCount: names.length,
-    ...(initialSteps === undefined ? {} : { given: initialSteps }),
+    ...(initialSteps === undefined ? {} : { initialSteps }),
     onEvent: (event) => lines.push(...eventLines(event, names, definition).map((line) => `  ${line}`)),
   });
   lines.length = 0;

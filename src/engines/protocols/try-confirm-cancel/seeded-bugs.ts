@@ -1,15 +1,16 @@
 /** Seeded bugs for try-confirm-cancel. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import { ALL_OR_NONE, EVERY_TRANSACTION_ENDS, OUTSIDE_CANCELLED } from './tcc-properties.ts';
 import type { TccConfig } from './tcc-types.ts';
 
-export const tryConfirmCancelBugs: readonly Mistake<TccConfig>[] = [
+export const tryConfirmCancelBugs: readonly SeededBug<TccConfig>[] = [
   {
     name: 'tcc-fence-same-local-txn',
     statement:
       'The fence row is part of the local transaction of Try, so a Try that fails after an external side effect leaves no row, and Cancel treats it as an empty rollback.',
-    breaks: OUTSIDE_CANCELLED,
+    violates: OUTSIDE_CANCELLED,
     source: 'apache/incubator-seata#6374, #4530',
     overrides: () => ({ fencesFirst: false }),
     search: {
@@ -28,7 +29,7 @@ export const tryConfirmCancelBugs: readonly Mistake<TccConfig>[] = [
     name: 'tcc-no-suspension',
     statement:
       'A Cancel that finds no row does not write one, so a later Try makes a reservation that is never released (a Try times out at the first retry).',
-    breaks: ALL_OR_NONE,
+    violates: ALL_OR_NONE,
     source: 'Apache Seata, fence status 4 (suspended)',
     overrides: () => ({ tryRounds: 0, suspends: false }),
     search: {
@@ -42,7 +43,7 @@ export const tryConfirmCancelBugs: readonly Mistake<TccConfig>[] = [
   {
     name: 'tcc-no-empty-rollback',
     statement: 'A Cancel for a transaction that was never tried fails, and is retried forever.',
-    breaks: EVERY_TRANSACTION_ENDS,
+    violates: EVERY_TRANSACTION_ENDS,
     source: 'apache/incubator-seata-go#685',
     overrides: () => ({ allowsEmptyRollback: false }),
     search: {

@@ -18,8 +18,8 @@ export const tryConfirmCancelDefinition = defineProtocol<TccConfig, TccState, Tc
   description:
     'Branches reserve, then all confirm or all cancel, guarded by a fence table (Helland, CIDR 2007; Pardon, Pautasso, WWW 2014; Apache Seata).',
   card: 'try-confirm-cancel',
-  nodes: { min: 1, max: 25, standard: 3 },
-  firstBounds: { timeouts: 4 },
+  nodes: { min: 1, max: 25, default: 3 },
+  defaultBounds: { timeouts: 4 },
   settings: Object.values(SETTINGS),
   variants: tryConfirmCancelBugs,
   protocol: tryConfirmCancel,

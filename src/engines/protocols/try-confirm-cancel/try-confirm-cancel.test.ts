@@ -176,7 +176,7 @@ describe('seeded bugs', () => {
     }
   });
 
-  test.each(tryConfirmCancelDefinition.variants.map((bug) => [bug.name, bug.breaks]))(
+  test.each(tryConfirmCancelDefinition.variants.map((bug) => [bug.name, bug.violates]))(
     '%s is found by random schedules',
     (variant, property) => {
       const config = configOf({ variant, nodes: 3 });

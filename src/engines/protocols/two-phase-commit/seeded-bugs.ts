@@ -1,22 +1,23 @@
 /** Seeded bugs for atomic commit. */
-import type { Mistake } from '../kit/mistake.ts';
+
 import { crash, every } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import { AC1, AC3, AC5 } from './commit-properties.ts';
 import type { CommitConfig } from './commit-types.ts';
 
-export const twoPhaseCommitBugs: readonly Mistake<CommitConfig>[] = [
+export const twoPhaseCommitBugs: readonly SeededBug<CommitConfig>[] = [
   {
     name: '2pc-coordinator-crash-blocks',
     statement:
       'Inherent in 2PC: if the coordinator crashes after all voted yes and stays down, the participants block. The other two protocols do not.',
-    breaks: AC5,
+    violates: AC5,
     source:
       'Bernstein, Hadzilacos, Goodman 1987, section 7.4; Gray, Lamport, Consensus on Transaction Commit, TODS 2006',
     overrides: () => ({ coordinatorRecovers: false }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },
-      right: { protocol: 'non_blocking' },
+      correctSettings: { protocol: 'non_blocking' },
       scenario: 'none',
       // The coordinator is down until the end, with no time to recover. No transaction begins after the crash.
       faults: [crash(50, 2000, 2)],
@@ -30,7 +31,7 @@ export const twoPhaseCommitBugs: readonly Mistake<CommitConfig>[] = [
     name: '2pc-decision-not-logged',
     statement:
       'The coordinator sends its commit decision without forcing it to the log, and presumes abort after a restart.',
-    breaks: AC1,
+    violates: AC1,
     source: 'Mohan, Lindsay, PODC 1983',
     overrides: () => ({ logsDecision: false }),
     search: {
@@ -52,13 +53,13 @@ export const twoPhaseCommitBugs: readonly Mistake<CommitConfig>[] = [
     name: 'acp-deliver-before-forward',
     statement:
       'Non-blocking commit in which a participant acts on the decision before forwarding it (sets protocol to non_blocking).',
-    breaks: AC1,
+    violates: AC1,
     source: 'tlaplus/Examples specifications/acp/ACP_NB_WRONG_TLC.tla',
     overrides: () => ({ kind: 'non_blocking', forwardsFirst: false }),
     search: {
       nodes: 2,
       settings: { retry_ms: '50' },
-      right: { protocol: 'non_blocking' },
+      correctSettings: { protocol: 'non_blocking' },
       scenario: 'none',
       faults: [
         { kind: 'partition', atMs: 100, untilMs: 106, nodes: [2], direction: 'both', from: [1] },
@@ -75,7 +76,7 @@ export const twoPhaseCommitBugs: readonly Mistake<CommitConfig>[] = [
   {
     name: '2pc-silence-means-yes',
     statement: 'The coordinator counts a missing vote as a yes.',
-    breaks: AC3,
+    violates: AC3,
     source: 'Bernstein, Hadzilacos, Goodman 1987, section 7.4',
     overrides: () => ({ silenceIsYes: true }),
     search: {

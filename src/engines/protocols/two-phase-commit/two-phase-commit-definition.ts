@@ -20,8 +20,8 @@ export const twoPhaseCommitDefinition = defineProtocol<CommitConfig, CommitState
   description:
     'A distributed transaction commits at all participants or at none: 2PC (Gray 1978), 3PC (Skeen 1981), non-blocking commit (Babaoglu, Toueg 1993).',
   card: 'two-phase-commit',
-  nodes: { min: 1, max: 25, standard: 3 },
-  firstBounds: { timeouts: 2 },
+  nodes: { min: 1, max: 25, default: 3 },
+  defaultBounds: { timeouts: 2 },
   smallCluster: {
     nodes: 2,
     bounds: { timeoutsMax: 2 },

@@ -1,7 +1,7 @@
 /** Seeded bugs for Viewstamped Replication. */
 import type { Fault } from '../kit/fault.ts';
-import type { Mistake } from '../kit/mistake.ts';
 import { crash, WRITE } from '../kit/search-presets.ts';
+import type { SeededBug } from '../kit/seeded-bug.ts';
 import type { VrConfig } from './vr-state.ts';
 
 /** Partitions a node from the leader, and delays its messages until after it has restarted. */
@@ -11,12 +11,12 @@ const slowUntilRestart = (atMs: number, restartMs: number, node: number): readon
   crash(restartMs, restartMs + 2, node),
 ];
 
-export const viewstampedReplicationBugs: readonly Mistake<VrConfig>[] = [
+export const viewstampedReplicationBugs: readonly SeededBug<VrConfig>[] = [
   {
     name: 'vr-diskless-recovery',
     statement:
       "Replicas use the paper's diskless recovery without crash vectors, so messages that a replica sent before its crash still count.",
-    breaks: 'committed operations survive',
+    violates: 'committed operations survive',
     source: 'Michael, Ports, Sharma, Szekeres, Recovering Shared Objects Without Stable Storage, DISC 2017',
     overrides: () => ({ isDiskless: true, ignoresCrashes: true }),
     search: {
@@ -27,7 +27,7 @@ export const viewstampedReplicationBugs: readonly Mistake<VrConfig>[] = [
         view_change_timeout_max_ms: '45',
         recovery_retry_ms: '10',
       },
-      right: { durability: 'diskless' },
+      correctSettings: { durability: 'diskless' },
       scenario: 'none',
       // The backups take turns losing the primary, leaving its view and forgetting that in a restart. Their delayed
       // messages arrive only after the restart.
@@ -36,7 +36,7 @@ export const viewstampedReplicationBugs: readonly Mistake<VrConfig>[] = [
     },
     check: {
       nodes: 3,
-      right: { durability: 'diskless' },
+      correctSettings: { durability: 'diskless' },
       bounds: { termMax: 1, messagesPerLinkMax: 3, timeoutsMax: 1, lateStepsMax: 3 },
       faults: { crashes: 2 },
       operations: [[WRITE]],

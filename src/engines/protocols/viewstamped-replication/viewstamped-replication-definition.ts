@@ -15,8 +15,8 @@ export const viewstampedReplicationDefinition = defineProtocol<VrConfig, VrState
   description:
     'A replicated log whose primary is determined by the view number, with recovery from other replicas instead of or in addition to a disk (Liskov and Cowling, Viewstamped Replication Revisited, 2012).',
   card: 'viewstamped-replication',
-  nodes: { min: 1, max: 25, standard: 3 },
-  firstBounds: { timeouts: 1 },
+  nodes: { min: 1, max: 25, default: 3 },
+  defaultBounds: { timeouts: 1 },
   design: { ...LEADER_LOG, serves: ['decisions'] },
   settings: Object.values(SETTINGS),
   variants: viewstampedReplicationBugs,

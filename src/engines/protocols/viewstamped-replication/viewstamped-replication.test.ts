@@ -148,7 +148,7 @@ state
 /** Whether the failures exceed the fault tolerance, so that `replicas agree` and progress are no longer required. */
 function isBeyondTolerance(cluster: ReturnType<typeof clusterOf>): boolean | undefined {
   const property = vrProperties(configOf({ settings: DISKLESS })).find(({ name }) => name === 'replicas agree');
-  return property?.kind === 'eventually' ? property.excuses?.(cluster) : undefined;
+  return property?.kind === 'eventually' ? property.exceedsFaultTolerance?.(cluster) : undefined;
 }
 
 describe('recovery', () => {

@@ -73,7 +73,7 @@ export function vrProperties(config: VrConfig): readonly Property<VrState>[] {
       statement:
         'All running replicas are in normal status in one view and have committed its whole log, unless more than f lost their state at the same time.',
       source: SOURCE,
-      excuses: ({ states }) => hasTooManyRecovering(states, config),
+      exceedsFaultTolerance: ({ states }) => hasTooManyRecovering(states, config),
       holds: (view) => checkConverged(view, config),
     },
   ];

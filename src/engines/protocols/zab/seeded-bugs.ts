@@ -1,9 +1,10 @@
 /** Seeded bugs for Zab. */
-import type { Mistake, SimulationSearch, Texts } from '../kit/mistake.ts';
+
 import { crash, FAST_RETRY_WRITERS, partition, TWO_WRITES, WRITE } from '../kit/search-presets.ts';
+import type { SeededBug, SettingStrings, SimulationSearch } from '../kit/seeded-bug.ts';
 import type { ZabConfig } from './zab-state.ts';
 
-const SHORT_ZAB_TIMEOUTS: Texts = {
+const SHORT_ZAB_TIMEOUTS: SettingStrings = {
   tick_ms: '20',
   init_limit: '6',
   sync_limit: '3',
@@ -19,7 +20,7 @@ const SHORT_ZAB_TIMEOUTS: Texts = {
 const CRASH_DURING_SYNC: SimulationSearch = {
   nodes: 3,
   // Violated as soon as the server without the history is elected, before it delivers a conflicting transaction.
-  breaks: 'what is delivered stays',
+  violates: 'what is delivered stays',
   settings: SHORT_ZAB_TIMEOUTS,
   scenario: 'none',
   faults: [partition(120, 200, 0), crash(200, 202, 2), partition(198, 270, 1), crash(270, 272, 0), crash(270, 500, 2)],
@@ -28,12 +29,12 @@ const CRASH_DURING_SYNC: SimulationSearch = {
   durationMs: 600,
 };
 
-export const zabBugs: readonly Mistake<ZabConfig>[] = [
+export const zabBugs: readonly SeededBug<ZabConfig>[] = [
   {
     name: 'retains-database-across-election',
     statement:
       'A server keeps its in-memory database across an election, and votes and synchronizes using only delivered transactions. Transactions that were only logged stay on disk and reappear after a restart.',
-    breaks: 'agreement',
+    violates: 'agreement',
     source: 'ZOOKEEPER-2845 (apache/zookeeper pull request 310), after the optimization of ZOOKEEPER-2678',
     overrides: () => ({ retainsDatabase: true }),
     search: {
@@ -70,7 +71,7 @@ export const zabBugs: readonly Mistake<ZabConfig>[] = [
     name: 'acknowledges-newleader-before-logging',
     statement:
       'A follower acknowledges NEWLEADER after persisting only the new epoch, and does not log the accompanying history until UPTODATE.',
-    breaks: 'agreement',
+    violates: 'agreement',
     source: 'ZOOKEEPER-3911 (apache/zookeeper pull request 1445); ZOOKEEPER-4646 (pull request 1993)',
     overrides: () => ({ logsAfterUpToDate: true }),
     search: CRASH_DURING_SYNC,
@@ -79,7 +80,7 @@ export const zabBugs: readonly Mistake<ZabConfig>[] = [
     name: 'writes-epoch-before-history',
     statement:
       'A follower persists the new current epoch before the history from NEWLEADER, so a crash in between leaves it with a winning vote and an incomplete history.',
-    breaks: 'what is delivered stays',
+    violates: 'what is delivered stays',
     source: 'ZOOKEEPER-4643 (apache/zookeeper pull request 2028)',
     overrides: () => ({ writesEpochFirst: true }),
     search: CRASH_DURING_SYNC,

@@ -13,8 +13,8 @@ export const zabDefinition = defineProtocol<ZabConfig, ZabState, ZabMessage, Zab
   description:
     "ZooKeeper's atomic broadcast: an elected leader starts a new epoch, synchronizes a quorum with its history, and broadcasts in order (Junqueira, Reed and Serafini, DSN 2011).",
   card: 'zab',
-  nodes: { min: 1, max: 25, standard: 3 },
-  firstBounds: { timeouts: 2, lateSteps: 1 },
+  nodes: { min: 1, max: 25, default: 3 },
+  defaultBounds: { timeouts: 2, lateSteps: 1 },
   settings: Object.values(SETTINGS),
   variants: zabBugs,
   protocol: zab,

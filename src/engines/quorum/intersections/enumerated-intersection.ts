@@ -3,7 +3,7 @@
  * pairs are compared. Otherwise each enumerated quorum is compared with the least overlapping quorum of the other
  * expression, which `smallest-quorum.ts` finds when the enumerated quorum's nodes have weight 1 and all others 0.
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import type { Expression, NodeSet } from '../expressions/expression.ts';
 import { minimalQuorums, type QuorumListing } from '../quorums/minimal-quorums.ts';
 import { maskOf, maskWords, sharedNodes } from '../quorums/node-sets.ts';
@@ -31,7 +31,7 @@ export function enumeratedIntersection(
   atLeast: number,
   budget: Budget,
 ): OverlapWitness | undefined {
-  const probed = atLeast > 0 ? probe(left, right, atLeast, shareOf(budget, PROBE_STEPS)) : undefined;
+  const probed = atLeast > 0 ? probe(left, right, atLeast, subBudget(budget, PROBE_STEPS)) : undefined;
   if (probed !== undefined) return probed;
   const leftListing = list(left, budget);
   const rightListing = left === right ? leftListing : list(right, budget);
@@ -58,7 +58,7 @@ function probe(left: Expression, right: Expression, atLeast: number, budget: Bud
 }
 
 function list(expression: Expression, budget: Budget): QuorumListing {
-  return minimalQuorums(expression, { limit: LISTED_MAX, budget: shareOf(budget, LISTING_STEPS) });
+  return minimalQuorums(expression, { limit: LISTED_MAX, budget: subBudget(budget, LISTING_STEPS) });
 }
 
 function compareAll(

@@ -11,7 +11,7 @@
  * phase-2 quorums of Flexible Paxos do not. Byzantine intersection is checked between reads and writes: f + 1 nodes for
  * signed data.
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import type { Expression, NodeSet } from '../expressions/expression.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
 import { commonNodes } from '../quorums/node-sets.ts';
@@ -59,7 +59,7 @@ export function intersections(
   // Run both proofs first, because an enumeration may use up the remaining budget.
   const readWriteByShape = structuralOverlap(reads, writes, budget);
   const writeWriteByShape = reads === writes ? readWriteByShape : structuralOverlap(writes, writes, budget);
-  const readWrite = refineByEnumeration(readWriteByShape, reads, writes, shareOf(budget, READ_WRITE_STEPS));
+  const readWrite = refineByEnumeration(readWriteByShape, reads, writes, subBudget(budget, READ_WRITE_STEPS));
   const writeWrite = reads === writes ? readWrite : refineByEnumeration(writeWriteByShape, writes, writes, budget);
   return {
     readWrite: checkOverlap(readWrite, 1),
@@ -91,7 +91,7 @@ function structuralOverlap(left: Expression, right: Expression, budget: Budget):
     const pair = pairOf(paired.left, paired.right);
     return { pair, isMinimum: true, atLeast: pair.common.length };
   }
-  const atLeast = alwaysIntersect(left, right, shareOf(budget, PROOF_STEPS)) ? 1 : 0;
+  const atLeast = alwaysIntersect(left, right, subBudget(budget, PROOF_STEPS)) ? 1 : 0;
   return { pair: undefined, isMinimum: false, atLeast };
 }
 

@@ -6,7 +6,7 @@
  * expanded with absorption (`quorum-expansion.ts`); if the expansion exceeds its limits, the listing is partial and
  * marked incomplete.
  */
-import { type Budget, shareOf, stepBudget } from '../../../kernel/budget.ts';
+import { type Budget, stepBudget, subBudget } from '../../../kernel/budget.ts';
 import { type Expression, isDuplicateFree, type NodeSet, type Threshold, votesOf } from '../expressions/expression.ts';
 import { areIndependent } from '../expressions/independence.ts';
 import { compareSets, sortedNodes } from './node-sets.ts';
@@ -35,7 +35,7 @@ export interface ListingOptions {
 /** Returns at least one quorum, regardless of the budget. */
 export function minimalQuorums(expression: Expression, { limit, budget }: ListingOptions): QuorumListing {
   if (isDuplicateFree(expression)) return listFromStream(expression, limit, budget);
-  const all = expandQuorums(expression, shareOf(budget, EXPANSION_STEPS));
+  const all = expandQuorums(expression, subBudget(budget, EXPANSION_STEPS));
   if (all !== undefined) return { quorums: all.slice(0, limit), complete: all.length <= limit };
   return { quorums: someQuorums(expression, limit, budget), complete: false };
 }

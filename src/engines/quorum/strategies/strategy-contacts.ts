@@ -5,7 +5,7 @@
  * sooner. With f failures, "k of n nodes" becomes "k + f of n". For any other expression the sets are enumerated
  * (`strategy-resilient-sets.ts`) or, if there are too many, priced on the tree (`strategy-resilient-tree.ts`).
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import { choose, type Expression, isDuplicateFree, type NodeSet } from '../expressions/expression.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
 import { minimalQuorums } from '../quorums/minimal-quorums.ts';
@@ -53,7 +53,7 @@ export function contactsOf(quorums: Expression, options: ContactsOptions): SideC
           failures,
           latencyOf: byLatency ? latenciesOf(system) : undefined,
           limit: LISTED_SETS_MAX,
-          budget: shareOf(budget, canPrice ? TREE_LISTING_STEPS : RESILIENT_LISTING_STEPS),
+          budget: subBudget(budget, canPrice ? TREE_LISTING_STEPS : RESILIENT_LISTING_STEPS),
         })
       : listSets({ quorums, expression }, options);
   if (listed === undefined) return canPrice ? onTree(quorums, failures) : 'undecided';
@@ -71,7 +71,7 @@ export function listSets(
   { system, byLatency, budget }: ContactsOptions,
 ): readonly ContactSet[] | undefined {
   if (listed !== undefined || expression === undefined) return listed;
-  const listing = minimalQuorums(expression, { limit: LISTED_SETS_MAX, budget: shareOf(budget, LISTING_STEPS) });
+  const listing = minimalQuorums(expression, { limit: LISTED_SETS_MAX, budget: subBudget(budget, LISTING_STEPS) });
   if (!listing.complete) return undefined;
   const latencyOf = latenciesOf(system);
   return listing.quorums.map((nodes) => ({

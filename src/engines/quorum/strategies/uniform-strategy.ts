@@ -10,7 +10,7 @@
  * all smallest quorums are used if there are few. Both are heuristics verified by counting, so an undefined result does
  * not rule out a uniform strategy. Requires equal capacities, no limits, and load as the objective.
  */
-import { type Budget, shareOf } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import { type Expression, type NodeSet, nodesOf } from '../expressions/expression.ts';
 import type { QuorumSystem } from '../quorum-system.ts';
 import { minimalQuorums } from '../quorums/minimal-quorums.ts';
@@ -85,7 +85,7 @@ function commonNodesOf(
 
 /** Minimum-size quorums, possibly repeated, that together contain each node equally often. */
 function balancedQuorums(expression: Expression, nodes: NodeSet, budget: Budget): readonly NodeSet[] | undefined {
-  const greedyBudget = shareOf(budget, GREEDY_STEPS);
+  const greedyBudget = subBudget(budget, GREEDY_STEPS);
   const smallest = smallestQuorum(expression, () => 1, greedyBudget);
   if (smallest === undefined) return undefined;
   const isCheap = greedyBudget.stepsSpent * nodes.length < GREEDY_STEPS;
@@ -119,7 +119,7 @@ function allSmallest(
   size: number,
   budget: Budget,
 ): readonly NodeSet[] | undefined {
-  const listing = minimalQuorums(expression, { limit: LISTED_SETS_MAX, budget: shareOf(budget, LISTING_STEPS) });
+  const listing = minimalQuorums(expression, { limit: LISTED_SETS_MAX, budget: subBudget(budget, LISTING_STEPS) });
   const quorums = listing.complete ? listing.quorums.filter((quorum) => quorum.length === size) : [];
   const used = new Map<number, number>();
   for (const quorum of quorums) countUses(quorum, used);

@@ -1,6 +1,6 @@
 /** Generates the plan for every combination of product, deployment, scenario and version. */
 import { RUNBOOK_LIBRARY } from '../../../catalog/products/runbook-library.ts';
-import { systemsWith } from '../../../catalog/products/catalogue.ts';
+import { productsWith } from '../../../catalog/products/catalog.ts';
 import { type PlannedStep, planRecovery } from '../plan-recovery.ts';
 import { SCENARIOS } from '../scenarios.ts';
 
@@ -21,7 +21,7 @@ export function everyPlan(): readonly NamedPlan[] {
 }
 
 function allPlans(): readonly NamedPlan[] {
-  return systemsWith('recovery').flatMap(({ id, versions, deployments, runbooks }) =>
+  return productsWith('recovery').flatMap(({ id, versions, deployments, runbooks }) =>
     Object.keys(deployments).flatMap((deployment) =>
       Object.keys(SCENARIOS)
         .filter(

@@ -19,7 +19,7 @@ import { type Dispatcher, request } from 'undici';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
 import { DEFAULT_POLICY, type JitterMode, type RetryPolicy } from '../policy.ts';
-import { RETRY_TARGETS } from './catalogue.ts';
+import { RETRY_TARGETS } from './catalog.ts';
 
 /** Short waits, so that retry timers can be distinguished from a client's longer timers and from zero-delay timers. */
 const POLICY: RetryPolicy = { ...DEFAULT_POLICY, initialDelayMs: 20, maxDelayMs: 120 };

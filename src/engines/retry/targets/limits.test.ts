@@ -1,7 +1,7 @@
 /** Limits known only from a target's documentation or source code, each with its citation. */
 import { expect, test } from 'vitest';
 import { DEFAULT_POLICY, type RetryPolicy } from '../policy.ts';
-import { RETRY_TARGETS } from './catalogue.ts';
+import { RETRY_TARGETS } from './catalog.ts';
 
 const LONG: RetryPolicy = { ...DEFAULT_POLICY, maxAttempts: 20, maxDelayMs: 3_600_000 };
 const FRACTIONS: RetryPolicy = {

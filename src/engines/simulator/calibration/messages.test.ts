@@ -7,13 +7,13 @@
 
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { PROTOCOLS } from '../../protocols/catalogue.ts';
+import { PROTOCOLS } from '../../protocols/catalog.ts';
 import type { AnyDefinition } from '../../protocols/definition.ts';
 import { isrLogDefinition } from '../../protocols/isr-log/isr-log-definition.ts';
 import type { WorkloadRequest } from '../../protocols/kit/conditions.ts';
 import { readSettings } from '../../protocols/settings.ts';
 import { constantDelay } from '../latency/delay-model.ts';
-import { STANDARD_NETWORK, STANDARD_WORKLOAD } from '../request.ts';
+import { DEFAULT_NETWORK, DEFAULT_WORKLOAD } from '../request.ts';
 import type { RunOptions } from '../run/options.ts';
 import { run } from '../run/run.ts';
 
@@ -21,7 +21,7 @@ const DEFINITIONS: readonly AnyDefinition[] = [...new Set([...PROTOCOLS, isrLogD
 
 const OPERATIONS = 20;
 /** Sequential operations: 20 operations with 50 to 150 ms of think time finish within 5 s. */
-const ONE_CLIENT: WorkloadRequest = { ...STANDARD_WORKLOAD, clients: 1, thinkMs: 100, keys: 1, readFraction: 0 };
+const ONE_CLIENT: WorkloadRequest = { ...DEFAULT_WORKLOAD, clients: 1, thinkMs: 100, keys: 1, readFraction: 0 };
 
 interface Case {
   readonly protocol: string;
@@ -39,7 +39,7 @@ function optionsOf({ protocol, nodes, settings = {} }: Case, workload: WorkloadR
     seed: 1,
     durationMs: 5000,
     settleMs: 0,
-    network: { ...STANDARD_NETWORK, delay },
+    network: { ...DEFAULT_NETWORK, delay },
     disk: { writeMinMs: 0, writeMaxMs: 0 },
     clients: { ...workload, count: workload.clients, delay },
     faults: [],

@@ -19,7 +19,7 @@ import {
   LEADER_WAITS_MS,
 } from '../latency/testdata/published-latencies.ts';
 import { prepare } from '../prepare.ts';
-import { type SimulationRequest, STANDARD_NETWORK, STANDARD_REQUEST, STANDARD_WORKLOAD } from '../request.ts';
+import { DEFAULT_NETWORK, DEFAULT_REQUEST, DEFAULT_WORKLOAD, type SimulationRequest } from '../request.ts';
 import type { RunOptions } from '../run/options.ts';
 import { run } from '../run/run.ts';
 
@@ -42,15 +42,15 @@ function requestOf({ protocol, settings, dataset, regions, client, contact }: Ca
     command: { kind: 'write', key: 0, value } as const,
   }));
   return {
-    ...STANDARD_REQUEST,
+    ...DEFAULT_REQUEST,
     protocol,
     nodes: regions.length,
     settings,
     durationMs: 20_000,
     settleMs: 0,
     scenario: 'none',
-    network: { ...STANDARD_NETWORK, dataset, regions, clientRegions: [client], clientOneWayMs: 0 },
-    workload: { ...STANDARD_WORKLOAD, clients: 1, script },
+    network: { ...DEFAULT_NETWORK, dataset, regions, clientRegions: [client], clientOneWayMs: 0 },
+    workload: { ...DEFAULT_WORKLOAD, clients: 1, script },
   };
 }
 

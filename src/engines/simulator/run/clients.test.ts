@@ -104,9 +104,9 @@ describe('retries', () => {
       { choice: 'leader' },
     );
     expect(new Set(chosen.received.map(({ node }) => node))).toEqual(new Set([0, 1, 2]));
-    const repeated = serve(() => undefined, ONE_WRITE, { repeatsToAll: true });
+    const repeated = serve(() => undefined, ONE_WRITE, { broadcastsRetries: true });
     expect(repeated.received.map(({ node }) => node)).toEqual([0, 0, 1, 2, 0, 1, 2]);
-    const all = serve(() => OK, ONE_WRITE, { asksAll: true });
+    const all = serve(() => OK, ONE_WRITE, { broadcastsRequests: true });
     expect(all.received.map(({ node }) => node)).toEqual([0, 1, 2]);
   });
 });
@@ -154,7 +154,7 @@ describe('redirects', () => {
 });
 
 describe('when several matching responses are required', () => {
-  const rules: Partial<ClientRules<unknown>> = { asksAll: true, answersNeeded: () => 2 };
+  const rules: Partial<ClientRules<unknown>> = { broadcastsRequests: true, responsesNeeded: () => 2 };
 
   test('ignores a single Byzantine response', () => {
     const { clients } = serve(({ node }) => ({ status: 'ok', value: node === 0 ? 666 : 7 }), ONE_WRITE, rules);

@@ -5,7 +5,7 @@
 
 import type { Prng } from '../../../kernel/prng.ts';
 import type { NodeIndex, Seed } from '../../../kernel/units.ts';
-import type { AnyDefinition, Draw } from '../../protocols/definition.ts';
+import type { AnyDefinition, WorkloadRng } from '../../protocols/definition.ts';
 import type { ScriptedOperation } from '../../protocols/kit/conditions.ts';
 import type { Command, Request, Response } from '../../protocols/protocol.ts';
 import type { DelayModel } from '../latency/delay-model.ts';
@@ -63,7 +63,7 @@ export class Clients {
   private readonly contacts: readonly NodeIndex[];
   private readonly responsesNeeded: number;
   private readonly clients: Client[];
-  private readonly workloadRng: Draw;
+  private readonly workloadRng: WorkloadRng;
   private readonly arrivals: Prng;
   private readonly links: readonly Prng[];
   private sequence = 0;
@@ -77,7 +77,7 @@ export class Clients {
     this.schedule = schedule;
     this.links = Array.from({ length: options.count }, (_, client) => streamOf(seed, 'clientLink', client));
     this.contacts = definition.clients.contacts(config);
-    this.responsesNeeded = definition.clients.answersNeeded?.(config) ?? 1;
+    this.responsesNeeded = definition.clients.responsesNeeded?.(config) ?? 1;
     const rng = streamOf(seed, 'workload');
     const key = keySampler(options.keys, options.zipf);
     this.workloadRng = {
@@ -236,7 +236,7 @@ export class Clients {
   }
 
   private sendRequest(index: number, client: Client, attempts: number): void {
-    const { asksAll, repeatsToAll } = this.definition.clients;
+    const { broadcastsRequests: asksAll, broadcastsRetries: repeatsToAll } = this.definition.clients;
     if (asksAll !== true && (repeatsToAll !== true || attempts === 1)) this.sendToNode(index, client, client.contact);
     else for (const node of this.contacts) this.sendToNode(index, client, node);
   }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Answered, ClusterView, Property } from '../../protocols/property.ts';
+import type { ClusterView, CompletedRequest, Property } from '../../protocols/property.ts';
 import type { NodeState } from '../../protocols/protocol.ts';
 import { Monitors } from './monitors.ts';
 
@@ -9,7 +9,7 @@ interface Counter extends NodeState<unknown> {
 
 const state = (self: number, count: number): Counter => ({ config: {}, self, count });
 
-const answer: Answered = {
+const answer: CompletedRequest = {
   request: { client: 0, number: 1, command: { kind: 'read' } },
   response: { status: 'ok', value: 9 },
   node: 1,
@@ -17,7 +17,7 @@ const answer: Answered = {
 
 function cluster(properties: readonly Property<Counter>[]) {
   const states = [state(0, 0), state(1, 0)];
-  const answered: Answered[] = [];
+  const answered: CompletedRequest[] = [];
   const view: ClusterView<Counter> = { states, up: [true, true], answered };
   const monitors = new Monitors(properties, view);
   return {
@@ -130,7 +130,7 @@ test("skips liveness while the failures exceed the protocol's tolerance", () => 
       ...text,
       kind: 'eventually',
       name: 'small',
-      excuses: ({ states }) => states[0]?.count === 9,
+      exceedsFaultTolerance: ({ states }) => states[0]?.count === 9,
       holds: () => undefined,
     },
   ]);

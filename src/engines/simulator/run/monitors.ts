@@ -3,7 +3,7 @@
  * the full cluster state; `sometimes` properties until they are reached; `eventually` properties on demand.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
-import type { Answered, ClusterView, Monitor, Property } from '../../protocols/property.ts';
+import type { ClusterView, CompletedRequest, Monitor, Property } from '../../protocols/property.ts';
 import type { NodeState } from '../../protocols/protocol.ts';
 
 type State = NodeState<unknown>;
@@ -97,7 +97,7 @@ export class Monitors {
     }
   }
 
-  answered(atUs: number, answer: Answered): void {
+  answered(atUs: number, answer: CompletedRequest): void {
     for (const { property, monitor } of this.responseMonitors) {
       const text = monitor.answered?.(answer, this.view);
       if (text !== undefined) this.addViolation({ property, text, atUs, node: answer.node });
@@ -108,7 +108,7 @@ export class Monitors {
    * The `eventually` properties that are currently false. Undefined if the failures exceed the protocol's tolerance.
    */
   pending(): { readonly property: string; readonly text: string }[] | undefined {
-    if (this.eventually.some((property) => property.excuses?.(this.view) === true)) return undefined;
+    if (this.eventually.some((property) => property.exceedsFaultTolerance?.(this.view) === true)) return undefined;
     return this.eventually.flatMap((property) => {
       const text = property.holds(this.view);
       return text === undefined ? [] : [{ property: property.name, text }];
@@ -133,7 +133,7 @@ export class Monitors {
     const filters: ChangeFilter[] = [];
     const groups: { readonly filter: number; readonly monitored: MonitoredProperty[] }[] = [];
     for (const each of this.monitored) {
-      const filter = bitOf(each.monitor.concerns, filters);
+      const filter = bitOf(each.monitor.isRelevant, filters);
       const last = groups.at(-1);
       if (last !== undefined && last.filter === filter) last.monitored.push(each);
       else groups.push({ filter, monitored: [each] });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import type { Fault } from '../../protocols/kit/fault.ts';
 import { prepare } from '../prepare.ts';
-import { type SimulationRequest, STANDARD_REQUEST } from '../request.ts';
+import { DEFAULT_REQUEST, type SimulationRequest } from '../request.ts';
 import type { NetworkOptions, RunOptions } from './options.ts';
 import { run } from './run.ts';
 import type { RunResult } from './run-result.ts';
@@ -124,7 +124,7 @@ describe('nodes', () => {
   test('a timer that expired during a pause does not fire if a deferred message resets it', () => {
     const pause: Fault = { kind: 'pause', nodes: ['follower'], atMs: 1000, untilMs: 1900 };
     const request: SimulationRequest = {
-      ...STANDARD_REQUEST,
+      ...DEFAULT_REQUEST,
       protocol: 'multi-paxos',
       nodes: 3,
       scenario: 'none',

@@ -9,7 +9,7 @@
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Fault } from '../../protocols/kit/fault.ts';
-import type { Answered } from '../../protocols/property.ts';
+import type { CompletedRequest } from '../../protocols/property.ts';
 import type { Input, NodeState, Request, Response } from '../../protocols/protocol.ts';
 import { describeFault } from '../faults/describe-fault.ts';
 import { Clients } from './clients.ts';
@@ -45,7 +45,7 @@ class Run {
   private readonly monitors: Monitors;
   private readonly leadership: Leadership;
   private readonly recorder: Recorder | undefined;
-  private readonly answered: Answered[] = [];
+  private readonly answered: CompletedRequest[] = [];
   private readonly adminRequests: Request[] = [];
   private readonly leads: ((state: NodeState<unknown>) => boolean) | undefined;
   private readonly watch: Watch | undefined;
@@ -141,7 +141,7 @@ class Run {
     const request = this.clients.requestOf(client, number) ?? this.adminRequestOf(client);
     if (request === undefined) return;
     if (response.status === 'ok' && client >= this.options.clients.count) this.nodeFaults.add('command');
-    const answer: Answered = { request, response, node };
+    const answer: CompletedRequest = { request, response, node };
     this.answered.push(answer);
     const previousCount = this.monitors.violations.length;
     this.monitors.answered(this.schedule.nowUs, answer);
@@ -184,8 +184,8 @@ class Run {
       case EVENT.disk:
         return this.cluster.diskDone(a, b);
       case EVENT.request:
-        this.recorder?.invoked(a, payload as Answered['request']);
-        return this.cluster.request(a, payload as Answered['request']);
+        this.recorder?.invoked(a, payload as CompletedRequest['request']);
+        return this.cluster.request(a, payload as CompletedRequest['request']);
       case EVENT.response:
         return this.clients.receive(a, b, payload) !== undefined;
       case EVENT.client:

@@ -22,7 +22,7 @@ export class ScheduledClients {
   constructor(definition: AnyDefinition, config: unknown, count: number) {
     this.definition = definition;
     this.count = count;
-    this.responsesNeeded = definition.clients.answersNeeded?.(config) ?? 1;
+    this.responsesNeeded = definition.clients.responsesNeeded?.(config) ?? 1;
   }
 
   /** Records a request or a retry reaching a node. */

@@ -3,7 +3,7 @@ import { stepBudget } from '../../../kernel/budget.ts';
 import { attempt } from '../../../kernel/failure.ts';
 import { prepare } from '../prepare.ts';
 import { readReplayToken, replayToken } from '../replay-token.ts';
-import { type SimulationRequest, STANDARD_REQUEST } from '../request.ts';
+import { DEFAULT_REQUEST, type SimulationRequest } from '../request.ts';
 import type { ScheduledStep } from '../scheduled-step.ts';
 import { summarizeRun } from '../summary.ts';
 import type { TraceEvent } from '../trace.ts';
@@ -26,7 +26,7 @@ const requestOf = (
   schedule: readonly ScheduledStep[],
   changes: Partial<SimulationRequest> = {},
 ): SimulationRequest => ({
-  ...STANDARD_REQUEST,
+  ...DEFAULT_REQUEST,
   protocol: 'raft',
   nodes: 3,
   runs: 1,

@@ -6,7 +6,7 @@
 import { fail } from '../../../kernel/failure.ts';
 import type { NodeIndex } from '../../../kernel/units.ts';
 import type { Fault } from '../../protocols/kit/fault.ts';
-import type { Answered } from '../../protocols/property.ts';
+import type { CompletedRequest } from '../../protocols/property.ts';
 import type { Input, NodeState } from '../../protocols/protocol.ts';
 import { createScriptedCluster, type ScriptedCluster, type ScriptedEvent } from '../../protocols/scripted-cluster.ts';
 import { describeFault } from '../faults/describe-fault.ts';
@@ -42,7 +42,7 @@ class ScheduledRun {
   private readonly messages: ScheduledMessages;
   private readonly schedule = new Schedule();
   private readonly hash = new TraceHash();
-  private readonly answered: Answered[] = [];
+  private readonly answered: CompletedRequest[] = [];
   private readonly losesDisk = new Set<NodeIndex>();
   private readonly leads: ((state: State) => boolean) | undefined;
   private lastInput: Input<unknown> | undefined;
@@ -71,7 +71,7 @@ class ScheduledRun {
       protocol,
       config,
       nodeCount: this.names.length,
-      ...(options.given === undefined ? {} : { given: options.given }),
+      ...(options.given === undefined ? {} : { initialSteps: options.given }),
       onEvent: (event) => this.onEvent(event),
       choose: () => this.choose(),
     });
@@ -107,7 +107,7 @@ class ScheduledRun {
     switch (step.kind) {
       case 'deliver':
         this.requireInFlight(step);
-        cluster.hand(step.from, step.to, this.messages.arrive(step, cluster.up[step.to] === true));
+        cluster.inject(step.from, step.to, this.messages.arrive(step, cluster.up[step.to] === true));
         break;
       case 'lose':
         this.requireInFlight(step);
@@ -218,11 +218,11 @@ class ScheduledRun {
     if (this.hasStarted) this.recordViolations(() => this.monitors.changed(nowUs, node, before, after));
   }
 
-  private onResponse({ request, response, node }: Answered): void {
+  private onResponse({ request, response, node }: CompletedRequest): void {
     this.recorder?.completed(node, request.client, request.number, response);
     const { nowUs } = this.schedule;
     if (!this.clients.onResponse(request, response, node, nowUs)) return;
-    const answer: Answered = { request, response, node };
+    const answer: CompletedRequest = { request, response, node };
     this.answered.push(answer);
     this.recordViolations(() => this.monitors.answered(nowUs, answer));
   }

@@ -7,22 +7,22 @@
  * and strong fairness conditions; only a conjunction of disjunctions of `every` needs backtracking.
  */
 import { componentsOf, type Edges, OUTSIDE } from '../../model-checker/liveness/components.ts';
-import { type Demand, loopThrough, type Taken, walk } from '../../model-checker/liveness/lasso.ts';
+import { loopThrough, type Obligation, type PathEdge, shortestPath } from '../../model-checker/liveness/lasso.ts';
 import type { Meter } from '../values/meter.ts';
 import type { Acceptance } from './acceptance.ts';
 import { type Product, WORK_PER_EDGE } from './product.ts';
 
-export type Condition = Acceptance<Demand>;
+export type Condition = Acceptance<Obligation>;
 
 /** A part of the product: these nodes, and the edges between them that pass all filters. */
 interface Region {
   readonly nodes: readonly number[];
-  readonly filters: readonly Demand[];
+  readonly filters: readonly Obligation[];
 }
 
 /** A strongly connected region in which a loop that meets all demands is accepting. */
 export interface AcceptingRegion extends Region {
-  readonly demands: readonly Demand[];
+  readonly demands: readonly Obligation[];
 }
 
 export interface Lasso {
@@ -33,7 +33,7 @@ export interface Lasso {
 
 const TRUE: Condition = { kind: 'and', parts: [] };
 const FALSE: Condition = { kind: 'or', parts: [] };
-const ANY_EDGE: Demand = () => true;
+const ANY_EDGE: Obligation = () => true;
 
 export class LoopSearch {
   private readonly product: Product;
@@ -130,7 +130,7 @@ export class LoopSearch {
     return true;
   }
 
-  private hasEdge(region: Region, predicate: Demand): boolean {
+  private hasEdge(region: Region, predicate: Obligation): boolean {
     const { product } = this;
     for (const node of region.nodes)
       for (let edge = product.firstEdge(node); edge < product.firstEdge(node + 1); edge++)
@@ -179,15 +179,15 @@ export class LoopSearch {
     for (const [index, { nodes }] of regions.entries()) for (const node of nodes) regionOf[node] = index + 1;
     const starts = Array.from({ length: product.initialNodes }, (_, node) => node);
     const first = starts.find((node) => regionOf[node] !== 0);
-    const isEntry: Demand = (_, edge) => regionOf[product.target(edge)] !== 0;
-    const stem = first === undefined ? walk(product, starts, () => true, isEntry) : [];
-    const start = first ?? product.target((stem.at(-1) as Taken).edge);
+    const isEntry: Obligation = (_, edge) => regionOf[product.target(edge)] !== 0;
+    const stem = first === undefined ? shortestPath(product, starts, () => true, isEntry) : [];
+    const start = first ?? product.target((stem.at(-1) as PathEdge).edge);
     const loop = this.loopIn(regions[(regionOf[start] as number) - 1] as AcceptingRegion, start);
-    const statesOf = (path: readonly Taken[]): number[] => path.map(({ state }) => product.stateOf(state));
+    const statesOf = (path: readonly PathEdge[]): number[] => path.map(({ state }) => product.stateOf(state));
     return { stem: statesOf(stem), loop: statesOf(loop) };
   }
 
-  private loopIn(region: AcceptingRegion, start: number): readonly Taken[] {
+  private loopIn(region: AcceptingRegion, start: number): readonly PathEdge[] {
     const { product } = this;
     this.enter(region.nodes);
     const isKept = new Uint8Array(product.firstEdge(product.count));
@@ -200,7 +200,7 @@ export class LoopSearch {
       target: (edge) => (isKept[edge] === 1 ? product.target(edge) : OUTSIDE),
     };
     // A counterexample lists only states, so any parallel edge between two of them can satisfy a demand.
-    const isMetByParallelEdge = ({ state: node, edge: taken }: Taken, demand: Demand): boolean => {
+    const isMetByParallelEdge = ({ state: node, edge: taken }: PathEdge, demand: Obligation): boolean => {
       for (let edge = product.firstEdge(node); edge < product.firstEdge(node + 1); edge++)
         if (view.target(edge) === view.target(taken) && demand(node, edge)) return true;
       return false;
@@ -214,7 +214,7 @@ function conjunctsOf(condition: Condition): readonly Condition[] {
 }
 
 /** Predicates that satisfy the condition if a loop meets each of them; undefined if it depends on an `every`. */
-function demandsOf(condition: Condition): readonly Demand[] | undefined {
+function demandsOf(condition: Condition): readonly Obligation[] | undefined {
   if ('predicate' in condition) return condition.kind === 'some' ? [condition.predicate] : undefined;
   const parts = condition.parts.map(demandsOf);
   if (condition.kind === 'or') return parts.find((part) => part !== undefined);

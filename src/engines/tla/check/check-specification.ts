@@ -5,7 +5,7 @@
 import type { Budget } from '../../../kernel/budget.ts';
 import { defined } from '../../../kernel/defined.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
-import type { ByteReader, ByteWriter } from '../../model-checker/explore/saved-bytes.ts';
+import type { ByteReader, ByteWriter } from '../../model-checker/explore/checkpoint-codec.ts';
 import { withFrozenRegisters } from '../compile/registers.ts';
 import type { Specification } from '../names/specification.ts';
 import type { Span } from '../syntax/source.ts';

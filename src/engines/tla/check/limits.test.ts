@@ -1,7 +1,7 @@
 /** Limits apply inside a single evaluation. Budgets count steps, so no test depends on a clock. */
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
-import { ByteReader, ByteWriter } from '../../model-checker/explore/saved-bytes.ts';
+import { ByteReader, ByteWriter } from '../../model-checker/explore/checkpoint-codec.ts';
 import { type ConfigurationArguments, configurationFromArguments } from '../configuration/parse-configuration.ts';
 import type { Specification } from '../names/specification.ts';
 import { textAt } from '../syntax/source.ts';

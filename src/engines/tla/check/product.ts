@@ -2,7 +2,7 @@
  * The product of the step graph and a Büchi automaton. An infinite path in it is a behavior that satisfies the
  * automaton's formulas, unless it postpones an eventuality forever.
  */
-import { GrowingWords } from '../../model-checker/explore/growing-words.ts';
+import { ChunkedWordArray } from '../../model-checker/explore/chunked-word-array.ts';
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
 import type { Meter } from '../values/meter.ts';
 import type { Automaton, Transition } from './automaton.ts';
@@ -21,11 +21,11 @@ export class Product {
   private readonly pair = new Int32Array(2);
   /** Maps each state to its first node, plus one. Most states have only that node, which saves a hash lookup. */
   private readonly firstNodes: Int32Array;
-  private readonly firstEdges = new GrowingWords();
-  private readonly targets = new GrowingWords();
+  private readonly firstEdges = new ChunkedWordArray();
+  private readonly targets = new ChunkedWordArray();
   /** The graph step and the automaton transition of each edge. */
-  private readonly steps = new GrowingWords();
-  private readonly transitions = new GrowingWords();
+  private readonly steps = new ChunkedWordArray();
+  private readonly transitions = new ChunkedWordArray();
 
   constructor(graph: StepGraph, automaton: Automaton) {
     this.graph = graph;

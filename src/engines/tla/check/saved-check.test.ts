@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { FailureError } from '../../../kernel/failure.ts';
-import { ByteReader, ByteWriter } from '../../model-checker/explore/saved-bytes.ts';
+import { ByteReader, ByteWriter } from '../../model-checker/explore/checkpoint-codec.ts';
 import { configurationFromArguments } from '../configuration/parse-configuration.ts';
 import type { Specification } from '../names/specification.ts';
 import { type CheckOutcome, SpecificationCheck } from './check-specification.ts';

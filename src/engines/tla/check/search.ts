@@ -6,8 +6,12 @@
  * deadlock. States are stored in full, one word per variable, so there are no fingerprint collisions.
  */
 import type { Budget } from '../../../kernel/budget.ts';
-import { GrowingWords } from '../../model-checker/explore/growing-words.ts';
-import { type ByteReader, type ByteWriter, failForeign } from '../../model-checker/explore/saved-bytes.ts';
+import {
+  type ByteReader,
+  type ByteWriter,
+  failIncompatibleCheckpoint,
+} from '../../model-checker/explore/checkpoint-codec.ts';
+import { ChunkedWordArray } from '../../model-checker/explore/chunked-word-array.ts';
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
 import { AssertionError } from '../compile/built-in.ts';
 import { createMachine } from '../compile/compiler.ts';
@@ -67,8 +71,8 @@ export class Search {
   private readonly keys: ExactSet;
   private readonly key: Int32Array;
   /** The full states, if symmetry or a view makes them differ from their keys. */
-  private readonly originals: GrowingWords | undefined;
-  private readonly parents = new GrowingWords();
+  private readonly originals: ChunkedWordArray | undefined;
+  private readonly parents = new ChunkedWordArray();
   initialStates = 0;
   private generated = 0;
   private depth = 0;
@@ -103,7 +107,7 @@ export class Search {
     this.width = machine.variables.length;
     this.keys = new ExactSet(view === undefined ? this.width : 1);
     this.key = new Int32Array(this.width);
-    if (view !== undefined || representative !== undefined) this.originals = new GrowingWords();
+    if (view !== undefined || representative !== undefined) this.originals = new ChunkedWordArray();
     for (const each of [this.keys, this.originals, this.parents]) if (each !== undefined) meter.track(each);
     for (const _ of actions) this.taken.push(0);
     if (saved === undefined) return;
@@ -146,14 +150,14 @@ export class Search {
     machine.store.restore(from);
     for (const [register, value] of from.json() as [number, number][]) machine.registers.set(register, value);
     const { distinct, generated, explored, depth, levelEnds, taken } = from.json() as SavedCounts;
-    if (taken.length !== this.taken.length) failForeign();
+    if (taken.length !== this.taken.length) failIncompatibleCheckpoint();
     machine.slots.fill(0, next, next + this.width);
     for (let number = 0; number < distinct; number++) {
       for (let word = next; word < next + this.width; word++)
         machine.slots[word] = (machine.slots[word] as number) + from.word();
       // A view may read the level at which the state was reached.
       while (number === levelEnds[machine.statistics.level]) machine.statistics.level += 1;
-      if (!this.insert(number - from.number())) failForeign();
+      if (!this.insert(number - from.number())) failIncompatibleCheckpoint();
     }
     this.initialStates = levelEnds[0] as number;
     this.levelEnds.push(...levelEnds);

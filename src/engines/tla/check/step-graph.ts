@@ -3,7 +3,7 @@
  * a stuttering self-loop, since a specification always allows stuttering. Successors outside the constraints are
  * omitted, as in TLC.
  */
-import { GrowingWords } from '../../model-checker/explore/growing-words.ts';
+import { ChunkedWordArray } from '../../model-checker/explore/chunked-word-array.ts';
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
 import { WORK_PER_STEP } from '../values/meter.ts';
 import type { Search } from './search.ts';
@@ -19,13 +19,13 @@ export class StepGraph {
   private readonly search: Search;
   private readonly searched: number;
   private readonly atoms: readonly Atom[];
-  private readonly firstSteps = new GrowingWords();
-  private readonly targets = new GrowingWords();
+  private readonly firstSteps = new ChunkedWordArray();
+  private readonly targets = new ChunkedWordArray();
   /**
    * With a view, a step's actual successor can differ from the stored state with the same view, so the successor is
    * stored for each step.
    */
-  private readonly successor: GrowingWords | undefined;
+  private readonly successor: ChunkedWordArray | undefined;
   /** Cached truth values by atom, then by state or step: 0 for not evaluated, 1 for false, 2 for true. */
   private readonly truth: (Uint8Array | undefined)[] = [];
   private truthBytes = 0;
@@ -35,7 +35,7 @@ export class StepGraph {
     this.searched = search.counts.distinct;
     this.atoms = atoms;
     const { representative, view, machine } = search.model;
-    if (view !== undefined) this.successor = new GrowingWords();
+    if (view !== undefined) this.successor = new ChunkedWordArray();
     else if (representative !== undefined) this.all = new ExactSet(machine.variables.length);
   }
 

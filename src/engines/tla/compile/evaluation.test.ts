@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it, test } from 'vitest';
 import { compileAssumptions, compileModel } from '../check/model.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
-import { linkSpecification } from '../names/link-specification.ts';
+import { resolveSpecification } from '../names/resolve-specification.ts';
 import type { Specification } from '../names/specification.ts';
 import { textAt } from '../syntax/source.ts';
 
 function load(text: string, configText: string): Specification {
   const { configuration } = parseConfiguration({ name: 'Test.cfg', text: configText });
   if (configuration === undefined) throw new Error('the configuration cannot be parsed');
-  const { specification, problems } = linkSpecification({
+  const { specification, problems } = resolveSpecification({
     root: { name: 'Test', text },
     textOf: () => undefined,
     configuration,

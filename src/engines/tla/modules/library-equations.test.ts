@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { SpecificationCheck } from '../check/check-specification.ts';
-import { linkSpecification } from '../names/link-specification.ts';
+import { resolveSpecification } from '../names/resolve-specification.ts';
 
 const LIMITS = { statesMax: 1000, bytesMax: 64 * 1024 ** 2 };
 
@@ -17,7 +17,7 @@ const EQUATIONS = readFileSync(new URL('testdata/equations.txt', import.meta.url
 
 function verdictOn(module: string, equation: string): string {
   const text = `---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC, ${module}\nASSUME ${equation}\n====`;
-  const { specification, problems } = linkSpecification({ root: { name: 'M', text }, textOf: () => undefined });
+  const { specification, problems } = resolveSpecification({ root: { name: 'M', text }, textOf: () => undefined });
   if (specification === undefined) return problems.map(({ message }) => message).join();
   return new SpecificationCheck(specification, LIMITS).run(stepBudget(1_000_000)).verdict;
 }

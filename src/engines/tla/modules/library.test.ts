@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { linkSpecification } from '../names/link-specification.ts';
+import { resolveSpecification } from '../names/resolve-specification.ts';
 
 const MODULES = [
   'Naturals',
@@ -42,11 +42,11 @@ const MODULES = [
 describe('every module of the library can be extended', () => {
   it.each(MODULES)('%s', (name) => {
     const text = `---- MODULE M ----\nEXTENDS ${name}\n====`;
-    expect(linkSpecification({ root: { name: 'M', text }, textOf: () => undefined }).problems).toEqual([]);
+    expect(resolveSpecification({ root: { name: 'M', text }, textOf: () => undefined }).problems).toEqual([]);
   });
 });
 
 it('a specification may redefine a library operator', () => {
   const text = '---- MODULE M ----\nEXTENDS SequencesExt\nMax(S) == CHOOSE m \\in S : \\A n \\in S : n <= m\n====';
-  expect(linkSpecification({ root: { name: 'M', text }, textOf: () => undefined }).problems).toEqual([]);
+  expect(resolveSpecification({ root: { name: 'M', text }, textOf: () => undefined }).problems).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import { positionOf } from '../syntax/source.ts';
 import { COMMIT, COUNTER, LOCK } from '../testdata/specifications.ts';
-import { linkSpecification } from './link-specification.ts';
+import { resolveSpecification } from './resolve-specification.ts';
 
 /** Common syntax errors by people and language models: a label, a pattern and its erroneous replacement. */
 const TYPOS: readonly (readonly [string, RegExp, string])[] = [
@@ -28,7 +28,7 @@ const SAMPLES_PER_TYPO = 4;
 function distance(text: string, match: RegExpExecArray, replacement: string): number | undefined {
   const mutated = text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
   const name = /MODULE (\w+)/.exec(text)?.[1] ?? '';
-  const [problem] = linkSpecification({ root: { name, text: mutated }, textOf: () => undefined }).problems;
+  const [problem] = resolveSpecification({ root: { name, text: mutated }, textOf: () => undefined }).problems;
   const line = text.slice(0, match.index).split('\n').length;
   return problem && Math.abs(positionOf(problem.at).line - line);
 }

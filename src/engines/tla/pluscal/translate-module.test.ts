@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { linkSpecification } from '../names/link-specification.ts';
+import { resolveSpecification } from '../names/resolve-specification.ts';
 import { parseModule } from '../syntax/parse-module.ts';
 import { positionOf } from '../syntax/source.ts';
 import type { Module, Unit } from '../syntax/syntax-tree.ts';
@@ -92,7 +92,7 @@ describe('an algorithm', () => {
 
   it('is inserted before the definitions that use its variables', () => {
     const text = moduleWith(WITH_END, 'Paid == total = 2 => \\A p \\in {1, 2} : pc[p] # "Pay"');
-    const { problems } = linkSpecification({ root: { name: 'M', text }, textOf: () => undefined });
+    const { problems } = resolveSpecification({ root: { name: 'M', text }, textOf: () => undefined });
     expect(problems).toEqual([]);
   });
 

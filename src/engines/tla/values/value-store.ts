@@ -9,7 +9,11 @@
  * To build a value, push its operands on the stack, then call `tuple`, `set` or `functionOn` with their count.
  */
 import { invariant } from '../../../kernel/invariant.ts';
-import { type ByteReader, type ByteWriter, failForeign } from '../../model-checker/explore/saved-bytes.ts';
+import {
+  type ByteReader,
+  type ByteWriter,
+  failIncompatibleCheckpoint,
+} from '../../model-checker/explore/checkpoint-codec.ts';
 import { Meter } from './meter.ts';
 import { ValueError } from './value-error.ts';
 
@@ -267,16 +271,17 @@ export class ValueStore {
   /** Restores into a fresh store of the same specification, so that every value keeps its handle. */
   restore(from: ByteReader): void {
     const names = from.json();
-    if (!Array.isArray(names)) failForeign();
-    for (const [number, name] of names.entries()) if (this.internName(String(name)) !== number) failForeign();
+    if (!Array.isArray(names)) failIncompatibleCheckpoint();
+    for (const [number, name] of names.entries())
+      if (this.internName(String(name)) !== number) failIncompatibleCheckpoint();
     const top = from.number();
     for (let at = 0; at < top; ) {
       const header = from.lane();
       const length = header >>> KIND_BITS;
-      if (at + length >= top) failForeign();
+      if (at + length >= top) failIncompatibleCheckpoint();
       const reserveEntry = this.reserveEntry(length);
       for (let word = 1; word <= length; word++) this.words[reserveEntry + word] = from.lane();
-      if (this.intern(header & KIND_MASK, length) !== FIRST_REFERENCE + at) failForeign();
+      if (this.intern(header & KIND_MASK, length) !== FIRST_REFERENCE + at) failIncompatibleCheckpoint();
       at += length + 1;
     }
   }

@@ -68,7 +68,7 @@ export function runFault(model: AnyModel, fault: Fault): FaultRun {
       break;
     case 'duplicate':
       deliverNext(cluster);
-      if (next !== undefined) cluster.hand(next.from, next.to, next.message);
+      if (next !== undefined) cluster.inject(next.from, next.to, next.message);
       break;
     case 'delay':
       if (next !== undefined) cluster.drop(next.from, next.to);
@@ -76,7 +76,7 @@ export function runFault(model: AnyModel, fault: Fault): FaultRun {
   monitor.runToCompletion();
   // The duplicate or delayed message arrives after the transaction has ended.
   if (next !== undefined && (fault.kind === 'duplicate' || fault.kind === 'delay')) {
-    cluster.hand(next.from, next.to, next.message);
+    cluster.inject(next.from, next.to, next.message);
     monitor.runToCompletion();
   }
   return monitor.result();

@@ -34,7 +34,7 @@ export function runSequence(requests: readonly BranchRequest[], hasFence: boolea
   const config = configFrom(tryConfirmCancelDefinition, { nodes: 1 });
   const cluster = createScriptedCluster({ protocol, config, nodeCount: 2 });
   const transaction = { client: 1, number: 1, key: 0, failsAt: 0 };
-  for (const kind of requests) cluster.hand(COORDINATOR, BRANCH, { kind, transaction });
+  for (const kind of requests) cluster.inject(COORDINATOR, BRANCH, { kind, transaction });
   const branch = cluster.states[BRANCH];
   const stock = (branch?.role === 'branch' && branch.stocks[0]) || UNTOUCHED;
   const used = requests.includes('confirm') ? 1 : 0;

@@ -39,7 +39,7 @@ export const SAGA_RULES: readonly Rule[] = [
   {
     rule: 'retriable-before-pivot',
     severity: 'error',
-    check: ({ kind, isOutside }, steps, index) => {
+    check: ({ kind, hasExternalEffect: isOutside }, steps, index) => {
       const pivot = steps.find((step, at) => at > index && step.kind === 'pivot');
       // Steps with external effects have their own rule.
       if (kind !== 'retriable' || isOutside || pivot === undefined) return undefined;
@@ -83,7 +83,7 @@ export const SAGA_RULES: readonly Rule[] = [
   {
     rule: 'effect-before-pivot',
     severity: 'error',
-    check: ({ isOutside }, steps, index) => {
+    check: ({ hasExternalEffect: isOutside }, steps, index) => {
       const rejectable = steps.findLast(({ kind }, at) => at > index && kind !== 'retriable');
       return !isOutside || rejectable === undefined
         ? undefined

@@ -1,5 +1,5 @@
 /** The interactive diagram. Holds the viewport, and renders it at most once per animation frame. */
-import { grouped } from '../../../kernel/time-text.ts';
+import { formatThousands } from '../../../kernel/format-time.ts';
 import type { LaneView } from '../lanes/in-view.ts';
 import type { Annotated, Focus, LaneDiagram, PxRange } from '../lanes/lane-diagram.ts';
 import { lanesRenderer, type RenderedLanes } from '../lanes/render-lanes.ts';
@@ -118,7 +118,7 @@ export class DiagramView {
 /** Hints about content that is currently hidden, and how to reveal it. */
 function hintsOf({ aggregated, scrollMaxPx }: RenderedLanes): string {
   return [
-    ...(aggregated > 0 ? [`${grouped(aggregated)} items are grouped into columns: zoom in to see them.`] : []),
+    ...(aggregated > 0 ? [`${formatThousands(aggregated)} items are grouped into columns: zoom in to see them.`] : []),
     ...(scrollMaxPx > 0 ? ['There are more lanes: drag the diagram, or press ↑ and ↓.'] : []),
   ].join(' ');
 }

@@ -2,7 +2,7 @@
  * Searches the diagram's items, whether or not they are in view, and selects them via the search field, the keyboard, a
  * click on a shape, or a link to an operation.
  */
-import { grouped } from '../../../kernel/time-text.ts';
+import { formatThousands } from '../../../kernel/format-time.ts';
 import type { Annotated, Span } from '../lanes/lane-diagram.ts';
 import { byId, type DiagramView, type Item } from './diagram-view.ts';
 
@@ -26,7 +26,8 @@ export function startSearch(view: DiagramView): void {
     view.matches = new Set(words.length === 0 ? [] : matches.map(({ shape }) => shape));
     view.figure.classList.toggle('searching', view.matches.size > 0);
     const next = matches.length > 0 ? ', press Enter for the next match' : '';
-    found.value = words.length === 0 ? '' : `${grouped(matches.length)} of ${grouped(items.length)}${next}`;
+    found.value =
+      words.length === 0 ? '' : `${formatThousands(matches.length)} of ${formatThousands(items.length)}${next}`;
     view.scheduleRender();
   };
   const step = (event: KeyboardEvent): void => {

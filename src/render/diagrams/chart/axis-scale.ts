@@ -2,7 +2,7 @@
  * Maps axis values to positions and chooses the ticks. Ticks are 1, 2 or 5 times a power of ten, for easy
  * interpolation.
  */
-import { grouped } from '../../../kernel/time-text.ts';
+import { formatThousands } from '../../../kernel/format-time.ts';
 
 export interface Axis {
   /** Includes the unit, e.g. `time to finish, ms`. */
@@ -41,7 +41,8 @@ export function scaleAxis(axis: Axis, values: readonly number[]): AxisScale {
 export function valueText(value: number, isPercent: boolean): string {
   const rounded = Number((isPercent ? value * 100 : value).toPrecision(4));
   const isTiny = rounded !== 0 && Math.abs(rounded) < 1e-4;
-  const text = isTiny || Math.abs(rounded) >= 1e9 ? rounded.toExponential().replace('e+', 'e') : grouped(rounded);
+  const text =
+    isTiny || Math.abs(rounded) >= 1e9 ? rounded.toExponential().replace('e+', 'e') : formatThousands(rounded);
   return isPercent ? `${text}%` : text;
 }
 

@@ -1,14 +1,14 @@
 /** Formats operations as short bar labels, full tooltips and search fields. */
-import { grouped, timeText } from '../../../kernel/time-text.ts';
+import { formatThousands, formatTime } from '../../../kernel/format-time.ts';
 import { oneLine } from '../describe-event.ts';
-import type { DrawnOperation } from '../drawn-history.ts';
+import type { DiagramOperation } from '../history-data.ts';
 import type { VisibleHistory } from './selection.ts';
 
 const READS = /^(?:r|read|get|load)$/;
 const MICRO_OPS_MAX = 40;
 
 /** `read 2`, `write 4`, `cas 2 → 1`, `append 3`, `r(x) = 1 · w(y, 2)`. */
-export function describeOperation(operation: DrawnOperation): string {
+export function describeOperation(operation: DiagramOperation): string {
   const { f, input, output, outcome } = operation;
   if (f === 'txn') return microOpsOf(operation).map(describeMicroOp).join(' · ');
   if (f === 'cas' && Array.isArray(input) && input.length === 2)
@@ -25,7 +25,7 @@ export function describeOperation(operation: DrawnOperation): string {
 
 /** The full description of an operation, one fact per line. */
 export function operationDetails(
-  operation: DrawnOperation,
+  operation: DiagramOperation,
   { processes, startNs }: Pick<VisibleHistory, 'processes' | 'startNs'>,
 ): string {
   const { process, key, outcome, invokedLine, completedLine, invokedNs, completedNs } = operation;
@@ -54,12 +54,15 @@ export function fullSentence(text: string): string {
 
 /** For example, `12.4 ms, line 86`. Unknown parts are omitted. */
 export function formatMoment(ns: number | undefined, line: number | undefined, startNs: number): string {
-  const time = ns === undefined ? [] : [timeText((ns - startNs) / 1000)];
-  return [...time, ...(line === undefined ? [] : [`line ${grouped(line)}`])].join(', ');
+  const time = ns === undefined ? [] : [formatTime((ns - startNs) / 1000)];
+  return [...time, ...(line === undefined ? [] : [`line ${formatThousands(line)}`])].join(', ');
 }
 
 /** The text that a search matches against: `|process:0|f:write|key:x|value:1|`. */
-export function searchFields({ process, f, key, input, output }: DrawnOperation, processes: readonly string[]): string {
+export function searchFields(
+  { process, f, key, input, output }: DiagramOperation,
+  processes: readonly string[],
+): string {
   const microOps = f === 'txn' ? microOpsOf({ input, output }).slice(0, MICRO_OPS_MAX) : [];
   const keys = f === 'txn' ? microOps.map(([, name]) => name) : [key];
   const values = f === 'txn' ? microOps.map(([, , value]) => value) : [input, output];
@@ -85,7 +88,7 @@ export function formatValue(value: unknown): string {
   return JSON.stringify(value) ?? '';
 }
 
-function microOpsOf({ input, output }: Pick<DrawnOperation, 'input' | 'output'>): readonly (readonly unknown[])[] {
+function microOpsOf({ input, output }: Pick<DiagramOperation, 'input' | 'output'>): readonly (readonly unknown[])[] {
   const microOps = output ?? input;
   return Array.isArray(microOps) ? microOps.filter((micro): micro is readonly unknown[] => Array.isArray(micro)) : [];
 }

@@ -5,13 +5,13 @@
  */
 
 import { oneLine } from '../describe-event.ts';
-import type { DrawnEffect, DrawnOperation } from '../drawn-history.ts';
+import type { DiagramEffect, DiagramOperation } from '../history-data.ts';
 import { textWidthPx } from '../xml.ts';
 import { describeOperation } from './describe-operation.ts';
 import { keyOf, type VisibleHistory } from './selection.ts';
 
 export interface Bar {
-  readonly operation: DrawnOperation;
+  readonly operation: DiagramOperation;
   readonly label: string;
   /**
    * Whether the operation is on a different key than the culprit. Keys are independent, so such bars are rendered
@@ -25,7 +25,7 @@ export interface Bar {
 }
 
 /** A linearization point. */
-export interface Effect extends DrawnEffect {
+export interface Effect extends DiagramEffect {
   readonly bar: Bar;
   readonly xPx: number;
 }
@@ -147,7 +147,7 @@ function slotsOf(bars: readonly Draft[]): readonly Slot[] {
   return slots.sort((a, b) => a.event - b.event || Number(a.isEnd) - Number(b.isEnd));
 }
 
-interface PlacedEffect extends DrawnEffect {
+interface PlacedEffect extends DiagramEffect {
   readonly bar: Bar;
   /** The operation takes effect between this event and the next. */
   readonly slot: number;
@@ -158,7 +158,7 @@ interface PlacedEffect extends DrawnEffect {
  * along the order, so the midpoint is too.
  */
 function placeEffects(
-  order: readonly DrawnEffect[],
+  order: readonly DiagramEffect[],
   bars: readonly Bar[],
   slots: readonly Slot[],
   culprit: number | undefined,

@@ -3,9 +3,9 @@
  * preferring the same key. Clients that started after the culprit completed are always omitted, since they cannot
  * affect the violation.
  */
-import type { DrawnFinding, DrawnHistory, DrawnOperation } from '../drawn-history.ts';
+import type { DiagramFinding, DiagramHistory, DiagramOperation } from '../history-data.ts';
 
-export interface VisibleHistory extends DrawnHistory {
+export interface VisibleHistory extends DiagramHistory {
   /** The number of operations omitted because their client started after the culprit completed. */
   readonly omittedLate: number;
   /** The number of operations omitted because they are too far from the proof. */
@@ -17,7 +17,7 @@ export interface VisibleHistory extends DrawnHistory {
 /** Distance penalty that ranks other keys after every operation on the same key. */
 const OTHER_KEY_PENALTY = 2 ** 40;
 
-export function visibleHistory(history: DrawnHistory, operationsMax: number): VisibleHistory {
+export function visibleHistory(history: DiagramHistory, operationsMax: number): VisibleHistory {
   const { operations, finding } = history;
   const early = withoutLateClients(history);
   const visible = early.length <= operationsMax ? early : nearestToProof(early, finding, operationsMax);
@@ -25,7 +25,7 @@ export function visibleHistory(history: DrawnHistory, operationsMax: number): Vi
   return { ...history, ...omitted, operations: visible, startNs: operations[0]?.invokedNs ?? 0 };
 }
 
-function withoutLateClients({ operations, finding }: DrawnHistory): readonly DrawnOperation[] {
+function withoutLateClients({ operations, finding }: DiagramHistory): readonly DiagramOperation[] {
   const end = operations[finding.culprit ?? -1]?.completed ?? Infinity;
   if (end === Infinity) return operations;
   const early = new Set<number>();
@@ -34,10 +34,10 @@ function withoutLateClients({ operations, finding }: DrawnHistory): readonly Dra
 }
 
 function nearestToProof(
-  operations: readonly DrawnOperation[],
-  finding: DrawnFinding,
+  operations: readonly DiagramOperation[],
+  finding: DiagramFinding,
   operationsMax: number,
-): readonly DrawnOperation[] {
+): readonly DiagramOperation[] {
   const proof = new Set(finding.proof.map(({ operation }) => operation));
   const proofOperations = operations.filter(({ id }) => proof.has(id));
   const moments = proofOperations.map(({ invoked }) => invoked).sort((a, b) => a - b);

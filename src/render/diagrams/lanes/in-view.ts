@@ -3,7 +3,7 @@
  * in far enough: narrow spans become columns, marks of the same kind merge, and messages and other small shapes become
  * columns at the bottom of each lane.
  */
-import { grouped } from '../../../kernel/time-text.ts';
+import { formatThousands } from '../../../kernel/format-time.ts';
 import type { Annotated, Arrow, LaneDiagram, LanePoint, Mark, PxRange, Span } from './lane-diagram.ts';
 
 export interface LaneView {
@@ -245,7 +245,7 @@ class Columns {
         topPx: topPx + heightPx - columnHeightPx,
         heightPx: columnHeightPx,
         style: { tone: 'aggregate' },
-        hover: () => (count === 1 ? (first.hover?.() ?? '') : `${grouped(count)} items: zoom in to see them`),
+        hover: () => (count === 1 ? (first.hover?.() ?? '') : `${formatThousands(count)} items: zoom in to see them`),
       };
     });
   }
@@ -285,5 +285,8 @@ function resolveOverlaps(marks: readonly (Mark & Highlighted)[]): (Mark & Highli
 
 function joinTooltips(marks: readonly Mark[]): string {
   const texts = marks.slice(0, TEXTS_MAX).map(({ hover }) => hover?.() ?? '');
-  return [...texts, ...(marks.length > TEXTS_MAX ? [`and ${grouped(marks.length - TEXTS_MAX)} more`] : [])].join('\n');
+  return [
+    ...texts,
+    ...(marks.length > TEXTS_MAX ? [`and ${formatThousands(marks.length - TEXTS_MAX)} more`] : []),
+  ].join('\n');
 }

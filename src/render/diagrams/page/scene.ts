@@ -1,21 +1,21 @@
 /** The data embedded in a page, from which the browser re-renders the diagram on every pan or zoom. */
 
 import { oneLine } from '../describe-event.ts';
-import type { DrawnIncident } from '../drawn-incident.ts';
 import type { VisibleHistory } from '../history-timeline/selection.ts';
 import { visibleHistoryLanes } from '../history-timeline.ts';
+import type { DiagramIncident } from '../incident-data.ts';
 import { incidentLanes } from '../incident-timeline.ts';
 import type { LaneDiagram } from '../lanes/lane-diagram.ts';
 import type { VisibleTrace } from '../space-time/window.ts';
 import { visibleTraceLanes } from '../space-time.ts';
-import { type DrawnSteps, stepLanes } from '../step-lanes.ts';
+import { type DiagramSteps, stepLanes } from '../step-lanes.ts';
 import { packColumn, unpackColumn } from './columns.ts';
 
 export type Scene =
   | { readonly kind: 'run'; readonly data: VisibleTrace }
   | { readonly kind: 'history'; readonly data: VisibleHistory }
-  | { readonly kind: 'incident'; readonly data: DrawnIncident }
-  | { readonly kind: 'steps'; readonly data: DrawnSteps };
+  | { readonly kind: 'incident'; readonly data: DiagramIncident }
+  | { readonly kind: 'steps'; readonly data: DiagramSteps };
 
 /** Maximum number of events, operations or log lines on a page. */
 export const PAGE_EVENTS_MAX = 100_000;

@@ -2,7 +2,7 @@
  * The periods shown on a node's lane: its roles with their terms, its downtime, and the faults that affected it.
  * Downtime reflects the trace, not the fault schedule.
  */
-import { millisecondsText, timeText } from '../../../kernel/time-text.ts';
+import { formatMilliseconds, formatTime } from '../../../kernel/format-time.ts';
 import { describeEvent, describeFault, nameOf, oneLine } from '../describe-event.ts';
 import { FAULT_COLORS, type FaultName } from '../fault-colors.ts';
 import type { Span } from '../lanes/lane-diagram.ts';
@@ -33,7 +33,7 @@ function rolesOf(node: number, trace: DiagramTrace, colors: ReadonlyMap<string, 
     const color = colors.get(role) ?? '';
     const style = { tone: leads ? 'leader' : 'band', color, legend: oneLine(role, 24) } as const;
     const labels = term === undefined ? [oneLine(role, 24)] : [oneLine(`${role} ${term}`, 24), `${term}`];
-    const hover = (): string => `${timeText(fromUs)}: ${describeEvent(state, trace.names)}`;
+    const hover = (): string => `${formatTime(fromUs)}: ${describeEvent(state, trace.names)}`;
     periods.push({ fromUs, toUs, span: { style, labels, hover, stripe: { color } } });
     open = undefined;
   };
@@ -86,9 +86,9 @@ function faultPeriod(
   isNamed: boolean,
 ): Period {
   const { fromUs, toUs } = period;
-  const until = toUs >= endUs ? 'the end' : `${millisecondsText(toUs)} ms`;
+  const until = toUs >= endUs ? 'the end' : `${formatMilliseconds(toUs)} ms`;
   const style = { tone: 'fault', color: FAULT_COLORS[name], legend: name } as const;
-  const hover = (): string => `${description}, from ${millisecondsText(fromUs)} ms to ${until}`;
+  const hover = (): string => `${description}, from ${formatMilliseconds(fromUs)} ms to ${until}`;
   return { fromUs, toUs: Math.min(toUs, endUs), span: { style, labels: isNamed ? [name] : [], hover } };
 }
 

@@ -1,12 +1,12 @@
 /** Small histories for the diagram tests. */
-import type { DrawnHistory, DrawnOperation } from '../drawn-history.ts';
+import type { DiagramHistory, DiagramOperation } from '../history-data.ts';
 
 const MS = 1_000_000;
 
-type OperationSpec = Pick<DrawnOperation, 'process' | 'f' | 'input' | 'output'> & { readonly from: number; readonly to?: number };
+type OperationSpec = Pick<DiagramOperation, 'process' | 'f' | 'input' | 'output'> & { readonly from: number; readonly to?: number };
 
 /** Times are in milliseconds. Events are numbered in time order. */
-function operationsOf(specs: readonly OperationSpec[]): readonly DrawnOperation[] {
+function operationsOf(specs: readonly OperationSpec[]): readonly DiagramOperation[] {
   const times = specs.flatMap(({ from, to }) => (to === undefined ? [from] : [from, to])).sort((a, b) => a - b);
   return specs.map(({ from, to, ...operation }, id) => ({
     ...operation,
@@ -21,7 +21,7 @@ function operationsOf(specs: readonly OperationSpec[]): readonly DrawnOperation[
   }));
 }
 
-export const STALE_READ: DrawnHistory = {
+export const STALE_READ: DiagramHistory = {
   processes: ['0', '1', '2'],
   operations: operationsOf([
     { process: 0, f: 'write', input: 1, output: null, from: 0, to: 8 },
@@ -53,7 +53,7 @@ export const STALE_READ: DrawnHistory = {
   },
 };
 
-export const WRITE_SKEW: DrawnHistory = {
+export const WRITE_SKEW: DiagramHistory = {
   processes: ['a', 'b'],
   operations: operationsOf([
     { process: 0, f: 'txn', input: null, output: [['r', 'x', 0], ['w', 'y', 1]], from: 0, to: 9 },

@@ -9,7 +9,7 @@ const ENTITY = /^&(?:#\d+|#x[\dA-Fa-f]+|amp|lt|gt|quot|apos);/;
 const FORBIDDEN = /[^\t\n\r\u{20}-\u{d7ff}\u{e000}-\u{fffd}\u{10000}-\u{10ffff}]/u;
 
 /** Returns the errors; empty if the markup is well-formed. */
-export function markupFaults(markup: string): string[] {
+export function markupErrors(markup: string): string[] {
   const forbidden = FORBIDDEN.exec(markup);
   const errors: string[] = forbidden === null ? [] : [`a forbidden character at ${forbidden.index}`];
   const open: string[] = [];

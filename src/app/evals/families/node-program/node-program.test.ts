@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { trySimulated } from '../../../../../tools/test-implementation/testdata/try-simulated.ts';
+import { runSimulated } from '../../../../../tools/test-implementation/testdata/run-simulated.ts';
 import type { NodeProgram } from '../../../../engines/harness/testdata/simulated-programs.ts';
 import { withSerializedDisk } from '../../testdata/simulated-programs.ts';
 import { testCallFor } from './node-program.ts';
@@ -26,7 +26,7 @@ async function violatingFaults(service: Service, bug?: SeededBugName): Promise<F
   for (const fault of FAULTS) {
     for (const seed of [1, 2, 3]) {
       const { input } = testCallFor(service, fault);
-      const { verdict } = await trySimulated(
+      const { verdict } = await runSimulated(
         { ...input, program: ['node'], seed },
         { node: withSerializedDisk(createNode) },
       );

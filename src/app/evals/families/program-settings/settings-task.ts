@@ -2,7 +2,7 @@
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { DirectCall } from '../../cases/case-schema.ts';
 import type { ProgramName } from '../../settings/check-settings.ts';
-import type { Requirement, Situation } from '../../settings/wish.ts';
+import type { Requirement, Scenario } from '../../settings/requirement.ts';
 
 export interface SettingsTask {
   readonly program: ProgramName;
@@ -18,7 +18,7 @@ export interface SettingsTask {
 
 export function requirement(
   text: string,
-  when: Partial<Situation> & Pick<Situation, 'call'>,
+  when: Partial<Scenario> & Pick<Scenario, 'call'>,
   sees: Requirement['sees'],
 ): Requirement {
   return { wish: text, when: { calls: 1, answer_ms: 0, ...when }, sees };

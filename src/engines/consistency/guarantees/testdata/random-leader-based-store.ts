@@ -5,7 +5,7 @@
 import type { Value } from '../../../histories/history.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { RandomStore } from './store.ts';
-import { majorityOf, type SetUp } from '../set-up.ts';
+import { majorityOf, type ReplicationConfig } from '../replication-config.ts';
 import { shuffled } from './shuffled.ts';
 
 interface Entry {
@@ -23,7 +23,7 @@ interface Replica {
 }
 
 export class RandomLeaderBasedStore implements RandomStore {
-  private readonly config: SetUp;
+  private readonly config: ReplicationConfig;
   private readonly hasFaults: boolean;
   private readonly rng: Prng;
   private readonly replicas: readonly Replica[];
@@ -34,7 +34,7 @@ export class RandomLeaderBasedStore implements RandomStore {
   /** Number of entries that have reached a write quorum. */
   private committed = 0;
 
-  constructor(config: SetUp, hasFaults: boolean, rng: Prng) {
+  constructor(config: ReplicationConfig, hasFaults: boolean, rng: Prng) {
     this.config = config;
     this.hasFaults = hasFaults;
     this.rng = rng;

@@ -2,7 +2,7 @@
 import type { Value } from '../../../histories/history.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { RandomStore } from './store.ts';
-import type { SetUp } from '../set-up.ts';
+import type { ReplicationConfig } from '../replication-config.ts';
 import { shuffled } from './shuffled.ts';
 
 interface Version {
@@ -13,7 +13,7 @@ interface Version {
 const INITIAL_VERSION: Version = { stamp: 0, value: null };
 
 export class RandomLeaderlessStore implements RandomStore {
-  private readonly config: SetUp;
+  private readonly config: ReplicationConfig;
   private readonly hasFaults: boolean;
   private readonly rng: Prng;
   private readonly replicaStores: readonly Map<string, Version>[];
@@ -23,7 +23,7 @@ export class RandomLeaderlessStore implements RandomStore {
   private readonly skews = new Map<number, number>();
   private now = 1;
 
-  constructor(config: SetUp, hasFaults: boolean, rng: Prng) {
+  constructor(config: ReplicationConfig, hasFaults: boolean, rng: Prng) {
     this.config = config;
     this.hasFaults = hasFaults;
     this.rng = rng;

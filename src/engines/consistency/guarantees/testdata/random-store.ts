@@ -8,17 +8,17 @@ import type { History, Operation } from '../../../histories/history.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import { RandomLeaderlessStore } from './random-leaderless-store.ts';
 import { RandomLeaderBasedStore } from './random-leader-based-store.ts';
-import type { SetUp } from '../set-up.ts';
+import type { ReplicationConfig } from '../replication-config.ts';
 
 const KEYS = ['x', 'y'];
 
-export function randomStore(config: SetUp, hasFaults: boolean, rng: Prng): RandomStore {
+export function randomStore(config: ReplicationConfig, hasFaults: boolean, rng: Prng): RandomStore {
   const Store = config.replication === 'leaderless' ? RandomLeaderlessStore : RandomLeaderBasedStore;
   return new Store(config, hasFaults, rng);
 }
 
 /** Runs random operations from three clients. */
-export function randomRun(config: SetUp, hasFaults: boolean, operationCount: number, rng: Prng): History {
+export function randomRun(config: ReplicationConfig, hasFaults: boolean, operationCount: number, rng: Prng): History {
   const store = randomStore(config, hasFaults, rng);
   const clients = [0, 1, 2];
   const operations = Array.from({ length: operationCount }, (_, id): Operation => {

@@ -4,7 +4,7 @@
  */
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { History, Operation, Value } from '../../history.ts';
-import type { ModelSpec } from '../../models/catalogue.ts';
+import type { ModelSpec } from '../../models/catalog.ts';
 
 type Request = Pick<Operation, 'f' | 'input'>;
 

@@ -7,7 +7,7 @@ import { initial } from '../../../protocols/raft/raft.ts';
 import { raftDefinition } from '../../../protocols/raft/raft-definition.ts';
 import { withEntries } from '../../../protocols/raft/raft-log.ts';
 import { electionTimer, type RaftConfig, type RaftState, stateOf } from '../../../protocols/raft/raft-state.ts';
-import { standardSettings } from '../../../protocols/settings.ts';
+import { defaultSettings } from '../../../protocols/settings.ts';
 import type { DelayModel } from '../../latency/delay-model.ts';
 import { run } from '../../run/run.ts';
 import { streamOf } from '../../run/streams.ts';
@@ -23,7 +23,7 @@ export interface Election {
 
 export function configOf(minMs: number, maxMs: number, nodes = 5): RaftConfig {
   const settings = {
-    ...standardSettings(raftDefinition.settings),
+    ...defaultSettings(raftDefinition.settings),
     election_timeout_min_ms: minMs,
     election_timeout_max_ms: maxMs,
     heartbeat_ms: minMs / 2,

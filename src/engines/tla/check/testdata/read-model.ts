@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { stepBudget } from '../../../../kernel/budget.ts';
 import { parseConfiguration } from '../../configuration/parse-configuration.ts';
-import { linkSpecification } from '../../names/link-specification.ts';
+import { resolveSpecification } from '../../names/resolve-specification.ts';
 import type { Specification } from '../../names/specification.ts';
 import { type CheckOutcome, SpecificationCheck } from '../check-specification.ts';
 import type { SearchLimits } from '../search.ts';
@@ -20,10 +20,10 @@ export function readModel(module: string, configuration: string): Specification 
 export function specificationOf(
   text: string,
   textOf: (name: string) => string | undefined = () => undefined,
-  configuration?: Parameters<typeof linkSpecification>[0]['configuration'],
+  configuration?: Parameters<typeof resolveSpecification>[0]['configuration'],
 ): Specification {
   const options = configuration === undefined ? {} : { configuration };
-  const { specification, problems } = linkSpecification({ root: { name: 'Test', text }, textOf, ...options });
+  const { specification, problems } = resolveSpecification({ root: { name: 'Test', text }, textOf, ...options });
   if (specification === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
   return specification;
 }

@@ -2,7 +2,7 @@
 import { stepBudget } from '../../../../kernel/budget.ts';
 import { createMemoryCheckpointStore } from '../../../../runtime/runs/checkpoint-store.ts';
 import { createTextFiles } from '../../../../runtime/runs/text-files.ts';
-import { answerSpecification } from '../../../../../tools/check-specification/handler.ts';
+import { handleCheckSpecification } from '../../../../../tools/check-specification/handler.ts';
 import { type SpecificationReport, specificationRequestSchema } from '../../../../../tools/check-specification/schema.ts';
 
 export function moduleOf(...definitions: readonly string[]): string {
@@ -15,7 +15,7 @@ export function checkModule(
   options: object = {},
   steps = 100_000_000,
 ): Promise<SpecificationReport> {
-  return answerSpecification(specificationRequestSchema.parse({ specification, check_deadlock: false, ...options }), {
+  return handleCheckSpecification(specificationRequestSchema.parse({ specification, check_deadlock: false, ...options }), {
     budget: stepBudget(steps),
     progress: () => undefined,
     elapsedMs: () => 0,

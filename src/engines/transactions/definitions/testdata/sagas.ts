@@ -14,7 +14,7 @@ export function sagaOf(kinds: readonly StepKind[]): TransactionPlan {
 }
 
 export function stepNamed(name: string): Step {
-  return { name, participant: name, action: name, kind: 'pivot', isKindGiven: true, dependsOn: [], isOutside: false };
+  return { name, participant: name, action: name, kind: 'pivot', isKindGiven: true, dependsOn: [], hasExternalEffect: false };
 }
 
 const ODD_NAMES = [

@@ -1,0 +1,136 @@
+/** Looks up products by informal name and returns the requested facet. */
+
+import { findSetting, readSettings, type SettingValues, stringifySettings } from '../../engines/protocols/settings.ts';
+import { closestName } from '../../kernel/closest-name.ts';
+import { fail, renderReceived } from '../../kernel/failure.ts';
+import { slugify } from '../../kernel/slugify.ts';
+import type { Facet, Product, ProductFacet } from './product.ts';
+import { ALL_PRODUCTS } from './products.ts';
+
+const ALL: Readonly<Record<string, Product>> = ALL_PRODUCTS;
+
+/** Returns all products that have this facet. */
+export function productsWith<S extends Facet>(facet: S): readonly ProductFacet<S>[] {
+  return Object.entries(ALL).flatMap(([id, system]) => {
+    const { [facet]: data, title, versions = [] } = system;
+    return data === undefined ? [] : [{ ...data, id, title, versions } as ProductFacet<S>];
+  });
+}
+
+/** Resolves a free-form name: `PostgreSQL 16`, `postgres` and `my postgres cluster` all resolve to postgresql. */
+export function resolveProduct<S extends Facet>(input: string, facet: S): ProductFacet<S> {
+  const products = productsWith(facet);
+  const names = namesFor(facet);
+  const name = slugify(input);
+  const plain = name.replaceAll(/-v?\d+\b/g, '');
+  const id = names.get(name) ?? names.get(plain) ?? firstNamedIn(plain, names);
+  return products.find((each) => each.id === id) ?? failOnName(input, facet, products);
+}
+
+/**
+ * Maps each name to the product that provides this facet for it. Names of products without the facet map to undefined,
+ * so that `Redis Cluster` does not fall back to `Redis`.
+ */
+function namesFor(facet: Facet): ReadonlyMap<string, string | undefined> {
+  const namesOf = (id: string): readonly string[] => [id, ...(ALL[id]?.aliases ?? [])];
+  const ids = Object.keys(ALL);
+  const providers = ids.filter((id) => ALL[id]?.[facet] !== undefined);
+  return new Map<string, string | undefined>([
+    ...ids.flatMap(namesOf).map((name) => [name, undefined] as const),
+    ...providers.flatMap((id) =>
+      [id, ...(ALL[id]?.alsoFor?.[facet] ?? [])].flatMap(namesOf).map((name) => [name, id] as const),
+    ),
+  ]);
+}
+
+/** Names that match only the entire input, because within a longer name they describe a platform or protocol. */
+const EXACT_MATCH_ONLY = [
+  'kubernetes',
+  'k8s',
+  'kubeadm',
+  'k3s',
+  'rke2',
+  'docker',
+  'raft',
+  'paxos',
+  'any',
+  'other',
+  'general',
+  'custom',
+];
+
+/** `Patroni with etcd` resolves to Patroni, and `MariaDB Galera Cluster` to Galera. */
+function firstNamedIn(text: string, names: ReadonlyMap<string, string | undefined>): string | undefined {
+  return namedIn(text, names)[0];
+}
+
+/** Returns the matches in order of appearance. At the same position, the longer name comes first. */
+function namedIn(text: string, names: ReadonlyMap<string, string | undefined>): readonly (string | undefined)[] {
+  return [...names]
+    .map(([name, id]) => ({ name, id, position: `-${text}-`.indexOf(`-${name}-`) }))
+    .filter(({ name, position }) => position !== -1 && !EXACT_MATCH_ONLY.includes(name))
+    .sort((a, b) => a.position - b.position || b.name.length - a.name.length)
+    .map(({ id }) => id);
+}
+
+/** Returns every product with this facet that the text mentions: `Patroni with etcd` gives two. */
+export function productsNamedIn<S extends Facet>(text: string, facet: S): readonly ProductFacet<S>[] {
+  const ids = namedIn(slugify(text), namesFor(facet));
+  return productsWith(facet).filter(({ id }) => ids.includes(id));
+}
+
+const UNKNOWN: Readonly<Record<Facet, { readonly message: string; readonly fallback: string }>> = {
+  replication: {
+    message: 'the replication behavior of this system is unknown',
+    fallback: 'Omit system and describe its behavior instead.',
+  },
+  elections: {
+    message: 'the election settings of this system are unknown',
+    fallback: 'Call it again with system="raft".',
+  },
+  recovery: {
+    message: 'there are no runbooks for this system',
+    fallback: 'Call it again with system="generic", which applies to any replicated system.',
+  },
+  log: {
+    message: 'the log format of this system is unknown',
+    fallback: 'Omit system to detect it automatically.',
+  },
+};
+
+function failOnName(input: string, facet: Facet, products: readonly { readonly id: string }[]): never {
+  const { message, fallback } = UNKNOWN[facet];
+  const ids = products.map(({ id }) => id);
+  const closest = closestName(slugify(input), ids);
+  return fail('input/invalid', {
+    message,
+    path: 'system',
+    received: renderReceived(input),
+    expected: `one of ${ids.join(', ')}`,
+    nextStep: closest === undefined ? fallback : `Call it again with system="${closest}".`,
+  });
+}
+
+/** Returns the release that the product's data describes, such as `etcd 3.6`. */
+export function releaseOf({ title, versions }: ProductFacet<Facet>): string {
+  return [title, ...versions.slice(-1)].join(' ');
+}
+
+/**
+ * Returns the most important caveat of these settings for a cluster of `nodes` ordinary members, or an empty string if
+ * there is none or no product is named. Settings that the product does not define are ignored.
+ */
+export function mainCaveatOf(name: string | undefined, input: SettingValues | undefined, nodes: number): string {
+  if (name === undefined) return '';
+  const system = resolveProduct(name, 'replication');
+  const productSettings = Object.entries(input ?? {}).filter(
+    ([each]) => findSetting(system.settings, each) !== undefined,
+  );
+  const members = Array.from({ length: nodes }, (_, index) => ({ index, votes: 1, holdsData: true, site: undefined }));
+  return system.quorums(members, settingsOf(system, Object.fromEntries(productSettings))).remarks?.[0] ?? '';
+}
+
+/** Parses settings by the product's own names, and fills in its defaults. */
+export function settingsOf({ title, settings }: ProductFacet<'replication'>, input: SettingValues = {}): SettingValues {
+  return readSettings(title, settings, stringifySettings(input));
+}

@@ -1,0 +1,37 @@
+/**
+ * A product has names and one facet per kind of analysis. Each facet is a file in the product's folder, such as
+ * `etcd/replication.ts`. A product with a single facet defines it in its main file.
+ */
+import type { ElectionSettings } from '../../engines/elections/election-system.ts';
+import type { LogLines } from '../../engines/logs/log-format.ts';
+import type { Recovery } from '../../engines/recovery/runbook.ts';
+import type { Replication } from './replication.ts';
+
+export interface Facets {
+  readonly replication: Replication;
+  readonly elections: ElectionSettings;
+  readonly recovery: Recovery;
+  readonly log: LogLines;
+}
+
+export type Facet = keyof Facets;
+
+export interface Product extends Partial<Facets> {
+  readonly title: string;
+  /** Other names of the product, in `plainName` form and without versions. */
+  readonly aliases?: readonly string[];
+  /**
+   * Releases that the data was checked against, oldest first. A single entry is the release that the data describes,
+   * and implies nothing about older releases.
+   */
+  readonly versions?: readonly string[];
+  /** Other products to which a facet also applies. For example, PostgreSQL uses Patroni's elections facet. */
+  readonly alsoFor?: { readonly [facet in Facet]?: readonly string[] };
+}
+
+/** One facet of a product, together with the product's id, title and versions. */
+export type ProductFacet<S extends Facet> = Facets[S] & {
+  readonly id: string;
+  readonly title: string;
+  readonly versions: readonly string[];
+};

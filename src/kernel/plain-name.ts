@@ -1,7 +1,0 @@
-/** Normalizes a name for comparison: `Redis 7.2 Cluster` becomes `redis-7-2-cluster`. */
-export function plainName(name: string): string {
-  return name
-    .trim()
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, '-');
-}

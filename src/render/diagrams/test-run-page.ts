@@ -1,0 +1,79 @@
+/**
+ * The page and diagram of a fault-injection test run. Both lead with the run's verdict, which also depends on the
+ * messages and processes: a history can be correct even though the run failed or exercised too little.
+ */
+import type { VerdictStatus } from '../../kernel/verdict.ts';
+import { oneLine } from './describe-event.ts';
+import type { DiagramHistory } from './history-data.ts';
+import { renderHistoryPage } from './history-page.ts';
+import { fullSentence } from './history-timeline/describe-operation.ts';
+import { renderHistoryTimeline } from './history-timeline.ts';
+import { section, table } from './page/html-page.ts';
+import { type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
+import { escapeXml } from './xml.ts';
+
+export interface DiagramTestRun extends VerdictBanner {
+  readonly title: string;
+  readonly findings: readonly {
+    readonly kind: string;
+    readonly blame: string;
+    readonly text: string;
+    readonly at_ms: number;
+  }[];
+  readonly faults: readonly {
+    readonly what: string;
+    readonly from_ms: number;
+    readonly to_ms: number;
+    readonly messages_struck: number;
+    readonly answers: number;
+  }[];
+  /** Carries the verdict of the history alone. */
+  readonly history: DiagramHistory;
+}
+
+const TEXT_LENGTH_MAX = 2000;
+
+const HISTORY_LABELS: Readonly<Record<VerdictStatus, string>> = {
+  holds: 'The history alone shows no violation.',
+  violated: 'The history shows a violation.',
+  unknown: 'The history alone has no verdict.',
+};
+
+export function renderTestRunPage(testRun: DiagramTestRun): string {
+  const { verdict, sentence } = testRun.history.finding;
+  const reason = sentence === '' ? '' : fullSentence(oneLine(sentence, TEXT_LENGTH_MAX));
+  const opening = [
+    verdictBanner(testRun),
+    findingSection(testRun),
+    faultSection(testRun),
+    section('History', `<p><b>${HISTORY_LABELS[verdict]}</b> ${escapeXml(reason)}</p>`),
+  ];
+  return renderHistoryPage({ title: testRun.title, history: historyOfTest(testRun), opening: opening.join('\n') });
+}
+
+export function renderTestRunTimeline(testRun: DiagramTestRun): string {
+  return renderHistoryTimeline(historyOfTest(testRun), { title: testRun.title }).svg;
+}
+
+/** Substitutes the run's verdict and summary, because a timeline uses its history's finding as the heading. */
+function historyOfTest({ history, verdict, summary }: DiagramTestRun): DiagramHistory {
+  return { ...history, finding: { ...history.finding, verdict, sentence: `Verdict: ${verdict}. ${summary}` } };
+}
+
+function findingSection({ findings }: DiagramTestRun): string {
+  const rows = findings.map(({ kind, blame, text, at_ms: atMs }) => [
+    kind,
+    `${atMs}`,
+    blame,
+    oneLine(text, TEXT_LENGTH_MAX),
+  ]);
+  return rows.length === 0 ? '' : section('Findings', table(['Kind', 'At (ms)', 'Blame', 'What happened'], rows));
+}
+
+function faultSection({ faults }: DiagramTestRun): string {
+  const rows = faults.map((fault) =>
+    [fault.what, fault.from_ms, fault.to_ms, fault.messages_struck, fault.answers].map(String),
+  );
+  const heads = ['Fault', 'From (ms)', 'To (ms)', 'Messages affected', 'Responses'];
+  return rows.length === 0 ? '' : section('Faults', table(heads, rows));
+}

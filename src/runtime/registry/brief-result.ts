@@ -1,0 +1,40 @@
+/**
+ * The shortest result format, `"response_format":"brief"`, for models that pay for the tokens on every turn.
+ *
+ * A brief result is a subset of the concise result: the conclusion, the requested values and the supporting evidence.
+ * Each tool selects its own fields (`ToolDefinition.brief`), and this module shortens the common fields. Derivations,
+ * citation details and the reproduce command are omitted; `"response_format":"concise"` returns them.
+ */
+import type { ToolResult } from './define-tool.ts';
+import type { AnyTool } from './tool-registry.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Brief is the default when the user sees the details on an HTML page. */
+export function isBrief(args: unknown, hasPage: boolean): boolean {
+  const format = typeof args === 'object' && args !== null ? (args as Fields).response_format : undefined;
+  return format === 'brief' || (format === undefined && hasPage);
+}
+
+export function toBriefResult(tool: AnyTool, input: Fields, result: ToolResult): ToolResult {
+  const { summary, verdict, basis, exercised, evidence: _, reproduce: __, ...rest } = result;
+  const { assumptions, references, next_steps, run, ...toolFields } = rest;
+  const kept: Fields = tool.brief?.(result, input) ?? toolFields;
+  const trailing = { assumptions, references: idsOf(references), next_steps, run };
+  // A violation is supported by its counterexample, so the counts are omitted.
+  const counts = verdict === 'violated' ? undefined : exercised;
+  // Tool-specific fields come first, and override trailing fields of the same name.
+  return omitEmptyFields({ summary, verdict, basis, exercised: counts, ...kept, ...trailing, ...kept }, trailing);
+}
+
+/** The full citation is available at `quorate://references/{id}`. */
+function idsOf(references: unknown): unknown {
+  return Array.isArray(references) ? references.map(({ id }: { id: string }) => ({ id })) : references;
+}
+
+/** Keeps empty tool-specific lists, which are meaningful ("no violations"), but drops empty trailing fields. */
+function omitEmptyFields(result: Fields, trailing: Fields): ToolResult {
+  const isEmpty = ([name, value]: [string, unknown]): boolean =>
+    value === undefined || (name in trailing && Array.isArray(value) && value.length === 0);
+  return Object.fromEntries(Object.entries(result).filter((entry) => !isEmpty(entry)));
+}

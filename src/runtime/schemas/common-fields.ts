@@ -1,0 +1,84 @@
+/** Schema fields common to all tool inputs and results. */
+import * as z from 'zod';
+import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
+import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
+import { unlisted } from './unlisted.ts';
+
+export const TIME_LIMIT_MS_MAX = 45_000;
+
+export const seedField = unlisted(
+  z.int().min(0).max(Number.MAX_SAFE_INTEGER).default(0).describe('Random seed, e.g. 42.'),
+);
+
+/** A result that hit the time limit suggests raising this argument. */
+export const timeLimitField = unlisted(
+  z
+    .int()
+    .min(1)
+    .max(TIME_LIMIT_MS_MAX)
+    .default(TIME_LIMIT_MS_DEFAULT)
+    .describe('Time limit for the search, e.g. 10000.'),
+);
+
+/** Engines support only `concise` and `detailed`. The registry derives `brief` from the concise result. */
+export const responseFormatField = z
+  .enum(['brief', 'concise', 'detailed'])
+  .default('concise')
+  .describe('Level of detail.')
+  .transform((format) => (format === 'brief' ? 'concise' : format));
+
+export const evidenceSchema = z.object({
+  kind: z
+    .enum(['computation', 'certificate', 'exploration', 'simulation', 'history', 'log', 'reference'])
+    .describe('Kind of evidence.'),
+  claim: z.string().describe('The claim.'),
+  method: z.string().describe('How the claim was established.'),
+  result: z.string().describe('The result.'),
+  run: z.string().optional().describe('Id of the stored run with the details.'),
+});
+
+export const referenceSchema = z.object({
+  id: z.string().describe('Key in the bibliography, e.g. "ongaro2014".'),
+  title: z.string().describe('Title.'),
+  authors: z.string().describe('Authors.'),
+  year: z.int().min(1900).max(2100).describe('Year of publication.'),
+  venue: z.string().describe('Publication venue.'),
+  doi: z.string().optional().describe('DOI.'),
+  url: z.string().optional().describe('URL.'),
+});
+
+export const runReferenceSchema = z.object({
+  id: z.string().describe('Run id, for read_run.'),
+  uri: z.string().describe('Resource URI, quorate://runs/{id}.'),
+});
+
+export const verdictSchema = z.enum(VERDICT_STATUSES);
+
+/** The fields that follow `verdict` in a result; `src/kernel/verdict.ts` fills them. */
+export const basisFields = {
+  basis: z
+    .enum(BASES)
+    .describe(
+      'Method behind the verdict. proof: a theorem or exact computation; exhaustive: every case within the bounds; sampled: some runs; observed: a recording of a real system.',
+    ),
+  exercised: z.record(z.string(), z.number()).describe('Counts of what the check exercised.'),
+};
+
+/** The first field of every result. */
+export const summaryField = z.string().describe('The result in one to three sentences.');
+
+/** The command that reproduces the call; the registry fills it in. */
+export const reproduceField = z.string().describe('Command that reproduces this result.');
+
+/** The trailing fields of every computed result; spread them at the end of an output schema. */
+export const trailingFields = {
+  evidence: z.array(evidenceSchema).describe('Evidence for each claim.'),
+  assumptions: z.array(z.string()).describe('Assumptions under which the result holds.'),
+  references: z.array(referenceSchema).describe('Literature that the result relies on.'),
+  next_steps: z.array(z.string()).describe('Suggested next steps.'),
+  reproduce: reproduceField,
+  run: runReferenceSchema.optional().describe('Stored run with the full content of truncated lists and strings.'),
+};
+
+export type Evidence = z.output<typeof evidenceSchema>;
+export type Reference = z.output<typeof referenceSchema>;

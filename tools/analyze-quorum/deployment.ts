@@ -1,0 +1,64 @@
+/** Analyzes a design's deployment (sites, failed nodes and product) for the tools that generate or review designs. */
+import { type Budget, stepBudget } from '../../src/kernel/budget.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import { modelOf } from './build-model.ts';
+import { currentState } from './current-state.ts';
+import { describeStructure } from './describe-structure.ts';
+import { outageSentence, siteSentence } from './outage-summary.ts';
+import type { QuorumRequest } from './schema.ts';
+
+export interface DeploymentAnalysis {
+  /** Number of arbitrary site failures tolerated; undefined if no sites are given. */
+  readonly sitesSurvived: number | undefined;
+  /** Number of arbitrary node failures tolerated; undefined if undecided. */
+  readonly failuresSurvived: number | undefined;
+  /** Whether writes succeed during the given outage; undefined if nothing is down. */
+  readonly isWritable: boolean | undefined;
+  readonly sentences: readonly string[];
+  readonly assumptions: readonly string[];
+}
+
+const DEFAULT_REQUEST = {
+  fault_model: 'crash',
+  byzantine_quorums: 'dissemination',
+  optimize: 'load',
+  resilient_to: 0,
+  search: false,
+  minimum_resilience: 0,
+  time_limit_ms: 0,
+  response_format: 'concise',
+} as const satisfies QuorumRequest;
+
+const STEPS = 2_000_000;
+const QUORUMS_LISTED = 1;
+
+/** Returns undefined if the problem specifies no sites, failed nodes or product. */
+export function analyzeDeployment(
+  { nodes, sites, down, system, settings, network_assumptions: network }: DistributedProblem,
+  budget: Budget = stepBudget(STEPS),
+): DeploymentAnalysis | undefined {
+  if (sites === undefined && down === undefined && system === undefined) return undefined;
+  const request: QuorumRequest = {
+    ...DEFAULT_REQUEST,
+    ...(system === undefined && network?.byzantine_tolerance === true ? { fault_model: 'byzantine' } : {}),
+    node_count: nodes,
+    sites,
+    down,
+    system,
+    settings,
+  };
+  const model = modelOf(request);
+  const structure = describeStructure(model, QUORUMS_LISTED, budget);
+  const now = currentState(model, request, budget);
+  const findings = { model, structure, now };
+  const { remarks = [], scope, assumptions } = model;
+  return {
+    sitesSurvived: structure.resilience.zones,
+    failuresSurvived: structure.failure_tolerance,
+    isWritable: now?.writes,
+    sentences: [outageSentence(request, findings), siteSentence(request, findings)].filter(
+      (sentence) => sentence !== '',
+    ),
+    assumptions: [...remarks, ...(scope === undefined ? [] : [scope]), ...assumptions],
+  };
+}

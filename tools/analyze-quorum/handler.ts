@@ -1,0 +1,86 @@
+/** Handler for `analyze_quorum`: builds the quorum system of a request, analyzes it and assembles the report. */
+
+import { reference } from '../../src/catalog/knowledge/bibliography.ts';
+import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
+import { type Budget, type Progress, stepBudget, subBudget } from '../../src/kernel/budget.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { plural } from '../../src/kernel/format.ts';
+import type { WithVerdict } from '../../src/kernel/verdict.ts';
+import { modelOf } from './build-model.ts';
+import { currentState } from './current-state.ts';
+import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
+import { describeStrategy, goalAssumptions, strategyOf } from './describe-strategy.ts';
+import { describeStructure } from './describe-structure.ts';
+import type { QuorumFindings } from './findings.ts';
+import { withIgnoredArguments } from './ignored.ts';
+import { nextSteps } from './next-steps.ts';
+import { gatherQuorumEvidence } from './quorum-evidence.ts';
+import type { QuorumReport, QuorumRequest } from './schema.ts';
+import { modelOfSearch } from './searched-model.ts';
+import { verdictOf } from './verdict.ts';
+
+type QuorumResult = WithVerdict<Omit<QuorumReport, 'reproduce'>>;
+
+const AVAILABILITY_STEPS = 25_000_000;
+const STEPS_AFTER_SEARCH = 2_000_000;
+
+export function handleAnalyzeQuorum(request: QuorumRequest, budget: Budget, progress: Progress): QuorumResult {
+  const searched = request.search ? modelOfSearch(request, budget, searchProgress(progress)) : undefined;
+  const model = searched?.model ?? modelOf(request);
+  // A search may use up the budget, but the system that it finds is small enough to analyze with a fixed allowance.
+  const analysisBudget = searched === undefined ? budget : stepBudget(STEPS_AFTER_SEARCH);
+  progress(60, 100, 'quorums');
+  const structure = describeStructure(model, request.list_limit ?? LISTED_QUORUMS_DEFAULT, analysisBudget);
+  progress(70, 100, 'strategy');
+  const strategy = searched?.strategy ?? strategyOf(model.system, request, analysisBudget);
+  progress(90, 100, 'availability');
+  const findings: QuorumFindings = {
+    model,
+    structure,
+    strategy,
+    availability: availabilityOf(model.system, subBudget(analysisBudget, AVAILABILITY_STEPS)),
+    durability: request.durability === undefined ? undefined : describeDurability(request.durability),
+    search: searched?.search,
+    now: currentState(model, request, analysisBudget),
+  };
+  return withIgnoredArguments(assemble(request, findings), request, model);
+}
+
+/** Maps search progress to the first 60%, because the search is the longest phase. */
+function searchProgress(progress: Progress): Progress {
+  return (done, total, message) => progress(Math.floor((60 * done) / total), 100, message);
+}
+
+function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResult {
+  const { model, structure, strategy, availability, durability, search, now } = findings;
+  const { membership } = model;
+  return {
+    ...verdictOf(request, findings),
+    ...describeStrategy(model.system, strategy, request),
+    node_count: model.system.nodes.length,
+    formula: model.formula,
+    ...structure,
+    ...defined({ now, membership, search, durability }),
+    ...defined({ availability: availability && describeAvailability(availability) }),
+    evidence: gatherQuorumEvidence(findings),
+    assumptions: assumptionsOf(request, findings),
+    references: [...new Set(model.references)].map((id) => reference(id)),
+    next_steps: nextSteps(request, findings),
+  };
+}
+
+function assumptionsOf(request: QuorumRequest, { model, availability }: QuorumFindings): string[] {
+  const { system } = model;
+  const assumptions = [...(model.remarks ?? []), ...model.assumptions, ...goalAssumptions(request)];
+  if (availability !== undefined) {
+    assumptions.push(
+      system.zones.length > 0
+        ? 'Failures are independent, except that a failed zone takes down everything in it.'
+        : 'Nodes fail independently of each other.',
+    );
+    const withoutAvailability = system.nodes.filter((node) => node.availability === undefined).length;
+    if (withoutAvailability > 0)
+      assumptions.push(`${plural(withoutAvailability, 'node')} without an availability: counted as always up.`);
+  }
+  return assumptions;
+}

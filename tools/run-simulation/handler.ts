@@ -1,0 +1,156 @@
+/**
+ * Handles `run_simulation`: executes the runs, evaluates every property over them, shrinks the first violation, and
+ * renders the most informative run.
+ */
+
+import { mainCaveatOf, resolveProduct } from '../../src/catalog/products/catalog.ts';
+import { shrinkRun } from '../../src/engines/simulator/counterexample.ts';
+import { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
+import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
+import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
+import { simulate, simulateRequest } from '../../src/engines/simulator/simulate.ts';
+import type { RunSummary } from '../../src/engines/simulator/summary.ts';
+import type { Budget, Progress } from '../../src/kernel/budget.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+import { counterexampleFields } from './counterexample.ts';
+import { displayedRun } from './displayed-run.ts';
+import { gatherSimulationEvidence } from './evidence.ts';
+import type { Findings } from './findings.ts';
+import { describeGivenStates } from './given-states.ts';
+import { countFinished, evaluateProperties, isIncomplete } from './invariants.ts';
+import { metricsFields } from './metrics.ts';
+import { renderRun } from './render-run.ts';
+import { simulationRequestFrom, withVariantFaults } from './request.ts';
+import type { SimulationReport, SimulationToolRequest } from './schema.ts';
+import { simulationAssumptions, simulationNextSteps, simulationReferences, simulationSummary } from './summary.ts';
+import { simulationVerdict } from './verdict.ts';
+
+export interface SimulationContext {
+  readonly budget: Budget;
+  readonly progress: Progress;
+  readonly inParts: (parts: readonly unknown[], onDone?: (done: number) => void) => Promise<readonly unknown[]>;
+}
+
+/** Simulating less virtual time than this is faster than starting a thread. */
+const VIRTUAL_MS_PER_PART = 400_000;
+const PARTS_MAX = 64;
+
+export async function handleRunSimulation(
+  input: SimulationToolRequest,
+  context: SimulationContext,
+): Promise<SimulationReport> {
+  const { prepared, runs, note } = await search(input, context);
+  const { request } = prepared;
+  const invariants = evaluateProperties(prepared, runs);
+  const firstFailure = firstViolation(runs);
+  const example =
+    firstFailure === undefined
+      ? undefined
+      : shrinkRun(request, firstFailure.seed, firstFailure.property, context.budget);
+  const displayed = displayedRun(prepared, runs, example);
+  const metrics = aggregateMetrics(runs);
+  const product = input.system === undefined ? undefined : resolveProduct(input.system, 'replication');
+  const findings: Findings = { prepared, runs, metrics, invariants, example, product };
+  const summary = [simulationSummary(findings), mainCaveatOf(input.system, input.settings, request.nodes)]
+    .join(' ')
+    .trim();
+  const verdict = withNotes(simulationVerdict(findings, summary), [note]);
+  return {
+    ...verdict,
+    protocol: prepared.definition.title,
+    nodes: [...prepared.names],
+    runs_done: countFinished(runs),
+    runs_broken: runs.filter(({ violations: broken }) => broken.length > 0).length,
+    invariants: invariants.map((each) => ({ ...defined({ ...each }) })),
+    metrics: metricsFields(metrics, displayed),
+    ...renderRun(displayed, prepared, verdict, input),
+    ...defined({
+      counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
+      given: describeGivenStates(prepared),
+      messages_expected: messagesExpected(prepared),
+    }),
+    hash: combinedHash(runs),
+    evidence: gatherSimulationEvidence(findings),
+    assumptions: simulationAssumptions(findings),
+    references: simulationReferences(prepared),
+    next_steps: simulationNextSteps(findings),
+  };
+}
+
+interface Search {
+  readonly prepared: PreparedSimulation;
+  readonly runs: readonly RunSummary[];
+  readonly note: string;
+}
+
+/**
+ * Runs the request as given. If the variant's bug does not manifest, retries with the faults that are known to trigger
+ * it.
+ */
+async function search(input: SimulationToolRequest, context: SimulationContext): Promise<Search> {
+  const original = prepare(simulationRequestFrom(input));
+  const first = { prepared: original, runs: await runAll(original, context), note: '' };
+  if (firstViolation(first.runs) !== undefined || isIncomplete(original.request, first.runs)) return first;
+  const request = withVariantFaults(input, original.request);
+  if (request === undefined) return first;
+  const prepared = prepare(request);
+  const runs = await runAll(prepared, context);
+  const note = `Random faults did not trigger ${request.variant}, so these runs used the faults and timing known to trigger it.`;
+  return firstViolation(runs) === undefined ? first : { prepared, runs, note };
+}
+
+interface RunsPart {
+  readonly request: SimulationRequest;
+  readonly first: number;
+  readonly count: number;
+}
+
+/** Executes a share of the runs, possibly in a worker thread. */
+export function simulatePart(part: unknown, budget: Budget): readonly RunSummary[] {
+  const { request, first, count } = part as RunsPart;
+  return simulateRequest(request, budget, { first, count });
+}
+
+async function runAll(
+  prepared: PreparedSimulation,
+  { budget, progress, inParts }: SimulationContext,
+): Promise<readonly RunSummary[]> {
+  const { request } = prepared;
+  const virtualMs = request.runs * (request.durationMs + request.settleMs);
+  const parts = Math.min(PARTS_MAX, request.runs, Math.floor(virtualMs / VIRTUAL_MS_PER_PART));
+  if (parts < 2) return simulate(prepared, budget, { progress });
+  const size = Math.ceil(request.runs / parts);
+  const shares = Array.from({ length: Math.ceil(request.runs / size) }, (_, index): RunsPart => {
+    const first = index * size;
+    return { request, first, count: Math.min(size, request.runs - first) };
+  });
+  const report = (done: number): void =>
+    progress(Math.min(request.runs, done * size), request.runs, `${done * size} runs`);
+  return (await inParts(shares, report)).flat() as RunSummary[];
+}
+
+function firstViolation(runs: readonly RunSummary[]): { readonly seed: number; readonly property: string } | undefined {
+  const run = runs.find(({ violations: broken }) => broken.length > 0);
+  const property = run?.violations[0]?.property;
+  return run === undefined || property === undefined ? undefined : { seed: run.seed, property };
+}
+
+function messagesExpected({ definition, config }: PreparedSimulation): string | undefined {
+  const form = definition.messagesPerOperation?.(config);
+  return form === undefined ? undefined : `${form.formula} = ${form.count} per operation without faults`;
+}
+
+/** A single run's own hash, or an order-independent sum over the hashes of several runs. */
+function combinedHash(runs: readonly RunSummary[]): string {
+  const [only] = runs;
+  if (only !== undefined && runs.length === 1) return only.hash;
+  const lanes = [0, 8].map((at) =>
+    runs.reduce((sum, { hash, seed }) => mixed(sum, Number.parseInt(hash.slice(at, at + 8), 16), seed), 0),
+  );
+  return lanes.map((lane) => (lane >>> 0).toString(16).padStart(8, '0')).join('');
+}
+
+function mixed(sum: number, lane: number, seed: number): number {
+  return (sum + Math.imul(lane ^ (seed | 0), 0x9e3779b1)) | 0;
+}
