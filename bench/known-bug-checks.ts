@@ -31,19 +31,19 @@ interface Outcome {
 }
 
 function measure(
-  { name: bug, request, fixed, violates: breaks, steps }: SeededBugCheck,
+  { name: bug, request, fixed, violates, steps }: SeededBugCheck,
   note: (line: string) => void,
 ): Outcome {
   const before = performance.now();
   const buggy = explore(request);
   const foundMs = performance.now() - before;
   const { finding } = buggy;
-  const isFound = finding?.property === breaks && finding.actions.length === steps + 1;
+  const isFound = finding?.property === violates && finding.actions.length === steps + 1;
   const from = performance.now();
   const correct = explore(fixed);
   const fixedMs = performance.now() - from;
   const isFixedClean = correct.isExhaustive && correct.finding === undefined;
-  const found = `${breaks} in ${steps} steps, ${buggy.statistics.unique} states, ${foundMs.toFixed(0)} ms`;
+  const found = `${violates} in ${steps} steps, ${buggy.statistics.unique} states, ${foundMs.toFixed(0)} ms`;
   const clean = `${correct.statistics.unique} states, ${fixedMs.toFixed(0)} ms`;
   const description = `${isFound ? found : 'NOT FOUND'}; correct protocol: ${isFixedClean ? '' : 'FAILED, '}${clean}`;
   note(`${bug}: ${description}`);

@@ -40,7 +40,7 @@ export const logs: Topic = {
         hasNoMedian: true,
         checks: checksOf(ours, rows, large),
         context: {
-          lines: `${rounded(ours.lines)}, of which ${rounded(ours.recognised)} are recognized events`,
+          lines: `${rounded(ours.lines)}, of which ${rounded(ours.recognized)} are recognized events`,
           'lines per second of CPU': `${rounded(perSecond(ours))}; Drain3 ${rounded(masked.lines / masked.cpu_s)} with masks, ${rounded(plain.lines / plain.cpu_s)} without`,
           'large log, lines per CPU second': rounded(perSecond(large)),
           versions: drain3.versions,

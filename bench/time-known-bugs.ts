@@ -43,20 +43,20 @@ function measure(seededBug: SeededBugSearch, runs: number): SearchTime {
   };
 }
 
-function searchFor({ request, violates: breaks }: SeededBugSearch): number | undefined {
+function searchFor({ request, violates }: SeededBugSearch): number | undefined {
   const prepared = prepare(request);
   const budget = stepBudget(BUDGET);
   for (let first = 0; first < request.runs; first++) {
     const [summary] = simulate(prepared, budget, { first, count: 1 });
-    if (summary?.violations.some(({ property }) => property === breaks) === true) return summary.seed;
+    if (summary?.violations.some(({ property }) => property === violates) === true) return summary.seed;
   }
   return undefined;
 }
 
-function reduce({ request, violates: breaks }: SeededBugSearch, seed: number): string {
-  const { before, after, violation: broken } = shrinkRun(request, seed, breaks, stepBudget(REDUCTION_BUDGET));
+function reduce({ request, violates }: SeededBugSearch, seed: number): string {
+  const { before, after, violation } = shrinkRun(request, seed, violates, stepBudget(REDUCTION_BUDGET));
   const faults = `faults ${before.faults} -> ${after.faults}`;
-  return `${faults}, operations ${before.operations} -> ${after.operations}; ${broken.property}: ${broken.text}`;
+  return `${faults}, operations ${before.operations} -> ${after.operations}; ${violation.property}: ${violation.text}`;
 }
 
 const [runs, ...bugs] = process.argv.slice(2);

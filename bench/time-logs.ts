@@ -11,7 +11,7 @@ import { median } from './topic.ts';
 
 export interface LogTimes {
   readonly lines: number;
-  readonly recognised: number;
+  readonly recognized: number;
   readonly wallMs: number;
   readonly cpuMs: number;
 }
@@ -38,7 +38,7 @@ function readAll(sources: readonly Source[]): LogTimes {
   const { user, system } = process.cpuUsage(before);
   return {
     lines: logs.reduce((sum, log) => sum + log.lines, 0),
-    recognised: logs.reduce((sum, log) => sum + log.recognized, 0),
+    recognized: logs.reduce((sum, log) => sum + log.recognized, 0),
     wallMs: performance.now() - startMs,
     cpuMs: (user + system) / 1000,
   };
@@ -47,10 +47,10 @@ function readAll(sources: readonly Source[]): LogTimes {
 function readWarm(sources: readonly Source[]): LogTimes {
   for (let round = 0; round < WARM_UP_ROUNDS; round++) readAll(sources);
   const rounds = Array.from({ length: ROUNDS }, () => readAll(sources));
-  const { lines, recognised } = rounds[0] as LogTimes;
+  const { lines, recognized } = rounds[0] as LogTimes;
   const wallMs = median(rounds.map((round) => round.wallMs));
   const cpuMs = median(rounds.map((round) => round.cpuMs));
-  return { lines, recognised, wallMs, cpuMs };
+  return { lines, recognized, wallMs, cpuMs };
 }
 
 function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
@@ -60,7 +60,7 @@ function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
   const { user, system } = process.cpuUsage(before);
   return {
     lines: log.lines,
-    recognised: log.recognized,
+    recognized: log.recognized,
     wallMs: performance.now() - startMs,
     cpuMs: (user + system) / 1000,
     megabytes: process.resourceUsage().maxRSS / 1024,

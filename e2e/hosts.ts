@@ -76,7 +76,10 @@ async function setUpAndList(program: HostProgram, { root, scratch, env, productN
   const [, printed = ''] = /^Run:\n\n(.*)\n/.exec(await setup()) ?? [];
   await runToSuccess('sh', ['-c', printed], options);
   const again = await setup('--write');
-  expectThat(again.includes('already starts it'), `${printed} and --write produce different configurations:\n${again}`);
+  expectThat(
+    again.includes('is already configured'),
+    `${printed} and --write produce different configurations:\n${again}`,
+  );
   await setup('--write', '--name', 'written');
 
   const [command, ...args] = list;

@@ -15,7 +15,7 @@ import { commonFields, fieldTable, withoutCommon } from './codegen/field-tables.
 import { parseFrontMatter } from './codegen/front-matter.ts';
 import type { ReadSource } from './codegen/generated-file.ts';
 import { generateIfChanged } from './codegen/generated-modules.ts';
-import { generateKnowledge } from './codegen/knowledge.ts';
+import { generateKnowledge, generateReferenceIds } from './codegen/knowledge.ts';
 import { layoutJson } from './codegen/layout-json.ts';
 import { code, table } from './codegen/markdown.ts';
 import { replaceBetweenMarkers } from './codegen/markers.ts';
@@ -189,7 +189,8 @@ describe('knowledge', () => {
     });
 
   test('compiles into a module with the ids as types', () => {
-    expect(generateKnowledge(knowledge({}))).toContain('export type ReferenceId = "a2020";');
+    expect(generateReferenceIds(knowledge({}))).toContain('export type ReferenceId = "a2020";');
+    expect(generateKnowledge(knowledge({}))).toContain('"a2020":{"id":"a2020"');
   });
 
   test.each([

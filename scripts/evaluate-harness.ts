@@ -41,14 +41,14 @@ function expectNoFile(): never {
 
 process.stdout.write('| program | language | seeded bug | caught | findings |\n|---|---|---|---|---|\n');
 for (const [language, commandOf] of Object.entries(LANGUAGES)) {
-  for (const { program, bug: mistake, input } of SEEDED_BUGS) {
-    const name = `${program} | ${language} | ${mistake ?? 'none'}`;
+  for (const { program, bug, input } of SEEDED_BUGS) {
+    const name = `${program} | ${language} | ${bug ?? 'none'}`;
     if (!name.includes(filter)) continue;
-    const total = Number(runs) * (mistake === undefined ? 2 : 1);
+    const total = Number(runs) * (bug === undefined ? 2 : 1);
     const kinds = new Map<string, number>();
     let caught = 0;
     for (let seed = 1; seed <= total; seed++) {
-      const command = [...commandOf(program), ...(mistake === undefined ? [] : [mistake])];
+      const command = [...commandOf(program), ...(bug === undefined ? [] : [bug])];
       const { verdict, findings } = await runOnce({ program: command, ...input, seed });
       if (verdict !== 'holds') caught += 1;
       for (const { kind } of findings) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);

@@ -91,7 +91,7 @@ async function runStep(step: Step, machines: readonly Machine[], session: Sessio
   for (const machine of reachable) {
     const first = outputs.get(machine) ?? '';
     // Read-only commands and the final test write may be retried. Other commands run only once.
-    const isRepeatable = step.danger.startsWith('none') || step.action === 'See that a write succeeds';
+    const isRepeatable = step.danger.startsWith('none') || step.action === 'Verify that a write succeeds';
     const probe = verify.command ?? (isRepeatable ? command : undefined);
     const mismatch = await pollUntilExpected(
       step,

@@ -8,7 +8,8 @@ import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 
 export function precomputedTools({ tools }: ToolRegistry): Plugin {
   const listed = tools.map((tool) => {
-    const {
+    const { name, title, description, useWhen, notFor, annotations, startsPrograms, isLongRunning, showsPage } = tool;
+    return {
       name,
       title,
       description,
@@ -16,10 +17,9 @@ export function precomputedTools({ tools }: ToolRegistry): Plugin {
       notFor,
       annotations,
       startsPrograms,
-      isLongRunning: takesLong,
+      isLongRunning,
       showsPage,
-    } = tool;
-    return { name, title, description, useWhen, notFor, annotations, startsPrograms, takesLong, showsPage };
+    };
   });
   const listing = [
     "import { createRegistry } from '../../runtime/registry/tool-registry.ts';",

@@ -9,11 +9,11 @@ import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';
 
 export function generateLimitsTable(read: ReadSource): GeneratedFile {
-  const rows = Object.entries(SERVER_LIMITS).map(([name, { description: means, defaultValue: usual }]) => [
+  const rows = Object.entries(SERVER_LIMITS).map(([name, { description, defaultValue }]) => [
     `\`${name}\``,
-    means,
+    description,
     // The default thread count depends on the machine.
-    name === 'threads' ? '' : String(usual),
+    name === 'threads' ? '' : String(defaultValue),
   ]);
   const path = 'docs/serving.md';
   return {

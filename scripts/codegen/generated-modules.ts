@@ -31,6 +31,11 @@ export async function generateModules(): Promise<void> {
 function modules(): GeneratedModule[] {
   return [
     {
+      path: 'src/catalog/knowledge/reference-ids.generated.ts',
+      sources: ['src/catalog/knowledge/bibliography.yaml'],
+      make: async () => (await import('./knowledge.ts')).generateReferenceIds(read),
+    },
+    {
       path: 'src/catalog/knowledge/knowledge.generated.ts',
       sources: [...filesIn('src/catalog/knowledge', '.yaml'), 'src/catalog/knowledge/entries.ts'],
       make: async () => (await import('./knowledge.ts')).generateKnowledge(read),

@@ -6,6 +6,11 @@ import type { ReadSource } from './generated-file.ts';
 
 const FOLDER = 'src/catalog/knowledge';
 
+/** The ids have their own module, because the entry schemas import them and `knowledge.generated.ts` imports those. */
+export function generateReferenceIds(read: ReadSource): string {
+  return `export type ReferenceId = ${unionOfIds(load(read, 'bibliography.yaml', bibliographyEntry))};\n`;
+}
+
 export function generateKnowledge(read: ReadSource): string {
   const bibliography = load(read, 'bibliography.yaml', bibliographyEntry);
   const cards = load(read, 'protocol-cards.yaml', protocolCard);
@@ -17,7 +22,8 @@ export function generateKnowledge(read: ReadSource): string {
     return `${JSON.stringify(id)}: ${problem === 'consensus' ? 'ConsensusCard' : 'ProtocolCard'};`;
   });
   return `import type { BibliographyEntry, ConsensusCard, FailureMode, GlossaryEntry, ProtocolCard } from './entries.ts';
-export type ReferenceId = ${unionOfIds(bibliography)};
+import type { ReferenceId } from './reference-ids.generated.ts';
+export type { ReferenceId };
 export const BIBLIOGRAPHY: Readonly<Record<ReferenceId, BibliographyEntry>> = ${byId(bibliography)};
 export interface ProtocolCards { ${cardTypes.join(' ')} }
 export type ProtocolId = keyof ProtocolCards;

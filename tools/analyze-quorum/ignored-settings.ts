@@ -42,6 +42,6 @@ export function ignoredSettingNotes(
 function valuesOf(setting: Setting): readonly SettingValue[] {
   if (setting.kind === 'boolean') return [true, false];
   if (setting.kind === 'choice') return setting.options;
-  if (setting.kind === 'text') return [setting.standard, '1', '2'];
-  return [setting.min, setting.min + 1, setting.standard, setting.max];
+  if (setting.kind === 'text') return [setting.default, '1', '2'];
+  return [setting.min, setting.min + 1, setting.default, setting.max];
 }

@@ -65,10 +65,10 @@ function counterexamplePage(check: Check): string | undefined {
 }
 
 function progressOf(
-  { request, statistics: measures }: Check,
+  { request, statistics }: Check,
   { progress, elapsedMs }: CheckContext,
 ): (measures: SearchStatistics) => void {
-  const statesBefore = measures.unique;
+  const statesBefore = statistics.unique;
   const startMs = elapsedMs();
   return ({ unique, depth, frontier, bytes }) => {
     const seconds = (elapsedMs() - startMs) / 1000;
@@ -130,11 +130,11 @@ function rejectOtherArguments(resumeInput: ModelCheckToolRequest, readRequest: R
   }
 }
 
-function explainMissingCheckpoint({ termination: ending, livenessTimedOut, request }: Check): SaveResult {
+function explainMissingCheckpoint({ termination, livenessTimedOut, request }: Check): SaveResult {
   const { order, usesSleepSets } = request.search;
   if (livenessTimedOut)
     return { note: 'Liveness checking did not finish within one call: reduce the bounds or raise time_limit_ms.' };
-  if (ending !== undefined) return {};
+  if (termination !== undefined) return {};
   return {
     note: `There is no checkpoint: search ${order}${usesSleepSets ? ' with sleep_sets' : ''} cannot be continued.`,
   };

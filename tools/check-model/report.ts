@@ -19,17 +19,17 @@ import { stopReasonOf, verdictOf } from './verdict.ts';
 
 /** Requires a check that has terminated or run out of budget. */
 export function reportOf(check: Check, budget: Budget, { checkpoint, note }: SaveResult): ModelCheckReport {
-  const { finding, statistics: measures } = check;
+  const { finding, statistics } = check;
   const counterexample = finding === undefined ? undefined : counterexampleFields(check, finding);
   const stoppedBy = stopReasonOf(check, budget);
   return {
     ...verdictOf(check, budget),
     subject: check.subject.title,
-    states: statesOf(measures),
+    states: statesOf(statistics),
     exhaustive: check.isExhaustive,
     bounds: [...describeBounds(check)],
     reductions: [...describeReductions(check)],
-    expected_collisions: measures.expectedCollisions,
+    expected_collisions: statistics.expectedCollisions,
     properties: [
       ...check.properties.map((each) => propertyFields(each, counterexample)),
       ...uncheckedProperties(check),

@@ -41,9 +41,9 @@ export function withQuickBounds(input: ModelCheckToolRequest): ModelCheckToolReq
   const isCustomized = [bounds, faults, variant, settings, operations, firstSteps].some((each) => each !== undefined);
   if (protocol === undefined || isCustomized || input.properties.length > 0 || input.search !== 'breadth_first')
     return input;
-  const { defaultBounds: firstBounds } = getProtocol(protocol);
-  if (firstBounds === undefined) return input;
-  const { timeouts, lateSteps } = firstBounds;
+  const { defaultBounds } = getProtocol(protocol);
+  if (defaultBounds === undefined) return input;
+  const { timeouts, lateSteps } = defaultBounds;
   return { ...input, bounds: { timeouts, ...(lateSteps === undefined ? {} : { late_steps: lateSteps }) } };
 }
 
@@ -112,7 +112,7 @@ function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subjec
       bounds: boundsFrom(input.bounds),
       faults: faultsFrom(input.faults),
       operations: operationsFrom(definition, config, input.operations),
-      judgesHistory: definition.history(config) === 'linearizable',
+      checksHistory: definition.history(config) === 'linearizable',
       exploresIdleDeliveries: input.skip_idle_deliveries ? undefined : true,
     }),
   };

@@ -7,8 +7,8 @@ import { plural } from '../../src/kernel/format.ts';
 import type { Evidence, Reference } from '../../src/runtime/schemas/common-fields.ts';
 
 export function checkSummary(check: Check, stoppedBy: string | undefined): string {
-  const { subject, statistics: measures, finding, isExhaustive, properties, request } = check;
-  const explored = `${plural(measures.unique, 'state')} (${measures.generated} generated, depth ${measures.depth})`;
+  const { subject, statistics, finding, isExhaustive, properties, request } = check;
+  const explored = `${plural(statistics.unique, 'state')} (${statistics.generated} generated, depth ${statistics.depth})`;
   if (finding !== undefined) {
     const length = finding.actions.length - 1;
     const path = `${finding.isShortest ? 'the shortest' : 'the'} counterexample has ${plural(length, 'step')}`;
@@ -16,7 +16,7 @@ export function checkSummary(check: Check, stoppedBy: string | undefined): strin
   }
   if (!isExhaustive) {
     const reason = stoppedBy === undefined ? '' : `: ${stoppedBy}`;
-    return `${subject.title}: no violation in ${explored}, but the search is incomplete${reason}; ${measures.frontier} states remain.`;
+    return `${subject.title}: no violation in ${explored}, but the search is incomplete${reason}; ${statistics.frontier} states remain.`;
   }
   const undecided = properties.find(({ status }) => status === 'unknown');
   const lead = undecided === undefined ? '' : `${undecided.name} is undecided: ${undecided.text}. `;
@@ -89,8 +89,8 @@ export function describeReductions({ request, subject }: Check): readonly string
 }
 
 export function checkEvidence(check: Check): readonly Evidence[] {
-  const { statistics: measures, subject, isExhaustive } = check;
-  const method = `${isExhaustive ? 'exhaustive exploration within the bounds' : 'partial exploration'}: ${measures.unique} distinct states, ${measures.generated} generated, depth ${measures.depth}, ${measures.expectedCollisions.toExponential(1)} expected collisions`;
+  const { statistics, subject, isExhaustive } = check;
+  const method = `${isExhaustive ? 'exhaustive exploration within the bounds' : 'partial exploration'}: ${statistics.unique} distinct states, ${statistics.generated} generated, depth ${statistics.depth}, ${statistics.expectedCollisions.toExponential(1)} expected collisions`;
   return check.properties.flatMap(({ name, status, text }): Evidence[] => {
     if (status === 'not_judged') return [];
     const claim = status === 'violated' ? `violated: ${name}` : status === 'unknown' ? `undecided: ${name}` : name;

@@ -18,14 +18,14 @@ import { checkSummary } from './summary.ts';
 import { recordedSearch } from './variant-defaults.ts';
 
 export function verdictOf(check: Check, budget: Budget): Verdict {
-  const { statistics: measures, properties, request } = check;
+  const { statistics, properties, request } = check;
   const decided = properties.filter(
     ({ status }) => status === 'holds' || status === 'reached' || status === 'violated',
   );
   const evidence = {
     summary: checkSummary(check, stopReasonOf(check, budget)),
     basis: request.search.order === 'random_walk' ? 'sampled' : 'exhaustive',
-    exercised: { states: measures.unique, properties: decided.length },
+    exercised: { states: statistics.unique, properties: decided.length },
   } as const;
   if (check.finding !== undefined) return violated(evidence);
   // Properties that were not requested are listed in the result, but do not affect the verdict.
@@ -50,9 +50,9 @@ export function verdictOf(check: Check, budget: Budget): Verdict {
 }
 
 /** The limit that ended the search, if one did. */
-export function stopReasonOf({ termination: ending, livenessTimedOut }: Check, budget: Budget): string | undefined {
-  if (ending === undefined || livenessTimedOut) return budget.exhausted;
-  return ending.kind === 'stopped' ? ending.reason : undefined;
+export function stopReasonOf({ termination, livenessTimedOut }: Check, budget: Budget): string | undefined {
+  if (termination === undefined || livenessTimedOut) return budget.exhausted;
+  return termination.kind === 'stopped' ? termination.reason : undefined;
 }
 
 /** The search found no violation, so a seeded bug counts as exercised only if a property excluded by `only` fails. */

@@ -117,7 +117,7 @@ function renderDiagrams(
   const { lanes, steps } = lanesOf(search.model.machine, trace);
   const labeledSteps = steps.map((step, index) => ({ ...step, text: textOf(trace[index] as TraceStep, index) }));
   const { name } = search.model.specification;
-  const diagram = { title: name, breach: summary, property, lanes, steps: labeledSteps, ...defined({ backTo }) };
+  const diagram = { title: name, violation: summary, property, lanes, steps: labeledSteps, ...defined({ backTo }) };
   showPage?.(renderStepsPage(diagram));
   return {
     ...(include.includes('diagram') && { diagram: sequenceOf({ lanes, steps }, labeledSteps, summary) }),

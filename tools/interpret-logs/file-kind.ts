@@ -25,10 +25,10 @@ const QUOTED_MESSAGES_MIN = 3;
 
 /** Whether the name or the first line marks documentation, settings or source code, and the content agrees. */
 export function isDocument(log: SourceLog, start: string): boolean {
-  const { name, lines, timestamped, recognized: recognised } = log;
+  const { name, lines, timestamped, recognized } = log;
   // Prose can match a known message by chance, but it has no timestamps.
   const isLogLike =
-    Math.min(timestamped, recognised) >= QUOTED_MESSAGES_MIN || timestamped > lines * TIMESTAMPED_SHARE_MIN;
+    Math.min(timestamped, recognized) >= QUOTED_MESSAGES_MIN || timestamped > lines * TIMESTAMPED_SHARE_MIN;
   return lines > 0 && !isLogLike && (DOCUMENT_NAME.test(name) || DOCUMENT_START.test(start));
 }
 

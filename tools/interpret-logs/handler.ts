@@ -187,7 +187,7 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
   return {
     lines: sum(({ lines }) => lines),
     parsed: sum(({ timestamped }) => timestamped),
-    recognized: sum(({ recognized: recognised }) => recognised),
+    recognized: sum(({ recognized }) => recognized),
     sources: writers.flatMap(({ name, sources, writer, firstMs, lastMs }) =>
       sources.map((source) => ({
         source: logs[source]?.name ?? '',

@@ -105,7 +105,7 @@ function incidentDiagram(
 function diagramEvents(
   incident: Situation,
   assignLanes: <T extends { readonly node: number }>(all: readonly T[]) => T[],
-): Pick<DiagramIncident, 'events' | 'eventsLeftOut'> {
+): Pick<DiagramIncident, 'events' | 'omittedEvents'> {
   const { names } = incident.names;
   const key = keyEvents(incident);
   const keySet = new Set<unknown>(key);

@@ -45,9 +45,7 @@ function fileNotes({ logs, unread }: LogSources, { writers }: Incident): readonl
   const skipped = [...groupBy([...unread, ...ignored], ({ reason }) => reason)].map(
     ([reason, files]) => `${namesOf(files)} (${reason})`,
   );
-  const unknown = logs.filter(
-    ({ lines, recognized: recognised }, source) => lines > 0 && recognised === 0 && analyzed.has(source),
-  );
+  const unknown = logs.filter(({ lines, recognized }, source) => lines > 0 && recognized === 0 && analyzed.has(source));
   const folder = commonFolder([...logs, ...unread].map(({ name }) => name));
   return [
     ...(skipped.length === 0 ? [] : [`Not analyzed: ${shortened(skipped).join('; ')}.`]),
@@ -72,7 +70,7 @@ function nameNotes({ nodeNames }: LogSources, { writers }: Incident): readonly s
 }
 
 function systemNotes({ system }: LogRequest, { logs }: Incident): readonly string[] {
-  const isUnmatched = system !== undefined && logs.every(({ recognized: recognised }) => recognised === 0);
+  const isUnmatched = system !== undefined && logs.every(({ recognized }) => recognized === 0);
   return isUnmatched ? ['No line is a known message of the given system; omit system to detect it.'] : [];
 }
 

@@ -121,8 +121,8 @@ function reorderingRows(): Row[] {
   });
 }
 
-function outcomeOf({ isCorrect: isRight, requests }: BranchRun): Row['outcome'] {
-  if (!isRight) return 'inconsistent';
+function outcomeOf({ isCorrect, requests }: BranchRun): Row['outcome'] {
+  if (!isCorrect) return 'inconsistent';
   return requests.includes('confirm') ? 'committed' : 'aborted';
 }
 

@@ -22,21 +22,16 @@ export function gatherSimulationEvidence({ prepared, runs, metrics, invariants, 
   return [...propertyEvidence, ...(example === undefined ? [] : [shrinkingEvidence(example)])];
 }
 
-function shrinkingEvidence({
-  request,
-  violation: broken,
-  runs,
-  isMinimal,
-}: NonNullable<Findings['example']>): Evidence {
+function shrinkingEvidence({ request, violation, runs, isMinimal }: NonNullable<Findings['example']>): Evidence {
   return {
     kind: 'simulation',
     claim: isMinimal
-      ? `this run violates ${broken.property}, and no fault or operation can be removed`
-      : `this run violates ${broken.property}`,
+      ? `this run violates ${violation.property}, and no fault or operation can be removed`
+      : `this run violates ${violation.property}`,
     method:
       request.schedule === undefined
         ? `delta debugging over faults, then operations, then times: ${plural(runs, 'additional run')}`
         : 'the given schedule, step by step',
-    result: broken.text,
+    result: violation.text,
   };
 }

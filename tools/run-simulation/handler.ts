@@ -61,7 +61,7 @@ export async function handleRunSimulation(
     protocol: prepared.definition.title,
     nodes: [...prepared.names],
     runs_done: countFinished(runs),
-    runs_broken: runs.filter(({ violations: broken }) => broken.length > 0).length,
+    runs_broken: runs.filter(({ violations }) => violations.length > 0).length,
     invariants: invariants.map((each) => ({ ...defined({ ...each }) })),
     metrics: metricsFields(metrics, displayed),
     ...renderRun(displayed, prepared, verdict, input),
@@ -131,7 +131,7 @@ async function runAll(
 }
 
 function firstViolation(runs: readonly RunSummary[]): { readonly seed: number; readonly property: string } | undefined {
-  const run = runs.find(({ violations: broken }) => broken.length > 0);
+  const run = runs.find(({ violations }) => violations.length > 0);
   const property = run?.violations[0]?.property;
   return run === undefined || property === undefined ? undefined : { seed: run.seed, property };
 }

@@ -26,7 +26,7 @@ export function simulationVerdict(findings: Findings, summary: string): Verdict 
     fault_kinds: new Set(runs.flatMap(({ effectiveFaults }) => effectiveFaults)).size,
   };
   const evidence = { summary, basis: 'sampled', exercised } as const;
-  if (runs.some(({ violations: broken }) => broken.length > 0)) return violated(evidence);
+  if (runs.some(({ violations }) => violations.length > 0)) return violated(evidence);
   if (isIncomplete(request, runs)) return unknown(evidence);
   const undecided = invariants.find(({ verdict, kind }) => verdict === 'unknown' && kind !== 'sometimes');
   if (undecided !== undefined)

@@ -1,6 +1,6 @@
 /**
  * Measures how often each seeded bug is caught, in simulated time, where a ten-second run takes half a second.
- * `scripts/judge-trials.ts` prints the same table for real processes.
+ * `scripts/evaluate-harness.ts` prints the same table for real processes.
  */
 import { describe, expect, test } from 'vitest';
 import { SEEDED_BUGS } from '../../src/engines/harness/testdata/seeded-bugs.ts';

@@ -55,10 +55,10 @@ export function handleTuneTimeouts(request: TimeoutRequest, budget: Budget): Tim
       election_timeout_min_ms: rounded(timeoutMinMs),
       election_timeout_max_ms: rounded(timeoutMaxMs),
       ...defined({ leader_lease_ms: lease?.durationMs }),
-      settings: system.settings.map(({ name, defaultValue: standard }) => ({
+      settings: system.settings.map(({ name, defaultValue }) => ({
         name,
-        value: tuned.settings.values.get(name) ?? standard,
-        default: standard,
+        value: tuned.settings.values.get(name) ?? defaultValue,
+        default: defaultValue,
       })),
     },
     config: { file: system.config.file, content: configOf(system, tuned) },
@@ -122,11 +122,8 @@ function suspicionEvidence(perDay: number, followers: number): TimeoutReport['ev
   };
 }
 
-function rejectTwoVoters(
-  { title, hasExternalCoordinator: decidedElsewhere }: ElectionSystem,
-  { nodes }: TimeoutRequest,
-): void {
-  if (nodes > 2 || decidedElsewhere) return;
+function rejectTwoVoters({ title, hasExternalCoordinator }: ElectionSystem, { nodes }: TimeoutRequest): void {
+  if (nodes > 2 || hasExternalCoordinator) return;
   fail('input/invalid', {
     message: `${title} cannot fail over with two members: the survivor is not a majority, regardless of the timeouts`,
     path: 'nodes',
@@ -198,13 +195,13 @@ interface LeaseCheck {
 }
 
 function leaseOf(
-  { lease, voteHoldoff: quiet, timeout }: ElectionSystem,
+  { lease, voteHoldoff, timeout }: ElectionSystem,
   { settings }: TunedTimeouts,
   driftPpm: number,
 ): LeaseCheck | undefined {
   if (lease === undefined) return undefined;
   const durationMs = settings.duration(lease);
-  const holdoffMs = settings.duration(quiet ?? timeout);
+  const holdoffMs = settings.duration(voteHoldoff ?? timeout);
   const longestMs = longestSafeLeaseMs(holdoffMs, driftPpm);
   return {
     durationMs,

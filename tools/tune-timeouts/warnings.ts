@@ -88,12 +88,12 @@ function limitText({ title, source }: ElectionSystem, { name, min = 1, max }: Se
 /** Formats a rule, e.g. `etcd requires election-timeout to be at least 5 × heartbeat-interval`. */
 export function ruleText(
   { title }: Pick<ElectionSystem, 'title'>,
-  { setting, atLeast, strictly, isRecommendation: isAdvice }: Rule,
+  { setting, atLeast, strictly, isRecommendation }: Rule,
 ): string {
   const sum = Object.entries(atLeast).map(([name, times]) => {
     if (name === 'ms') return `${times} ms`;
     return times === 1 ? name : `${times} × ${name}`;
   });
   const limit = `${strictly ? 'above' : 'at least'} ${sum.join(' + ')}`;
-  return isAdvice ? `${setting} should be ${limit}` : `${title} requires ${setting} to be ${limit}`;
+  return isRecommendation ? `${setting} should be ${limit}` : `${title} requires ${setting} to be ${limit}`;
 }

@@ -39,7 +39,7 @@ export async function serveInProcess(
     // HTTP callers may be remote, so the working directory is not exposed to them by default.
     fileRoots: fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []),
     programsFolder,
-    longTools: listedTools.tools.filter(({ isLongRunning: takesLong }) => takesLong === true).map(({ name }) => name),
+    longTools: listedTools.tools.filter(({ isLongRunning }) => isLongRunning === true).map(({ name }) => name),
   });
   const base: BaseDependencies = {
     registry: programsFolder === undefined ? withoutPrograms(listedTools) : listedTools,

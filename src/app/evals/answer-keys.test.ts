@@ -32,7 +32,7 @@ test('the listed tool calls answer every covered case, even with brief results',
   const executor = withSimulatedPrograms((programs) =>
     createInProcessExecutor({ registry, runs, files, nowMs, programs }),
   );
-  const { results, skipped: leftOut } = await runEvals({
+  const { results, skipped } = await runEvals({
     cases,
     directory,
     nowMs,
@@ -43,7 +43,7 @@ test('the listed tool calls answer every covered case, even with brief results',
     store: openResultStore(),
     signal: new AbortController().signal,
   });
-  expect(leftOut).toEqual([]);
+  expect(skipped).toEqual([]);
   // Settings for a program that is not installed cannot be checked.
   const checked = results.filter(({ fields }) => !fields.some(({ unchecked }) => unchecked));
   expect(checked.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')).toEqual([]);

@@ -39,18 +39,18 @@ export function effortByFamily(results: readonly EvalResult[]): FamilyEffort[] {
       const answers = familyResults.filter((each) => each.arm === arm);
       const [summary] = summarize(answers);
       if (summary === undefined || summary.asked === 0) return [];
-      const { correct: right, asked, interval } = summary;
+      const { correct, asked, interval } = summary;
       const correctEffort = meanEffort(answers.filter(({ outcome }) => outcome === 'passed'));
       const incorrectEffort = meanEffort(answers.filter(({ outcome }) => outcome === 'failed'));
       return [
         {
           family,
           arm,
-          right,
+          right: correct,
           asked,
           interval,
-          ofRight: correctEffort,
-          ofWrong: incorrectEffort,
+          correctEffort,
+          incorrectEffort,
         },
       ];
     });

@@ -19,7 +19,7 @@ test('an evaluation started by 0.1.0 resumes without asking again', async () => 
   const path = join(directory, 'results.jsonl');
   copyFileSync(join(STORED, 'results.jsonl'), path);
   const asked: string[] = [];
-  const { results, skipped: leftOut } = await runEvals({
+  const { results, skipped } = await runEvals({
     arms: [
       {
         name: 'offline',
@@ -40,7 +40,7 @@ test('an evaluation started by 0.1.0 resumes without asking again', async () => 
     signal: new AbortController().signal,
     nowMs: () => 0,
   });
-  expect({ asked, leftOut }).toEqual({ asked: [], leftOut: [] });
+  expect({ asked, skipped }).toEqual({ asked: [], skipped: [] });
   expect(results).toMatchObject([{ case: 'quorum-two-nodes', outcome: 'passed', answer: { quorum: 2, tolerated: 0 } }]);
 });
 

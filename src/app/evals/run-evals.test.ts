@@ -62,7 +62,7 @@ test('with a limit of zero nothing is sent, and the skipped questions are report
   const arm = armOf('model', CORRECT);
   expect(await run({ arms: [arm], spendUsdMax: 0 })).toEqual({
     results: [],
-    leftOut: ['spent', 'spent', 'spent'],
+    skipped: ['spent', 'spent', 'spent'],
     spentUsd: 0,
   });
   expect(arm.asked).toEqual([]);
@@ -111,7 +111,7 @@ test('failed requests do not count, and are repeated', async () => {
   const failing = { ...CORRECT, two: { failure: 'overloaded', isInfrastructure: true }, three: { failure: 'gave up' } };
   const { results } = await run({ arms: [armOf('model', failing)], store });
   expect(results.map(({ outcome }) => outcome)).toEqual(['passed', 'error', 'failed']);
-  expect(summarize(results)).toMatchObject([{ asked: 2, right: 1, errors: 1 }]);
+  expect(summarize(results)).toMatchObject([{ asked: 2, correct: 1, errors: 1 }]);
   const again = armOf('model', CORRECT);
   await run({ arms: [again], store });
   expect(again.asked).toEqual(['two']);
@@ -121,9 +121,9 @@ test('stops an arm after repeated failed requests, and keeps its results', async
   const path = join(directory, 'refused.jsonl');
   const rejected = { failure: 'the key is refused', isInfrastructure: true };
   const failing = armOf('model', { one: rejected, two: rejected, three: rejected });
-  const { results, skipped: leftOut } = await run({ arms: [failing], repeats: 2, store: openResultStore(path) });
+  const { results, skipped } = await run({ arms: [failing], repeats: 2, store: openResultStore(path) });
   expect(results.map(({ because }) => because)).toEqual(Array(3).fill('the key is refused'));
-  expect(leftOut).toEqual(Array(3).fill('arm_failed'));
+  expect(skipped).toEqual(Array(3).fill('arm_failed'));
   expect(readResults(path)).toEqual(results);
   const fixed = armOf('model', CORRECT);
   await run({ arms: [fixed], repeats: 2, store: openResultStore(path) });
@@ -142,9 +142,9 @@ test('an interruption keeps all answers, and does not count the question in flig
       return id === 'two' ? { steps: [], costUsd: 1, failure: 'stopped' } : { steps: [], costUsd: 1, answer: { n: 1 } };
     },
   };
-  const { results, skipped: leftOut } = await run({ arms: [arm], signal: controller.signal });
+  const { results, skipped } = await run({ arms: [arm], signal: controller.signal });
   expect(results.map(({ outcome }) => outcome)).toEqual(['passed', 'error']);
-  expect(leftOut).toEqual(['interrupted']);
+  expect(skipped).toEqual(['interrupted']);
 });
 
 test('compares two arms on the questions that both answered', async () => {
@@ -155,8 +155,8 @@ test('compares two arms on the questions that both answered', async () => {
   expect(resultsOf('b')).toHaveLength(3);
   expect(compareResults(resultsOf('a'), resultsOf('b'))).toEqual({
     common: 2,
-    rightA: 2,
-    rightB: 1,
+    correctA: 2,
+    correctB: 1,
     onlyA: ['one'],
     onlyB: [],
     pValue: 1,
@@ -197,7 +197,7 @@ test('an answer that cannot be checked counts as an error and is not requested a
     for (const _ of ['first', 'again']) {
       const { results } = await run({ cases, arms: [arm], store });
       expect(results.map(({ outcome }) => outcome)).toEqual(cases.map(() => 'error'));
-      expect(summarize(results)).toMatchObject([{ asked: 0, right: 0, errors: cases.length }]);
+      expect(summarize(results)).toMatchObject([{ asked: 0, correct: 0, errors: cases.length }]);
       expect(arm.asked).toHaveLength(cases.length);
     }
   } finally {

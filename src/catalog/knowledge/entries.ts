@@ -4,7 +4,7 @@
  * Runtime code imports only the types from this module.
  */
 import * as z from 'zod';
-import type { ReferenceId } from './knowledge.generated.ts';
+import type { ReferenceId } from './reference-ids.generated.ts';
 
 /** Deeply readonly, because all calls share the entries. */
 type DeepReadonly<Entry> = { readonly [Name in keyof Entry]: DeepReadonly<Entry[Name]> };

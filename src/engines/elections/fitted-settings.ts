@@ -35,7 +35,7 @@ export function fitSettings(
     if (atMost !== undefined) values.set(name, Math.min(values.get(name) ?? 0, Math.floor(duration(atMost))));
   }
   // Repair required rules that rounding violated. With overrides, violations are only reported.
-  for (const rule of rules.filter(({ setting, isRecommendation: isAdvice }) => !isAdvice && !(setting in overrides))) {
+  for (const rule of rules.filter(({ setting, isRecommendation }) => !isRecommendation && !(setting in overrides))) {
     const { max = Number.POSITIVE_INFINITY } = settings.find(({ name }) => name === rule.setting) ?? {};
     const next = (): number => (values.get(rule.setting) ?? 0) + 1;
     while (!isSatisfied(rule, duration) && next() <= max && Object.keys(overrides).length === 0)
@@ -52,8 +52,8 @@ function scaleSetting(setting: Setting, factor: number, isTimeout: boolean): num
 }
 
 /** The value before scaling: the production recommendation, or else the default. */
-export function baselineOf({ production, defaultValue: standard }: Setting): number {
-  return production ?? standard;
+export function baselineOf({ production, defaultValue }: Setting): number {
+  return production ?? defaultValue;
 }
 
 export function timeWindow(

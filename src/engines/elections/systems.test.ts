@@ -19,9 +19,9 @@ describe.each(productsWith('elections'))('$id', (system) => {
 
   test('satisfies its required rules at any scale within its limits', () => {
     for (let factor = 0.05; factor < 20; factor *= 1.037) {
-      const { violatedRules: broken, clamped } = fitSettings(system, factor);
+      const { violatedRules, clamped } = fitSettings(system, factor);
       if (clamped.length === 0)
-        expect([factor, broken.filter(({ isRecommendation: isAdvice }) => !isAdvice)]).toEqual([factor, []]);
+        expect([factor, violatedRules.filter(({ isRecommendation }) => !isRecommendation)]).toEqual([factor, []]);
     }
   });
 
@@ -45,7 +45,7 @@ describe.each(productsWith('elections'))('$id', (system) => {
     expect(used.filter((name) => ![...names, 'ms', 'round_trip', 'heartbeat'].includes(name))).toEqual([]);
     const written = [...system.config.text.matchAll(/\{([\w.-]+)\}/g)].map(([, name]) => name);
     expect(written.filter((name) => !names.includes(name ?? ''))).toEqual([]);
-    const scaling = system.settings.filter(({ scalesWithLatency: grows }) => grows).map(({ name }) => name);
+    const scaling = system.settings.filter(({ scalesWithLatency }) => scalesWithLatency).map(({ name }) => name);
     expect(written).toEqual(expect.arrayContaining(scaling));
   });
 });

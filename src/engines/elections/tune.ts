@@ -68,7 +68,7 @@ export function exceedsNetworkLimit({ network }: ElectionSystem, { medianMs, p99
 
 /** The ratio of the defaults to the production recommendations. */
 function defaultsFactor({ settings }: ElectionSystem): number {
-  return Math.max(...settings.map(({ defaultValue: standard, production = standard }) => standard / production));
+  return Math.max(...settings.map(({ defaultValue, production = defaultValue }) => defaultValue / production));
 }
 
 /** Only generic Raft has a setting for the maximum timeout; products derive it by their own rule. */

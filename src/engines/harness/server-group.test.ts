@@ -34,8 +34,8 @@ async function startGroup() {
           if (from !== to && !isOpen(() => started[from ?? -1])) closed.push(`${from ?? '?'}>${to}`);
         }
       };
-      const idle = { keepAnswersAfter: () => {}, endConnections: () => {}, close: () => {} };
-      return Promise.resolve({ ...idle, port: 1, accepted: 2, silenced: 0, refresh });
+      const idle = { holdResponsesAfter: () => {}, closeConnections: () => {}, close: () => {} };
+      return Promise.resolve({ ...idle, port: 1, accepted: 2, blackholed: 0, refresh });
     },
   };
   const latency = { meanMs: 0, distribution: 'constant' } as const;

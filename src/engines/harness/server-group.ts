@@ -232,7 +232,7 @@ export class ServerGroup implements Cluster {
   }
 
   private silenced(): number {
-    return this.relays.reduce((sum, { blackholed: silenced }) => sum + silenced, 0);
+    return this.relays.reduce((sum, { blackholed }) => sum + blackholed, 0);
   }
 
   /** There is one client process per client and server. A process that has exited is restarted. */

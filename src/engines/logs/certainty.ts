@@ -52,7 +52,7 @@ export function earliestOnset({ nodes, fromMs, untilMs }: Finding, { faults }: S
 }
 
 /**
- * Measured accuracy of findings on mutations of known incidents (see `scripts/judge-logs.ts`). `doubted` applies to a
+ * Measured accuracy of findings on mutations of known incidents (see `scripts/evaluate-logs.ts`). `doubted` applies to a
  * downgraded comparison of logs, and `possible` to circumstantial evidence.
  */
 const CONFIDENCE = { sureMin: 0.9, doubted: 0.65, possible: 0.4 } as const;

@@ -1,6 +1,6 @@
 /**
  * Tests robustness on mutations of the recorded incidents (see `testdata/cuts.ts`). The expected cause is that of the
- * complete incident. A result may be inconclusive, but must almost never be confidently wrong. `scripts/judge-logs.ts`
+ * complete incident. A result may be inconclusive, but must almost never be confidently wrong. `scripts/evaluate-logs.ts`
  * prints the rates, also for other incidents.
  */
 import { describe, expect, test } from 'vitest';

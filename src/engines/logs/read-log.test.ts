@@ -107,10 +107,10 @@ test('stores the first repeats of an event and only counts the rest', () => {
 });
 
 test('counts unrecognized lines by shape, with their first and last line numbers', () => {
-  const { shapes, recognized: recognised } = read('job 1 of a ended\nnothing\njob 22 of a ended');
+  const { shapes, recognized } = read('job 1 of a ended\nnothing\njob 22 of a ended');
   expect(shapes.map(({ shape, count, firstLine, lastLine }) => [shape.text, count, firstLine, lastLine])).toEqual([
     ['job <*> of a ended', 2, 1, 3],
     ['nothing', 1, 2, 2],
   ]);
-  expect(recognised).toBe(0);
+  expect(recognized).toBe(0);
 });

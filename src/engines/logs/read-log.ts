@@ -287,7 +287,7 @@ class LogReader {
   }
 
   finish(name: string): SourceLog {
-    const { line: lines, timestamped, recognized: recognised } = this;
+    const { line: lines, timestamped, recognized } = this;
     const { events } = this.events;
     const shapes = [...this.shapes.values()]
       .filter(({ count }) => count > 0)
@@ -297,7 +297,7 @@ class LogReader {
       name,
       lines,
       timestamped,
-      recognized: recognised,
+      recognized,
       writers,
       events,
       aliases: [...this.aliases.values()],

@@ -1,5 +1,5 @@
 /**
- * The thresholds for parsing and diagnosing logs. They were tuned on logs from real clusters; `scripts/judge-logs.ts`
+ * The thresholds for parsing and diagnosing logs. They were tuned on logs from real clusters; `scripts/evaluate-logs.ts`
  * measures the effect of a change. Size limits are defined next to the code that they bound.
  */
 

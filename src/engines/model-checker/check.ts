@@ -72,12 +72,14 @@ export class Check {
 
   /** Whether work remains that a new check could resume from a checkpoint. */
   get canResume(): boolean {
-    const { explorer, termination: ending, statistics: measures } = this;
+    const { explorer, termination, statistics } = this;
     if (explorer.save === undefined) return false;
-    if (ending === undefined) return true;
+    if (termination === undefined) return true;
     // If this call already spent its whole budget on liveness, resuming with the same budget would fail again.
     if (this.livenessTimedOut) return this.hadFrontier;
-    return ending.kind === 'stopped' && measures.frontier > 0 && measures.unique >= this.request.search.statesMax;
+    return (
+      termination.kind === 'stopped' && statistics.frontier > 0 && statistics.unique >= this.request.search.statesMax
+    );
   }
 
   /** Writes a checkpoint. Requires `canResume`, and must be called before the findings are read. */
@@ -155,8 +157,8 @@ export class Check {
 
   /** Whether every state within the bounds was explored. */
   get isExhaustive(): boolean {
-    const { termination: ending, statistics: measures } = this;
-    return ending?.kind === 'exhausted' || (ending?.kind === 'violated' && measures.frontier === 0);
+    const { termination, statistics } = this;
+    return termination?.kind === 'exhausted' || (termination?.kind === 'violated' && statistics.frontier === 0);
   }
 
   get properties(): readonly PropertyResult[] {

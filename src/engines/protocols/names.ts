@@ -15,6 +15,6 @@ export const settingNames = ({ settings }: Pick<AnyDefinition, 'settings'>): str
 
 function settingName(setting: Setting): string {
   if (setting.kind !== 'choice') return `${setting.name}=${setting.default}`;
-  const others = setting.options.filter((option) => option !== setting.standard);
-  return `${setting.name}=${setting.standard} (or ${others.join(', ')})`;
+  const others = setting.options.filter((option) => option !== setting.default);
+  return `${setting.name}=${setting.default} (or ${others.join(', ')})`;
 }

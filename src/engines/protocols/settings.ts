@@ -12,13 +12,13 @@ export type Setting =
   | (SettingInfo & { readonly kind: 'boolean'; readonly default: boolean })
   | (SettingInfo & {
       readonly kind: 'integer' | 'number';
-      readonly standard: number;
+      readonly default: number;
       readonly min: number;
       readonly max: number;
     })
-  | (SettingInfo & { readonly kind: 'choice'; readonly standard: string; readonly options: readonly string[] })
+  | (SettingInfo & { readonly kind: 'choice'; readonly default: string; readonly options: readonly string[] })
   /** A free-form string that the protocol's `configure` parses. `form` describes the accepted syntax. */
-  | (SettingInfo & { readonly kind: 'text'; readonly standard: string; readonly form: string });
+  | (SettingInfo & { readonly kind: 'text'; readonly default: string; readonly form: string });
 
 export type SettingValue = boolean | number | string;
 
@@ -54,11 +54,11 @@ export function flag(name: string, defaultValue: boolean): Described<Flag> {
 }
 
 export function integer(name: string, defaultValue: number, [min, max]: Range): Described<Numeric> {
-  return (description) => ({ name, kind: 'integer', standard: defaultValue, min, max, description });
+  return (description) => ({ name, kind: 'integer', default: defaultValue, min, max, description });
 }
 
 export function decimal(name: string, defaultValue: number, [min, max]: Range): Described<Numeric> {
-  return (description) => ({ name, kind: 'number', standard: defaultValue, min, max, description });
+  return (description) => ({ name, kind: 'number', default: defaultValue, min, max, description });
 }
 
 /** The default is the first option unless specified. */
@@ -67,7 +67,7 @@ export function choice<const Word extends string>(
   options: readonly [Word, ...Word[]],
   defaultValue: Word = options[0],
 ): Described<Choice<Word>> {
-  return (description) => ({ name, kind: 'choice', standard: defaultValue, options, description });
+  return (description) => ({ name, kind: 'choice', default: defaultValue, options, description });
 }
 
 /** Returns the config fields that are copied directly from settings. */

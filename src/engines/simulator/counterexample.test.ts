@@ -22,7 +22,7 @@ const REQUEST: SimulationRequest = {
 };
 
 function firstFailingRun(request: SimulationRequest): RunSummary & { readonly violation: PropertyViolation } {
-  const failing = simulateRequest(request, budget()).find(({ violations: broken }) => broken.length > 0);
+  const failing = simulateRequest(request, budget()).find(({ violations }) => violations.length > 0);
   const [violation] = failing?.violations ?? [];
   if (failing === undefined || violation === undefined) throw new Error('no run violated a property');
   return { ...failing, violation };
@@ -71,10 +71,10 @@ test('the shrunk run replays from its token with the same message, and shrinks n
 });
 
 test('the trace is complete up to the violation', () => {
-  const { trace, violation: broken } = shrunk;
+  const { trace, violation } = shrunk;
   expect(trace.omitted).toBe(0);
   expect(trace.events.filter(({ kind }) => kind === 'invoke').length).toBeGreaterThan(0);
-  expect(trace.endUs).toBeGreaterThanOrEqual((broken.atMs ?? 0) * 1000);
+  expect(trace.endUs).toBeGreaterThanOrEqual((violation.atMs ?? 0) * 1000);
 });
 
 test('shrinking is deterministic', () => {

@@ -35,7 +35,7 @@ describe.each(SEEDED_BUG_SEARCHES)('$name', (search) => {
   test(`the correct version survives ${SURVIVED_RUNS} runs of the same search`, () => {
     const runs = simulate(prepare(search.fixed), stepBudget(BUDGET), { count: SURVIVED_RUNS });
     expect(runs).toHaveLength(SURVIVED_RUNS);
-    expect(runs.flatMap(({ seed, violations: broken }) => broken.map((each) => ({ seed, ...each })))).toEqual([]);
+    expect(runs.flatMap(({ seed, violations }) => violations.map((each) => ({ seed, ...each })))).toEqual([]);
   });
 });
 
@@ -45,20 +45,20 @@ test('the search and shrinking results match the snapshot', async () => {
     '# Faults and operations are counted before and after shrinking.',
     '',
   ];
-  const rows = results.flatMap(({ name, seed, reduced: { request, before, after, violation: broken } }) => [
+  const rows = results.flatMap(({ name, seed, reduced: { request, before, after, violation } }) => [
     `${name}: ${request.nodes} nodes`,
     `  seed ${seed}; faults ${before.faults} -> ${after.faults}, operations ${before.operations} -> ${after.operations}, ${request.durationMs} ms`,
-    `  ${broken.property}: ${broken.text}`,
+    `  ${violation.property}: ${violation.text}`,
     '',
   ]);
   await expect([...header, ...rows].join('\n')).toMatchFileSnapshot('testdata/seeded-bugs.txt');
 });
 
 test('each search targets a property of its protocol, or linearizability', () => {
-  for (const { name, request, violates: breaks } of SEEDED_BUG_SEARCHES) {
+  for (const { name, request, violates } of SEEDED_BUG_SEARCHES) {
     const { definition, config } = prepare(request);
     const own = definition.protocol.properties(config).map((property) => property.name);
-    expect([name, [...own, 'linearizability']]).toEqual([name, expect.arrayContaining([breaks])]);
+    expect([name, [...own, 'linearizability']]).toEqual([name, expect.arrayContaining([violates])]);
   }
 });
 
@@ -73,12 +73,12 @@ test('a failover loses and counts acknowledged writes with asynchronous replicat
   expect(synchronous?.map(lostWrites)).toEqual(Array.from({ length: 50 }, () => 0));
 });
 
-function searchFor({ request, violates: breaks }: SeededBugSearch): number | undefined {
+function searchFor({ request, violates }: SeededBugSearch): number | undefined {
   const prepared = prepare(request);
   const budget = stepBudget(BUDGET);
   for (let first = 0; first < request.runs; first++) {
     const [summary] = simulate(prepared, budget, { first, count: 1 });
-    if (summary?.violations.some(({ property }) => property === breaks) === true) return summary.seed;
+    if (summary?.violations.some(({ property }) => property === violates) === true) return summary.seed;
   }
   return undefined;
 }

@@ -27,9 +27,9 @@ export const SEEDED_BUG_SEARCHES: readonly SeededBugSearch[] = PROTOCOLS.flatMap
 
 function searchOf(
   { name: protocol }: AnyDefinition,
-  { name: variant, violates: breaks, search }: SeededBug<unknown>,
+  { name: variant, violates, search }: SeededBug<unknown>,
 ): SeededBugSearch {
-  const { settings = {}, correctSettings: right = {}, workload } = search;
+  const { settings = {}, correctSettings = {}, workload } = search;
   const base: SimulationRequest = {
     ...DEFAULT_REQUEST,
     protocol,
@@ -46,8 +46,8 @@ function searchOf(
   };
   return {
     name: `${protocol}/${variant}`,
-    violates: search.violates ?? breaks,
+    violates: search.violates ?? violates,
     request: { ...base, settings, variant },
-    fixed: { ...base, settings: { ...settings, ...right } },
+    fixed: { ...base, settings: { ...settings, ...correctSettings } },
   };
 }

@@ -53,7 +53,7 @@ export function simulateRequest(
   return simulate(prepare(request), budget, options);
 }
 
-function describeProgress({ seed, violations: broken, events }: RunSummary): string {
-  const outcome = broken[0] === undefined ? 'all properties hold' : `violated ${broken[0].property}`;
+function describeProgress({ seed, violations, events }: RunSummary): string {
+  const outcome = violations[0] === undefined ? 'all properties hold' : `violated ${violations[0].property}`;
   return `seed ${seed}: ${events} events, ${outcome}`;
 }

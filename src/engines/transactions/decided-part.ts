@@ -12,7 +12,7 @@ export function decidedPart(
   pattern: PatternName,
   steps: readonly Step[],
 ): { readonly decided: readonly Step[]; readonly afterwards: readonly Step[] } {
-  const end = 1 + steps.findLastIndex(({ hasExternalEffect: isOutside, kind }) => !isOutside || kind !== 'retriable');
+  const end = 1 + steps.findLastIndex(({ hasExternalEffect, kind }) => !hasExternalEffect || kind !== 'retriable');
   return TWO_PHASE_PATTERNS.has(pattern) && end > 0
     ? { decided: steps.slice(0, end), afterwards: steps.slice(end) }
     : { decided: steps, afterwards: [] };

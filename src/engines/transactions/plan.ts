@@ -96,7 +96,13 @@ function prepareActivity(step: Step): Activity {
 
 function decisionActivity([first]: readonly Step[]): Activity {
   const name = 'log the commit';
-  const coordinator = { participant: 'coordinator', action: name, dependsOn: [], isOutside: false, isKindGiven: true };
+  const coordinator = {
+    participant: 'coordinator',
+    action: name,
+    dependsOn: [],
+    hasExternalEffect: false,
+    isKindGiven: true,
+  };
   return activity({ ...coordinator, name, kind: 'pivot', ...(first?.timeoutMs && { timeoutMs: first.timeoutMs }) });
 }
 

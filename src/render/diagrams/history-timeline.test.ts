@@ -70,7 +70,7 @@ function layoutErrors(history: DiagramHistory): string[] {
 
 test('bars respect real-time order, and effects lie in order within their bars', () => {
   const rng = createPrng(42);
-  const shape = { operations: 10, processes: 4, openOneIn: 6, spoiltOneIn: 2 };
+  const shape = { operations: 10, processes: 4, openOneIn: 6, faultyOneIn: 2 };
   const histories = RANDOM_OBJECTS.flatMap((object) =>
     Array.from({ length: 12 }, () => toDiagramHistory(randomHistory(rng, object, shape), object)),
   );

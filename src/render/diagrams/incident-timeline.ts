@@ -94,13 +94,13 @@ export function incidentLanes(fullIncident: DiagramIncident, title: string): Lan
 }
 
 function subtitleOf(incident: DiagramIncident): string {
-  const { fromMs, untilMs, wholeFromMs, wholeUntilMs, nodes, omittedEvents: eventsLeftOut } = incident;
+  const { fromMs, untilMs, wholeFromMs, wholeUntilMs, nodes, omittedEvents } = incident;
   const isWhole = fromMs <= wholeFromMs && untilMs >= wholeUntilMs;
   const timeOf = (ms: number): string => formatTimestamp(ms).slice(0, 19).replace('T', ' ');
   const logs = `The logs cover ${timeOf(wholeFromMs)} to ${timeOf(wholeUntilMs)} UTC.`;
   const omitted = [
     ...(nodes.length > NODES_MAX ? [` Nodes not shown: ${nodes.length - NODES_MAX}.`] : []),
-    ...(eventsLeftOut > 0 ? [` Events not shown: ${formatThousands(eventsLeftOut)}.`] : []),
+    ...(omittedEvents > 0 ? [` Events not shown: ${formatThousands(omittedEvents)}.`] : []),
   ].join('');
   return isWhole ? `${logs}${omitted}` : `${logs} The diagram shows the time around the cause.${omitted}`;
 }

@@ -48,8 +48,8 @@ export function renderShiviz(trace: DiagramTrace, eventsMax = EVENTS_MAX): Shivi
     }
   }
   network.deliverAll();
-  const leftOut = Math.max(0, count - eventsMax);
-  return { log: lines.map((line) => `${line}\n`).join(''), events: count - leftOut, omitted: leftOut };
+  const omitted = Math.max(0, count - eventsMax);
+  return { log: lines.map((line) => `${line}\n`).join(''), events: count - omitted, omitted };
 }
 
 type Clock = readonly number[];

@@ -9,7 +9,7 @@ const PAGE = {
   title: 'Raft & friends',
   trace: VOTE_AMNESIA,
   timeline: [{ atUs: 68_000, text: 'n1 leads' }],
-  timelineLeftOut: 7,
+  timelineOmitted: 7,
   explanation: { summary: 'election safety is violated', steps: [{ atUs: 208_000, text: 'n3 leads' }] },
   reproduce: `quorate call run_simulation '{"seed":42}'`,
 };

@@ -41,8 +41,8 @@ const FAULTS_MAX = 200;
 const STATIC_EVENTS_MAX = 600;
 
 export function renderSpaceTimePage(page: SpaceTimePage): string {
-  const { title, trace, timeline, timelineOmitted: timelineLeftOut = 0, explanation, reproduce, window } = page;
-  const omittedNote = timelineLeftOut > 0 ? `<p>${formatThousands(timelineLeftOut)} minor events are omitted.</p>` : '';
+  const { title, trace, timeline, timelineOmitted = 0, explanation, reproduce, window } = page;
+  const omittedNote = timelineOmitted > 0 ? `<p>${formatThousands(timelineOmitted)} minor events are omitted.</p>` : '';
   const body = [
     `<h1>${escapeXml(title)}</h1>`,
     ...(page.verdict === undefined ? [] : [verdictBanner(page.verdict)]),

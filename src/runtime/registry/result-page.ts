@@ -20,12 +20,12 @@ export const PAGE_HTML_FIELD: DiagramField = {
 
 /** Runs the tool and displays its page, if any. */
 export async function runWithPage(tool: AnyTool, input: Fields, context: ToolContext): Promise<Fields> {
-  const { diagram: drawn } = tool;
-  if (drawn === undefined || context.showPage === undefined) return tool.run(input, context);
-  const request = drawn.requestDiagram(input);
+  const { diagram } = tool;
+  if (diagram === undefined || context.showPage === undefined) return tool.run(input, context);
+  const request = diagram.requestDiagram(input);
   const result: ToolResult = await tool.run(request, context);
-  const { [drawn.field]: content, ...rest } = result;
+  const { [diagram.field]: content, ...rest } = result;
   if (content === undefined) return result;
-  context.showPage(drawn.renderPage(content));
+  context.showPage(diagram.renderPage(content));
   return JSON.stringify(request) === JSON.stringify(input) ? result : rest;
 }

@@ -50,7 +50,7 @@ const PARTICIPANTS = ['first service', 'second service', 'third service'];
 
 function stepAt(participant: string): Step {
   const action = `work of the ${participant}`;
-  const rest = { kind: 'compensatable', isKindGiven: true, dependsOn: [], isOutside: false } as const;
+  const rest = { kind: 'compensatable', isKindGiven: true, dependsOn: [], hasExternalEffect: false } as const;
   return { name: action, participant, action, compensation: { name: `undo ${action}` }, ...rest };
 }
 

@@ -63,8 +63,8 @@ function checkProductRules({ settings, problem }: Pick<ReviewContext, 'settings'
     [heartbeatName]: heartbeat.value / unitOf(heartbeatName),
   };
   const rule = fitSettings(system, 1, values).violatedRules.find(
-    ({ setting, atLeast, isRecommendation: isAdvice }) =>
-      !isAdvice && [setting, ...Object.keys(atLeast)].every((each) => each in values),
+    ({ setting, atLeast, isRecommendation }) =>
+      !isRecommendation && [setting, ...Object.keys(atLeast)].every((each) => each in values),
   );
   const claim = `${system.title} accepts an election timeout of ${timeout.value} ms with a heartbeat every ${heartbeat.value} ms`;
   const refutation = rule && { computed: ruleText(system, rule), evidence: rule.source };

@@ -18,8 +18,8 @@ export interface Candidate extends ReplicaDesign {
 
 /** The candidates for `purpose`, strongest consistency first, and crash-tolerant before Byzantine-tolerant. */
 export function candidatesFor(purpose: ReplicaDesign['serves'][number]): readonly Candidate[] {
-  const rank = ({ consistency: gives, faultModel }: Candidate): number =>
-    2 * -CONSISTENCIES.indexOf(gives) + (faultModel === 'byzantine' ? 1 : 0);
+  const rank = ({ consistency, faultModel }: Candidate): number =>
+    2 * -CONSISTENCIES.indexOf(consistency) + (faultModel === 'byzantine' ? 1 : 0);
   return PROTOCOLS.flatMap(({ card, design }): Candidate[] =>
     // Card IDs are validated when the knowledge base is generated.
     design?.serves.includes(purpose) === true ? [{ ...design, id: card as ProtocolId }] : [],
@@ -43,17 +43,17 @@ const CRITERIA: readonly Criterion[] = [
     reason: `Gives ${gives} consistency, not ${consistency}.`,
   }),
   ({ needs }) => ({ cost: needs === undefined ? 0 : Infinity, reason: `Needs ${needs}.` }),
-  ({ isMinorityWritable: servesEverySide }, { consistency }) => ({
-    cost: consistency !== 'linearizable' && !servesEverySide ? 1 : 0,
+  ({ isMinorityWritable }, { consistency }) => ({
+    cost: consistency !== 'linearizable' && !isMinorityWritable ? 1 : 0,
     reason: `Stops on the minority side of a partition, which ${consistency} consistency does not require.`,
   }),
   ({ restriction }) => ({ cost: restriction === undefined ? 0 : 1, reason: `${restriction}.` }),
-  ({ replicasPerFailure: copiesPerFailure }, { failures }) => ({
-    cost: copiesPerFailure,
+  ({ replicasPerFailure }, { failures }) => ({
+    cost: replicasPerFailure,
     reason:
       failures === 0
-        ? `Needs ${copiesPerFailure} more nodes per tolerated failure.`
-        : `Needs ${plural(copiesPerFailure * failures + 1, 'node')} for ${plural(failures, 'failure')}.`,
+        ? `Needs ${replicasPerFailure} more nodes per tolerated failure.`
+        : `Needs ${plural(replicasPerFailure * failures + 1, 'node')} for ${plural(failures, 'failure')}.`,
   }),
   ({ messageDelays }) => ({
     cost: messageDelays,

@@ -17,10 +17,10 @@ export function checkFeasible(candidate: Candidate, requirements: Requirements):
 }
 
 function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requirements): never {
-  const { replicasPerFailure: copiesPerFailure } = candidate;
+  const { replicasPerFailure } = candidate;
   const { failures, faultModel } = requirements;
-  const needed = copiesPerFailure * failures + 1;
-  const maxFailures = Math.floor((nodes - 1) / copiesPerFailure);
+  const needed = replicasPerFailure * failures + 1;
+  const maxFailures = Math.floor((nodes - 1) / replicasPerFailure);
   const kind = faultModel === 'byzantine' ? 'Byzantine failure' : 'failure';
   const weakerHint = isFeasibleWithEventual(candidate, nodes, requirements)
     ? ' Or set "consistency_requirement":"eventual", for which these nodes are enough.'
@@ -38,11 +38,11 @@ function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requ
   });
 }
 
-function theoremOf({ consistency: gives }: Candidate, { faultModel, type }: Requirements): string {
+function theoremOf({ consistency }: Candidate, { faultModel, type }: Requirements): string {
   if (faultModel === 'byzantine') {
     return 'Byzantine agreement is impossible with n <= 3f (Pease, Shostak and Lamport 1980; Castro and Liskov 1999)';
   }
-  if (gives !== 'linearizable') return 'data stored on n nodes is lost when all n fail, so n >= f+1';
+  if (consistency !== 'linearizable') return 'data stored on n nodes is lost when all n fail, so n >= f+1';
   return type === 'consensus' || type === 'transaction'
     ? 'crash-tolerant consensus needs n >= 2f+1, or both sides of a partition could decide (Lamport 1998; Dwork, Lynch and Stockmeyer 1988)'
     : 'two sides of a partition cannot both respond and stay consistent (CAP: Gilbert and Lynch 2002), so the side that continues must be a majority, n >= 2f+1';
@@ -50,12 +50,12 @@ function theoremOf({ consistency: gives }: Candidate, { faultModel, type }: Requ
 
 /** Deciding the next log entry or the outcome of a transaction requires consensus, however weak the reads are. */
 function isFeasibleWithEventual(
-  { consistency: gives }: Candidate,
+  { consistency }: Candidate,
   nodes: number,
   { faultModel, type, failures }: Requirements,
 ): boolean {
   const mustAgree = type === 'consensus' || type === 'transaction' || faultModel === 'byzantine';
-  return gives === 'linearizable' && !mustAgree && nodes > failures;
+  return consistency === 'linearizable' && !mustAgree && nodes > failures;
 }
 
 function failAlwaysPartitioned({ consistency }: Requirements): never {

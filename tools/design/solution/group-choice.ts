@@ -11,7 +11,7 @@ export function chooseGroup(requirements: Requirements): Choice {
     : requirements;
   const candidates = candidatesFor(type === 'consensus' || type === 'transaction' ? 'decisions' : 'copies');
   // A conflict problem implies that the data can be merged.
-  const mergeable = candidates.filter(({ consistency: gives }) => type !== 'conflict' || gives !== 'eventual');
+  const mergeable = candidates.filter(({ consistency }) => type !== 'conflict' || consistency !== 'eventual');
   const choice = chooseAmong(mergeable, needed);
   checkFeasible(choice.chosen, requirements);
   return choice;

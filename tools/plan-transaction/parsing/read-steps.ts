@@ -70,7 +70,7 @@ function readStep(fields: LooseFields, index: number, defaultParticipant: string
     action,
     participant: readParticipantName(fields) ?? defaultParticipant ?? name,
     dependsOn: fields.strings(DEPENDS_ON),
-    hasExternalEffect: isOutside(fields, `${name} ${action}`, compensation),
+    hasExternalEffect: hasExternalEffect(fields, `${name} ${action}`, compensation),
     ...defined({
       kind,
       compensation,
@@ -119,7 +119,7 @@ function readAction(
 const NOTIFICATION = /\b(e ?mails?|mail|sms|notify|notification|push|newsletter|tweet)\b/;
 const EXTERNAL_ACTION = /\b(ship|dispatch|print|webhook|launch)\b/;
 
-function isOutside(fields: LooseFields, text: string, compensation: Action | undefined): boolean {
+function hasExternalEffect(fields: LooseFields, text: string, compensation: Action | undefined): boolean {
   const explicit = fields.value([
     'external effect',
     'external effects',

@@ -79,12 +79,9 @@ const NEVER_REJECTED = new RegExp(
   ].join('|')})\\b`,
 );
 
-function isNeverRejected({
-  name,
-  action,
-  participant,
-  compensation,
-  hasExternalEffect: isOutside,
-}: KindlessStep): boolean {
-  return compensation === undefined && (isOutside || NEVER_REJECTED.test(wordsOf(`${name} ${action} ${participant}`)));
+function isNeverRejected({ name, action, participant, compensation, hasExternalEffect }: KindlessStep): boolean {
+  return (
+    compensation === undefined &&
+    (hasExternalEffect || NEVER_REJECTED.test(wordsOf(`${name} ${action} ${participant}`)))
+  );
 }

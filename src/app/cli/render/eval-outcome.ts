@@ -9,7 +9,7 @@ import type { Page } from './page.ts';
 import { renderTable, type Table } from './table.ts';
 import { withoutControls, wrapText } from './wrap.ts';
 
-export function renderEvalOutcome({ results, skipped: leftOut, spentUsd }: EvalOutcome, page: Page): string {
+export function renderEvalOutcome({ results, skipped, spentUsd }: EvalOutcome, page: Page): string {
   const summaries = summarize(results);
   const paid = summaries.filter(({ spent }) => spent.tokens > 0);
   const wrap = (text: string): string[] => wrapText(withoutControls(text), page.columns);
@@ -20,7 +20,7 @@ export function renderEvalOutcome({ results, skipped: leftOut, spentUsd }: EvalO
     ...(summaries.length < 2 ? [] : ['', ...familyLines(results, page)]),
     ...summaries.flatMap(repeatsOf).flatMap(wrap),
     ...(spentUsd > 0 ? [`Spent $${spentUsd.toFixed(2)}.`] : []),
-    ...describeSkipped(leftOut).flatMap(wrap),
+    ...describeSkipped(skipped).flatMap(wrap),
   ].join('\n')}\n`;
 }
 
@@ -32,9 +32,11 @@ function tableLines({ head, rows }: Table, page: Page): readonly string[] {
 /** Compares the arms side by side. Effort is shown for correct answers first, then for wrong answers. */
 function familyLines(results: readonly EvalResult[], page: Page): readonly string[] {
   const rows = effortByFamily(results).map(
-    ({ family, arm, right, asked, interval, correctEffort: ofRight, incorrectEffort: ofWrong }) => {
+    ({ family, arm, right, asked, interval, correctEffort, incorrectEffort }) => {
       const pair = (of: (effort: Effort) => number, digits = 0): string =>
-        [ofRight, ofWrong].map((each) => (each === undefined ? '–' : of(each).toFixed(digits))).join(' / ');
+        [correctEffort, incorrectEffort]
+          .map((each) => (each === undefined ? '–' : of(each).toFixed(digits)))
+          .join(' / ');
       return [
         family,
         arm,
@@ -145,13 +147,13 @@ export interface ResultSet {
 
 export function renderComparison(
   resultSets: readonly ResultSet[],
-  { common, correctA: rightA, correctB: rightB, onlyA, onlyB, pValue }: Comparison,
+  { common, correctA, correctB, onlyA, onlyB, pValue }: Comparison,
   page: Page,
 ): string {
   const [a, b] = resultSets.map(({ name }) => name);
   const chance = pValue < 0.001 ? 'less than 0.1%' : `${(100 * pValue).toFixed(1)}%`;
   const lines = [
-    `${common} questions were answered in both: ${rightA} correctly in ${a}, ${rightB} in ${b}.`,
+    `${common} questions were answered in both: ${correctA} correctly in ${a}, ${correctB} in ${b}.`,
     `Better in ${a}: ${list(onlyA)}. Better in ${b}: ${list(onlyB)}.`,
     `If both were equally good, a difference at least this large would occur in ${chance} of such comparisons (exact McNemar test).`,
   ];

@@ -17,13 +17,13 @@ const hashicorpElection = (timeout: string): FailoverWindow => ({
 });
 
 /** Consul, Nomad and Vault multiply the timeouts of hashicorp/raft: 1000 ms, 1000 ms, and a lease of 500 ms. */
-export const multiplierElections = (name: string, standard: number, production?: number) =>
+export const multiplierElections = (name: string, defaultValue: number, production?: number) =>
   ({
     heartbeatsBypassDisk: true,
     settings: [
       {
         name,
-        defaultValue: standard,
+        defaultValue,
         ...(production === undefined ? {} : { production }),
         unit: 1000,
         min: 1,

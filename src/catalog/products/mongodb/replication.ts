@@ -18,7 +18,7 @@ export const replication: Replication = {
     {
       name: 'w',
       kind: 'text',
-      standard: 'default',
+      default: 'default',
       form: '"majority", or a number of members',
       description: 'is the write concern',
     },

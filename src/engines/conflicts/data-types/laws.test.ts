@@ -110,10 +110,10 @@ function delivered(deliveries: readonly Delivery[], type: AnyType, choices: Iter
   const total = deliveries.length;
   for (let count = 0; count < total; ) {
     const delivery = deliveries[(choices.next().value as number) % total] as Delivery;
-    const { nodeIndex: number, ordinal, context } = delivery.update;
-    if ((clock[number] ?? 0) !== ordinal - 1 || !dominates(clock, context)) continue;
+    const { nodeIndex, ordinal, context } = delivery.update;
+    if ((clock[nodeIndex] ?? 0) !== ordinal - 1 || !dominates(clock, context)) continue;
     state = applied(state, delivery, type, createValueInterner([]));
-    clock = withEntry(clock, number, ordinal);
+    clock = withEntry(clock, nodeIndex, ordinal);
     count += 1;
   }
   return state;

@@ -21,8 +21,14 @@ export function lastWriteWins({ empty, updated }: Family): Replica {
   let kept = { value: empty, source: NO_CLOCK, stampMs: -1, number: 0, ordinal: 0 };
   const replica: Replica<typeof kept> = {
     update: (step) => {
-      const { stampMs, nodeIndex: number, ordinal } = step;
-      kept = { value: updated(kept.value, step), source: sourceAfter(kept.source, step), stampMs, number, ordinal };
+      const { stampMs, nodeIndex, ordinal } = step;
+      kept = {
+        value: updated(kept.value, step),
+        source: sourceAfter(kept.source, step),
+        stampMs,
+        number: nodeIndex,
+        ordinal,
+      };
     },
     snapshot: () => kept,
     merge: (remote) => {
@@ -64,6 +70,6 @@ export function mergedSiblings({ empty, updated, merge }: Family): MakeReplica |
   };
 }
 
-function sourceAfter(source: Clock, { nodeIndex: number, ordinal }: NumberedStep): Clock {
-  return withEntry(source, number, ordinal);
+function sourceAfter(source: Clock, { nodeIndex, ordinal }: NumberedStep): Clock {
+  return withEntry(source, nodeIndex, ordinal);
 }

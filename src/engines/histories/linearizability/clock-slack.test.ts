@@ -47,7 +47,7 @@ describe('the clock slack that explains a violation', () => {
     const orders = new BruteForceChecker(modelOf(REGISTER.spec));
     const outcomes = { holds_from: 0, never: 0, unknown: 0, no_times: 0 };
     for (let index = 0; index < 2000; index++) {
-      const shape = { operations: 5, processes: 3, openOneIn: 5, spoiltOneIn: 1 };
+      const shape = { operations: 5, processes: 3, openOneIn: 5, faultyOneIn: 1 };
       const history = withTimes(randomHistory(rng, REGISTER, shape), rng);
       const { violation } = checkLinearizability(history, REGISTER.spec, {}, stepBudget(1e6));
       if (violation === undefined) continue;
@@ -67,7 +67,7 @@ describe('the clock slack that explains a violation', () => {
       operations: 5,
       processes: 3,
       openOneIn: 5,
-      spoiltOneIn: 1,
+      faultyOneIn: 1,
     });
     expect(findClockSlack(history, REGISTER.spec, stepBudget(1e6))).toEqual({ outcome: 'no_times' });
   });

@@ -24,7 +24,7 @@ describe.each<[string, FastPathAlgorithm]>([
   it(`${algorithm} agrees with brute force, and its conflict set is non-linearizable`, () => {
     const rng = createPrng(5);
     const orders = new BruteForceChecker(model);
-    const shape = { operations: 6, processes: 3, openOneIn: 5, spoiltOneIn: 2 };
+    const shape = { operations: 6, processes: 3, openOneIn: 5, faultyOneIn: 2 };
     let checked = 0;
     let violated = 0;
     while (checked < HISTORIES) {

@@ -19,7 +19,7 @@ import { BruteForceChecker } from './testdata/brute-force.ts';
 
 /** Histories per model, across all its variants. Set HISTORIES for more. */
 const HISTORIES = Number(process.env.HISTORIES ?? 4_000);
-const SHAPE = { operations: 5, processes: 3, openOneIn: 5, spoiltOneIn: 2 };
+const SHAPE = { operations: 5, processes: 3, openOneIn: 5, faultyOneIn: 2 };
 
 type Verdict = 'holds' | 'violated';
 type Checker = Algorithm | 'stream' | 'whole';

@@ -16,7 +16,7 @@ import {
 
 /** Total across all object types. Set HISTORIES for more. */
 const HISTORIES = Number(process.env.HISTORIES ?? 20_000);
-const SHAPE = { operations: 5, processes: 3, openOneIn: 5, spoiltOneIn: 1 };
+const SHAPE = { operations: 5, processes: 3, openOneIn: 5, faultyOneIn: 1 };
 
 type Micros = readonly (readonly [string, unknown, unknown])[];
 

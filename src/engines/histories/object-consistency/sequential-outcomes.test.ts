@@ -9,7 +9,7 @@ import type { ActionEntry, Model } from '../models/model.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { sequentialFinalStates, sequentialResults } from './sequential-outcomes.ts';
 
-const SHAPE = { operations: 5, processes: 3, openOneIn: 4, spoiltOneIn: 3 };
+const SHAPE = { operations: 5, processes: 3, openOneIn: 4, faultyOneIn: 3 };
 
 /**
  * Brute force: the final states of all orders that respect program order, and the states observed by operation

@@ -21,7 +21,7 @@ export interface RandomShape {
   /** One in this many operations stays open. */
   readonly openOneIn: number;
   /** One in this many histories has stale results. */
-  readonly spoiltOneIn: number;
+  readonly faultyOneIn: number;
 }
 
 type Draft = { -readonly [Name in keyof Operation]: Operation[Name] };
@@ -30,7 +30,7 @@ export function randomHistory(rng: Prng, object: RandomObject, shape: RandomShap
   const model = modelOf(object.spec);
   const operations: Draft[] = [];
   const states: Value[] = [model.initial];
-  const isFaulty = rng.nextInt(shape.spoiltOneIn) === 0;
+  const isFaulty = rng.nextInt(shape.faultyOneIn) === 0;
   const running: (Draft | undefined)[] = Array.from({ length: shape.processes });
   const names = running.map((_, index) => index);
   let event = 0;

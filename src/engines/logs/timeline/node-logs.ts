@@ -63,8 +63,8 @@ function uniqueName(node: NodeLogs, all: readonly NodeLogs[]): string {
 }
 
 /** Folders also contain configuration files and notes. A log has timestamps or recognized messages. */
-function isLog({ lines, timestamped, recognized: recognised }: SourceLog): boolean {
-  return recognised > 0 || timestamped > lines * TIMESTAMPED_SHARE_MIN;
+function isLog({ lines, timestamped, recognized }: SourceLog): boolean {
+  return recognized > 0 || timestamped > lines * TIMESTAMPED_SHARE_MIN;
 }
 
 interface Origin {

@@ -61,12 +61,12 @@ export function initialEnvironment(request: ClusterRequest): ClusterEnvironment 
       timeouts: bounds.timeoutsMax ?? UNLIMITED,
     },
     cutOff: [],
-    history: judgesHistory(request) ? emptyHistory(operations.length) : null,
+    history: shouldCheckHistory(request) ? emptyHistory(operations.length) : null,
   };
 }
 
 /** Linearizability is checked only if all operations are register operations. */
-export function judgesHistory({ checksHistory: isRequested, operations }: ClusterRequest): boolean {
+export function shouldCheckHistory({ checksHistory: isRequested, operations }: ClusterRequest): boolean {
   return isRequested && operations.flat().every((command) => registerOperation(command) !== undefined);
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { partitionsOf } from './cluster-actions.ts';
-import { judgesHistory } from './cluster-environment.ts';
+import { shouldCheckHistory } from './cluster-environment.ts';
 import type { ClusterRequest } from './cluster-request.ts';
 
 test.each([
@@ -25,5 +25,5 @@ test.each([
   [{ kind: 'add', value: 1 }, false],
 ])('a history with %j is checked for linearizability: %s', (command, isChecked) => {
   const operations = [[{ kind: 'read' }], [command]];
-  expect(judgesHistory({ judgesHistory: true, operations } as unknown as ClusterRequest)).toBe(isChecked);
+  expect(shouldCheckHistory({ checksHistory: true, operations } as unknown as ClusterRequest)).toBe(isChecked);
 });

@@ -28,7 +28,7 @@ import {
   type ClusterEnvironment,
   type ClusterObservation,
   initialEnvironment,
-  judgesHistory,
+  shouldCheckHistory,
 } from './cluster-environment.ts';
 import type { ClusterRequest } from './cluster-request.ts';
 import { symmetryOf } from './node-renaming.ts';
@@ -64,7 +64,7 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
     ...symmetryOf(definition, config, names.length),
     properties: [
       ...protocol.properties(config).flatMap((property) => actorProperty(property, request)),
-      ...(judgesHistory(request) ? [LINEARIZABLE] : []),
+      ...(shouldCheckHistory(request) ? [LINEARIZABLE] : []),
     ],
     describe: {
       state: (node, cell) => describeCell(definition, names[node] ?? '', cell),

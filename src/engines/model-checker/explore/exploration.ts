@@ -104,10 +104,10 @@ export class Exploration extends StoredSearch {
     this.explored = progress.explored;
     this.levelEnd = progress.levelEnd;
     this.hitDepthLimit = progress.wasCutByDepth;
-    const violations = progress.found.breaches.map(({ place, complaint, ...rest }) => ({
+    const violations = progress.found.breaches.map(({ place: location, complaint: message, ...rest }) => ({
       ...rest,
-      location: place,
-      message: complaint,
+      location,
+      message,
     }));
     this.checker.restore(violations, progress.found.reached);
     for (const part of [this.set, this.parents, this.actions, this.frontier]) part.restore(from);

@@ -21,7 +21,7 @@ const VARIANTS = MODELS.flatMap((model) =>
 function choicesOf({ settings }: ModelDefinition): readonly SettingValues[] {
   return settings.flatMap((setting) =>
     setting.kind === 'choice'
-      ? setting.options.filter((option) => option !== setting.standard).map((option) => ({ [setting.name]: option }))
+      ? setting.options.filter((option) => option !== setting.default).map((option) => ({ [setting.name]: option }))
       : [],
   );
 }

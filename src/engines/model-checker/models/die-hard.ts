@@ -20,7 +20,7 @@ const SETTINGS = {
   jugs: {
     name: 'jugs',
     kind: 'text',
-    standard: '3,5',
+    default: '3,5',
     form: `up to ${JUGS_MAX} comma-separated jug capacities in gallons: 3,5`,
     description: 'is the capacity of each jug in gallons',
   },

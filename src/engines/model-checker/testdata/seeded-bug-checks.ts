@@ -31,8 +31,8 @@ export interface SeededBugCheck {
 export const SEEDED_BUG_CHECKS: readonly SeededBugCheck[] = [
   ...MODELS.flatMap((model) => (model.seededBugs ?? []).map((bug) => checkOfModel(model, bug))),
   ...PROTOCOLS.flatMap((definition) =>
-    definition.variants.flatMap(({ name, violates: breaks, check }) =>
-      typeof check === 'object' ? [checkOf(definition, name, check, breaks)] : [],
+    definition.variants.flatMap(({ name, violates, check }) =>
+      typeof check === 'object' ? [checkOf(definition, name, check, violates)] : [],
     ),
   ),
 ];
@@ -52,8 +52,8 @@ function checkOfModel({ name: model }: ModelDefinition, bug: ModelBug): SeededBu
   return { name, request: requestOf(subject(buggy)), fixed: requestOf(subject(correct)), violates, ...rest };
 }
 
-function checkOf(definition: AnyDefinition, variant: string, check: ModelCheckSearch, breaks: string): SeededBugCheck {
-  const { settings = {}, correctSettings: right = {}, steps, isLarge = false, firstSteps } = check;
+function checkOf(definition: AnyDefinition, variant: string, check: ModelCheckSearch, violates: string): SeededBugCheck {
+  const { settings = {}, correctSettings = {}, steps, isLarge = false, firstSteps } = check;
   const protocol = definition.name;
   const base = {
     protocol,
@@ -62,14 +62,14 @@ function checkOf(definition: AnyDefinition, variant: string, check: ModelCheckSe
     bounds: { attemptsMax: 1, ...check.bounds },
     faults: { ...NO_FAULTS, ...check.faults },
     operations: check.operations ?? [],
-    judgesHistory: check.checksHistory ?? false,
+    checksHistory: check.checksHistory ?? false,
   } as const;
   const read = (values: SettingStrings) => readSettings(protocol, definition.settings, values);
   return {
     name: `${protocol}/${variant}`,
     request: requestOf({ kind: 'protocol', cluster: { ...base, variant, settings: read(settings) } }, firstSteps),
-    fixed: requestOf({ kind: 'protocol', cluster: { ...base, settings: read({ ...settings, ...right }) } }, firstSteps),
-    violates: check.violates ?? breaks,
+    fixed: requestOf({ kind: 'protocol', cluster: { ...base, settings: read({ ...settings, ...correctSettings }) } }, firstSteps),
+    violates: check.violates ?? violates,
     steps,
     isLarge,
   };

@@ -35,11 +35,11 @@ export interface ReplicaDesign {
 
 /** Shared by all protocols in which a leader replicates a log to a majority. */
 export const LEADER_LOG = {
-  gives: 'linearizable',
+  consistency: 'linearizable',
   faultModel: 'crash',
-  copiesPerFailure: 2,
+  replicasPerFailure: 2,
   messageDelays: 2,
-  servesEverySide: false,
+  isMinorityWritable: false,
 } as const;
 
 export const LOGGED_WRITE = acknowledgedWrite(

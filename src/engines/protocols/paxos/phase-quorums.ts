@@ -31,14 +31,14 @@ export const QUORUM_SETTINGS = {
   phase1: {
     name: 'phase1_quorum',
     kind: 'text',
-    standard: 'majority',
+    default: 'majority',
     form: FORM,
     description: 'defines the promises that a proposer needs; every phase-1 quorum must intersect every phase-2 quorum',
   },
   phase2: {
     name: 'phase2_quorum',
     kind: 'text',
-    standard: 'majority',
+    default: 'majority',
     form: FORM,
     description: 'defines the acceptances needed to choose a value',
   },

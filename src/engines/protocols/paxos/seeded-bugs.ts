@@ -8,7 +8,7 @@ import type { PaxosConfig, PaxosSwitches } from './paxos-state.ts';
 /** The protocol as published. */
 export const NO_BUGS = { takesAnyReported: false, countsStalePromises: false, acceptKeepsPromise: false } as const;
 
-type SharedBug = Omit<SeededBug<PaxosSwitches>, 'breaks' | 'search' | 'check'>;
+type SharedBug = Omit<SeededBug<PaxosSwitches>, 'violates' | 'search' | 'check'>;
 
 export const ANY_REPORTED: Omit<SharedBug, 'statement'> = {
   name: 'paxos-any-reported-value',
@@ -34,7 +34,7 @@ export const KEPT_PROMISE: SharedBug = {
 export const DISJOINT_QUORUMS = 'disjoint-quorums';
 
 /** `nodes` is in both configs. */
-export const DISJOINT: Omit<SeededBug<PaxosSwitches & { readonly nodes: number }>, 'breaks' | 'search'> = {
+export const DISJOINT: Omit<SeededBug<PaxosSwitches & { readonly nodes: number }>, 'violates' | 'search'> = {
   name: DISJOINT_QUORUMS,
   statement:
     'Each phase completes after replies from half of the nodes, rounded down (at least one), so two quorums may not intersect.',

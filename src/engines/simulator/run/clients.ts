@@ -236,8 +236,9 @@ export class Clients {
   }
 
   private sendRequest(index: number, client: Client, attempts: number): void {
-    const { broadcastsRequests: asksAll, broadcastsRetries: repeatsToAll } = this.definition.clients;
-    if (asksAll !== true && (repeatsToAll !== true || attempts === 1)) this.sendToNode(index, client, client.contact);
+    const { broadcastsRequests, broadcastsRetries } = this.definition.clients;
+    if (broadcastsRequests !== true && (broadcastsRetries !== true || attempts === 1))
+      this.sendToNode(index, client, client.contact);
     else for (const node of this.contacts) this.sendToNode(index, client, node);
   }
 

@@ -35,7 +35,7 @@ const cannotPrepare: Objection = ({ participants }) => {
 };
 
 const externalEffect: Objection = ({ steps, requirements }) => {
-  const external = steps.filter(({ hasExternalEffect: isOutside }) => isOutside);
+  const external = steps.filter(({ hasExternalEffect }) => hasExternalEffect);
   if (external.length === 0 && !requirements.hasExternalEffects) return undefined;
   return `${namesOf(external) || 'a step'} has an external effect, which cannot be prepared or rolled back`;
 };
@@ -102,7 +102,7 @@ export const CANDIDATES: readonly Candidate[] = [
           : `${namesOf(rejectable)} may still be rejected after the first step has committed`;
       },
       (situation) =>
-        situation.steps.slice(1).every(({ hasExternalEffect: isOutside }) => isOutside)
+        situation.steps.slice(1).every(({ hasExternalEffect }) => hasExternalEffect)
           ? undefined
           : insufficientIsolation('none', DIRTY_READS)(situation),
     ],
@@ -137,7 +137,7 @@ export const CANDIDATES: readonly Candidate[] = [
     },
     [
       ({ steps }) => {
-        const external = steps.filter(({ hasExternalEffect: isOutside }) => isOutside);
+        const external = steps.filter(({ hasExternalEffect }) => hasExternalEffect);
         return external.length === 0 ? undefined : `${namesOf(external)} cannot be reserved in advance`;
       },
       insufficientIsolation('reservation', 'other transactions see reservations'),

@@ -20,7 +20,15 @@ function runsWith(rows: readonly MatrixRow[], outcome: Outcome): string[] {
 
 function step(name: string, kind: StepKind, flaws: Partial<Step> = {}): Step {
   const compensation = kind === 'compensatable' ? { compensation: { name: `undo ${name}` } } : {};
-  const plain = { name, participant: name, action: name, kind, isKindGiven: true, dependsOn: [], isOutside: false };
+  const plain = {
+    name,
+    participant: name,
+    action: name,
+    kind,
+    isKindGiven: true,
+    dependsOn: [],
+    hasExternalEffect: false,
+  };
   return { ...plain, ...compensation, ...flaws };
 }
 

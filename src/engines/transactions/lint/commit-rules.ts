@@ -8,7 +8,7 @@ export function commitRules(participants: readonly Participant[]): readonly Rule
     {
       rule: 'effect-before-commit',
       severity: 'error',
-      isViolated: ({ hasExternalEffect: isOutside }) => isOutside,
+      isViolated: ({ hasExternalEffect }) => hasExternalEffect,
       why: 'The step has an external effect before the transaction is decided, and a rollback cannot undo that effect.',
       fix: 'Write the effect to an outbox within the transaction, and perform it after the commit.',
     },

@@ -23,7 +23,15 @@ const sagas = fc.array(flawed, { minLength: 2, maxLength: 5 }).map((steps) =>
   steps.map(({ kind, hasCompensation, isUndoIdempotent, isIdempotent }, index): Step => {
     const name = `s${index}`;
     const compensation = hasCompensation ? { name: `u${index}`, isIdempotent: isUndoIdempotent } : undefined;
-    const plain = { name, participant: name, action: name, kind, isKindGiven: true, dependsOn: [], isOutside: false };
+    const plain = {
+      name,
+      participant: name,
+      action: name,
+      kind,
+      isKindGiven: true,
+      dependsOn: [],
+      hasExternalEffect: false,
+    };
     return { ...plain, isIdempotent, ...defined({ compensation }) };
   }),
 );

@@ -39,10 +39,10 @@ export const SAGA_RULES: readonly Rule[] = [
   {
     rule: 'retriable-before-pivot',
     severity: 'error',
-    check: ({ kind, hasExternalEffect: isOutside }, steps, index) => {
+    check: ({ kind, hasExternalEffect }, steps, index) => {
       const pivot = steps.find((step, at) => at > index && step.kind === 'pivot');
       // Steps with external effects have their own rule.
-      if (kind !== 'retriable' || isOutside || pivot === undefined) return undefined;
+      if (kind !== 'retriable' || hasExternalEffect || pivot === undefined) return undefined;
       return {
         why: `The step has no compensation, and ${pivot.name} may still be rejected after it.`,
         fix: `Move it after ${pivot.name}.`,
@@ -83,9 +83,9 @@ export const SAGA_RULES: readonly Rule[] = [
   {
     rule: 'effect-before-pivot',
     severity: 'error',
-    check: ({ hasExternalEffect: isOutside }, steps, index) => {
+    check: ({ hasExternalEffect }, steps, index) => {
       const rejectable = steps.findLast(({ kind }, at) => at > index && kind !== 'retriable');
-      return !isOutside || rejectable === undefined
+      return !hasExternalEffect || rejectable === undefined
         ? undefined
         : {
             why: `The step has an irreversible external effect, and ${rejectable.name} may still be rejected after it.`,

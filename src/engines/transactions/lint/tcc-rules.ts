@@ -33,7 +33,7 @@ export const TCC_RULES: readonly Rule[] = [
   {
     rule: 'effect-in-try',
     severity: 'error',
-    isViolated: ({ hasExternalEffect: isOutside }) => isOutside,
+    isViolated: ({ hasExternalEffect }) => hasExternalEffect,
     why: 'The step has an external effect that cannot be canceled.',
     fix: 'Perform the effect through an outbox after the transaction is confirmed.',
   },

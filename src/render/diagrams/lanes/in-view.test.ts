@@ -55,8 +55,8 @@ test('when zoomed out, aggregates all shapes into a few columns', () => {
 });
 
 test('never aggregates violations or the selected shape', () => {
-  const chosen = messages[123];
-  const { spans, arrows } = visibleIn({ spans: bars, arrows: messages }, 0, COUNT * 10, { selected: chosen });
+  const selected = messages[123];
+  const { spans, arrows } = visibleIn({ spans: bars, arrows: messages }, 0, COUNT * 10, { selected });
   expect(spans.filter(({ style: { tone } }) => tone !== 'aggregate')).toMatchObject([
     { style: { tone: 'alarm' }, fromPx: 700 },
   ]);

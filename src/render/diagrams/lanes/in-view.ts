@@ -136,8 +136,8 @@ function markPosition({ lane, xPx }: Mark): Position {
 
 export type ViewOf = (view: LaneView, lengthPx: number, isVisible: (lane: number) => boolean) => InView;
 
-function highlightOf({ matches: found, selected: chosen }: LaneView, shape: Annotated): string | undefined {
-  return shape === chosen ? 'ln-selected' : found?.has(shape) === true ? 'ln-found' : undefined;
+function highlightOf({ matches, selected }: LaneView, shape: Annotated): string | undefined {
+  return shape === selected ? 'ln-selected' : matches?.has(shape) === true ? 'ln-found' : undefined;
 }
 
 function spansInView(
