@@ -90,6 +90,15 @@ test.each([
   expect(resolveProduct(name, 'replication').title).toBe(title);
 });
 
+test.each([
+  ['default', 'leader'],
+  ['consistent', 'confirmed'],
+  ['stale', 'any'],
+])('maps the Consul read mode %s to %s reads', (consistency, reads) => {
+  const consul = resolveProduct('consul', 'replication');
+  expect(consul.consistency?.(settingsOf(consul, { consistency }), 3)).toMatchObject({ reads });
+});
+
 const FACETS: readonly Facet[] = ['replication', 'elections', 'recovery', 'log'];
 const PRODUCTS = Object.entries<Product>(ALL_PRODUCTS);
 

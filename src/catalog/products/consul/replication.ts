@@ -4,11 +4,9 @@ import { majorityQuorums } from '../voting.ts';
 
 export const replication: Replication = {
   settings: [
-    choice('consistency', [
-      'default',
-      'consistent',
+    choice('consistency', ['default', 'consistent', 'stale'])(
       'is the read mode: from the leader, with confirmed leadership, or from any server',
-    ])('of a read: by the leader, confirmed, or by any server'),
+    ),
   ],
   quorums: majorityQuorums,
   consistency: ({ consistency }) => ({
