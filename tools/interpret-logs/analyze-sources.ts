@@ -9,10 +9,10 @@ import { assembleIncident, type Incident } from '../../src/engines/logs/timeline
 import { type Budget, withTimeReserve } from '../../src/kernel/budget.ts';
 import { mayBeLog } from './file-kind.ts';
 import type { LogSources } from './log-sources.ts';
-import { within } from './period.ts';
+import { restrictToPeriod } from './period.ts';
 import type { LogRequest } from './schema.ts';
 
-/** The rest of the time limit is for the fallback and for quoting lines. */
+/** Share of the time limit for the analysis. The rest is reserved for the fallback and for quoting lines. */
 const ANALYSIS_SHARE = 0.85;
 /** Up to this many events in total take only milliseconds, so they are analyzed regardless of the remaining time. */
 const FALLBACK_EVENTS = 1000;
@@ -29,7 +29,7 @@ export function analyzeSources(sources: LogSources, input: LogRequest, budget: B
     meter: Meter,
   ): Interpretation => {
     const incident = endAtFirstTruncation(assembleIncident(logs, LOG_FORMATS, sources.nodeNames, meter), endsEarly);
-    const interpretation = diagnose(within(incident, input));
+    const interpretation = diagnose(restrictToPeriod(incident, input));
     return { ...interpretation, situation: { ...interpretation.situation, meter: UNMETERED } };
   };
   const { logs, truncated } = sources;

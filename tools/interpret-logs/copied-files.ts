@@ -32,7 +32,10 @@ export function originalsOf(
 const START_LENGTH = 4096;
 const CHARACTERS_PER_STEP = 256;
 
-/** Undefined if the file cannot be decoded, which is reported when it is read. */
+/**
+ * Returns the file's first characters, or undefined if the budget is exhausted or the file cannot be decoded. Decoding
+ * errors are reported later, when the file is parsed.
+ */
 function startOf(name: string, files: TextFiles, budget: Budget): string | undefined {
   if (!budget.spend(START_LENGTH)) return undefined;
   const start = attempt(() =>

@@ -3,10 +3,13 @@ import type { SourceLog } from '../../src/engines/logs/read-log.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../../src/engines/logs/thresholds.ts';
 
 const SAMPLE_LENGTH = 4096;
-/** Random bytes have about 10%. NUL is not counted, because UTF-16 and truncated logs contain it. */
+/**
+ * Maximum share of control characters in text; random bytes have about 10%. NUL is not counted, because UTF-16 and
+ * truncated logs contain it.
+ */
 const CONTROL_SHARE_MAX = 0.03;
 const TEXT_CONTROLS = '\t\n\r\f\b\u001b';
-/** The magic of a tar header is at byte 257; a non-ASCII file name decodes to fewer characters. */
+/** The magic number of a tar header is at byte 257; a non-ASCII file name decodes to fewer characters. */
 const TAR_HEADER = /^[^\n]{150,257}ustar[\0 ]/;
 
 /** Returns the reason to skip a file that begins with this content, or undefined for a text file. */
@@ -23,7 +26,10 @@ const DOCUMENT_START = /^\s*(?:# \w[^\n]*\n\r?\n|#!\/|<\?xml|<!doctype|<html)/i;
 /** A document that quotes this many known messages is an incident report, and is read as a log. */
 const QUOTED_MESSAGES_MIN = 3;
 
-/** Whether the name or the first line marks documentation, settings or source code, and the content agrees. */
+/**
+ * Whether the name or first line indicates documentation, configuration or source code, and the content is not
+ * log-like.
+ */
 export function isDocument(log: SourceLog, start: string): boolean {
   const { name, lines, timestamped, recognized } = log;
   // Prose can match a known message by chance, but it has no timestamps.
@@ -32,11 +38,11 @@ export function isDocument(log: SourceLog, start: string): boolean {
   return lines > 0 && !isLogLike && (DOCUMENT_NAME.test(name) || DOCUMENT_START.test(start));
 }
 
-/** A pasted error message is this short, and a stack trace names its error within this many lines. */
+/** Maximum length of a pasted error message. A stack trace also states its error within this many lines. */
 const EXCERPT_LINES = 5;
 const LEVEL_SHARE_MIN = 0.1;
 
-/** Whether the text has timestamps, known messages or log levels, or is too short to tell. */
+/** Whether the text has timestamps, known messages or log levels, or is too short to classify. */
 export function mayBeLog(log: SourceLog): boolean {
   if (log.lines === 0) return false;
   const withLevel = log.shapes.filter(({ level }) => level > 0);

@@ -59,7 +59,7 @@ function commonFolder([first = '', ...others]: readonly string[]): string {
   return folders.findLast((folder) => others.every((path) => path.startsWith(folder))) ?? '';
 }
 
-/** A log whose lines name their own nodes keeps those names. */
+/** Reports unused node names. A log whose lines identify their own nodes ignores the caller-supplied name. */
 function nameNotes({ nodeNames }: LogSources, { writers }: Incident): readonly string[] {
   const isUsed = (name: string): boolean => writers.some((writer) => `${writer.name} `.startsWith(`${name} `));
   const unused = [...new Set(nodeNames.filter((name) => name !== undefined))].filter((name) => !isUsed(name));

@@ -99,7 +99,7 @@ function predatesLogs(
 /** Event kinds of a voluntary step-down. */
 const VOLUNTARY_KINDS: ReadonlySet<string | undefined> = new Set(['requested', 'released']);
 
-/** Events after which a node no longer knows the leader. */
+/** Events after which a node has no known leader. */
 const LEADER_UNKNOWN_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'no_leader',
   'leader_lost',

@@ -144,7 +144,7 @@ function* chunksOf(
     part.linesBefore = lines;
     const skip = (reason: string): void => void unread.push({ name: part.name, reason, mayHoldLog: reason !== EMPTY });
     let percent = 0;
-    for (const chunk of withLastLineEnd(arrayLines(textOf(file, skip)), index < files.length - 1)) {
+    for (const chunk of withTrailingNewline(arrayLines(textOf(file, skip)), index < files.length - 1)) {
       const limit = limits.limitBefore(chunk, isFirst);
       if (limit !== undefined) {
         truncated.set(source, limit);
@@ -157,7 +157,7 @@ function* chunksOf(
       isFirst = false;
       percent = Math.min(99, Math.floor((100 * file.bytesRead) / Math.max(file.bytes, 1)));
       progress(file.bytesRead, file.bytes, `${part.name}: ${file.bytesRead} of ${file.bytes} bytes`);
-      if (files.length > 1) lines += lineEndsIn(chunk);
+      if (files.length > 1) lines += countNewlines(chunk);
       yield chunk;
     }
   }
@@ -181,7 +181,7 @@ function* textOf(file: TextFile, skip: (reason: string) => void = () => undefine
 }
 
 /** Adds a missing final newline, so that a file's last line does not merge with the first line of the next file. */
-function* withLastLineEnd(chunks: Iterable<string>, isNeeded: boolean): Generator<string> {
+function* withTrailingNewline(chunks: Iterable<string>, isNeeded: boolean): Generator<string> {
   let last = '\n';
   for (const chunk of chunks) {
     yield chunk;
@@ -190,7 +190,7 @@ function* withLastLineEnd(chunks: Iterable<string>, isNeeded: boolean): Generato
   if (isNeeded && last !== '\n') yield '\n';
 }
 
-function lineEndsIn(text: string): number {
+function countNewlines(text: string): number {
   let count = 0;
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++;
   return count;
@@ -198,7 +198,7 @@ function lineEndsIn(text: string): number {
 
 function* concatenate(files: readonly TextFile[]): Generator<string> {
   for (const [index, file] of files.entries())
-    yield* withLastLineEnd(arrayLines(textOf(file)), index < files.length - 1);
+    yield* withTrailingNewline(arrayLines(textOf(file)), index < files.length - 1);
 }
 
 function linesOf(chunks: Iterable<string>, lineNumbers: ReadonlySet<number>): ReadonlyMap<number, string> {

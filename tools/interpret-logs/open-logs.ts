@@ -1,4 +1,4 @@
-/** Turns the texts or paths of a call into logs that can be read repeatedly: copies dropped, rotated files joined. */
+/** Opens the inline texts or paths of a request as rereadable logs. Drops duplicate files and joins rotated files. */
 import type { Budget } from '../../src/kernel/budget.ts';
 import type { TextFile, TextFiles } from '../../src/kernel/call-services.ts';
 import { attempt } from '../../src/kernel/failure.ts';
@@ -60,7 +60,7 @@ export function fileLogs(
   const all = inputPaths.flatMap((path, index) =>
     files
       .list(path)
-      // A path that the caller typed must exist; a file that was only found in a folder may be skipped.
+      // An explicitly given path must exist; a file discovered in a folder may be skipped.
       .filter((file) => file === path || canOpen(file, files, unread))
       .map((file) => ({ file, node: nodes[index] })),
   );

@@ -1,6 +1,4 @@
-/**
- * Narrows an incident to a period that the caller names.
- */
+/** Restricts an incident to the requested time range. */
 
 import { emptyTimestamp, readTimestamp } from '../../src/engines/logs/lines/timestamp.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
@@ -8,7 +6,7 @@ import { dateOf, dayNumber } from '../../src/kernel/calendar.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import type { LogRequest } from './schema.ts';
 
-export function within(incident: Incident, { since, until }: Pick<LogRequest, 'since' | 'until'>): Incident {
+export function restrictToPeriod(incident: Incident, { since, until }: Pick<LogRequest, 'since' | 'until'>): Incident {
   if (since === undefined && until === undefined) return incident;
   const fromMs = since === undefined ? Number.NEGATIVE_INFINITY : readTimeArgument(since, 'since', incident);
   const untilMs = until === undefined ? Number.POSITIVE_INFINITY : readTimeArgument(until, 'until', incident);
@@ -30,8 +28,8 @@ export function within(incident: Incident, { since, until }: Pick<LogRequest, 's
 }
 
 function readTimeArgument(text: string, path: string, incident: Incident): number {
-  const moment = momentOf(text, incident);
-  if (moment !== undefined && !Number.isNaN(moment)) return moment;
+  const timeMs = parseTime(text, incident);
+  if (timeMs !== undefined && !Number.isNaN(timeMs)) return timeMs;
   return fail('input/invalid', {
     message: 'invalid time',
     path,
@@ -44,7 +42,7 @@ function readTimeArgument(text: string, path: string, incident: Incident): numbe
 const DAY_MS = 86_400_000;
 
 /** Parses a full timestamp, or a time of day on the date of the incident. Returns undefined for anything else. */
-export function momentOf(text: string, { fromMs = 0, untilMs = 0 }: Incident): number | undefined {
+export function parseTime(text: string, { fromMs = 0, untilMs = 0 }: Incident): number | undefined {
   const { year, month, day } = dateOf(fromMs);
   const today = `${String(year).padStart(4, '0')}-${pad(month)}-${pad(day)}`;
   const isTimeOfDay = /^\d{1,2}:\d\d/.test(text);

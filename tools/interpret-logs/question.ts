@@ -6,7 +6,7 @@ import { EVENT_TYPES, type EventType } from '../../src/engines/logs/event.ts';
 import { QUESTION_WINDOW_MS } from '../../src/engines/logs/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/timeline/incident.ts';
 import { dedupeElections } from './event-rows.ts';
-import { momentOf } from './period.ts';
+import { parseTime } from './period.ts';
 
 export interface QuestionMatch {
   /** Descriptions of the filters recognized in the question; empty if there are none. */
@@ -51,13 +51,15 @@ function nodesIn(text: string, names: readonly string[]): readonly number[] {
     const normalized = normalize(name);
     const spaced = normalized.replace(/([a-z])(\d+)$/, '$1 $2');
     return normalized !== '' && (label.includes(` ${normalized} `) || label.includes(` ${spaced} `))
-      ? [{ node, own: normalized }]
+      ? [{ node, normalized }]
       : [];
   });
   return matches
     .filter(
-      ({ own: normalized }) =>
-        !matches.some((other) => other.own !== normalized && ` ${other.own} `.includes(` ${normalized} `)),
+      ({ normalized }) =>
+        !matches.some(
+          (other) => other.normalized !== normalized && ` ${other.normalized} `.includes(` ${normalized} `),
+        ),
     )
     .map(({ node }) => node);
 }
@@ -81,12 +83,12 @@ const TIME =
 /** Returns the window between two times, or after, before or around a single time. */
 function timesIn(text: string, incident: Incident): { readonly window: Window; readonly label: string } | undefined {
   const times = [...text.matchAll(TIME)].flatMap(([, direction, date = '', time = '']) => {
-    const atMs = momentOf(date.toUpperCase() + time, incident);
-    return atMs === undefined || Number.isNaN(atMs) ? [] : [{ atMs, time, side: direction ?? '' }];
+    const atMs = parseTime(date.toUpperCase() + time, incident);
+    return atMs === undefined || Number.isNaN(atMs) ? [] : [{ atMs, time, direction: direction ?? '' }];
   });
   const [first, second] = times;
   if (first === undefined) return undefined;
-  const { atMs, time, side: direction } = first;
+  const { atMs, time, direction } = first;
   if (second !== undefined) {
     const fromMs = Math.min(atMs, second.atMs);
     const untilMs = Math.max(atMs, second.atMs);

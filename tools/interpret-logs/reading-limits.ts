@@ -4,12 +4,14 @@
  */
 import type { Budget } from '../../src/kernel/budget.ts';
 
-/** Events, line shapes and names of all logs together. Each takes about 1 kB by the end of the analysis. */
+/**
+ * Maximum number of events, line shapes and names across all logs. Each takes about 1 kB by the end of the analysis.
+ */
 const ITEMS_MAX = 400_000;
 const CHARACTERS_PER_STEP = 64;
 /** The time that the analysis takes per item, measured on large logs of elections. */
 const ANALYSIS_MS = 0.06;
-/** The share of the time limit for reading plus the estimated analysis; the rest is a reserve, and for quoting. */
+/** Share of the time limit for reading plus the estimated analysis. The rest is for quoting and a safety margin. */
 const READING_SHARE = 0.75;
 
 export type Limit = 'time limit' | 'memory limit';
@@ -29,7 +31,7 @@ export class ReadingLimits {
       sizes.reduce((sum, size) => sum + size, 0),
     );
     let bytes = 0;
-    // The count matters too: bytes alone would starve a small log, and mean little for a compressed one.
+    // Weight by log count as well as size: size alone would starve a small log, and is misleading for a compressed log.
     this.shares = sizes.map((size, source) => {
       bytes += size;
       return (bytes / total + (source + 1) / sizes.length) / 2;
@@ -47,7 +49,9 @@ export class ReadingLimits {
     this.items = count;
   }
 
-  /** The limit that forbids reading this piece. The first piece of a log may exceed the log's share. */
+  /**
+   * Returns the limit that prevents reading this chunk, if any. The first chunk of a log may exceed the log's share.
+   */
   limitBefore(chunk: string, isFirst: boolean): Limit | undefined {
     if (!this.budget.spend(Math.ceil(chunk.length / CHARACTERS_PER_STEP))) return 'time limit';
     const share = isFirst ? 1 : (this.shares[this.source] ?? 1);

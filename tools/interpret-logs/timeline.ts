@@ -101,7 +101,7 @@ function describeLeadership({ leader, term, group, untilMs, end }: LeadershipPer
   return [`${names.names[leader] ?? 'a node'} led`, ...details].join(', ');
 }
 
-/** A crash is dated by the node's last line or, if the node was quiet, by its peers. */
+/** Describes a fault. A crash is timed by the node's last line or, if the node was idle, by its peers' reports. */
 export function describeFault(fault: NodeFault, { names, writers }: Incident): string {
   const { kind, node, fromMs, untilMs, apart } = fault;
   const name = names.names[node] ?? 'a node';

@@ -83,12 +83,12 @@ type Finding = LogReport['findings'][number];
 type KeyLine = LogReport['key_lines'][number];
 type Leader = LogReport['leaders'][number];
 
-/** For input with fewer lines, the caller has them at hand, so they are cited by number instead of quoted. */
+/** Input with fewer lines is already in the caller's context, so its lines are cited by number instead of quoted. */
 const SHORT_LINES = 100;
 const FINDINGS_MAX = 3;
 const LINES_MAX = 4;
 const MEANINGS_MAX = 3;
-/** The summary is enough for fewer leaders. */
+/** With fewer leaders, the summary is sufficient. */
 const LEADERS_MIN = 3;
 const LEADERS_MAX = 5;
 /** Maximum number of timeline entries when leaders are listed too. */

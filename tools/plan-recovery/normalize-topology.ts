@@ -1,6 +1,6 @@
 /**
  * Normalizes informal topologies to the form that the `plan_recovery` schema describes. Accepts a bare list of nodes,
- * aliases such as `object` for `nodes` and `ip` for `host`, and per-node roles and states. Unrecognized values are
+ * aliases such as `members` for `nodes` and `ip` for `host`, and per-node roles and states. Unrecognized values are
  * left unchanged for the schema to reject.
  */
 const FIELD_ALIASES: Readonly<Record<string, string>> = {

@@ -18,7 +18,7 @@ export type Facet = keyof Facets;
 
 export interface Product extends Partial<Facets> {
   readonly title: string;
-  /** Other names of the product, in `plainName` form and without versions. */
+  /** Other names of the product, in `slugify` form and without versions. */
   readonly aliases?: readonly string[];
   /**
    * Releases that the data was checked against, oldest first. A single entry is the release that the data describes,

@@ -1,6 +1,6 @@
 /**
- * Lets a limit interrupt the analysis at any depth. A detector that stopped halfway would report wrong findings, so an
- * interrupted analysis has no result at all.
+ * Lets a budget interrupt the analysis at any call depth. A detector that stopped halfway would report wrong findings,
+ * so an interrupted analysis returns no result.
  */
 import type { Budget } from '../../kernel/budget.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Tests robustness on mutations of the recorded incidents (see `testdata/cuts.ts`). The expected cause is that of the
- * complete incident. A result may be inconclusive, but must almost never be confidently wrong. `scripts/evaluate-logs.ts`
- * prints the rates, also for other incidents.
+ * Tests robustness on mutations of the recorded incidents (see `testdata/mutations.ts`). The expected cause is that of
+ * the complete incident. A result may be inconclusive, but must almost never be confidently wrong.
+ * `scripts/evaluate-logs.ts` prints the rates, also for other incidents.
  */
 import { describe, expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';

@@ -26,7 +26,10 @@ const UTILITIES =
 const PROGRAMS =
   'chronyc cockroach consul crictl curl docker etcdctl etcdutl java journalctl kafka-broker-api-versions.sh kafka-leader-election.sh kafka-metadata-quorum.sh kafka-topics.sh kubeadm kubectl mariadb mariadbd mongorestore mongosh mysql mysqlsh nft nomad patronictl pd-ctl ping pg_lsclusters psql rabbitmq-diagnostics rabbitmqctl redis-check-rdb redis-check-aof redis-cli runuser ssh systemctl vault vmstat';
 
-/** Shell variables that an operator would set from the first step's output. Here they name things that do not exist. */
+/**
+ * Shell variables that an operator would set from the first step's output. Their test values refer to nonexistent
+ * resources.
+ */
 const VARIABLES = [
   'SERVICE',
   'PROGRAM',
@@ -94,7 +97,7 @@ function outputsIn(outage: string): readonly string[] {
   };
   const script = join(folder, `${outage}.sh`);
   const run = CHECKS.map(
-    ({ command }) => `timeout 5 bash -c ${quoted(command)} 2>&1 </dev/null\necho; echo '${SEPARATOR}'`,
+    ({ command }) => `timeout 5 bash -c ${shellQuote(command)} 2>&1 </dev/null\necho; echo '${SEPARATOR}'`,
   );
   writeFileSync(script, run.join('\n'));
   const env = { ...variables, ...paths, PATH: path, OUTAGE: outage, HOME: folder };
@@ -102,7 +105,7 @@ function outputsIn(outage: string): readonly string[] {
   return stdout.split(`${SEPARATOR}\n`).slice(0, -1);
 }
 
-function quoted(text: string): string {
+function shellQuote(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 

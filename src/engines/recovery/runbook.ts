@@ -1,6 +1,6 @@
 /**
- * Runbook types. Each product defines its runbooks in YAML, such as `src/catalog/products/etcd/recovery.yaml`, and `npm
- * run codegen` validates and compiles them to `src/catalog/products/runbooks.generated.ts`. Shared steps, such as
+ * Runbook types. Each product defines its runbooks in YAML, such as `src/catalog/products/etcd/recovery.yaml`.
+ * `npm run codegen` validates and compiles them to `src/catalog/products/runbooks.generated.ts`. Shared steps, such as
  * stopping a service or backing up its data, are in `steps-and-deployments.yaml`.
  *
  * Commands are templates: `{{port}}` is a setting of the step's node, `{{survivor.host}}` is a setting of another node,

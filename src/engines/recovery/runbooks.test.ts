@@ -117,14 +117,14 @@ describe.each(productsWith('recovery').map((system) => [system.id, system] as co
   });
 
   test('refers only to scenarios and deployments that it defines', () => {
-    const own = system.runbooks.flatMap(({ scenario, deployments }) =>
+    const defined = system.runbooks.flatMap(({ scenario, deployments }) =>
       deployments.map((each) => `${scenario}, ${each}`),
     );
-    expect(new Set(own).size).toBe(own.length);
+    expect(new Set(defined).size).toBe(defined.length);
     for (const { scenario, deployments, continuesWith = scenario } of system.runbooks) {
       expect(SCENARIO_NAMES).toContain(scenario);
       for (const deployment of deployments) {
-        expect(own).toContain(`${continuesWith}, ${deployment}`);
+        expect(defined).toContain(`${continuesWith}, ${deployment}`);
         expect(Object.keys(system.deployments)).toContain(deployment);
       }
     }

@@ -1,7 +1,4 @@
-/**
- * Parses free-form versions (`v3.5.9`, `7.0.15-1~deb12u10`, `redis 7`) and compares them with ranges such as `>= 3.5 <
- * 4`.
- */
+/** Parses free-form versions (`v3.5.9`, `7.0.15-1~deb12u10`, `redis 7`) and compares them with version ranges. */
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { SystemRunbooks } from './runbook.ts';
 

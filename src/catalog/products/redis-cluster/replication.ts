@@ -1,6 +1,7 @@
 /**
- * Redis Cluster: only masters vote, and each shard is a master with its replicas. Roles are assigned like `redis-cli
- * --cluster create` does: masters are spread over the sites, and each replica is at a different site than its master.
+ * Redis Cluster: only masters vote, and each shard is a master with its replicas. Roles are assigned as by
+ * `redis-cli --cluster create`: masters are spread over the sites, and each replica is at a different site than its
+ * master.
  */
 
 import { integer } from '../../../engines/protocols/settings.ts';

@@ -16,7 +16,7 @@ import {
 } from '../thresholds.ts';
 import type { Incident, IncidentEvent, NodeLog } from '../timeline/incident.ts';
 import { spansIn } from '../timeline/node-clock.ts';
-import { ANY, indexMoments, indexSpans, type Span } from './time-index.ts';
+import { ANY, indexByTimestamp, indexSpans, type Span } from './time-index.ts';
 
 export interface Activity {
   readonly node: number;
@@ -50,12 +50,12 @@ export function findActivities({ events, writers, meter }: Incident): readonly A
 
 function activityOf(log: NodeLog, node: number, ownEvents: readonly IncidentEvent[], meter: Meter): Activity {
   const silences = indexSpans(silencesOf(log), () => ANY, meter);
-  const ends = indexMoments(
+  const ends = indexByTimestamp(
     ownEvents.filter(({ type }) => type === 'shutdown_requested' || type === 'process_crashed'),
     ({ type }) => type,
     meter,
   );
-  const yieldEvents = indexMoments(
+  const yieldEvents = indexByTimestamp(
     ownEvents.filter(({ details }) => YIELD_KINDS.has(details.kind)),
     () => ANY,
     meter,

@@ -25,7 +25,7 @@ import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import { type Activity, findActivities, type Restart } from './activity.ts';
 import { mergePartitions } from './merge-partitions.ts';
 import { createObserverChecks, findOutages, type ObserverChecks, type Outage } from './outages.ts';
-import { ANY, indexMoments, indexSpans, type Span, TimeIndex, widened } from './time-index.ts';
+import { ANY, indexByTimestamp, indexSpans, type Span, TimeIndex, widened } from './time-index.ts';
 
 export interface NodeFault {
   readonly kind: 'crash' | 'stop' | 'pause' | 'partition' | 'unreachable';
@@ -37,7 +37,7 @@ export interface NodeFault {
   readonly evidence: readonly IncidentEvent[];
   /** For a partition: the nodes on the other side. */
   readonly apart: readonly number[];
-  /** The time of the node's last line, if the node was quiet long before `fromMs`, when its peers lost it. */
+  /** The time of the node's last line, if that was long before its peers lost contact with it at `fromMs`. */
   readonly lastLineMs?: number;
 }
 
@@ -118,19 +118,19 @@ function outageContextOf(
     ...createObserverChecks(outages, incident),
     activities,
     incident,
-    events: indexMoments(events, writerOf, meter),
-    reports: indexMoments(
+    events: indexByTimestamp(events, writerOf, meter),
+    reports: indexByTimestamp(
       outages.flatMap(({ reports }) => reports),
       writerOf,
       meter,
     ),
     pauses: new TimeIndex(pauses, writerOf, pauseOf, meter),
     restarts: new TimeIndex(restarts, ({ start }) => start.node, downtimeOf, meter),
-    announcedShutdowns: indexMoments(announcedShutdowns, ({ about }) => about, meter),
+    announcedShutdowns: indexByTimestamp(announcedShutdowns, ({ about }) => about, meter),
   };
 }
 
-/** A node logs a pause at its end. */
+/** A pause is logged when it ends. */
 function pauseOf({ timeMs, details: { durationMs = 0 } }: IncidentEvent): Span {
   return { fromMs: timeMs - durationMs, untilMs: timeMs };
 }
@@ -189,16 +189,16 @@ function classifyOutage(outage: Outage, context: OutageContext): NodeFault {
 
 type Onset = Pick<NodeFault, 'fromMs' | 'lastLineMs'>;
 
-/** Peers notice these at once; other failures only after a timeout. */
+/** Connection errors that peers detect immediately. Other failures are detected only after a timeout. */
 const IMMEDIATE: ReadonlySet<string | undefined> = new Set(['closed', 'reset']);
 
 /**
- * Dates a silent failure. A healthy node may log nothing for hours, so its last line counts only if the peers lost
- * it soon after, or if `isLastLineTheEnd`.
+ * Estimates the onset of a silent failure. A healthy node may log nothing for hours, so the time of its last line is
+ * used only if peers lost contact soon afterward, or if `endsAtLastLine` is set.
  */
-function onsetOf({ reports: [first], fromMs }: Outage, lastLineMs: number, isLastLineTheEnd = false): Onset {
+function onsetOf({ reports: [first], fromMs }: Outage, lastLineMs: number, endsAtLastLine = false): Onset {
   const detectionMs = IMMEDIATE.has(first?.details.kind) ? SILENCE_OVERLAP_MS : DETECTION_MS;
-  const wasQuiet = !isLastLineTheEnd && fromMs - lastLineMs > detectionMs;
+  const wasQuiet = !endsAtLastLine && fromMs - lastLineMs > detectionMs;
   return wasQuiet ? { fromMs, lastLineMs } : { fromMs: Math.min(lastLineMs, fromMs) };
 }
 

@@ -11,7 +11,7 @@ import { END_MS, OUTAGE_GAP_MS, START_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import { findLeadershipPeriods, type LeadershipPeriod } from './leadership.ts';
 import { createStartupCheck, readyTimes } from './readiness.ts';
-import { indexMoments, indexSpans, since, type TimeIndex, widened } from './time-index.ts';
+import { indexByTimestamp, indexSpans, since, type TimeIndex, widened } from './time-index.ts';
 
 export interface Outage {
   readonly node: number;
@@ -53,7 +53,7 @@ const OTHER_CAUSE_KINDS: ReadonlySet<string | undefined> = new Set([
 /** Returns the outages sorted by start time. */
 export function findOutages(incident: Incident): readonly Outage[] {
   const reports = [...steadyStateReports(incident), ...replacements(incident)].sort((a, b) => a.timeMs - b.timeMs);
-  const recoveries = indexMoments(
+  const recoveries = indexByTimestamp(
     incident.events.filter(({ type }) => RECOVERIES.has(type)),
     ({ node, about }) => `${node} ${about}`,
     incident.meter,

@@ -6,7 +6,7 @@
 import { groupBy } from '../../../kernel/group-by.ts';
 import { SLOW_START_MS, START_MS } from '../thresholds.ts';
 import type { Incident } from '../timeline/incident.ts';
-import { indexMoments, since, upTo } from './time-index.ts';
+import { indexByTimestamp, since, upTo } from './time-index.ts';
 
 /**
  * Returns the time at which each node became ready, if its log includes the startup. A startup logs several distinct
@@ -34,7 +34,7 @@ export function readyTimes({ events, writers }: Incident): readonly (number | un
  */
 export function createStartupCheck({ events, meter }: Incident): (node: number, timeMs: number) => boolean {
   const all = events.filter(({ type, about, node }) => type === 'process_started' && about === node);
-  const starts = indexMoments(all, ({ node }) => node, meter);
+  const starts = indexByTimestamp(all, ({ node }) => node, meter);
   const orders = new Map(
     [...groupBy(all, ({ node }) => node)].map(([node, nodeStarts]) => [
       node,

@@ -4,13 +4,13 @@ import { IMMEDIATE_FAILURE_MS, ONE_INCIDENT_MS, UNDETECTED_FAILOVER_MS } from '.
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
 import type { LeadershipPeriod } from './leadership.ts';
 import type { NodeFault } from './node-faults.ts';
-import { ANY, indexMoments, indexSpans, upTo } from './time-index.ts';
+import { ANY, indexByTimestamp, indexSpans, upTo } from './time-index.ts';
 
-/** The event in which a node became leader after these crashes; undefined if none of the crashed nodes had led. */
+/** Returns the event in which a node became leader after these crashes; undefined if no crashed node was the leader. */
 export type SuccessorFinder = (crashes: readonly NodeFault[]) => IncidentEvent | undefined;
 
 const TAKEOVER_EVENTS: ReadonlySet<string> = new Set(['promotion', 'failover_completed']);
-/** A leadership that ended this shortly before the crash still counts. */
+/** A node whose leadership ended within this time before its crash still counts as the leader. */
 const JUST_ENDED_MS = 1000;
 
 export function createSuccessorFinder(
@@ -18,7 +18,7 @@ export function createSuccessorFinder(
 ): SuccessorFinder {
   const { events, leaderships, writers, meter } = incident;
   const byNode = (eventType: string) =>
-    indexMoments(
+    indexByTimestamp(
       events.filter(({ type }) => type === eventType),
       ({ node }) => node,
       meter,
@@ -32,7 +32,7 @@ export function createSuccessorFinder(
   };
   const isTakeover = (event: IncidentEvent): boolean =>
     (namesLeader(event) || TAKEOVER_EVENTS.has(event.type)) && !failedImmediately(event);
-  const takeovers = indexMoments(events.filter(isTakeover), () => ANY, meter);
+  const takeovers = indexByTimestamp(events.filter(isTakeover), () => ANY, meter);
   const bySystem = indexSpans(leaderships, ({ event }) => event.system, meter);
   const byLeader = indexSpans(leaderships, ({ event, leader }) => `${event.system} ${leader}`, meter);
   const isAnyStartLogged = writers.some(({ hasStart }) => hasStart);

@@ -1,6 +1,6 @@
 /**
  * One interval tree per key, so that detectors can look up a node's events in a time range without scanning the whole
- * log. A query costs O(log n) plus the items that it visits, and both are charged to the meter.
+ * log. A query costs O(log n) plus the number of items visited, and both are charged to the meter.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Meter } from '../meter.ts';
@@ -13,7 +13,7 @@ export interface Span {
 const ALWAYS: Span = { fromMs: Number.NEGATIVE_INFINITY, untilMs: Number.POSITIVE_INFINITY };
 
 type Key = string | number;
-type Test<Item> = (item: Item) => boolean;
+type Predicate<Item> = (item: Item) => boolean;
 
 interface Tree<Item> {
   /** Sorted by start; items that start together keep their order. */
@@ -42,15 +42,15 @@ export class TimeIndex<Item> {
   }
 
   /** The earliest item that overlaps `span`, both ends included, and passes the test. */
-  find(key: Key, span: Span, test: Test<Item> = () => true): Item | undefined {
+  find(key: Key, span: Span, test: Predicate<Item> = () => true): Item | undefined {
     return this.search(key, span, test, false);
   }
 
-  findLast(key: Key, span: Span, test: Test<Item> = () => true): Item | undefined {
+  findLast(key: Key, span: Span, test: Predicate<Item> = () => true): Item | undefined {
     return this.search(key, span, test, true);
   }
 
-  has(key: Key, span: Span, test?: Test<Item>): boolean {
+  has(key: Key, span: Span, test?: Predicate<Item>): boolean {
     return this.find(key, span, test) !== undefined;
   }
 
@@ -60,7 +60,7 @@ export class TimeIndex<Item> {
     return found;
   }
 
-  private search(key: Key, { fromMs, untilMs }: Span, test: Test<Item>, isBackward: boolean): Item | undefined {
+  private search(key: Key, { fromMs, untilMs }: Span, test: Predicate<Item>, isBackward: boolean): Item | undefined {
     const tree = this.trees.get(key);
     if (tree === undefined) return undefined;
     let steps = 0;
@@ -82,7 +82,7 @@ export class TimeIndex<Item> {
 }
 
 /** Indexes items that have a single timestamp. */
-export function indexMoments<Item extends { readonly timeMs: number }>(
+export function indexByTimestamp<Item extends { readonly timeMs: number }>(
   items: readonly Item[],
   keyOf: (item: Item) => Key,
   meter: Meter,
@@ -127,7 +127,7 @@ export function hullOf(spans: readonly Span[]): Span {
 
 /** `Math.max(...values)` overflows the stack on a long log. */
 export function largest<Item>(items: readonly Item[], valueOfItem: (item: Item) => number): number {
-  return items.reduce((most, item) => Math.max(most, valueOfItem(item)), Number.NEGATIVE_INFINITY);
+  return items.reduce((max, item) => Math.max(max, valueOfItem(item)), Number.NEGATIVE_INFINITY);
 }
 
 function fillLatestEnds<Item>(tree: Tree<Item>, low: number, high: number): number {

@@ -7,7 +7,7 @@
 
 import type { NodeFault } from '../analysis/node-faults.ts';
 import { createSuccessorFinder } from '../analysis/successors.ts';
-import { indexMoments, type TimeIndex } from '../analysis/time-index.ts';
+import { indexByTimestamp, type TimeIndex } from '../analysis/time-index.ts';
 import type { EventType } from '../event.ts';
 import { LONG_ABSENCE_MS, SIMULTANEOUS_MS } from '../thresholds.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
@@ -81,7 +81,7 @@ function indexContacts({ events, meter }: Situation): TimeIndex<Contact> {
         other === undefined || other === node ? [] : [{ pair: pairOf(node, other), timeMs }],
       ),
     );
-  return indexMoments(contacts, ({ pair }) => pair, meter);
+  return indexByTimestamp(contacts, ({ pair }) => pair, meter);
 }
 
 function pairOf(one: number, other: number): string {

@@ -6,7 +6,7 @@
  */
 
 import { readyTimes } from '../analysis/readiness.ts';
-import { ANY, around, indexMoments, indexSpans } from '../analysis/time-index.ts';
+import { ANY, around, indexByTimestamp, indexSpans } from '../analysis/time-index.ts';
 import { namesLeader } from '../event.ts';
 import { FAILED_ELECTIONS_MIN, LEAVING_MS, LIVELOCK_ELECTIONS_MIN, WINNER_KNOWN_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -32,13 +32,13 @@ export function detectQuorumLoss(situation: Situation): readonly Finding[] {
       !isLeaving(event),
   );
   const elections = events.filter(namesLeader);
-  const wins = indexMoments(elections, () => ANY, meter);
+  const wins = indexByTimestamp(elections, () => ANY, meter);
   // Losing an election to another candidate is not a failure.
-  const isLost = ({ type, timeMs }: IncidentEvent): boolean =>
+  const isLostToOtherCandidate = ({ type, timeMs }: IncidentEvent): boolean =>
     type === 'election_failed' &&
     wins.has(ANY, around(timeMs, WINNER_KNOWN_MS), (win) => Math.abs(win.timeMs - timeMs) < WINNER_KNOWN_MS);
   const failed = events.filter(
-    (event) => (event.type === 'election_failed' || event.type === 'no_leader') && !isLost(event),
+    (event) => (event.type === 'election_failed' || event.type === 'no_leader') && !isLostToOtherCandidate(event),
   );
   const started = events.filter(({ type }) => type === 'election_started');
   const lastLeader = elections.at(-1);

@@ -8,7 +8,7 @@
  */
 
 import type { LeadershipPeriod } from '../analysis/leadership.ts';
-import { around, indexMoments, indexSpans, since, type TimeIndex, upTo } from '../analysis/time-index.ts';
+import { around, indexByTimestamp, indexSpans, since, type TimeIndex, upTo } from '../analysis/time-index.ts';
 import { namesLeader } from '../event.ts';
 import { HANDOVER_MS, RECENT_START_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
@@ -92,13 +92,13 @@ function twoLeadersInOneTerm({ leaderships, names }: Situation): readonly Findin
  */
 function overlappingPrimaries(situation: Situation): readonly Finding[] {
   const { leaderships, events, faults, names, meter } = situation;
-  const roles = indexMoments(events.filter(isOwnRole), ({ node }) => node, meter);
+  const roles = indexByTimestamp(events.filter(isOwnRole), ({ node }) => node, meter);
   const downtimes = indexSpans(
     faults.filter(({ kind }) => kind !== 'partition'),
     ({ node }) => node,
     meter,
   );
-  const demotions = indexMoments(
+  const demotions = indexByTimestamp(
     events
       .filter(({ type }) => DEMOTED.has(type))
       .flatMap((event) => [event.node, event.about].map((node) => ({ node, timeMs: event.timeMs, event }))),
@@ -142,7 +142,7 @@ function isOwnRole(event: IncidentEvent): boolean {
 
 function fullResyncs({ events, meter }: Situation): TimeIndex<IncidentEvent> {
   const resyncs = events.filter(({ type, details }) => type === 'resync' && details.kind === 'full_resync');
-  return indexMoments(resyncs, ({ node }) => node, meter);
+  return indexByTimestamp(resyncs, ({ node }) => node, meter);
 }
 
 /** In a protocol with terms, a replaced leader cannot commit. */

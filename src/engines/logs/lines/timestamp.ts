@@ -162,9 +162,9 @@ function monthFirst(text: Uint8Array, at: number, month: number, into: Timestamp
  */
 function timeOfDay(text: Uint8Array, begin: number, day: number, hasYear: boolean, into: Timestamp): boolean {
   const from = text[begin] === 64 ? begin + 2 : begin;
-  const hasTwo = text[from + 1] !== 58;
-  const hour = hasTwo ? twoDigits(text, from) : digit(text, from);
-  const at = from + (hasTwo ? 2 : 1);
+  const hasTwoDigitHour = text[from + 1] !== 58;
+  const hour = hasTwoDigitHour ? twoDigits(text, from) : digit(text, from);
+  const at = from + (hasTwoDigitHour ? 2 : 1);
   const minute = twoDigits(text, at + 1);
   const second = twoDigits(text, at + 4);
   if (hour < 0 || hour > 24 || minute < 0 || minute > 59 || second < 0 || second > 60 || Number.isNaN(day))
@@ -280,18 +280,18 @@ function monthAt(text: Uint8Array, at: number): number {
   return MONTHS.indexOf(letters) + 1 || -1;
 }
 
-let undatedDay = 0;
-let addedMs = 0;
+let cachedDay = 0;
+let cachedShiftMs = 0;
 const HALF_YEAR_MS = 182 * DAY_MS;
 
 /** Moves the time to the year that puts it closest to `referenceMs`, which is usually the previous line's time. */
 export function inNearestYear(ms: number, referenceMs: number): number {
   const day = Math.floor(ms / DAY_MS);
-  if (day !== undatedDay || Math.abs(ms + addedMs - referenceMs) > HALF_YEAR_MS) {
-    undatedDay = day;
-    addedMs = Math.round(nearestYear(ms, referenceMs) - ms);
+  if (day !== cachedDay || Math.abs(ms + cachedShiftMs - referenceMs) > HALF_YEAR_MS) {
+    cachedDay = day;
+    cachedShiftMs = Math.round(nearestYear(ms, referenceMs) - ms);
   }
-  return ms + addedMs;
+  return ms + cachedShiftMs;
 }
 
 function fourDigits(text: Uint8Array, at: number): number {

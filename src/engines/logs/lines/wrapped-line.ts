@@ -90,12 +90,12 @@ function isLine(text: string): boolean {
   if (text.startsWith('{"') && parseObject(firstLine(text)) !== undefined) return true;
   readHeadOf(firstLine(text), inner);
   const { hasTimestamp, messageAt, timestamp, end } = inner;
-  return hasTimestamp && messageAt > 0 && timestamp.end <= INNER_STAMP_END_MAX && end - messageAt > 2;
+  return hasTimestamp && messageAt > 0 && timestamp.end <= INNER_TIMESTAMP_END_MAX && end - messageAt > 2;
 }
 
 const LINE_LENGTH_MIN = 24;
 /** A timestamp that ends beyond this column is part of the message, such as a build date. */
-const INNER_STAMP_END_MAX = 60;
+const INNER_TIMESTAMP_END_MAX = 60;
 
 /** A multi-line entry is represented by its first line. */
 function firstLine(text: string): string {

@@ -35,9 +35,9 @@ test('two messages have the same key if and only if they have the same shape', (
   let equal = 0;
   fc.assert(
     fc.property(message, message, (a, b) => {
-      const isOneShape = shapeText(a) === shapeText(b);
-      if (isOneShape && a !== b) equal++;
-      expect(keyOf(a) === keyOf(b)).toBe(isOneShape);
+      const isSameShape = shapeText(a) === shapeText(b);
+      if (isSameShape && a !== b) equal++;
+      expect(keyOf(a) === keyOf(b)).toBe(isSameShape);
     }),
     { seed: 3, numRuns: 20_000 },
   );

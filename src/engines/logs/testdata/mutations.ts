@@ -13,7 +13,7 @@ import { emptyLineHead, readHeadOf } from '../lines/line-head.ts';
 import { emptyTimestamp } from '../lines/timestamp.ts';
 import { readLog, type SourceLog } from '../read-log.ts';
 import { assembleIncident } from '../timeline/incident.ts';
-import { movedClock } from '../timeline/node-clock.ts';
+import { shiftClock } from '../timeline/node-clock.ts';
 
 export interface LogText {
   readonly name: string;
@@ -110,7 +110,7 @@ export function shiftedClocks({ logs }: KnownIncident): readonly Mutation[] {
 function withShift(log: SourceLog, shiftMs: number): SourceLog {
   if (shiftMs === 0) return log;
   const move = (ms: number | undefined): number | undefined => (ms === undefined ? undefined : ms + shiftMs);
-  const writers = log.writers.map((writer) => ({ ...writer, clock: movedClock(writer.clock, shiftMs) }));
+  const writers = log.writers.map((writer) => ({ ...writer, clock: shiftClock(writer.clock, shiftMs) }));
   return { ...log, writers, events: log.events.map((event) => ({ ...event, atMs: move(event.atMs) })) };
 }
 

@@ -113,7 +113,7 @@ function edgeBetween(
   const zeroVotes = votes.filter(({ differenceMs }) => Math.abs(differenceMs) <= AGREEMENT_MS);
   // No other offset can have more support than all votes combined plus the prior.
   const isDecided = countMoments(zeroVotes) * 2 >= countMoments(votes) + 1;
-  const agreeing = isDecided ? [] : mostAgreeing(votes, startedApartMs, meter);
+  const agreeing = isDecided ? [] : bestSupportedVotes(votes, startedApartMs, meter);
   const support = supportOf(agreeing, startedApartMs);
   // Synchronized clocks with a delayed message are more likely than clock skew.
   const isSynchronized = countMoments(zeroVotes) * 2 >= support;
@@ -130,7 +130,7 @@ function edgeBetween(
 }
 
 /** Returns the best-supported window of votes that agree within `AGREEMENT_MS`. */
-function mostAgreeing(sorted: readonly Vote[], startedApartMs: number, meter: Meter): readonly Vote[] {
+function bestSupportedVotes(sorted: readonly Vote[], startedApartMs: number, meter: Meter): readonly Vote[] {
   let best: readonly Vote[] = [];
   let bestSupport = 0;
   let previousPrior = 0;
@@ -173,8 +173,9 @@ function priorFor(differenceMs: number, startedApartMs: number): number {
 }
 
 /**
- * Counts independent moments. Simultaneous events share one cause and one delay, so they count once. A node that
- * catches up all at once after a partition contributes one moment, however many the other node had.
+ * Counts independent moments, that is, `MOMENT_MS` time buckets. Simultaneous events share one cause and one delay, so
+ * they count once. A node that catches up all at once after a partition contributes one moment, however many the other
+ * node had.
  */
 function countMoments(votes: readonly Vote[]): number {
   const count = (timeOf: (vote: Vote) => number): number => {

@@ -40,26 +40,26 @@ function ownNameIn(ownNames: ReadonlySet<string>): string | undefined {
 export function nameNodes(nodeLogs: readonly NodeLogs[]): NodeNames {
   const logs = nodeLogs.map(({ log }) => log);
   const names: string[] = [];
-  const firstOfLog = nodeLogs.map(() => 0);
+  const firstNodeOfLog = nodeLogs.map(() => 0);
   const nodeByName = new Map<string, number>();
   const claims = new Map<string, number[]>();
   for (const [index, { name: nameOfLog, log }] of nodeLogs.entries()) {
-    firstOfLog[index] = names.length;
+    firstNodeOfLog[index] = names.length;
     for (const { name, ownNames } of log.writers) {
       const node = names.length;
       names.push(name === '' ? ((UNNAMED.test(nameOfLog) ? ownNameIn(ownNames) : undefined) ?? nameOfLog) : name);
-      for (const own of new Set([...ownNames].map(plainName))) claims.set(own, [...(claims.get(own) ?? []), node]);
+      for (const own of new Set([...ownNames].map(normalizeName))) claims.set(own, [...(claims.get(own) ?? []), node]);
     }
   }
   const writers = names.length;
-  for (const [node, name] of names.entries()) nodeByName.set(plainName(name), node);
+  for (const [node, name] of names.entries()) nodeByName.set(normalizeName(name), node);
   for (const [name, [node = 0, ...others]] of claims) if (others.length === 0) nodeByName.set(name, node);
   const unclaimed = findUnclaimedName(
     logs,
-    (name) => nodeByName.has(plainName(name)) || nodeByName.has(hostOf(plainName(name))),
+    (name) => nodeByName.has(normalizeName(name)) || nodeByName.has(hostOf(normalizeName(name))),
   );
   if (unclaimed !== undefined)
-    nodeByName.set(plainName(unclaimed.name), (firstOfLog[unclaimed.source] as number) + unclaimed.writer);
+    nodeByName.set(normalizeName(unclaimed.name), (firstNodeOfLog[unclaimed.source] as number) + unclaimed.writer);
   const machines = new Map<string, number | undefined>();
   const lookUp = (plain: string): number | undefined =>
     nodeByName.get(plain) ??
@@ -67,7 +67,7 @@ export function nameNodes(nodeLogs: readonly NodeLogs[]): NodeNames {
     machines.get(machineOf(plain)) ??
     nodeByName.get(hostWithoutDomain(plain));
   const find = (name: string): number | undefined => {
-    const plain = plainName(name);
+    const plain = normalizeName(name);
     const existing = lookUp(plain);
     if (existing !== undefined || machines.has(plain) || names.length >= NODES_MAX || NON_IDENTIFYING.test(plain))
       return existing;
@@ -82,7 +82,7 @@ export function nameNodes(nodeLogs: readonly NodeLogs[]): NodeNames {
       machines.set(machine, machines.has(machine) && machines.get(machine) !== node ? undefined : node);
   }
   for (const group of logs.flatMap(({ aliases }) => aliases)) {
-    const plain = group.map(plainName);
+    const plain = group.map(normalizeName);
     const node = plain.map(lookUp).find((each) => each !== undefined) ?? find(group[0] as string);
     for (const name of plain) if (node !== undefined && !nodeByName.has(name)) nodeByName.set(name, node);
   }
@@ -90,7 +90,7 @@ export function nameNodes(nodeLogs: readonly NodeLogs[]): NodeNames {
   return {
     names,
     writers,
-    nodeOf: (log, writer) => (firstOfLog[log] as number) + writer,
+    nodeOf: (log, writer) => (firstNodeOfLog[log] as number) + writer,
     find,
     duplicateClaims: new Map([...claims].filter(([, nodes]) => nodes.length > 1)),
   };
@@ -107,10 +107,10 @@ function preferHostNames(
   lookUp: (plain: string) => number | undefined,
 ): void {
   for (const name of logs.flatMap(({ aliases }) => aliases.flat())) {
-    const node = lookUp(plainName(name)) ?? 0;
-    const host = hostOf(plainName(name));
+    const node = lookUp(normalizeName(name)) ?? 0;
+    const host = hostOf(normalizeName(name));
     if (node < writers || isIdOrAddress(host)) continue;
-    if (isIdOrAddress(hostOf(plainName(names[node] as string)))) names[node] = host;
+    if (isIdOrAddress(hostOf(normalizeName(names[node] as string)))) names[node] = host;
   }
 }
 
@@ -124,7 +124,7 @@ const ROUNDS = 4;
 function propagateAliases(logs: readonly JoinedLog[], nodeByName: Map<string, number>): void {
   for (let round = 0; round < ROUNDS; round++) {
     for (const group of logs.flatMap(({ aliases }) => aliases)) {
-      const plain = group.map(plainName);
+      const plain = group.map(normalizeName);
       const node = plain.map((name) => nodeByName.get(name)).find((each) => each !== undefined);
       if (node !== undefined) for (const name of plain) if (!nodeByName.has(name)) nodeByName.set(name, node);
     }
@@ -132,7 +132,7 @@ function propagateAliases(logs: readonly JoinedLog[], nodeByName: Map<string, nu
 }
 
 /** Lowercases and strips the scheme and path, so `http://10.0.0.1:2380/` equals `10.0.0.1:2380`. */
-function plainName(name: string): string {
+function normalizeName(name: string): string {
   return name
     .toLowerCase()
     .replace(/^(?:[a-z]{1,10}:\/)?\//, '')

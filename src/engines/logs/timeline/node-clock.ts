@@ -31,7 +31,7 @@ export interface Silence {
 }
 
 const STEPS_MAX = 1000;
-/** A restart is dated by the silence before it, so a long log needs many. */
+/** The silence before a restart determines its time, so a long log needs a high limit. */
 const SILENCES_MAX = 50_000;
 const HALF_YEAR_MS = 183 * 86_400_000;
 const YEAR_MS = 366 * 86_400_000;
@@ -45,7 +45,7 @@ export function spansIn(times: readonly number[]): readonly Silence[] {
 }
 
 /** Returns a copy of the clock with all times shifted by `byMs`. */
-export function movedClock(clock: NodeClock, byMs: number): NodeClock {
+export function shiftClock(clock: NodeClock, byMs: number): NodeClock {
   const move = (ms: number): number => ms + byMs;
   const { firstMs, nowMs, silences, steps } = clock;
   return {
@@ -77,16 +77,16 @@ export function newNodeClock(): NodeClock {
  * Records a timestamp. If it is the first with a year, earlier times are shifted to match and the shift is returned.
  */
 export function tick(clock: NodeClock, timestamp: Timestamp): number {
-  const movedMs = timestamp.hasYear && !clock.hasYear && clock.nowMs !== undefined ? applyYear(clock, timestamp.ms) : 0;
+  const shiftMs = timestamp.hasYear && !clock.hasYear && clock.nowMs !== undefined ? applyYear(clock, timestamp.ms) : 0;
   advance(clock, timestamp);
-  return movedMs;
+  return shiftMs;
 }
 
 function applyYear(clock: NodeClock, referenceMs: number): number {
   const { nowMs = 0 } = clock;
-  const movedMs = nearestYear(nowMs, referenceMs) - nowMs;
-  Object.assign(clock, movedClock(clock, movedMs));
-  return movedMs;
+  const shiftMs = nearestYear(nowMs, referenceMs) - nowMs;
+  Object.assign(clock, shiftClock(clock, shiftMs));
+  return shiftMs;
 }
 
 function advance(clock: NodeClock, timestamp: Timestamp): void {

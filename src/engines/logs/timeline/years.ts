@@ -4,7 +4,7 @@
  */
 import { nearestYear } from '../../../kernel/calendar.ts';
 import type { SourceLog } from '../read-log.ts';
-import { movedClock } from './node-clock.ts';
+import { shiftClock } from './node-clock.ts';
 
 export function withYears(logs: readonly SourceLog[]): readonly SourceLog[] {
   const dated = logs.flatMap(({ writers }) => writers).find(({ clock }) => clock.hasYear);
@@ -19,7 +19,7 @@ export function withYears(logs: readonly SourceLog[]): readonly SourceLog[] {
       ...log,
       writers: log.writers.map((writer, number) => ({
         ...writer,
-        clock: movedClock(writer.clock, shifts[number] ?? 0),
+        clock: shiftClock(writer.clock, shifts[number] ?? 0),
       })),
       events: log.events.map((event) =>
         event.atMs === undefined ? event : { ...event, atMs: event.atMs + (shifts[event.writer] ?? 0) },
