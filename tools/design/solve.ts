@@ -135,8 +135,8 @@ function describeProduct(problem: DistributedProblem, group: ReplicaGroup): stri
   const relation = productUsesProtocol(problem, group)
     ? `${title} uses this protocol; tune_timeouts gives its timeouts.`
     : `This is a design with ${card.name}, which is not how ${title} works.`;
-  const remark = mainCaveatOf(name, settings, nodes);
-  return remark === '' ? [relation] : [relation, `${title} itself: ${remark}`];
+  const caveat = mainCaveatOf(name, settings, nodes);
+  return caveat === '' ? [relation] : [relation, `${title} itself: ${caveat}`];
 }
 
 /** Few systems run more voters. */

@@ -8,7 +8,7 @@ import type { TransactionReport, TransactionRequest } from './schema.ts';
 /** Limit for each list. The lists are sorted by importance. */
 const ROWS_MAX = 2;
 /** Recovery is nearly the same for every blocking crash, so one row is enough. */
-const REPAIRS_MAX = 1;
+const RECOVERY_ROWS_MAX = 1;
 
 export function briefTransaction(
   report: TransactionReport,
@@ -27,7 +27,7 @@ export function briefTransaction(
       ? {}
       : {
           crash_matrix: blocked
-            .slice(0, REPAIRS_MAX)
+            .slice(0, RECOVERY_ROWS_MAX)
             .map(({ who, outcome, ends, recovery }) => ({ who, outcome, ends, recovery })),
         }),
     ...(targets.length === 0 ? {} : { definitions }),

@@ -5,7 +5,7 @@ import type { ReferenceId } from '../../src/catalog/knowledge/knowledge.generate
 import type { Choice, EvaluatedPattern } from '../../src/engines/transactions/choice/choose-pattern.ts';
 import { decidedPart } from '../../src/engines/transactions/decided-part.ts';
 import type { Finding } from '../../src/engines/transactions/lint/rule.ts';
-import { soundOrder } from '../../src/engines/transactions/lint/sound-order.ts';
+import { safeStepOrder } from '../../src/engines/transactions/lint/safe-step-order.ts';
 import { isAtomicCommit, type PatternName, titleOf } from '../../src/engines/transactions/pattern.ts';
 import { TIMEOUT_MS_DEFAULT, type TransactionPlan } from '../../src/engines/transactions/plan.ts';
 import type { Requirements } from '../../src/engines/transactions/requirements.ts';
@@ -167,9 +167,9 @@ function isSaga(pattern: PatternName): boolean {
 }
 
 function inferredKindsNote(steps: readonly Step[]): string[] {
-  const inferences = steps.filter(({ isKindGiven }) => !isKindGiven);
-  if (inferences.length === 0) return [];
-  return [`Step types inferred: ${inferences.map(({ name, kind }) => `${name} ${kind}`).join(', ')}.`];
+  const inferredSteps = steps.filter(({ isKindGiven }) => !isKindGiven);
+  if (inferredSteps.length === 0) return [];
+  return [`Step types inferred: ${inferredSteps.map(({ name, kind }) => `${name} ${kind}`).join(', ')}.`];
 }
 
 const SAGA: readonly ReferenceId[] = ['garciamolina1987', 'richardson2018'];
@@ -191,12 +191,12 @@ export function referencesOf(pattern: PatternName): TransactionReport['reference
 
 export function nextStepsOf({ lint, plan, choice, requestedPattern, situation }: Analysis): string[] {
   const [worst] = lint;
-  const sound = isSaga(plan.pattern) ? soundOrder(situation.steps) : undefined;
+  const safeOrder = isSaga(plan.pattern) ? safeStepOrder(situation.steps) : undefined;
   const targets = targetsFor(plan).map(({ name }) => name);
   return [
     worst?.severity === 'error' && `Fix ${worst.step} first. ${worst.fix}`,
-    sound !== undefined &&
-      `In this order the saga can always continue or compensate: ${sound.map(({ name }) => name).join(', ')}.`,
+    safeOrder !== undefined &&
+      `In this order the saga can always continue or compensate: ${safeOrder.map(({ name }) => name).join(', ')}.`,
     !choice.isFeasible && requestedPattern === undefined && 'Drop one of the requirements listed in unmet.',
     targets.length === 0 && plan.pattern !== 'local' && explainNoDefinition(plan.pattern),
     targets.length > 1 && `Set targets to get a definition for ${targets.join(', ')}.`,

@@ -33,12 +33,12 @@ test('a handoff contains the question, inputs, evidence and assumptions', async 
 test('expected_output_schema is a JSON Schema that validates replies', async () => {
   const { expected_output_schema } = await handoffOf({
     to: '06-message-queues',
-    reason: 'Brokers are theirs.',
+    reason: 'This is about brokers.',
     conversation: [QUESTION],
   });
   const validate = new Ajv2020().compile(expected_output_schema);
-  expect(validate({ design: 'One topic a tenant.', delivery: 'At least once.', risks: [] })).toBe(true);
-  expect(validate({ design: 'One topic a tenant.' })).toBe(false);
+  expect(validate({ design: 'One topic per tenant.', delivery: 'At least once.', risks: [] })).toBe(true);
+  expect(validate({ design: 'One topic per tenant.' })).toBe(false);
 });
 
 test('accepts chat messages and uses the last user message as the question', async () => {
@@ -89,8 +89,8 @@ test('accepts an agent listed by the caller and expects the default reply format
 });
 
 test('solve_problem includes a handoff for its follow-up question', async () => {
-  const { answerTo: solved } = askTool('solve_problem');
-  const { handoff, evidence } = await solved({
+  const solveTool = askTool('solve_problem');
+  const { handoff, evidence } = await solveTool.answerTo({
     problem_type: 'replication',
     nodes: 2,
     consistency_requirement: 'eventual',
@@ -98,7 +98,7 @@ test('solve_problem includes a handoff for its follow-up question', async () => 
   expect(handoff).toMatchObject({ to: '03-database-design', depth: 1, visited: ['02-distributed-systems'] });
   const runs = (all: unknown) => (all as { run?: string }[]).map(({ run }) => run);
   expect(runs((handoff as Handoff).evidence)).toEqual(runs(evidence));
-  expect(await solved({ problem_type: 'conflict', nodes: 1 })).not.toHaveProperty('handoff');
+  expect(await solveTool.answerTo({ problem_type: 'conflict', nodes: 1 })).not.toHaveProperty('handoff');
 });
 
 test('includes the same specification that solve_problem returns for the problem', async () => {

@@ -27,7 +27,7 @@ type ProblemName = keyof typeof PROBLEMS;
 const context = () => ({ budget: stepBudget(1_000_000_000), progress: () => {} });
 
 /** Mimics the tool result, whose simulation evidence cites a stored run. Only Raft is simulated here. */
-function solved(name: ProblemName): ProposedSolution {
+function solutionFor(name: ProblemName): ProposedSolution {
   const { solution } = solve(PROBLEMS[name], { ...context(), isBrief: name !== 'raft' });
   const evidence = solution.evidence.map((each) => (each.kind === 'simulation' ? { ...each, run: 'stored' } : each));
   return proposedSolutionSchema.parse({ ...solution, evidence, reproduce: '' });
@@ -108,12 +108,12 @@ const MUTATIONS: Readonly<Partial<Record<ProblemName, readonly Mutation[]>>> = {
 
 describe.each(Object.keys(PROBLEMS) as ProblemName[])('the %s solution', (name) => {
   test('passes review unchanged', () => {
-    const { verdict, violations, unread, claimsChecked } = reviewSolution(PROBLEMS[name], solved(name), context());
+    const { verdict, violations, unread, claimsChecked } = reviewSolution(PROBLEMS[name], solutionFor(name), context());
     expect({ violations, unread, verdict }).toEqual({ violations: [], unread: [], verdict: 'holds' });
     expect(claimsChecked).toBeGreaterThan(20);
   });
 
   test.each(MUTATIONS[name] ?? [])('is refuted with %s', (_, mutate) => {
-    expect(reviewSolution(PROBLEMS[name], mutate(solved(name)), context()).verdict).toBe('violated');
+    expect(reviewSolution(PROBLEMS[name], mutate(solutionFor(name)), context()).verdict).toBe('violated');
   });
 });

@@ -16,9 +16,11 @@ interface ClaimedSolution {
   readonly solution: Readonly<Record<string, unknown>>;
 }
 
-const all: ClaimedSolution[] = parse(readFileSync(new URL('testdata/claimed-solutions.yaml', import.meta.url), 'utf8'));
-const wrong = all.flatMap((each) => (each.wrong === undefined ? [] : [[each.wrong, each] as const]));
-const right = all.flatMap((each) =>
+const cases: ClaimedSolution[] = parse(
+  readFileSync(new URL('testdata/claimed-solutions.yaml', import.meta.url), 'utf8'),
+);
+const incorrectCases = cases.flatMap((each) => (each.wrong === undefined ? [] : [[each.wrong, each] as const]));
+const correctCases = cases.flatMap((each) =>
   each.wrong === undefined ? [[String(each.solution.protocol), each] as const] : [],
 );
 
@@ -28,18 +30,18 @@ const review = (problem: DistributedProblem, solution: unknown) =>
     progress: () => {},
   });
 
-test.each(wrong)('finds exactly one violation in the structured fields: %s', (_, { problem, solution }) => {
+test.each(incorrectCases)('finds exactly one violation in the structured fields: %s', (_, { problem, solution }) => {
   expect(review(problem, solution).violations).toHaveLength(1);
 });
 
-test.each(wrong)('does not report unchecked text as valid: %s', (_, { problem, solution, says }) => {
+test.each(incorrectCases)('does not report unchecked text as valid: %s', (_, { problem, solution, says }) => {
   const { protocol } = solution;
   const { verdict, unread } = review(problem, { protocol, correctness_proof: says });
   expect(verdict).not.toBe('holds');
   expect(unread.map(({ text }) => text).join(' ')).toContain(says);
 });
 
-test.each(right)('verifies every claim of a correct %s solution', (_, { problem, solution }) => {
+test.each(correctCases)('verifies every claim of a correct %s solution', (_, { problem, solution }) => {
   expect(review(problem, solution)).toMatchObject({ verdict: 'holds', violations: [], unread: [] });
 });
 
@@ -105,13 +107,13 @@ test('rejects a claim without its number and shows an example', async () => {
 
 test('reports evidence that cites a nonexistent run', async () => {
   const { id } = await runs.save({ tool: 'run_simulation', reproduce: '', parts: { runs: [] } });
-  const citing = (run: string) =>
+  const reviewCiting = (run: string) =>
     executor.call('review_solution', {
       problem: FIVE,
       solution: { protocol: 'Raft', evidence: [{ kind: 'simulation', claim: '', method: '', result: '', run }] },
     });
-  expect(await citing(id)).toMatchObject({ ok: true, value: { verdict: 'holds', violations: [] } });
-  expect(await citing('run-42')).toMatchObject({
+  expect(await reviewCiting(id)).toMatchObject({ ok: true, value: { verdict: 'holds', violations: [] } });
+  expect(await reviewCiting('run-42')).toMatchObject({
     ok: true,
     value: { verdict: 'violated', violations: [{ path: 'evidence[0].run' }] },
   });

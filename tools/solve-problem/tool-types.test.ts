@@ -32,8 +32,8 @@ function problems(isFeasible: boolean): DistributedProblem[] {
 const withTitles = (all: DistributedProblem[]) =>
   all.map((problem) => {
     const { problem_type, consistency_requirement, network_assumptions } = problem;
-    const nodes = network_assumptions?.byzantine_tolerance === true ? 'Byzantine faults' : 'crash faults';
-    return [`${problem_type}, ${consistency_requirement}, ${nodes}`, problem] as const;
+    const faultModel = network_assumptions?.byzantine_tolerance === true ? 'Byzantine faults' : 'crash faults';
+    return [`${problem_type}, ${consistency_requirement}, ${faultModel}`, problem] as const;
   });
 
 async function callTool(tool: string, args: unknown): Promise<Record<string, unknown>> {

@@ -12,7 +12,7 @@ const solve = (problem: DistributedProblem, steps = 1_000_000_000) => solveWith(
 const contextOf = (steps: number) => ({ budget: stepBudget(steps), progress: () => {} });
 
 /** Sizes, settings and arguments, without runs. */
-const outline = (problem: DistributedProblem) =>
+const solveBrief = (problem: DistributedProblem) =>
   solveWith(problem, { ...contextOf(1_000_000), isBrief: true }).solution;
 
 /** Enough to compute the sizes but not to simulate, so the solution reports that nothing was simulated. */
@@ -41,7 +41,7 @@ test('five nodes and two failures give Raft with quorums of three', async () => 
 
 test('Byzantine faults require PBFT and 3f + 1 nodes', () => {
   const network_assumptions = { byzantine_tolerance: true };
-  expect(outline({ ...golden, nodes: 7, network_assumptions })).toMatchObject({
+  expect(solveBrief({ ...golden, nodes: 7, network_assumptions })).toMatchObject({
     protocol: 'PBFT',
     configuration: { quorum_size: 5, failure_tolerance: 2 },
   });
@@ -95,7 +95,7 @@ function checkNodeLosses({ failure_scenarios: scenarios, configuration }: Return
 }
 
 test('the diagram of a large cluster shows the whole quorum', () => {
-  const { diagram } = outline({ problem_type: 'consensus', nodes: 11 });
+  const { diagram } = solveBrief({ problem_type: 'consensus', nodes: 11 });
   expect(diagram).toMatch(/n5 to n11/);
   expect(diagram).toMatch(/7 × AppendEntries/);
   expect(diagram).toMatch(/2 × success/);
@@ -109,16 +109,16 @@ test('defaults to three nodes and one failure, and lists these defaults', () => 
 });
 
 test('limits replicas and voters in a large cluster, and reports no network latency for one node', () => {
-  expect(outline({ problem_type: 'partitioning', nodes: 1_000 }).configuration).toMatchObject({
+  expect(solveBrief({ problem_type: 'partitioning', nodes: 1_000 }).configuration).toMatchObject({
     failure_tolerance: 1,
     replicas: 3,
   });
-  expect(outline({ problem_type: 'consensus', nodes: 1_000 }).summary).toMatch(/Let 7 nodes vote/);
-  expect(outline({ problem_type: 'consensus', nodes: 1 }).performance_characteristics.latency).toMatch(/^0 ms/);
+  expect(solveBrief({ problem_type: 'consensus', nodes: 1_000 }).summary).toMatch(/Let 7 nodes vote/);
+  expect(solveBrief({ problem_type: 'consensus', nodes: 1 }).performance_characteristics.latency).toMatch(/^0 ms/);
 });
 
 test('two eventually consistent nodes both store the data', () => {
-  const { configuration } = outline({ problem_type: 'replication', nodes: 2, consistency_requirement: 'eventual' });
+  const { configuration } = solveBrief({ problem_type: 'replication', nodes: 2, consistency_requirement: 'eventual' });
   expect(configuration).toMatchObject({ nodes: 2, failure_tolerance: 1, quorum_size: 1 });
   expect(configuration).not.toHaveProperty('replicas');
 });
@@ -132,18 +132,18 @@ test('simulates a failover in each of the three primary-backup modes', () => {
 });
 
 test('distinguishes the generic design from the behavior of the named product', () => {
-  const about = (system: string) => {
-    const { summary, claims } = outline({ problem_type: 'replication', nodes: 3, system });
+  const solveFor = (system: string) => {
+    const { summary, claims } = solveBrief({ problem_type: 'replication', nodes: 3, system });
     return { summary, claims: claims.map(({ kind }) => kind) };
   };
-  expect(about('kafka').summary).toContain('not how Kafka works');
-  expect(about('patroni')).toMatchObject({
+  expect(solveFor('kafka').summary).toContain('not how Kafka works');
+  expect(solveFor('patroni')).toMatchObject({
     summary: expect.stringContaining('may lose the last commits'),
     claims: expect.not.arrayContaining(['linearizable']),
   });
-  expect(about('etcd')).toMatchObject({
+  expect(solveFor('etcd')).toMatchObject({
     summary: expect.stringMatching(/^etcd uses this protocol; tune_timeouts gives its timeouts/),
     claims: expect.arrayContaining(['linearizable']),
   });
-  expect(outline({ ...golden, system: 'etcd' }).configuration).not.toHaveProperty('heartbeat_interval_ms');
+  expect(solveBrief({ ...golden, system: 'etcd' }).configuration).not.toHaveProperty('heartbeat_interval_ms');
 });

@@ -27,7 +27,7 @@ export interface FamilyEffort {
   readonly incorrectEffort: Effort | undefined;
 }
 
-/** A non-generated question counts under its topic. */
+/** A handwritten question is grouped under its topic. */
 export function familyOf({ source, topic }: Pick<EvalCase, 'source' | 'topic'>): string {
   return /^generated: ([^,]+),/.exec(source)?.[1] ?? topic;
 }

@@ -86,7 +86,7 @@ export function readSubmission(path: string): Submission {
   try {
     text = readFileSync(path, 'utf8');
   } catch {
-    return failOnFile(path, 'it cannot be read');
+    return failOnFile(path, 'the file cannot be read');
   }
   try {
     return answersSchema.parse(JSON.parse(text.replace(/^\uFEFF/, '')));

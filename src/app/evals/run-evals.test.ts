@@ -101,7 +101,7 @@ test('rejects a corrupt results file and leaves it unchanged', () => {
   const path = join(directory, 'damaged.jsonl');
   writeFileSync(path, '{"key":\n{}\n');
   expect(() => openResultStore(path)).toThrow(/eval\/unreadable_results/);
-  writeFileSync(path, 'Somebody else’s notes, without a line end');
+  writeFileSync(path, 'Unrelated notes without a trailing newline');
   expect(() => openResultStore(path)).toThrow(/eval\/unreadable_results/);
   expect(readFileSync(path, 'utf8')).toContain('notes');
 });

@@ -110,13 +110,13 @@ async function regradeUnchecked(stored: EvalResult, { evalCase }: Question, stor
 function questionsOf({ arms, cases, repeats, judge }: EvalRun): Question[] {
   return cases.flatMap((evalCase) => {
     const judgedBy = judge !== undefined && proseFields(evalCase).length > 0 ? judge.name : undefined;
-    // Files may be as large as a hundred megabytes, so evalCase is hashed only once.
+    // Files may be as large as a hundred megabytes, so each case is hashed only once.
     const digest = fingerprint({ ...evalCase, files: Object.entries(evalCase.files).map(digestOf) });
     return arms.flatMap((arm) =>
       // Without a model the same question has the same answer.
       Array.from({ length: arm.isPaid ? repeats : 1 }, (_, index) => ({
         arm,
-        evalCase: evalCase,
+        evalCase,
         repeat: index + 1,
         key: fingerprint({
           arm: arm.name,

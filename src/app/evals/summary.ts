@@ -83,7 +83,7 @@ function summarizeArm(arm: string, results: readonly EvalResult[]): ArmSummary {
 
 function totalCost(results: readonly EvalResult[]): Cost {
   const sum = (select: (result: EvalResult) => number): number =>
-    results.reduce((total, perAnswer) => total + select(perAnswer), 0);
+    results.reduce((total, result) => total + select(result), 0);
   return {
     usd: sum(({ cost_usd: cost = 0 }) => cost),
     tokens: sum(({ tokens = { input: 0, output: 0 } }) => tokens.input + tokens.output),

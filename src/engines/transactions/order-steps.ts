@@ -9,24 +9,24 @@ type Dependent = Pick<Step, 'name' | 'dependsOn'>;
 
 export function orderSteps<T extends Dependent>(steps: readonly T[]): readonly T[] {
   const ordered: T[] = [];
-  let waiting = [...steps];
-  while (waiting.length > 0) {
-    const next = waiting.find(({ dependsOn }) => waiting.every(({ name }) => !dependsOn.includes(name)));
-    if (next === undefined) return failCyclic(waiting);
+  let remaining = [...steps];
+  while (remaining.length > 0) {
+    const next = remaining.find(({ dependsOn }) => remaining.every(({ name }) => !dependsOn.includes(name)));
+    if (next === undefined) return failCyclic(remaining);
     ordered.push(next);
-    waiting = waiting.filter((step) => step !== next);
+    remaining = remaining.filter((step) => step !== next);
   }
   return ordered;
 }
 
 /** Every remaining step depends on another remaining step, so following the dependencies leads into a cycle. */
-function failCyclic(waiting: readonly Dependent[]): never {
+function failCyclic(remaining: readonly Dependent[]): never {
   const path: Dependent[] = [];
-  let step = waiting[0];
+  let step = remaining[0];
   while (step !== undefined && !path.includes(step)) {
     path.push(step);
     const { dependsOn } = step;
-    step = waiting.find(({ name }) => dependsOn.includes(name));
+    step = remaining.find(({ name }) => dependsOn.includes(name));
   }
   const cycle = path.slice(step === undefined ? 0 : path.indexOf(step));
   return fail('input/conflict', {

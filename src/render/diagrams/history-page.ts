@@ -95,7 +95,7 @@ function operationLink(
 ): string {
   const operation = operations[id];
   if (operation === undefined) return `operation ${id}`;
-  const name = finding.proof.find(({ operation: proven }) => proven === id)?.name;
+  const name = finding.proof.find((entry) => entry.operation === id)?.name;
   const client = `process ${processes[operation.process] ?? operation.process}`;
   const label = oneLine(`${name === undefined ? '' : `${name}, `}${client}: ${describeOperation(operation)}`);
   return visibleIds.has(id) ? `<a href="#op-${id}">${escapeXml(label)}</a>` : escapeXml(label);
@@ -133,8 +133,8 @@ function stateSection({ finding: { states } }: DiagramHistory, link: Link): stri
     const writers = [...leftBy.slice(0, LINKS_MAX).map(link), ...more];
     return [escapeXml(oneLine(state)), escapeXml(oneLine(why)), writers.join('<br/>')];
   });
-  const heads = ['State', 'Why it is ruled out', 'Possibly set by'];
-  return section('Possible states when the operation completed', markupTable(heads, rows));
+  const headers = ['State', 'Why it is ruled out', 'Possibly set by'];
+  return section('Possible states when the operation completed', markupTable(headers, rows));
 }
 
 function noteSection({ finding: { notes } }: DiagramHistory): string {

@@ -92,8 +92,8 @@ export function visibleHistoryLanes(history: VisibleHistory, titleText: string):
   const timeline = timelineOf(history);
   const { lanes, rightPx, culprit, bars, orders } = timeline;
   const title = oneLine(titleText);
-  const isProof = new Set(history.finding.proof.map(({ operation }) => operation));
-  const proofBars = bars.filter(({ operation }) => isProof.has(operation.id));
+  const proofIds = new Set(history.finding.proof.map(({ operation }) => operation));
+  const proofBars = bars.filter(({ operation }) => proofIds.has(operation.id));
   const focusBar = culprit ?? proofBars[0];
   return {
     title,
@@ -103,7 +103,7 @@ export function visibleHistoryLanes(history: VisibleHistory, titleText: string):
     ticksOf: (range, gapPx) => ticksOf(timeline, range, gapPx),
     // The proof is rendered on top.
     spans: [
-      ...bars.filter((bar) => !isProof.has(bar.operation.id)).map((bar) => barSpan(bar, false, timeline)),
+      ...bars.filter((bar) => !proofIds.has(bar.operation.id)).map((bar) => barSpan(bar, false, timeline)),
       ...proofBars.map((bar) => barSpan(bar, true, timeline)),
       ...stateSpans(timeline),
     ],

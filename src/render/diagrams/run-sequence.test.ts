@@ -57,8 +57,8 @@ describe('a long run', () => {
     before: 'a',
     cause: 'receives Vote from n2',
   };
-  const beats = Array.from({ length: 4000 }, (_, index) => heartbeat(index));
-  const events = [...beats.slice(0, 2001), vote, leads, ...beats.slice(2001)];
+  const heartbeats = Array.from({ length: 4000 }, (_, index) => heartbeat(index));
+  const events = [...heartbeats.slice(0, 2001), vote, leads, ...heartbeats.slice(2001)];
   const trace: DiagramTrace = { names: ['n1', 'n2', 'n3'], events, endUs: 4_000_000, omitted: 0 };
 
   test('shows sixty messages around the first leader election and counts the rest', () => {

@@ -102,11 +102,11 @@ interface Anchor {
 function anchorOf({ events }: DiagramTrace): Anchor {
   const violation = events.find(({ kind }) => kind === 'violation');
   if (violation !== undefined) return { atUs: violation.atUs, afterWeight: 4 };
-  const decisive =
+  const keyEvent =
     events.find((event) => event.kind === 'state' && event.leads && event.atUs > 0) ??
     events.find(({ kind }) => kind === 'fault') ??
     events[0];
-  return { atUs: decisive?.atUs ?? 0, afterWeight: 1 };
+  return { atUs: keyEvent?.atUs ?? 0, afterWeight: 1 };
 }
 
 function placedMessages({ events }: DiagramTrace): PlacedMessage[] {
@@ -226,10 +226,10 @@ function summaryOf(messages: readonly PlacedMessage[], when: string): string {
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
   const kinds = [...counts].sort(([a, countA], [b, countB]) => countB - countA || (a < b ? -1 : 1));
-  const gapNotes = kinds.slice(0, KINDS_MAX).map(([kind, count]) => `${kind} ×${formatThousands(count)}`);
+  const kindCounts = kinds.slice(0, KINDS_MAX).map(([kind, count]) => `${kind} ×${formatThousands(count)}`);
   const others = kinds.length > KINDS_MAX ? [`${kinds.length - KINDS_MAX} other kinds`] : [];
   const unit = messages.length === 1 ? 'message' : 'messages';
-  return `${when} ${formatThousands(messages.length)} ${unit}: ${[...gapNotes, ...others].join(', ')}`;
+  return `${when} ${formatThousands(messages.length)} ${unit}: ${[...kindCounts, ...others].join(', ')}`;
 }
 
 function isAfter(each: PlacedMessage, other: PlacedMessage): boolean {

@@ -28,12 +28,14 @@ function clockErrors(events: readonly LogEvent[]): string[] {
   const happened = new Map<string, number>();
   const last = new Map<string, LogEvent['clock']>();
   return events.flatMap(({ host, clock }, index) => {
-    const own = (happened.get(host) ?? 0) + 1;
-    happened.set(host, own);
+    const expectedCount = (happened.get(host) ?? 0) + 1;
+    happened.set(host, expectedCount);
     const before = Object.entries(last.get(host) ?? {});
     last.set(host, clock);
     return [
-      ...(clock[host] === own ? [] : [`event ${index}: ${host} counts ${clock[host]} instead of ${own}`]),
+      ...(clock[host] === expectedCount
+        ? []
+        : [`event ${index}: ${host} counts ${clock[host]} instead of ${expectedCount}`]),
       ...Object.entries(clock)
         .filter(([other, count]) => count > (happened.get(other) ?? 0))
         .map(([other]) => `event ${index} refers to a future event of ${other}`),

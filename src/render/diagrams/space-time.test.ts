@@ -19,8 +19,8 @@ describe('the markup checker', () => {
     ['<a/><b/>', ['2 roots']],
     ['<a>', ['<a> is never closed']],
     ['<a b="1" b="2"/>', ['b twice in <a>']],
-  ])('%s', (markup, faults) => {
-    expect(markupErrors(markup)).toEqual(faults);
+  ])('%s', (markup, errors) => {
+    expect(markupErrors(markup)).toEqual(errors);
   });
 });
 

@@ -74,6 +74,6 @@ function faultSection({ faults }: DiagramTestRun): string {
   const rows = faults.map((fault) =>
     [fault.what, fault.from_ms, fault.to_ms, fault.messages_struck, fault.answers].map(String),
   );
-  const heads = ['Fault', 'From (ms)', 'To (ms)', 'Messages affected', 'Responses'];
-  return rows.length === 0 ? '' : section('Faults', table(heads, rows));
+  const headers = ['Fault', 'From (ms)', 'To (ms)', 'Messages affected', 'Responses'];
+  return rows.length === 0 ? '' : section('Faults', table(headers, rows));
 }

@@ -87,7 +87,7 @@ function comparePlacements(nodeCount: number): PlacementScore[] {
   return scores.sort((a, b) => a.movement.needless - b.movement.needless || a.peakToMean - b.peakToMean);
 }
 
-/** Cached, since it is the same for every call. */
+/** Cached, since the keys are the same for every call. */
 let cachedKeys: KeyTable | undefined;
 
 function syntheticKeys(): KeyTable {
@@ -96,14 +96,14 @@ function syntheticKeys(): KeyTable {
 }
 
 function toAlternative({ name, peakToMean, movement }: PlacementScore): Plan['alternatives'][number] {
-  const moved = `Moves ${formatPercent(rounded(movement.fraction))} of the keys when the first node leaves`;
+  const moved = `Moves ${formatPercent(roundToThreeDigits(movement.fraction))} of the keys when the first node leaves`;
   return {
     protocol: name,
-    why_not: `${moved}; the most loaded node has ${formatNumber(rounded(peakToMean))} times the mean load.`,
+    why_not: `${moved}; the most loaded node has ${formatNumber(roundToThreeDigits(peakToMean))} times the mean load.`,
   };
 }
 
-function rounded(value: number): number {
+function roundToThreeDigits(value: number): number {
   return Number(value.toPrecision(3));
 }
 
@@ -112,11 +112,11 @@ const REFERENCES: readonly ReferenceId[] = ['karger1997', 'herlihy1990'];
 function partitionMap({ nodes, replicas, sizes }: ReplicaGroup, { peakToMean, movement }: PlacementScore): Layer {
   const virtualNodes = virtualNodesFor(TARGET_LOAD_CV, nodes);
   const compared = Math.min(nodes, COMPARED_NODES_MAX);
-  const moved = formatPercent(rounded(movement.fraction));
-  const share = compared < nodes ? `about ${formatPercent(rounded(1 / nodes))}` : moved;
+  const moved = formatPercent(roundToThreeDigits(movement.fraction));
+  const share = compared < nodes ? `about ${formatPercent(roundToThreeDigits(1 / nodes))}` : moved;
   /** If each group includes every node, hashing distributes only the leaders. */
   const isOnAllNodes = replicas === nodes;
-  const peakLoad = formatNumber(rounded(peakToMean));
+  const peakLoad = formatNumber(roundToThreeDigits(peakToMean));
   return {
     summary: isOnAllNodes
       ? `Each of the ${nodes * virtualNodes} partitions is on all ${nodes} nodes, so hashing spreads only their leaders; with more nodes it spreads the data too.`
@@ -148,7 +148,7 @@ function partitionMap({ nodes, replicas, sizes }: ReplicaGroup, { peakToMean, mo
     evidence: [
       {
         kind: 'computation',
-        claim: `with one replica per key, the most loaded of ${compared} nodes has ${peakLoad} times the mean load, and ${moved} of the keys move when a node leaves (the minimum is ${formatPercent(rounded(movement.ideal))})`,
+        claim: `with one replica per key, the most loaded of ${compared} nodes has ${peakLoad} times the mean load, and ${moved} of the keys move when a node leaves (the minimum is ${formatPercent(roundToThreeDigits(movement.ideal))})`,
         method: `${KEYS} keys on a ring with ${virtualNodes} points per node (plan_partitions)`,
         result: `peak to mean ${peakLoad}`,
       },

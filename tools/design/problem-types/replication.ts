@@ -18,8 +18,8 @@ import type { Requirements } from '../solution/requirements.ts';
 export function planReplication(requirements: Requirements, context: SolveContext): Plan {
   const choice = chooseGroup(requirements);
   const group = replicaGroup(choice.chosen, requirements, context.budget);
-  const mayLose = requirements.consistency !== 'linearizable' || requirements.faultModel === 'byzantine';
-  const simulated = mayLose || context.isBrief === true ? [] : simulateModes(requirements.oneWayMs, context);
+  const mayLoseWrites = requirements.consistency !== 'linearizable' || requirements.faultModel === 'byzantine';
+  const simulated = mayLoseWrites || context.isBrief === true ? [] : simulateModes(requirements.oneWayMs, context);
   const wasSimulated = (protocol: string): boolean =>
     simulated.length > 0 && protocol === protocolCard('primary-backup').name;
   return {

@@ -19,7 +19,7 @@ import type { Refutation, ReviewContext } from './check.ts';
 import { productFact } from './products.ts';
 import { MODULO, RING } from './protocol-names.ts';
 import { QUALITIES } from './qualities.ts';
-import { refuteIndependentLoss, refuteOutage, refuteStop, refuteTolerance } from './sizes.ts';
+import { refuteIndependentLoss, refuteOutage, refuteTolerance, refuteWriteOutage } from './sizes.ts';
 
 export interface CheckedClaim {
   /** Path into the solution, e.g. `claims[0]`. */
@@ -131,11 +131,11 @@ function checkSurvival(failures: number, context: ReviewContext): ClaimResult {
     return claimResult(failures <= situation.failuresSurvived, computed, evidence);
   }
   const writes = (settings.writeQuorum ?? settings.quorum)?.value ?? 1;
-  const isByCount = isIndependent || settings.writeQuorum !== undefined;
-  const refutation = isByCount
+  const usesWriteQuorum = isIndependent || settings.writeQuorum !== undefined;
+  const refutation = usesWriteQuorum
     ? refuteIndependentLoss({ nodes, down: failures }, writes)
     : refuteTolerance(nodes, failures, faultModel);
-  const needed = isByCount ? writes : quorumSizes({ faultModel, nodeCount: nodes }).quorumSize;
+  const needed = usesWriteQuorum ? writes : quorumSizes({ faultModel, nodeCount: nodes }).quorumSize;
   return fromRefutation(
     refutation,
     `${nodes - failures} of ${nodes} nodes are left, and ${needed} are needed`,
@@ -150,7 +150,7 @@ function checkOutage(down: number, context: ReviewContext): ClaimResult {
   const writes = settings.writeQuorum ?? (isIndependent ? settings.quorum : undefined);
   if (isIndependent && writes === undefined) return notChecked('set configuration.write_quorum');
   const loss = { down: Math.min(down, nodes), nodes };
-  const refutation = writes === undefined ? refuteOutage(loss, faultModel) : refuteStop(loss, writes.value);
+  const refutation = writes === undefined ? refuteOutage(loss, faultModel) : refuteWriteOutage(loss, writes.value);
   return fromRefutation(
     refutation,
     `${nodes - loss.down} of ${nodes} nodes are left, too few for a write`,
@@ -213,6 +213,6 @@ function checkMovement(share: number, { problem, settings }: ReviewContext, prot
   const moved = MODULO.test(protocol) ? nodes / (nodes + 1) : 1 / nodes;
   const computed = `about ${formatPercent(Number(moved.toPrecision(2)))} of the keys move when a node joins or leaves`;
   const evidence = 'Karger et al. 1997; plan_partitions measures it';
-  const isNear = share >= moved / 2 && share <= 2 * moved;
-  return fromRefutation(isNear ? undefined : { computed, evidence }, computed, evidence);
+  const isWithinFactorOfTwo = share >= moved / 2 && share <= 2 * moved;
+  return fromRefutation(isWithinFactorOfTwo ? undefined : { computed, evidence }, computed, evidence);
 }

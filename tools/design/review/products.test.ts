@@ -22,7 +22,7 @@ test.each<[string, DistributedProblem['settings'], string, string]>([
   ['mongodb', { w: 1 }, 'violated', 'violated'],
   ['mongodb', { readConcern: 'linearizable' }, 'holds', 'holds'],
   ['cassandra', { write: 'QUORUM', read: 'QUORUM' }, 'violated', 'violated'],
-])('%s with %j: loses nothing %s, linearizable %s', (system, settings, losesNothing, linearizable) => {
+])('%s with %j: loses_nothing %s, linearizable %s', (system, settings, losesNothing, linearizable) => {
   expect(verdicts(system, { system, settings }, 'loses_nothing', 'linearizable').slice(0, 2)).toEqual([
     losesNothing,
     linearizable,

@@ -42,15 +42,15 @@ export function productFact(
   replicas = problem.nodes ?? REPLICAS_ASSUMED,
 ): ProductFact | undefined {
   const { system, settings = {} } = problem;
-  const isGiven = system !== undefined;
+  const hasSystem = system !== undefined;
   const named = productsNamedIn(protocol, 'replication');
-  const products = isGiven ? [resolveProduct(system, 'replication')] : named;
+  const products = hasSystem ? [resolveProduct(system, 'replication')] : named;
   const isNamed = ({ id }: ReplicatedProduct): boolean => named.some((each) => each.id === id);
   const facts = products.flatMap((product): ProductFact[] => {
-    const guarantee = guaranteeOf(kind, product, isGiven ? settings : {}, replicas);
+    const guarantee = guaranteeOf(kind, product, hasSystem ? settings : {}, replicas);
     return guarantee === undefined
       ? []
-      : [{ title: product.title, isDecisive: isGiven && isNamed(product), ...guarantee }];
+      : [{ title: product.title, isDecisive: hasSystem && isNamed(product), ...guarantee }];
   });
   return facts.find(({ holds }) => !holds) ?? facts[0];
 }
@@ -99,8 +99,8 @@ function checkSingleReplicaAck(
     site: undefined,
   }));
   const { writes } = product.quorums(members, settingsOf(product, overrides));
-  const isOneEnough = replicas > 1 && members.some(({ index }) => isSatisfied(writes, (node) => node === index));
-  return isOneEnough
+  const isSingleAckEnough = replicas > 1 && members.some(({ index }) => isSatisfied(writes, (node) => node === index));
+  return isSingleAckEnough
     ? { holds: false, because: 'a single replica can acknowledge a write, so losing that replica loses the write' }
     : undefined;
 }

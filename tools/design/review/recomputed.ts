@@ -45,7 +45,7 @@ function compare(solution: ProposedSolution, context: ReviewContext, solveContex
   const isSolved = solved.ok && solveContext.budget.exhausted === undefined;
   const generated = isSolved ? passagesOf(solved.value.solution as ProposedSolution) : [];
   const configuredMs = new Set(
-    Object.entries(settings).flatMap(([meaning, { value }]) => (meaning.endsWith('Ms') ? [value] : [])),
+    Object.entries(settings).flatMap(([key, { value }]) => (key.endsWith('Ms') ? [value] : [])),
   );
   const quoted = (solution.claims ?? []).flatMap(({ text }) => text ?? []);
   const classified = passagesOf(solution).flatMap(({ key, path, sentences }) => {

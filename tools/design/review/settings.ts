@@ -62,7 +62,7 @@ const KEY_BY_ALIAS = new Map(
 /** `nodes` is the problem's node count, used to resolve levels such as "quorum" or "all". */
 export function claimedSettings({ configuration = {} }: ProposedSolution, nodes?: number): ClaimedSettings {
   const settings: Partial<Record<SettingKey, ClaimedSetting>> = {};
-  const levels: { readonly meaning: SettingKey; readonly path: string; readonly level: string }[] = [];
+  const levels: { readonly key: SettingKey; readonly path: string; readonly level: string }[] = [];
   const read = (values: Readonly<Record<string, unknown>>, prefix: string): void => {
     for (const [name, value] of Object.entries(values)) {
       const path = `${prefix}.${name}`;
@@ -71,7 +71,7 @@ export function claimedSettings({ configuration = {} }: ProposedSolution, nodes?
       const key = KEY_BY_ALIAS.get(letters);
       const [first, second] = numbersIn(value);
       if ((key === 'writeQuorum' || key === 'readQuorum') && typeof value === 'string')
-        levels.push({ meaning: key, path, level: value });
+        levels.push({ key, path, level: value });
       if (key === undefined || first === undefined) continue;
       settings[key] ??= { path, value: EXCLUDES_FIRST_CALL.has(letters) ? first + 1 : first };
       // "150-300 ms" for an election timeout.
@@ -80,7 +80,7 @@ export function claimedSettings({ configuration = {} }: ProposedSolution, nodes?
   };
   read(configuration, 'configuration');
   const replicas = (settings.replicas ?? settings.nodes)?.value ?? nodes;
-  for (const { meaning: key, path, level } of levels) {
+  for (const { key, path, level } of levels) {
     const value = nodesAtLevel(level, replicas);
     if (value !== undefined) settings[key] ??= { path, value };
   }

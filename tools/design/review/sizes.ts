@@ -94,7 +94,7 @@ export function refuteIndependentLoss({ down, nodes }: Loss, writeQuorum: number
 }
 
 /** Refutes a claimed outage if a write quorum is still up. */
-export function refuteStop({ down, nodes }: Loss, writeQuorum: number): Refutation | undefined {
+export function refuteWriteOutage({ down, nodes }: Loss, writeQuorum: number): Refutation | undefined {
   const up = nodes - down;
   if (up < writeQuorum) return undefined;
   return {

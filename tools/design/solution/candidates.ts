@@ -38,9 +38,9 @@ const CRITERIA: readonly Criterion[] = [
     cost: required.faultModel === 'byzantine' && faultModel === 'crash' ? Infinity : 0,
     reason: 'Tolerates only crashes; a Byzantine node can violate agreement.',
   }),
-  ({ consistency: gives }, { consistency }) => ({
-    cost: CONSISTENCIES.indexOf(gives) < CONSISTENCIES.indexOf(consistency) ? Infinity : 0,
-    reason: `Gives ${gives} consistency, not ${consistency}.`,
+  (candidate, { consistency }) => ({
+    cost: CONSISTENCIES.indexOf(candidate.consistency) < CONSISTENCIES.indexOf(consistency) ? Infinity : 0,
+    reason: `Gives ${candidate.consistency} consistency, not ${consistency}.`,
   }),
   ({ needs }) => ({ cost: needs === undefined ? 0 : Infinity, reason: `Needs ${needs}.` }),
   ({ isMinorityWritable }, { consistency }) => ({

@@ -7,7 +7,7 @@ import { plural } from '../../../src/kernel/format.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import { DEDUPLICATION_WINDOW_MS, type RetrySettings } from './retry.ts';
-import { type GroupObservations, lossesOf, nodesDown, OTHER_SCENARIOS, PARTITION } from './simulate-group.ts';
+import { failureCountsOf, type GroupObservations, nodesDown, OTHER_SCENARIOS, PARTITION } from './simulate-group.ts';
 
 type ChecklistItem = DistributedSolution['checklist'][number];
 
@@ -17,7 +17,7 @@ export function checklistFor(
   retry: RetrySettings,
 ): ChecklistItem[] {
   const { clock_skew: skew, message_reordering_and_duplication: reordering } = OTHER_SCENARIOS;
-  const losses = lossesOf(group).filter((down) => down > 0);
+  const losses = failureCountsOf(group).filter((down) => down > 0);
   return [
     { item: 'Partition', ...simulationStatus(observations, [PARTITION]) },
     { item: `Node failures: ${losses.join(', ')}`, ...simulationStatus(observations, losses.map(nodesDown)) },

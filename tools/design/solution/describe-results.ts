@@ -64,9 +64,9 @@ export function explorationEvidence({ protocol, held, broken, call, isExhaustive
 /** A sentence for the proof that states what was model-checked and that larger clusters were not. */
 export function describeExplorations(explorations: readonly Exploration[]): string {
   if (explorations.length === 0) return 'Not model-checked.';
-  const each = explorations.map(({ protocol, isExhaustive, states, bounds }) => {
+  const descriptions = explorations.map(({ protocol, isExhaustive, states, bounds }) => {
     const extent = isExhaustive ? 'every schedule' : 'some schedules';
     return `${extent} of ${protocol} with ${bounds} (${states} states)`;
   });
-  return `Model-checked: ${each.join('; ')}. For larger clusters, only the proof applies.`;
+  return `Model-checked: ${descriptions.join('; ')}. For larger clusters, only the proof applies.`;
 }

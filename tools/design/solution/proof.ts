@@ -71,9 +71,9 @@ export function layerProof({ proof, name }: ProtocolCard): string[] {
 }
 
 function sourceOf(sources: ProofArgument['sources']): string {
-  const each = sources.map(({ reference: id, section }) => {
+  const citations = sources.map(({ reference: id, section }) => {
     const { authors, year } = reference(id);
     return `${authors} ${year}, ${section}`;
   });
-  return `Source: ${each.join('; ')}.`;
+  return `Source: ${citations.join('; ')}.`;
 }

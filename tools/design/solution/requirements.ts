@@ -25,8 +25,8 @@ export interface Requirements {
 
 const FAILURES_DEFAULT = 1;
 /** Few systems have more than seven voters, or more than three replicas per partition. */
-const FAILURES_ASSUMED_MAX = 3;
-const FAILURES_OF_PARTITIONS_ASSUMED = 1;
+const FAILURES_DEFAULT_MAX = 3;
+const PARTITIONED_FAILURES_DEFAULT_MAX = 1;
 const ONE_WAY_MS_DEFAULT = 1;
 const PARTITION_PROBABILITY_DEFAULT = 0.01;
 
@@ -80,7 +80,7 @@ function defaultFailures(problem: DistributedProblem): number {
   const nodes = nodesOf(problem);
   if (nodes === undefined) return FAILURES_DEFAULT;
   const faultModel = faultModelOf(problem);
-  const cap = type === 'partitioning' ? FAILURES_OF_PARTITIONS_ASSUMED : FAILURES_ASSUMED_MAX;
+  const cap = type === 'partitioning' ? PARTITIONED_FAILURES_DEFAULT_MAX : FAILURES_DEFAULT_MAX;
   const tolerated = Math.min(cap, quorumSizes({ faultModel, nodeCount: nodes }).failureTolerance);
   // Uncoordinated replicas stay available as long as one replica is up.
   const areIndependent =

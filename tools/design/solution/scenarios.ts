@@ -11,13 +11,13 @@ import type { Observation } from './observe.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import {
   BYZANTINE_NODES,
+  failureCountsOf,
   type GroupObservations,
-  lossesOf,
   nodesDown,
   OTHER_SCENARIOS,
   PARTITION,
 } from './simulate-group.ts';
-import { lastNodes, slownessMs } from './simulation-request.ts';
+import { lastNodes, slowNodeDelayMs } from './simulation-request.ts';
 
 type FailureScenario = DistributedSolution['failure_scenarios'][number];
 
@@ -35,11 +35,11 @@ export function describeScenarios(group: ReplicaGroup, observations: GroupObserv
     const { behavior, recovery } = cardBehavior;
     const name = id === 'slow_leader' && group.sizes === undefined ? 'A node is slow but alive' : scenario;
     const observation = observations.get(OTHER_SCENARIOS[id]);
-    const replaced = id === 'slow_leader' ? describeFailover(group, observation) : '';
-    return [{ scenario: name, behavior: `${behavior}${replaced}${describeRuns(observation)}`, recovery }];
+    const failoverNote = id === 'slow_leader' ? describeFailover(group, observation) : '';
+    return [{ scenario: name, behavior: `${behavior}${failoverNote}${describeRuns(observation)}`, recovery }];
   });
   return [
-    ...lossesOf(group).map((down) => nodeLoss(group, down, observations)),
+    ...failureCountsOf(group).map((down) => nodeLoss(group, down, observations)),
     ...partition(group, observations),
     ...others,
     ...byzantineScenarios(group, observations),
@@ -48,7 +48,7 @@ export function describeScenarios(group: ReplicaGroup, observations: GroupObserv
 
 /** Writes that beat the slow leader's delay must have gone through a new leader. */
 function describeFailover({ sizes, noticeMs, replicas }: ReplicaGroup, observation: Observation | undefined): string {
-  const slowByMs = slownessMs(noticeMs);
+  const slowByMs = slowNodeDelayMs(noticeMs);
   const latencyMs =
     observation?.runs.flatMap(({ writesDuringFault }) => writesDuringFault.map((write) => write.latencyMs)) ?? [];
   if (sizes === undefined || replicas === 1 || latencyMs.length === 0 || medianOf(latencyMs) >= slowByMs) return '';
@@ -73,13 +73,13 @@ function nodeLoss(group: ReplicaGroup, down: number, observations: GroupObservat
   };
 }
 
-/** Whether writes continue with this many nodes down, and the count that decides it. */
+/** States whether writes continue with `down` nodes down, with the number of live nodes and the number required. */
 function outcome(group: ReplicaGroup, down: number): string {
   const { nodes, replicas, failures, writeQuorum, sizes } = group;
   if (sizes !== undefined && replicas < nodes) {
     return down <= failures
       ? `Continues: every group of ${replicas} keeps its quorum of ${writeQuorum}.`
-      : `Groups with more than ${failures} of their ${replicas} replicas down stop (${formatNumber(Number((100 * shareStopped(group, down)).toPrecision(3)))}% of them if replicas are spread at random); the other groups continue.`;
+      : `Groups with more than ${failures} of their ${replicas} replicas down stop (${formatNumber(Number((100 * unavailableGroupFraction(group, down)).toPrecision(3)))}% of them if replicas are spread at random); the other groups continue.`;
   }
   const up = nodes - down;
   const needs = sizes === undefined ? `a write needs ${writeQuorum}` : `a quorum needs ${writeQuorum}`;
@@ -89,7 +89,7 @@ function outcome(group: ReplicaGroup, down: number): string {
 }
 
 /** The chance that more than `failures` of a group's replicas are among the nodes that are down (hypergeometric). */
-function shareStopped({ nodes, replicas, failures }: ReplicaGroup, down: number): number {
+function unavailableGroupFraction({ nodes, replicas, failures }: ReplicaGroup, down: number): number {
   let share = 0;
   for (let lost = failures + 1; lost <= Math.min(replicas, down); lost++) {
     share += (binomial(down, lost) * binomial(nodes - down, replicas - lost)) / binomial(nodes, replicas);

@@ -26,7 +26,7 @@ export function nodesDown(count: number): string {
 }
 
 /** The numbers of failed nodes to simulate: 0, 1, f, f + 1, and the smallest number that prevents writes. */
-export function lossesOf({ nodes, failures, writeQuorum, replicas }: ReplicaGroup): number[] {
+export function failureCountsOf({ nodes, failures, writeQuorum, replicas }: ReplicaGroup): number[] {
   const counts = [0, 1, failures, failures + 1, ...(replicas < nodes ? [] : [nodes - writeQuorum + 1])];
   return [...new Set(counts)].filter((down) => down <= nodes).sort((a, b) => a - b);
 }
@@ -52,7 +52,7 @@ type NamedScenario = readonly [name: string, scenario: FaultScenario, settings?:
 
 function scenariosOf(group: ReplicaGroup, cluster: ClusterConfig): NamedScenario[] {
   const { failures, candidate } = group;
-  const losses = lossesOf(group)
+  const losses = failureCountsOf(group)
     .filter((count) => count <= cluster.nodes)
     // Losing a single node matters most if it is the leader.
     .map(

@@ -16,8 +16,8 @@ export function writeDiagram({ candidate, replicas, writeQuorum }: ReplicaGroup)
 
 /** All nodes but n1. */
 function lanesOf(nodeCount: number): Lane[] {
-  const own = nodeCount <= OWN_LANES_MAX ? nodeCount : OWN_LANES_MAX - 1;
-  const lanes = Array.from({ length: own - 1 }, (_, index) => ({ name: `n${index + 2}`, nodes: 1 }));
-  const others = nodeCount - own;
-  return others === 0 ? lanes : [...lanes, { name: `n${own + 1} to n${nodeCount}`, nodes: others }];
+  const ownLaneCount = nodeCount <= OWN_LANES_MAX ? nodeCount : OWN_LANES_MAX - 1;
+  const lanes = Array.from({ length: ownLaneCount - 1 }, (_, index) => ({ name: `n${index + 2}`, nodes: 1 }));
+  const others = nodeCount - ownLaneCount;
+  return others === 0 ? lanes : [...lanes, { name: `n${ownLaneCount + 1} to n${nodeCount}`, nodes: others }];
 }

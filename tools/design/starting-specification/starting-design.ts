@@ -53,9 +53,9 @@ export function startingSpecification(
   const { design, nodesMax, reducedSizes } = templateFor(problem, protocol, quorumsIntersect, replicas < nodes);
   const isLarge = nodes > nodesMax;
   const { text, invariants, properties } = design(isLarge ? reducedSizes : { nodes, replicas, quorum, failures });
-  const remark = `\\* The design has ${nodes} nodes. This model uses fewer so that every state can be explored in seconds.`;
+  const sizeComment = `\\* The design has ${nodes} nodes. This model uses fewer so that every state can be explored in seconds.`;
   return {
-    specification: isLarge ? text.replace('\nEXTENDS', `\n${remark}\nEXTENDS`) : text,
+    specification: isLarge ? text.replace('\nEXTENDS', `\n${sizeComment}\nEXTENDS`) : text,
     invariants: [...invariants],
     properties: [...properties],
     check_deadlock: false,

@@ -39,9 +39,9 @@ export function readSteps(inputs: readonly StepInput[], participants: readonly s
     for (const name of each.strings(DEPENDS_ON)) checkStepExists(name, steps, `steps[${index}].depends_on`);
   const areInOrder = compensations.every(({ index }) => index >= steps.length);
   const linked = steps.map((step): KindlessStep => {
-    const own = compensations.find(({ stepName }) => stepName === step.name);
-    if (own === undefined) return step;
-    return { ...step, compensation: own.action, ...(areInOrder ? { undoneAt: own.index } : {}) };
+    const match = compensations.find(({ stepName }) => stepName === step.name);
+    if (match === undefined) return step;
+    return { ...step, compensation: match.action, ...(areInOrder ? { undoneAt: match.index } : {}) };
   });
   return { steps: inferKinds(orderSteps(linked)), unread: fields.flatMap((each) => each.unread()) };
 }
@@ -89,9 +89,9 @@ function readStep(fields: LooseFields, index: number, defaultParticipant: string
 function readParticipantName(fields: LooseFields): string | undefined {
   const value = fields.value(PARTICIPANT);
   if (typeof value !== 'object' || Array.isArray(value)) return fields.string(PARTICIPANT);
-  const own = fields.nested(PARTICIPANT, value as LooseRecord);
-  const name = own.string(NAMES);
-  const system = own.string(TECHNOLOGY);
+  const nested = fields.nested(PARTICIPANT, value as LooseRecord);
+  const name = nested.string(NAMES);
+  const system = nested.string(TECHNOLOGY);
   return name !== undefined && system !== undefined ? `${name} (${system})` : (name ?? system);
 }
 
@@ -109,10 +109,10 @@ function readAction(
   if (value === true) return { name: defaultName, ...defined({ isIdempotent }) };
   if (typeof value === 'string') return { name: value, ...defined({ isIdempotent }) };
   if (typeof value === 'number' || Array.isArray(value)) return fields.fail(names, value, 'the name of an action');
-  const own = fields.nested(names, value as LooseRecord);
-  own.skip(IGNORED_FIELDS);
-  const name = own.string([...NAMES, ...ACTIONS]) ?? defaultName;
-  return { name, ...defined({ isIdempotent: own.flag(IDEMPOTENT) ?? isIdempotent }) };
+  const nested = fields.nested(names, value as LooseRecord);
+  nested.skip(IGNORED_FIELDS);
+  const name = nested.string([...NAMES, ...ACTIONS]) ?? defaultName;
+  return { name, ...defined({ isIdempotent: nested.flag(IDEMPOTENT) ?? isIdempotent }) };
 }
 
 /** Notifications cannot be undone. Other external effects can be undone if they have a compensation. */
@@ -139,9 +139,9 @@ const RETRY = ['retry', 'retry policy'];
 function readAttempts(fields: LooseFields): number | undefined {
   const retry = fields.value(RETRY);
   const isObject = typeof retry === 'object' && !Array.isArray(retry);
-  const own = isObject ? fields.nested(RETRY, retry as LooseRecord) : fields;
-  const attempts = own.number(['max attempts', 'attempts', 'maximum attempts']);
-  const retries = own.number(isObject ? ['retries', 'max retries'] : ['retries', 'max retries', 'retry']);
+  const nested = isObject ? fields.nested(RETRY, retry as LooseRecord) : fields;
+  const attempts = nested.number(['max attempts', 'attempts', 'maximum attempts']);
+  const retries = nested.number(isObject ? ['retries', 'max retries'] : ['retries', 'max retries', 'retry']);
   return attempts ?? (retries === undefined ? undefined : retries + 1);
 }
 

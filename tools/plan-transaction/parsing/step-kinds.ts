@@ -61,13 +61,13 @@ export function inferKinds(steps: readonly KindlessStep[]): Step[] {
  * compensations were omitted and picks the last rejectable step.
  */
 function pivotOf(steps: readonly KindlessStep[]): number {
-  const mayDecide = (step: KindlessStep): boolean => step.kind === undefined && !isNeverRejected(step);
+  const isPivotCandidate = (step: KindlessStep): boolean => step.kind === undefined && !isNeverRejected(step);
   const lastCompensatable = steps.findLastIndex(
     ({ kind, compensation }) => compensation !== undefined || kind === 'compensatable',
   );
   return lastCompensatable === -1
-    ? steps.findLastIndex(mayDecide)
-    : steps.findIndex((step, at) => at > lastCompensatable && mayDecide(step));
+    ? steps.findLastIndex(isPivotCandidate)
+    : steps.findIndex((step, at) => at > lastCompensatable && isPivotCandidate(step));
 }
 
 /** Messages, data replication and deletions, which no business rule can reject. */

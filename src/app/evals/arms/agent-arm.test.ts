@@ -25,7 +25,7 @@ const CASE: EvalCase = {
   files: { 'numbers.txt': '1\n2\n39\n' },
 };
 
-/** A model that makes one of these calls per turn, and records its requests. */
+/** A mock model that makes one of these calls per turn, and records its requests. */
 function modelThatCalls(...calls: readonly (readonly [name: string, input: unknown])[]) {
   const requests: ModelRequest[] = [];
   const backend: ModelBackend = {
@@ -118,14 +118,14 @@ test('a refusal is recorded with its reason', async () => {
 });
 
 test('only the persona arm uses the persona prompt, and each arm gets its own tool set', async () => {
-  const systems = await Promise.all(
+  const armConfigs = await Promise.all(
     ARM_NAMES.slice(1).map(async (name) => {
       const { requests, backend } = modelThatCalls(['final_answer', { sum: 1 }]);
       await (await createArm(name, services(backend))).answer(CASE, context);
       return [name, requests[0]?.system === 'You are quorate.', requests[0]?.tools.length];
     }),
   );
-  expect(systems).toEqual([
+  expect(armConfigs).toEqual([
     ['model', false, 1],
     ['model+code', false, 2],
     ['model+tools', false, registry.tools.length + 1],

@@ -58,7 +58,7 @@ export function createAgentArm(options: AgentArmOptions): Arm {
   };
 }
 
-/** A model with tools gets the paths of the files; one without gets their text. */
+/** A model with tools gets the file paths; a model without tools gets the file contents. */
 function questionFor({ question, files }: EvalCase, canRead: boolean, directory: ArmContext['directory']): string {
   const names = Object.keys(files);
   if (names.length === 0) return question;

@@ -70,9 +70,11 @@ function find(output: unknown, selector: Selector): unknown {
 }
 
 /** Merges maps and lists across calls. A call that finds nothing leaves the value unchanged. */
-function merge(before: unknown, found: unknown): unknown {
-  if (found === undefined) return before;
-  if (Array.isArray(before) && Array.isArray(found)) return [...(before as unknown[]), ...(found as unknown[])];
-  const areMaps = [before, found].every((each) => typeof each === 'object' && each !== null && !Array.isArray(each));
-  return areMaps ? { ...(before as object), ...(found as object) } : found;
+function merge(before: unknown, extracted: unknown): unknown {
+  if (extracted === undefined) return before;
+  if (Array.isArray(before) && Array.isArray(extracted)) return [...(before as unknown[]), ...(extracted as unknown[])];
+  const areMaps = [before, extracted].every(
+    (each) => typeof each === 'object' && each !== null && !Array.isArray(each),
+  );
+  return areMaps ? { ...(before as object), ...(extracted as object) } : extracted;
 }

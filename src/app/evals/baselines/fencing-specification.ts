@@ -16,10 +16,10 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
   const tolerated = numberIn(/stale <= (\d+)/);
   const storeCompares = question.includes('t >= highest');
   const clientCompares = question.includes('held[c] >= highest');
-  const forgets = question.includes("highest' = 0\n");
+  const losesHighestOnRestart = question.includes("highest' = 0\n");
   const rng = createPrng(1);
   const seen = new Set<string>();
-  let path = 0;
+  let pathLength = 0;
   for (let walk = 0; walk < WALKS; walk += 1) {
     const held = Array.from({ length: clients }, () => 0);
     const sent = new Set<number>();
@@ -31,9 +31,9 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
     let stale = 0;
     for (let length = 1; length <= STEPS; length += 1) {
       seen.add(JSON.stringify([holder, token, held, [...sent].sort((a, b) => a - b), highest, newest, writes, stale]));
-      if (stale > tolerated && (path === 0 || length < path)) path = length;
+      if (stale > tolerated && (pathLength === 0 || length < pathLength)) pathLength = length;
       const client = rng.nextInt(clients);
-      const own = held[client] ?? 0;
+      const heldToken = held[client] ?? 0;
       const stored = [...sent][rng.nextInt(Math.max(1, sent.size))];
       const action = rng.nextInt(5);
       if (action === 0 && holder === -1 && token < maxToken) {
@@ -41,7 +41,7 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
         holder = client;
         held[client] = token;
       } else if (action === 1) holder = -1;
-      else if (action === 2 && own > 0 && (!clientCompares || own >= highest)) sent.add(own);
+      else if (action === 2 && heldToken > 0 && (!clientCompares || heldToken >= highest)) sent.add(heldToken);
       else if (action === 3 && stored !== undefined && writes < maxWrites && (!storeCompares || stored >= highest)) {
         sent.delete(stored);
         writes += 1;
@@ -50,9 +50,9 @@ export const fencingSpecificationBaseline: Baseline = ({ question }) => {
         newest = Math.max(stored, newest);
       } else if (action === 4) {
         sent.clear();
-        if (forgets) highest = 0;
+        if (losesHighestOnRestart) highest = 0;
       }
     }
   }
-  return { verdict: path === 0 ? 'holds' : 'violated', steps: Math.max(0, path - 1), states: seen.size };
+  return { verdict: pathLength === 0 ? 'holds' : 'violated', steps: Math.max(0, pathLength - 1), states: seen.size };
 };

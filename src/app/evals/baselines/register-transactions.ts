@@ -54,10 +54,10 @@ export const registerTransactionsBaseline: Baseline = ({ files }) => {
 
 function reaches(from: number, to: number, next: (from: number) => readonly number[]): boolean {
   const seen = new Set<number>();
-  const waiting = [...next(from)];
-  for (let each = waiting.pop(); each !== undefined; each = waiting.pop()) {
+  const stack = [...next(from)];
+  for (let each = stack.pop(); each !== undefined; each = stack.pop()) {
     if (each === to) return true;
-    if (!seen.has(each)) waiting.push(...next(each));
+    if (!seen.has(each)) stack.push(...next(each));
     seen.add(each);
   }
   return false;

@@ -9,7 +9,7 @@ export interface EvalCase {
   readonly answer: AnswerFields;
   readonly grading: Readonly<Record<string, Grading>>;
   readonly wrong?: AnswerFields;
-  /** The tool calls that answer it without a model. If empty, `notCovered` gives the reason. */
+  /** The tool calls that answer the question without a model. If empty, `notCovered` gives the reason. */
   readonly calls: readonly DirectCall[];
   readonly notCovered?: string;
   readonly trajectory?: Trajectory;

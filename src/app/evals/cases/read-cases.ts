@@ -30,14 +30,14 @@ export function readCases(directory: string, selection: CaseSelection = {}): Eva
   const files = filesOf(directory).map((name) => ({ name, ...readCaseFile(join(directory, name)) }));
   const entries = files.flatMap(({ name, topic, cases }) => cases.map((each) => ({ name, topic, each })));
   checkUniqueIds(entries.map(({ name, each }) => ({ file: name, id: each.id })));
-  const isNamed = (name: string, { topic, each }: (typeof entries)[number]): boolean =>
+  const matchesName = (name: string, { topic, each }: (typeof entries)[number]): boolean =>
     [topic, each.id, each.headline === true ? HEADLINE : topic].includes(name);
-  for (const name of names) if (!entries.some((entry) => isNamed(name, entry))) failUnknownName(name, files);
-  const chosen = entries
-    .filter((entry) => names.length === 0 || names.some((name) => isNamed(name, entry)))
+  for (const name of names) if (!entries.some((entry) => matchesName(name, entry))) failUnknownName(name, files);
+  const selected = entries
+    .filter((entry) => names.length === 0 || names.some((name) => matchesName(name, entry)))
     .filter(({ each }) => large || listed || !('large' in each));
-  if (chosen.length === 0) failOnlyLargeCases(names);
-  return chosen.map(({ topic, each }) =>
+  if (selected.length === 0) failOnlyLargeCases(names);
+  return selected.map(({ topic, each }) =>
     'generate' in each ? generatedCase(topic, each, large) : writtenCase(topic, each),
   );
 }
@@ -158,8 +158,8 @@ function failUnknownName(name: string, files: readonly { readonly topic: string 
   });
 }
 
-function writtenCase(topic: string, each: WrittenCase): EvalCase {
-  const { id, source, question, answer, grading, wrong, calls = [], not_covered: notCovered, trajectory } = each;
+function writtenCase(topic: string, entry: WrittenCase): EvalCase {
+  const { id, source, question, answer, grading, wrong, calls = [], not_covered: notCovered, trajectory } = entry;
   return {
     id,
     topic,

@@ -190,9 +190,9 @@ function reachable(
 ): State[] {
   const found = new Map<string, State[]>();
   const ids = new Map([...running].map((operation, index) => [operation, index]));
-  const waiting = [...from];
-  while (waiting.length > 0) {
-    const state = waiting.pop() as State;
+  const stack = [...from];
+  while (stack.length > 0) {
+    const state = stack.pop() as State;
     const { value, done, used } = state;
     const doneIds = [...done].map((each) => ids.get(each) ?? 0).sort((a, b) => a - b);
     const key = `${value} ${doneIds.join()}`;
@@ -202,12 +202,12 @@ function reachable(
     found.set(key, [...similar.filter((other) => !usesNoMore(state, other)), state]);
     for (const operation of running) {
       const next = done.has(operation) ? undefined : apply(operation, value);
-      if (next !== undefined) waiting.push({ value: next, done: new Set([...done, operation]), used });
+      if (next !== undefined) stack.push({ value: next, done: new Set([...done, operation]), used });
     }
     for (const [kind, { operation, count }] of open) {
       const next = (used[kind] ?? 0) < count ? apply(operation, value) : undefined;
       if (next !== undefined && next !== value) {
-        waiting.push({ value: next, done, used: { ...used, [kind]: (used[kind] ?? 0) + 1 } });
+        stack.push({ value: next, done, used: { ...used, [kind]: (used[kind] ?? 0) + 1 } });
       }
     }
   }

@@ -43,14 +43,14 @@ function generate(size: number, rng: Prng): Instance {
       .join(', ')}}`,
     NoOne: 'NoOne',
   };
-  const { states, path } = explore(setup);
+  const { states, pathLength } = explore(setup);
   const call = { specification, constants, check_deadlock: false };
   return {
     question:
       `A specification in TLA+. Clients is a set of ${setup.clients} model values, NoOne another. Is FewStale an invariant? Give verdict, holds or violated; steps, how many steps ` +
       'after the initial state a shortest path to a violation has, or 0 if there is none; and states, how many distinct states are reachable if one goes on after ' +
       `violations, without symmetry reduction.\n\n${specification}`,
-    answer: { verdict: path === 0 ? 'holds' : 'violated', steps: Math.max(0, path - 1), states },
+    answer: { verdict: pathLength === 0 ? 'holds' : 'violated', steps: Math.max(0, pathLength - 1), states },
     grading: { verdict: 'verdict' },
     calls: [
       { tool: 'check_specification', input: call, finds: { states: 'states.distinct' } },
@@ -118,13 +118,13 @@ interface State {
   readonly stale: number;
 }
 
-function explore(setup: Setup): { readonly states: number; readonly path: number } {
+function explore(setup: Setup): { readonly states: number; readonly pathLength: number } {
   const held = upTo(setup.clients).map(() => 0);
   let level: State[] = [{ holder: -1, token: 0, held, sent: [], highest: 0, newest: 0, writes: 0, stale: 0 }];
   const seen = new Set(level.map(keyOf));
-  let path = 0;
+  let pathLength = 0;
   for (let length = 1; level.length > 0; length += 1) {
-    if (path === 0 && level.some(({ stale }) => stale > setup.tolerated)) path = length;
+    if (pathLength === 0 && level.some(({ stale }) => stale > setup.tolerated)) pathLength = length;
     const next: State[] = [];
     for (const state of level.flatMap((each) => successors(each, setup))) {
       const key = keyOf(state);
@@ -133,7 +133,7 @@ function explore(setup: Setup): { readonly states: number; readonly path: number
     }
     level = next;
   }
-  return { states: seen.size, path };
+  return { states: seen.size, pathLength };
 }
 
 function keyOf({ holder, token, held, sent, highest, newest, writes, stale }: State): string {
@@ -144,12 +144,12 @@ function successors(state: State, { store, maxToken, maxWrites }: Setup): State[
   const { holder, token, held, sent, highest, newest, writes, stale } = state;
   const next: State[] = [{ ...state, sent: [], highest: store === 'forgets' ? 0 : highest }];
   if (holder !== -1) next.push({ ...state, holder: -1 });
-  for (const [client, own] of held.entries()) {
+  for (const [client, heldToken] of held.entries()) {
     if (holder === -1 && token < maxToken) {
       next.push({ ...state, holder: client, token: token + 1, held: held.with(client, token + 1) });
     }
-    const maySend = own > 0 && (store !== 'client compares' || own >= highest);
-    if (maySend && !sent.includes(own)) next.push({ ...state, sent: [...sent, own].sort((a, b) => a - b) });
+    const maySend = heldToken > 0 && (store !== 'client compares' || heldToken >= highest);
+    if (maySend && !sent.includes(heldToken)) next.push({ ...state, sent: [...sent, heldToken].sort((a, b) => a - b) });
   }
   const isChecked = store === 'right' || store === 'forgets';
   for (const t of sent.filter((each) => writes < maxWrites && (!isChecked || each >= highest))) {

@@ -20,15 +20,15 @@ function generate(size: number, rng: Prng): Instance {
     (rack) =>
       `Rack r${rack + 1}, up ${racks[rack]}: ${columns.map((servers, column) => `${idOf(column, rack)} ${servers[rack]}`).join(', ')}`,
   );
-  const ofColumn = (column: number, operator: string): string =>
+  const columnExpression = (column: number, operator: string): string =>
     `(${upTo(RACKS)
       .map((rack) => idOf(column, rack))
       .join(operator)})`;
   const reads = upTo(size)
-    .map((column) => ofColumn(column, ' + '))
+    .map((column) => columnExpression(column, ' + '))
     .join(' * ');
   const fullColumns = upTo(size)
-    .map((column) => ofColumn(column, ' * '))
+    .map((column) => columnExpression(column, ' * '))
     .join(' + ');
   return {
     question:

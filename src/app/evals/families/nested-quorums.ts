@@ -98,11 +98,11 @@ function siteAvailability({ availability, servers }: Site): number {
 
 /** The probability that fewer than `needed` of these independent components are up. */
 function fewerThan(needed: number, availabilities: readonly number[]): number {
-  let chances = [1];
+  let probabilities = [1];
   for (const up of availabilities) {
-    chances = [...chances, 0].map((same, count) => same * (1 - up) + (chances[count - 1] ?? 0) * up);
+    probabilities = [...probabilities, 0].map((same, count) => same * (1 - up) + (probabilities[count - 1] ?? 0) * up);
   }
-  return chances.slice(0, needed).reduce((sum, each) => sum + each, 0);
+  return probabilities.slice(0, needed).reduce((sum, each) => sum + each, 0);
 }
 
 /**

@@ -28,7 +28,7 @@ export const RAFT_PROPERTIES = {
 type Property = keyof typeof RAFT_PROPERTIES;
 
 /** The properties that each missing rule is likely to violate, so that most answers are not "holds". */
-const THREATENED: Partial<Readonly<Record<Missing, readonly Property[]>>> = {
+const LIKELY_VIOLATED: Partial<Readonly<Record<Missing, readonly Property[]>>> = {
   commit_earlier_terms: ['LeaderCompleteness', 'StateMachineSafety'],
   vote_without_log_check: ['LeaderCompleteness', 'StateMachineSafety'],
   copy_without_log_check: ['LogMatching', 'LeaderCompleteness'],
@@ -53,7 +53,7 @@ function generate(size: number, rng: Prng): Instance {
     maxTerm: missing === 'commit_earlier_terms' && size < 4 ? 4 : 3,
     maxLog: 2,
     missing,
-    property: pick(rng.nextInt(4) === 0 ? all : (THREATENED[missing] ?? all), rng),
+    property: pick(rng.nextInt(4) === 0 ? all : (LIKELY_VIOLATED[missing] ?? all), rng),
   };
   const { steps } = exploreAll(
     initialRaftStates(setup),
@@ -78,8 +78,8 @@ function generate(size: number, rng: Prng): Instance {
 
 function questionText({ servers, maxTerm, maxLog, missing, property }: RaftSetup): string {
   const isLogChecked = missing !== 'vote_without_log_check';
-  const forgets = { vote_not_durable: 'its term is 0 again', log_not_durable: 'its log is empty again' };
-  const restart = Object.entries(forgets).find(([name]) => name === missing)?.[1];
+  const restartEffects = { vote_not_durable: 'its term is 0 again', log_not_durable: 'its log is empty again' };
+  const restart = Object.entries(restartEffects).find(([name]) => name === missing)?.[1];
   const steps = [
     `election: a member i becomes primary of the term after its own, if there is a quorum with i in it, in which nobody's term is higher than i's${
       isLogChecked ? ' and nobody has a better log than i' : ''
@@ -192,9 +192,9 @@ function lastTerm({ log }: Server): number {
 function elections(state: State, i: number, { missing }: RaftSetup): State[] {
   const { servers } = state;
   const candidate = servers[i] as Server;
-  const isBetter = (log: Server): boolean =>
-    lastTerm(log) > lastTerm(candidate) ||
-    (lastTerm(log) === lastTerm(candidate) && log.log.length > candidate.log.length);
+  const isBetter = (voter: Server): boolean =>
+    lastTerm(voter) > lastTerm(candidate) ||
+    (lastTerm(voter) === lastTerm(candidate) && voter.log.length > candidate.log.length);
   const mayVote = (voter: Server): boolean =>
     voter.isMember && voter.term <= candidate.term && (missing === 'vote_without_log_check' || !isBetter(voter));
   const members = servers.filter(({ isMember }) => isMember).length;

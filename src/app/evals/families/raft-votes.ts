@@ -51,8 +51,8 @@ function history(rng: Prng): number[] {
 
 /** An entry that a leader wrote but never replicated. */
 function tail(longest: readonly number[], rng: Prng): number[] {
-  const own = (longest.at(-1) ?? 0) + 1;
-  return rng.nextInt(4) === 0 ? [own + rng.nextInt(2)] : [];
+  const nextTerm = (longest.at(-1) ?? 0) + 1;
+  return rng.nextInt(4) === 0 ? [nextTerm + rng.nextInt(2)] : [];
 }
 
 function isNewer(a: readonly number[], b: readonly number[]): boolean {

@@ -78,13 +78,13 @@ function sampleGroup(satisfied: number, rng: Prng): readonly Transaction[] {
  */
 function randomGroup(isBlind: boolean, rng: Prng): readonly Transaction[] {
   const writes = upTo(GROUP).map(() => KEYS.filter(() => rng.nextInt(5) < 2));
-  return writes.map((own, index) => {
-    const read = KEYS.filter((key) => rng.nextInt(5) < 3 && !(isBlind && own.includes(key)));
+  return writes.map((writtenKeys, index) => {
+    const read = KEYS.filter((key) => rng.nextInt(5) < 3 && !(isBlind && writtenKeys.includes(key)));
     const reads = read.map((key): [string, number] => {
       const writers = upTo(GROUP).filter((other) => other !== index && writes[other]?.includes(key));
       return [key, pick(isBlind && writers.length > 0 ? writers : [START, ...writers, ...writers], rng)];
     });
-    return { writes: own, reads: Object.fromEntries(reads) };
+    return { writes: writtenKeys, reads: Object.fromEntries(reads) };
   });
 }
 

@@ -27,7 +27,7 @@ function generate(size: number, rng: Prng): Instance {
   }));
   const votes = nodes.reduce((sum, node) => sum + node.votes, 0);
   const majority = Math.floor(votes / 2) + 1;
-  const list = nodes.map(({ id, votes: own, availability }) => `${id}: ${own} votes, up ${availability}`).join('\n');
+  const list = nodes.map((node) => `${node.id}: ${node.votes} votes, up ${node.availability}`).join('\n');
   return {
     question:
       `A replicated system counts votes. Each node is up with the probability given, independently of the others.\n${list}\n` +

@@ -29,10 +29,10 @@ export function trajectoryDeviations(
 
 function contains(input: unknown, expected: Readonly<Record<string, unknown>>): boolean {
   if (typeof input !== 'object' || input === null) return false;
-  const requiredArguments = input as Readonly<Record<string, unknown>>;
+  const actualArguments = input as Readonly<Record<string, unknown>>;
   return Object.entries(expected).every(
     ([name, value]) =>
-      Object.hasOwn(requiredArguments, name) && canonicalJson(requiredArguments[name]) === canonicalJson(value),
+      Object.hasOwn(actualArguments, name) && canonicalJson(actualArguments[name]) === canonicalJson(value),
   );
 }
 

@@ -16,7 +16,7 @@ const CASE: EvalCase = {
   grading: { text: { mentions: ['remove'], never: ['tolerates two failures'] } },
 };
 
-/** Accepts texts with one of these words, and records its requests. */
+/** A mock judge that accepts answers matching `pattern`, and records its prompts. */
 function judgeAccepting(pattern: RegExp) {
   const prompts: string[] = [];
   const backend: ModelBackend = {
@@ -35,11 +35,11 @@ function judgeAccepting(pattern: RegExp) {
   };
   const judge = createJudge({ backend, runs: createMemoryRunStore(), toolNames: ['plan_recovery'] });
   const review = (text: string) => judge.review(CASE, { text, members: 3 }, new AbortController().signal);
-  return { shown: prompts, review };
+  return { prompts, review };
 }
 
 test('the judge can accept a paraphrase, but cannot override a known false claim', async () => {
-  const { shown: prompts, review } = judgeAccepting(/remove|take out/i);
+  const { prompts, review } = judgeAccepting(/remove|take out/i);
   expect(await review('By plan_recovery: take out the dead one, then add.')).toEqual({
     fields: [
       { field: 'text', passed: true },

@@ -41,10 +41,10 @@ export function checkRecovery(outage: Outage, steps: readonly string[]): Recover
     if (wasWritable && !isWritable(shell)) stoppedAt ??= step;
   }
   const finalStateErrors = checkFinalState(outage, shell);
-  const pause = stoppedAt === undefined ? [] : [`writes stop at “${stoppedAt}”`];
+  const downtimeErrors = stoppedAt === undefined ? [] : [`writes stop at “${stoppedAt}”`];
   // An unsupported command has an unknown effect, and the question lists the supported commands.
-  const unknown = skipped.unsupported.slice(0, 1).map((step) => `“${step}” is not a supported command`);
-  const problems = [...unknown, ...pause, ...finalStateErrors];
+  const unsupportedErrors = skipped.unsupported.slice(0, 1).map((step) => `“${step}” is not a supported command`);
+  const problems = [...unsupportedErrors, ...downtimeErrors, ...finalStateErrors];
   return {
     problems: problems.length === 0 ? [] : [...problems, ...rejections.slice(0, 1)],
     ignored: skipped['read-only'],
@@ -67,12 +67,12 @@ export function clusterAfter({ members, files }: Outage): Shell {
   const initial = members.map(({ name }) => `${name}=${peerUrlOf(name)}`).join(',');
   const machines = members.map(({ name, revision: last }, index): Machine => {
     const member = cluster.members[index];
-    const own = files.filter(({ on }) => on === name).map((file) => [file.path, file.revision] as const);
+    const localFiles = files.filter(({ on }) => on === name).map((file) => [file.path, file.revision] as const);
     return {
       name,
       peerUrl: peerUrlOf(name),
       isRunning: last !== undefined,
-      files: new Map(own),
+      files: new Map(localFiles),
       settings: { ETCD_INITIAL_CLUSTER: initial, ETCD_INITIAL_CLUSTER_STATE: 'new' },
       data: last === undefined || member === undefined ? undefined : { cluster, member, revision: last },
     };

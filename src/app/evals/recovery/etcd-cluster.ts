@@ -139,9 +139,9 @@ function startEmpty(machines: Machines, machine: Machine): EtcdError {
   if (initial.get(name) !== peerUrl) return `couldn't find local name "${name}" in the initial cluster configuration`;
   const peers = [...machines.values()].filter((each) => each !== machine && initial.has(each.name) && each.isRunning);
   const existing = peers[0]?.data?.cluster;
-  const own = existing?.members.find((each) => each.peerUrl === peerUrl);
+  const localMember = existing?.members.find((each) => each.peerUrl === peerUrl);
   if (settings.ETCD_INITIAL_CLUSTER_STATE !== 'existing') {
-    if (own?.isInitialMember && own.hasStarted) return `member ${name} has already been bootstrapped`;
+    if (localMember?.isInitialMember && localMember.hasStarted) return `member ${name} has already been bootstrapped`;
     const members = [...initial].map(([each, url]) => originalMember(each, url));
     const member = members.find((each) => each.name === name) as Member;
     // This forms a separate, empty cluster, which never gets a majority while the other members belong elsewhere.
@@ -152,12 +152,12 @@ function startEmpty(machines: Machines, machine: Machine): EtcdError {
   if (existing === undefined) return 'cannot fetch cluster info from peer urls';
   if (existing.members.length !== initial.size) return 'member count is unequal';
   const urls = new Set(initial.values());
-  if (own === undefined || !existing.members.every((each) => urls.has(each.peerUrl))) return 'unmatched member';
+  if (localMember === undefined || !existing.members.every((each) => urls.has(each.peerUrl))) return 'unmatched member';
   // The member panics as soon as the leader, which tracks its old progress, contacts it. A newer leader would let it
   // join, but it could then vote against writes that it had acknowledged, which is not a valid recovery either.
-  if (own.hasStarted) return 'tocommit is out of range: was the raft log corrupted, truncated, or lost?';
-  own.hasStarted = true;
-  machine.data = { cluster: existing, member: own, revision: 0 };
+  if (localMember.hasStarted) return 'tocommit is out of range: was the raft log corrupted, truncated, or lost?';
+  localMember.hasStarted = true;
+  machine.data = { cluster: existing, member: localMember, revision: 0 };
   machine.isRunning = true;
   return undefined;
 }

@@ -8,14 +8,14 @@ import { armsOf, compareResults, costPerCorrectAnswer, summarize } from '../summ
 
 export function renderHtmlReport(results: readonly EvalResult[], cases: readonly EvalCase[]): string {
   const answered = cases
-    .map((each) => ({ each, own: results.filter((result) => result.case === each.id) }))
-    .filter(({ own: caseResults }) => caseResults.length > 0);
-  const isDisputed = (caseResults: readonly EvalResult[]): boolean =>
+    .map((evalCase) => ({ evalCase, caseResults: results.filter((result) => result.case === evalCase.id) }))
+    .filter(({ caseResults }) => caseResults.length > 0);
+  const haveDifferentOutcomes = (caseResults: readonly EvalResult[]): boolean =>
     new Set(caseResults.map(({ outcome }) => outcome)).size > 1;
   const section = (title: string, chosen: typeof answered): string =>
     chosen.length === 0
       ? ''
-      : `<h2>${title}</h2>\n${chosen.map(({ each, own: caseResults }) => renderCase(each, caseResults)).join('\n')}`;
+      : `<h2>${title}</h2>\n${chosen.map(({ evalCase, caseResults }) => renderCase(evalCase, caseResults)).join('\n')}`;
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -29,11 +29,11 @@ ${renderTopics(results)}
 ${renderResultSizes(results)}
 ${section(
   'Questions with different results',
-  answered.filter(({ own: caseResults }) => isDisputed(caseResults)),
+  answered.filter(({ caseResults }) => haveDifferentOutcomes(caseResults)),
 )}
 ${section(
   'Questions with the same result',
-  answered.filter(({ own: caseResults }) => !isDisputed(caseResults)),
+  answered.filter(({ caseResults }) => !haveDifferentOutcomes(caseResults)),
 )}
 </html>
 `;
@@ -162,7 +162,7 @@ function renderSteps({
   numbers_without_source,
   steps,
 }: EvalResult): string {
-  const remarks = [
+  const notes = [
     ...(because === undefined ? [] : [because]),
     ...fields.flatMap(({ field, why }) => (why === undefined ? [] : [`${field}: ${why}`])),
     ...trajectory_faults,
@@ -171,7 +171,7 @@ function renderSteps({
   const lines = steps.map((step) =>
     'tool' in step ? `→ ${step.tool} ${JSON.stringify(step.input)}\n← ${step.answer}` : step.said,
   );
-  const text = [...remarks, ...lines].join('\n\n');
+  const text = [...notes, ...lines].join('\n\n');
   return text === ''
     ? ''
     : `<details><summary>${escapeHtml(`${arm} #${repeat}`)}: steps</summary><pre>${escapeHtml(text)}</pre></details>`;

@@ -106,7 +106,7 @@ describe.skipIf(!hasEnvoy)('Envoy fields (skipped if Envoy is not installed)', (
 
   test('are extracted from a complete file', async () => {
     const inFullFile = (config: string) => {
-      const [route, cluster] = parseAllDocuments(config).map((evalCase) => evalCase.toJS() as object);
+      const [route, cluster] = parseAllDocuments(config).map((document) => document.toJS() as object);
       const file = parse(String(ENVOY?.files['envoy.yaml'])) as { static_resources: { clusters: object[] } };
       const { clusters } = file.static_resources;
       clusters[0] = { ...clusters[0], ...cluster };

@@ -47,11 +47,11 @@ function read(text: string): ParsedSettings | SettingsError {
   const values = documents.map((each) => each.toJS() as unknown).filter(isFields);
   if (values.length === 0) return { refusal: 'it has no fields' };
   const fields: Fields = Object.assign({}, ...values.map(partsOfFile));
-  const own = Object.entries(fields).filter(([name]) => !FIXED_FIELDS.includes(name));
+  const configurable = Object.entries(fields).filter(([name]) => !FIXED_FIELDS.includes(name));
   const isClusterField = ([name]: readonly [string, unknown]): boolean => CLUSTER_FIELDS.includes(name);
   const parts: Parts = {
-    route: Object.fromEntries(own.filter((entry) => !isClusterField(entry))),
-    cluster: Object.fromEntries(own.filter(isClusterField)),
+    route: Object.fromEntries(configurable.filter((entry) => !isClusterField(entry))),
+    cluster: Object.fromEntries(configurable.filter(isClusterField)),
   };
   return { settings: JSON.stringify(parts), ignored: [] };
 }
@@ -68,8 +68,8 @@ function partsOfFile(value: Fields): Fields {
 /** The first object-valued field with this name, at any depth. */
 function firstNamed(value: unknown, name: string): Fields | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
-  const own = (value as Fields)[name];
-  if (isFields(own)) return own;
+  const field = (value as Fields)[name];
+  if (isFields(field)) return field;
   for (const each of Object.values(value)) {
     const found = firstNamed(each, name);
     if (found !== undefined) return found;

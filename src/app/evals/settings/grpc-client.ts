@@ -29,7 +29,7 @@ export const GRPC_CLIENT: Program = {
       return { refusal: error instanceof Error ? error.message : String(error) };
     }
   },
-  observe: (settings, situation) => Promise.all([0, ALMOST_1].map((jitter) => callServer(settings, situation, jitter))),
+  observe: (settings, scenario) => Promise.all([0, ALMOST_1].map((jitter) => callServer(settings, scenario, jitter))),
 };
 
 const MISSING: SettingsError = { missing: 'grpc-js is not installed here' };
@@ -87,15 +87,15 @@ function patchJitter(): boolean {
   return true;
 }
 
-async function callServer(settings: string, situation: Scenario, jitter: number): Promise<readonly ObservedCall[]> {
+async function callServer(settings: string, scenario: Scenario, jitter: number): Promise<readonly ObservedCall[]> {
   const grpc = installedModule('@grpc/grpc-js') as typeof grpcJs;
-  const { address, stop } = await startServer(grpc, situation);
+  const { address, stop } = await startServer(grpc, scenario);
   const client = new grpc.Client(address, grpc.credentials.createInsecure(), { 'grpc.service_config': settings });
   try {
     await new Promise<void>((ready) => client.waitForReady(Date.now() + CALL_TIMEOUT_MS, () => ready()));
     const callOnce = (_: unknown, index: number): Promise<ObservedCall> =>
-      observeCall(grpc, client, situation.call, `${address}/${index}`, { jitter, waitsMs: [], attempts: 0 });
-    return await Promise.all(Array.from({ length: situation.calls }, callOnce));
+      observeCall(grpc, client, scenario.call, `${address}/${index}`, { jitter, waitsMs: [], attempts: 0 });
+    return await Promise.all(Array.from({ length: scenario.calls }, callOnce));
   } finally {
     client.close();
     stop();
@@ -125,7 +125,7 @@ async function observeCall(
 
 async function startServer(
   grpc: typeof grpcJs,
-  situation: Scenario,
+  scenario: Scenario,
 ): Promise<{ readonly address: string; readonly stop: () => void }> {
   const server = new grpc.Server();
   const bytes = {
@@ -134,14 +134,14 @@ async function startServer(
     responseSerialize: identity,
     responseDeserialize: identity,
   };
-  const definition = { path: `/${situation.call}`, requestStream: false, responseStream: false, ...bytes } as const;
+  const definition = { path: `/${scenario.call}`, requestStream: false, responseStream: false, ...bytes } as const;
   const handler: grpcJs.handleUnaryCall<Buffer, Buffer> = ({ metadata }, respond) => {
     const call = openCalls.get(metadata.get(CALL_KEY)[0]);
     if (call === undefined) return;
     call.attempts += 1;
     // Timers may fire late, so measure elapsed time by the delays that the client chose.
-    const failure = failureOf(situation, call.attempts, sum(call.waitsMs));
-    if (failure === undefined) setTimeout(() => respond(null, Buffer.of()), situation.answer_ms);
+    const failure = failureOf(scenario, call.attempts, sum(call.waitsMs));
+    if (failure === undefined) setTimeout(() => respond(null, Buffer.of()), scenario.answer_ms);
     else if (failure !== 'silence') respond({ code: grpc.status[failure as keyof typeof grpc.status] });
   };
   server.addService({ call: definition }, { call: handler });

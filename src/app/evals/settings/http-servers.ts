@@ -11,7 +11,7 @@ import { failureOf, type ObservedCall, type Scenario } from './requirement.ts';
 
 /** Identifies the call to which an attempt belongs. */
 const CALL_HEADER = 'x-call';
-const REFUSAL = 'refusal';
+const CONNECTION_REFUSED = 'refusal';
 
 export interface HttpServers {
   /** In the proxies' syntax: `unix:/folder/1`. */
@@ -20,7 +20,7 @@ export interface HttpServers {
   readonly stop: () => void;
 }
 
-export async function startHttpServers(folder: string, count: number, situation: Scenario): Promise<HttpServers> {
+export async function startHttpServers(folder: string, count: number, scenario: Scenario): Promise<HttpServers> {
   const attempts = new Map<string, number>();
   let allArrived = (): void => {};
   // Hold failures until all concurrent calls have arrived, so that they fail together even on a busy machine.
@@ -31,21 +31,21 @@ export async function startHttpServers(folder: string, count: number, situation:
   const next = (call: string): string | undefined => {
     const attempt = (attempts.get(call) ?? 0) + 1;
     attempts.set(call, attempt);
-    if (attempts.size === situation.calls) allArrived();
-    const failure = failureOf(situation, attempt, performance.now() - (startedMs.get(call) ?? 0));
-    return failure === REFUSAL ? undefined : failure;
+    if (attempts.size === scenario.calls) allArrived();
+    const failure = failureOf(scenario, attempt, performance.now() - (startedMs.get(call) ?? 0));
+    return failure === CONNECTION_REFUSED ? undefined : failure;
   };
   const sockets = Array.from({ length: count }, (_, index) => join(folder, `${index + 1}`));
   const servers = await Promise.all(
     sockets
       // Leave these sockets without a listener so that connections fail.
-      .slice(situation.fails_with === REFUSAL ? (situation.failures ?? count) : 0)
-      .map((socket) => startServer(socket, situation.answer_ms, next, arrival)),
+      .slice(scenario.fails_with === CONNECTION_REFUSED ? (scenario.failures ?? count) : 0)
+      .map((socket) => startServer(socket, scenario.answer_ms, next, arrival)),
   );
   const callOnce = async (socket: string, call: string): Promise<ObservedCall> => {
     const startMs = performance.now();
     startedMs.set(call, startMs);
-    const status = await send(socket, situation.call, call);
+    const status = await send(socket, scenario.call, call);
     return {
       succeeded: status === 200,
       status,
@@ -56,7 +56,7 @@ export async function startHttpServers(folder: string, count: number, situation:
   return {
     addresses: sockets.map((socket) => `unix:${socket}`),
     call: (socket) =>
-      Promise.all(Array.from({ length: situation.calls }, (_, index) => callOnce(socket, String(index)))),
+      Promise.all(Array.from({ length: scenario.calls }, (_, index) => callOnce(socket, String(index)))),
     stop: () => {
       for (const server of servers) server.close().closeAllConnections();
     },

@@ -13,7 +13,7 @@ export interface Program {
   /** Validates the settings with the program itself. */
   readonly check: (settings: string) => Promise<SettingsError | undefined>;
   /** The observed calls of each run. A program with randomized behavior runs once per extreme. */
-  readonly observe: (settings: string, situation: Scenario) => Promise<readonly (readonly ObservedCall[])[]>;
+  readonly observe: (settings: string, scenario: Scenario) => Promise<readonly (readonly ObservedCall[])[]>;
 }
 
 export interface ParsedSettings {
@@ -25,7 +25,7 @@ export interface ParsedSettings {
 /** `missing` means that the program is not installed, so the settings could not be checked. */
 export type SettingsError = { readonly refusal: string } | { readonly missing: string };
 
-/** Abandons a call that nothing else would end. */
+/** Upper bound on a call, in case the settings under test set no timeout. */
 export const CALL_TIMEOUT_MS = 6_000;
 
 /** Loads an optional dependency; undefined if it is not installed. */

@@ -35,7 +35,7 @@ export function proxyProgram(proxy: ProxyKind): Program {
     title: proxy.title,
     read: proxy.read,
     check: (settings) => inFolder((folder) => check(proxy, settings, folder)),
-    observe: async (settings, situation) => [await inFolder((folder) => observe(proxy, settings, situation, folder))],
+    observe: async (settings, scenario) => [await inFolder((folder) => observe(proxy, settings, scenario, folder))],
   };
 }
 
@@ -62,10 +62,10 @@ async function check(proxy: ProxyKind, settings: string, folder: string): Promis
 async function observe(
   proxy: ProxyKind,
   settings: string,
-  situation: Scenario,
+  scenario: Scenario,
   folder: string,
 ): Promise<readonly ObservedCall[]> {
-  const servers = await startHttpServers(folder, proxy.serverCount, situation);
+  const servers = await startHttpServers(folder, proxy.serverCount, scenario);
   const listen = join(folder, 'listen');
   const file = join(folder, proxy.fileName);
   writeFileSync(file, proxy.file(settings, { listen: `unix:${listen}`, servers: servers.addresses }));

@@ -18,7 +18,7 @@ function runsWith(rows: readonly MatrixRow[], outcome: Outcome): string[] {
   );
 }
 
-function step(name: string, kind: StepKind, flaws: Partial<Step> = {}): Step {
+function step(name: string, kind: StepKind, overrides: Partial<Step> = {}): Step {
   const compensation = kind === 'compensatable' ? { compensation: { name: `undo ${name}` } } : {};
   const plain = {
     name,
@@ -29,7 +29,7 @@ function step(name: string, kind: StepKind, flaws: Partial<Step> = {}): Step {
     dependsOn: [],
     hasExternalEffect: false,
   };
-  return { ...plain, ...compensation, ...flaws };
+  return { ...plain, ...compensation, ...overrides };
 }
 
 describe('two-phase commit', () => {
@@ -100,8 +100,8 @@ describe('a saga', () => {
       { compensation: { name: 'u', isIdempotent: false } },
       'duplicate : undo → reserve',
     ],
-  ])('ends inconsistent when %s', (_, flaws, run) => {
-    const flawed = { ...reserve, ...flaws } as Step;
+  ])('ends inconsistent when %s', (_, overrides, run) => {
+    const flawed = { ...reserve, ...overrides } as Step;
     expect(runsWith(matrixOf(sagaModel([flawed, charge, ship])), 'inconsistent')).toContain(run);
   });
 });

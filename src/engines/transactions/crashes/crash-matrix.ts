@@ -62,7 +62,7 @@ function casesOf(model: AnyModel): Case[] {
   ];
 }
 
-/** The number of messages before the first compensating one. */
+/** The number of messages before the first rollback message. */
 function rollbackStart(model: AnyModel, rejectedBy: NodeIndex): number {
   return messagesOf(model, rejectedBy).findIndex(({ message }) => model.isRollback(message));
 }
@@ -70,7 +70,7 @@ function rollbackStart(model: AnyModel, rejectedBy: NodeIndex): number {
 function faultsFrom(model: AnyModel, start: number, rejectedBy?: NodeIndex): Case[] {
   const messages = messagesOf(model, rejectedBy);
   const nodes = Array.from({ length: coordinatorOf(model) + 1 }, (_, node) => node);
-  const refusal = rejectedBy === undefined ? {} : { rejectedBy };
+  const rejection = rejectedBy === undefined ? {} : { rejectedBy };
   return messages.flatMap((message, after) => {
     if (after < start) return [];
     const before = messages[after - 1];
@@ -80,11 +80,11 @@ function faultsFrom(model: AnyModel, start: number, rejectedBy?: NodeIndex): Cas
       ...targets.flatMap((node) =>
         (['crash', 'partition'] as const).map((kind) => {
           const prefix = node === coordinatorOf(model) ? '' : `${nameOf(model, node)}: `;
-          return { fault: { kind, node, after, ...refusal }, at: prefix + point };
+          return { fault: { kind, node, after, ...rejection }, at: prefix + point };
         }),
       ),
       ...(['loss', 'duplicate', 'delay'] as const).map((kind) => {
-        return { fault: { kind, after, ...refusal }, at: labelOf(model, message) };
+        return { fault: { kind, after, ...rejection }, at: labelOf(model, message) };
       }),
     ];
   });

@@ -49,7 +49,7 @@ async function readProcess(plan: TransactionPlan): Promise<Element> {
 
 const typeOf = (task: Element | undefined): string => task?.extensionElements?.values[0]?.type ?? 'nothing';
 
-/** Jobs in the order in which workers get them. */
+/** Returns the jobs in the order in which workers receive them. */
 function run({ flowElements, artifacts = [] }: Element, rejected?: string): string[] {
   const jobs: string[] = [];
   let node = flowElements.find(({ $type }) => $type === 'bpmn:StartEvent');

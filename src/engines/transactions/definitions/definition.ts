@@ -10,7 +10,7 @@ export interface DefinitionTarget {
   readonly name: string;
   readonly title: string;
   readonly format: 'json' | 'yaml' | 'xml' | 'typescript' | 'sql';
-  /** The patterns that it supports. */
+  /** The supported patterns. */
   readonly patterns: readonly PatternName[];
   /** The parser or engine that checks the output in the tests, e.g. `asl-validator 4.0`. */
   readonly validatedBy: string;

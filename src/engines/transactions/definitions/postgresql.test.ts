@@ -16,14 +16,14 @@ interface Message {
 }
 
 const ODD_NAME = "it's $$ odd\n; here";
-const FOLLOWERS = ['ship', ODD_NAME];
+const LATER_STEPS = ['ship', ODD_NAME];
 
 let database: PGlite;
 beforeAll(async () => {
   // The database is short-lived, so optimizing its WebAssembly costs more time than it saves.
   setFlagsFromString('--liftoff-only');
   database = await PGlite.create();
-  await database.exec(POSTGRESQL.emit(planTransaction('order', 'outbox', ['charge', ...FOLLOWERS].map(stepNamed))));
+  await database.exec(POSTGRESQL.emit(planTransaction('order', 'outbox', ['charge', ...LATER_STEPS].map(stepNamed))));
   // Retry without delay.
   await database.exec("UPDATE outbox_route SET first_delay = '0'");
   await database.exec('CREATE TABLE effect (number serial, aggregate_id text, event_id uuid, consumer text)');
@@ -71,7 +71,7 @@ test('every step takes effect once and in order, however often it is delivered',
             [aggregate],
           );
           expect(done.rows.map(({ consumer }) => consumer)).toEqual(
-            aggregates.filter((each) => each === aggregate).flatMap(() => FOLLOWERS),
+            aggregates.filter((each) => each === aggregate).flatMap(() => LATER_STEPS),
           );
         }
       },

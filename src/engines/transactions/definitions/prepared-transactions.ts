@@ -21,11 +21,11 @@ export const PREPARED_TRANSACTIONS: DefinitionTarget = {
   validatedBy: 'PostgreSQL 15, with a coordinator that crashes after each statement',
   emit: ({ activities }) => generateSql(activities.filter(({ kind }) => kind === 'compensatable')),
   warn: ({ activities }) => {
-    const followers = activities.filter(({ kind, name, step }) => kind === 'retriable' && name === step);
-    const names = followers.map(({ name }) => JSON.stringify(name)).join(', ');
+    const laterSteps = activities.filter(({ kind, name, step }) => kind === 'retriable' && name === step);
+    const names = laterSteps.map(({ name }) => JSON.stringify(name)).join(', ');
     return [
       'Other databases use other commands, e.g. XA PREPARE, XA COMMIT and XA RECOVER in MySQL.',
-      ...(followers.length === 0 ? [] : [`After the decision an outbox handles ${names}: see pattern "outbox".`]),
+      ...(laterSteps.length === 0 ? [] : [`After the decision an outbox handles ${names}: see pattern "outbox".`]),
     ];
   },
 };

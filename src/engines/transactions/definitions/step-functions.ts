@@ -21,7 +21,7 @@ const FUNCTIONS: NameFormat = { separator: '-', lengthMax: 64 };
 const UNLIMITED_RETRY_DELAY_S = 600;
 const COMPENSATED = 'Compensated';
 /** The error that an action throws to reject its step; every other error is retried. */
-const REFUSED = 'Refused';
+const REJECTION_ERROR = 'Refused';
 
 type State = Readonly<Record<string, unknown>>;
 
@@ -49,7 +49,7 @@ export const STEP_FUNCTIONS: DefinitionTarget = {
     };
     const mayFail = activities.some(({ kind }) => kind !== 'retriable');
     const machine = {
-      Comment: `${CONTRACT} To reject a step, a function throws an error named ${REFUSED}. Results of earlier steps are in input.results.`,
+      Comment: `${CONTRACT} To reject a step, a function throws an error named ${REJECTION_ERROR}. Results of earlier steps are in input.results.`,
       StartAt: states[0]?.[0],
       States: Object.fromEntries([...states, ...undoStates.reverse(), ...(mayFail ? [[COMPENSATED, failed]] : [])]),
     };
@@ -62,7 +62,7 @@ export const STEP_FUNCTIONS: DefinitionTarget = {
       .filter(({ kind }) => kind === 'pivot')
       .map(
         ({ name }) =>
-          `${name} is retried until it succeeds or throws ${REFUSED}, because after any other error its outcome is unknown.`,
+          `${name} is retried until it succeeds or throws ${REJECTION_ERROR}, because after any other error its outcome is unknown.`,
       ),
     'Delays are rounded to seconds. For calls that are retried until they succeed they grow to minutes, because an execution has at most 25,000 events.',
   ],
@@ -74,12 +74,12 @@ function actionState(activities: readonly Activity[], index: number, functions: 
   const next = activities[index + 1];
   const mayReject = activity.kind !== 'retriable';
   const isCompensatable = activity.kind === 'compensatable';
-  const errors = isCompensatable ? ['States.ALL'] : [REFUSED];
+  const errors = isCompensatable ? ['States.ALL'] : [REJECTION_ERROR];
   return {
     ...task(functions.of(activity, activity.action), activity, activity.idempotencyKey),
     ResultSelector: { 'output.$': '$.Payload' },
     ResultPath: `$.results['${sanitizeNames(names, FUNCTIONS)[index]}']`,
-    Retry: [...(mayReject ? [{ ErrorEquals: [REFUSED], MaxAttempts: 0 }] : []), retrier(activity.retry)],
+    Retry: [...(mayReject ? [{ ErrorEquals: [REJECTION_ERROR], MaxAttempts: 0 }] : []), retrier(activity.retry)],
     ...(mayReject
       ? {
           Catch: [

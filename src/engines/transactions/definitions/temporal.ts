@@ -14,7 +14,7 @@ import { CONTRACT, type DefinitionTarget, ORCHESTRATED, undoKey, warnUncompensat
 import { type NameFormat, nameOperations, type OperationNames } from './operation-names.ts';
 
 /** The `type` of the ApplicationFailure that an activity throws to reject its step; every other error is retried. */
-const REFUSED = 'Refused';
+const REJECTION_ERROR = 'Refused';
 const FUNCTIONS: NameFormat = { separator: '', lengthMax: 100 };
 
 export const TEMPORAL: DefinitionTarget = {
@@ -31,8 +31,8 @@ export const TEMPORAL: DefinitionTarget = {
     const before = calls.slice(0, rejectableCount).flat();
     const after = calls.slice(rejectableCount).flat();
     const hasCompensations = activities.some(({ compensation }) => compensation !== undefined);
-    const isScoped = hasCompensations || activities.some(({ kind }) => kind !== 'compensatable');
-    return `import { ${isScoped ? 'CancellationScope, ' : ''}proxyActivities, workflowInfo } from '@temporalio/workflow';
+    const usesCancellationScope = hasCompensations || activities.some(({ kind }) => kind !== 'compensatable');
+    return `import { ${usesCancellationScope ? 'CancellationScope, ' : ''}proxyActivities, workflowInfo } from '@temporalio/workflow';
 
 ${interfaces(functions)}
 ${[...proxies].map(([options, proxy]) => `const ${proxy} = proxyActivities<Activities>(${options});\n`).join('')}
@@ -68,7 +68,7 @@ export interface Call {
 }
 
 /**
- * Workers implement these. To reject a step, throw ApplicationFailure.nonRetryable('reason', '${REFUSED}'). Compensations, confirmations and
+ * Workers implement these. To reject a step, throw ApplicationFailure.nonRetryable('reason', '${REJECTION_ERROR}'). Compensations, confirmations and
  * steps after the decision cannot be rejected. If one fails permanently, fix the cause and reset the workflow to its first task: it then runs
  * the remaining steps, and no step takes effect twice.
  */
@@ -140,7 +140,7 @@ function optionsWith(timeoutMs: number, retry: RetryRule, mayReject: boolean): s
     `initialInterval: ${initialDelayMs}`,
     `maximumInterval: ${maxDelayMs}`,
     `backoffCoefficient: ${multiplier}`,
-    ...(mayReject ? [`nonRetryableErrorTypes: ['${REFUSED}']`] : []),
+    ...(mayReject ? [`nonRetryableErrorTypes: ['${REJECTION_ERROR}']`] : []),
   ];
   return `{
   startToCloseTimeout: ${timeoutMs},

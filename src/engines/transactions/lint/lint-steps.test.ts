@@ -37,7 +37,7 @@ const sagas = fc.array(flawed, { minLength: 2, maxLength: 5 }).map((steps) =>
 );
 
 /** Most random sagas have several defects. These have at most one random step among valid steps. */
-const nearlySound = fc.tuple(sagas, fc.nat(4), fc.nat(8)).map(([steps, pivot, flawedAt]) =>
+const nearlyValid = fc.tuple(sagas, fc.nat(4), fc.nat(8)).map(([steps, pivot, flawedAt]) =>
   steps.map((step, index): Step => {
     if (index === flawedAt) return step;
     const kind = index < pivot ? 'compensatable' : index === pivot ? 'pivot' : 'retriable';
@@ -56,7 +56,7 @@ function needsTwoFaults(errors: readonly Finding[], steps: readonly Step[]): boo
 test('a saga has errors exactly when some fault leaves it stuck or inconsistent', () => {
   const counts = { sound: 0, flawed: 0 };
   fc.assert(
-    fc.property(fc.oneof(sagas, nearlySound), (steps) => {
+    fc.property(fc.oneof(sagas, nearlyValid), (steps) => {
       const errors = lintSteps('saga', { steps, participants: [], requirements: NO_REQUIREMENTS }).filter(
         ({ severity }) => severity === 'error',
       );

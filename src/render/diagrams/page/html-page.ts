@@ -49,16 +49,16 @@ export function section(heading: string, content: string): string {
   return `<section><h2>${escapeXml(heading)}</h2>\n${content}</section>`;
 }
 
-export function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+export function table(headers: readonly string[], rows: readonly (readonly string[])[]): string {
   return markupTable(
-    heads,
+    headers,
     rows.map((cells) => cells.map(escapeXml)),
   );
 }
 
 /** A table whose cells are markup. */
-export function markupTable(heads: readonly string[], rows: readonly (readonly string[])[]): string {
-  const lines = [tableRow(heads.map(escapeXml), 'th'), ...rows.map((cells) => tableRow(cells, 'td'))];
+export function markupTable(headers: readonly string[], rows: readonly (readonly string[])[]): string {
+  const lines = [tableRow(headers.map(escapeXml), 'th'), ...rows.map((cells) => tableRow(cells, 'td'))];
   return `<div class="wide"><table>\n${lines.join('\n')}\n</table></div>`;
 }
 

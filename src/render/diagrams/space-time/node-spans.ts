@@ -71,8 +71,8 @@ function faultsOf(node: number, trace: DiagramTrace): Period[] {
       const toUs = event.untilUs ?? (event.fault === 'command' ? event.atUs : trace.endUs);
       const name = NAMES.get(event.fault) ?? 'fault';
       // A network-wide fault is labeled only on the first lane.
-      const isNamed = event.nodes.length > 0 || node === 0;
-      return faultPeriod({ fromUs: event.atUs, toUs }, name, describeFault(event, trace.names), trace, isNamed);
+      const isLabeled = event.nodes.length > 0 || node === 0;
+      return faultPeriod({ fromUs: event.atUs, toUs }, name, describeFault(event, trace.names), trace, isLabeled);
     }),
     ...down.map((period) => faultPeriod(period, 'down', `${nameOf(node, trace.names)} is down`, trace, true)),
   ];
@@ -83,13 +83,13 @@ function faultPeriod(
   name: FaultName,
   description: string,
   { endUs }: DiagramTrace,
-  isNamed: boolean,
+  isLabeled: boolean,
 ): Period {
   const { fromUs, toUs } = period;
   const until = toUs >= endUs ? 'the end' : `${formatMilliseconds(toUs)} ms`;
   const style = { tone: 'fault', color: FAULT_COLORS[name], legend: name } as const;
   const hover = (): string => `${description}, from ${formatMilliseconds(fromUs)} ms to ${until}`;
-  return { fromUs, toUs: Math.min(toUs, endUs), span: { style, labels: isNamed ? [name] : [], hover } };
+  return { fromUs, toUs: Math.min(toUs, endUs), span: { style, labels: isLabeled ? [name] : [], hover } };
 }
 
 /** Each period runs from a `down` event to the next start. */

@@ -11,13 +11,13 @@ const LEADER_ROLES: ReadonlySet<string> = new Set(['leader', 'primary']);
 
 /** Maps roles to colors, cycling through the palette. */
 export function roleColors({ events }: DiagramTrace): ReadonlyMap<string, string> {
-  const leading = new Set(LEADER_ROLES);
-  for (const event of events) if (event.kind === 'state' && event.leads) leading.add(event.role);
+  const leaderRoles = new Set(LEADER_ROLES);
+  for (const event of events) if (event.kind === 'state' && event.leads) leaderRoles.add(event.role);
   const colors = new Map<string, string>();
   let next = 0;
   for (const event of events) {
     if (event.kind !== 'state' || colors.has(event.role)) continue;
-    const color = leading.has(event.role) ? LEADER_COLOR : PALETTE[next++ % PALETTE.length];
+    const color = leaderRoles.has(event.role) ? LEADER_COLOR : PALETTE[next++ % PALETTE.length];
     colors.set(event.role, color ?? LEADER_COLOR);
   }
   return colors;

@@ -76,10 +76,10 @@ function randomMessage(nodes: number): fc.Arbitrary<TraceEvent> {
   );
   return fc
     .record({ atUs: fc.nat(2_000_000), id: fc.nat(40), from: fc.nat(nodes - 1), to: fc.nat(nodes - 1), text: text(), fate })
-    .map(({ fate: end, ...rest }) => ({
+    .map(({ fate, ...rest }) => ({
       kind: 'message',
       ...rest,
-      ...(typeof end === 'string' ? { lostBecause: end } : { deliveredUs: rest.atUs + end.delayUs }),
+      ...(typeof fate === 'string' ? { lostBecause: fate } : { deliveredUs: rest.atUs + fate.delayUs }),
     }));
 }
 

@@ -22,7 +22,7 @@ async function violatingFaults(service: Service, bug?: SeededBugName): Promise<F
   const path = join(directory, `${bug ?? 'right'}.mjs`);
   writeFileSync(path, programText(SERVICES, bug));
   const { createNode } = (await import(pathToFileURL(path).href)) as { readonly createNode: NodeProgram };
-  const found: Fault[] = [];
+  const violating: Fault[] = [];
   for (const fault of FAULTS) {
     for (const seed of [1, 2, 3]) {
       const { input } = testCallFor(service, fault);
@@ -30,10 +30,10 @@ async function violatingFaults(service: Service, bug?: SeededBugName): Promise<F
         { ...input, program: ['node'], seed },
         { node: withSerializedDisk(createNode) },
       );
-      if (verdict !== 'holds') found.push(fault);
+      if (verdict !== 'holds') violating.push(fault);
     }
   }
-  return found;
+  return violating;
 }
 
 test.each(SERVICES)(
@@ -47,9 +47,9 @@ test.each(SERVICES)(
 test.each(Object.entries(SEEDED_BUGS))(
   '%s shows up only under its listed faults',
   async (name, { service, faults }) => {
-    const found = await violatingFaults(service, name as SeededBugName);
-    expect(found.length).toBeGreaterThan(0);
-    expect(faults).toEqual(expect.arrayContaining(found));
+    const violating = await violatingFaults(service, name as SeededBugName);
+    expect(violating.length).toBeGreaterThan(0);
+    expect(faults).toEqual(expect.arrayContaining(violating));
   },
   60_000,
 );

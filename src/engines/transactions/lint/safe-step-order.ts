@@ -8,13 +8,13 @@ import type { Step, StepKind } from '../step.ts';
 const KINDS: readonly StepKind[] = ['compensatable', 'pivot', 'retriable'];
 
 /** Undefined if the steps are already in such an order, or if their dependencies prevent it. */
-export function soundOrder(steps: readonly Step[]): readonly Step[] | undefined {
-  if (isSound(steps)) return undefined;
+export function safeStepOrder(steps: readonly Step[]): readonly Step[] | undefined {
+  if (isSafeOrder(steps)) return undefined;
   const sorted = orderSteps([...steps].sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind)));
-  return isSound(sorted) ? sorted : undefined;
+  return isSafeOrder(sorted) ? sorted : undefined;
 }
 
-function isSound(steps: readonly Step[]): boolean {
+function isSafeOrder(steps: readonly Step[]): boolean {
   return steps.every(({ kind }, index) => {
     const before = steps[index - 1];
     return before === undefined || KINDS.indexOf(before.kind) <= KINDS.indexOf(kind);
