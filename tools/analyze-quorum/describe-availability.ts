@@ -7,8 +7,8 @@ import { durability } from '../../src/engines/availability/durability.ts';
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { roundFloatError } from './round-float-error.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
-import { withoutNoise } from './without-noise.ts';
 
 /** Returns undefined unless the request gives an availability for a node or zone. */
 export function availabilityOf(system: QuorumSystem, budget: Budget): AvailabilityReport | undefined {
@@ -24,9 +24,9 @@ export function describeAvailability(report: AvailabilityReport): NonNullable<Qu
     write,
     both,
     exact,
-    unavailability: withoutNoise(unavailability),
+    unavailability: roundFloatError(unavailability),
     ...defined({ upper }),
-    downtime_seconds_per_year: withoutNoise(downtimeSecondsPerYear),
+    downtime_seconds_per_year: roundFloatError(downtimeSecondsPerYear),
   };
 }
 

@@ -12,8 +12,8 @@ import { defined } from '../../src/kernel/defined.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatNumber, plural } from '../../src/kernel/format.ts';
 import { nameNodes } from './describe-structure.ts';
+import { roundFloatError } from './round-float-error.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
-import { withoutNoise } from './without-noise.ts';
 
 const READ_FRACTION_DEFAULT = 0.5;
 
@@ -82,7 +82,7 @@ export function describeStrategy(
       ({ quorum, probability }) => ({ quorum: nameNodes(system, quorum), probability }),
     );
   const { certificate } = result;
-  return withoutNoise({
+  return roundFloatError({
     feasible: true,
     strategy: {
       objective: result.objective,

@@ -13,11 +13,11 @@ export function outageSentence(request: QuorumRequest, { now, model }: OutageFin
   const { from = [], to = [] } = request.membership_change ?? {};
   const added = to.filter((id) => !from.includes(id));
   const down = now.down.filter((id) => !added.includes(id));
-  const lost = `With ${listNames(request.down ?? down)} down`;
+  const condition = `With ${listNames(request.down ?? down)} down`;
   if (added.length > 0 && !now.writes) {
     const leaving = down.filter((id) => to.includes(id));
     const first = leaving.length > 0 ? ` Remove ${listNames(leaving)} first.` : '';
-    return `${lost}, do not add ${listNames(added)} yet: until new members have caught up, too few are up to form a quorum.${first}`;
+    return `${condition}, do not add ${listNames(added)} yet: until new members have caught up, too few are up to form a quorum.${first}`;
   }
   const up = model.system.nodes.length - now.down.length;
   if (now.reads && now.writes) {
@@ -28,14 +28,14 @@ export function outageSentence(request: QuorumRequest, { now, model }: OutageFin
         : further === 0
           ? ', but one more failure can stop them'
           : `, and ${further} more may fail`;
-    return `${lost}, reads and writes continue${margin}.`;
+    return `${condition}, reads and writes continue${margin}.`;
   }
   const stopped = now.reads
     ? 'writes stop and reads continue'
     : now.writes
       ? 'reads stop and writes continue'
       : 'reads and writes stop';
-  return `${lost}, ${stopped}: ${plural(up, 'node')} of ${model.system.nodes.length} ${up === 1 ? 'is' : 'are'} up.`;
+  return `${condition}, ${stopped}: ${plural(up, 'node')} of ${model.system.nodes.length} ${up === 1 ? 'is' : 'are'} up.`;
 }
 
 /** States whether the system survives the loss of any site and, if not, how to fix the placement. */

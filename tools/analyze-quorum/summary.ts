@@ -104,10 +104,10 @@ function availabilitySentence({ availability }: QuorumFindings): string {
   const writes = formatAvailability(roundSignificant(write), unavailability.write);
   const sides = reads === writes ? writes : `${reads} for reads, ${bound}${writes} for writes`;
   const kind = reads === writes ? 'downtime' : 'write downtime';
-  return `Available ${bound}${sides} (${exact ? '' : 'up to '}${durationText(downtime.write)} of ${kind} per year).`;
+  return `Available ${bound}${sides} (${exact ? '' : 'up to '}${formatDuration(downtime.write)} of ${kind} per year).`;
 }
 
-function durationText(seconds: number): string {
+function formatDuration(seconds: number): string {
   const [unit, name] = UNITS.find(([length]) => seconds >= 2 * length) ?? [1, 's'];
   return seconds < 0.001 ? 'less than 1 ms' : `${formatNumber(roundSignificant(seconds / unit))} ${name}`;
 }

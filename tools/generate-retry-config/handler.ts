@@ -139,9 +139,9 @@ function assumptionsOf(
 }
 
 function nextSteps({ targets, charts }: RetryRequest, recovery: readonly Recovery[]): string[] {
-  const isKeptDown = recovery.some(({ recoveredAfterMs }) => recoveredAfterMs === undefined);
+  const failsToRecover = recovery.some(({ recoveredAfterMs }) => recoveredAfterMs === undefined);
   return [
     ...(targets.length > 0 ? [] : [`Set targets to get their configuration: ${targetNames().join(', ')}.`]),
-    ...(isKeptDown && !charts ? ['"charts":true plots the outage and the recovery.'] : []),
+    ...(failsToRecover && !charts ? ['"charts":true plots the outage and the recovery.'] : []),
   ];
 }

@@ -71,13 +71,13 @@ export function idempotencyRow(
   };
 }
 
-export function recoveryRow({ retries, recoveredAfterMs, final: last }: Recovery): RetryReport['overload'][number] {
+export function recoveryRow({ retries, recoveredAfterMs, final }: Recovery): RetryReport['overload'][number] {
   return {
     retries,
     recovers: recoveredAfterMs !== undefined,
     ...defined({ recovery_ms: recoveredAfterMs }),
-    success_after: roundEstimate(last.successRate),
-    load_after: roundEstimate(last.attemptsPerSecond / CAPACITY_PER_SECOND),
+    success_after: roundEstimate(final.successRate),
+    load_after: roundEstimate(final.attemptsPerSecond / CAPACITY_PER_SECOND),
   };
 }
 

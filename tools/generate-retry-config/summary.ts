@@ -41,10 +41,10 @@ export function summaryOf(outcome: Outcome, { failure_rate: failureRate, utiliza
   const errors = formatList(unretried, 'or');
   const except = errors === '' ? '' : `, but no retry after ${errors}`;
   const qualifier = errors === '' ? '' : ' with a retryable error';
-  const danger = isKeptDown(outcome)
+  const overloadWarning = needsBudgetToRecover(outcome)
     ? ` After an outage, these retries can keep a service at ${formatPercent(utilization ?? UTILIZATION_DEFAULT)} utilization down, unless a retry budget limits them.`
     : '';
-  return `${attempts}${except}: ${share} of calls succeed if ${formatPercent(failureRate)} of attempts fail${qualifier}. ${describeWorstCase(outcome)}${danger}`;
+  return `${attempts}${except}: ${share} of calls succeed if ${formatPercent(failureRate)} of attempts fail${qualifier}. ${describeWorstCase(outcome)}${overloadWarning}`;
 }
 
 /** The errors that the policy retries but some target does not. */
@@ -69,7 +69,7 @@ function meanWaitMs({ attempts, wait }: TargetConfig): number {
   );
 }
 
-function isKeptDown({ policy, recovery: [, unbudgeted, budgeted] }: Outcome): boolean {
+function needsBudgetToRecover({ policy, recovery: [, unbudgeted, budgeted] }: Outcome): boolean {
   return (
     policy.retryBudget === undefined &&
     unbudgeted?.recoveredAfterMs === undefined &&

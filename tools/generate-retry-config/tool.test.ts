@@ -37,9 +37,9 @@ test('the defaults keep a busy service down after an outage, and the result reco
     ['without_budget', false],
     ['with_budget', true],
   ]);
-  expect(summary).toContain('unless a retry budget limits them');
+  expect(summary).toMatch(/these retries can keep a service .* unless a retry budget limits them/);
   expect(warnings.map(({ rule }) => rule)).toContain('no_budget');
-  expect(generate({ retry_budget: 0.1 }).summary).not.toContain('keep the service down');
+  expect(generate({ retry_budget: 0.1 }).summary).not.toContain('these retries can keep a service');
 });
 
 test('the summary describes the actual behavior of the targets, not the policy', () => {
@@ -76,8 +76,8 @@ test('warns that gRPC makes five attempts when nine are requested', () => {
 });
 
 test('attempts after the deadline do not count toward success', () => {
-  const hurried = { max_attempts: 5, attempt_timeout_ms: 1000, deadline_ms: 2500, failure_rate: 0.5 };
-  expect(generate(hurried).success_probability).toBeCloseTo(1 - 0.5 ** 3, 12);
+  const tightDeadline = { max_attempts: 5, attempt_timeout_ms: 1000, deadline_ms: 2500, failure_rate: 0.5 };
+  expect(generate(tightDeadline).success_probability).toBeCloseTo(1 - 0.5 ** 3, 12);
 });
 
 test('renders charts on request, deterministically', () => {
@@ -120,6 +120,6 @@ test.each([
   [{ utilization: 0.8 }, ['policy', 'overload']],
 ])('the brief result for %j includes only %j of the large fields', (input, kept) => {
   const brief = generateRetryConfigTool.brief?.({ ...generate(input), reproduce: '' }, retryRequestSchema.parse(input));
-  const costly = ['policy', 'configs', 'schedule', 'throttles', 'overload', 'herd'] as const;
-  expect(costly.filter((name) => brief?.[name] !== undefined)).toEqual(kept);
+  const largeFields = ['policy', 'configs', 'schedule', 'throttles', 'overload', 'herd'] as const;
+  expect(largeFields.filter((name) => brief?.[name] !== undefined)).toEqual(kept);
 });

@@ -53,27 +53,27 @@ const BRIEF_ATTEMPTS_MAX = 10;
 
 /** With targets, returns their configurations; otherwise the policy and its effects. */
 function briefReport(report: RetryReport, request: RetryRequest): BriefResult<RetryReport> {
-  const isAboutPolicy = request.targets.length === 0;
-  const isAboutWaits = isAboutPolicy && WAIT_ARGUMENTS.some((name) => request[name] !== DEFAULTS[name]);
-  const isAboutBudget = isAboutPolicy && request.retry_budget !== undefined;
+  const showsPolicy = request.targets.length === 0;
+  const showsSchedule = showsPolicy && WAIT_ARGUMENTS.some((name) => request[name] !== DEFAULTS[name]);
+  const showsBudget = showsPolicy && request.retry_budget !== undefined;
   const { in_flight: inFlight, ...idempotency } = report.idempotency;
-  const isAboutOutage = request.utilization !== undefined || report.summary.includes('After an outage');
+  const showsOutage = request.utilization !== undefined || report.summary.includes('After an outage');
   const omittedPrefixes = [
     ...(request.clients === undefined ? ['herd:'] : []),
     ...(idempotency.required ? [] : ['window_s:']),
-    ...(isAboutOutage ? [] : ['overload:']),
+    ...(showsOutage ? [] : ['overload:']),
   ];
   return {
-    ...(isAboutPolicy ? { policy: report.policy } : { configs: report.configs }),
+    ...(showsPolicy ? { policy: report.policy } : { configs: report.configs }),
     warnings: report.warnings,
     idempotency: idempotency.required ? { ...idempotency, in_flight: inFlight } : { required: false },
     success_probability: roundSignificantDeep(report.success_probability),
     amplification: report.amplification,
     longest_call_ms: report.longest_call_ms,
-    ...(isAboutWaits && { schedule: briefSchedule(report.schedule), total_wait_ms: report.total_wait_ms }),
+    ...(showsSchedule && { schedule: briefSchedule(report.schedule), total_wait_ms: report.total_wait_ms }),
     // The first two entries are the unthrottled case and the requested budget.
-    ...(isAboutBudget && { throttles: report.throttles.slice(0, 2) }),
-    ...((isAboutBudget || request.utilization !== undefined) && { overload: report.overload }),
+    ...(showsBudget && { throttles: report.throttles.slice(0, 2) }),
+    ...((showsBudget || request.utilization !== undefined) && { overload: report.overload }),
     ...(request.clients !== undefined && { herd: report.herd }),
     hedging: report.hedging,
     charts: report.charts,

@@ -124,10 +124,10 @@ function systemAsAlgorithm({ algorithm, system }: PartitionRequest): Partial<Par
 }
 
 function describeFirstLookup([first]: Lookups): string {
-  const lookupCount = Object.entries(first ?? {}).flatMap(([name, value]) =>
+  const fields = Object.entries(first ?? {}).flatMap(([name, value]) =>
     typeof value === 'object' ? [] : [`${name} ${value}`],
   );
-  return lookupCount.length === 0 ? '' : ` ${lookupCount.join(', ')}.`;
+  return fields.length === 0 ? '' : ` ${fields.join(', ')}.`;
 }
 
 function failWithoutKeys(algorithm: string): never {

@@ -100,15 +100,15 @@ export function ignoredByHashScheme(
   const capabilities = CAPABILITIES[algorithm] ?? [];
   // Without nodes, partitions take the role of nodes for every algorithm.
   const countsAsNodes = cluster !== undefined && !isAnyGiven(request, NODES);
-  const unread = Object.entries(SETTINGS).flatMap(([setting, names]) =>
+  const unsupported = Object.entries(SETTINGS).flatMap(([setting, names]) =>
     capabilities.includes(setting as Capability) || (setting === 'partitions' && countsAsNodes) ? [] : names,
   );
   const isTimed = request.change !== undefined && request.data_gb !== undefined;
-  const hasCopies = (request.replication_factor ?? request.replicas) > 1;
+  const isReplicated = (request.replication_factor ?? request.replicas) > 1;
   return [
     ...ignoredWhen(
       true,
-      unread.filter((name) => name !== 'hash' || requestHash(request) === undefined),
+      unsupported.filter((name) => name !== 'hash' || requestHash(request) === undefined),
       `${algorithm} has no such setting`,
     ),
     ...ignoredWhen(
@@ -126,7 +126,7 @@ export function ignoredByHashScheme(
       REPLICAS,
       'replicas are placed on nodes, and none are given',
     ),
-    ...ignoredWhen(!hasCopies, nodeFields(request, 'zone'), 'zones matter only with replicas above 1'),
+    ...ignoredWhen(!isReplicated, nodeFields(request, 'zone'), 'zones matter only with replicas above 1'),
     ...ignoredWhen(!isTimed, ['bandwidth_mb_per_second'], 'the rebalancing time needs both change and data_gb'),
     ...ignoredWhen(!isTimed && load.system === undefined, ['data_gb'], 'it needs a system or a change'),
     ...ignoredWhen(

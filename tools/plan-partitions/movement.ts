@@ -35,10 +35,10 @@ export function analyzeMovement(
   const { placement } = cluster;
   const nodes = nodesAfter(change, cluster);
   const { table, isReassigned = false } = placement;
-  const isMovedWhole = isReassigned && table !== undefined && change.partitions === undefined;
+  const movesWholePartitions = isReassigned && table !== undefined && change.partitions === undefined;
   const keys =
     requestKeys.count >= KEYS_MIN ? requestKeys : syntheticKeys(placement.ring === undefined ? nodes.length : 1);
-  const movement = isMovedWhole
+  const movement = movesWholePartitions
     ? movementByReassignment(placement, nodes)
     : movementByRehashing(cluster, change, nodes, keys);
   const { data_gb: dataGb, replicas, bandwidth_mb_per_second: bandwidth } = request;
@@ -53,7 +53,7 @@ export function analyzeMovement(
       ...(seconds === undefined ? {} : { seconds: rounded(seconds) }),
     },
     advice: adviceOn(movement, change.partitions !== undefined),
-    method: isMovedWhole
+    method: movesWholePartitions
       ? 'the fewest whole partitions that restore an even spread'
       : `${keys.count} keys placed before and after`,
   };

@@ -83,7 +83,7 @@ function readKeyFile(path: string, { keys, key_encoding: encoding }: PartitionRe
   }
   const resolved = keysFrom(names, (key, subscript) => {
     if (encoding === 'hex') return hexBytes(key, `path${subscript}`);
-    return key.includes(REPLACEMENT) ? failOnText(key, `path${subscript}`) : key;
+    return key.includes(REPLACEMENT) ? failOnInvalidUtf8(key, `path${subscript}`) : key;
   });
   return assumption === undefined ? resolved : { ...resolved, assumption };
 }
@@ -123,10 +123,10 @@ function hexBytes(text: string, path: string): Uint8Array {
 
 /** A lone surrogate has no UTF-8 encoding and would silently turn into a different key. */
 function wellFormed(text: string, path: string): string {
-  return /\p{Surrogate}/u.test(text) ? failOnText(text, path) : text;
+  return /\p{Surrogate}/u.test(text) ? failOnInvalidUtf8(text, path) : text;
 }
 
-function failOnText(text: string, path: string): never {
+function failOnInvalidUtf8(text: string, path: string): never {
   return fail('input/invalid', {
     message: 'this key is not valid UTF-8',
     path,
@@ -150,8 +150,8 @@ function cqlInteger(value: number): Uint8Array {
  * byte. A single column is used as is.
  */
 function compositeKey(parts: readonly string[]): Uint8Array {
-  const read = parts.map((part, index) => hexBytes(part, `parts_hex[${index}]`));
-  const [only] = read;
-  if (only !== undefined && read.length === 1) return only;
-  return Uint8Array.from(read.flatMap((part) => [part.length >> 8, part.length & 0xff, ...part, 0]));
+  const columns = parts.map((part, index) => hexBytes(part, `parts_hex[${index}]`));
+  const [only] = columns;
+  if (only !== undefined && columns.length === 1) return only;
+  return Uint8Array.from(columns.flatMap((part) => [part.length >> 8, part.length & 0xff, ...part, 0]));
 }

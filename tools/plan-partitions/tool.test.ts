@@ -119,8 +119,8 @@ describe('edge cases from the vector file', () => {
   });
 
   test('libketama hashes names verbatim, while memcached clients drop the default port', async () => {
-    const { servers, points, 'hashi("test")': hash, 'get_server("test")': found } = ketama.extra;
-    const [point, server] = found as readonly unknown[];
+    const { servers, points, 'hashi("test")': hash, 'get_server("test")': expectedLookup } = ketama.extra;
+    const [point, server] = expectedLookup as readonly unknown[];
     const args = { algorithm: 'ketama_libmemcached_weighted', servers };
     expect(await lookups({ ...args, keys: ['test'] })).toMatchObject([{ hash, point, server }]);
     expect(await lookups(args)).toEqual([{ points }]);

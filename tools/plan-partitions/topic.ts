@@ -24,9 +24,9 @@ export function planTopic(request: PartitionRequest): PartitionReport | undefine
   return {
     summary: `The topic needs at least ${plural(count, 'partition')}: ${reasons}.${missing === undefined ? '' : ` The limit for ${missing} was not checked.`}`,
     lookups: [],
-    evidence: needs.map(({ of, limit, count: partitionsFor }) => ({
+    evidence: needs.map(({ of, limit, count: requiredCount }) => ({
       kind: 'computation',
-      claim: `${partitionsFor} partitions are enough for ${of}.`,
+      claim: `${requiredCount} partitions are enough for ${of}.`,
       method: 'rate of the topic / rate of one partition, rounded up',
       result: `${formatNumber(rate)} / ${formatNumber(limit)}`,
     })),

@@ -67,10 +67,10 @@ export function handleTuneTimeouts(request: TimeoutRequest, budget: Budget): Tim
       until,
       min_ms: rounded(minMs),
       max_ms: rounded(maxMs),
-      parts: parts.map((nodeTimeouts) => ({
-        part: nodeTimeouts.part,
-        min_ms: rounded(nodeTimeouts.minMs),
-        max_ms: rounded(nodeTimeouts.maxMs),
+      parts: parts.map((phase) => ({
+        part: phase.part,
+        min_ms: rounded(phase.minMs),
+        max_ms: rounded(phase.maxMs),
       })),
     })),
     ...defined({ split_vote_rate: splitRate === undefined ? undefined : rounded(splitRate) }),
@@ -163,7 +163,7 @@ function describeOtherCauses(
     ...(pauseMs === 0 ? ['pauses (pause_ms)'] : []),
   ];
   if (isExplained) return '';
-  return ` If you still see failovers, latency is not the cause: check ${formatList(otherCauses)}.`;
+  return ` Any remaining failovers are caused by something else, not by these round trips: check ${formatList(otherCauses)}.`;
 }
 
 function tripsOf({ rtt_ms: medianMs, rtt_p99_ms: p99Ms, rtt_samples_ms: samplesMs }: TimeoutRequest): RoundTrips {

@@ -27,15 +27,15 @@ const ROUNDING_MAX = 0.01;
 
 /** Notes about requested timeouts that were adjusted. */
 export function adjustedTimeoutNotes(request: TimeoutRequest, { timeoutMinMs }: TunedTimeouts): string[] {
-  const { election_timeout_min_ms: minMs = timeoutMinMs, node_timeouts_ms: each, nodes } = request;
+  const { election_timeout_min_ms: minMs = timeoutMinMs, node_timeouts_ms: nodeTimeouts, nodes } = request;
   const notes: string[] = [];
   if (Math.abs(minMs - timeoutMinMs) > ROUNDING_MAX * minMs) {
     notes.push(
       `election_timeout_min_ms ${formatNumber(minMs)} became ${formatNumber(timeoutMinMs)} ms, to fit the system's settings.`,
     );
   }
-  if (each !== undefined && each.length !== nodes) {
-    notes.push(`node_timeouts_ms lists ${each.length} members, but the results are for nodes=${nodes}.`);
+  if (nodeTimeouts !== undefined && nodeTimeouts.length !== nodes) {
+    notes.push(`node_timeouts_ms lists ${nodeTimeouts.length} members, but the results are for nodes=${nodes}.`);
   }
   return notes;
 }

@@ -32,9 +32,9 @@ test('MongoDB has a new primary within the 12 s that its manual states', async (
 
 /** Ongaro and Ousterhout 2014, section 9.3: five milliseconds of randomness give a median of 287 ms. */
 test('warns that a narrow timeout range causes split votes', async () => {
-  const close = { nodes: 5, rtt_ms: 4, election_timeout_min_ms: 150, election_timeout_max_ms: 155 };
-  const narrow = await answerTo(close);
-  const wide = await answerTo({ ...close, election_timeout_max_ms: 300 });
+  const narrowRange = { nodes: 5, rtt_ms: 4, election_timeout_min_ms: 150, election_timeout_max_ms: 155 };
+  const narrow = await answerTo(narrowRange);
+  const wide = await answerTo({ ...narrowRange, election_timeout_max_ms: 300 });
   expect(narrow.split_vote_rate).toBeGreaterThan(0.4);
   expect(wide.split_vote_rate).toBeLessThan(0.01);
   expect(narrow.failover_ms.p50).toBeGreaterThan(wide.failover_ms.p50);
@@ -52,7 +52,7 @@ test('a heavy latency tail causes false elections, and a longer timeout reduces 
 test('on a healthy network, points to disks and pauses and accounts for them', async () => {
   const quiet = await answerTo({ system: 'etcd', rtt_ms: 1 });
   expect(quiet.false_election_rate).toBe(0);
-  expect(quiet.summary).toMatch(/latency is not the cause: check packet loss, slow disks \(fsync_p99_ms\) and pauses/);
+  expect(quiet.summary).toMatch(/not by these round trips: check packet loss, slow disks \(fsync_p99_ms\) and pauses/);
   const slow = await answerTo({ system: 'etcd', rtt_ms: 1, fsync_p99_ms: 500, election_timeout_min_ms: 1000 });
   expect(slow.false_election_rate).toBeGreaterThan(1);
   expect(slow.warnings.join()).toContain('times per day');

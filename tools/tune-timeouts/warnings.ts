@@ -45,7 +45,7 @@ export function timeoutWarnings({
           `A pause of ${formatNumber(pauseMs)} ms triggers a failover: followers wait only ${formatNumber(toleratedStallMs(tuned))} ms after a heartbeat is due. Shorten the pauses or increase the timeout.`,
         ]
       : []),
-    ...settings.clamped.map((setting) => limitText(system, setting)),
+    ...settings.clamped.map((setting) => describeLimit(system, setting)),
     ...settings.violatedRules.map((rule) => `${ruleText(system, rule)} (${rule.source}).`),
     ...(falseSuspicionsPerDay > FALSE_SUSPICIONS_PER_DAY_MAX
       ? [
@@ -80,7 +80,7 @@ export function differenceWarnings(
   return [`${range}${flapping} Use the same settings on all members.`];
 }
 
-function limitText({ title, source }: ElectionSystem, { name, min = 1, max }: Setting): string {
+function describeLimit({ title, source }: ElectionSystem, { name, min = 1, max }: Setting): string {
   const range = max === undefined ? `at least ${min}` : `${min} to ${max}`;
   return `${name} is at a limit of ${title}, which accepts ${range} (${source}).`;
 }

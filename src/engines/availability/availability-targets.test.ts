@@ -25,7 +25,7 @@ const nodes = (count: number): Expression[] => Array.from({ length: count }, (_,
 const letters = (text: string): Expression[] => text.split('').map((letter) => node('abcdefghi'.indexOf(letter)));
 /** 'ab+cd': a and b, or c and d. */
 const sum = (text: string): Expression => anyOf(text.split('+').map((product) => allOf(letters(product))));
-/** '(a+b)(c+d)': a or b, and c or d. */
+/** 'ab*cd': a or b, and c or d. */
 const product = (text: string): Expression => allOf(text.split('*').map((each) => anyOf(letters(each))));
 
 interface Layout {

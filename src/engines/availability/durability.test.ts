@@ -120,9 +120,9 @@ const problems = fc
 describe('reference implementations', () => {
   test('the mean time agrees with a dense linear solve in 120 digits', () => {
     fc.assert(
-      fc.property(problems, (given) => {
-        const { meanTimeToDataLossHours } = durability(given);
-        expect(meanTimeToDataLossHours / denseMeanTime(generator(given))).toBeCloseTo(1, 12);
+      fc.property(problems, (input) => {
+        const { meanTimeToDataLossHours } = durability(input);
+        expect(meanTimeToDataLossHours / denseMeanTime(generator(input))).toBeCloseTo(1, 12);
       }),
       { seed: 42, numRuns: 200 },
     );
@@ -130,19 +130,19 @@ describe('reference implementations', () => {
 
   test('the annual loss agrees with a Taylor series in 120 digits, however small', () => {
     fc.assert(
-      fc.property(problems, (given) => {
-        const { annualLossProbability } = durability(given);
-        expect(annualLossProbability / taylorLoss(generator(given))).toBeCloseTo(1, 12);
+      fc.property(problems, (input) => {
+        const { annualLossProbability } = durability(input);
+        expect(annualLossProbability / taylorLoss(generator(input))).toBeCloseTo(1, 12);
       }),
       { seed: 42, numRuns: 60 },
     );
   });
 
   test('an annual loss probability of 1e-20 keeps full precision', () => {
-    const given = problem({ copies: 9, copiesNeeded: 3, meanTimeToFailureHours: 2e6, meanTimeToRepairHours: 100 });
-    const { annualLossProbability, nines } = durability(given);
+    const input = problem({ copies: 9, copiesNeeded: 3, meanTimeToFailureHours: 2e6, meanTimeToRepairHours: 100 });
+    const { annualLossProbability, nines } = durability(input);
     expect(annualLossProbability).toBeLessThan(1e-20);
-    expect(annualLossProbability / taylorLoss(generator(given))).toBeCloseTo(1, 12);
+    expect(annualLossProbability / taylorLoss(generator(input))).toBeCloseTo(1, 12);
     expect(nines).toBeCloseTo(-Math.log10(annualLossProbability), 12);
   });
 });
@@ -159,13 +159,13 @@ describe('invariants', () => {
 
   test('more copies, parallel repair and faster repair never increase the loss probability', () => {
     fc.assert(
-      fc.property(problems, (given) => {
-        const { annualLossProbability: loss } = durability(given);
+      fc.property(problems, (input) => {
+        const { annualLossProbability: loss } = durability(input);
         const slack = loss * (1 + 1e-9);
-        expect(durability({ ...given, copies: given.copies + 1 }).annualLossProbability).toBeLessThanOrEqual(slack);
-        expect(durability({ ...given, repair: 'parallel' }).annualLossProbability).toBeLessThanOrEqual(slack);
+        expect(durability({ ...input, copies: input.copies + 1 }).annualLossProbability).toBeLessThanOrEqual(slack);
+        expect(durability({ ...input, repair: 'parallel' }).annualLossProbability).toBeLessThanOrEqual(slack);
         expect(
-          durability({ ...given, meanTimeToRepairHours: given.meanTimeToRepairHours / 2 }).annualLossProbability,
+          durability({ ...input, meanTimeToRepairHours: input.meanTimeToRepairHours / 2 }).annualLossProbability,
         ).toBeLessThanOrEqual(slack);
       }),
       { seed: 42, numRuns: 100 },

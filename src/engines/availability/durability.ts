@@ -82,7 +82,7 @@ type TransitionMatrix = Float64Array[];
 function absorbedWithin(chain: LossChain, hours: number): number {
   const exitRate = Math.max(...chain.failureRates.map((rate, lost) => rate + (chain.repairRates[lost] ?? 0)));
   const squarings = Math.max(0, Math.ceil(Math.log2(exitRate * hours)));
-  let transitions = overSlice(chain, exitRate, hours / 2 ** squarings);
+  let transitions = shortIntervalMatrix(chain, exitRate, hours / 2 ** squarings);
   for (let count = 0; count < squarings; count++) transitions = normalizeRows(square(transitions));
   return Math.min(1, transitions[0]?.at(-1) ?? 0);
 }
@@ -93,7 +93,7 @@ const EXTRA_JUMPS = 30;
 /**
  * The matrix exponential for an interval with less than one expected event: Poisson-weighted powers of the jump chain.
  */
-function overSlice(chain: LossChain, exitRate: number, hours: number): TransitionMatrix {
+function shortIntervalMatrix(chain: LossChain, exitRate: number, hours: number): TransitionMatrix {
   const size = chain.failureRates.length + 1;
   const events = exitRate * hours;
   const total = zeros(size);

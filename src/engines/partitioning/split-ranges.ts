@@ -29,7 +29,7 @@ const BISECTION_STEPS = 40;
 
 export function splitRanges({ keys, shares }: Workload, limits: RangeLimits): KeyRange[] {
   const needed = Math.max(Math.ceil(1 / limits.size), limits.atLeast ?? 1);
-  if (needed > keys.length) return tooFewKeys(keys.length, needed);
+  if (needed > keys.length) return failOnTooFewKeys(keys.length, needed);
   const order = keys.map((_, index) => index).sort((a, b) => compareKeys(keys[a] as string, keys[b] as string));
   const loads = Float64Array.from(order, (index) => shares[index] as number);
   // Cap the limits at 1, so that scaling them down still constrains an unlimited range.
@@ -77,7 +77,7 @@ function fill(loads: Float64Array, sizeMax: number, loadMax: number): number[] {
 /** Tolerance for rounding error in sums of many shares. */
 const TOLERANCE = 1e-9;
 
-function tooFewKeys(count: number, needed: number): never {
+function failOnTooFewKeys(count: number, needed: number): never {
   return fail('input/invalid', {
     message: `${needed} ranges need more distinct keys`,
     path: 'keys',

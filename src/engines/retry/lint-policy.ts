@@ -52,14 +52,14 @@ function repetition({ policy: { retryOn }, isRepeatable, schedule }: LintContext
 }
 
 function waits({ initialDelayMs, jitterMode, jitter }: RetryPolicy): PolicyWarning[] {
-  const isSynchronous = jitterMode === 'none' || (jitterMode === 'proportional' && jitter === 0);
+  const hasNoJitter = jitterMode === 'none' || (jitterMode === 'proportional' && jitter === 0);
   const message = 'clients that fail together retry together, every time: add jitter, preferably "full"';
   if (initialDelayMs === 0) {
     return [
       { rule: 'no_delay', message: 'retries follow immediately, while the cause persists: start with about 50 ms' },
     ];
   }
-  return isSynchronous ? [{ rule: 'no_jitter', message }] : [];
+  return hasNoJitter ? [{ rule: 'no_jitter', message }] : [];
 }
 
 function load({ policy: { maxAttempts, retryBudget }, layers }: LintContext): PolicyWarning[] {
@@ -101,13 +101,13 @@ function falseTimeouts({ policy: { attemptTimeoutMs }, latency }: LintContext): 
 
 function hedging({ policy: { hedgeAfterMs }, latency, isRepeatable }: LintContext): PolicyWarning[] {
   if (hedgeAfterMs === undefined) return [];
-  const twice =
+  const duplicateMessage =
     'both attempts of a hedged call may take effect: hedge only operations that are idempotent or carry a key';
   const fraction = latency === undefined ? 0 : slowerThan(latency, hedgeAfterMs);
-  const early = `${percent(fraction)} of calls are sent twice: hedge at the 95th percentile to reduce this to 5%`;
+  const earlyMessage = `${percent(fraction)} of calls are sent twice: hedge at the 95th percentile to reduce this to 5%`;
   return [
-    ...(isRepeatable ? [] : [{ rule: 'hedges_without_key', message: twice }]),
-    ...(fraction <= HEDGED_MAX ? [] : [{ rule: 'hedges_early', message: early }]),
+    ...(isRepeatable ? [] : [{ rule: 'hedges_without_key', message: duplicateMessage }]),
+    ...(fraction <= HEDGED_MAX ? [] : [{ rule: 'hedges_early', message: earlyMessage }]),
   ];
 }
 

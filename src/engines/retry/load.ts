@@ -11,12 +11,16 @@ export function successProbability(maxAttempts: number, failureProbability: numb
 }
 
 /**
- * Success probability when a deadline allows attempt k + 1 only with probability `made[k]`: the sum of pᵏ(1 −
- * p)·made[k].
+ * Success probability when a deadline allows attempt k + 1 only with probability `inTimeProbabilities[k]`: the sum of
+ * pᵏ(1 − p)·inTimeProbabilities[k].
  */
-export function successInTime(made: readonly number[], failureProbability: number): number {
-  if (made.every((probability) => probability === 1)) return successProbability(made.length, failureProbability);
-  return made.reduce((sum, inTime, k) => sum + failureProbability ** k * (1 - failureProbability) * inTime, 0);
+export function successInTime(inTimeProbabilities: readonly number[], failureProbability: number): number {
+  if (inTimeProbabilities.every((probability) => probability === 1))
+    return successProbability(inTimeProbabilities.length, failureProbability);
+  return inTimeProbabilities.reduce(
+    (sum, inTime, k) => sum + failureProbability ** k * (1 - failureProbability) * inTime,
+    0,
+  );
 }
 
 /** Attempts that the server sees for each call. */

@@ -30,7 +30,7 @@ export function rendezvous(nodes: readonly PlacementNode[]): Placement {
   };
   return {
     nodes,
-    // Equal nodes win equally often.
+    // Nodes of equal weight win equally often.
     ...(isWeighted ? {} : { table: nodes.map((_, node) => node) }),
     place: (bytes, start, end) => {
       const key = murmur3(bytes, start, end, 0);

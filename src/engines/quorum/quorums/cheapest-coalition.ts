@@ -25,10 +25,10 @@ export function cheapestCoalition(
   const members = choices
     .map((choice, index) => ({ choice, votes: votesOf(threshold, index) }))
     .sort((a, b) => b.votes - a.votes);
-  const prices = new Set(choices.map(({ weight }) => weight));
-  prices.delete(0);
+  const weights = new Set(choices.map(({ weight }) => weight));
+  weights.delete(0);
   const coalition =
-    prices.size <= 1 ? greedyCoalition(threshold.needed, members) : knapsack(threshold.needed, members, budget);
+    weights.size <= 1 ? greedyCoalition(threshold.needed, members) : knapsack(threshold.needed, members, budget);
   return coalition === undefined ? undefined : mergeChoices(coalition);
 }
 

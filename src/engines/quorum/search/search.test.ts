@@ -62,7 +62,7 @@ describe('the case study', () => {
   });
 });
 
-describe('the searches of the paper and the tutorial', () => {
+describe('the searches from the paper and the tutorial', () => {
   it('paper: a + b + c + d, network 1, latency 1 s', () => {
     const nodes = Object.entries({ a: [200, 4], b: [200, 4], c: [100, 1], d: [100, 1] }).map(
       ([id, [readCapacity = 0, seconds = 0]]) => ({

@@ -16,14 +16,14 @@ const ENTRIES_MAX = 50_000;
 
 /** The optimum, if `basis` is exactly optimal for `program`. */
 export function exactOptimum(program: LinearProgram<Rational>, basis: readonly BasicVariable[]): Rational | undefined {
-  const isLoose = new Set(basis.filter(({ kind }) => kind !== 'column').map(({ index }) => index));
+  const slackRows = new Set(basis.filter(({ kind }) => kind !== 'column').map(({ index }) => index));
   const redundant = new Set(basis.filter(({ kind }) => kind === 'artificial').map(({ index }) => index));
   const basic = basis.filter(({ kind }) => kind === 'column').map(({ index }) => index);
-  const tight = program.rows.map((_, row) => row).filter((row) => !isLoose.has(row));
+  const tight = program.rows.map((_, row) => row).filter((row) => !slackRows.has(row));
   const entries = program.columns.reduce((sum, column) => sum + column.entries.length, 0);
   if (tight.length > TIGHT_ROWS_MAX || tight.length !== basic.length || entries > ENTRIES_MAX) return undefined;
 
-  const integerProgram = inIntegers(program);
+  const integerProgram = scaleToIntegers(program);
   const matrix = tight.map((row) => basic.map((index) => integerProgram.columns[index]?.entries.get(row) ?? 0n));
   const primal = solveIntegers(
     matrix,
@@ -50,7 +50,7 @@ interface IntegerProgram {
 }
 
 /** Multiplies every row, and the costs, by the least common multiple of their denominators. */
-function inIntegers({ rows, columns }: LinearProgram<Rational>): IntegerProgram {
+function scaleToIntegers({ rows, columns }: LinearProgram<Rational>): IntegerProgram {
   const scales = rows.map(({ bound }) => bound.denominator);
   for (const { entries } of columns) {
     for (const { row, value } of entries) scales[row] = leastCommonMultiple(scales[row] ?? 1n, value.denominator);

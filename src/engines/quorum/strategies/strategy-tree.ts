@@ -60,7 +60,7 @@ export function treeProgram<T>(
     if (branches.kind === 'node') contact(branches.nodes, variable, factor);
     else if (branches.needed === branches.count || branches.classes.length === 1)
       useUniformly(branches, variable, factor);
-    else share(branches, variable, factor);
+    else addChildVariables(branches, variable, factor);
   };
   /** If all branches are required or all are equivalent, they need no variables of their own. */
   const useUniformly = ({ needed, count, classes }: ThresholdBranches, variable: number, factor: T): void => {
@@ -75,7 +75,7 @@ export function treeProgram<T>(
     draft.size = field.add(draft.size, field.multiply(factor, field.of(nodes.length)));
   };
   /** q_1 + ... + q_n = k q, and q_i <= q where the sum does not imply it. */
-  const share = ({ needed, classes }: ThresholdBranches, parent: number, factor: T): void => {
+  const addChildVariables = ({ needed, classes }: ThresholdBranches, parent: number, factor: T): void => {
     const minus = (value: T): T => field.multiply(field.of(-1), value);
     const sum = newRow('=');
     addEntry(parent, sum, minus(field.multiply(factor, field.of(needed))));

@@ -9,7 +9,7 @@ import { seconds } from './durations.ts';
 import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
 import { PROXY_CONDITIONS, proxyBudget } from './proxy-retry-on.ts';
-import { HOST, resourceName, subjectName } from './resource-name.ts';
+import { HOST, nameOrPlaceholder, resourceName } from './resource-name.ts';
 import { defineTarget } from './target.ts';
 
 const CAP_FACTOR = 10;
@@ -27,7 +27,7 @@ export const ISTIO = defineTarget(
     const budget = proxyBudget(policy.retryBudget);
     const backoffMs = Math.max(1, initialDelayMs);
     const retryOnText = [...namesOf(PROXY_CONDITIONS, retryOn), ...statusCodes(retryOn)].join(',');
-    const { subject: host, notes: hostNotes } = subjectName(name, HOST, 'host');
+    const { subject: host, notes: hostNotes } = nameOrPlaceholder(name, HOST, 'host');
     const timeoutMs = maxAttempts === 1 ? (attemptTimeoutMs ?? policy.deadlineMs) : policy.deadlineMs;
     return {
       content: `# Istio 1.27 or later

@@ -34,13 +34,13 @@ describe('gRPC', () => {
 
   test.each(Object.entries(POLICIES))('the parser preserves the config for: %s', (_, policy) => {
     const config = JSON.parse(GRPC.emit(policy, OPERATION).content);
-    const read = validateServiceConfig(config);
-    const [method] = read.methodConfig;
+    const parsed = validateServiceConfig(config);
+    const [method] = parsed.methodConfig;
     if (policy.deadlineMs !== undefined) {
       expect(method?.timeout).toEqual({ seconds: 12, nanos: 345_000_000 });
       config.methodConfig[0].timeout = method?.timeout;
     }
-    expect(read).toMatchObject(config);
+    expect(parsed).toMatchObject(config);
   });
 
   test('a non-idempotent operation is neither hedged nor retried after a timeout', () => {

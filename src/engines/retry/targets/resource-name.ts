@@ -12,7 +12,7 @@ export function resourceName(name: string): string {
 export const HOST =
   /^(?=.{1,253}$)(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)*(?!\d+$)[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
 
-export interface SubjectName {
+export interface ResolvedName {
   readonly subject: string;
   /** Tells the user what to replace if the operation name is not valid for this purpose. */
   readonly notes: readonly string[];
@@ -21,7 +21,7 @@ export interface SubjectName {
 /**
  * For a name such as `POST /payments`, which is not a valid host or function name, returns a placeholder and a note.
  */
-export function subjectName(name: string, accepted: RegExp, kind: string): SubjectName {
+export function nameOrPlaceholder(name: string, accepted: RegExp, kind: string): ResolvedName {
   if (accepted.test(name) && name !== PLACEHOLDER) return { subject: name, notes: [] };
   const subject = resourceName(name);
   return { subject, notes: [`Replace ${subject} with the name of the ${kind}, or pass that name as operation.`] };

@@ -1,7 +1,7 @@
 /** AWS Step Functions state machine with one task: waits are integer seconds, with full jitter or none. */
 import type { RetryPolicy } from '../policy.ts';
 import { type ErrorNames, effectiveErrors, namesOf } from './error-names.ts';
-import { subjectName } from './resource-name.ts';
+import { nameOrPlaceholder } from './resource-name.ts';
 import { defineTarget } from './target.ts';
 
 const ERRORS: ErrorNames = {
@@ -26,7 +26,7 @@ export const STEP_FUNCTIONS = defineTarget(
   (policy, { name }) => {
     const { maxAttempts, multiplier, jitterMode, attemptTimeoutMs, deadlineMs, retryOn } = policy;
     const { intervalSeconds, maxDelaySeconds } = integerSeconds(policy);
-    const { subject, notes } = subjectName(name, FUNCTION, 'Lambda function');
+    const { subject, notes } = nameOrPlaceholder(name, FUNCTION, 'Lambda function');
     const errors = namesOf(ERRORS, retryOn);
     const retrier = {
       ErrorEquals: errors,
