@@ -22,7 +22,7 @@ import { linearizabilityDiagram } from './history-diagram.ts';
 import { objectLevels } from './levels.ts';
 import { type ObjectCase, objectName, operationFormatter } from './object-case.ts';
 import { possibleOutcomes } from './outcomes.ts';
-import { cited } from './references.ts';
+import { citedReferences } from './references.ts';
 import type { HistoryReport, ReportedOperation } from './schema.ts';
 
 /** Step limit for minimizing a violation. */
@@ -65,7 +65,7 @@ export function checkLinearizable(historyCase: ObjectCase): Findings {
     ruled_out: [...(weaker?.not ?? [])],
     strongest_not_ruled_out: [...(weaker?.strongestNotRuledOut ?? ['linearizable'])],
     evidence: [evidenceOf(result)],
-    references: cited(['herlihy1990', ...result.decidedBy.flatMap(({ algorithm }) => SOURCES[algorithm])]),
+    references: citedReferences(['herlihy1990', ...result.decidedBy.flatMap(({ algorithm }) => SOURCES[algorithm])]),
     next_steps: nextSteps(result, witness?.clock_slack_ns, historyCase),
   };
 }

@@ -21,7 +21,7 @@ import type { HistoryContext } from './history-case.ts';
 import { type DraftReport, withVerdict } from './history-verdict.ts';
 import { ignoredArguments, ignoredWhileStreaming } from './ignored.ts';
 import { reportedOperation, skippedInputNotes, summarizeRemarks } from './input-summary.ts';
-import { cited } from './references.ts';
+import { citedReferences } from './references.ts';
 import { readWriteExercise } from './requirements.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
 
@@ -135,7 +135,7 @@ function findingOf(
         result: `${verdict}, over ${operationCount}`,
       },
     ],
-    references: cited(['herlihy1990', 'lowe2017']),
+    references: citedReferences(['herlihy1990', 'lowe2017']),
     next_steps: isViolated
       ? [`Truncate the history after line ${culprit.completedLine} and check it again to get a minimal counterexample.`]
       : [],

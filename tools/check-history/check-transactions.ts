@@ -25,7 +25,7 @@ import type { Findings, HistoryCase } from './history-case.ts';
 import { titleOf, transactionsDiagram } from './history-diagram.ts';
 import { reportedOperation } from './input-summary.ts';
 import { levelsOf } from './levels.ts';
-import { cited } from './references.ts';
+import { citedReferences } from './references.ts';
 import type { HistoryReport } from './schema.ts';
 
 /** Maximum list lengths for each response format. */
@@ -63,7 +63,7 @@ export function checkTransactionHistory(historyCase: TransactionsCase): Findings
     ruled_out: [...result.not],
     strongest_not_ruled_out: [...result.strongestNotRuledOut],
     evidence: [evidenceOf(result, isStrictlySerializable)],
-    references: cited(['adya1999', 'kingsbury2020', 'biswas2019']),
+    references: citedReferences(['adya1999', 'kingsbury2020', 'biswas2019']),
     next_steps: nextSteps(verdicts),
   };
 }
@@ -218,7 +218,7 @@ function evidenceOf(
   { verdict, consistency, forbidden, steps, openButObserved }: TransactionResult,
   isStrictlySerializable: boolean,
 ) {
-  const found: readonly AnomalyType[] = forbidden;
+  const forbiddenTypes: readonly AnomalyType[] = forbidden;
   const observed =
     openButObserved === 0 ? '' : `; ${plural(openButObserved, 'open transaction')} proved committed by reads`;
   return {
@@ -227,7 +227,7 @@ function evidenceOf(
     method: isStrictlySerializable
       ? 'a linearization of all transactions'
       : `read anomalies, cycles in the dependency graph, then the axioms of the model; ${steps} steps${observed}`,
-    result: found.length === 0 ? verdict : `${verdict}: ${found.join(', ')}`,
+    result: forbiddenTypes.length === 0 ? verdict : `${verdict}: ${forbiddenTypes.join(', ')}`,
   };
 }
 

@@ -12,7 +12,7 @@ import { highlightsOf, historyDiagram } from './history-diagram.ts';
 import { objectLevels } from './levels.ts';
 import { type ObjectCase, operationFormatter } from './object-case.ts';
 import { possibleOutcomes } from './outcomes.ts';
-import { cited } from './references.ts';
+import { citedReferences } from './references.ts';
 
 export function checkWeakerModel(historyCase: ObjectCase): Findings {
   const { history, plan, context, input } = historyCase;
@@ -59,7 +59,7 @@ export function checkWeakerModel(historyCase: ObjectCase): Findings {
         result: verdict,
       },
     ],
-    references: cited(['terry1994', 'gibbons1997']),
+    references: citedReferences(['terry1994', 'gibbons1997']),
     next_steps: undecided
       .filter(({ model }) => model !== consistency)
       .map(({ model, reason }) =>

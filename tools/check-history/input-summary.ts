@@ -33,8 +33,8 @@ export function describeInput(history: History): string {
   // A client that continues after an open operation appears as several processes.
   const clients = new Set(processes.map((name) => name.replace(/ from line \d+$/, '')));
   const [only] = clients;
-  const one = clients.size === 1 && total > 1 ? ` (all lines name "${only}")` : '';
-  const by = isNamed ? `by ${plural(clients.size, 'client')}${one}` : '(the file names no clients)';
+  const singleClientNote = clients.size === 1 && total > 1 ? ` (all lines name "${only}")` : '';
+  const by = isNamed ? `by ${plural(clients.size, 'client')}${singleClientNote}` : '(the file names no clients)';
   const noun = operations.every(({ f }) => f === 'txn') ? 'transaction' : 'operation';
   const on = keys === undefined ? '' : ` on ${plural(keys, 'key')}`;
   // Some recorders count events instead of time.

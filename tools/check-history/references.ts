@@ -2,6 +2,6 @@
 import { bibliography } from '../../src/catalog/knowledge/bibliography.ts';
 import type { Reference } from '../../src/runtime/schemas/common-fields.ts';
 
-export function cited(ids: readonly string[]): Reference[] {
+export function citedReferences(ids: readonly string[]): Reference[] {
   return bibliography().filter(({ id }) => ids.includes(id));
 }

@@ -26,9 +26,9 @@ const name = z.string().min(1).max(NAME_LENGTH_MAX);
  */
 const anyValue = z
   .preprocess((value) => (value === undefined ? undefined : JSON.stringify(value)), z.string())
-  .transform((text) => unpacked(JSON.parse(text) as Json));
+  .transform((text) => parseEmbeddedJson(JSON.parse(text) as Json));
 
-function unpacked(value: Json): Json {
+function parseEmbeddedJson(value: Json): Json {
   if (typeof value !== 'string' || !/^\s*[[{]/.test(value)) return value;
   try {
     return JSON.parse(value) as Json;

@@ -10,10 +10,10 @@ export function synonymsOf<Name extends string>(
   return new Map(entries.flatMap(([name, words]) => words.split(' ').map((word) => [word, name] as const)));
 }
 
-/** `synonyms` maps aliases to names in `known`. */
+/** `synonyms` maps aliases to names in `validNames`. */
 export function resolveName<Name extends string>(
   input: string,
-  known: readonly Name[],
+  validNames: readonly Name[],
   synonyms: ReadonlyMap<string, Name>,
   path: string,
 ): Name {
@@ -21,7 +21,7 @@ export function resolveName<Name extends string>(
     .trim()
     .toLowerCase()
     .replaceAll(/[\s-]+/g, '_');
-  const names = new Map<string, Name>([...synonyms, ...known.map((name) => [name, name] as const)]);
+  const names = new Map<string, Name>([...synonyms, ...validNames.map((name) => [name, name] as const)]);
   const suggestion = closestName(normalized, [...names.keys()]);
   return (
     names.get(normalized) ??
@@ -29,7 +29,7 @@ export function resolveName<Name extends string>(
       message: 'unknown name',
       path,
       received: JSON.stringify(input),
-      expected: `one of ${known.join(', ')}`,
+      expected: `one of ${validNames.join(', ')}`,
       nextStep: suggestion === undefined ? `Omit ${path} to compare all options.` : `Did you mean ${suggestion}?`,
     })
   );

@@ -12,7 +12,7 @@ import type { ReplicatedType, Update } from './replicated-type.ts';
 type Counts = ReadonlyMap<number, Clock>;
 
 /** An element with its new vector. */
-type ElementVector = readonly [element: number, numbers: Clock];
+type ElementVector = readonly [element: number, vector: Clock];
 
 interface SetSemantics {
   readonly canRemove: boolean;

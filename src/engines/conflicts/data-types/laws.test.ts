@@ -29,7 +29,7 @@ const scriptOf = (family: FamilyName): fc.Arbitrary<Script> =>
     ),
   );
 
-const numbersFor = ({ updates }: Script): ValueInterner =>
+const internerFor = ({ updates }: Script): ValueInterner =>
   createValueInterner(updates.flatMap(({ value = null, key = '' }) => [value, key]));
 
 type AnyType = ReplicatedType<unknown, unknown>;
@@ -60,7 +60,7 @@ describe.each(Object.entries(DATA_TYPES))('%s', (_, { family, type: catalogType 
   test('delivering effects in any causal order, with duplicates, equals merging states', () => {
     fc.assert(
       fc.property(scriptOf(family), fc.infiniteStream(fc.nat(999)), (script, choices) => {
-        const values = numbersFor(script);
+        const values = internerFor(script);
         const { merged, converges } = runScript(script, () => replicaOf(type, values) as never);
         expect(converges).toBe(true);
         expect(type.read(delivered(effectsOf(script, type, values), type, choices), values.list)).toEqual(merged);
@@ -71,7 +71,7 @@ describe.each(Object.entries(DATA_TYPES))('%s', (_, { family, type: catalogType 
 });
 
 function statesOf(script: Script, type: AnyType): VersionedState<unknown>[] {
-  const values = numbersFor(script);
+  const values = internerFor(script);
   const replicas = NODES.map(() => replicaOf(type, values));
   for (const move of script.events) {
     if (move.kind === 'update') replicas[move.update.nodeIndex]?.update(move.update);
@@ -192,7 +192,7 @@ test.each(Object.keys(BY_DEFINITION))('%s matches its specification', (name) => 
   const { family, type } = DATA_TYPES[name] as CatalogEntry;
   fc.assert(
     fc.property(scriptOf(family), (script) => {
-      const { merged } = runScript(script, () => replicaOf(type, numbersFor(script)) as never);
+      const { merged } = runScript(script, () => replicaOf(type, internerFor(script)) as never);
       expect(merged).toEqual(BY_DEFINITION[name]?.(script.updates));
     }),
     { seed: 3, numRuns: 100 },

@@ -65,8 +65,8 @@ export const mvRegister = observedRemove({
 
 /** Returns concurrent values as a list. */
 function oneOrAll(entries: readonly number[], values: readonly Json[]): Json {
-  const all = entries.map((entry) => values[entry] ?? null);
-  return all.length > 1 ? all : (all[0] ?? null);
+  const decoded = entries.map((entry) => values[entry] ?? null);
+  return decoded.length > 1 ? decoded : (decoded[0] ?? null);
 }
 
 function observedRemove({ adds, removes, entryOf, replaces, read }: Semantics): ReplicatedType<Payload, Effect> {

@@ -33,7 +33,7 @@ function evaluateText(strategy: Strategy, script: Script): Outcome {
   const run = runScript(script, withClampedEdits(strategy.make, deletions));
   const { beforeMerge, merged, converges, afterMerge } = run;
   const anomalies = [
-    ...(isInterleaved(script, run) ? ['the text of two nodes is interleaved'] : []),
+    ...(isInterleaved(script, run) ? ['here the text of two nodes is interleaved'] : []),
     ...(hasDuplicatedText(run) ? ['some text appears twice'] : []),
   ];
   return { strategy, beforeMerge, merged, converges, afterMerge, lost: lostText(script, run, deletions), anomalies };

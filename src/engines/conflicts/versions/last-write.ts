@@ -29,7 +29,7 @@ export interface LastWrite {
 export function lastWrite(
   versions: readonly Version[],
   order: VersionOrder,
-  givenSkewMs: number,
+  skewBoundMs: number,
 ): LastWrite | undefined {
   const readings = versions.map(readingOf).filter((reading) => reading !== undefined);
   if (readings.length < versions.length) return undefined;
@@ -42,7 +42,7 @@ export function lastWrite(
     (difference(index, best) || tieBreak(versions, index, best)) > 0 ? index : best,
   );
   const proven = provenSkew(stamps, relate);
-  const skewMs = Math.max(givenSkewMs, proven?.ms ?? 0);
+  const skewMs = Math.max(skewBoundMs, proven?.ms ?? 0);
   const arePhysicalTimes = versions.every(
     ({ timestampMs, clock }) => timestampMs !== undefined || typeof clock === 'object',
   );

@@ -59,11 +59,11 @@ describe.each(['rw-register', 'list-append'] as const)('%s', (workload) => {
     (consistency) => {
       const rng = createPrng(3);
       const pool = Array.from({ length: 150 }, () => randomTransactions(rng, shape));
-      const good = pool.filter((history) => someCommitOrder(history, consistency, 'none'));
-      const bad = pool.filter((history) => !good.includes(history));
+      const valid = pool.filter((history) => someCommitOrder(history, consistency, 'none'));
+      const invalid = pool.filter((history) => !valid.includes(history));
       for (let run = 0; run < 16; run++) {
-        const parts = Array.from({ length: 15 }, () => good[rng.nextInt(good.length)]!);
-        if (run % 2 === 1) parts[rng.nextInt(parts.length)] = bad[rng.nextInt(bad.length)]!;
+        const parts = Array.from({ length: 15 }, () => valid[rng.nextInt(valid.length)]!);
+        if (run % 2 === 1) parts[rng.nextInt(parts.length)] = invalid[rng.nextInt(invalid.length)]!;
         const { verdict } = checkTransactions(
           concatenated(parts.map(onOwnKeys)),
           { workload, consistency },

@@ -88,7 +88,7 @@ describe('possible outcomes', () => {
         for (const { states, outcome } of sequentialFinalStates(history, object.spec, stepBudget(steps))) {
           const actual = textsOf(states.map(({ value }) => value));
           const isUnknown = outcome === 'unknown' && steps < 1e6;
-          check(isUnknown || actual.join() === expected.join(), object, history, { steps, found: actual, expected });
+          check(isUnknown || actual.join() === expected.join(), object, history, { steps, actual, expected });
           outcomes.add(outcome);
         }
     }
@@ -101,7 +101,7 @@ describe('possible outcomes', () => {
       for (const { states, outcome } of possibleFinalStates(history, object.spec, largeBudget())) {
         const actual = textsOf(states.map(({ value }) => value));
         const isCorrect = actual.join() === expected.join() && outcome === (expected.length > 0 ? 'all' : 'none');
-        check(isCorrect, object, history, { found: actual, expected });
+        check(isCorrect, object, history, { actual, expected });
       }
     }
   });

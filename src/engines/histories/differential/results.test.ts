@@ -157,7 +157,7 @@ test('the page of a bank violation marks its two reads as minimal, like the witn
   const lines = serial(read({ a: 1, b: 0 }), transfer, read({ a: 0, b: 0 }));
   const report = check(lines, { model: 'bank', include: ['page_html'] });
   expect(report.witness).toMatchObject({ is_minimal: true, minimal_history: [{ line: 1 }, { line: 3 }] });
-  expect(report.page_html).toContain('every one is needed');
+  expect(report.page_html).toContain('all of them are needed');
 });
 
 test('the witness notes when a read could have observed several writes of the same value', () => {

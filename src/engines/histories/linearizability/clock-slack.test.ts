@@ -55,7 +55,7 @@ describe('the clock slack that explains a violation', () => {
       const proof = minimizeViolation(violation, REGISTER.spec, stepBudget(1e6)).operations;
       expect(findClockSlack(history, REGISTER.spec, stepBudget(1e7), proof)).toEqual(actual);
       const expected = bruteForceSlack(history, orders);
-      if (JSON.stringify(actual) !== JSON.stringify(expected)) expect({ history, found: actual }).toEqual(expected);
+      if (JSON.stringify(actual) !== JSON.stringify(expected)) expect({ history, actual }).toEqual(expected);
       outcomes[actual.outcome] += 1;
     }
     expect(outcomes).toMatchObject({ unknown: 0, no_times: 0 });

@@ -122,12 +122,12 @@ function runSlice(task: SearchTask, steps: number, budget: Budget): DecidedParti
 /** Drops the largest searches until the rest fit in `bytesMax`. */
 function limitMemory(all: readonly SearchTask[], bytesMax: number): void {
   const searches = all.flatMap((task) =>
-    (['depthFirst', 'frontier'] as const).map((name) => ({ work: task, name, bytes: task[name]?.bytes ?? 0 })),
+    (['depthFirst', 'frontier'] as const).map((name) => ({ task, name, bytes: task[name]?.bytes ?? 0 })),
   );
   let bytes = searches.reduce((sum, search) => sum + search.bytes, 0);
   for (const search of searches.sort((a, b) => b.bytes - a.bytes)) {
     if (bytes <= bytesMax) return;
-    search.work[search.name] = undefined;
+    search.task[search.name] = undefined;
     bytes -= search.bytes;
   }
 }

@@ -37,7 +37,7 @@ describe.each<[string, FastPathAlgorithm]>([
       const { conflict } = result;
       const isCorrect = orders.hasLegalOrder(actions) === (conflict === undefined);
       if (!isCorrect || result.algorithm !== algorithm || (conflict !== undefined && orders.hasLegalOrder(conflict))) {
-        expect({ actions, found: result }).toBeUndefined();
+        expect({ actions, result }).toBeUndefined();
       }
       violated += conflict === undefined ? 0 : 1;
     }

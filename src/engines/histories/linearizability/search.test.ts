@@ -59,13 +59,13 @@ describe.each(RANDOM_OBJECTS)('$name', (object) => {
 });
 
 function checkWith(checker: Checker, history: History, object: RandomObject, orders: BruteForceChecker): string {
-  if (checker === 'whole') return byWhole(history, object, orders);
-  if (checker === 'stream') return byStream(history, object).verdict;
-  return bySearch(checker, history, modelOf(object.spec));
+  if (checker === 'whole') return runFullChecker(history, object, orders);
+  if (checker === 'stream') return runStream(history, object).verdict;
+  return runSearch(checker, history, modelOf(object.spec));
 }
 
 /** Runs the full checker, and verifies its linearization or its explanation. */
-function byWhole(history: History, object: RandomObject, orders: BruteForceChecker): string {
+function runFullChecker(history: History, object: RandomObject, orders: BruteForceChecker): string {
   const model = modelOf(object.spec);
   const result = checkLinearizability(history, object.spec, { linearize: true }, stepBudget(1e7));
   if (result.verdict === 'holds') expectOrders(result, interpretAll(history.operations, model), orders);
@@ -73,13 +73,13 @@ function byWhole(history: History, object: RandomObject, orders: BruteForceCheck
   return result.verdict;
 }
 
-function bySearch(algorithm: Algorithm, history: History, model: Model): Verdict {
+function runSearch(algorithm: Algorithm, history: History, model: Model): Verdict {
   const Search = algorithm === 'frontier' ? FrontierSearch : DepthFirstSearch;
   const problems = partitionHistory(history, model).map(({ actions }) => decisionProblem(actions, model));
   return problems.some((problem) => new Search(problem).advance(1e7) === 'violated') ? 'violated' : 'holds';
 }
 
-function byStream({ operations }: History, { spec }: RandomObject): ReturnType<LinearizabilityStream['finish']> {
+function runStream({ operations }: History, { spec }: RandomObject): ReturnType<LinearizabilityStream['finish']> {
   const stream = new LinearizabilityStream(spec, stepBudget(1e7));
   const events = operations.flatMap((operation) => [
     { at: operation.invoked, operation, isInvocation: true },
@@ -129,6 +129,6 @@ function expectExplanation(
   const minimal = minimizeViolation(violation!, spec, stepBudget(1e6));
   const isViolated = !orders.hasLegalOrder(interpretAll(minimal.operations, model));
   if (!isFirst || !isCulprit || !isViolated || !minimal.isMinimal) {
-    expect({ history, violation, minimal, isFirst, isOne: isCulprit, isViolated }).toBeUndefined();
+    expect({ history, violation, minimal, isFirst, isCulprit, isViolated }).toBeUndefined();
   }
 }

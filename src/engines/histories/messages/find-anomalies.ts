@@ -178,7 +178,7 @@ function createRunFinder(
   runs: readonly ConsumerRun[],
   hasRealTime: boolean,
 ): (message: StoredMessage) => ConsumerRun | undefined {
-  const existing = runs.map((run) => {
+  const runRanges = runs.map((run) => {
     const offsets = { min: Infinity, max: -Infinity };
     const times = { min: Infinity, max: -Infinity };
     for (const { message } of run.read) {
@@ -188,7 +188,7 @@ function createRunFinder(
     }
     return { run, offsets, times };
   });
-  const ranges = groupBy(existing, ({ run }) => run.read[0]?.message.partition ?? '');
+  const ranges = groupBy(runRanges, ({ run }) => run.read[0]?.message.partition ?? '');
   return (message) => {
     const { from, to } = timesOf(message);
     const [offset] = message.offsets;

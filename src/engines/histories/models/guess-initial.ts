@@ -72,9 +72,9 @@ export function accessesOf(operation: Operation): readonly Access[] {
   if (f === 'cas' && isList(input)) {
     // A successful compare-and-set also reads its expected value.
     const [expected = null, next = null] = input;
-    const seen = accessTo(key, expected, true, operation);
+    const read = accessTo(key, expected, true, operation);
     const written = accessTo(key, next, false, operation);
-    return [seen, expected === null ? written : { ...written, needs: seen.name }];
+    return [read, expected === null ? written : { ...written, needs: read.name }];
   }
   const isRead = READ_FUNCTIONS.has(f);
   return [accessTo(key, isRead ? output : input, isRead, operation)];

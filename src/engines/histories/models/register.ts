@@ -162,11 +162,11 @@ function mergeUnobservable(actions: readonly Action[]): ((state: Value) => Value
     .map((action) => (action.f === 'cas_failed' ? action.argument : requiredValue(action)))
     .filter((value) => typeof value === 'string');
   // Keep only maximal strings. In sorted order, a prefix directly precedes one of its extensions.
-  const seen = [...new Set(observed)].sort().filter((text, index, all) => !isPrefix(text, all[index + 1] ?? ''));
-  const unobservable = `${seen.reduce((longest, text) => (text.length > longest.length ? text : longest), '')}\u0000`;
+  const maximal = [...new Set(observed)].sort().filter((text, index, all) => !isPrefix(text, all[index + 1] ?? ''));
+  const unobservable = `${maximal.reduce((longest, text) => (text.length > longest.length ? text : longest), '')}\u0000`;
   // If any string has the prefix, the first string that is not less than the prefix does.
   const isObservedPrefix = (prefix: string): boolean =>
-    isPrefix(prefix, seen[bisect(seen.length, (index) => (seen[index] as string) < prefix)] ?? '');
+    isPrefix(prefix, maximal[bisect(maximal.length, (index) => (maximal[index] as string) < prefix)] ?? '');
   return (state) => (typeof state !== 'string' || isObservedPrefix(state) ? state : unobservable);
 }
 
@@ -196,10 +196,11 @@ function mayObserve(
 ): boolean {
   if (action.f === 'cas_failed') return written === undefined || !sameValue(action.argument, written);
   if (!requiresState(action)) return false;
-  const seen = requiredValue(action);
-  if (written !== undefined) return mayBecome(written, seen);
-  if (typeof seen === 'string' && typeof provider.argument === 'string') return seen.includes(provider.argument);
-  return !isList(seen) || seen.some((element) => sameValue(element, provider.argument));
+  const required = requiredValue(action);
+  if (written !== undefined) return mayBecome(written, required);
+  if (typeof required === 'string' && typeof provider.argument === 'string')
+    return required.includes(provider.argument);
+  return !isList(required) || required.some((element) => sameValue(element, provider.argument));
 }
 
 function describe({ f, argument, result = null }: Action): string {

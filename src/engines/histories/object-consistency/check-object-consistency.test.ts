@@ -110,9 +110,12 @@ describe('a violation', () => {
   });
 
   it('is explained as a cycle if only sequential consistency is violated', () => {
-    const found = check([w(a, x, 1), r(a, y, null), w(b, y, 1), r(b, x, null)], 'sequential');
-    expect(found).toMatchObject({ not: ['sequential'], strongestNotRuledOut: ['causal-memory', 'causal-convergence'] });
-    expect(found.violation?.sentence).toBe(
+    const result = check([w(a, x, 1), r(a, y, null), w(b, y, 1), r(b, x, null)], 'sequential');
+    expect(result).toMatchObject({
+      not: ['sequential'],
+      strongestNotRuledOut: ['causal-memory', 'causal-convergence'],
+    });
+    expect(result.violation?.sentence).toBe(
       'these operations form a cycle, in which each must precede the next: process a wrote x=1 (line 1), then read y=null (line 2); process b wrote y=1 (line 3) after that, or the read would have observed the write, then read x=null (line 4); process a wrote x=1 (line 1) after that, or the read would have observed the write',
     );
   });

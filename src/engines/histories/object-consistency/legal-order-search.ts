@@ -285,14 +285,14 @@ class LegalOrderSearch {
   }
 }
 
-function initLookAhead({ automaton, waiting, providers, provides }: Store, { lookAhead: rules }: Model): void {
-  if (rules === undefined) return;
-  const constrainedKinds = automaton.kinds.flatMap((action, kind) => (rules.requiresState(action) ? [kind] : []));
+function initLookAhead({ automaton, waiting, providers, provides }: Store, { lookAhead }: Model): void {
+  if (lookAhead === undefined) return;
+  const constrainedKinds = automaton.kinds.flatMap((action, kind) => (lookAhead.requiresState(action) ? [kind] : []));
   for (const kind of constrainedKinds) {
     providers[kind] = 0;
     waiting[kind] = 0;
   }
   for (const [kind, action] of automaton.kinds.entries()) {
-    provides[kind] = constrainedKinds.filter((other) => rules.provides(action, automaton.kinds[other] as Action));
+    provides[kind] = constrainedKinds.filter((other) => lookAhead.provides(action, automaton.kinds[other] as Action));
   }
 }

@@ -135,13 +135,13 @@ export class ObjectChecker {
     headline: string,
   ): ModelResult {
     const { model } = this;
-    const naming = sourceLabels(this.history);
+    const labels = sourceLabels(this.history);
     const { operations } = minimize(actions, undefined, model, check, subBudget(budget, STEPS_TO_EXPLAIN));
     const descriptions = interpretAll(operations, model)
       .slice(0, LISTED_OPERATIONS_MAX)
       .map(
         ({ action, operation }) =>
-          `${naming.process(operation)} ${model.describe(action)} (${naming.location(operation)})`,
+          `${labels.process(operation)} ${model.describe(action)} (${labels.location(operation)})`,
       );
     const more = operations.length - descriptions.length;
     return {

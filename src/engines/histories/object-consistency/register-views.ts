@@ -85,7 +85,7 @@ export function findSequentialConflict(table: RegisterTable, sources: Sources): 
     const conflict = saturate(view);
     if (conflict !== undefined) return conflict;
     for (const read of view.own) {
-      for (const other of othersAfter(view, read)) {
+      for (const other of otherWritesAfter(view, read)) {
         if (!order.add(read, other, { kind: 'replaces' })) return { kind: 'cycle', order };
       }
     }
@@ -174,7 +174,7 @@ function saturate(view: View): Conflict | undefined {
   for (let edges = -1; edges < order.edges.length; ) {
     edges = order.edges.length;
     for (const read of own) {
-      for (const other of othersBefore(view, read)) {
+      for (const other of otherWritesBefore(view, read)) {
         const source = sources[read] as number;
         if (source === INITIAL || order.precedes(source, other)) return { kind: 'replaced', order, read, by: other };
         order.add(other, source, { kind: 'older', by: read });
@@ -188,7 +188,7 @@ function findOverwrittenRead(view: View): Conflict | undefined {
   const { table, sources, order } = view;
   for (const read of table.steps.keys()) {
     const source = sources[read] as number;
-    const by = othersBefore(view, read).find((other) => source === INITIAL || order.precedes(source, other));
+    const by = otherWritesBefore(view, read).find((other) => source === INITIAL || order.precedes(source, other));
     if (by !== undefined) return { kind: 'replaced', order, read, by };
   }
   return undefined;
@@ -197,7 +197,9 @@ function findOverwrittenRead(view: View): Conflict | undefined {
 /** Builds the global arbitration order. Only causality determines what precedes a read, so one pass suffices. */
 function orderWrites(view: View): Conflict | undefined {
   const { table, sources, order } = view;
-  const older = [...table.steps.keys()].flatMap((read) => othersBefore(view, read).map((other) => ({ other, read })));
+  const older = [...table.steps.keys()].flatMap((read) =>
+    otherWritesBefore(view, read).map((other) => ({ other, read })),
+  );
   for (const { other, read } of older) {
     if (!order.add(other, sources[read] as number, { kind: 'older', by: read })) return { kind: 'cycle', order };
   }
@@ -205,14 +207,14 @@ function orderWrites(view: View): Conflict | undefined {
 }
 
 /** The writes to the read's register that precede the read, except its source. */
-function othersBefore(view: View, read: number): readonly number[] {
+function otherWritesBefore(view: View, read: number): readonly number[] {
   return writesToSameRegister(view, read).filter(
     (other) => other !== view.sources[read] && view.order.precedes(other, read),
   );
 }
 
 /** The writes to the read's register that follow its source. */
-function othersAfter(view: View, read: number): readonly number[] {
+function otherWritesAfter(view: View, read: number): readonly number[] {
   const source = view.sources[read] as number;
   return writesToSameRegister(view, read).filter(
     (other) => other !== read && (source === INITIAL || view.order.precedes(source, other)),

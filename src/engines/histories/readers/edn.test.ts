@@ -75,7 +75,7 @@ describe('EDN', () => {
 });
 
 /** Integers that a double cannot represent exactly become strings. */
-function staysNumber(number: number): boolean {
+function isReadAsNumber(number: number): boolean {
   return Number.isSafeInteger(number) || !/^-?\d+$/.test(String(number));
 }
 
@@ -88,7 +88,7 @@ const value: fc.Arbitrary<Value> = fc.letrec<{ value: Value }>((tie) => ({
     fc.integer(),
     fc
       .double({ noNaN: true, noDefaultInfinity: true })
-      .filter(staysNumber)
+      .filter(isReadAsNumber)
       .map((number) => number + 0),
     fc.string({
       unit: fc.constantFrom('a', ' ', '"', '\\', '\n', '\t', ',', ';', ':', '{', ']', '#', 'é', '😀', '\u0001'),

@@ -32,7 +32,7 @@ export interface SourceRecord {
 /** Also unwraps an enclosing object such as `{"history": [...]}`, whose records all get the object's line. */
 export function* readRecords(chunks: Iterable<string>, notation: Notation): Generator<SourceRecord> {
   const reader = new FormReader(new TextCursor(chunks), notation);
-  for (let record = reader.record(); record !== undefined; record = nextOf(reader)) {
+  for (let record = reader.record(); record !== undefined; record = readNextRecord(reader)) {
     const inner = recordsWithin(record.value);
     if (inner === undefined) yield record;
     else for (const value of inner) yield { line: record.line, value };
@@ -40,7 +40,7 @@ export function* readRecords(chunks: Iterable<string>, notation: Notation): Gene
 }
 
 /** Gives a specific error for a truncated last line, which an interrupted recorder leaves behind. */
-function nextOf(reader: FormReader): SourceRecord | undefined {
+function readNextRecord(reader: FormReader): SourceRecord | undefined {
   const next = attempt(() => reader.record());
   if (next.ok) return next.value;
   const { failure } = next;

@@ -10,7 +10,7 @@ function read(steps: readonly Step[], options: ReadOptions = {}): ReturnType<typ
   return readHistory([lines.join('\n')], options);
 }
 
-function brief(operations: readonly Operation[]): unknown[] {
+function summarize(operations: readonly Operation[]): unknown[] {
   return operations.map(({ process, f, input, output, outcome, invoked, completed }) => [
     process,
     f,
@@ -33,7 +33,7 @@ describe('pairing', () => {
       [3, 'invoke', 'write', 5],
       [7, 'info', 'cas', 'timed-out'],
     ]);
-    expect(brief(operations)).toEqual([
+    expect(summarize(operations)).toEqual([
       [0, 'write', 1, 1, 'ok', 0, 2],
       [1, 'read', null, null, 'failed', 1, 3],
       [0, 'cas', [1, 2], null, 'open', 4, Infinity],
@@ -113,7 +113,7 @@ describe('pairing', () => {
        {:type :ok :f :write :value 425}
        {:type :ok :f :read :value 430}`,
     ]);
-    expect(brief(operations)).toEqual([
+    expect(summarize(operations)).toEqual([
       [0, 'read', null, 430, 'ok', 0, 5],
       [1, 'write', 425, 425, 'ok', 1, 4],
       [2, 'write', 430, 430, 'ok', 2, 3],
@@ -187,7 +187,7 @@ describe('any history', () => {
   test('pairs like the naive reference implementation', () => {
     fc.assert(
       fc.property(steps, (events) => {
-        expect(brief(read(events).operations)).toEqual(pairNaively(events));
+        expect(summarize(read(events).operations)).toEqual(pairNaively(events));
       }),
       { seed: 42, numRuns: 1000 },
     );
@@ -210,7 +210,7 @@ describe('any history', () => {
     ];
     fc.assert(
       fc.property(steps, (events) => {
-        const read = texts(events).map((text) => brief(readHistory(text.split('')).operations));
+        const read = texts(events).map((text) => summarize(readHistory(text.split('')).operations));
         for (const other of read) expect(other).toEqual(read[0]);
       }),
       { seed: 42, numRuns: 200 },

@@ -19,7 +19,7 @@ export interface SourceEvent {
 
 /** Collects the remarks that a reader makes while parsing. */
 export interface SourceNotes {
-  readonly remark: (index: SourceLocation, kind: string, text: string) => void;
+  readonly remark: (location: SourceLocation, kind: string, text: string) => void;
   readonly remarks: readonly Remark[];
 }
 

@@ -62,8 +62,8 @@ export class TextCursor {
       this.text = kept === 0 ? next.value : this.text.slice(keepFrom) + next.value;
       this.position -= keepFrom;
       this.#discarded += keepFrom;
-      const damaged = this.text.indexOf(REPLACEMENT_CHARACTER, kept);
-      if (damaged >= 0) this.#failDamaged(damaged);
+      const invalidIndex = this.text.indexOf(REPLACEMENT_CHARACTER, kept);
+      if (invalidIndex >= 0) this.#failDamaged(invalidIndex);
       return true;
     }
   }

@@ -90,27 +90,31 @@ type Rule =
   | { readonly kind: 'commit-order'; readonly axiom: CommitAxiom; readonly order: Order };
 
 const CYCLES: Rule = { kind: 'cycles' };
-const visible = (axiom: VisibilityAxiom, withSessions: boolean): Rule => ({ kind: 'visibility', axiom, withSessions });
-const commits = (axiom: CommitAxiom, order: Order): Rule => ({ kind: 'commit-order', axiom, order });
+const visibilityRule = (axiom: VisibilityAxiom, withSessions: boolean): Rule => ({
+  kind: 'visibility',
+  axiom,
+  withSessions,
+});
+const commitOrderRule = (axiom: CommitAxiom, order: Order): Rule => ({ kind: 'commit-order', axiom, order });
 
 const RULES: Readonly<Record<DecidedModel, Rule>> = {
   'read-uncommitted': CYCLES,
   'read-committed': CYCLES,
-  'read-atomic': visible('read-atomic', false),
-  causal: visible('causal', true),
-  prefix: commits('prefix', 0),
-  'snapshot-isolation': commits('snapshot-isolation', 0),
-  'repeatable-read': commits('serializable', 0),
-  serializable: commits('serializable', 0),
+  'read-atomic': visibilityRule('read-atomic', false),
+  causal: visibilityRule('causal', true),
+  prefix: commitOrderRule('prefix', 0),
+  'snapshot-isolation': commitOrderRule('snapshot-isolation', 0),
+  'repeatable-read': commitOrderRule('serializable', 0),
+  serializable: commitOrderRule('serializable', 0),
   'strong-session-read-uncommitted': CYCLES,
   'strong-session-read-committed': CYCLES,
-  'strong-session-prefix': commits('prefix', PROCESS),
-  'strong-session-snapshot-isolation': commits('snapshot-isolation', PROCESS),
-  'strong-session-serializable': commits('serializable', PROCESS),
+  'strong-session-prefix': commitOrderRule('prefix', PROCESS),
+  'strong-session-snapshot-isolation': commitOrderRule('snapshot-isolation', PROCESS),
+  'strong-session-serializable': commitOrderRule('serializable', PROCESS),
   'strong-read-uncommitted': CYCLES,
   'strong-read-committed': CYCLES,
-  'strong-snapshot-isolation': commits('snapshot-isolation', REALTIME),
-  'strict-serializable': commits('serializable', REALTIME),
+  'strong-snapshot-isolation': commitOrderRule('snapshot-isolation', REALTIME),
+  'strict-serializable': commitOrderRule('serializable', REALTIME),
 };
 
 /** The model that each plain name denotes under the axiomatic definitions. */
@@ -226,7 +230,7 @@ function effectiveModel({ consistency, definitions }: TransactionCheckOptions): 
 
 function ruleOf(model: DecidedModel, { definitions }: TransactionCheckOptions): Rule {
   if (definitions === 'axiomatic') {
-    if (model === 'read-committed' || model === 'read-atomic') return visible(model, true);
+    if (model === 'read-committed' || model === 'read-atomic') return visibilityRule(model, true);
   }
   return RULES[model];
 }

@@ -16,7 +16,7 @@ export function explainVisibility(observations: Observations, result: Visibility
   if (result.stale !== undefined) {
     const { reader, writer, key } = result.stale;
     const name = table.keys[key] ?? null;
-    const text = `T1 sees T2, which writes key ${show(name)}, yet it read the initial state of that key`;
+    const text = `T1 sees T2, which writes key ${show(name)}, yet T1 read the initial state of that key`;
     return { transactions: [reader, writer], key: name, text };
   }
   const { edges, components, causes } = result;

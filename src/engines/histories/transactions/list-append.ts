@@ -107,7 +107,7 @@ function collectReads(context: Context): ListReads {
       }
       const external = list.length - ownCount;
       const before = reader[key] === t ? (readAt[key] as number) : -1;
-      if (before >= 0 && !agree(reads, before, list, external)) {
+      if (before >= 0 && !matchesEarlierRead(reads, before, list, external)) {
         const text = `read ${show(reads.list[before] ?? null)} and later ${show(list)}`;
         logKeyAnomaly(context, 'internal', [t], key, (name) => `T1, on key ${name}, ${text}`);
         continue;
@@ -167,7 +167,7 @@ function endsWithOwn(
   return true;
 }
 
-function agree(reads: ListReads, before: number, list: readonly Value[], external: number): boolean {
+function matchesEarlierRead(reads: ListReads, before: number, list: readonly Value[], external: number): boolean {
   const earlier = reads.list[before] ?? EMPTY;
   return reads.external[before] === external && samePrefix(earlier, list, external);
 }

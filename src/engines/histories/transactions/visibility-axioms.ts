@@ -58,7 +58,7 @@ export function checkVisibility(
   const { table } = observations;
   const before = strongComponents(context.forced, rowsOf(context.forced, table.size, WR | PROCESS));
   if (before.cyclic.length > 0) return { verdict: 'violated', edges: context.forced, components: before, causes: [] };
-  const failure = force(context, axiom, withSessions, before);
+  const failure = addForcedEdges(context, axiom, withSessions, before);
   if (context.stale !== undefined) return { verdict: 'violated', causes: [], stale: context.stale };
   if (failure !== undefined) return { verdict: 'unknown', causes: [], unknownBecause: failure };
   const components = strongComponents(context.forced, rowsOf(context.forced, table.size, ~0));
@@ -66,7 +66,12 @@ export function checkVisibility(
   return { verdict: 'violated', edges: context.forced, components, causes: context.causes };
 }
 
-function force(context: Context, axiom: VisibilityAxiom, withSessions: boolean, order: Components): string | undefined {
+function addForcedEdges(
+  context: Context,
+  axiom: VisibilityAxiom,
+  withSessions: boolean,
+  order: Components,
+): string | undefined {
   if (axiom === 'causal') return forceCausal(context, order);
   for (let t = 0; t < context.observations.table.size; t++) {
     if (!context.budget.spend(1 + (context.readStarts[t + 1] as number) - (context.readStarts[t] as number)))
@@ -85,7 +90,7 @@ function createContext(observations: Observations, withSessions: boolean, budget
     const kind = edges.kind[e] as number;
     if (kind & (WW | WR)) forced.add(edges.from[e] as number, edges.to[e] as number, kind, edges.label[e] as number);
   }
-  if (withSessions) for (const session of sessionsOf(observations)) chain(session, forced);
+  if (withSessions) for (const session of sessionsOf(observations)) addSessionEdges(session, forced);
   const keysWritten: number[][] = [];
   const writes = new Set<number>();
   for (let t = 0; t < table.size; t++) {
@@ -114,7 +119,7 @@ export function sessionsOf({ table, committed }: Observations): number[][] {
   return sessions;
 }
 
-function chain(session: readonly number[], edges: EdgeList): void {
+function addSessionEdges(session: readonly number[], edges: EdgeList): void {
   for (let index = 1; index < session.length; index++) {
     edges.add(session[index - 1] as number, session[index] as number, PROCESS, -1);
   }
@@ -209,7 +214,7 @@ function forceCausal(context: Context, order: Components): string | undefined {
   });
   const writers = writersBySession(context, sessions, width);
   const clocks = new Int32Array(table.size * width);
-  for (const t of topological(order, committed)) {
+  for (const t of committedInTopologicalOrder(order, committed)) {
     const s = sessionOf[t] as number;
     const own = t * width;
     const before = sessions[s]?.[(positionOf[t] as number) - 1];
@@ -270,7 +275,7 @@ function writersBySession(
 }
 
 /** In an acyclic graph each node is its own component, numbered in reverse topological order. */
-function topological(order: Components, committed: Uint8Array): Int32Array {
+function committedInTopologicalOrder(order: Components, committed: Uint8Array): Int32Array {
   const at = new Int32Array(order.count).fill(-1);
   for (let t = 0; t < order.of.length; t++) if (committed[t]) at[order.count - 1 - (order.of[t] as number)] = t;
   return at.filter((t) => t >= 0);
