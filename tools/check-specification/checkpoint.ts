@@ -50,11 +50,11 @@ export async function prepareCheck(
       'The checkpoint was created by another version, which may have evaluated this specification differently';
     return isOutdated ? { ...current, input, note: `${note}: the check was restarted.` } : { ...current, input, from };
   }
-  const have = changed.length === 1 && changed[0] !== 'arguments' ? 'has' : 'have';
+  const verb = changed.length === 1 && changed[0] !== 'arguments' ? 'has' : 'have';
   return {
     ...current,
     input,
-    note: `${changed.join(', ')} ${have} changed since the checkpoint: the check was restarted.`,
+    note: `${changed.join(', ')} ${verb} changed since the checkpoint: the check was restarted.`,
   };
 }
 

@@ -23,11 +23,14 @@ const NO_CLAIMS = { evidence: [], assumptions: [], references: [] };
 
 export function reportProblems(problems: readonly Problem[]): SpecificationReport {
   const [first] = problems;
-  const where =
+  const firstError =
     first === undefined ? '' : sentence(` The first is on line ${positionOf(first.at).line}: ${first.message}`);
   const count = problems.length === 1 ? 'an error' : `${problems.length} errors`;
   return {
-    ...unknown({ ...NOTHING_EXERCISED, summary: `The specification has ${count}, so nothing was checked.${where}` }),
+    ...unknown({
+      ...NOTHING_EXERCISED,
+      summary: `The specification has ${count}, so nothing was checked.${firstError}`,
+    }),
     errors: problems.slice(0, ERRORS_MAX).map(errorOf),
     ...NO_CLAIMS,
     next_steps: ['Fix these errors and call again; parse_only=true parses without model checking.'],
@@ -96,13 +99,13 @@ export function reportOf(
   const { counts, finding, reason, neverFired } = outcome;
   const verdict = verdictOf(specification, outcome, request);
   const { distinct, generated, depth, waiting } = counts;
-  const isExplored = waiting === 0 && distinct > 0;
+  const isFullyExplored = waiting === 0 && distinct > 0;
   return {
     ...withNotes(verdict, [...warningNotes(specification.warnings), ...notes]),
     states: { distinct, generated, depth, waiting },
     properties: outcome.properties.map((each) => ({ ...each })),
     ...(finding === undefined &&
-      isExplored && {
+      isFullyExplored && {
         never_fired: neverFired.map(({ name, at }) => ({ action: name, ...locationOf(at) })),
       }),
     ...defined({
@@ -116,7 +119,7 @@ export function reportOf(
         kind: 'exploration',
         claim: verdict.verdict === 'holds' ? 'All checked properties hold.' : verdict.summary,
         method: 'breadth-first search of all states, without fingerprinting',
-        result: `${distinct} distinct states, ${generated} generated, depth ${depth}${isExplored ? '' : `, ${waiting} not explored`}`,
+        result: `${distinct} distinct states, ${generated} generated, depth ${depth}${isFullyExplored ? '' : `, ${waiting} not explored`}`,
       },
     ],
     assumptions: [

@@ -66,7 +66,7 @@ test('the memory limit names the growing variable', async () => {
 
 describe('a checkpoint of another version', () => {
   /** Replaces the version of the semantics in the header; the first releases wrote none. */
-  async function rewritten(request: object, semantics: number | undefined): Promise<string> {
+  async function checkpointWithSemantics(request: object, semantics: number | undefined): Promise<string> {
     const { checkpoint = '' } = await call({ ...request, max_states: 100 });
     const bytes = (await checkpoints.load(checkpoint)) ?? new Uint8Array();
     const [title, header] = new ByteReader(bytes).json() as [string, object];
@@ -92,7 +92,7 @@ describe('a checkpoint of another version', () => {
     ['restarts if it uses ENABLED', { invariants: ['ENABLED Next'] }, undefined, true],
     ['restarts if it records other semantics', {}, 0, true],
   ])('%s', async (_, options, semantics, restarts) => {
-    const result = await call({ continue: await rewritten({ specification, ...options }, semantics) });
+    const result = await call({ continue: await checkpointWithSemantics({ specification, ...options }, semantics) });
     expect(result).toMatchObject({ verdict: 'holds', states: { distinct: 5000 } });
     expect(result.summary.endsWith('the check was restarted.')).toBe(restarts);
   });

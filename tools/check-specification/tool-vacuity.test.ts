@@ -89,7 +89,7 @@ describe('a check that exercised something holds', () => {
     expect(await check(lines, options)).toMatchObject({ verdict: 'holds', basis: 'exhaustive' });
   });
 
-  test('and says that only evaluation errors were checked if the configuration has no property', async () => {
+  test('and reports that only evaluation errors were checked if the configuration has no property', async () => {
     const result = await check(CYCLE, { config: 'INIT Init NEXT Next CHECK_DEADLOCK FALSE' });
     expect(result).toMatchObject({
       verdict: 'holds',

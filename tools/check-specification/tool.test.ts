@@ -83,7 +83,7 @@ describe('check_specification', () => {
       'POSTCONDITION Post',
       /^The postcondition Post cannot be evaluated: Head of the empty sequence\. The model/,
     ],
-  ])('says where %s fails with "%s"', async (guard, more, summary) => {
+  ])('reports where %s fails with "%s"', async (guard, more, summary) => {
     const specification = `EXTENDS Naturals, Sequences, TLC\nVARIABLE x\nInit == x = 0\nNext == ${guard} /\\ x' = 1\nPost == Head(<<>>)`;
     expect((await check({ specification, config: `INIT Init NEXT Next ${more}` })).summary).toMatch(summary);
   });
@@ -128,7 +128,7 @@ Lead(n) == Cardinality(votes[n]) > 1 /\ leaders' = leaders \union {n} /\ UNCHANG
 Next == \E n \in Node : Lead(n) \/ \E to \in Node : n # to /\ Vote(n, to)`;
   const options = { specification: votes, constants: { Node: '{n1, n2, n3}' }, include: ['diagram', 'timeline_svg'] };
 
-  test('has a lane for each process that actions name, and arrows between them', async () => {
+  test('has a lane for each process in the action arguments, and arrows between them', async () => {
     const { diagram, timeline_svg: svg } = await check({ ...options, invariants: ['leaders = {}'] });
     expect(String(diagram).split('\n')).toEqual([
       'sequenceDiagram',
@@ -188,9 +188,9 @@ describe('a check that reaches a limit', () => {
     const { answerTo } = caller();
     writeFileSync(join(folder, 'Long.tla'), WIDE.replace('Counter', 'Long'));
     const before = await answerTo({ ...options, specification: undefined, path: 'Long.tla', max_states: 500 });
-    const again = await answerTo({ continue: before.checkpoint });
-    expect(again).toMatchObject({ verdict: 'holds', states: { distinct: 61 * 61 } });
-    expect(again.next_steps.join()).not.toContain('was restarted');
+    const resumed = await answerTo({ continue: before.checkpoint });
+    expect(resumed).toMatchObject({ verdict: 'holds', states: { distinct: 61 * 61 } });
+    expect(resumed.next_steps.join()).not.toContain('was restarted');
     const narrower = await answerTo({ continue: before.checkpoint, constants: { Max: 9 } });
     expect(narrower).toMatchObject({ verdict: 'holds', states: { distinct: 100 } });
     expect(narrower.next_steps[0]).toBe('arguments have changed since the checkpoint: the check was restarted.');

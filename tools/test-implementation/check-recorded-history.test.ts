@@ -6,7 +6,7 @@ import { violationDetector } from './check-recorded-history.ts';
 const files = { list: () => [], read: () => expect.unreachable() };
 const context = { budget: stepBudget(1e6), progress: () => undefined, files };
 
-test('a run ends early only under a model that later operations cannot repair', () => {
+test('a run ends early only under a prefix-closed consistency model', () => {
   const { plan } = recordedRun();
   expect(violationDetector(plan, 'sequential', context)).toBeUndefined();
   expect(violationDetector({ ...plan, workload: 'broadcast' }, undefined, context)).toBeUndefined();

@@ -37,7 +37,7 @@ export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: 
   const nodeErrors = findNodeErrors(testRun);
   const findings = [
     ...nodeErrors.filter(({ kind }) => ROOT_CAUSES.has(kind)),
-    ...(violationOfClient(testRun, report, checkOptions, context) ?? violation(testRun, report)),
+    ...(clientBugFindings(testRun, report, checkOptions, context) ?? violationFindings(testRun, report)),
     ...responseFindings,
     ...findMinorityResponses(testRun.plan, testRun.record.operations),
     ...nodeErrors.filter(({ kind }) => !ROOT_CAUSES.has(kind)),
@@ -55,7 +55,7 @@ export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: 
 }
 
 /** Returns undefined unless a client bug explains the violation. */
-function violationOfClient(
+function clientBugFindings(
   testRun: TestRun,
   report: HistoryReport | undefined,
   { consistency }: CheckOptions,
@@ -73,7 +73,7 @@ function violationOfClient(
 }
 
 /** The finding for a violated history, with the operation that the checker's witness points to. */
-function violation(testRun: TestRun, report: HistoryReport | undefined): Finding[] {
+function violationFindings(testRun: TestRun, report: HistoryReport | undefined): Finding[] {
   if (report?.verdict !== 'violated') return [];
   const { witness, anomalies, summary } = report;
   const line = witness?.culprit?.line ?? witness?.minimal_history[0]?.line;

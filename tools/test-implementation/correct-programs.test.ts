@@ -102,7 +102,7 @@ describe('messages between nodes', () => {
 
 describe('sets', () => {
   test('an empty set may be written as null', async () => {
-    const one: NodeProgram = ({ send }) => {
+    const singleNode: NodeProgram = ({ send }) => {
       const received: number[] = [];
       return (from, { type, message, msg_id: requestId }: { type: string; message: number; msg_id: number }) => {
         if (type === 'broadcast') received.push(message);
@@ -111,7 +111,7 @@ describe('sets', () => {
       };
     };
     const input = { workload: 'broadcast', nodes: 1, seconds: 1, faults: [] };
-    expect(await runSimulated(input, { one })).toMatchObject({ verdict: 'holds', findings: [] });
+    expect(await runSimulated(input, { singleNode })).toMatchObject({ verdict: 'holds', findings: [] });
   });
 });
 

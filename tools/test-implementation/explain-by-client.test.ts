@@ -30,7 +30,7 @@ test.each([
   [{ outcome: 'ok' }, 'write 1=-1 by c1 took effect twice'],
   // A retried compare-and-set fails the second time.
   [{ f: 'cas', outcome: 'ok' }, undefined],
-] as const)('only the operation that is needed is named: %j', (fields, ending) => {
+] as const)('names only the operation that explains the violation: %j', (fields, ending) => {
   const finding = explanationOf({ startMs: 900, endMs: 1_100, ...fields });
   expect(finding?.text.split('The history is valid if ')[1]).toBe(ending);
   expect(finding?.others ?? 0).toBe(0);

@@ -65,9 +65,9 @@ describe('Raft', () => {
   test('the faults can be replayed from the result', async () => {
     const program = ['raft', 'small-quorum'];
     const first = await runSimulated({ program });
-    const again = await runSimulated({ program, replay: first.replay });
-    expect(again.faults.map(({ what }) => what)).toEqual(first.faults.map(({ what }) => what));
-    expect(again.verdict).toBe('violated');
+    const replayed = await runSimulated({ program, replay: first.replay });
+    expect(replayed.faults.map(({ what }) => what)).toEqual(first.faults.map(({ what }) => what));
+    expect(replayed.verdict).toBe('violated');
   });
 });
 
@@ -210,16 +210,16 @@ describe('missing evidence is not a pass', () => {
 
 describe('counters and transactions', () => {
   test('an unreplicated counter has the wrong sum', async () => {
-    const alone: NodeProgram = ({ send }) => {
+    const unreplicated: NodeProgram = ({ send }) => {
       let sum = 0;
       return (from, { type, delta, msg_id: requestId }: { type: string; delta: number; msg_id: number }) => {
         if (type === 'add') sum += delta;
         send(from, { type: `${type}_ok`, ...(type === 'read' && { value: sum }), in_reply_to: requestId });
       };
     };
-    const result = await runSimulated({ workload: 'g-counter', seconds: 1 }, { alone });
+    const result = await runSimulated({ workload: 'g-counter', seconds: 1 }, { unreplicated });
     expect(kindsOf(result)).toContain('wrong-sum');
-    expect(await runSimulated({ workload: 'g-counter', seconds: 1, nodes: 1 }, { alone })).toMatchObject({
+    expect(await runSimulated({ workload: 'g-counter', seconds: 1, nodes: 1 }, { unreplicated })).toMatchObject({
       verdict: 'holds',
     });
   });

@@ -72,7 +72,7 @@ function expectationsOf(request: TestRequest): Expectations {
   const isSinglePrimary = program === undefined ? store === 'redis' : hasMajorityWaiver;
   return {
     everyFault: faults !== undefined || replay !== undefined,
-    // A replay may repeat default faults, which need not hit nodes that exchange no messages.
+    // A replay may repeat default faults, which need not affect nodes that exchange no messages.
     traffic: request.expect_traffic ?? (replay === undefined || program === undefined),
     failover: request.expect_failover ?? !isSinglePrimary,
   };

@@ -50,17 +50,17 @@ export function reportRuns(
       failed: statistics.failed,
       unknown: statistics.unknown,
       ...(statistics.messagesPerOperation !== undefined && {
-        messages_per_operation: rounded(statistics.messagesPerOperation),
+        messages_per_operation: roundToTenth(statistics.messagesPerOperation),
       }),
-      latency_ms: { p50: rounded(statistics.latencyMs.p50), p99: rounded(statistics.latencyMs.p99) },
+      latency_ms: { p50: roundToTenth(statistics.latencyMs.p50), p99: roundToTenth(statistics.latencyMs.p99) },
       ...(statistics.stableLatencyMs !== undefined && {
         stable_latency_ms: {
-          p50: rounded(statistics.stableLatencyMs.p50),
-          max: rounded(statistics.stableLatencyMs.max),
+          p50: roundToTenth(statistics.stableLatencyMs.p50),
+          max: roundToTenth(statistics.stableLatencyMs.max),
         },
       }),
     },
-    replay: { seed: plan.seed, faults: record.faults.map(replayed) },
+    replay: { seed: plan.seed, faults: record.faults.map(toReplayedFault) },
     ...(request.include.includes('history') && { recorded: recordedHistory(checkedRun) }),
     ...(request.include.includes('log') && { log: fullLog(checkedRun) }),
     evidence: [
@@ -119,7 +119,7 @@ function fullLog({ record, plan }: CheckedRun): string {
     .join('\n');
 }
 
-function replayed({ kind, afterMs, forMs, target }: InjectedFault): TestReport['replay']['faults'][number] {
+function toReplayedFault({ kind, afterMs, forMs, target }: InjectedFault): TestReport['replay']['faults'][number] {
   const links = target.links.map(([from, to]) => [from, to]);
   return {
     kind,
@@ -170,6 +170,6 @@ function nextSteps({ verdict }: Verdict, { record, findings }: CheckedRun, { run
   ];
 }
 
-function rounded(value: number): number {
+function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }

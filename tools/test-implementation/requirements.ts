@@ -1,6 +1,4 @@
-/**
- * The requirements of `holds` for one run, and notes on what a run that holds has not tested.
- */
+/** The requirements for a `holds` verdict on one run, and notes on the run's coverage gaps. */
 
 import type { ClientOperation } from '../../src/engines/harness/clients.ts';
 import {
@@ -85,7 +83,7 @@ function omittedKinds({ plan, record }: TestRun): Omission[] {
   const omitted = [...new Set(kinds)].filter((kind) => !record.faults.some((fault) => fault.kind === kind));
   const isPossible = (kind: FaultKind): boolean => canInject(kind, plan.nodes.length);
   const impossible = omitted.filter((kind) => !isPossible(kind));
-  const late = omitted.filter(isPossible);
+  const unscheduled = omitted.filter(isPossible);
   const omissions: Omission[] = [];
   if (impossible.length > 0) {
     omissions.push({
@@ -93,10 +91,10 @@ function omittedKinds({ plan, record }: TestRun): Omission[] {
       remedy: `set nodes to at least ${Math.max(...impossible.map((kind) => NODES_MIN[kind]))}`,
     });
   }
-  if (late.length > 0) {
+  if (unscheduled.length > 0) {
     const seconds = Math.ceil(durationToFit(kinds.filter(isPossible), plan.expects.everyFault) / 1_000);
     omissions.push({
-      reason: `${faultNames(late)} did not fit into the run`,
+      reason: `${faultNames(unscheduled)} did not fit into the run`,
       remedy: `set seconds to at least ${seconds}`,
     });
   }
@@ -130,7 +128,7 @@ function trafficRequirement(testRun: TestRun): Requirement {
 function successRequirement(testRun: TestRun): Requirement {
   const { operations, isStalled = false } = testRun.record;
   const remedy = 'check the node logs, raise seconds or rate, or use a less busy machine';
-  const enough = (requests: readonly ClientOperation[], when: string): Requirement => ({
+  const requireSuccesses = (requests: readonly ClientOperation[], when: string): Requirement => ({
     isMet: hasEnoughSuccesses(requests),
     missing:
       `Only ${successes(requests).length} of ${plural(requests.length, 'request')} succeeded${when}, ` +
@@ -138,7 +136,7 @@ function successRequirement(testRun: TestRun): Requirement {
     remedy,
   });
   const sinceFault = requestsSinceFirstFault(testRun) ?? operations;
-  const unmet = [enough(operations, ''), enough(sinceFault, ' after the first fault began')].find(
+  const unmet = [requireSuccesses(operations, ''), requireSuccesses(sinceFault, ' after the first fault began')].find(
     ({ isMet }) => !isMet,
   );
   return unmet ?? { isMet: !isStalled, missing: 'The nodes stopped responding before the end of the run', remedy };

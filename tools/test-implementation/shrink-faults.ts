@@ -23,8 +23,8 @@ export async function shrinkFaults(failing: CheckedRun, runOnce: RunOnce, signal
   let firstAttemptFailures = 0;
   let laterFailures = 0;
   const stillFails = async (faults: readonly PlannedFault[]): Promise<boolean> => {
-    const tries = laterFailures === 0 && firstAttemptFailures >= DETERMINISTIC_AFTER ? 1 : ATTEMPTS_PER_SCHEDULE;
-    for (let attempt = 0; attempt < tries && runs < RUNS_MAX && !signal.aborted; attempt++) {
+    const attempts = laterFailures === 0 && firstAttemptFailures >= DETERMINISTIC_AFTER ? 1 : ATTEMPTS_PER_SCHEDULE;
+    for (let attempt = 0; attempt < attempts && runs < RUNS_MAX && !signal.aborted; attempt++) {
       // Only a violation matters here, so no time is allowed for extending faults.
       const checkedRun = await runOnce({ ...failing.plan, faults, deadlineMs: 0 }, runs, RUNS_MAX);
       runs += 1;

@@ -86,7 +86,7 @@ test('all outputs agree on a violated history, whose witness is shown', async ()
   const separate: NodeProgram = (environment) => createSharedStore('lin-kv')(environment);
   const result = await expectAgreement('violated', { majority_for: 'none' }, separate);
   expect(result.page_html).toContain('The history shows a violation.');
-  expect(result.page_html).toContain('which has no place in any order');
+  expect(result.page_html).toContain('which cannot be linearized');
 });
 
 test('all outputs agree on a finding that is not blamed on the program', async () => {
@@ -114,7 +114,7 @@ test('a run without any operation has a page too', async () => {
   expect(pages.map(bannersOf)).toEqual([['unknown']]);
 });
 
-test('the page that a host shows has the verdict of the test', async () => {
+test('the page passed to the host has the verdict of the test', async () => {
   const pages: string[] = [];
   const result = await call({}, 'concise', (html) => pages.push(html));
   expect(result).toMatchObject({ verdict: 'violated', history: 'holds' });

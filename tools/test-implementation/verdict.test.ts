@@ -161,7 +161,7 @@ describe('a run without a violation', () => {
     expect(verdict).toBe('holds');
   });
 
-  test('says which property holds, and counts what was exercised', () => {
+  test('reports the property that holds and the coverage counts', () => {
     const all = [...reads, ...operations(15, 2_000), ...failures(5, 2_000)];
     expect(verdictOf({ faults: [missed, fault('cut'), fault('loss')], operations: all })).toEqual({
       verdict: 'holds',
@@ -218,23 +218,23 @@ describe('a run with findings', () => {
 
 describe('several runs', () => {
   const held = verdictOf({});
-  const open = verdictOf({ operations: operations(1, 0) });
+  const undecided = verdictOf({ operations: operations(1, 0) });
   const failed = verdictOf(
     {},
     { verdict: 'violated', findings: [{ kind: 'lost', text: 'lost', atMs: 0, nodes: [], others: 0 }] },
   );
 
   test('are ordered by severity', () => {
-    const ordered = [held, open, failed];
+    const ordered = [held, undecided, failed];
     for (const [i, a] of ordered.entries()) for (const [j, b] of ordered.entries()) expect(isWorse(a, b)).toBe(i > j);
   });
 
   test.each([
     [held, [held], ' Other schedules may still fail.', 60],
     [held, [held, held], ' Of 2 runs, 2 held, 0 failed and 0 had no verdict. Other schedules may still fail.', 120],
-    [open, [held, open, held], ' Of 3 runs, 2 held, 0 failed and 1 had no verdict.', 121],
-    [failed, [open, failed, open], ' Of 3 runs, 0 held, 1 failed and 2 had no verdict.', 62],
-  ])('have the verdict of the worst and the counts of all, case %#', (worst, verdicts, ending, answers) => {
+    [undecided, [held, undecided, held], ' Of 3 runs, 2 held, 0 failed and 1 had no verdict.', 121],
+    [failed, [undecided, failed, undecided], ' Of 3 runs, 0 held, 1 failed and 2 had no verdict.', 62],
+  ])('combine the worst verdict with the total counts, case %#', (worst, verdicts, ending, answers) => {
     expect(verdictOfRuns(worst, { verdicts, isInterrupted: false })).toMatchObject({
       verdict: worst.verdict,
       basis: 'observed',

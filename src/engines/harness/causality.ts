@@ -1,7 +1,7 @@
 /**
  * Causality tracking: finds the nodes on a message path from a request to its response.
  *
- *     client → n1 → n2 → n1 → client the request reached 2 of 5 nodes, so no majority agreed to it
+ *     client → n1 → n2 → n1 → client    the request reached 2 of 5 nodes, so no majority agreed to it
  *
  * A node on such a path may have ignored the request, so the count is an upper bound: a count below a majority proves
  * that the response had no quorum. Shared disks and read leases are not visible to this analysis.
@@ -47,11 +47,11 @@ export class CausalityTracker {
     let after: Map<number, number> | undefined;
     for (const [request, nodes] of incoming) {
       if (!this.open.has(request)) continue;
-      const had = before.get(request) ?? 0;
-      const has = had | nodes | (1 << node);
-      if (has === had) continue;
+      const previous = before.get(request) ?? 0;
+      const merged = previous | nodes | (1 << node);
+      if (merged === previous) continue;
       after ??= new Map([...before].filter(([each]) => this.open.has(each)));
-      after.set(request, has);
+      after.set(request, merged);
     }
     if (after !== undefined) this.contexts[node] = after;
   }

@@ -2,9 +2,9 @@
  * Probes how a client program handles a write whose response is lost. Many libraries retry automatically, which makes a
  * correct store look wrong:
  *
- *     the client writes 1 the server applies it, and the relay withholds the response
- *     another client writes 2 the key now holds 2
- *     the connection drops a client that retries gets "ok", and the key holds 1 again
+ *     the client writes 1        the server applies it, and the relay withholds the response
+ *     another client writes 2    the key now holds 2
+ *     the connection drops       a client that retries gets "ok", and the key holds 1 again
  *
  * The probe relies only on observed effects, so it works with any wire protocol.
  */

@@ -31,7 +31,7 @@ test.each<[string, TestRunFields, boolean]>([
   ['nine responses since a fault', { faults: [fault('pause')], operations: operations(50, 959) }, false],
   ['ten responses since a fault', { faults: [fault('pause')], operations: operations(50, 960) }, true],
   [
-    'none since a fault that missed',
+    'no response since a fault that had no effect',
     { faults: [fault('cut', { messagesAffected: 0 })], operations: operations(50, 0) },
     true,
   ],
@@ -55,17 +55,17 @@ describe('a fault that has reached its planned duration', () => {
   const servers = { command: SERVERS, faults: [fault('cut')] };
 
   test.each<[string, TestRunFields]>([
-    ['it was requested and has hit nothing', { faults: [missed], everyFault: true }],
-    ['it has hit nothing between servers', { faults: [missed], command: SERVERS }],
-    ['only another kind has hit traffic', { faults: [fault('loss', earlier), missed], everyFault: true }],
-    ['nodes that need not communicate do', { faults: [missed], everyFault: true, traffic: false }],
+    ['it was requested and has affected no traffic', { faults: [missed], everyFault: true }],
+    ['it has affected no traffic between servers', { faults: [missed], command: SERVERS }],
+    ['only another kind has affected traffic', { faults: [fault('loss', earlier), missed], everyFault: true }],
+    ['the nodes communicate although no traffic is expected', { faults: [missed], everyFault: true, traffic: false }],
     ['no request succeeded', { faults: [fault('cut')], operations: silent }],
     [
       'requests succeeded only during an earlier pause',
       { faults: [fault('pause', earlier), fault('cut')], operations: silent },
     ],
     [
-      'requests succeeded only during an earlier fault that missed',
+      'requests succeeded only during an earlier fault that had no effect',
       { faults: [{ ...missed, ...earlier }, fault('cut')], operations: silent },
     ],
     ['only the isolated server acknowledges', servers],
@@ -81,8 +81,11 @@ describe('a fault that has reached its planned duration', () => {
   });
 
   test.each<[string, TestRunFields]>([
-    ['it is a default that has hit nothing', { faults: [missed] }],
-    ['an earlier one of its kind hit traffic', { faults: [fault('cut', earlier), missed], everyFault: true }],
+    ['it is a default that has affected no traffic', { faults: [missed] }],
+    [
+      'an earlier fault of the same kind affected traffic',
+      { faults: [fault('cut', earlier), missed], everyFault: true },
+    ],
     ['no traffic is expected', { faults: [missed], everyFault: true, traffic: false, peerTraffic: 0 }],
     ['requests succeeded', { faults: [fault('pause')] }],
     [

@@ -77,12 +77,12 @@ export function hasServers({ command }: RunSnapshot['plan']): boolean {
 }
 
 /**
- * Whether each kind of network fault must hit traffic. Maelstrom nodes can only use the simulated network, so a default
- * fault may miss. Servers can bypass the relays, and then even a default fault tests nothing.
+ * Whether each kind of network fault must affect traffic. Maelstrom nodes can only use the simulated network, so a
+ * default fault may have no effect. Servers can bypass the relays, and then even a default fault tests nothing.
  */
 export function requiresTraffic({ plan, record }: RunSnapshot): boolean {
-  const isExcused = !plan.expects.traffic && record.peerTraffic === 0;
-  return (plan.expects.everyFault || hasServers(plan)) && !isExcused;
+  const isExempt = !plan.expects.traffic && record.peerTraffic === 0;
+  return (plan.expects.everyFault || hasServers(plan)) && !isExempt;
 }
 
 /** Whether a fault of this kind has taken effect. */

@@ -116,7 +116,7 @@ export function planFaults(
     const kind = kinds[index % kinds.length] ?? 'cut';
     const leftMs = durationMs - QUIET_AFTER_MS - atMs;
     if (leftMs < DURATION_MS[kind] / 2 && faults.length > 0) return faults;
-    const unreservedMs = Math.max(LEADER_CHURN_MIN_MS, leftMs - timeFor(needed.slice(index + 1), true));
+    const unreservedMs = Math.max(LEADER_CHURN_MIN_MS, leftMs - totalDurationMs(needed.slice(index + 1), true));
     const forMs = Math.min(DURATION_MS[kind], unreservedMs, Math.max(DURATION_MIN_MS, leftMs));
     faults.push({ kind, afterMs: atMs, forMs });
     atMs += forMs + QUIET_AFTER_MS;
@@ -126,7 +126,7 @@ export function planFaults(
 
 /** A duration in which `planFaults` schedules every kind. */
 export function durationToFit(kinds: readonly FaultKind[], isEveryKindNeeded: boolean): number {
-  return QUIET_BEFORE_MS + timeFor(firstRotation(kinds), isEveryKindNeeded);
+  return QUIET_BEFORE_MS + totalDurationMs(firstRotation(kinds), isEveryKindNeeded);
 }
 
 /** Includes the quiet period after the last fault. */
@@ -139,7 +139,7 @@ function firstRotation(kinds: readonly FaultKind[]): readonly FaultKind[] {
   return kinds.slice(0, Math.max(...FAULT_KINDS.map((kind) => kinds.indexOf(kind))) + 1);
 }
 
-function timeFor(kinds: readonly FaultKind[], isShortened: boolean): number {
+function totalDurationMs(kinds: readonly FaultKind[], isShortened: boolean): number {
   const lengthOf = (kind: FaultKind): number =>
     kind === 'succession' && isShortened ? LEADER_CHURN_MIN_MS : DURATION_MS[kind];
   return kinds.reduce((sum, kind) => sum + lengthOf(kind) + QUIET_AFTER_MS, 0);
@@ -160,7 +160,7 @@ export interface Targeting {
 }
 
 export function chooseTarget(kind: FaultKind, targeting: Targeting): Target {
-  const others = shuffled(
+  const others = shuffle(
     Array.from({ length: targeting.nodes }, (_, node) => node).filter((node) => node !== targeting.at),
     targeting.rng,
   );
@@ -170,12 +170,12 @@ export function chooseTarget(kind: FaultKind, targeting: Targeting): Target {
   if (kind === 'kill') return { targetNode: targeting.at, links: [], processes: killed };
   return {
     targetNode: targeting.at,
-    links: allLinks(targeting.nodes).filter(linkChooser(kind, targeting, others)),
+    links: allLinks(targeting.nodes).filter(linkFilter(kind, targeting, others)),
     processes: [],
   };
 }
 
-function linkChooser(
+function linkFilter(
   kind: FaultKind,
   { nodes, at, before }: Targeting,
   others: readonly number[],
@@ -202,7 +202,7 @@ function allLinks(nodes: number): Link[] {
   return numbers.flatMap((from) => numbers.flatMap((to): Link[] => (from === to ? [] : [[from, to]])));
 }
 
-function shuffled(numbers: readonly number[], rng: Prng): number[] {
+function shuffle(numbers: readonly number[], rng: Prng): number[] {
   const result = [...numbers];
   for (let last = result.length - 1; last > 0; last--) {
     const other = rng.nextInt(last + 1);
@@ -241,7 +241,7 @@ export function createInjection(
   if (!isNetworkFault(kind)) return undefined;
   if (kind === 'succession') {
     const nodes = [...new Set(links.flat())];
-    const churn = new LeaderChurn(shuffled(nodes, rng), environment);
+    const churn = new LeaderChurn(shuffle(nodes, rng), environment);
     return { networkFault: churn.networkFault, change: () => churn.change() };
   }
   const isPartial = kind === 'loss' || kind === 'delay' || kind === 'duplicate';

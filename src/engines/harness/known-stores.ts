@@ -36,13 +36,13 @@ function redis({ name, folder, port, relays }: ServerConfig): readonly string[] 
 }
 
 function etcd({ name, folder, port, peerPort, relays }: ServerConfig): readonly string[] {
-  const own = `http://127.0.0.1:${port}`;
+  const clientUrl = `http://127.0.0.1:${port}`;
   const cluster = [...relays].map(([each, relay]) => `${each}=http://127.0.0.1:${relay}`).join(',');
   const options = {
     name,
     'data-dir': folder,
-    'listen-client-urls': own,
-    'advertise-client-urls': own,
+    'listen-client-urls': clientUrl,
+    'advertise-client-urls': clientUrl,
     'listen-peer-urls': `http://127.0.0.1:${peerPort}`,
     'initial-advertise-peer-urls': `http://127.0.0.1:${relays.get(name)}`,
     'initial-cluster': cluster,

@@ -2,12 +2,12 @@
  * The leader-churn nemesis: a sequence of partitions that forces leaders with conflicting logs to replace each other,
  * so that old entries reappear. With five nodes and `a` as the leader, the phases are:
  *
- *     0 a b | c d e an ordinary partition, until another node leads and responds
- *     1 a b | c d e a replicates writes only to b, until another node, say c, leads
- *     2 a b | c | d e c accepts writes that it cannot replicate
- *     3 a b d | c e a or b leads again and replicates its old entries to d; clients are paused
- *     4 a b | c d e c has newer entries, so it can lead and overwrite the replicated entries
- *     5 a b d | c e only d has the latest acknowledged writes, so a and b must not lead
+ *     0   a b | c d e      an ordinary partition, until another node leads and responds
+ *     1   a b | c d e      a replicates writes only to b, until another node, say c, leads
+ *     2   a b | c | d e    c accepts writes that it cannot replicate
+ *     3   a b d | c e      a or b leads again and replicates its old entries to d; clients are paused
+ *     4   a b | c d e      c has newer entries, so it can lead and overwrite the replicated entries
+ *     5   a b d | c e      only d has the latest acknowledged writes, so a and b must not lead
  *
  * In phase 0, b is the lowest follower; later it is any follower. This exposes a common bug in which callbacks share a
  * loop variable, so that b's acknowledgment also counts for the last follower. If b were last, it would stay hidden.
@@ -81,21 +81,21 @@ export class LeaderChurn {
   change(): number {
     const { phase, environment, electionMs } = this;
     const nowMs = environment.nowMs();
-    const passedMs = nowMs - this.sinceMs;
+    const elapsedMs = nowMs - this.sinceMs;
     const leader = environment.currentLeader();
     if (leader !== undefined) this.noteLeader(leader);
     if (environment.lastSuccessMs() > this.sinceMs + LATE_MS) this.succeededMs ??= nowMs;
     const hasSucceeded = this.succeededMs !== undefined;
-    const isRead = hasSucceeded && nowMs - (this.succeededMs ?? 0) > READING_MS;
-    const isOver = passedMs > ELECTIONS_MAX * electionMs;
+    const hasServedReads = hasSucceeded && nowMs - (this.succeededMs ?? 0) > READING_MS;
+    const isTimedOut = elapsedMs > ELECTIONS_MAX * electionMs;
     if (phase === 0) {
       const isTimeLeft = nowMs + REMAINING_ELECTIONS * electionMs < environment.untilMs;
-      if (this.next !== undefined && isRead && isTimeLeft) this.begin(HEALED);
-    } else if (phase === 1) environment.pauseClients(passedMs > WRITING_MS);
-    else if (phase === 2 && passedMs > WRITING_ALONE_MS) this.begin(3);
-    else if (phase === 3 && (hasSucceeded || isOver)) this.begin(4);
-    else if ((phase === 4 || phase === 5) && (isOver || isRead)) this.begin(phase + 1);
-    else if (phase === HEALED && passedMs > HEALED_MS) this.begin(1);
+      if (this.next !== undefined && hasServedReads && isTimeLeft) this.begin(HEALED);
+    } else if (phase === 1) environment.pauseClients(elapsedMs > WRITING_MS);
+    else if (phase === 2 && elapsedMs > WRITING_ALONE_MS) this.begin(3);
+    else if (phase === 3 && (hasSucceeded || isTimedOut)) this.begin(4);
+    else if ((phase === 4 || phase === 5) && (isTimedOut || hasServedReads)) this.begin(phase + 1);
+    else if (phase === HEALED && elapsedMs > HEALED_MS) this.begin(1);
     return POLL_INTERVAL_MS;
   }
 

@@ -41,7 +41,7 @@ export function readMessage(text: string): Envelope | string {
   return { src, dest, body: { ...body, type: typeof type === 'string' ? type : '' }, text };
 }
 
-/** From 2^53 on, JavaScript rounds integers, and two ids could become one. Such numbers are read as strings. */
+/** JavaScript rounds integers from 2^53 on, so two ids could collide. Such numbers are read as strings. */
 function parseJson(text: string): unknown {
   try {
     return parseLargeNumbersAs(text, (digits) => digits);

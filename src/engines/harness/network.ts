@@ -51,7 +51,7 @@ export interface NetworkOptions {
 export class Network {
   /** Messages between nodes, and between nodes and services. */
   messages = 0;
-  /** Messages from one node to another: the only ones that faults can hit. */
+  /** Messages from one node to another. Faults affect only these messages. */
   peerMessages = 0;
   readonly causality: CausalityTracker | undefined;
   readonly leadership = new Leadership();

@@ -235,7 +235,7 @@ class TestRunner {
     }
   }
 
-  /** Default faults that all missed, because the nodes exchange no messages, would leave the run without any fault. */
+  /** If the nodes exchange no messages, no default fault takes effect and the run would have no fault at all. */
   private needsFallback(): boolean {
     const { plan, faults, isViolated, services } = this;
     const hasMissed = faults.length > 0 && !faults.some(tookEffect);
@@ -318,7 +318,7 @@ class TestRunner {
     this.activeFaults -= 1;
   }
 
-  /** Keeps a fault active until it has exercised the program, within the run's allowance, and updates its record. */
+  /** Keeps a fault active until it has exercised the program, up to the extension limit, and updates its record. */
   private async extend(fault: InjectedFault, injection: Injection | undefined): Promise<void> {
     const { programs, signal } = this.services;
     const { durationMs, deadlineMs = Infinity } = this.plan;
@@ -408,12 +408,12 @@ class TestRunner {
     const { programs, signal, progress } = this.services;
     const startMs = programs.nowMs();
     for (;;) {
-      const passedMs = programs.nowMs() - startMs;
+      const elapsedMs = programs.nowMs() - startMs;
       const forMs = limitMs();
-      if (isReached() || passedMs >= forMs || signal.aborted) return;
+      if (isReached() || elapsedMs >= forMs || signal.aborted) return;
       const count = this.clients.operations.length;
-      progress(Math.round(passedMs), forMs, `${count} operations, ${this.faults.length} faults`);
-      await this.sleep(Math.max(1, Math.min(STEP_MS, forMs - passedMs)));
+      progress(Math.round(elapsedMs), forMs, `${count} operations, ${this.faults.length} faults`);
+      await this.sleep(Math.max(1, Math.min(STEP_MS, forMs - elapsedMs)));
     }
   }
 

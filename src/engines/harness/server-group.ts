@@ -2,7 +2,7 @@
  * Runs the servers of a store, and client programs that read one operation per line and print one outcome per line:
  *
  *     {"id": 7, "f": "cas", "key": 3, "from": 5, "to": 6}
- *     {"id": 7, "outcome": "ok"} or "failed" (definite) or "unknown" (indeterminate); reads add "value"
+ *     {"id": 7, "outcome": "ok"}    or "failed" (definite) or "unknown" (indeterminate); reads add "value"
  *
  * Servers connect to each other through relays, so that the nemesis can partition them.
  */
@@ -309,11 +309,15 @@ export function unknownPlaceholders(words: readonly string[]): string[] {
 /** Builds commands from the user's templates, which have per-server placeholders: `./kv --port {port}`. */
 export function commandsOf(server: readonly string[], client: readonly string[]): ServerCommands {
   const placeholder = new RegExp(`\\{(${Object.keys(PLACEHOLDERS).join('|')})\\}`, 'g');
-  const filled =
+  const expandTemplate =
     (words: readonly string[]) =>
     (config: ServerConfig): readonly string[] =>
       words.map((word) => word.replace(placeholder, (text, name: string) => PLACEHOLDERS[name]?.(config) ?? text));
-  return { server: filled(server), client: filled(client), hasPeerPort: server.join(' ').includes('{peer_port}') };
+  return {
+    server: expandTemplate(server),
+    client: expandTemplate(client),
+    hasPeerPort: server.join(' ').includes('{peer_port}'),
+  };
 }
 
 function asText(value: Value | undefined): string {

@@ -70,7 +70,7 @@ function linearizableStore(): Service {
 }
 
 /** Maximum staleness of a read, in writes. */
-const CHANGES_BEHIND_MAX = 32;
+const STALENESS_MAX = 32;
 
 /** Read-only requests may see a stale state, but each caller's view is monotonic. */
 function sequentialStore(rng: Prng): Service {
@@ -98,7 +98,7 @@ function sequentialStore(rng: Prng): Service {
     if (written !== undefined) {
       recent.push({ key, value: written });
       changes += 1;
-      const oldestChange = recent.length > CHANGES_BEHIND_MAX ? recent.shift() : undefined;
+      const oldestChange = recent.length > STALENESS_MAX ? recent.shift() : undefined;
       if (oldestChange !== undefined) values.set(oldestChange.key, oldestChange.value);
     }
     seen.set(caller, changes);

@@ -6,7 +6,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { ClientOperation } from '../clients.ts';
 import { possibleSums } from '../workloads/counters.ts';
-import { forgottenCommit, lastCommits, type Offsets } from '../workloads/kafka.ts';
+import { findLostCommit, lastCommits, type Offsets } from '../workloads/kafka.ts';
 import { type Finding, namesOf, type TestRun } from './finding.ts';
 
 export function checkFinalReads(testRun: TestRun): Finding[] {
@@ -16,7 +16,7 @@ export function checkFinalReads(testRun: TestRun): Finding[] {
       testRun,
       finalReads.filter(({ outcome }) => outcome !== 'ok'),
     ),
-    ...findWrong(
+    ...findWrongReads(
       testRun,
       finalReads.filter(({ outcome }) => outcome === 'ok'),
     ),
@@ -33,7 +33,7 @@ function findUnresponsive(testRun: TestRun, unresponsive: readonly ClientOperati
   return [{ kind: 'no-progress', atMs, text, operation: first, nodes, others: 0 }];
 }
 
-function findWrong(testRun: TestRun, reads: readonly ClientOperation[]): Finding[] {
+function findWrongReads(testRun: TestRun, reads: readonly ClientOperation[]): Finding[] {
   switch (testRun.plan.workload) {
     case 'broadcast':
     case 'g-set':
@@ -42,7 +42,7 @@ function findWrong(testRun: TestRun, reads: readonly ClientOperation[]): Finding
     case 'pn-counter':
       return findWrongSums(testRun, reads);
     case 'kafka':
-      return findForgottenCommits(testRun, reads);
+      return findLostCommits(testRun, reads);
     default:
       return [];
   }
@@ -71,9 +71,9 @@ function findLost(testRun: TestRun, reads: readonly ClientOperation[]): Finding[
 
 function findWrongSums(testRun: TestRun, reads: readonly ClientOperation[]): Finding[] {
   const sums = possibleSums(testRun.record.operations);
-  const least = Math.min(...sums);
-  const most = Math.max(...sums);
-  const expected = least === most ? `${least}` : `from ${least} to ${most}`;
+  const min = Math.min(...sums);
+  const max = Math.max(...sums);
+  const expected = min === max ? `${min}` : `from ${min} to ${max}`;
   const wrong = reads.filter(({ output }) => typeof output !== 'number' || !sums.has(output));
   return [...groupBy(wrong, ({ output = null }) => canonicalJson(output))].flatMap(([observed, group]): Finding[] => {
     const [operation] = group;
@@ -84,11 +84,11 @@ function findWrongSums(testRun: TestRun, reads: readonly ClientOperation[]): Fin
   });
 }
 
-function findForgottenCommits(testRun: TestRun, reads: readonly ClientOperation[]): Finding[] {
+function findLostCommits(testRun: TestRun, reads: readonly ClientOperation[]): Finding[] {
   const commits = lastCommits(testRun.record.operations);
   const wrong = reads.flatMap((operation) => {
     const { f, output = null } = operation;
-    const log = f === 'list_committed' ? forgottenCommit(commits, output) : undefined;
+    const log = f === 'list_committed' ? findLostCommit(commits, output) : undefined;
     return log === undefined ? [] : [{ operation, log, listed: (output as Offsets)[log] ?? 'none' }];
   });
   const [first, ...others] = wrong;

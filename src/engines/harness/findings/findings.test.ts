@@ -11,7 +11,7 @@ import { findWrongResponses } from './responses.ts';
 
 type Case = [description: string, fields: TestRunFields, findings: string[]];
 
-const one = (fields: Partial<ClientOperation>): ClientOperation => operations(1, 0, fields)[0]!;
+const singleOperation = (fields: Partial<ClientOperation>): ClientOperation => operations(1, 0, fields)[0]!;
 const lineOf = ({ kind, text, others }: Finding): string => `${kind}: ${text}${others === 0 ? '' : ` (+${others})`}`;
 
 function expectCases(check: (testRun: TestRun) => Finding[], cases: Case[]): void {
@@ -23,18 +23,18 @@ function expectCases(check: (testRun: TestRun) => Finding[], cases: Case[]): voi
 describe('wrong responses', () => {
   const echoes = (...outputs: Value[]): TestRunFields => ({
     workload: 'echo',
-    operations: [...outputs.map((output) => one({ input: 'a', output })), ...failures(1, 0)],
+    operations: [...outputs.map((output) => singleOperation({ input: 'a', output })), ...failures(1, 0)],
   });
   const ids = (...responses: [node: number, id: Value][]): TestRunFields => ({
     workload: 'unique-ids',
-    operations: responses.map(([node, output]) => one({ node, output })),
+    operations: responses.map(([node, output]) => singleOperation({ node, output })),
   });
   const transactions = (writes: number, reads: number, empty: Value, last: Value = empty): TestRunFields => ({
     workload: Array.isArray(empty) ? 'txn-list-append' : 'txn-rw-register',
     operations: [
       ...operations(writes, 0, { output: [['w', 1, 5]] }),
       ...operations(reads - 1, 0, { output: [['r', 1, empty]] }),
-      one({ output: [['r', 1, last]] }),
+      singleOperation({ output: [['r', 1, last]] }),
     ],
   });
   expectCases(findWrongResponses, [
@@ -59,7 +59,7 @@ describe('wrong responses', () => {
     ['one list read with a value', transactions(20, 20, [], [5]), []],
     [
       'a reply of the wrong type',
-      { invalidResponses: [{ operation: one({}), text: 'read_ok' }] },
+      { invalidResponses: [{ operation: singleOperation({}), text: 'read_ok' }] },
       ['wrong-answer: write got an unexpected response: read_ok'],
     ],
   ]);
@@ -67,9 +67,9 @@ describe('wrong responses', () => {
 
 describe('final reads', () => {
   const reads = (...outputs: Value[]): ClientOperation[] =>
-    outputs.map((output, node) => one({ f: 'read', node, output }));
+    outputs.map((output, node) => singleOperation({ f: 'read', node, output }));
   const add = (input: number, outcome: ClientOperation['outcome'] = 'ok'): ClientOperation =>
-    one({ f: 'add', input, outcome });
+    singleOperation({ f: 'add', input, outcome });
   const set = (...outputs: Value[]): TestRunFields => ({
     workload: 'g-set',
     operations: [add(1), add(2), add(3, 'open'), add(4, 'failed'), ...reads([])],
@@ -82,8 +82,11 @@ describe('final reads', () => {
   });
   const commits = (listed: Value): TestRunFields => ({
     workload: 'kafka',
-    operations: [one({ f: 'commit', input: { a: 5 } })],
-    finalReads: [one({ f: 'poll', output: {} }), one({ f: 'list_committed', node: 1, output: listed })],
+    operations: [singleOperation({ f: 'commit', input: { a: 5 } })],
+    finalReads: [
+      singleOperation({ f: 'poll', output: {} }),
+      singleOperation({ f: 'list_committed', node: 1, output: listed }),
+    ],
   });
   expectCases(checkFinalReads, [
     ['every acknowledged element', set([1, 2], [3, 2, 1]), []],
@@ -107,7 +110,7 @@ describe('final reads', () => {
     ],
     [
       'a node that does not respond',
-      { ...set(), finalReads: [...reads([1, 2]), one({ f: 'read', node: 1, outcome: 'open' })] },
+      { ...set(), finalReads: [...reads([1, 2]), singleOperation({ f: 'read', node: 1, outcome: 'open' })] },
       ['no-progress: n1 did not respond to the final read after all faults had healed: no response'],
     ],
   ]);
@@ -115,10 +118,10 @@ describe('final reads', () => {
 
 describe('responses without a majority', () => {
   const responses = (reachedNodes: number[]): ClientOperation[] => [
-    one({ reachedNodes }),
-    one({ f: 'read', reachedNodes }),
-    one({ reachedNodes: [0], outcome: 'failed' }),
-    one({}),
+    singleOperation({ reachedNodes }),
+    singleOperation({ f: 'read', reachedNodes }),
+    singleOperation({ reachedNodes: [0], outcome: 'failed' }),
+    singleOperation({}),
   ];
 
   test.each([
@@ -166,8 +169,8 @@ describe('protocol errors', () => {
 
 describe('a stall', () => {
   const timedOutRequests = (startMs: number, nodes = [0, 1, 2]): ClientOperation[] =>
-    nodes.map((node) => one({ node, startMs, outcome: 'open' }));
-  const success = one({ endMs: 1_000 });
+    nodes.map((node) => singleOperation({ node, startMs, outcome: 'open' }));
+  const success = singleOperation({ endMs: 1_000 });
   const text = 'no-progress: the nodes stopped responding: no request succeeded for the last 10 s';
   expectCases(findStall, [
     [
@@ -196,9 +199,9 @@ describe('a stall', () => {
 });
 
 describe('an availability of 75%', () => {
-  const rejected = one({ f: 'cas', outcome: 'failed', isRejected: true });
-  const pending = one({ outcome: 'open' });
-  const timedOut = one({ f: 'read', outcome: 'open', error: 'timeout' });
+  const rejected = singleOperation({ f: 'cas', outcome: 'failed', isRejected: true });
+  const pending = singleOperation({ outcome: 'open' });
+  const timedOut = singleOperation({ f: 'read', outcome: 'open', error: 'timeout' });
   expectCases(
     (testRun) => findUnavailability(testRun, 0.75),
     [
@@ -233,5 +236,5 @@ test.each([
   [{ f: 'read', key: 3, input: null }, 'read 3 by c1'],
   [{ f: 'add', key: undefined, input: 7 }, 'add 7 by c1'],
 ])('%j is described as "%s"', (fields, text) => {
-  expect(describeOperation(one(fields))).toBe(text);
+  expect(describeOperation(singleOperation(fields))).toBe(text);
 });

@@ -51,8 +51,17 @@ export function findUnavailability({ record }: Pick<TestRun, 'record'>, atLeast:
   // An open operation without an error was still pending when the run ended.
   const operations = record.operations.filter(({ outcome, error }) => outcome !== 'open' || error !== undefined);
   const ok = operations.filter(({ outcome, isRejected }) => outcome === 'ok' || isRejected === true).length;
-  const missed = operations.find(({ outcome, isRejected }) => outcome !== 'ok' && isRejected !== true);
-  if (missed === undefined || ok >= atLeast * operations.length) return [];
-  const text = `only ${ok} of ${operations.length} requests succeeded; the first failure was ${/^[ae]/.test(missed.f) ? 'an' : 'a'} ${missed.f}: ${missed.error ?? 'no response'}`;
-  return [{ kind: 'unavailable', atMs: missed.startMs, text, operation: missed, nodes: [missed.node], others: 0 }];
+  const firstFailure = operations.find(({ outcome, isRejected }) => outcome !== 'ok' && isRejected !== true);
+  if (firstFailure === undefined || ok >= atLeast * operations.length) return [];
+  const text = `only ${ok} of ${operations.length} requests succeeded; the first failure was ${/^[ae]/.test(firstFailure.f) ? 'an' : 'a'} ${firstFailure.f}: ${firstFailure.error ?? 'no response'}`;
+  return [
+    {
+      kind: 'unavailable',
+      atMs: firstFailure.startMs,
+      text,
+      operation: firstFailure,
+      nodes: [firstFailure.node],
+      others: 0,
+    },
+  ];
 }

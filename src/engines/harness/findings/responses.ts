@@ -8,10 +8,10 @@ import { type Finding, namesOf, type TestRun } from './finding.ts';
 export function findWrongResponses(testRun: TestRun): Finding[] {
   const { plan, record } = testRun;
   const successes = record.operations.filter(({ outcome }) => outcome === 'ok');
-  return [...invalidResponses(testRun), ...byWorkload(testRun, plan.workload, successes)];
+  return [...invalidResponses(testRun), ...workloadFindings(testRun, plan.workload, successes)];
 }
 
-function byWorkload(
+function workloadFindings(
   testRun: TestRun,
   workload: TestRun['plan']['workload'],
   successes: readonly ClientOperation[],
@@ -72,9 +72,9 @@ const WRITES_MIN = 20;
 
 /** A store whose reads are always empty satisfies every weak consistency model, so it needs its own check. */
 function emptyReads(successes: readonly ClientOperation[]): Finding[] {
-  const micros = successes.flatMap(({ output }) => (Array.isArray(output) ? (output as readonly Value[]) : []));
-  const reads = micros.filter((micro) => Array.isArray(micro) && micro[0] === 'r');
-  const writes = micros.length - reads.length;
+  const microOps = successes.flatMap(({ output }) => (Array.isArray(output) ? (output as readonly Value[]) : []));
+  const reads = microOps.filter((micro) => Array.isArray(micro) && micro[0] === 'r');
+  const writes = microOps.length - reads.length;
   const isEmpty = (value: unknown): boolean => value === null || (Array.isArray(value) && value.length === 0);
   if (writes < WRITES_MIN || reads.length < WRITES_MIN || !reads.every((micro) => isEmpty((micro as Value[])[2]))) {
     return [];

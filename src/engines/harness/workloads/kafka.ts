@@ -24,7 +24,7 @@ export const kafka: Workload = {
       f: 'poll',
       input: null,
       body: { type: 'poll', offsets: Object.fromEntries(positions) },
-      outputOf: ({ msgs }) => polled(msgs, positions),
+      outputOf: ({ msgs }) => readPolledMessages(msgs, positions),
     });
     const send = (log: string): Request => ({
       f: 'send',
@@ -57,7 +57,7 @@ export const kafka: Workload = {
       isComplete: (responses, operations) => {
         if (hasReadAll) {
           const commits = lastCommits(operations);
-          return responses.every((listed) => forgottenCommit(commits, listed) === undefined);
+          return responses.every((listed) => findLostCommit(commits, listed) === undefined);
         }
         hasReadAll = responses.every((response) => Array.isArray(response) && response.length === 0);
         return false;
@@ -79,7 +79,7 @@ export function lastCommits(operations: readonly OperationSummary[]): ReadonlyMa
 }
 
 /** Finds a log whose listed offset is below its committed offset. */
-export function forgottenCommit(commits: ReadonlyMap<string, number>, listed: Value): string | undefined {
+export function findLostCommit(commits: ReadonlyMap<string, number>, listed: Value): string | undefined {
   return [...commits].find(([log, offset]) => !(((listed as Offsets)[log] ?? -1) >= offset))?.[0];
 }
 
@@ -99,7 +99,7 @@ function listCommitted(logs: readonly string[]): Request {
 }
 
 /** The polled messages with their offsets. Advances `positions` past them. */
-function polled(logs: Value | undefined, positions: Map<string, number>): Value | undefined {
+function readPolledMessages(logs: Value | undefined, positions: Map<string, number>): Value | undefined {
   if (!isRecord(logs)) return undefined;
   const messages: Value[] = [];
   for (const [partition, entries] of Object.entries(logs)) {

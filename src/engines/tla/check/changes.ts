@@ -44,9 +44,9 @@ function differenceOfFunctions(store: ValueStore, name: string, before: number, 
     const argument = argumentAt(store, after, index);
     return { argument, was: valueAt(store, before, argument), is: partAt(store, after, index) };
   });
-  const isSmaller = elements.filter(({ was }) => was !== NO_VALUE).length < store.sizeOf(before);
+  const hasRemovedKeys = elements.filter(({ was }) => was !== NO_VALUE).length < store.sizeOf(before);
   const changed = elements.filter(({ was, is }) => was !== is);
-  if (isSmaller || changed.length === size) return undefined;
+  if (hasRemovedKeys || changed.length === size) return undefined;
   const diff = changed.map((each) => ({ ...each, text: renderValue(store, each.argument) }));
   if (diff.some(({ text }) => text.length > ARGUMENT_MAX)) {
     const pairs = diff.map(({ text, is }) => `${text} :> ${renderValue(store, is)}`);

@@ -50,7 +50,7 @@ Final == (\\A i \\in 1 .. 4 : pc[i] = "Done") => sum = 17
 });
 
 test('a search that continues after a violation counts every state and reports the first violation', () => {
-  const checked = (invariants: readonly string[], continuesAfterViolation: boolean) => {
+  const checkWith = (invariants: readonly string[], continuesAfterViolation: boolean) => {
     const text = moduleOf(
       'Init == x = 0',
       "Next == x' = (x + 1) % 7 \\/ x' = (x + 3) % 7",
@@ -60,33 +60,33 @@ test('a search that continues after a violation counts every state and reports t
     const limits = { statesMax: 100, bytesMax: 2 ** 30, continuesAfterViolation };
     return check(specificationOf(text, undefined, configuration), limits);
   };
-  const outcome = checked(['x < 4', 'x /= 6', 'x < 7'], true);
-  expect(outcome.counts).toEqual({ ...checked([], false).counts, bytes: outcome.counts.bytes });
-  expect(outcome.finding).toEqual(checked(['x < 4', 'x /= 6', 'x < 7'], false).finding);
+  const outcome = checkWith(['x < 4', 'x /= 6', 'x < 7'], true);
+  expect(outcome.counts).toEqual({ ...checkWith([], false).counts, bytes: outcome.counts.bytes });
+  expect(outcome.finding).toEqual(checkWith(['x < 4', 'x /= 6', 'x < 7'], false).finding);
   expect(outcome).toMatchObject({ verdict: 'violated', isComplete: true });
   expect(outcome.properties.map(({ status }) => status)).toEqual(['violated', 'violated', 'holds']);
 });
 
 describe('TLCGet("level")', () => {
-  const checked = (next: string, options: Parameters<typeof configurationFromArguments>[0]) => {
+  const checkWith = (next: string, options: Parameters<typeof configurationFromArguments>[0]) => {
     const text = moduleOf('Init == x = 0', `Next == ${next}`, 'Spec == Init /\\ [][Next]_x /\\ WF_x(Next)');
     const { configuration } = configurationFromArguments({ specification: 'Spec', checkDeadlock: false, ...options });
     return check(specificationOf(text, undefined, configuration));
   };
 
   it('is the level of the source state in an action', () => {
-    const { counts } = checked('x\' = x + 1 /\\ TLCGet("level") < 3', {});
+    const { counts } = checkWith('x\' = x + 1 /\\ TLCGet("level") < 3', {});
     expect(counts).toMatchObject({ distinct: 3, generated: 3, depth: 3 });
   });
 
   it('is the level of the checked state in constraints and invariants', () => {
     const options = { constraints: ['TLCGet("level") < 4'], invariants: ['TLCGet("level") = x + 1'] };
-    expect(checked("x' = x + 1", options)).toMatchObject({ verdict: 'holds', counts: { distinct: 3 } });
+    expect(checkWith("x' = x + 1", options)).toMatchObject({ verdict: 'holds', counts: { distinct: 3 } });
   });
 
   it('keeps the steps within a level constraint for liveness checking', () => {
     const options = { constraints: ['TLCGet("level") < 6'], properties: ['<>(x = 3)'] };
-    expect(checked("x' = x + 1 \\/ (x = 1 /\\ x' = 0)", options).finding).toMatchObject({
+    expect(checkWith("x' = x + 1 \\/ (x = 1 /\\ x' = 0)", options).finding).toMatchObject({
       kind: 'temporal',
       backTo: 0,
     });

@@ -218,9 +218,9 @@ export class SpecificationCheck {
       model.actions.filter(({ at }) => !fired.has(at)).map((action) => [action.at, action] as const),
     );
     // PlusCal adds Terminating for algorithms that may end.
-    const isAdded = (name: string): boolean =>
+    const isGenerated = (name: string): boolean =>
       name === 'Terminating' && model.specification.variables.some((each) => each.name === 'pc');
-    return [...unfired.values()].filter(({ name }) => !isAdded(name)).map(({ name, at }) => ({ name, at }));
+    return [...unfired.values()].filter(({ name }) => !isGenerated(name)).map(({ name, at }) => ({ name, at }));
   }
 }
 

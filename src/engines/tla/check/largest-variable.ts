@@ -22,10 +22,10 @@ export function largestVariable(search: Search): LargeVariable | undefined {
   return size < LARGE ? undefined : { name: variables[sizes.indexOf(size)]?.name ?? '', size };
 }
 
-function largestPart(store: ValueStore, whole: number): number {
+function largestPart(store: ValueStore, root: number): number {
   let largest = 0;
   // The set grows while it is iterated.
-  const values = new Set([whole]);
+  const values = new Set([root]);
   for (const value of values) {
     if (value < FIRST_REFERENCE) continue;
     const kind = store.kindOf(value);

@@ -25,7 +25,7 @@ Next == ${next}
   return specificationOf(text, undefined, configuration);
 }
 
-/** Each definition uses the one before it twice. */
+/** Each definition uses the previous definition twice. */
 function doubling(parameter: string): string {
   const uses = Array.from({ length: 50 }, (_, n) => `D${n + 1}${parameter} == D${n}${parameter} + D${n}${parameter}`);
   return [`D0${parameter} == x`, ...uses].join('\n');
@@ -117,7 +117,7 @@ test.each([
 describe('a check that is interrupted inside evaluations and continued from its checkpoints', () => {
   const busy = '\\A a \\in 1..40, b \\in 1..40 : a + b + x[1] + x[2] > 0';
 
-  function inSlices(read: () => Specification, steps: number): { outcome: CheckOutcome; slices: number } {
+  function runInSlices(read: () => Specification, steps: number): { outcome: CheckOutcome; slices: number } {
     let saved: ByteReader | undefined;
     for (let slices = 1; ; slices++) {
       const check = new SpecificationCheck(read(), LIMITS, saved);
@@ -132,7 +132,10 @@ describe('a check that is interrupted inside evaluations and continued from its 
 
   test.each([300, 410, 530])('counts each state and step once, with %i steps a slice', (steps) => {
     const next = "\\E i \\in 1..2 : x' = [x EXCEPT ![i] = (@ + 1) % 7]";
-    const { outcome, slices } = inSlices(() => specificationWith('x = <<0, 0>>', next, { invariants: [busy] }), steps);
+    const { outcome, slices } = runInSlices(
+      () => specificationWith('x = <<0, 0>>', next, { invariants: [busy] }),
+      steps,
+    );
     expect(slices).toBeGreaterThan(2);
     // A 7 by 7 torus.
     expect(outcome).toMatchObject({ verdict: 'holds', counts: { distinct: 49, generated: 99, depth: 13 } });
@@ -142,13 +145,13 @@ describe('a check that is interrupted inside evaluations and continued from its 
     for (let bad = 1; bad < 12; bad++) {
       const options = { invariants: [`(${busy}) /\\ x[1] # ${bad}`] };
       const read = () => specificationWith('x = <<0, 0>>', "x' = <<(x[1] + 1) % 12, 0>>", options);
-      expect(inSlices(read, 130).outcome.finding?.trace).toHaveLength(bad + 1);
+      expect(runInSlices(read, 130).outcome.finding?.trace).toHaveLength(bad + 1);
     }
   });
 
   test('discards the TLCSet writes of the interrupted step', () => {
     const next = `TLCSet(1, TLCGet(1) + 1) /\\ (${busy}) /\\ x' = <<TLCGet(1) % 12, 0>>`;
-    const { outcome, slices } = inSlices(() => specificationWith('x = <<0, 0>> /\\ TLCSet(1, 0)', next), 130);
+    const { outcome, slices } = runInSlices(() => specificationWith('x = <<0, 0>> /\\ TLCSet(1, 0)', next), 130);
     expect(slices).toBeGreaterThan(2);
     expect(outcome.counts.distinct).toBe(12);
   });

@@ -111,8 +111,10 @@ function initialStates(machine: Machine, { init }: Behavior, successor: Scope, o
       if (isComplete(machine, scope)) return () => onStep(INITIAL);
       return () => failIncomplete(machine, scope, 'the initial predicate');
     }
-    const there = { ...scope, names: part.names };
-    const act = compileAction(machine, part.expression, there, ({ open }) => from(index + 1, { ...successor, open }));
+    const partScope = { ...scope, names: part.names };
+    const act = compileAction(machine, part.expression, partScope, ({ open }) =>
+      from(index + 1, { ...successor, open }),
+    );
     return withLazySlots(machine, part.lazySlots, act);
   };
   return from(0, { ...successor, open: { first: successor.current, assigned: 0n, isInitial: true } });

@@ -55,17 +55,17 @@ function post(options: Parameters<typeof configurationFromArguments>[0], view?: 
 /**
  * Each slice gets three times the budget of the previous slice, so that one eventually completes the liveness check.
  */
-function inSlices(read: () => Specification): { readonly outcome: CheckOutcome; readonly slices: number } {
+function runInSlices(read: () => Specification): { readonly outcome: CheckOutcome; readonly slices: number } {
   let bytes: Uint8Array | undefined;
   for (let slices = 1; ; slices++) {
     const partial = new SpecificationCheck(read(), LIMITS, bytes && new ByteReader(bytes));
     const outcome = partial.run(stepBudget(30 * 3 ** slices));
     if (outcome.reason === undefined) return { outcome, slices };
-    if (partial.search.hasAdvanced) bytes = saved(partial);
+    if (partial.search.hasAdvanced) bytes = saveCheckpoint(partial);
   }
 }
 
-function saved(partial: SpecificationCheck): Uint8Array {
+function saveCheckpoint(partial: SpecificationCheck): Uint8Array {
   const into = new ByteWriter(2 ** 24);
   partial.save(into);
   return into.written.slice();
@@ -77,13 +77,13 @@ function comparable({ verdict, counts, finding, neverFired }: CheckOutcome): obj
 }
 
 test.each(Object.entries(CASES))('%s', (_, options) => {
-  const { outcome, slices } = inSlices(() => post(options));
+  const { outcome, slices } = runInSlices(() => post(options));
   expect(slices).toBeGreaterThan(2);
   expect(comparable(outcome)).toEqual(comparable(check(post(options))));
 });
 
 test('resumes a search with a view that reads the level', () => {
-  const { outcome, slices } = inSlices(() => post({}, 'Look'));
+  const { outcome, slices } = runInSlices(() => post({}, 'Look'));
   expect(slices).toBeGreaterThan(2);
   expect(comparable(outcome)).toEqual(comparable(check(post({}, 'Look'))));
 });
@@ -95,7 +95,7 @@ test('a checkpoint omits the successors of a partially explored state', () => {
   const { counts, reason } = partial.run(stepBudget(1e9));
   expect(reason).toBe('state limit of 5000 reached');
   expect(counts.waiting).toBeGreaterThan(0);
-  const outcome = new SpecificationCheck(read(), LIMITS, new ByteReader(saved(partial))).run(stepBudget(1e9));
+  const outcome = new SpecificationCheck(read(), LIMITS, new ByteReader(saveCheckpoint(partial))).run(stepBudget(1e9));
   expect(comparable(outcome)).toEqual(comparable(new SpecificationCheck(read(), LIMITS).run(stepBudget(1e9))));
 });
 
@@ -103,5 +103,5 @@ test('rejects a checkpoint of a different specification', () => {
   const partial = new SpecificationCheck(post({}), LIMITS);
   partial.run(stepBudget(500));
   const other = specificationOf('---- MODULE O ----\nVARIABLE x\nInit == x = "a"\nNext == x\' = "b"\n====');
-  expect(() => new SpecificationCheck(other, LIMITS, new ByteReader(saved(partial)))).toThrow(FailureError);
+  expect(() => new SpecificationCheck(other, LIMITS, new ByteReader(saveCheckpoint(partial)))).toThrow(FailureError);
 });

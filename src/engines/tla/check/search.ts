@@ -320,11 +320,11 @@ export class Search {
   }
 
   /** Records an evaluation error or a failed assertion as a violation, which ends the search. */
-  private catchErrors(make: () => void): void {
+  private catchErrors(generate: () => void): void {
     const { store } = this.model.machine;
     const { depth } = store;
     try {
-      make();
+      generate();
     } catch (error) {
       const failure = evaluationError(error);
       store.depth = depth;

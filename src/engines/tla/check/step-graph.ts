@@ -131,8 +131,8 @@ export class StepGraph {
     const { all, search } = this;
     if (all === undefined) return search.indexOfSuccessor();
     const { machine, next } = search.model;
-    const cached = all.find(machine.slots, next);
-    return cached >= 0 ? cached : all.insert(machine.slots, next);
+    const existing = all.find(machine.slots, next);
+    return existing >= 0 ? existing : all.insert(machine.slots, next);
   }
 
   private addStep(target: number, seen: Set<number>): void {

@@ -152,8 +152,8 @@ function compileForAll(machine: Machine, expression: Quantified, scope: Scope, t
   let index = 0;
   const nextElement = (open: Scope['open']): Generate => {
     const assigned = open?.assigned;
-    const deferErrors = cached.get(assigned);
-    if (deferErrors !== undefined) return deferErrors;
+    const existing = cached.get(assigned);
+    if (existing !== undefined) return existing;
     let generate: Generate = () => false;
     let end: Generate = () => false;
     const iterate: Generate = () => {
@@ -191,10 +191,10 @@ function guard(test: Test, next: Generate): Generate {
 /** Compiles a guard. While any variable is unassigned, each witness of the guard counts as a successor. */
 function compileGuard(machine: Machine, expression: Expression, scope: Scope, then: Continue): Generate {
   if (hasSingleWitness(machine, expression, scope)) return guard(machine.compileTest(expression, scope), then(scope));
-  const ways = countWitnesses(machine, expression, scope);
+  const witnessCount = countWitnesses(machine, expression, scope);
   const next = then(scope);
   return () => {
-    const count = ways();
+    const count = witnessCount();
     if (count === 0) return false;
     const { weight } = machine;
     machine.weight = weight * count;
@@ -272,7 +272,7 @@ function assignedVariable(left: Expression, { names, open, current }: Scope): Va
 function unchanged(machine: Machine, operand: Expression, scope: Scope, then: Continue): Generate {
   let { open } = scope;
   const copied: number[] = [];
-  const cache: { readonly slot: number; readonly before: Evaluate }[] = [];
+  const assignments: { readonly slot: number; readonly before: Evaluate }[] = [];
   const tests: Test[] = [];
   for (const { expression, names } of componentsOf({ expression: operand, names: scope.names }, open)) {
     const variable = variableOf({ expression, names }, open);
@@ -291,12 +291,12 @@ function unchanged(machine: Machine, operand: Expression, scope: Scope, then: Co
     if (variable?.kind === 'variable') {
       copied.push(position);
       machine.reads.add(scope.current + position);
-    } else cache.push({ slot: open.first + position, before: machine.compileValue(expression, innerScope) });
+    } else assignments.push({ slot: open.first + position, before: machine.compileValue(expression, innerScope) });
     open = withAssigned(open, position);
   }
   let next = then({ ...scope, open });
   if (tests.length > 0) next = guard(allOf(tests), next);
-  for (const { slot, before } of cache) next = assignValue(machine, slot, before, next);
+  for (const { slot, before } of assignments) next = assignValue(machine, slot, before, next);
   return copyVariables(machine, scope, copied, next);
 }
 

@@ -1,6 +1,6 @@
 /** Built-in operators of the standard modules. All other operators are defined in TLA+ in the modules themselves. */
 import { permutationsOf, sizeOfCollection } from '../values/collections.ts';
-import { appended, concatenated, head, merged, subsequence, tail } from '../values/functions.ts';
+import { append, concatenate, head, mergeFunctions, subsequence, tail } from '../values/functions.ts';
 import { renderJson } from '../values/render-json.ts';
 import { renderValue } from '../values/render-value.ts';
 import { ValueError } from '../values/value-error.ts';
@@ -50,8 +50,8 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
   '^': arithmetic(power),
   '-.': (store, a) => store.integer(-integer(store, a)),
   '..': (store, a, b) => store.interval(integer(store, a), integer(store, b)),
-  '\\o': concatenated,
-  Append: appended,
+  '\\o': concatenate,
+  Append: append,
   Head: head,
   Tail: tail,
   SubSeq: (store, sequence, from, to) => subsequence(store, sequence, integer(store, from), integer(store, to)),
@@ -64,7 +64,7 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
     store.push(value);
     return store.functionOn(domain, 1);
   },
-  '@@': merged,
+  '@@': mergeFunctions,
   Permutations: permutationsOf,
   ToString: (store, value) => store.string(renderValue(store, value)),
   ToJson: (store, value) => store.string(renderJson(store, value)),

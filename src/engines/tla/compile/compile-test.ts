@@ -162,14 +162,14 @@ function equalityTest(machine: Machine, left: Expression, right: Expression, sco
   const { store } = machine;
   const a = machine.compileValue(left, scope);
   const b = machine.compileValue(right, scope);
-  const cached = constantValue(machine, b);
-  if (cached === undefined || !store.isKind(cached, KIND.string)) return () => areEqual(store, a(), b());
+  const constant = constantValue(machine, b);
+  if (constant === undefined || !store.isKind(constant, KIND.string)) return () => areEqual(store, a(), b());
   // Fast path for the common comparison with a string constant, as in pc[self] = "ready".
   return () => {
     const value = a();
-    if (value === cached) return true;
+    if (value === constant) return true;
     if (value >= FIRST_REFERENCE && ((store.words[value - FIRST_REFERENCE] as number) & 7) === KIND.string)
       return false;
-    return areEqual(store, value, cached);
+    return areEqual(store, value, constant);
   };
 }

@@ -82,7 +82,7 @@ function compileValueNode(machine: Machine, expression: Expression, scope: Scope
     case 'map':
       return mapValue(machine, expression, scope);
     case 'product':
-      return choices(machine, expression.sets.map(value), (count) => store.tuple(count));
+      return compileProduct(machine, expression.sets.map(value), (count) => store.tuple(count));
     case 'record-set':
       return recordSetValue(machine, expression, scope);
     case 'record':
@@ -127,7 +127,7 @@ function truthValue({ store }: Machine, test: Test): Evaluate {
   return () => (test() ? TRUE : FALSE);
 }
 
-function choices({ store }: Machine, sets: readonly Evaluate[], build: (count: number) => number): Evaluate {
+function compileProduct({ store }: Machine, sets: readonly Evaluate[], build: (count: number) => number): Evaluate {
   return () => {
     const from = sets.map((set) => set());
     return cartesianProduct(store, from, build);
@@ -167,10 +167,7 @@ function mapValue(machine: Machine, { value, binders }: ExpressionOf<'map'>, sco
   };
 }
 
-/**
- * Detects the idiom None == CHOOSE v : v
- * otin Value, which is evaluated as a model value.
- */
+/** Detects the idiom None == CHOOSE v : v \notin Value, which is evaluated as a model value. */
 function isChooseNotIn({ variables: [variable], body }: ExpressionOf<'choose'>): boolean {
   return (
     body.kind === 'binary' &&

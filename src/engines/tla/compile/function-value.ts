@@ -48,8 +48,8 @@ export function functionSetValue(
   const results = machine.compileValue(range, scope);
   return () => {
     const set = requireFinite(store, inputs());
-    const each = results();
-    const sets = Array.from({ length: store.sizeOf(set) }, () => each);
+    const rangeSet = results();
+    const sets = Array.from({ length: store.sizeOf(set) }, () => rangeSet);
     return cartesianProduct(store, sets, (count) => store.functionOn(set, count));
   };
 }
@@ -64,8 +64,8 @@ export function sortedFields<Code>(
   for (const key of keys) store.push(key);
   const domain = store.set(keys.length);
   if (store.sizeOf(domain) !== keys.length) throw new ValueError('two fields have the same name', fields[0]?.value.at);
-  const deferErrors = fields.map(({ value }) => compile(value));
-  return { domain, values: keys.map((_, index) => deferErrors[keys.indexOf(store.item(domain, index))] as Code) };
+  const compiled = fields.map(({ value }) => compile(value));
+  return { domain, values: keys.map((_, index) => compiled[keys.indexOf(store.item(domain, index))] as Code) };
 }
 
 export function recordValue(machine: Machine, { fields }: ExpressionOf<'record'>, scope: Scope): Evaluate {
@@ -114,21 +114,21 @@ export interface DefinedFunction {
 
 /** The definition f[x \in S] == e that a name refers to. */
 export function definedFunction(expression: Expression, scope: Scope): DefinedFunction | undefined {
-  let each = expression;
+  let current = expression;
   let names = scope.names;
-  while (each.kind === 'name') {
-    const { to }: Name = each;
-    const [argument]: Name['arguments'] = each.arguments;
+  while (current.kind === 'name') {
+    const { to }: Name = current;
+    const [argument]: Name['arguments'] = current.arguments;
     if (argument !== undefined) {
       if (to?.kind !== 'instance-variable' || scope.open?.abstract?.has(to) === true) return undefined;
-      each = argument;
+      current = argument;
       continue;
     }
     const binding = to === undefined ? undefined : lookUp(names, to);
     if (to?.kind === 'definition' && to.body.kind === 'function')
       return { definition: to, names: binding === undefined || binding.kind === 'slot' ? undefined : binding.names };
     if (binding?.kind !== 'expression') return undefined;
-    each = binding.expression;
+    current = binding.expression;
     names = binding.names;
   }
   return undefined;

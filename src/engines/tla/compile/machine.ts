@@ -67,7 +67,7 @@ export interface CachedCode<Code> {
   readonly next: number;
   readonly code: Code;
   readonly reads: ReadonlySet<number>;
-  /** Its share of `Machine.expandedSize` at each use. */
+  /** The amount that each use of this code adds to `Machine.expandedSize`. */
   readonly size: number;
 }
 
@@ -285,9 +285,9 @@ export function compileCached<Result>(
   const sizeBefore = machine.expandedSize;
   const { code, reads } = machine.trackReads(compile);
   const abstract = new Set(open?.abstract?.values());
-  const isOfOpenState = (read: number): boolean =>
+  const isOpenStateSlot = (read: number): boolean =>
     open !== undefined && ((read >= open.first && read < open.first + machine.variables.length) || abstract.has(read));
-  if ([...reads].some((read) => (read < 0 && read !== FAILED) || isOfOpenState(read))) return undefined;
+  if ([...reads].some((read) => (read < 0 && read !== FAILED) || isOpenStateSlot(read))) return undefined;
   const size = machine.expandedSize - sizeBefore;
   if (size <= UNMETERED_SIZE_MAX || reads.size === 0) {
     cache.push({ current, next, code, reads, size: reads.size === 0 ? 1 : size });

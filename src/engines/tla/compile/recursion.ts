@@ -160,7 +160,7 @@ function compileCall(machine: Machine, instance: RecursiveInstance, values: read
     for (let index = 0; index < parameters.length; index++)
       slots[parameters[index] as number] = store.stack[depth + index] as number;
     let result: number;
-    // Inline instead of `locating`, which would add a stack frame to every recursive call.
+    // Inline instead of `withLocation`, which would add a stack frame to every recursive call.
     try {
       result = (instance.body as Evaluate)();
     } catch (error) {

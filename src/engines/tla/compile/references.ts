@@ -289,11 +289,11 @@ function readVariable(machine: Machine, name: string, position: number, scope: S
   }
   if (open?.first === current && !isAssigned(open, position)) {
     machine.reads.add(UNASSIGNED);
-    const [next, assignment] = open.isInitial === true ? [name, `${name} = …`] : [`${name}'`, `${name}' = …`];
+    const next = open.isInitial === true ? name : `${name}'`;
     const element = open.isInitial === true ? '' : `; for one element, ${name}' = [${name} EXCEPT ![i] = …]`;
     return () => {
       const message = `${next} is used before it has a value`;
-      throw new ValueError(message, undefined, `Assign it first with ${assignment}${element}.`);
+      throw new ValueError(message, undefined, `Assign it first with ${next} = …${element}.`);
     };
   }
   return readSlot(machine, current + position);

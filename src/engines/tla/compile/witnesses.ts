@@ -15,19 +15,19 @@ type Count = () => number;
 
 /** Whether the expression has at most one witness. */
 export function hasSingleWitness(machine: Machine, expression: Expression, scope: Scope): boolean {
-  const isPlain = (each: Expression): boolean => hasSingleWitness(machine, each, scope);
+  const isSingle = (each: Expression): boolean => hasSingleWitness(machine, each, scope);
   switch (expression.kind) {
     case 'and':
-      return expression.items.every(isPlain);
+      return expression.items.every(isSingle);
     case 'or':
     case 'quantified':
     case 'case':
     case 'let':
       return false;
     case 'if':
-      return isPlain(expression.whenTrue) && isPlain(expression.whenFalse);
+      return isSingle(expression.whenTrue) && isSingle(expression.whenFalse);
     case 'binary':
-      return expression.operator !== '=>' || isPlain(expression.right);
+      return expression.operator !== '=>' || isSingle(expression.right);
     case 'apply':
       return appliedFunction(expression, scope) === undefined;
     case 'name': {

@@ -106,8 +106,8 @@ describe.each(range(1, 4))('seed %i', (seed) => {
     for (const _ of range(1, CASES_PER_SEED)) {
       const action = randomNext(rng);
       const edges = STATES.flatMap((from) => successorsOf(action, from).map((to) => ({ from, to })));
-      const sources = (isWanted: (edge: { from: number; to: number }) => boolean): string =>
-        setText(edges.filter(isWanted).map(({ from }) => from));
+      const sources = (predicate: (edge: { from: number; to: number }) => boolean): string =>
+        setText(edges.filter(predicate).map(({ from }) => from));
       const text = modelWith(
         'Init == x \\in 0 .. 2 /\\ y \\in 0 .. 1 /\\ z \\in 0 .. 1',
         "Next == x' \\in 0 .. 2 /\\ y' \\in 0 .. 1 /\\ z' \\in 0 .. 1",

@@ -26,15 +26,15 @@ function* randomModels(name: string, count: number) {
       `Spec == Init /\\ [][Next]_vars /\\ ${fairness.text}`,
       ...properties.map((property, index) => `P${index} == <>(${property.text})`),
     );
-    const holdsLater = (index: number, lasso: Parameters<typeof satisfies>[0]): boolean =>
+    const holdsEventually = (index: number, lasso: Parameters<typeof satisfies>[0]): boolean =>
       properties[index]!.truth(lasso, {}).includes(true);
-    yield { rng, graph, fairness, text, holdsLater };
+    yield { rng, graph, fairness, text, holdsEventually };
   }
 }
 
 test.each(['', 'VIEW vars', 'CONSTRAINT'])('every liveness property has its own status under "%s"', async (option) => {
   const statuses = new Set<string>();
-  for (const { rng, graph, fairness, text, holdsLater } of randomModels(option, 40)) {
+  for (const { rng, graph, fairness, text, holdsEventually } of randomModels(option, 40)) {
     const excluded =
       option === 'CONSTRAINT'
         ? pick(
@@ -48,7 +48,7 @@ test.each(['', 'VIEW vars', 'CONSTRAINT'])('every liveness property has its own 
     const fair = lassosOf(graph, 7).filter((lasso) => !lasso.states.includes(excluded) && satisfies(lasso, fairness));
     const expected = range(0, 2).map((index) => {
       if (fair.length === 0) return 'unknown';
-      return fair.every((lasso) => holdsLater(index, lasso)) ? 'holds' : 'violated';
+      return fair.every((lasso) => holdsEventually(index, lasso)) ? 'holds' : 'violated';
     });
     expect(
       properties.map(({ status }) => status),

@@ -167,7 +167,7 @@ test.each([
   expect(states?.distinct).toBe(Number(last) + 1);
 });
 
-test('a step is named after the one action that its guard is conjoined with', async () => {
+test('a step is named after the only action that is conjoined with its guard', async () => {
   const text = moduleOf(
     'VARIABLE x',
     'Init == x = 0',

@@ -17,7 +17,7 @@ import { pick, range } from './testdata/random-choice.ts';
 
 const NAMES = { n: 'int', m: 'int', s: 'set of int', q: 'sequence', f: 'function' } as const;
 
-/** States share values, as real ones do, so that stale cache entries would show. */
+/** States share values, as in real models, so that stale cache entries are exposed. */
 const STATES = product<Value>([
   [0, 2],
   [1, -1],

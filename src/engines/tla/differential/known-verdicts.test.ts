@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { checkModule, moduleOf } from './testdata/check-module.ts';
 
-const flipping = (spec: string): string =>
+const flipModule = (spec: string): string =>
   moduleOf(
     'VARIABLE x',
     'Init == x = 0',
@@ -12,7 +12,7 @@ const flipping = (spec: string): string =>
     `Spec == Init /\\ ${spec}`,
   );
 
-const FAIR_FLIP = flipping('[][Flip \\/ Leave]_x /\\ WF_x(Flip)');
+const FAIR_FLIP = flipModule('[][Flip \\/ Leave]_x /\\ WF_x(Flip)');
 
 test.each([
   ['~<>(x = 1)', 'violated'],
@@ -38,7 +38,7 @@ test.each([
 });
 
 test('a fair cycle is found inside a component that violates strong fairness as a whole', async () => {
-  const text = flipping('[][Flip \\/ Detour \\/ Leave]_x /\\ WF_x(Flip \\/ Detour \\/ Leave) /\\ SF_x(Leave)');
+  const text = flipModule('[][Flip \\/ Detour \\/ Leave]_x /\\ WF_x(Flip \\/ Detour \\/ Leave) /\\ SF_x(Leave)');
   const { verdict, counterexample } = await checkModule(text, { properties: ['<>(x = 2)'] });
   expect(verdict).toBe('violated');
   const loop = counterexample!.steps.slice(counterexample!.loop_from).map(({ changes }) => changes.x);
@@ -46,6 +46,6 @@ test('a fair cycle is found inside a component that violates strong fairness as 
 });
 
 test('a temporal conjunct of the specification is assumed', async () => {
-  const text = flipping('[][Flip \\/ Leave]_x /\\ <>(x = 2)');
+  const text = flipModule('[][Flip \\/ Leave]_x /\\ <>(x = 2)');
   expect(await checkModule(text, { properties: ['<>(x = 2)'] })).toMatchObject({ verdict: 'holds' });
 });

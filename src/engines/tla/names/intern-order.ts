@@ -18,10 +18,10 @@ export function computeInternOrder(
   root: string,
   texts: ReadonlyMap<string, readonly Token[]>,
 ): readonly string[] {
-  const existing = new Map<string, Words>();
+  const cache = new Map<string, Words>();
   const wordsOf = (name: string): Words => {
-    const words = existing.get(name) ?? STANDARD_WORDS.get(name) ?? wordsIn(texts.get(name) ?? []);
-    existing.set(name, words);
+    const words = cache.get(name) ?? STANDARD_WORDS.get(name) ?? wordsIn(texts.get(name) ?? []);
+    cache.set(name, words);
     return words;
   };
   const settings = configuration.flatMap((token, index) =>
@@ -39,14 +39,16 @@ function wordOf({ type, text }: Token): string {
 }
 
 function wordsIn(tokens: readonly Token[]): Words {
-  const own = new Set(tokens.flatMap(({ text }, index) => (text === 'MODULE' ? [tokens[index + 1]?.text ?? ''] : [])));
-  const named = (keyword: string): string[] =>
+  const localModules = new Set(
+    tokens.flatMap(({ text }, index) => (text === 'MODULE' ? [tokens[index + 1]?.text ?? ''] : [])),
+  );
+  const importsAfter = (keyword: string): string[] =>
     tokens
       .flatMap(({ text }, index) => (text === keyword ? moduleNamesFrom(tokens, index + 1) : []))
-      .filter((name) => !own.has(name));
+      .filter((name) => !localModules.has(name));
   return {
-    extends: named('EXTENDS'),
-    instances: named('INSTANCE'),
+    extends: importsAfter('EXTENDS'),
+    instances: importsAfter('INSTANCE'),
     names: tokens.flatMap((token) => (token.type === 'identifier' ? [token.text] : [])),
     strings: tokens.flatMap((token) => (token.type === 'string' ? [wordOf(token)] : [])),
   };

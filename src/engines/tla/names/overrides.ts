@@ -205,15 +205,15 @@ function declarationOf(name: string, value: Expression): Declaration {
 }
 
 function missingValues({ at, name, arity }: Constant, all: readonly Constant[]): Problem {
-  const isOne = all.length === 1;
-  const message = isOne
+  const isSingle = all.length === 1;
+  const message = isSingle
     ? `the constant ${name} has no value`
     : `the constants ${all.map((each) => each.name).join(', ')} have no value`;
   if (arity > 0) return { at, message, expected: `${name} <- a definition` };
   return {
     at,
     message,
-    expected: `a value for ${isOne ? 'it' : 'each'}, such as ${name} = 3`,
+    expected: `a value for ${isSingle ? 'it' : 'each'}, such as ${name} = 3`,
     nextStep: `Pass it as constants={"${name}":"3"}, on the command line as --constant ${name}=3, or in a configuration.`,
   };
 }

@@ -122,9 +122,9 @@ function resolveSubstitutions(
   for (const declared of module.declared) {
     if (values.has(declared)) continue;
     const { name } = declared;
-    const same = context.scope.find(name);
-    if (same !== undefined && same.kind !== 'instance') {
-      values.set(declared, { kind: 'name', at, name, arguments: [], path: [], to: same });
+    const implicit = context.scope.find(name);
+    if (implicit !== undefined && implicit.kind !== 'instance') {
+      values.set(declared, { kind: 'name', at, name, arguments: [], path: [], to: implicit });
     } else {
       context.problems.push({
         at,

@@ -41,10 +41,10 @@ export function resolveName(context: ResolverContext, name: Name, limit: number)
     for (const each of supplied) context.resolveExpression(each, TEMPORAL);
     return CONSTANT;
   }
-  const own = recordUse(context, name, to, limit);
+  const ownLevel = recordUse(context, name, to, limit);
   const levels = supplied.map((each, index) => resolveArgumentAt(context, to, each, index, limit));
   if (to.kind === 'definition' && context.instances.originals.has(to)) rejectCapturedAction(context, to, supplied);
-  return Math.max(own, ...levels);
+  return Math.max(ownLevel, ...levels);
 }
 
 /**

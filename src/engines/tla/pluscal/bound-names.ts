@@ -1,4 +1,4 @@
-/** The names that statements bind: with `with`, or in their expressions. */
+/** The names that statements bind, in `with` statements or in expressions. */
 import { childrenOf } from '../syntax/children.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import { allStatements, type Statement } from './algorithm.ts';

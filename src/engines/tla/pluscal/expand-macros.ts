@@ -41,8 +41,8 @@ export function expandMacros(algorithm: Algorithm): Algorithm {
 
 /** Renames the parameters that a called macro binds too, so that an argument is not substituted for the bound name. */
 function withoutCapture({ macros }: Expansion, macro: Macro): Macro {
-  const own = boundNames(macro.body);
-  const rebound = macro.parameters.find((name) => own.has(name));
+  const boundInBody = boundNames(macro.body);
+  const rebound = macro.parameters.find((name) => boundInBody.has(name));
   if (rebound !== undefined)
     throw new ProblemError({
       at: macro.at,

@@ -5,7 +5,7 @@ import { type Statement, type Target, withInnerBodies } from './algorithm.ts';
 
 const WITH_EXPRESSIONS = ['condition', 'value', 'variables', 'arguments', 'targets'];
 
-/** `changeTarget` gets the targets of assignments after their expressions were changed. */
+/** `changeTarget` receives each assignment target after its expressions have been mapped. */
 export function mapExpressions(
   statements: readonly Statement[],
   change: (expression: Expression) => Expression,

@@ -143,7 +143,7 @@ function jump(at: Span, label: string): Statement {
 }
 
 /** A field of the frame on top of the stack. */
-function saved(at: Span, name: string): Expression {
+function savedField(at: Span, name: string): Expression {
   return { kind: 'field', at, record: nameNode(at, 'Head', [nameNode(at, OWN_STACK)]), name };
 }
 
@@ -151,8 +151,8 @@ function returnFrom({ inside }: SplitContext, at: Span): Statement[] {
   if (inside === undefined) return failOutsideProcedure(at);
   const variables = [...inside.variables, ...inside.parameters];
   return [
-    assign(at, { name: 'pc', value: saved(at, 'pc') }),
-    ...variables.map(({ name }) => assign(at, { name, value: saved(at, name) })),
+    assign(at, { name: 'pc', value: savedField(at, 'pc') }),
+    ...variables.map(({ name }) => assign(at, { name, value: savedField(at, name) })),
     assign(at, { name: 'stack', value: nameNode(at, 'Tail', [nameNode(at, OWN_STACK)]) }),
   ];
 }
@@ -185,9 +185,9 @@ function call(context: SplitContext, statement: StatementOf<'call'>, following: 
   const frames = nameNode(at, OWN_STACK);
   const restored =
     isTail && inside !== undefined && inside !== procedure
-      ? restoredByTailCall(algorithm, inside).map(({ name }) => ({ name, value: saved(at, name) }))
+      ? restoredByTailCall(algorithm, inside).map(({ name }) => ({ name, value: savedField(at, name) }))
       : [];
-  const returnLabel = isTail ? saved(at, 'pc') : text(at, next?.kind === 'goto' ? next.target : following);
+  const returnLabel = isTail ? savedField(at, 'pc') : text(at, next?.kind === 'goto' ? next.target : following);
   const below = isTail ? nameNode(at, 'Tail', [frames]) : frames;
   const frame: Expression = { kind: 'tuple', at, items: [frameOf(at, procedure, returnLabel)] };
   // A self tail call reuses the current frame.
@@ -210,8 +210,8 @@ function call(context: SplitContext, statement: StatementOf<'call'>, following: 
 function restoredByTailCall({ procedures }: Algorithm, caller: Procedure): readonly VariableDeclaration[] {
   const callsIn = (name: string): StatementOf<'call'>[] =>
     allStatements(procedures.find((each) => each.name === name)?.body ?? []).filter((each) => each.kind === 'call');
-  const awaited = callsIn(caller.name).filter(({ next }) => next?.kind !== 'return');
-  const reached = new Set(awaited.map(({ procedure }) => procedure));
+  const nonTailCalls = callsIn(caller.name).filter(({ next }) => next?.kind !== 'return');
+  const reached = new Set(nonTailCalls.map(({ procedure }) => procedure));
   for (const name of reached) for (const { procedure } of callsIn(name)) reached.add(procedure);
   return reached.has(caller.name) ? [...caller.variables, ...caller.parameters] : caller.variables;
 }

@@ -222,11 +222,11 @@ function nextAction(translation: Translation, isInfiniteLoop: boolean): Expressi
     return anyOf(at, [...names.map((name) => nameNode(at, name)), ...ending]);
   }
   const called = procedures.map(({ name }) => use(name));
-  const some = (set: Expression, body: Expression): Expression => quantifiedSelf(at, '\\E', set, body);
+  const existsSelf = (set: Expression, body: Expression): Expression => quantifiedSelf(at, '\\E', set, body);
   return anyOf(at, [
     ...processes.filter(({ isSet }) => !isSet).map(({ name }) => nameNode(at, name)),
-    ...(called.length === 0 ? [] : [some(nameNode(at, 'ProcSet'), anyOf(at, called))]),
-    ...processes.filter(({ isSet }) => isSet).map(({ name, identity }) => some(identity, use(name))),
+    ...(called.length === 0 ? [] : [existsSelf(nameNode(at, 'ProcSet'), anyOf(at, called))]),
+    ...processes.filter(({ isSet }) => isSet).map(({ name, identity }) => existsSelf(identity, use(name))),
     ...ending,
   ]);
 }
@@ -236,8 +236,8 @@ function allDone({ at, isMultiprocess }: Translation): Expression {
   const pc = nameNode(at, 'pc');
   const done = text(at, 'Done');
   if (!isMultiprocess) return equal(at, pc, done);
-  const own: Expression = { kind: 'apply', at, function: pc, arguments: [nameNode(at, 'self')] };
-  return quantifiedSelf(at, '\\A', nameNode(at, 'ProcSet'), equal(at, own, done));
+  const processPc: Expression = { kind: 'apply', at, function: pc, arguments: [nameNode(at, 'self')] };
+  return quantifiedSelf(at, '\\A', nameNode(at, 'ProcSet'), equal(at, processPc, done));
 }
 
 /** The stuttering step that keeps a terminated algorithm from being reported as a deadlock. */
@@ -308,7 +308,8 @@ function fairProcess(translation: Translation, process: Process): Expression {
   const called = new Set(callsIn(body));
   // Transitive closure: the set grows while it is iterated.
   for (const each of called) {
-    for (const inner of callsIn(algorithm.procedures.find((one) => one.name === each)?.body ?? [])) called.add(inner);
+    for (const inner of callsIn(algorithm.procedures.find((procedure) => procedure.name === each)?.body ?? []))
+      called.add(inner);
   }
   const items = [
     ...fairBody(translation, name, body, self, isSet ? [self] : [], fairness === 'strong'),
@@ -331,15 +332,15 @@ function fairBody(
 ): Expression[] {
   const { at } = translation;
   const action = nameNode(at, name, args);
-  const left = labelsWith(body, '-').map((label) => text(at, label));
-  const [only] = left;
+  const excluded = labelsWith(body, '-').map((label) => text(at, label));
+  const [only] = excluded;
   const pc: Expression = { kind: 'apply', at, function: nameNode(at, 'pc'), arguments: [self] };
   const isElsewhere: Expression =
-    left.length === 1 && only !== undefined
+    excluded.length === 1 && only !== undefined
       ? { kind: 'binary', at, operator: '#', left: pc, right: only }
-      : { kind: 'binary', at, operator: '\\notin', left: pc, right: { kind: 'set', at, items: left } };
+      : { kind: 'binary', at, operator: '\\notin', left: pc, right: { kind: 'set', at, items: excluded } };
   return [
-    fair(translation, left.length === 0 ? action : junction(at, 'and', [isElsewhere, action]), strong),
+    fair(translation, excluded.length === 0 ? action : junction(at, 'and', [isElsewhere, action]), strong),
     ...(strong ? [] : labelsWith(body, '+').map((label) => fair(translation, nameNode(at, label, args), true))),
   ];
 }

@@ -163,8 +163,9 @@ function normalize(expression: Expression): object {
       return expression.operator === 'UNCHANGED' ? { unchanged: variablesIn(expression.operand) } : expression;
     case 'binary': {
       const { operator, left, right } = expression;
-      const isKept = operator === '=' && left.kind === 'unary' && left.operator === "'" && right.kind === 'name';
-      const name = isKept && left.operand.kind === 'name' ? left.operand.name : undefined;
+      const isPrimedEquality =
+        operator === '=' && left.kind === 'unary' && left.operator === "'" && right.kind === 'name';
+      const name = isPrimedEquality && left.operand.kind === 'name' ? left.operand.name : undefined;
       return name !== undefined && right.kind === 'name' && right.name === name ? { unchanged: [name] } : expression;
     }
     default:

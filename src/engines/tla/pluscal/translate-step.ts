@@ -45,19 +45,19 @@ function translateAll(context: Context, body: readonly Statement[], before: Read
 function translate(context: Context, statement: Statement, before: ReadonlySet<string>): TranslatedBlock {
   const { at } = statement;
   const translateExpression = (expression: Expression): Expression => expressionInStep(context, expression, before);
-  const one = (item: Expression): TranslatedBlock => ({ items: [item], changed: before });
+  const single = (item: Expression): TranslatedBlock => ({ items: [item], changed: before });
   switch (statement.kind) {
     case 'assign':
       return translateAssignment(context, statement, before);
     case 'await':
-      return one(translateExpression(statement.condition));
+      return single(translateExpression(statement.condition));
     case 'assert': {
       const { line, column } = positionOf(at);
       const value = `Failure of assertion at line ${line}, column ${column}.`;
-      return one(nameNode(at, 'Assert', [translateExpression(statement.condition), text(at, value)]));
+      return single(nameNode(at, 'Assert', [translateExpression(statement.condition), text(at, value)]));
     }
     case 'print':
-      return one(nameNode(at, 'PrintT', [translateExpression(statement.value)]));
+      return single(nameNode(at, 'PrintT', [translateExpression(statement.value)]));
     case 'if': {
       const { items, changed } = translateBranches(context, at, [statement.whenTrue, statement.whenFalse], before);
       const [whenTrue, whenFalse] = items as [Expression, Expression];
@@ -73,7 +73,7 @@ function translate(context: Context, statement: Statement, before: ReadonlySet<s
     case 'with':
       return translateWith(context, statement, before);
     default:
-      return one({ kind: 'boolean', at, value: true });
+      return single({ kind: 'boolean', at, value: true });
   }
 }
 
@@ -150,7 +150,7 @@ function compileAssignment(
   return equal(at, next, { kind: 'except', at, function: variable, updates });
 }
 
-/** x' = x, or UNCHANGED for several. */
+/** x' = x for one variable, or UNCHANGED for several. */
 function unchanged(at: Span, names: readonly string[]): Expression[] {
   const variables = names.map((name) => nameNode(at, name));
   const [first] = variables;

@@ -34,7 +34,7 @@ export function expressionInStep(context: Context, expression: Expression, chang
     if (name === OWN_STACK) return variableNode(context, 'stack', at, false);
     if (!context.variables.includes(name)) return undefined;
     // An explicit pc or stack in the algorithm refers to the function over all processes.
-    const isComplete = name === 'pc' || name === 'stack';
-    return variableNode(isComplete ? { ...context, perProcess: NONE } : context, name, at, changed.has(name));
+    const isUnindexed = name === 'pc' || name === 'stack';
+    return variableNode(isUnindexed ? { ...context, perProcess: NONE } : context, name, at, changed.has(name));
   });
 }

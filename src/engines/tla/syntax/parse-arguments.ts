@@ -12,9 +12,9 @@ export function parseArguments(reader: ExpressionReader): Expression[] {
 /** An expression, or a bare operator as in Fold(+, 0, S). */
 export function parseArgument(reader: ExpressionReader): Expression {
   const isOperator = reader.type === 'symbol' && INFIX.has(reader.text) && reader.peek(1) !== '(';
-  // These also begin an expression.
-  const isOpen = ['-', '/\\', '\\/'].includes(reader.text) && ![',', ')'].includes(reader.peek(1));
-  if (!isOperator || isOpen) return reader.expression();
+  // These operators can also begin an expression.
+  const startsExpression = ['-', '/\\', '\\/'].includes(reader.text) && ![',', ')'].includes(reader.peek(1));
+  if (!isOperator || startsExpression) return reader.expression();
   return parseBareOperator(reader);
 }
 

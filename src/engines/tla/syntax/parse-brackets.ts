@@ -110,7 +110,7 @@ function parseFields(reader: ExpressionReader, separator: '|->' | ':'): FieldVal
 }
 
 /** [f EXCEPT ![a].b = e, ![c] = d]. The next token is EXCEPT. */
-function parseExcept(reader: ExpressionReader, changed: Expression, open: Token): Expression {
+function parseExcept(reader: ExpressionReader, target: Expression, open: Token): Expression {
   reader.take();
   const updates = reader.list((): Update => {
     const { start } = reader.expect('!', '"!" and the path to update, as in ![key] = value');
@@ -121,7 +121,7 @@ function parseExcept(reader: ExpressionReader, changed: Expression, open: Token)
     return { at: reader.spanFrom(start), path, value };
   });
   reader.close(']', open);
-  return { kind: 'except', at: reader.spanFrom(open.start), function: changed, updates };
+  return { kind: 'except', at: reader.spanFrom(open.start), function: target, updates };
 }
 
 /** [a, b].c: the path to update in a function or a record. */

@@ -221,7 +221,7 @@ interface Fields {
     arms: readonly { readonly condition: Expression; readonly value: Expression }[];
     other: Expression | undefined;
   };
-  /** Name resolution appends used INSTANCE imports to `definitions`, and alone reads `instances` and `recursive`. */
+  /** Name resolution appends used INSTANCE imports to `definitions`. Only it reads `instances` and `recursive`. */
   let: {
     definitions: Definition[];
     instances: readonly Instance[];

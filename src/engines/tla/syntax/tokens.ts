@@ -145,8 +145,8 @@ function symbolOrString(source: Source, start: number, column: number): Token {
     if (spelling === '----' || spelling === '====') while (text.charCodeAt(end) === code) end += 1;
     return { type: 'symbol', text: symbol.text, start, end, column };
   }
-  const known = SHORT_SYMBOLS[code]?.text ?? String.fromCodePoint(text.codePointAt(start) ?? 0);
-  return { type: 'symbol', text: known, start, end: start + 1, column };
+  const symbolText = SHORT_SYMBOLS[code]?.text ?? String.fromCodePoint(text.codePointAt(start) ?? 0);
+  return { type: 'symbol', text: symbolText, start, end: start + 1, column };
 }
 
 function string(source: Source, start: number, column: number): Token {

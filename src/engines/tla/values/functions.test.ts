@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { concatenated } from './functions.ts';
+import { concatenate } from './functions.ts';
 import { sortOperands } from './order.ts';
 import { ValueStore } from './value-store.ts';
 
@@ -9,6 +9,6 @@ test('an oversized concatenation is an evaluation error and is never built', () 
   // Storing a string of this length would take seconds.
   vi.spyOn(store, 'nameOf').mockReturnValue('x'.repeat(2 ** 27 + 1));
   const build = vi.spyOn(store, 'string').mockReturnValue(half);
-  expect(() => concatenated(store, half, half)).toThrow('too long');
+  expect(() => concatenate(store, half, half)).toThrow('too long');
   expect(build).not.toHaveBeenCalled();
 });

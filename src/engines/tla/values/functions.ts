@@ -56,7 +56,7 @@ export function domainOf(store: ValueStore, value: number): number {
 }
 
 /** f @@ g: f takes precedence where the domains overlap. */
-export function merged(store: ValueStore, f: number, g: number): number {
+export function mergeFunctions(store: ValueStore, f: number, g: number): number {
   requireFunction(store, f);
   requireFunction(store, g);
   const from = store.depth;
@@ -72,7 +72,7 @@ export function merged(store: ValueStore, f: number, g: number): number {
   return store.functionOn(domain, size);
 }
 
-export function concatenated(store: ValueStore, a: number, b: number): number {
+export function concatenate(store: ValueStore, a: number, b: number): number {
   if (store.isKind(a, KIND.string) && store.isKind(b, KIND.string)) {
     const length = store.nameOf(a).length + store.nameOf(b).length;
     if (length > STRING_LENGTH_MAX) throw new ValueError(`a string of ${length} characters is too long`);
@@ -84,7 +84,7 @@ export function concatenated(store: ValueStore, a: number, b: number): number {
   return store.tuple(store.sizeOf(a) + store.sizeOf(b));
 }
 
-export function appended(store: ValueStore, sequence: number, item: number): number {
+export function append(store: ValueStore, sequence: number, item: number): number {
   requireSequence(store, sequence);
   store.pushItems(sequence, 0, store.sizeOf(sequence));
   store.push(item);

@@ -10,7 +10,7 @@ import { ValueError } from './value-error.ts';
 import { FIRST_REFERENCE, KIND, type ValueStore } from './value-store.ts';
 
 /** Up to this length, operands are sorted by insertion. */
-const SHORT = 24;
+const INSERTION_SORT_MAX = 24;
 
 export function areEqual(store: ValueStore, a: number, b: number): boolean {
   if (a === b) return true;
@@ -142,8 +142,8 @@ function compareModelValues(store: ValueStore, a: number, b: number): number {
 function requireSameModelType(store: ValueStore, a: number, b: number): void {
   const typeA = modelTypeOf(store, a);
   const typeB = modelTypeOf(store, b);
-  const isFree = (typeA === -1 && store.isKind(a, KIND.model)) || (typeB === -1 && store.isKind(b, KIND.model));
-  if (typeA !== typeB && !isFree) failIncomparable(store, a, b);
+  const isUntyped = (typeA === -1 && store.isKind(a, KIND.model)) || (typeB === -1 && store.isKind(b, KIND.model));
+  if (typeA !== typeB && !isUntyped) failIncomparable(store, a, b);
 }
 
 function modelTypeOf(store: ValueStore, value: number): number {
@@ -180,7 +180,7 @@ export function describeKind(store: ValueStore, value: number): string {
 /** Sorts the operands from stack index `from` upward, and removes duplicates. */
 export function sortOperands(store: ValueStore, from: number): void {
   const { stack, depth } = store;
-  if (depth - from > SHORT) sortMany(store, from);
+  if (depth - from > INSERTION_SORT_MAX) sortMany(store, from);
   else
     for (let index = from + 1; index < depth; index++) {
       const value = stack[index] as number;

@@ -6,7 +6,7 @@ import { KIND, type ValueStore } from './value-store.ts';
 
 export function renderJson(store: ValueStore, value: number): string {
   if (store.isInteger(value)) return String(store.integerOf(value));
-  const all = (text: (index: number) => string): string => {
+  const joinItems = (text: (index: number) => string): string => {
     const parts: string[] = [];
     for (let index = 0, length = 0; index < store.sizeOf(value); index++) {
       const part = text(index);
@@ -25,12 +25,12 @@ export function renderJson(store: ValueStore, value: number): string {
     case KIND.function: {
       const key = (argument: number): string =>
         store.isKind(argument, KIND.string) ? store.nameOf(argument) : renderValue(store, argument);
-      return `{${all((index) => `${JSON.stringify(key(argumentAt(store, value, index)))}:${renderJson(store, partAt(store, value, index))}`)}}`;
+      return `{${joinItems((index) => `${JSON.stringify(key(argumentAt(store, value, index)))}:${renderJson(store, partAt(store, value, index))}`)}}`;
     }
     case KIND.tuple:
-      return `[${all((index) => renderJson(store, store.item(value, index)))}]`;
+      return `[${joinItems((index) => renderJson(store, store.item(value, index)))}]`;
     default:
       requireFinite(store, value);
-      return `[${all((index) => renderJson(store, store.item(value, index)))}]`;
+      return `[${joinItems((index) => renderJson(store, store.item(value, index)))}]`;
   }
 }

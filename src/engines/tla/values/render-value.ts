@@ -38,7 +38,7 @@ function render(store: ValueStore, value: number, lengthMax: number): string {
 }
 
 function renderItems(store: ValueStore, value: number, lengthMax: number): string {
-  return joined(store, store.sizeOf(value), ', ', lengthMax, (index) =>
+  return joinTruncated(store, store.sizeOf(value), ', ', lengthMax, (index) =>
     render(store, store.item(value, index), lengthMax),
   );
 }
@@ -49,10 +49,10 @@ function renderFunction(store: ValueStore, value: number, lengthMax: number): st
   const valueAt = (index: number): string => render(store, store.item(value, index + 1), lengthMax);
   if (areFieldNames(store, domain)) {
     const field = (index: number): string => `${store.nameOf(store.item(domain, index))} |-> ${valueAt(index)}`;
-    return `[${joined(store, size, ', ', lengthMax, field)}]`;
+    return `[${joinTruncated(store, size, ', ', lengthMax, field)}]`;
   }
   const pair = (index: number): string => `${render(store, store.item(domain, index), lengthMax)} :> ${valueAt(index)}`;
-  return `(${joined(store, size, ' @@ ', lengthMax, pair)})`;
+  return `(${joinTruncated(store, size, ' @@ ', lengthMax, pair)})`;
 }
 
 /** Record syntax needs identifiers: [1 |-> 0] is not TLA+, and would read as if the key were a number. */
@@ -69,13 +69,13 @@ function isFieldName(name: string): boolean {
 }
 
 function renderInfinite(store: ValueStore, value: number): string {
-  const which = store.item(value, 0);
-  return which === INFINITE.sequences
+  const tag = store.item(value, 0);
+  return tag === INFINITE.sequences
     ? `Seq(${renderValue(store, store.item(value, 1))})`
-    : (INFINITE_NAMES[which] as string);
+    : (INFINITE_NAMES[tag] as string);
 }
 
-function joined(
+function joinTruncated(
   store: ValueStore,
   size: number,
   separator: string,

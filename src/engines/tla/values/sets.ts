@@ -5,7 +5,7 @@ import { ValueError } from './value-error.ts';
 import { FIRST_REFERENCE, INFINITE, KIND, type ValueStore } from './value-store.ts';
 
 /** Sets up to this size are searched linearly, since comparing references is cheap. */
-const SHORT = 32;
+const LINEAR_SEARCH_MAX = 32;
 /** Larger sets are not enumerated, because the resulting states could never be explored. */
 export const ENUMERATION_MAX = 4_000_000;
 
@@ -14,7 +14,7 @@ export function indexIn(store: ValueStore, set: number, value: number): number {
   const size = store.sizeOf(set);
   const { words } = store;
   const first = set - FIRST_REFERENCE + 1;
-  if (size <= SHORT) {
+  if (size <= LINEAR_SEARCH_MAX) {
     for (let index = 0; index < size; index++) if (words[first + index] === value) return index;
     return -1;
   }
@@ -42,8 +42,8 @@ export function isMember(store: ValueStore, value: number, set: number): boolean
 
 function isInInfinite(store: ValueStore, value: number, set: number): boolean {
   if (!store.isKind(set, KIND.infinite)) failNotASet(store, set);
-  const which = store.item(set, 0);
-  switch (which) {
+  const tag = store.item(set, 0);
+  switch (tag) {
     case INFINITE.anything:
       return true;
     case INFINITE.strings:
@@ -55,7 +55,7 @@ function isInInfinite(store: ValueStore, value: number, set: number): boolean {
       break;
     }
     default:
-      if (store.isInteger(value)) return which !== INFINITE.naturals || store.integerOf(value) >= 0;
+      if (store.isInteger(value)) return tag !== INFINITE.naturals || store.integerOf(value) >= 0;
   }
   if (store.isKind(value, KIND.model)) return false;
   throw new ValueError(`${describeValue(store, value)} cannot be in ${renderValue(store, set)}`);
@@ -100,14 +100,14 @@ export function union(store: ValueStore, a: number, b: number): number {
 }
 
 export function intersection(store: ValueStore, a: number, b: number): number {
-  return store.isKind(b, KIND.infinite) ? filtered(store, a, b, true) : merge(store, a, b, INTERSECTION);
+  return store.isKind(b, KIND.infinite) ? filterByMembership(store, a, b, true) : merge(store, a, b, INTERSECTION);
 }
 
 export function difference(store: ValueStore, a: number, b: number): number {
-  return store.isKind(b, KIND.infinite) ? filtered(store, a, b, false) : merge(store, a, b, DIFFERENCE);
+  return store.isKind(b, KIND.infinite) ? filterByMembership(store, a, b, false) : merge(store, a, b, DIFFERENCE);
 }
 
-function filtered(store: ValueStore, a: number, b: number, isKept: boolean): number {
+function filterByMembership(store: ValueStore, a: number, b: number, isKept: boolean): number {
   requireFinite(store, a);
   const from = store.depth;
   for (let index = 0; index < store.sizeOf(a); index++) {

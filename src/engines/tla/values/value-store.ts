@@ -42,9 +42,9 @@ export const INFINITE = { naturals: 0, integers: 1, reals: 2, strings: 3, sequen
 
 const KIND_BITS = 3;
 const KIND_MASK = (1 << KIND_BITS) - 1;
-const FIRST_WORDS = 1 << 14;
+const INITIAL_WORDS = 1 << 14;
 const WORDS_MAX = 0x3ffffff0;
-const FIRST_SLOTS = 1 << 12;
+const INITIAL_SLOTS = 1 << 12;
 
 /** A string costs a map entry plus its characters, including the copies made for a checkpoint. */
 const BYTES_PER_CHARACTER = 6;
@@ -61,7 +61,7 @@ export interface StoreSize {
 export class ValueStore {
   readonly meter: Meter = new Meter();
   /** The entries. The array is replaced when it grows, so never hold it across an evaluation. */
-  words: Int32Array = new Int32Array(FIRST_WORDS);
+  words: Int32Array = new Int32Array(INITIAL_WORDS);
   /** The operand stack, which is also replaced when it grows. */
   stack: Int32Array = new Int32Array(1 << 10);
   depth = 0;
@@ -74,8 +74,8 @@ export class ValueStore {
   private top = 0;
   private count = 0;
   private nameBytes = 0;
-  private slots = new Int32Array(FIRST_SLOTS);
-  private mask = FIRST_SLOTS - 1;
+  private slots = new Int32Array(INITIAL_SLOTS);
+  private mask = INITIAL_SLOTS - 1;
   private readonly names: string[] = [];
   private readonly numbers = new Map<string, number>();
   private readonly intervals = new Map<number, number>();
@@ -279,8 +279,8 @@ export class ValueStore {
       const header = from.lane();
       const length = header >>> KIND_BITS;
       if (at + length >= top) failIncompatibleCheckpoint();
-      const reserveEntry = this.reserveEntry(length);
-      for (let word = 1; word <= length; word++) this.words[reserveEntry + word] = from.lane();
+      const offset = this.reserveEntry(length);
+      for (let word = 1; word <= length; word++) this.words[offset + word] = from.lane();
       if (this.intern(header & KIND_MASK, length) !== FIRST_REFERENCE + at) failIncompatibleCheckpoint();
       at += length + 1;
     }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { apply, merged } from './functions.ts';
+import { apply, mergeFunctions } from './functions.ts';
 import { areEqual, sortOperands } from './order.ts';
 import { renderValue } from './render-value.ts';
 import { difference, isMember, subsetsOf, union } from './sets.ts';
@@ -69,7 +69,7 @@ describe('values', () => {
 
   it('merges functions with the left operand taking precedence', () => {
     const store = newStore();
-    const both = merged(store, tupleOf(store, 1), tupleOf(store, 8, 9));
+    const both = mergeFunctions(store, tupleOf(store, 1), tupleOf(store, 8, 9));
     expect(both).toBe(tupleOf(store, 1, 9));
     expect(() => apply(store, both, 3)).toThrow('the integer 3 is not in the domain of the tuple <<1, 9>>');
   });

@@ -82,11 +82,11 @@ export function randomAction(context: ActionContext, open: readonly string[]): A
     },
   ];
   const { text, solve } = pick(rng, productions)();
-  return { text, solve: (at) => once(context, at, solve(at)) };
+  return { text, solve: (at) => collapseIfAssigned(context, at, solve(at)) };
 }
 
 /** Once all targets have values, the rest of an action is only tested. */
-function once({ targets }: ActionContext, at: Environment, solutions: Environment[]): Environment[] {
+function collapseIfAssigned({ targets }: ActionContext, at: Environment, solutions: Environment[]): Environment[] {
   return targets.every((target) => target in at) ? solutions.slice(0, 1).map(() => at) : solutions;
 }
 
@@ -117,7 +117,7 @@ function randomCondition(context: ActionContext): Action {
   const guard = randomTerm({ ...context, depth: 2 }, 'bool');
   return {
     text: guard.text,
-    solve: (at) => once(context, at, new Array<Environment>(witnessCount(guard, at)).fill(at)),
+    solve: (at) => collapseIfAssigned(context, at, new Array<Environment>(witnessCount(guard, at)).fill(at)),
   };
 }
 
@@ -126,7 +126,7 @@ function randomAssignment(context: ActionContext, target: string): Action {
   const variable = target.replace("'", '');
   const size = SIZES[variable] as number;
   const wrap = (value: Value): number => (((value as number) % size) + size) % size;
-  const among = (text: string, values: (at: Environment) => readonly Value[]): Action => ({
+  const assignmentFrom = (text: string, values: (at: Environment) => readonly Value[]): Action => ({
     text: `(${text})`,
     solve: (at) =>
       [...new Set(values(at).map(wrap))]
@@ -135,14 +135,14 @@ function randomAssignment(context: ActionContext, target: string): Action {
   });
   const form = rng.nextInt(6);
   if (form === 0 && variable !== target)
-    return among(`UNCHANGED ${pick(rng, [variable, `<<${variable}>>`])}`, (at) => [at[variable] as Value]);
+    return assignmentFrom(`UNCHANGED ${pick(rng, [variable, `<<${variable}>>`])}`, (at) => [at[variable] as Value]);
   if (form === 1) {
     const set = randomTerm({ ...context, depth: 1 }, 'set of int');
-    return among(`${target} \\in {it % ${size} : it \\in ${set.text}}`, (at) => elementsOf(set.value(at)));
+    return assignmentFrom(`${target} \\in {it % ${size} : it \\in ${set.text}}`, (at) => elementsOf(set.value(at)));
   }
   const term = randomTerm({ ...context, depth: rng.nextInt(2) }, 'int');
   const value = `${term.text} % ${size}`;
   const forms = [`${target} = ${value}`, `${target} = ${value}`, `Assign(${target}, ${value})`];
   if (variable !== target) forms.push(`Step(${variable}, ${value})`);
-  return among(pick(rng, forms), (at) => [term.value(at)]);
+  return assignmentFrom(pick(rng, forms), (at) => [term.value(at)]);
 }

@@ -233,7 +233,7 @@ export function randomBinders(context: Context) {
 function connectives(context: Context): Production[] {
   const { rng } = context;
   const rule = rules(context);
-  // Most operands of a long list are neutral, so that any position can be the one that decides.
+  // Most operands of a long list are neutral, so that any position can determine the result.
   const list = (symbol: string, neutral: boolean, combine: (witnesses: number[]) => number) => (): Term => {
     const length = 2 + rng.nextInt(7);
     const items = Array.from({ length }, () =>
