@@ -1,8 +1,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { attempt, FAILURE_CODES, FailureError, fail, renderFailure, renderReceived } from './failure.ts';
 import { InvariantError, invariant, unreachable } from './invariant.ts';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const sources = ['src', 'tools']
+  .flatMap((folder) =>
+    readdirSync(`${root}${folder}`, { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
+  )
+  .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts') && !path.includes('testdata'))
+  .map((path) => ({ path, text: readFileSync(`${root}${path}`, 'utf8') }));
 
 describe('failure codes', () => {
   test.each(Object.entries(FAILURE_CODES))('%s has the form domain/reason and a one-line description', (code, line) => {
@@ -14,15 +23,16 @@ describe('failure codes', () => {
     const domains = Object.keys(FAILURE_CODES).map((code) => code.split('/')[0] ?? '');
     expect(domains).toEqual(domains.toSorted());
   });
+
+  test('are each used as a string literal in another non-test source file', () => {
+    const others = sources.filter(({ path }) => path !== join('src', 'kernel', 'failure.ts'));
+    const unused = Object.keys(FAILURE_CODES).filter((code) => !others.some(({ text }) => text.includes(`'${code}'`)));
+    expect(unused).toEqual([]);
+  });
 });
 
 describe('messages', () => {
-  const root = fileURLToPath(new URL('../../', import.meta.url));
-  const messages = ['src', 'tools'].flatMap((folder) =>
-    readdirSync(`${root}${folder}`, { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts') && !file.includes('testdata'))
-      .flatMap((file) => messagesIn(readFileSync(`${root}${folder}/${file}`, 'utf8'))),
-  );
+  const messages = sources.flatMap(({ text }) => messagesIn(text));
 
   /** Extracts the string literals after `message:`, including both branches of a conditional. */
   function messagesIn(source: string): string[] {
@@ -38,8 +48,8 @@ describe('messages', () => {
   });
 
   test('are clauses that start in lowercase and have no trailing period', () => {
-    // Acronyms and words with an inner capital are proper names.
-    const wrong = messages.filter((message) => /^[A-Z][a-z]*\b/.test(message) || message.endsWith('.'));
+    // Redlock, acronyms and words with an inner capital are proper names.
+    const wrong = messages.filter((message) => /^(?!Redlock\b)[A-Z][a-z]*\b/.test(message) || message.endsWith('.'));
     expect(wrong).toEqual([]);
   });
 });
@@ -54,7 +64,7 @@ describe('attempt', () => {
     });
   });
 
-  test('returns what the action returned', () => {
+  test('returns the value of a successful action', () => {
     expect(attempt(() => 7)).toEqual({ ok: true, value: 7 });
   });
 
