@@ -42,17 +42,17 @@ describe('the deadline', () => {
 describe('a sub-budget', () => {
   test('can be exhausted without exhausting its parent', () => {
     const parent = stepBudget(100);
-    const share = subBudget(parent, 10);
-    expect([share.spend(10), share.spend()]).toEqual([true, false]);
-    expect(share.exhausted).toBe('step limit of 10 reached');
+    const child = subBudget(parent, 10);
+    expect([child.spend(10), child.spend()]).toEqual([true, false]);
+    expect(child.exhausted).toBe('step limit of 10 reached');
     expect(parent.exhausted).toBeUndefined();
     expect(parent.spend(90)).toBe(true);
   });
 
   test('is exhausted when its parent is', () => {
-    const share = subBudget(stepBudget(5), 10);
-    expect(share.spend(6)).toBe(false);
-    expect(share.exhausted).toBe('step limit of 5 reached');
+    const child = subBudget(stepBudget(5), 10);
+    expect(child.spend(6)).toBe(false);
+    expect(child.exhausted).toBe('step limit of 5 reached');
   });
 });
 

@@ -91,11 +91,11 @@ export function subBudget(parent: Budget, steps: number): Budget {
 }
 
 /**
- * Wraps `parent` so that it ends once the fraction `share` of the time limit has elapsed. This reserves time for
- * follow-up work, such as storing the result.
+ * Wraps `parent` so that it ends once `fraction` of the time limit has elapsed. This reserves time for follow-up work,
+ * such as storing the result.
  */
-export function withTimeReserve(parent: Budget, share: number): Budget {
-  const isOver = (): boolean => (parent.time?.share ?? 0) >= share;
+export function withTimeReserve(parent: Budget, fraction: number): Budget {
+  const isOver = (): boolean => (parent.time?.share ?? 0) >= fraction;
   return {
     spend: (cost) => parent.spend(cost) && !isOver(),
     get exhausted() {

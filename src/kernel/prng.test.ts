@@ -47,8 +47,8 @@ test('agrees with a big-integer implementation from any state', () => {
   const states = fc.tuple(word, word, word, word).filter((words) => words.some((each) => each !== 0));
   fc.assert(
     fc.property(states, (state) => {
-      const slow = referenceXoshiro(state);
-      const expected = Array.from({ length: 20 }, () => slow.next().value);
+      const reference = referenceXoshiro(state);
+      const expected = Array.from({ length: 20 }, () => reference.next().value);
       expect(draws(prngFromState(state), 20)).toEqual(expected);
     }),
     { seed: 42, numRuns: 200 },

@@ -15,7 +15,7 @@ export interface AgentTool extends ToolSpecification {
   readonly call: (input: unknown, options: CallOptions) => Promise<Result<ToolResult>>;
 }
 
-/** The tools of the registry, with the names, descriptions and outlines that MCP hosts get. */
+/** Wraps the registry tools with the same names, descriptions and input schemas that MCP hosts receive. */
 export function registryTools({ tools }: ToolRegistry, executor: ToolExecutor): AgentTool[] {
   return tools.map((tool) => ({
     name: tool.name,

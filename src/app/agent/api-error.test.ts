@@ -15,7 +15,7 @@ interface Outcome {
   readonly waitsMs: readonly number[];
 }
 
-async function askOnce(replies: readonly Reply[], model = 'claude-opus-5-6'): Promise<Outcome> {
+async function requestTurn(replies: readonly Reply[], model = 'claude-opus-5-6'): Promise<Outcome> {
   const api = await startMessagesApi(...replies);
   const remarks: string[] = [];
   const waitsMs: number[] = [];
@@ -53,7 +53,7 @@ describe('the retry delay', () => {
     [{ 'retry-after': 'soon' }, 1_000],
     [{}, 1_000],
   ])('%j: %i ms', async (headers, waitMs) => {
-    const { turn, waitsMs, remarks } = await askOnce([busy(headers), DONE]);
+    const { turn, waitsMs, remarks } = await requestTurn([busy(headers), DONE]);
     expect(turn?.stopReason).toBe('end_turn');
     expect(waitsMs).toEqual([waitMs]);
     expect(remarks).toEqual([
@@ -74,20 +74,20 @@ describe('the retry delay', () => {
 
 describe('the decision to retry', () => {
   test('follows x-should-retry if the header is present', async () => {
-    const limit = await askOnce([busy({ 'x-should-retry': 'false' })]);
+    const limit = await requestTurn([busy({ 'x-should-retry': 'false' })]);
     expect(limit).toMatchObject({ requests: 1, failure: { code: 'agent/unavailable', received: /slow down/ } });
     const retryable = errorReply(400, 'invalid_request_error', 'in a moment', { 'x-should-retry': 'true' });
-    expect(await askOnce([retryable, DONE])).toMatchObject({ requests: 2, turn: { stopReason: 'end_turn' } });
+    expect(await requestTurn([retryable, DONE])).toMatchObject({ requests: 2, turn: { stopReason: 'end_turn' } });
   });
 
   test('depends on the type of an error inside a stream', async () => {
     const overloaded = streamed({ error: { type: 'overloaded_error', message: 'busy' } });
-    expect(await askOnce([overloaded, DONE])).toMatchObject({
+    expect(await requestTurn([overloaded, DONE])).toMatchObject({
       requests: 2,
       remarks: ['the API is overloaded (529); attempt 2 of 6 in 1 s'],
     });
     const invalid = streamed({ error: { type: 'invalid_request_error', message: 'too many tools' } });
-    expect(await askOnce([invalid, DONE])).toMatchObject({
+    expect(await requestTurn([invalid, DONE])).toMatchObject({
       requests: 1,
       failure: { code: 'agent/request_refused', received: expect.stringContaining('too many tools') },
     });
@@ -96,7 +96,9 @@ describe('the decision to retry', () => {
 
 test('if a model requires data retention, the failure suggests a model that does not', async () => {
   const refusal = errorReply(400, 'invalid_request_error', 'this model is not available to your organization');
-  const { failure } = await askOnce([refusal]);
+  const { failure } = await requestTurn([refusal]);
   expect(failure?.nextStep).toMatch(/claude-opus-5-6 requires 30 days.*--model claude-opus-5-5/);
-  expect((await askOnce([refusal], 'claude-opus-5-5')).failure?.nextStep).toBe('Fix the error that the API reported.');
+  expect((await requestTurn([refusal], 'claude-opus-5-5')).failure?.nextStep).toBe(
+    'Fix the error that the API reported.',
+  );
 });

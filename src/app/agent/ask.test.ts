@@ -96,36 +96,36 @@ describe('a question', () => {
 
 describe('the model gets feedback', () => {
   test('when it replies with plain text, which the user does not see', async () => {
-    const done = await session([{ text: 'Three.' }, ANSWER]);
-    expect(lastMessage(done)).toContain('Call final_answer');
-    expect(done.result.ending).toBe('answered');
+    const conversation = await session([{ text: 'Three.' }, ANSWER]);
+    expect(lastMessage(conversation)).toContain('Call final_answer');
+    expect(conversation.result.ending).toBe('answered');
   });
 
   test('when its answer does not match the schema', async () => {
-    const done = await session([{ answer: { text: 'Three.' } }, ANSWER]);
-    expect(lastMessage(done)).toMatch(/agent\/answer_refused.*Unrecognized key.*expected string.*at answer/);
-    expect(done.result.ending).toBe('answered');
+    const conversation = await session([{ answer: { text: 'Three.' } }, ANSWER]);
+    expect(lastMessage(conversation)).toMatch(/agent\/answer_refused.*Unrecognized key.*expected string.*at answer/);
+    expect(conversation.result.ending).toBe('answered');
   });
 
   test('when its design has false claims, and the answer is withheld until they are corrected', async () => {
-    const done = await session([FALSE_DESIGN, TRUE_DESIGN]);
-    expect(lastMessage(done)).toMatch(/false claim.*design\.solution\.claims\[0\].*5 nodes tolerate 2/);
-    expect(done.result).toMatchObject({ ending: 'answered', answer: TRUE_DESIGN.answer });
+    const conversation = await session([FALSE_DESIGN, TRUE_DESIGN]);
+    expect(lastMessage(conversation)).toMatch(/false claim.*design\.solution\.claims\[0\].*5 nodes tolerate 2/);
+    expect(conversation.result).toMatchObject({ ending: 'answered', answer: TRUE_DESIGN.answer });
   });
 
   test('when it uses a solution without submitting a design for review', async () => {
-    const done = await session([{ calls: [SOLVE] }, ANSWER, TRUE_DESIGN]);
-    expect(lastMessage(done)).toContain('no design to review');
-    expect(done.result.ending).toBe('answered');
+    const conversation = await session([{ calls: [SOLVE] }, ANSWER, TRUE_DESIGN]);
+    expect(lastMessage(conversation)).toContain('no design to review');
+    expect(conversation.result.ending).toBe('answered');
   });
 
   test('when it cites a run that does not exist', async () => {
     const runs = createMemoryRunStore();
     const { id } = await runs.save({ tool: 'analyze_quorum', reproduce: '', parts: { a: [1] } });
     const invented = { answer: { answer: `See run \`${'0'.repeat(32)}\`.` } };
-    const done = await session([invented, { answer: { answer: `See quorate://runs/${id}.` } }], { runs });
-    expect(lastMessage(done)).toContain('run/not_found');
-    expect(done.result.ending).toBe('answered');
+    const conversation = await session([invented, { answer: { answer: `See quorate://runs/${id}.` } }], { runs });
+    expect(lastMessage(conversation)).toContain('run/not_found');
+    expect(conversation.result.ending).toBe('answered');
   });
 
   test('when it calls an unknown tool or passes invalid arguments', async () => {
@@ -133,8 +133,8 @@ describe('the model gets feedback', () => {
       { tool: 'analyze_quorums', input: {} },
       { tool: 'analyze_quorum', input: { not_a_json_object: '{"node_count":' } },
     ];
-    const done = await session([{ calls }, ANSWER]);
-    expect(lastMessage(done)).toMatch(
+    const conversation = await session([{ calls }, ANSWER]);
+    expect(lastMessage(conversation)).toMatch(
       /input\/unknown_tool.*one of analyze_quorum, .*input\/invalid.*not_a_json_object/,
     );
   });
@@ -143,10 +143,10 @@ describe('the model gets feedback', () => {
     ['max_tokens', 'reached its token limit'],
     ['schema_enforcement_failed', 'did not match the schema'],
   ])('when its turn is truncated by %s, and the partial call is not executed', async (stop_reason, feedback) => {
-    const done = await session([{ calls: [QUORUM], stop_reason }, ANSWER]);
-    expect(lastMessage(done)).toContain(feedback);
-    expect(done.result).toMatchObject({ ending: 'answered', calls: [] });
-    expect(done.requests[1]?.messages.map(({ role }) => role)).toEqual(['user']);
+    const conversation = await session([{ calls: [QUORUM], stop_reason }, ANSWER]);
+    expect(lastMessage(conversation)).toContain(feedback);
+    expect(conversation.result).toMatchObject({ ending: 'answered', calls: [] });
+    expect(conversation.requests[1]?.messages.map(({ role }) => role)).toEqual(['user']);
   });
 });
 

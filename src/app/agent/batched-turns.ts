@@ -142,12 +142,12 @@ interface Ledger {
 
 function openLedger(path: string): Ledger {
   const batchOf = new Map<string, string>();
-  const taken = new Set<string>();
+  const claimed = new Set<string>();
   const counts = new Map<string, number>();
   const replay = (line: string): void => {
     const [tag = '', ...ids] = line.split(' ');
     for (const id of ids) {
-      if (tag === 'answered') taken.add(id);
+      if (tag === 'answered') claimed.add(id);
       else batchOf.set(id, tag);
       const [hash = '', count] = id.split('-');
       counts.set(hash, Math.max(counts.get(hash) ?? 0, Number(count)));
@@ -161,17 +161,17 @@ function openLedger(path: string): Ledger {
   if (existsSync(path)) for (const line of readFileSync(path, 'utf8').split('\n').slice(0, -1)) replay(line);
   return {
     claim: (hash) => {
-      const found = [...batchOf].find(([id]) => id.startsWith(`${hash}-`) && !taken.has(id));
+      const found = [...batchOf].find(([id]) => id.startsWith(`${hash}-`) && !claimed.has(id));
       if (found === undefined) return undefined;
-      taken.add(found[0]);
+      claimed.add(found[0]);
       return { id: found[0], batch: found[1] };
     },
-    release: (id) => void taken.delete(id),
+    release: (id) => void claimed.delete(id),
     newId: (hash) => {
       const count = (counts.get(hash) ?? 0) + 1;
       counts.set(hash, count);
       const id = `${hash}-${count}`;
-      taken.add(id);
+      claimed.add(id);
       return id;
     },
     addBatch: (batch, ids) => add([batch, ...ids].join(' ')),

@@ -57,9 +57,9 @@ describe('the context', () => {
   test('has a result for each call, and alternating roles', () => {
     const messages = send(conversation(20, 1_600));
     const blocks = messages.flatMap(({ content }) => [...content]);
-    const made = blocks.flatMap((block) => (block.type === 'tool_use' ? [block.id] : []));
-    const answered = blocks.flatMap((block) => (block.type === 'tool_result' ? [block.tool_use_id] : []));
-    expect(answered).toEqual(made);
+    const callIds = blocks.flatMap((block) => (block.type === 'tool_use' ? [block.id] : []));
+    const resultIds = blocks.flatMap((block) => (block.type === 'tool_result' ? [block.tool_use_id] : []));
+    expect(resultIds).toEqual(callIds);
     for (const [index, { role }] of messages.entries()) expect(role).toBe(index % 2 === 0 ? 'user' : 'assistant');
   });
 

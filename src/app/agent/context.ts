@@ -24,9 +24,9 @@ import {
 /** JSON has fewer characters per token than prose; a test checks this estimate against a tokenizer. */
 const CHARACTERS_PER_TOKEN = 3;
 /** Target fraction of the limit after compaction. */
-const COMPACTED_SHARE = 0.6;
+const COMPACTED_FRACTION = 0.6;
 /** Fraction of the limit available to all tool results of one round. */
-const ROUND_SHARE = 0.4;
+const ROUND_FRACTION = 0.4;
 /** Size limit for a tool result, or a call's arguments, in a shortened round. */
 const BRIEF_CHARACTERS = 600;
 
@@ -70,7 +70,7 @@ function compactIfNeeded(entries: readonly Entry[], before: Compaction, tokensMa
     for (let round = 0; round < rounds - 1; round++) {
       if (level === 'dropped' && round === kept) continue;
       levels[round] = level;
-      if (tokens({ levels, thinkingFrom: rounds }) <= tokensMax * COMPACTED_SHARE)
+      if (tokens({ levels, thinkingFrom: rounds }) <= tokensMax * COMPACTED_FRACTION)
         return { levels, thinkingFrom: rounds };
     }
   }
@@ -102,8 +102,8 @@ function messageOf(entry: Entry, level: DetailLevel, withThinking: boolean, toke
     case 'turn':
       return { role: 'assistant', content: blocksOf(entry.turn, level, withThinking) };
     case 'results': {
-      const share = (tokensMax * CHARACTERS_PER_TOKEN * ROUND_SHARE) / entry.calls.length;
-      const charactersMax = level === 'full' ? share : BRIEF_CHARACTERS;
+      const charactersPerCall = (tokensMax * CHARACTERS_PER_TOKEN * ROUND_FRACTION) / entry.calls.length;
+      const charactersMax = level === 'full' ? charactersPerCall : BRIEF_CHARACTERS;
       return { role: 'user', content: entry.calls.map((call) => resultOf(call, charactersMax)) };
     }
     default:

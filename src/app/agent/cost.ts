@@ -13,8 +13,9 @@ export function costUsd(turns: readonly ModelTurn[], assumed?: Price): number | 
   for (const { model, usage, isBatched } of turns) {
     const price = priceOf(model, usage.input + usage.cacheRead + usage.cacheWrite) ?? assumed;
     if (price === undefined) return undefined;
-    const read = usage.input * price.input + usage.cacheWrite * price.cacheWrite + usage.cacheRead * price.cacheRead;
-    micros += (read + usage.output * price.output) * (isBatched === true ? BATCH_SHARE : 1);
+    const promptCost =
+      usage.input * price.input + usage.cacheWrite * price.cacheWrite + usage.cacheRead * price.cacheRead;
+    micros += (promptCost + usage.output * price.output) * (isBatched === true ? BATCH_SHARE : 1);
   }
   return micros / 1e6;
 }

@@ -96,7 +96,7 @@ function parseInput(json: string): object {
   return { not_a_json_object: json };
 }
 
-/** The counts are totals of the turn so far; absent ones are unchanged. */
+/** The counts are cumulative for the turn; an absent count keeps its previous value. */
 function mergeUsage(before: TokenUsage, usage: Partial<MessageDeltaUsage>): TokenUsage {
   return {
     input: usage.input_tokens ?? before.input,

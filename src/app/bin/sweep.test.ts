@@ -65,7 +65,7 @@ test('a program is tested with one seed per job, and retested after one of its m
   expect(err).toContain('cannot be verified');
 });
 
-test('a program that appends to a file on its command line still holds', async () => {
+test('the verdict holds even if the program appends to a file named on its command line', async () => {
   const folder = createProject({ ...ECHO_FILES, 'node.log': '' });
   const { code, out } = await sweep(folder, ...ECHO_TEST, 'program=["./echo.cjs","node.log"]').ended;
   expect([code, JSON.parse(out).summary]).toEqual([0, expect.stringContaining('treated as an output')]);

@@ -273,12 +273,12 @@ describe('human-readable output', () => {
     await expect(await transcript(...commands)).toMatchFileSnapshot(`testdata/${name}.txt`);
   });
 
-  test('on a narrow page, tables that do not fit become lists', async () => {
+  test('on a narrow terminal, tables that do not fit become lists', async () => {
     const { out } = await quorate(['call', 'show_votes', 'node_count=5'], { columns: 44 });
     await expect(out).toMatchFileSnapshot('testdata/result-narrow.txt');
   });
 
-  test('lines fit the width of the page, except for text to copy', async () => {
+  test('lines fit the terminal width, except for text to copy', async () => {
     const { out } = await quorate(['call', 'show_votes', 'node_count=5', `note=${'word '.repeat(12)}`], {
       columns: 50,
     });
@@ -286,12 +286,15 @@ describe('human-readable output', () => {
     expect(long.map((line) => line.trim().slice(0, 20))).toEqual(['Client->>Leader: a c', 'quorate call show_vo']);
   });
 
-  test.each(['call', 'solve'])('help for %s uses the width of the page', async (command) => {
-    const { out } = await quorate([command, '--help'], { columns: 100 });
-    const [text = ''] = out.split('Examples:');
-    const longest = Math.max(...text.split('\n').map((line) => line.length));
-    expect([longest > 90, longest <= 100]).toEqual([true, true]);
-  });
+  test.each(['help for %s uses the terminal width', 'solve'])(
+    'help for %s uses the width of the page',
+    async (command) => {
+      const { out } = await quorate([command, '--help'], { columns: 100 });
+      const [text = ''] = out.split('Examples:');
+      const longest = Math.max(...text.split('\n').map((line) => line.length));
+      expect([longest > 90, longest <= 100]).toEqual([true, true]);
+    },
+  );
 
   test('uses color only on a terminal, and respects NO_COLOR and FORCE_COLOR', async () => {
     const call = ['call', 'show_votes', 'node_count=5'];
@@ -337,7 +340,7 @@ describe('machine-readable output', () => {
   test.each<[string, string[], number]>([
     ['a failure of the tool', ['call', 'show_votes', 'node_count=13'], 2],
     ['an internal error', ['call', 'show_votes', 'node_count=66'], 70],
-    ['a time limit that ended a call', ['call', 'show_votes', 'node_count=14'], 3],
+    ['a call timeout', ['call', 'show_votes', 'node_count=14'], 3],
     ['an unknown option', ['call', 'show_votes', '--jsno'], 2],
     ['an unknown tool', ['call', 'nothing', '--json'], 2],
     ['an unknown command', ['cal'], 2],

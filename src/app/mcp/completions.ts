@@ -23,9 +23,9 @@ export function serveCompletions(server: Server, prompts: readonly PromptDefinit
 export function completionsOf(candidates: readonly string[], typed: string): string[] {
   const query = typed.toLowerCase();
   const matchOffsets = candidates.map((candidate) => candidate.toLowerCase().indexOf(query));
-  const beginning = candidates.filter((_, index) => matchOffsets[index] === 0);
-  const containing = candidates.filter((_, index) => (matchOffsets[index] ?? -1) > 0);
-  return [...beginning, ...containing];
+  const prefixMatches = candidates.filter((_, index) => matchOffsets[index] === 0);
+  const substringMatches = candidates.filter((_, index) => (matchOffsets[index] ?? -1) > 0);
+  return [...prefixMatches, ...substringMatches];
 }
 
 function argumentValues(prompt: PromptDefinition, name: string): readonly string[] {

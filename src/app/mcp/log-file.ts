@@ -31,8 +31,8 @@ export function createLogFile(descriptor: number): LogFile {
       dropped += 1;
       return;
     }
-    const lost = dropped === 0 ? '' : `${JSON.stringify({ level: 40, dropped, msg: 'log lines dropped' })}\n`;
-    if (put(Buffer.from(lost + line)) || rest.length > 0) dropped = 0;
+    const droppedNotice = dropped === 0 ? '' : `${JSON.stringify({ level: 40, dropped, msg: 'log lines dropped' })}\n`;
+    if (put(Buffer.from(droppedNotice + line)) || rest.length > 0) dropped = 0;
     else dropped += 1;
   };
   return { write };

@@ -72,7 +72,7 @@ test('the diagram is included in the result only if the call requests it', async
     name: 'analyze_consistency',
     arguments: { replicas: 3, read_quorum: 1, write_quorum: 1 },
   });
-  expect(meta?.[PAGE]).toContain('Operations answered, by latency');
+  expect(meta?.[PAGE]).toContain('Cumulative latency distribution');
   expect(structuredContent).not.toHaveProperty('charts');
 });
 

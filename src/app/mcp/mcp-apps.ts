@@ -58,8 +58,8 @@ function supportsPages(capabilities: ClientCapabilities | undefined): boolean {
   return Array.isArray(types) && types.includes(VIEWER_TYPE);
 }
 
-export function withViews(tools: readonly Tool[], { tools: all }: ToolRegistry): Tool[] {
-  const withPage = new Set(all.filter(({ showsPage }) => showsPage === true).map(({ name }) => name));
+export function withViews(tools: readonly Tool[], { tools: registryTools }: ToolRegistry): Tool[] {
+  const withPage = new Set(registryTools.filter(({ showsPage }) => showsPage === true).map(({ name }) => name));
   return tools.map((tool) =>
     withPage.has(tool.name) ? { ...tool, _meta: { ui: { resourceUri: VIEWER.uri } } } : tool,
   );

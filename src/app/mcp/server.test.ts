@@ -82,10 +82,10 @@ test('does not forward progress that does not increase', async () => {
 test('without a progress token no progress is reported', async () => {
   const executor = executorOf(async (_name, _args, options) => ({
     ok: true,
-    value: { summary: options?.progress === undefined ? 'none wanted' : 'wanted' },
+    value: { summary: options?.progress === undefined ? 'no progress callback' : 'progress callback' },
   }));
   const { structuredContent } = await (await connect({ executor })).callTool('misbehave', {});
-  expect(structuredContent).toEqual({ summary: 'none wanted' });
+  expect(structuredContent).toEqual({ summary: 'no progress callback' });
 });
 
 test('if the executor rejects, the client gets a protocol error, and the connection survives', async () => {

@@ -23,8 +23,8 @@ export function findHost(name: string): Host {
 
 /** Prefers prefix matches: `claude` matches two hosts. */
 function suggestNames(input: string, names: readonly string[]): readonly string[] {
-  const longer = names.filter((name) => name.startsWith(input));
-  return longer.length > 0 ? longer : [closestName(input, names)].filter((name) => name !== undefined);
+  const prefixMatches = names.filter((name) => name.startsWith(input));
+  return prefixMatches.length > 0 ? prefixMatches : [closestName(input, names)].filter((name) => name !== undefined);
 }
 
 export function hostFile(host: Host, machine: Machine): string {

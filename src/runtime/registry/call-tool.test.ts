@@ -361,10 +361,10 @@ describe('the result size limit', () => {
 
   test('suggests the concise format only to calls that did not use it', async () => {
     const input = sumTool.input.extend({ response_format: z.enum(['concise', 'detailed']).describe('Format.') });
-    const wordy = { ...sumTool, input } as AnyTool;
+    const toolWithFormat = { ...sumTool, input } as AnyTool;
     const args = { numbers: [1], mode: 'wide' };
     const nextStep = async (response_format: string): Promise<string | undefined> => {
-      const outcome = await call({ ...args, response_format }, wordy);
+      const outcome = await call({ ...args, response_format }, toolWithFormat);
       return outcome.ok ? undefined : outcome.failure.nextStep;
     };
     expect(await nextStep('detailed')).toBe('Set "response_format":"concise".');

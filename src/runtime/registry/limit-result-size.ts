@@ -98,14 +98,14 @@ function findLists(container: Container, prefix = '', parent?: Record<string, un
 }
 
 function withNotice(result: Record<string, unknown>, stored: SaveRunResult, paths: readonly string[]): ToolResult {
-  const named = paths.slice(0, NOTICE_PATHS_MAX).map((path) => path.slice(0, 100));
-  const others = paths.length > named.length ? ` and ${paths.length - named.length} more` : '';
+  const listedPaths = paths.slice(0, NOTICE_PATHS_MAX).map((path) => path.slice(0, 100));
+  const others = paths.length > listedPaths.length ? ` and ${paths.length - listedPaths.length} more` : '';
   const { run } = stored;
-  const more =
+  const hint =
     run === undefined
       ? stored.notice
       : `Page through them with read_run ${JSON.stringify({ run_id: run.id, part: paths[0] })}.`;
-  const notice = `Shortened: ${named.join(', ')}${others}. ${more}`;
+  const notice = `Shortened: ${listedPaths.join(', ')}${others}. ${hint}`;
   const steps = Array.isArray(result.next_steps) ? (result.next_steps as unknown[]) : [];
   return { ...result, next_steps: [notice, ...steps], ...(run === undefined ? {} : { run }) };
 }

@@ -86,12 +86,12 @@ function propertyViolations(node: Record<string, unknown>, path: string, options
 }
 
 function nestedViolations(node: Record<string, unknown>, path: string, options: RuleOptions): SchemaViolation[] {
-  const single = [node.items, node.additionalProperties].filter((value) => value !== undefined && value !== false);
-  const listed = ['anyOf', 'oneOf', 'allOf'].flatMap((keyword) => (node[keyword] ?? []) as unknown[]);
-  const defined = Object.values((node.$defs ?? {}) as Record<string, unknown>);
+  const itemSchemas = [node.items, node.additionalProperties].filter((value) => value !== undefined && value !== false);
+  const alternatives = ['anyOf', 'oneOf', 'allOf'].flatMap((keyword) => (node[keyword] ?? []) as unknown[]);
+  const definitions = Object.values((node.$defs ?? {}) as Record<string, unknown>);
   return [
-    ...single.flatMap((value) => subschemaViolations(value, `${path}[]`, options)),
-    ...listed.flatMap((value) => subschemaViolations(value, path, options)),
-    ...defined.flatMap((value) => subschemaViolations(value, path, options)),
+    ...itemSchemas.flatMap((value) => subschemaViolations(value, `${path}[]`, options)),
+    ...alternatives.flatMap((value) => subschemaViolations(value, path, options)),
+    ...definitions.flatMap((value) => subschemaViolations(value, path, options)),
   ];
 }

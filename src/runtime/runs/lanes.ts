@@ -72,7 +72,7 @@ const HISTORY_ENTRIES_MAX = 10_000;
 export function createLanes({ threads, waitingMax, waitingPerClientMax, quickMs, nowMs }: LaneOptions): Lanes {
   const calls = new Set<Call>();
   const history = createRunHistory(quickMs);
-  /** With a single thread there is one lane, the long one. */
+  /** With a single thread, only the long lane exists. */
   const longMax = Math.max(1, threads - 1);
   const running = (): Call[] => [...calls].filter(({ startedMs }) => startedMs !== undefined);
   const waiting = (isLong: boolean): Call[] =>

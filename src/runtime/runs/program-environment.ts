@@ -5,7 +5,7 @@
 import { faketimeEnvironment } from './faketime.ts';
 
 /** Matches by prefix, to also cover variables that quorate or the Anthropic SDK may read in the future. */
-const OWN_VARIABLE = /^(?:QUORATE|ANTHROPIC)_/;
+const INTERNAL_VARIABLE = /^(?:QUORATE|ANTHROPIC)_/;
 
 interface ProgramSettings {
   readonly temporaryFolder?: string | undefined;
@@ -19,7 +19,7 @@ export function programEnvironment(
   { temporaryFolder, clockSpeed = 1, path = '' }: ProgramSettings = {},
 ): NodeJS.ProcessEnv {
   return {
-    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !OWN_VARIABLE.test(name))),
+    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !INTERNAL_VARIABLE.test(name))),
     ...(temporaryFolder !== undefined && { TMPDIR: temporaryFolder }),
     ...(clockSpeed !== 1 && faketimeEnvironment(clockSpeed, path)),
   };

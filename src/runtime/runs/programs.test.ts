@@ -61,30 +61,32 @@ test('rejects native Windows and suggests WSL', () => {
 
 test.each(['@etcd', '@redis'])('%s may connect only to servers of the current run', async (client) => {
   const programs = programsOn();
-  const own = await programs.freePort();
+  const ownPort = await programs.freePort();
   const otherRunPort = await programsOn().freePort();
   const rejected = [
     [`127.0.0.1:${otherRunPort}`],
-    [`127.0.0.1:${own}/path?x=`],
-    [`user@127.0.0.1:${own}`],
-    [`${own}`],
+    [`127.0.0.1:${ownPort}/path?x=`],
+    [`user@127.0.0.1:${ownPort}`],
+    [`${ownPort}`],
     [],
   ];
   for (const args of rejected) expect(failureOf(programs, [client, ...args])?.code).toBe('program/not_allowed');
   for (const host of ['127.0.0.1', 'localhost'])
-    expect(failureOf(programs, [client, `${host}:${own}`])).toBeUndefined();
+    expect(failureOf(programs, [client, `${host}:${ownPort}`])).toBeUndefined();
 });
 
 test('the etcd client reads from its server and does not follow redirects', async () => {
   const programs = programsOn();
-  const own = await programs.freePort();
-  const other = await freePort();
+  const ownPort = await programs.freePort();
+  const otherPort = await freePort();
   const elsewhere = vi.fn<RequestListener>((_, response) => void response.end('{}'));
   let status = 200;
-  await serve(other, elsewhere);
-  await serve(own, (_, response) => response.writeHead(status, { location: `http://127.0.0.1:${other}/` }).end('{}'));
-  expect(await readWith(programs, ['@etcd', `127.0.0.1:${own}`])).toMatchObject({ outcome: 'ok', value: null });
+  await serve(otherPort, elsewhere);
+  await serve(ownPort, (_, response) =>
+    response.writeHead(status, { location: `http://127.0.0.1:${otherPort}/` }).end('{}'),
+  );
+  expect(await readWith(programs, ['@etcd', `127.0.0.1:${ownPort}`])).toMatchObject({ outcome: 'ok', value: null });
   status = 307;
-  expect(await readWith(programs, ['@etcd', `127.0.0.1:${own}`])).toMatchObject({ outcome: 'unknown' });
+  expect(await readWith(programs, ['@etcd', `127.0.0.1:${ownPort}`])).toMatchObject({ outcome: 'unknown' });
   expect(elsewhere).not.toHaveBeenCalled();
 });

@@ -115,11 +115,11 @@ describe('a canceled call fails immediately', () => {
     for (let round = 0; round < (survives ? 3 : 1); round++) {
       const controller = new AbortController();
       const call = pool.call(name, args, { signal: controller.signal });
-      const behind = pool.call('misbehave', { how: 'print' });
+      const queued = pool.call('misbehave', { how: 'print' });
       await new Promise((resolve) => setTimeout(resolve, 60));
       controller.abort();
       expect(codeOf(await call)).toBe('call/cancelled');
-      expect(codeOf(await behind)).toBe('ok');
+      expect(codeOf(await queued)).toBe('ok');
     }
     expect((await threadOf(pool)) === thread).toBe(survives);
   });

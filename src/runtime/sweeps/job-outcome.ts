@@ -28,7 +28,7 @@ const outcomeSchema = z.object({
       next_step: z.string().optional(),
     })
     .optional(),
-  /** Absent after a crash, and in the outcomes of earlier versions, which did not record them. */
+  /** Absent after a crash, and in outcomes from earlier versions, which did not record input files. */
   inputs: z
     .array(z.object({ kind: z.enum(INPUT_KINDS), path: z.string(), digest: z.string() }))
     .readonly()

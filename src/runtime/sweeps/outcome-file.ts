@@ -16,7 +16,7 @@ export interface OutcomeFile {
   readonly remove: () => Promise<void>;
 }
 
-/** The file only serves to resume, so a write error causes one warning and does not stop the sweep. */
+/** The file is needed only for resuming, so a write error causes one warning and does not stop the sweep. */
 export function createOutcomeFile(stateDirectory: string, sweep: Sweep, warn: (text: string) => void): OutcomeFile {
   const path = join(stateDirectory, 'sweeps', `${sweep.fingerprint}.jsonl`);
   let hasWarned = false;

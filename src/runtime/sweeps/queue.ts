@@ -82,7 +82,7 @@ export async function openQueue(options: QueueOptions, sweep: Sweep, name: strin
   return {
     run: (jobs, pass, onOutcome, signal) =>
       unlessAborted(runQueued(open, jobs, pass, onOutcome, signal).catch(failOnServerError), signal),
-    // The result is complete, so a key that is left behind is no reason to withhold it.
+    // The result is already complete, so a failure to delete the keys is ignored.
     remove: async (signal) =>
       void (await unlessAborted(redis.del(open.key, doneKey(open.key)), signal).catch(() => {})),
     close,

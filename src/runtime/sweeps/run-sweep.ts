@@ -20,7 +20,7 @@ import {
   type Mismatch,
   mismatchFailure,
   notAllowedFailure,
-  reasonAgainstReuse,
+  reasonToDiscard,
   reproduces,
 } from './stale-outcomes.ts';
 import { reportOnSweep, type SweepReport } from './sweep-report.ts';
@@ -76,7 +76,7 @@ function reuseStored(run: SweepRun, stored: ReadonlyMap<number, JobOutcome>): vo
   const reasons: string[] = [];
   for (const [index, outcome] of stored) {
     const mismatch = outcome.failure === undefined ? mismatches.get(index) : undefined;
-    const reason = mismatch === undefined ? reasonAgainstReuse(outcome) : describeMismatch(mismatch, run.isQueued);
+    const reason = mismatch === undefined ? reasonToDiscard(outcome) : describeMismatch(mismatch, run.isQueued);
     if (reason === undefined) run.outcomes.set(index, outcome);
     else reasons.push(reason);
   }

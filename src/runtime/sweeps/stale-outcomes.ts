@@ -44,7 +44,7 @@ export function describeMismatch({ input, current }: Mismatch, isQueued: boolean
 }
 
 /** Why a stored outcome cannot be reused although its recorded inputs match; undefined if it can. */
-export function reasonAgainstReuse({ failure, inputs = [] }: JobOutcome): string | undefined {
+export function reasonToDiscard({ failure, inputs = [] }: JobOutcome): string | undefined {
   if (failure !== undefined) return 'an error may have been corrected since';
   const startedProgram = inputs.some(({ kind }) => kind === 'program');
   return startedProgram ? 'the modules and libraries that a program under test loads cannot be verified' : undefined;

@@ -88,8 +88,8 @@ export function describeCounts(counts: Counts): string {
 
 function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict {
   const verdicts = tally(done);
-  const share = done.length < jobs.length ? `${done.length} of ${jobs.length}` : `All ${jobs.length}`;
-  const progress = `${share} jobs are done: ${describeCounts(verdicts)}.`;
+  const doneText = done.length < jobs.length ? `${done.length} of ${jobs.length}` : `All ${jobs.length}`;
+  const progress = `${doneText} jobs are done: ${describeCounts(verdicts)}.`;
   const hasVerdicts = done.some(({ outcome }) => outcome.verdict !== undefined);
   const evidence = {
     basis: weakestBasis(done.flatMap(({ outcome }) => outcome.basis ?? [])),

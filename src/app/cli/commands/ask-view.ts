@@ -24,11 +24,11 @@ export function createAskView(terminal: Terminal): AskView {
   const { err, environment } = terminal;
   const page = pageFor(err, environment);
   const bar = createProgressBar(terminal);
-  let inLine = false;
+  let isMidLine = false;
   const end = (): void => {
     bar.clear();
-    if (inLine) err.write('\n');
-    inLine = false;
+    if (isMidLine) err.write('\n');
+    isMidLine = false;
   };
   const line = (text: string): void => {
     end();
@@ -45,7 +45,7 @@ export function createAskView(terminal: Terminal): AskView {
       else if (err.isTerminal) {
         bar.clear();
         err.write(page.paint('faint', withoutControls(event.text)));
-        inLine = !event.text.endsWith('\n');
+        isMidLine = !event.text.endsWith('\n');
       }
     },
   };

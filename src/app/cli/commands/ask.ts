@@ -137,7 +137,7 @@ async function newTranscript({ stateDirectory }: CliContext): Promise<string> {
 
 interface TranscriptWriter {
   readonly record: (entry: Entry) => void;
-  /** Says how to resume the conversation, or why that is not possible. */
+  /** Returns the command that resumes the conversation, or the reason why it cannot be resumed. */
   readonly closingLine: () => string;
 }
 

@@ -30,7 +30,7 @@ async function call(...args: readonly string[]) {
     createExecutor,
     createPooledExecutor: createExecutor,
     createJobRunner: async () => inProcessJobRunner(createExecutor()),
-    runs: runs,
+    runs,
     interruption: () => new AbortController().signal,
     stateDirectory: folder,
     serve: async () => undefined,

@@ -63,20 +63,20 @@ export function addCallCommand(program: Command, cli: CommandContext): void {
 
 /** `quorate call plan_recovery --help` describes the tool. */
 function helpWithTool(call: Command, { registry, terminal }: CliContext): void {
-  const named = (): AnyTool | undefined => registry.tools.find(({ name }) => name === call.args[0]);
+  const namedTool = (): AnyTool | undefined => registry.tools.find(({ name }) => name === call.args[0]);
   const defaultHelp = call.createHelp();
   call
     .configureHelp({
       ...call.configureHelp(),
       formatHelp: (command, helper) => {
-        const tool = named();
+        const tool = namedTool();
         // Pass the helper on, because it carries the terminal width.
         if (tool === undefined) return defaultHelp.formatHelp(command, helper);
         return renderTool(tool, 'none', pageFor(terminal.out, terminal.environment));
       },
     })
     .addHelpText('after', () =>
-      named() === undefined ? examples(EXAMPLES) : '`quorate call --help` lists the options.',
+      namedTool() === undefined ? examples(EXAMPLES) : '`quorate call --help` lists the options.',
     );
 }
 

@@ -78,10 +78,11 @@ export function addCheckModelCommand(program: Command, cli: CommandContext): voi
     .action(async (protocol: string | undefined, assignments: string[], flags: CheckModelFlags) => {
       const tool = cli.registry.find('check_model');
       // With --model there is no protocol, so the first argument may be an assignment.
-      const named = protocol === undefined ? [] : [protocol.includes('=') ? protocol : `protocol=${protocol}`];
+      const protocolAssignments =
+        protocol === undefined ? [] : [protocol.includes('=') ? protocol : `protocol=${protocol}`];
       const settingsField = flags.model === undefined ? 'settings' : 'config';
       const settings = flags.set.map((setting) => `${settingsField}.${setting}`);
-      const allAssignments = [...named, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
+      const allAssignments = [...protocolAssignments, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
       const input = applyAssignments({}, allAssignments, inputSchemaOf(tool)) as object;
       const properties = flags.property.length === 0 ? {} : { properties: flags.property };
       const files = outputFiles(FILES, flags);

@@ -102,18 +102,18 @@ async function check(cli: CliContext, sources: readonly string[], flags: CheckFl
   const { files, skipped } = historyFiles(sources);
   if (skipped.length > 0) terminal.err.write(`${withoutControls(skippedNote(skipped))}\n`);
   if (diagrams.length > 0 && files.length > 1) failOnMultipleDiagrams(files.length);
-  const folders = files.flatMap(({ path }) => (path === STANDARD_INPUT ? [] : [resolve(path)]));
-  const limitMs = resolveTimeLimitMs(flags.timeLimitMs, Math.max(0, ...folders.map(fileBytes)));
+  const paths = files.flatMap(({ path }) => (path === STANDARD_INPUT ? [] : [resolve(path)]));
+  const limitMs = resolveTimeLimitMs(flags.timeLimitMs, Math.max(0, ...paths.map(fileBytes)));
   const [only] = files;
   if (only !== undefined && files.length === 1) {
     return runCall(cli, tool, await withHistory(input, only.path, terminal), {
       json: flags.json === true,
-      folders,
+      folders: paths,
       timeLimitMs: limitMs,
       postProcess: (result, executor) => writeOutputFiles(result, diagrams, executor, terminal),
     });
   }
-  const executor = createExecutor(folders, limitMs);
+  const executor = createExecutor(paths, limitMs);
   try {
     return await checkEach(files, input, flags, cli, executor);
   } finally {

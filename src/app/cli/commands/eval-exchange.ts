@@ -70,7 +70,7 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Com
     .option('--json', 'print each result as JSON, one per line')
     .action(async (paths: string[], { results, cases: folder, json }: GradeFlags) => {
       const files = paths.map((path) => ({ path, ...readSubmission(path) }));
-      const large = sizeOf(files);
+      const large = isLargeSize(files);
       const all = readCases(shippedPath(folder), { large });
       const ignored = [...new Set(files.flatMap((each) => unknownEntriesIn(each, all)))];
       if (ignored.length > 0)
@@ -105,7 +105,7 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Com
 type SubmissionFile = Submission & { readonly path: string };
 
 /** Whether the large question size was used; all files must agree. */
-function sizeOf(files: readonly SubmissionFile[]): boolean {
+function isLargeSize(files: readonly SubmissionFile[]): boolean {
   const [first] = files;
   const other = files.find(({ large }) => large !== first?.large);
   if (first === undefined || other === undefined) return first?.large === true;

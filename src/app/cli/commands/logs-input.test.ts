@@ -97,15 +97,15 @@ test('dates the outage of a silent leader from when its peers lost contact, and 
   const { findings, timeline } = await run(Object.fromEntries(later), '--html', page);
   expect(findings[0]).toMatchObject({ mode: 'node_crash_leader_failover', from: '2026-11-22T11:05:30.100Z' });
   expect(timeline).toContain('11:05:30.100 n2 died: its peers lost it; back after 9.9 s');
-  expect(findings[0]?.recovery.join()).toMatch(/^n2 started again/);
-  expect(readFileSync(page, 'utf8')).not.toMatch(/N2,|Start the node/);
+  expect(findings[0]?.recovery.join()).toMatch(/^n2 restarted/);
+  expect(readFileSync(page, 'utf8')).not.toMatch(/N2,|Restart the node/);
 });
 
 test('advises starting a leader that has not come back', async () => {
   const { findings } = await run({ ...CRASH, 'n2.log': HEALTHY['n2.log'] ?? '' });
   expect(findings[0]).toMatchObject({
     from: '2026-11-22T10:20:30.100Z',
-    recovery: [expect.stringMatching(/^Start/), expect.anything()],
+    recovery: [expect.stringMatching(/^Restart/), expect.anything()],
   });
 });
 

@@ -19,7 +19,7 @@ test('reports the cause, the remedy and the evidence for a folder of logs, and r
   expect(out.indexOf('Do now')).toBeLessThan(out.indexOf('Evidence'));
   expect(out).toMatch(/n2\.log:4\n +2026-11-22 10:20:40\.000000 I \| etcdmain/);
   expect(err).toBe(`wrote ${svg}\nwrote ${html}\n`);
-  expect(readFileSync(svg, 'utf8')).toMatch(/^<svg .*leads, term 3.*<\/svg>\s*$/s);
+  expect(readFileSync(svg, 'utf8')).toMatch(/^<svg .*leader, term 3.*<\/svg>\s*$/s);
   expect(readFileSync(html, 'utf8')).toMatch(/^<!doctype html>.*<\/html>\s*$/is);
 });
 

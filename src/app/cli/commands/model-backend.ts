@@ -36,7 +36,7 @@ export async function createModelBackend(
   return createAnthropicBackend({
     model: modelId(flags.model ?? environment.QUORATE_MODEL ?? MODEL_DEFAULT),
     effort: effortOf(flags.effort ?? environment.QUORATE_EFFORT),
-    assumedPrice: flags.priceUsd === undefined ? undefined : upperPrice(flags.priceUsd),
+    assumedPrice: flags.priceUsd === undefined ? undefined : parseUpperBoundPrice(flags.priceUsd),
     apiKey: environment.ANTHROPIC_API_KEY,
     authToken: environment.ANTHROPIC_AUTH_TOKEN,
     baseUrl: environment.ANTHROPIC_BASE_URL,
@@ -58,7 +58,7 @@ export function requirePrice({ name, assumedPrice }: ModelBackend): void {
 }
 
 /** An upper bound: cache reads never cost more than input, and cache writes at most twice as much. */
-function upperPrice(text: string): Price {
+function parseUpperBoundPrice(text: string): Price {
   const [, input, output] = /^(\d+(?:\.\d+)?)\/(\d+(?:\.\d+)?)$/.exec(text.trim()) ?? [];
   if (Number(input) > 0 && Number(output) > 0) {
     return { input: Number(input), output: Number(output), cacheWrite: 2 * Number(input), cacheRead: Number(input) };

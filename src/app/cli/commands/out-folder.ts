@@ -65,8 +65,10 @@ export async function writeToFolder(
     const note = `Nothing was written to ${folder}: the result contains no settings, diagram or page.`;
     return withNotes({ ...result, summary: String(result.summary) }, [note]);
   }
-  const named = withPaths(full, '', paths) as ToolResult;
-  return JSON.stringify(named).length <= RESULT_BYTES_MAX ? named : (withPaths(result, '', paths) as ToolResult);
+  const fullWithPaths = withPaths(full, '', paths) as ToolResult;
+  return JSON.stringify(fullWithPaths).length <= RESULT_BYTES_MAX
+    ? fullWithPaths
+    : (withPaths(result, '', paths) as ToolResult);
 }
 
 interface EmbeddedFile {

@@ -41,8 +41,8 @@ export async function runCall(
   const bar = createProgressBar(terminal);
   // Other tools have no state to save, so Ctrl-C simply terminates the process.
   const interruption = isResumable(tool) ? listenForInterrupt() : undefined;
-  const call = async (each: unknown): Promise<ToolResult> => {
-    const outcome = await executor.call(tool.name, each, defined({ progress: bar.report, interruption }));
+  const call = async (request: unknown): Promise<ToolResult> => {
+    const outcome = await executor.call(tool.name, request, defined({ progress: bar.report, interruption }));
     bar.clear();
     if (!outcome.ok) throw new FailureError(outcome.failure);
     return outcome.value;

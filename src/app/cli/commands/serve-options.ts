@@ -83,8 +83,8 @@ export function commonOptions({ files, run, answers, tools }: CommonFlags, regis
   const names = tools?.split(',').map((name) => name.trim());
   const served = names === undefined ? registry : selectTools(registry, names);
   const needsRun = served.tools.filter(({ startsPrograms }) => startsPrograms === true).map(({ name }) => name);
-  const named = needsRun.find((name) => names?.includes(name));
-  if (named !== undefined && run === undefined) failOnMissingRun(named);
+  const requestedTool = needsRun.find((name) => names?.includes(name));
+  if (requestedTool !== undefined && run === undefined) failOnMissingRun(requestedTool);
   const isRunUnused = run !== undefined && needsRun.length === 0;
   return defined({
     fileRoots: files?.map((folder) => existingFolder(folder)),

@@ -136,7 +136,7 @@ function serveOptions(flags: ServeFlags, { registry, terminal }: CliContext): Se
 
 /** Ignoring an option that restricts access would leave the server more open than the operator believes. */
 function requirePrerequisite(
-  needed: string,
+  prerequisite: string,
   value: string | undefined,
   options: Readonly<Partial<Record<keyof ServeFlags, string>>>,
   flags: ServeFlags,
@@ -146,10 +146,10 @@ function requirePrerequisite(
   const [name] = names.map(([, option]) => option);
   if (name === undefined) return;
   fail('input/conflict', {
-    message: `${name} has no effect without ${needed}`,
+    message: `${name} has no effect without ${prerequisite}`,
     path: name,
-    expected: `${name} together with ${needed}`,
-    nextStep: `Add ${needed}, or omit ${name}. \`quorate serve --help\` shows examples.`,
+    expected: `${name} together with ${prerequisite}`,
+    nextStep: `Add ${prerequisite}, or omit ${name}. \`quorate serve --help\` shows examples.`,
   });
 }
 

@@ -153,8 +153,8 @@ describe('input', () => {
     [['simulate', 'no-such-protocol'], 'unknown protocol'],
     [['simulate', 'abd-register', '--set', 'speed=9'], 'no such setting'],
     [['simulate', 'abd-register', '--scenario', 'flood'], 'unknown scenario'],
-    [['simulate', '--replay', 'q1.0.x'], 'the replay token is damaged'],
-    [['simulate'], 'neither a protocol nor a replay token'],
+    [['simulate', '--replay', 'q1.0.x'], 'the replay token is corrupted'],
+    [['simulate'], 'either protocol or replay is required'],
   ])('rejects %j', async (args, message) => {
     const { exitCode, err } = await quorate(...args);
     expect(exitCode).toBe(2);

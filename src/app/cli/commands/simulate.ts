@@ -62,9 +62,10 @@ export function addSimulateCommand(program: Command, cli: CommandContext): void 
     .action(async (protocol: string | undefined, assignments: string[], flags: SimulateFlags) => {
       const tool = cli.registry.find('run_simulation');
       // With --replay the protocol may be omitted, so the first argument may be an assignment.
-      const named = protocol === undefined ? [] : [protocol.includes('=') ? protocol : `protocol=${protocol}`];
+      const protocolAssignments =
+        protocol === undefined ? [] : [protocol.includes('=') ? protocol : `protocol=${protocol}`];
       const settings = flags.set.map((setting) => `settings.${setting}`);
-      const allAssignments = [...named, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
+      const allAssignments = [...protocolAssignments, ...fieldAssignments(FIELDS, flags), ...settings, ...assignments];
       const files = outputFiles(FILES, flags);
       const include = files.map(({ field }) => field);
       const input = {

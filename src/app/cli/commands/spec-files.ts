@@ -17,8 +17,8 @@ export function specificationFiles(module: string, config: string | undefined): 
   const isAlias = target !== module && !hasConfiguration(module) && hasConfiguration(target);
   const path = isAlias ? target : module;
   const folder = dirname(path);
-  const named = config === undefined ? [path] : [path, config];
-  return { path, readable: [...named.map(dirname), ...[...named, ...linksIn(folder)].map(targetOf)] };
+  const specifiedPaths = config === undefined ? [path] : [path, config];
+  return { path, readable: [...specifiedPaths.map(dirname), ...[...specifiedPaths, ...linksIn(folder)].map(targetOf)] };
 }
 
 function hasConfiguration(module: string): boolean {

@@ -91,7 +91,7 @@ async function runSweepCommand(cli: CliContext, { sweep, notes }: SweepPlan, fla
     onNotice,
     onProgress: ({ done, jobs, verdicts }) => bar.report?.(done, jobs, describeCounts(verdicts)),
   });
-  const result = await thenClose(running, bar, workers);
+  const result = await awaitThenClose(running, bar, workers);
   const report = { ...withNotes(result, notes) };
   if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
   const page = pageFor(terminal.out, terminal.environment);
@@ -156,12 +156,12 @@ export function addWorkerCommand(program: Command, cli: CliContext): void {
           ),
         onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
       });
-      await thenClose(working, bar, runner);
+      await awaitThenClose(working, bar, runner);
     });
 }
 
 /** Open threads and connections would keep the process alive after a failure. */
-async function thenClose<Value>(
+async function awaitThenClose<Value>(
   work: Promise<Value>,
   bar: { readonly clear: () => void },
   workers: { readonly close: () => Promise<void> },

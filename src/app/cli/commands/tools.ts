@@ -103,11 +103,11 @@ function resultRows(tool: AnyTool, includeNested: boolean): SchemaRow[] {
   return schemaRows(outputSchemaOf(tool)).filter(({ path }) => !omitted.test(path));
 }
 
-function renderRows(rows: readonly SchemaRow[], whenRequired: string, whenNot: string, page: Page): string[] {
+function renderRows(rows: readonly SchemaRow[], requiredLabel: string, optionalLabel: string, page: Page): string[] {
   return rows.flatMap(({ path, type, required, description }) => {
-    const facts = [type, required ? whenRequired : whenNot].filter((fact) => fact !== '').join(', ');
+    const attributes = [type, required ? requiredLabel : optionalLabel].filter((fact) => fact !== '').join(', ');
     const text = wrapText(description, page.columns - 2).filter((line) => line !== '');
-    return [`${page.paint('label', path)}  ${page.paint('faint', facts)}`, ...indented(text)];
+    return [`${page.paint('label', path)}  ${page.paint('faint', attributes)}`, ...indented(text)];
   });
 }
 

@@ -33,9 +33,9 @@ function tableLines({ head, rows }: Table, page: Page): readonly string[] {
 function familyLines(results: readonly EvalResult[], page: Page): readonly string[] {
   const rows = effortByFamily(results).map(
     ({ family, arm, right, asked, interval, correctEffort, incorrectEffort }) => {
-      const pair = (of: (effort: Effort) => number, digits = 0): string =>
+      const pair = (metric: (effort: Effort) => number, digits = 0): string =>
         [correctEffort, incorrectEffort]
-          .map((each) => (each === undefined ? '–' : of(each).toFixed(digits)))
+          .map((each) => (each === undefined ? '–' : metric(each).toFixed(digits)))
           .join(' / ');
       return [
         family,
@@ -125,17 +125,17 @@ const REASONS: Readonly<Record<SkipReason, string>> = {
   arm_failed: 'too many consecutive requests failed',
 };
 
-function describeSkipped(leftOut: readonly SkipReason[]): string[] {
+function describeSkipped(skipped: readonly SkipReason[]): string[] {
   return (Object.keys(REASONS) as SkipReason[]).flatMap((reason) => {
-    const count = leftOut.filter((each) => each === reason).length;
+    const count = skipped.filter((each) => each === reason).length;
     return count === 0
       ? []
       : [`${count === 1 ? '1 question was' : `${count} questions were`} skipped: ${REASONS[reason]}.`];
   });
 }
 
-function percent(share: number): string {
-  return `${(100 * share).toFixed(0)}%`;
+function percent(fraction: number): string {
+  return `${(100 * fraction).toFixed(0)}%`;
 }
 
 const LISTED_QUESTIONS_MAX = 20;
@@ -161,8 +161,8 @@ export function renderComparison(
     .flatMap(({ name, results }) => summarize(results).map((summary) => ({ ...summary, arm: name })))
     .filter(({ spent }) => spent.tokens > 0);
   const rates = paid.length === 0 ? [] : ['', ...tableLines(ratesOf(paid), page)];
-  const named = resultSets.flatMap(({ name, results }) => results.map((result) => ({ ...result, arm: name })));
-  const families = common === 0 ? [] : ['', ...familyLines(named, page)];
+  const labeledResults = resultSets.flatMap(({ name, results }) => results.map((result) => ({ ...result, arm: name })));
+  const families = common === 0 ? [] : ['', ...familyLines(labeledResults, page)];
   return `${[...lines.flatMap((line) => wrapText(withoutControls(line), page.columns)), ...rates, ...families].join('\n')}\n`;
 }
 

@@ -31,7 +31,7 @@ export function renderIncident(report: LogReport, isDetailed: boolean, page: Pag
       ? section(
           'Lines to inspect',
           (first.evidence.length === 0 ? [] : mostSignificant(report.key_lines)).flatMap((line) =>
-            renderCitation(line, inner, timesOf(line)),
+            renderCitation(line, inner, countPrefix(line)),
           ),
         )
       : section(
@@ -56,12 +56,12 @@ export function renderIncident(report: LogReport, isDetailed: boolean, page: Pag
     ...section(
       'Unexplained lines',
       (isInconclusive ? [] : mostSignificant(unexplained)).flatMap((line) =>
-        renderCitation(line, inner, timesOf(line)),
+        renderCitation(line, inner, countPrefix(line)),
       ),
     ),
     ...section(
       'Unrecognized lines',
-      isDetailed ? unrecognized.flatMap((line) => renderCitation(line, inner, timesOf(line))) : [],
+      isDetailed ? unrecognized.flatMap((line) => renderCitation(line, inner, countPrefix(line))) : [],
     ),
     ...section('Notes', [
       ...bullets(clocks.map(clockText), inner),
@@ -92,7 +92,7 @@ function locationOf({ source, line }: { readonly source: string; readonly line: 
   return `${source}:${line}`;
 }
 
-function timesOf({ count }: { readonly count: number }): string {
+function countPrefix({ count }: { readonly count: number }): string {
   return count > 1 ? `${count} times: ` : '';
 }
 

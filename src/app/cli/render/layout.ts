@@ -29,7 +29,7 @@ export function indented(lines: readonly string[]): string[] {
 }
 
 /** Joins the lines of a section, without a trailing blank line. */
-export function joined(lines: readonly string[]): string {
+export function joinLines(lines: readonly string[]): string {
   const written = lines.at(-1) === AT_MARGIN ? lines.slice(0, -1) : lines;
   return written.map((line) => `${line.replace(AT_MARGIN, '')}\n`).join('');
 }

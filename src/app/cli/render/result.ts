@@ -11,7 +11,7 @@ import {
   referenceSchema,
   trailingFields,
 } from '../../../runtime/schemas/common-fields.ts';
-import { bullets, hanging, indented, joined, narrower } from './layout.ts';
+import { bullets, hanging, indented, joinLines, narrower } from './layout.ts';
 import type { Page } from './page.ts';
 import { inlineText, labelOf, renderBlock, renderField } from './value.ts';
 import { padEnd, widthOf, withoutControls, wrapText } from './wrap.ts';
@@ -26,16 +26,16 @@ export function renderResult(result: ToolResult, page: Page): string {
   const fields = orderedFields(result);
   const summary = typeof result.summary === 'string' ? [wrapText(withoutControls(result.summary), page.columns)] : [];
   const sections = groupFields(fields, page).map((group) => renderGroup(group, page));
-  return [...summary, ...sections].map(joined).join('\n');
+  return [...summary, ...sections].map(joinLines).join('\n');
 }
 
 function orderedFields(result: ToolResult): Field[] {
   const present = Object.entries(result).filter(([, value]) => value !== undefined);
-  const named = (names: readonly string[]): Field[] =>
+  const fieldsNamed = (names: readonly string[]): Field[] =>
     names.flatMap((name) => present.filter(([each]) => each === name));
   const middle = present.filter(([name]) => !FIRST.includes(name) && !LAST.includes(name));
-  const last = named(LAST).filter(([, value]) => !Array.isArray(value) || value.length > 0);
-  return [...named(FIRST), ...middle, ...last].filter(([name]) => name !== 'summary');
+  const last = fieldsNamed(LAST).filter(([, value]) => !Array.isArray(value) || value.length > 0);
+  return [...fieldsNamed(FIRST), ...middle, ...last].filter(([name]) => name !== 'summary');
 }
 
 /** Adjacent fields that fit on one line each share a block; every other field gets its own section. */
@@ -92,12 +92,12 @@ function renderEvidence(evidence: readonly Evidence[], page: Page): string[] {
   const kindWidth = Math.max(...evidence.map(({ kind }) => kind.length)) + 2;
   return evidence.flatMap(({ kind, claim, method, result, run }) => {
     const margin = ' '.repeat(kindWidth);
-    const under = (text: string): string[] => hanging(margin, kindWidth, withoutControls(text), page);
+    const indentUnderKind = (text: string): string[] => hanging(margin, kindWidth, withoutControls(text), page);
     const source = run === undefined ? method : `${method} (run ${run})`;
     return [
       ...hanging(page.paint('label', padEnd(kind, kindWidth)), kindWidth, withoutControls(claim), page),
-      ...under(`→ ${result}`),
-      ...under(source).map((line) => page.paint('faint', line)),
+      ...indentUnderKind(`→ ${result}`),
+      ...indentUnderKind(source).map((line) => page.paint('faint', line)),
     ];
   });
 }

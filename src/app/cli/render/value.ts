@@ -23,7 +23,7 @@ const VERBATIM_FIELDS = new Set(['diagram', 'reproduce', 'origin', 'command']);
 /** Whole files: never wrapped, never indented, and with their tabs. */
 const FILE_FIELDS = new Set(['content']);
 
-/** Fields whose keys are variable names from the user's specification, which are printed unchanged. */
+/** Fields whose keys are variable names from the user's specification; those keys are printed unchanged. */
 const FIELDS_BY_VARIABLE = new Set(['changes', 'with', 'for']);
 
 /** Lines for the value of the field `name`. */
@@ -155,8 +155,8 @@ function tableOfRecords(records: readonly unknown[], names: readonly string[]): 
   if (keys.some((key) => VERBATIM_FIELDS.has(key) || FILE_FIELDS.has(key))) return undefined;
   const rows = records.map((record) => keys.map((key) => cellText(record[key])));
   if (keys.length === 0 || rows.some((row) => row.includes(undefined))) return undefined;
-  const named = rows.map((row, index) => [...names.slice(index, index + 1), ...row.map((cell) => cell ?? '')]);
-  return { head: [...(names.length > 0 ? [''] : []), ...keys.map(labelOf)], rows: named };
+  const labeledRows = rows.map((row, index) => [...names.slice(index, index + 1), ...row.map((cell) => cell ?? '')]);
+  return { head: [...(names.length > 0 ? [''] : []), ...keys.map(labelOf)], rows: labeledRows };
 }
 
 function cellText(value: unknown): string | undefined {

@@ -27,8 +27,8 @@ export function hostGuard(
   allowedOrigins: readonly string[],
 ): HostGuard {
   const bound = WILDCARD_ADDRESSES.has(boundHost) ? [] : [urlHostname(boundHost)];
-  const named = publicUrl === undefined ? [] : [publicUrl.hostname];
-  const hosts = [...localhostAllowedHostnames(), ...bound, ...named, ...allowedHosts.map(urlHostname)];
+  const publicHosts = publicUrl === undefined ? [] : [publicUrl.hostname];
+  const hosts = [...localhostAllowedHostnames(), ...bound, ...publicHosts, ...allowedHosts.map(urlHostname)];
   return {
     hosts,
     origins: allowedOrigins.map((entry) =>

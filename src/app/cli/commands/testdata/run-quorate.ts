@@ -41,7 +41,7 @@ export async function runQuorate(args: readonly string[], input = '', columns = 
     createExecutor,
     createPooledExecutor: (roots) => createExecutor(roots),
     createJobRunner: async () => inProcessJobRunner(createExecutor()),
-    runs: runs,
+    runs,
     interruption: () => signal,
     stateDirectory: mkdtempSync(join(tmpdir(), 'quorate-state-')),
     serve: async () => undefined,
