@@ -344,14 +344,14 @@ describe('the resource protected by a lock', () => {
   });
 
   test('must have accepted every acknowledged write', () => {
-    const exchange: CompletedRequest = {
+    const completedRequest: CompletedRequest = {
       request: { client: 0, number: 2, command: { kind: 'lock_and_write' } },
       response: { status: 'ok' },
       node: node + 1,
     };
     const checkDone = (number: number) => {
       const changes = [...Array.from({ length: node }, () => ({})), { done: [{ client: 0, number }] }];
-      return checkState('lease-lock', 'acknowledged writes took effect', changes, [exchange]);
+      return checkState('lease-lock', 'acknowledged writes took effect', changes, [completedRequest]);
     };
     expect(checkDone(1)).toBe('request 2 of client 0 was acknowledged, but the resource has not accepted it');
     expect(checkDone(2)).toBeUndefined();

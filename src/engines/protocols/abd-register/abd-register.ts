@@ -222,7 +222,7 @@ function describeRegisters(registers: Registers): string {
 function describeSessions(sessions: readonly Session[]): string {
   const open = sessions.filter(isOpen).map(({ client, number, phase, cell, value, heard }) => {
     const action = value === null ? 'reads' : `writes ${value}`;
-    return `client ${client}/${number} ${action}, ${phase}, ${heard.length} heard, has ${describeCell(cell)}`;
+    return `client ${client}/${number} ${action}, ${phase}, ${heard.length} replied, has ${describeCell(cell)}`;
   });
   return open.join('; ') || 'idle';
 }

@@ -49,7 +49,7 @@ test('a write retried after another write does not take effect twice', () => {
   expect(cluster.answered.at(-1)?.response).toEqual({ status: 'ok', value: 2 });
 });
 
-test('the preempted one of two concurrent proposers retries with a higher ballot', () => {
+test('a preempted proposer retries with a higher ballot', () => {
   const cluster = createCluster();
   cluster.request(0, 0, 1, write(1));
   cluster.request(1, 1, 1, write(2));

@@ -182,7 +182,7 @@ function acknowledge(state: Server, length: number): ChainStep {
 
 function onUpdate(state: Server, from: NodeIndex, message: ChainMessage & { kind: 'update' }): ChainStep {
   if (message.view !== state.view.view || from !== predecessorOf(state)) return unchanged(state);
-  if (!state.config.keepsSent && state.view.joiner !== state.self) return onUnchecked(state, message);
+  if (!state.config.keepsSent && state.view.joiner !== state.self) return onUncheckedUpdate(state, message);
   const { hist, view } = state;
   const length = message.from + message.updates.length;
   const isNew = message.from <= hist.length && length > hist.length;
@@ -191,12 +191,12 @@ function onUpdate(state: Server, from: NodeIndex, message: ChainMessage & { kind
     : unchanged(state);
   if (after.role !== 'server') return unchanged(state);
   if (after.hist.length < message.total) return { state: after, outputs: [...outputs, send(from, needMessage(after))] };
-  if (view.joiner === state.self) return { state: after, outputs: [...outputs, ...caughtUp(after, from)] };
-  return isNew ? { state: after, outputs } : { state, outputs: ackAgain(state, from) };
+  if (view.joiner === state.self) return { state: after, outputs: [...outputs, ...reportCaughtUp(after, from)] };
+  return isNew ? { state: after, outputs } : { state, outputs: repeatAck(state, from) };
 }
 
 /** Seeded bug: assumes a reliable FIFO link and appends updates without checking their index. */
-function onUnchecked(state: Server, { updates }: ChainMessage & { kind: 'update' }): ChainStep {
+function onUncheckedUpdate(state: Server, { updates }: ChainMessage & { kind: 'update' }): ChainStep {
   const fresh = updates.filter(
     ({ client, number }) => !state.seen.some((each) => each.client === client && each.number >= number),
   );
@@ -208,11 +208,11 @@ function needMessage({ view, hist }: Server): ChainMessage {
 }
 
 /** Repeats the acknowledgment after a duplicate update, because the first one may have been lost. */
-function ackAgain({ view, acked }: Server, to: NodeIndex): ChainOutput[] {
+function repeatAck({ view, acked }: Server, to: NodeIndex): ChainOutput[] {
   return acked === 0 ? [] : [send(to, { kind: 'ack', view: view.view, length: acked })];
 }
 
-function caughtUp(state: Server, tail: NodeIndex): ChainOutput[] {
+function reportCaughtUp(state: Server, tail: NodeIndex): ChainOutput[] {
   const { view } = state.view;
   return [
     send(tail, { kind: 'ack', view, length: state.hist.length }),
@@ -237,10 +237,10 @@ function onRetry(state: Server): ChainStep {
   const { config, acked, hist, stuckAt } = state;
   const timer: ChainOutput = setTimer('retry', config.retryMs);
   const successor = successorOf(state);
-  const feedsJoiner = successor !== null && successor === state.view.joiner;
+  const isSuccessorJoining = successor !== null && successor === state.view.joiner;
   const isStuck = acked < hist.length && stuckAt === acked && config.keepsSent;
   const after = stuckAt === acked ? state : { ...state, stuckAt: acked };
-  return successor !== null && (feedsJoiner || isStuck)
+  return successor !== null && (isSuccessorJoining || isStuck)
     ? { state: after, outputs: [update(state, successor, acked), timer] }
     : { state: after, outputs: [timer] };
 }
@@ -251,15 +251,15 @@ function onRetry(state: Server): ChainStep {
  */
 function onView(state: Server, view: View): ChainStep {
   if (view.view <= state.view.view) return unchanged(state);
-  const startsOver = view.joiner === state.self && state.view.joiner !== state.self;
-  const stored: Server = startsOver ? { ...state, hist: [], acked: 0, table: [], seen: [] } : state;
+  const isRejoining = view.joiner === state.self && state.view.joiner !== state.self;
+  const stored: Server = isRejoining ? { ...state, hist: [], acked: 0, table: [], seen: [] } : state;
   const after: Server = { ...stored, view: { view: view.view, chain: view.chain, joiner: view.joiner } };
   const outputs: ChainOutput[] = [durableOf(after)];
   const successor = successorOf(after);
   if (isTail(after) && (successor === null || successor === view.joiner)) {
     const { state: done, outputs: ackOutputs } = acknowledge(after, after.hist.length);
-    const feed = successor === null ? NO_OUTPUTS : [update(after, successor, after.hist.length)];
-    return { state: done, outputs: [...outputs, ...ackOutputs, ...feed] };
+    const joinerUpdates = successor === null ? NO_OUTPUTS : [update(after, successor, after.hist.length)];
+    return { state: done, outputs: [...outputs, ...ackOutputs, ...joinerUpdates] };
   }
   if (successor !== null && after.config.keepsSent) outputs.push(update(after, successor, after.acked));
   return { state: after, outputs };
@@ -329,8 +329,8 @@ function onSilence(state: Master, timer: string): ChainStep {
   const server = SILENCE_TIMERS.indexOf(timer);
   const { view, chain, joiner } = state.view;
   if (server === joiner) return install(state, { view: view + 1, chain, joiner: null });
-  const isOut = !chain.includes(server);
-  if (isOut) return unchanged(state);
+  const isRemoved = !chain.includes(server);
+  if (isRemoved) return unchanged(state);
   if (chain.length === 1) return { state, outputs: [silenceTimer(state.config, server)] };
   return install(state, { view: view + 1, chain: chain.filter((each) => each !== server), joiner });
 }

@@ -86,7 +86,7 @@ describe('operations', () => {
 });
 
 /** n2 removes an element that n1 added, and the removal reaches n3 before the addition. */
-const OVERTAKING = `request n1 0 1 add 0 7
+const REORDERED_REMOVAL = `request n1 0 1 add 0 7
 deliver n1 n2
 request n2 1 1 remove 0 7
 deliver n2 n3
@@ -95,7 +95,7 @@ state
 `;
 
 /** n2 sends its digest before the increment arrives, so n1 resends the increment. */
-const REPEATED = `request n1 0 1 increment 0 3
+const DUPLICATE_INCREMENT = `request n1 0 1 increment 0 3
 fire n2 gossip
 deliver n1 n2
 settle
@@ -105,24 +105,28 @@ state
 describe('seeded bugs', () => {
   test('replicas diverge if a removal is applied before its addition', async () => {
     const config = configOf({ variant: 'crdt-needs-causal-delivery' });
-    const text = runTranscript({ definition, config, script: OVERTAKING });
+    const text = runTranscript({ definition, config, script: REORDERED_REMOVAL });
     expect(text).toContain('n3 replica: key 0: {7}');
     await expect(
       `# The variant crdt-needs-causal-delivery: n3 receives the removal first, so it keeps an element that the others removed.\n${text}`,
     ).toMatchFileSnapshot('testdata/without-causal-delivery.txt');
     const correct = configOf({ settings: { ...OPERATIONS, data_type: 'or_set' } });
-    expect(runTranscript({ definition, config: correct, script: OVERTAKING })).toContain('n3 replica: key 0: {};');
+    expect(runTranscript({ definition, config: correct, script: REORDERED_REMOVAL })).toContain(
+      'n3 replica: key 0: {};',
+    );
   });
 
   test('a duplicate increment is counted twice without deduplication', async () => {
     const config = configOf({ nodes: 2, variant: 'crdt-op-counter-duplicate' });
-    const text = runTranscript({ definition, config, script: REPEATED });
+    const text = runTranscript({ definition, config, script: DUPLICATE_INCREMENT });
     expect(text).toContain('n2 replica: key 0: 6');
     await expect(
       `# The variant crdt-op-counter-duplicate: n1 resends its increment of 3 because n2 sent its digest before the increment arrived.\n${text}`,
     ).toMatchFileSnapshot('testdata/duplicate-increment.txt');
     const correct = configOf({ nodes: 2, settings: OPERATIONS });
-    expect(runTranscript({ definition, config: correct, script: REPEATED })).toContain('n2 replica: key 0: 3;');
+    expect(runTranscript({ definition, config: correct, script: DUPLICATE_INCREMENT })).toContain(
+      'n2 replica: key 0: 3;',
+    );
   });
 
   test.each(crdtGossipDefinition.variants.map((bug) => [bug.name, bug.violates]))(

@@ -231,7 +231,7 @@ function describeState(state: CrdtState): string {
   const values = state.payloads.map((_, key) => `key ${key}: ${describeValue(valueAt(state, key))}`);
   const waiting = state.pending.map(({ node, count }) => `n${node + 1}:${count}`);
   const clock = Array.from({ length: state.config.nodes }, (_, node) => state.clock[node] ?? 0).join(' ');
-  return [...values, `knows ${clock}`, ...(waiting.length === 0 ? [] : [`waiting: ${waiting.join(' ')}`])].join('; ');
+  return [...values, `clock ${clock}`, ...(waiting.length === 0 ? [] : [`waiting: ${waiting.join(' ')}`])].join('; ');
 }
 
 function describeOperation({ node, count, key, effect }: Operation): string {

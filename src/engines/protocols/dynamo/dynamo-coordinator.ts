@@ -153,10 +153,10 @@ function onLateAck(
   return { state: next, outputs: isIdle(next) ? [RETRY_CANCELLED] : NO_OUTPUTS };
 }
 
-function finish(state: DynamoState, session: Session, repaired: readonly DynamoOutput[]): DynamoStep {
+function finish(state: DynamoState, session: Session, repairOutputs: readonly DynamoOutput[]): DynamoStep {
   const done: Session = { ...session, phase: 'done', isOverdue: false };
   const next = withSettling(withContext(withSession(state, done), done), done);
-  const outputs: DynamoOutput[] = [responseOf(done), ...repaired];
+  const outputs: DynamoOutput[] = [responseOf(done), ...repairOutputs];
   if (isIdle(next)) outputs.push(RETRY_CANCELLED);
   return { state: next, outputs };
 }

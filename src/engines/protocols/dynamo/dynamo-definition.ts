@@ -86,7 +86,7 @@ function checkQuorums({ nodes, replicas, readQuorum, writeQuorum }: DynamoConfig
 
 function failConflict(name: string, value: number, expected: string): never {
   return fail('input/conflict', {
-    message: `${name} conflicts with the other sizes`,
+    message: `${name} conflicts with the node count or the replication settings`,
     path: `settings.${name}`,
     received: renderReceived(value),
     expected,

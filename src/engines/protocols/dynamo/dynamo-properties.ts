@@ -323,6 +323,6 @@ const operationsEnd: EventuallyProperty<DynamoState> = {
 function replicasOf({ states, up }: ClusterView<DynamoState>, key: number): NodeIndex[] {
   const config = states[0]?.config;
   if (config === undefined) return [];
-  const walk = Array.from({ length: config.nodes }, (_, position) => nodeAt(config, key, position));
-  return walk.filter((node) => isReplica(config, key, node) && up[node] === true);
+  const ringOrder = Array.from({ length: config.nodes }, (_, position) => nodeAt(config, key, position));
+  return ringOrder.filter((node) => isReplica(config, key, node) && up[node] === true);
 }

@@ -112,7 +112,7 @@ function describeState({ store, hints, sessions }: DynamoState): string {
   );
   const open = sessions.filter(isOpen).map(({ client, number, phase, key, siblings, heard }) => {
     const names = heard.map((node) => `n${node + 1}`).join(' ') || 'no node';
-    return `${phase} for ${client}/${number} of key ${key}: ${describeSiblings(siblings)}, heard ${names}`;
+    return `${phase} for ${client}/${number} of key ${key}: ${describeSiblings(siblings)}, replies from ${names}`;
   });
   return [...stored, ...hinted, ...open].join('; ') || 'empty';
 }

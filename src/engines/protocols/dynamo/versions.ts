@@ -25,8 +25,8 @@ export interface Version {
   /** For each client, the number of its latest request that the writer had observed. */
   readonly context: Clock;
   /**
-   * The coordinator's timestamp, which orders versions under last-writer-wins. Ties go by coordinator, client and
-   * number.
+   * The coordinator's timestamp, which orders versions under last-writer-wins. Ties are broken by coordinator, client
+   * and number.
    */
   readonly stampMs: Milliseconds;
   readonly node: NodeIndex;
@@ -57,15 +57,15 @@ function withVersion(siblings: Siblings, version: Version): Siblings {
     if (isDuplicate) duplicate = each;
   }
   const joined = duplicate === undefined ? version : withContext(duplicate, version.context);
-  return withoutReplaced([...siblings.filter((each) => each !== duplicate), joined]);
+  return withoutSuperseded([...siblings.filter((each) => each !== duplicate), joined]);
 }
 
 /** Repeats until no version supersedes another, because an inherited context may cover more versions. */
-function withoutReplaced(siblings: Siblings): Siblings {
+function withoutSuperseded(siblings: Siblings): Siblings {
   for (const loser of siblings) {
     if (!siblings.some((each) => supersedes(each, loser))) continue;
     const rest = siblings.filter((each) => each !== loser);
-    return withoutReplaced(rest.map((each) => (supersedes(each, loser) ? withContext(each, loser.context) : each)));
+    return withoutSuperseded(rest.map((each) => (supersedes(each, loser) ? withContext(each, loser.context) : each)));
   }
   return siblings.toSorted((a, b) => a.client - b.client || a.number - b.number);
 }
@@ -80,8 +80,8 @@ function supersedes(later: Version, earlier: Version): boolean {
   return (later.context[earlier.client] ?? 0) >= earlier.number;
 }
 
-function withContext(version: Version, more: Clock): Version {
-  const context = joinClocks(version.context, more);
+function withContext(version: Version, otherContext: Clock): Version {
+  const context = joinClocks(version.context, otherContext);
   return context === version.context ? version : { ...version, context };
 }
 

@@ -76,12 +76,12 @@ function createChosenCheck(config: FabConfig): NonNullable<Monitor<FabState>['ch
     const { acceptedView, proof } = after;
     if (before !== undefined && before.acceptedView === acceptedView && before.proof === proof) return undefined;
     if (before === undefined) removeLostVotes(tallies, 1 << node, acceptedView, proof?.view ?? -1);
-    count(tallies, after);
+    recordVotes(tallies, after);
     return checkSingleChosen(tallies, config);
   };
 }
 
-function count(tallies: Tally[], { self, acceptedView, accepted, proof }: FabState): void {
+function recordVotes(tallies: Tally[], { self, acceptedView, accepted, proof }: FabState): void {
   if (accepted !== null) tallyOf(tallies, acceptedView, accepted).accepted |= 1 << self;
   if (proof !== null) tallyOf(tallies, proof.view, proof.value).proven |= 1 << self;
 }

@@ -311,13 +311,13 @@ function onReport(state: FabState, from: NodeIndex, report: Report, out: FabOutp
   const existing = state.reports.find(({ node }) => node === from);
   if (existing !== undefined && existing.view >= report.view) return state;
   const reports = [...state.reports.filter(({ node }) => node !== from), report];
-  return proposeIfLeader(joinOthers({ ...state, reports }, out), out);
+  return proposeIfLeader(joinLaterView({ ...state, reports }, out), out);
 }
 
 /**
  * If f + 1 nodes are in later views, at least one of them is correct, so this node joins without waiting for its timer.
  */
-function joinOthers(state: FabState, out: FabOutput[]): FabState {
+function joinLaterView(state: FabState, out: FabOutput[]): FabState {
   const later = state.reports.filter(({ node, view }) => view > state.view && node !== state.self);
   if (later.length <= state.config.faults) return state;
   return enterView(state, Math.min(...later.map(({ view }) => view)), out);

@@ -144,8 +144,8 @@ const logsAgree: AlwaysProperty<State> = {
 function checkLogsAgree(a: Replica, from: number, states: readonly State[]): ViolationMessage {
   for (const b of states) {
     if (b.role !== 'replica' || b.self === a.self) continue;
-    const both = Math.min(a.hw, b.hw);
-    for (let offset = from; offset < both; offset++) {
+    const commonHw = Math.min(a.hw, b.hw);
+    for (let offset = from; offset < commonHw; offset++) {
       const own = a.log[offset];
       const theirs = b.log[offset];
       if (!isSame(own, theirs))

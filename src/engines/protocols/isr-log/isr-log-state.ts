@@ -5,8 +5,8 @@ import type { NodeState, Output, Step } from '../protocol.ts';
 import { type DeclaredValues, flag, HOUR_MS, integer } from '../settings.ts';
 
 /**
- * The method by which a follower truncates its log to match the leader's, in Kafka's historical order: `high_watermark` (before
- * KIP-101), `kip_101`, `kip_279`, `kip_320_first_try` and the correct `kip_320`.
+ * The method by which a follower truncates its log to match the leader's, in Kafka's historical order: `high_watermark`
+ * (before KIP-101), `kip_101`, `kip_279`, `kip_320_first_try` and the correct `kip_320`.
  */
 export type Truncation = 'high_watermark' | 'kip_101' | 'kip_279' | 'kip_320_first_try' | 'kip_320';
 
@@ -69,7 +69,8 @@ export type IsrLogMessage = MessagesOf<{
   /** OffsetsForLeaderEpoch: requests the end offset of `lastEpoch` in the leader's log. */
   epoch_query: { epoch: number; lastEpoch: number };
   /**
-   * `found` is the largest epoch in the leader's log that is at most the requested one, and `end` is its end offset.
+   * `found` is the largest epoch in the leader's log that does not exceed the requested epoch `asked`, and `end` is its
+   * end offset.
    */
   epoch_end: { epoch: number; asked: number; found: number; end: number };
   /** The follower has everything below `offset` on disk; `lastEpoch` is the epoch of its last record. */

@@ -142,16 +142,16 @@ export function onFetch(state: Leader, from: NodeIndex, message: MessageOf<'fetc
     ...state,
     lead: {
       ...lead,
-      fetched: withAt(lead.fetched, from, offset),
-      parked: withAt(lead.parked, from, isAtEnd),
-      caughtUp: isAtEnd ? withAt(lead.caughtUp, from, true) : lead.caughtUp,
+      fetched: withElement(lead.fetched, from, offset),
+      parked: withElement(lead.parked, from, isAtEnd),
+      caughtUp: isAtEnd ? withElement(lead.caughtUp, from, true) : lead.caughtUp,
     },
   };
   const expanded = expand(after, from, offset);
   return advance(expanded.state, expanded.outputs.length === 0 ? outputs : [...outputs, ...expanded.outputs]);
 }
 
-function withAt<Value>(values: readonly Value[], index: number, value: Value): readonly Value[] {
+function withElement<Value>(values: readonly Value[], index: number, value: Value): readonly Value[] {
   if (values[index] === value) return values;
   const next = values.slice();
   next[index] = value;
@@ -280,14 +280,14 @@ export function onEpochEnd(state: Replica, from: NodeIndex, message: MessageOf<'
   const isAwaited = (state.isTruncating || isFirstTry) && message.asked === epochBefore(log, log.length);
   if (from !== leader || isFenced || !isAwaited) return unchanged(state);
   const { found, end } = message;
-  const isSimple = config.truncation === 'kip_101';
-  const truncateAt = Math.min(end, isSimple ? log.length : endOfEpoch(log, found));
-  const isAgreed = isSimple || truncateAt === 0 || epochBefore(log, truncateAt) === found;
+  const isKip101 = config.truncation === 'kip_101';
+  const truncateAt = Math.min(end, isKip101 ? log.length : endOfEpoch(log, found));
+  const logsMatch = isKip101 || truncateAt === 0 || epochBefore(log, truncateAt) === found;
   const after: Replica = {
     ...state,
     log: truncateAt < log.length ? log.slice(0, truncateAt) : log,
     hw: Math.min(state.hw, truncateAt),
-    isTruncating: !isAgreed && !isFirstTry,
+    isTruncating: !logsMatch && !isFirstTry,
   };
   return { state: after, outputs: [durableOf(after), ...pollLeader(after, leader)] };
 }

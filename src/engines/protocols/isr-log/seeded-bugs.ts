@@ -54,8 +54,8 @@ export const isrLogBugs: readonly SeededBug<IsrLogConfig>[] = [
       nodes: 3,
       settings: { ...FAST_ISR, rebalance_ms: '100' },
       scenario: 'none',
-      // Leadership rotates every 100 ms, and an old leader that is partitioned at that moment learns of it after its
-      // followers.
+      // Leadership rotates every 100 ms. An old leader that is partitioned at that moment learns of the change later
+      // than its followers.
       faults: every(50, 14, (atMs) => partition(atMs, atMs + 16, 'minority')),
       network: { lossProbability: 0.05, reorderingProbability: 0.1, reorderingMs: 80 },
       workload: { readFraction: 0, clients: 5 },
@@ -84,7 +84,7 @@ export const isrLogBugs: readonly SeededBug<IsrLogConfig>[] = [
     overrides: () => ({ minIsr: 1, allowsUnclean: true }),
     search: {
       nodes: 2,
-      // A run stops at the first violation, and this one occurs at the election, before the new leader takes over.
+      // A run stops at the first violation. `strong ISR` is violated at the election, before the new leader takes over.
       violates: 'strong ISR',
       settings: FAST_ISR,
       scenario: 'none',

@@ -23,7 +23,7 @@ interface Search {
   readonly settings?: SettingStrings;
   /** Extra settings for the correct protocol, if the bug overrides a setting itself. */
   readonly correctSettings?: SettingStrings;
-  /** The first property to be violated, if it differs from the property that the bug is known for. */
+  /** The first property to be violated, if it differs from the bug's own `violates`. */
   readonly violates?: string;
 }
 

@@ -129,7 +129,7 @@ function freeLock(state: LockNode): LeaseLockStep {
   return { state: next, outputs: [cancelTimer(TIMERS.expiry), persist(next)] };
 }
 
-/** Any worker may raise the counter, because the counter is independent of who holds the lock. */
+/** Any worker may raise the counter, whether or not it holds the lock. */
 function onFence(
   state: LockNode,
   from: NodeIndex,
@@ -347,7 +347,7 @@ function describeState(state: LeaseLockState): string {
     case 'worker': {
       const lease = state.lease === null ? '' : ` ${describeLease(state.lease, config)}`;
       const token = assumesLockHeld(state) && config.isFenced ? `, token ${tokenOf(state)}` : '';
-      return `${state.phase}${lease}${token}, ${state.jobs.length} to do`;
+      return `${state.phase}${lease}${token}, ${state.jobs.length} pending`;
     }
   }
 }

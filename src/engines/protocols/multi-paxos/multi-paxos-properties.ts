@@ -36,7 +36,7 @@ export function multiPaxosProperties(config: MultiPaxosConfig): readonly Propert
       name: 'committed prefix agreement',
       statement: 'No two nodes have applied different values in one slot.',
       source: SOURCE,
-      ...checkedOnChanges(oneEntryPerSlot, ({ commit }) => commit),
+      ...checkedOnChanges(createAppliedEntryCheck, ({ commit }) => commit),
     },
     promisesAreKept(SOURCE),
     {
@@ -134,7 +134,7 @@ function checkOneValuePerBallot(
   return undefined;
 }
 
-function oneEntryPerSlot(): NonNullable<Monitor<MultiPaxosState>['changed']> {
+function createAppliedEntryCheck(): NonNullable<Monitor<MultiPaxosState>['changed']> {
   const first: { readonly entry: Entry | null; readonly node: number }[] = [];
   return (node, before, after) => {
     for (let slot = before?.commit ?? 0; slot < after.commit; slot++) {

@@ -119,7 +119,7 @@ function onElection(state: MultiPaxosState): MultiPaxosStep {
   const outputs: MultiPaxosOutput[] = [persist(next)];
   sendToOthers(next, { kind: 'prepare', ballot, from }, outputs);
   outputs.push(armElection(next));
-  return leadWhenPromised(next, campaign, outputs);
+  return becomeLeaderIfQuorum(next, campaign, outputs);
 }
 
 function onPromise(state: MultiPaxosState, from: NodeIndex, message: MessageOf<'promise'>): MultiPaxosStep {
@@ -130,7 +130,7 @@ function onPromise(state: MultiPaxosState, from: NodeIndex, message: MessageOf<'
   if (heard === campaign.heard) return unchanged(state);
   const merged = mergeReports(campaign, message, config.takesAnyReported);
   const next: Campaign = { heard, from: campaign.from, merged };
-  return leadWhenPromised({ ...state, campaign: next }, next, []);
+  return becomeLeaderIfQuorum({ ...state, campaign: next }, next, []);
 }
 
 /** Keeps the highest-ballot entry for each slot. */
@@ -147,12 +147,12 @@ function mergeReports({ from, merged }: Campaign, message: MessageOf<'promise'>,
   return result;
 }
 
-function leadWhenPromised(state: MultiPaxosState, campaign: Campaign, outputs: MultiPaxosOutput[]): MultiPaxosStep {
+function becomeLeaderIfQuorum(state: MultiPaxosState, campaign: Campaign, outputs: MultiPaxosOutput[]): MultiPaxosStep {
   const { config, self, promised: ballot } = state;
   if (!isQuorum(config.quorums.phase1, campaign.heard)) return { state, outputs };
   // Slots that were learned in the meantime do not need to be proposed again.
   const from = state.commit;
-  const entries = campaign.merged.slice(from - campaign.from).map((entry) => proposeAgain(entry, ballot));
+  const entries = campaign.merged.slice(from - campaign.from).map((entry) => repropose(entry, ballot));
   const log = [...state.log.slice(0, from), ...entries];
   const tenure: LeaderState = { acks: entries.map(() => 0), retryBelow: log.length, takeoverEnd: log.length };
   const next: MultiPaxosState = { ...state, role: 'leader', log, attempts: 0, campaign: null, tenure };
@@ -165,7 +165,7 @@ function leadWhenPromised(state: MultiPaxosState, campaign: Campaign, outputs: M
   return { state: next, outputs };
 }
 
-function proposeAgain(entry: Entry | null, ballot: Ballot): Entry {
+function repropose(entry: Entry | null, ballot: Ballot): Entry {
   if (entry === null) return { ballot, client: -1, number: 0, command: { kind: 'noop' } };
   return { ballot, client: entry.client, number: entry.number, command: entry.command };
 }
@@ -277,7 +277,7 @@ function onAccept(state: MultiPaxosState, from: NodeIndex, message: MessageOf<'a
   if (accepted.log !== state.log || accepted.promised !== state.promised) outputs.push(persist(accepted));
   const reply: MultiPaxosMessage = { kind: 'accepted', ballot, slot, end: slot + entries.length };
   outputs.push(send(from, reply));
-  return { state: applyChosenOf(accepted, ballot, commit), outputs };
+  return { state: applyChosenSlots(accepted, ballot, commit), outputs };
 }
 
 function onHeartbeat(state: MultiPaxosState, from: NodeIndex, message: MessageOf<'heartbeat'>): MultiPaxosStep {
@@ -287,7 +287,7 @@ function onHeartbeat(state: MultiPaxosState, from: NodeIndex, message: MessageOf
   const raised = raisePromise(state, ballot, outputs, state.config.acceptKeepsPromise);
   if (raised.promised !== state.promised) outputs.push(persist(raised));
   const reset = raised.attempts === 0 ? raised : { ...raised, attempts: 0 };
-  const next = applyChosenOf(reset, ballot, commit);
+  const next = applyChosenSlots(reset, ballot, commit);
   outputs.push(armElection(next));
   if (next.commit < commit) outputs.push(send(from, { kind: 'catch_up', ballot, from: next.commit }));
   return { state: next, outputs };
@@ -341,7 +341,7 @@ function withEntries(log: Slots, slot: number, entries: Slots): Slots {
  * Applies the slots below `commit`, stopping at the first one not accepted in `ballot`, because an older entry may have
  * been superseded.
  */
-function applyChosenOf(state: MultiPaxosState, ballot: Ballot, commit: number): MultiPaxosState {
+function applyChosenSlots(state: MultiPaxosState, ballot: Ballot, commit: number): MultiPaxosState {
   let end = state.commit;
   while (end < commit && state.log[end]?.ballot === ballot) end += 1;
   return applyUpTo(state, end);
@@ -407,7 +407,7 @@ function describeSlots(slots: Slots, from: number): string {
 }
 
 function describeState({ promised, log, commit, campaign, tenure }: MultiPaxosState): string {
-  const heard = campaign === null ? '' : `, heard ${formatNodes(campaign.heard)}`;
+  const heard = campaign === null ? '' : `, promises from ${formatNodes(campaign.heard)}`;
   const acks =
     tenure === null || tenure.acks.length === 0 ? '' : `, accepted by ${tenure.acks.map(formatNodes).join(' | ')}`;
   return `promised ${formatBallot(promised)}, log ${describeSlots(log, 0)}, committed ${commit}${heard}${acks}`;

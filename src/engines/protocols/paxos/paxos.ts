@@ -120,7 +120,7 @@ function prepare(state: PaxosState): PaxosStep {
   const outputs: PaxosOutput[] = [persist(next)];
   sendToOthers(next, { kind: 'prepare', ballot }, outputs);
   outputs.push(armRetry(next));
-  return acceptWhenPromised(next, outputs);
+  return proposeIfQuorum(next, outputs);
 }
 
 function onPromise(state: PaxosState, from: NodeIndex, message: MessageOf<'promise'>): PaxosStep {
@@ -132,11 +132,11 @@ function onPromise(state: PaxosState, from: NodeIndex, message: MessageOf<'promi
   const next: PaxosState = isAdopted
     ? { ...state, heard, reportedBallot: acceptedBallot, value: accepted }
     : { ...state, heard };
-  return acceptWhenPromised(next, []);
+  return proposeIfQuorum(next, []);
 }
 
 /** Phase 2a: proposes the reported value with the highest ballot, or else this node's own value. */
-function acceptWhenPromised(state: PaxosState, outputs: PaxosOutput[]): PaxosStep {
+function proposeIfQuorum(state: PaxosState, outputs: PaxosOutput[]): PaxosStep {
   const { config, self, ballot, heard } = state;
   const value = state.value ?? state.proposal;
   if (value === null || !isQuorum(config.quorums.phase1, heard)) return { state, outputs };

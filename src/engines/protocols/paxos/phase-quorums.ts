@@ -24,7 +24,7 @@ export interface PhaseQuorums {
   readonly phase2: PhaseQuorum;
 }
 
-const FORM = 'majority, a number of nodes, or an expression such as choose(2, n1, n2, n3) or n1*n2 + n3*n4';
+const QUORUM_SYNTAX = 'majority, a number of nodes, or an expression such as choose(2, n1, n2, n3) or n1*n2 + n3*n4';
 const BUDGET_STEPS = 2_000_000;
 
 export const QUORUM_SETTINGS = {
@@ -32,14 +32,14 @@ export const QUORUM_SETTINGS = {
     name: 'phase1_quorum',
     kind: 'text',
     default: 'majority',
-    form: FORM,
+    form: QUORUM_SYNTAX,
     description: 'defines the promises that a proposer needs; every phase-1 quorum must intersect every phase-2 quorum',
   },
   phase2: {
     name: 'phase2_quorum',
     kind: 'text',
     default: 'majority',
-    form: FORM,
+    form: QUORUM_SYNTAX,
     description: 'defines the acceptances needed to choose a value',
   },
 } as const satisfies DeclaredSettings;
@@ -84,7 +84,7 @@ function readQuorum(name: string, text: string, nodes: number): PhaseQuorum {
     message: 'the quorum size must be between 1 and the number of nodes',
     path: `settings.${name}`,
     received: renderReceived(text),
-    expected: `${FORM}; a number from 1 to ${nodes}`,
+    expected: `${QUORUM_SYNTAX}; a number from 1 to ${nodes}`,
     nextStep: `Pass e.g. {"settings":{"${name}":"majority"}}.`,
   });
 }
@@ -100,11 +100,11 @@ export function checkQuorumsIntersect(nodes: number, { phase1, phase2 }: PhaseQu
   const { readWrite } = intersections(system, { byzantineFaults: 0, budget: createBudget({ steps: BUDGET_STEPS }) });
   if (readWrite.holds === true) return;
   const pair = readWrite.counterexample;
-  const set = (members: readonly number[]): string => `{${members.map((member) => ids[member]).join(', ')}}`;
+  const formatSet = (members: readonly number[]): string => `{${members.map((member) => ids[member]).join(', ')}}`;
   const received =
     pair === undefined
       ? 'intersection could not be proven'
-      : `${set(pair.left)} and ${set(pair.right)} do not intersect`;
+      : `${formatSet(pair.left)} and ${formatSet(pair.right)} do not intersect`;
   fail('input/conflict', {
     message: 'every phase-1 quorum must intersect every phase-2 quorum',
     path: 'settings.phase2_quorum',

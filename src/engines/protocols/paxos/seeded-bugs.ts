@@ -33,7 +33,7 @@ export const KEPT_PROMISE: SharedBug = {
 
 export const DISJOINT_QUORUMS = 'disjoint-quorums';
 
-/** `nodes` is in both configs. */
+/** Requires `nodes`, which both the Paxos and the Multi-Paxos config have. */
 export const DISJOINT: Omit<SeededBug<PaxosSwitches & { readonly nodes: number }>, 'violates' | 'search'> = {
   name: DISJOINT_QUORUMS,
   statement:

@@ -74,7 +74,9 @@ function corruptMessage(state: PbftState, to: number, message: PbftMessage): Pbf
   }
 }
 
-/** Substitutes another real request at the same sequence number. An equivocator that has none sends nothing. */
+/**
+ * Substitutes another real request at the same sequence number. An equivocator without another request sends nothing.
+ */
 function withOtherRequest(
   { config, decoys }: PbftState,
   to: number,

@@ -6,7 +6,7 @@
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { send, sendToOthers } from '../kit/steps.ts';
-import { dropLog, executeReady, onCommitted, proposePending, recordReached } from './pbft-ordering.ts';
+import { executeReady, onCommitted, proposePending, recordReached, truncateLog } from './pbft-ordering.ts';
 import { digestOfService } from './pbft-service.ts';
 import {
   type Certificate,
@@ -119,5 +119,5 @@ export function onSnapshot(state: PbftState, checkpoint: Checkpoint, out: PbftOu
   const { service, digest, signers } = checkpoint;
   const isProven = signers.length >= state.config.quorum && digest === digestOfService(service);
   if (!isProven || service.seq <= state.stable.service.seq) return state;
-  return proposePending(executeReady(dropLog(state, checkpoint), out), out);
+  return proposePending(executeReady(truncateLog(state, checkpoint), out), out);
 }

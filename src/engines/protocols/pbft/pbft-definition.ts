@@ -43,12 +43,12 @@ const definition = defineProtocol<PbftConfig, PbftState, PbftMessage, PbftDurabl
           },
     byzantineSettings: (count) => ({ byzantine_nodes: String(count) }),
     write: (backups, quorum) => {
-      const ends = ['n1', backups.at(-1)?.name ?? 'n1'];
+      const outerLanes = ['n1', backups.at(-1)?.name ?? 'n1'];
       return [
         message('client', 'n1', 'request'),
         ...backups.map(({ name, nodes }) => message('n1', name, times('PRE-PREPARE', nodes))),
-        { kind: 'note', over: ends, text: `PREPARE from all to all, until ${quorum} agree` },
-        { kind: 'note', over: ends, text: `COMMIT from all to all, until ${quorum} agree` },
+        { kind: 'note', over: outerLanes, text: `PREPARE from all to all, until ${quorum} agree` },
+        { kind: 'note', over: outerLanes, text: `COMMIT from all to all, until ${quorum} agree` },
         message('n1', 'client', 'reply'),
         ...backups.map(({ name, nodes }) => message(name, 'client', times('reply', nodes))),
       ];

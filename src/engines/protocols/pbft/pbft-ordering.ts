@@ -219,11 +219,11 @@ function stabilize(state: PbftState, seq: number, out: PbftOutput[]): PbftState 
   if (own === undefined) return state;
   const votes = state.checkpointVotes.filter((each) => each.seq === seq && each.digest === own.digest);
   if (votes.length < state.config.quorum) return state;
-  return proposePending(dropLog(state, { ...own, signers: votes.map(({ node }) => node) }), out);
+  return proposePending(truncateLog(state, { ...own, signers: votes.map(({ node }) => node) }), out);
 }
 
 /** Advances the stable checkpoint, and also the service state if it is behind. */
-export function dropLog(state: PbftState, stable: Checkpoint): PbftState {
+export function truncateLog(state: PbftState, stable: Checkpoint): PbftState {
   const { seq } = stable.service;
   const isBehind = state.service.seq < seq;
   const service = isBehind ? stable.service : state.service;

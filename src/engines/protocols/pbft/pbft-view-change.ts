@@ -55,7 +55,7 @@ export function onViewChange(state: PbftState, change: ViewChange, out: PbftOutp
   const existing = state.changes.find((each) => each.node === change.node);
   if (existing !== undefined && existing.view >= change.view) return state;
   const changes = [...state.changes.filter((each) => each.node !== change.node), change];
-  const joined = joinOthers({ ...state, changes }, out);
+  const joined = joinLaterView({ ...state, changes }, out);
   return announceNewView(joined, out);
 }
 
@@ -63,7 +63,7 @@ export function onViewChange(state: PbftState, change: ViewChange, out: PbftOutp
  * If f + 1 replicas are in later views, at least one of them is honest, so this replica joins the earliest of those
  * views without waiting for its timer.
  */
-function joinOthers(state: PbftState, out: PbftOutput[]): PbftState {
+function joinLaterView(state: PbftState, out: PbftOutput[]): PbftState {
   const later = state.changes.filter((each) => each.view > state.view && each.node !== state.self);
   if (later.length <= state.config.faults) return state;
   return startViewChange(state, Math.min(...later.map((each) => each.view)), out);
@@ -79,7 +79,7 @@ function announceNewView(state: PbftState, out: PbftOutput[]): PbftState {
   const changes = changesForView(state);
   if (changes.length < config.quorum || !changes.some((each) => each.node === self)) return state;
   const newView = { view, changes };
-  const next = enter(state, newView, out);
+  const next = enterView(state, newView, out);
   out.push({ kind: 'persist', durable: durableOf(next) });
   sendToOthers(next, { kind: 'new_view', newView }, out);
   return proposePending(next, out);
@@ -95,7 +95,7 @@ export function onNewView(state: PbftState, newView: NewView, out: PbftOutput[])
   const { view } = newView;
   if (view < state.view || (view === state.view && state.isActive)) return state;
   if (!isValid(newView, state.config)) return state;
-  return enter(state, newView, out);
+  return enterView(state, newView, out);
 }
 
 function isValid({ view, changes }: NewView, { quorum }: PbftConfig): boolean {
@@ -105,7 +105,7 @@ function isValid({ view, changes }: NewView, { quorum }: PbftConfig): boolean {
   return isForView && isProven && signers.size === changes.length && signers.size >= quorum;
 }
 
-function enter(state: PbftState, newView: NewView, out: PbftOutput[]): PbftState {
+function enterView(state: PbftState, newView: NewView, out: PbftOutput[]): PbftState {
   const { view } = newView;
   const { low, carried } = carriedOver(newView);
   const last = low + carried.length;

@@ -226,7 +226,7 @@ describe('view changes', () => {
 });
 
 /** Only n4 commits the first request. The other replicas only prepare it. */
-function commitAtOneOnly(cluster: Cluster): void {
+function commitOnlyAtN4(cluster: Cluster): void {
   writeToAll(cluster, 0, 1, 1);
   for (const to of [1, 2, 3]) cluster.deliver(0, to);
   for (const from of [1, 2, 3]) for (const to of [0, 1, 2, 3]) if (from !== to) cluster.deliver(from, to);
@@ -234,7 +234,7 @@ function commitAtOneOnly(cluster: Cluster): void {
 }
 
 /** Drops all messages in flight and partitions n4, then sends a second request and triggers a view change. */
-function changeViewWithout4(cluster: Cluster): void {
+function changeViewWithoutN4(cluster: Cluster): void {
   cluster.inFlight.length = 0;
   cluster.partition([0, 1, 2], [3]);
   for (const node of [0, 1, 2]) cluster.request(node, 1, 1, { kind: 'write', key: 1, value: 2 });
@@ -250,12 +250,12 @@ describe('seeded bugs', () => {
       ['view-change-forgets-prepared', 'at sequence number 1 n1 committed c1#1 and n4 committed c0#1'],
     ] as const) {
       const cluster = clusterOf(variant === undefined ? {} : { variant });
-      commitAtOneOnly(cluster);
+      commitOnlyAtN4(cluster);
       expect(executed(cluster)).toEqual([0, 0, 0, 1]);
       // After the restart, the second client's request is the only one pending at n2 and n3.
       for (const node of [0, 1, 2]) cluster.crash(node);
       for (const node of [0, 1, 2]) cluster.restart(node);
-      changeViewWithout4(cluster);
+      changeViewWithoutN4(cluster);
       expect(Math.min(...executed(cluster))).toBeGreaterThan(0);
       expect(checkProperty(cluster, 'agreement')).toBe(expected);
     }
@@ -282,7 +282,7 @@ describe('seeded bugs', () => {
       expect(isCommitted).toBe(expected !== undefined);
       for (const node of [1, 2]) cluster.crash(node);
       for (const node of [1, 2]) cluster.restart(node);
-      changeViewWithout4(cluster);
+      changeViewWithoutN4(cluster);
       expect(checkProperty(cluster, 'agreement')).toBe(expected);
     }
   });

@@ -22,7 +22,7 @@ function configOf({ nodes = 3, settings = {}, variant }: Options): PrimaryBackup
   return primaryBackupDefinition.configure({ nodes, settings: values, ...(variant === undefined ? {} : { variant }) });
 }
 
-const FAILOVER_TWO = `settle
+const TWO_NODE_FAILOVER = `settle
 request n1 1 1 write 0 1
 fire n1 ship
 settle
@@ -107,7 +107,7 @@ describe('asynchronous mode', () => {
     const text = runTranscript({
       definition,
       config: configOf({ nodes: 2, settings: { mode: 'asynchronous' } }),
-      script: FAILOVER_TWO,
+      script: TWO_NODE_FAILOVER,
     });
     expect(text).toContain('n2 responds to client 3: {"status":"ok","value":1}');
     await expect(

@@ -5,8 +5,8 @@
  * The lease is measured in heartbeats. A grant for the renewal sent with heartbeat t is valid until heartbeat t + L, so
  * the lease starts at the time of the request. Reads return only committed values, which a failover cannot roll back.
  *
- * Writes from earlier epochs commit only together with the whole log as of the promotion (`start`). A backup with less
- * than that could still lose to a follower of a later primary, as in Figure 8 of the Raft paper.
+ * Writes from earlier epochs commit only together with the whole log as of the promotion (`start`). A backup with a shorter log
+ * could still lose to a follower of a later primary, as in Figure 8 of the Raft paper.
  */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { withApplied } from '../kit/lists.ts';
@@ -240,8 +240,8 @@ function commit(state: Primary): PrimaryBackupStep {
   const replicated = replicatedLength(state);
   const isDegraded = lead.isDegraded && replicated < log.length;
   const reached = isDegraded || config.acks === 0 ? lead.confirmed : replicated;
-  const isForward = reached > lead.committed && reached >= lead.start;
-  if (!isForward)
+  const canAdvance = reached > lead.committed && reached >= lead.start;
+  if (!canAdvance)
     return unchanged(isDegraded === lead.isDegraded ? state : { ...state, lead: { ...lead, isDegraded } });
   const table = withApplied(lead.table, log, lead.committed, reached);
   const outputs: PrimaryBackupOutput[] = log

@@ -50,7 +50,7 @@ export function followLeader(state: RaftState, from: NodeIndex): RaftState {
   return follower.heardLeader ? follower : withHeardLeader(follower, true);
 }
 
-export function heardTimer({ config }: RaftState): RaftOutput {
+export function heardLeaderTimer({ config }: RaftState): RaftOutput {
   return timer('heard_leader', config.electionTimeoutMinMs);
 }
 

@@ -148,9 +148,9 @@ function describeEntries(cluster: GivenCluster): readonly string[] {
   const byHolders = new Map<string, EntryOutlook>();
   for (const entry of distinctEntries(cluster)) {
     const key = entry.holders.join();
-    const fate = byHolders.get(key) ?? outlookOf(cluster, entry.holders);
-    byHolders.set(key, fate);
-    const described = { ...entry, text: describeOutlook(cluster, entry, fate) };
+    const outlook = byHolders.get(key) ?? outlookOf(cluster, entry.holders);
+    byHolders.set(key, outlook);
+    const described = { ...entry, text: describeOutlook(cluster, entry, outlook) };
     const line = lines.find(({ last }) => last.index + 1 === entry.index && last.text === described.text);
     if (line === undefined) lines.push({ first: described, last: described });
     else line.last = described;
@@ -277,17 +277,17 @@ function describeOutlook(
         : `, as recorded by ${formatNodes(committedOn)}`;
     return `committed for certain${evidence}: ${on}, and no node without it can be elected.`;
   }
-  const danger = describeLeadership(cluster, lost, `without it`);
+  const lossScenario = describeLeadership(cluster, lost, `without it`);
   if (committedOn.length > 0)
-    return `marked as committed by ${formatNodes(committedOn)}, but only ${on}, and ${danger}: these states are unreachable in correct Raft.`;
+    return `marked as committed by ${formatNodes(committedOn)}, but only ${on}, and ${lossScenario}: these states are unreachable in correct Raft.`;
   const votingHolders = holders.filter((node) => node < cluster.config.members);
   const isOld = given.every((each) => each.role !== 'leader' || each.term !== term);
   const caveat =
     votingHolders.length >= majority && isOld
       ? ' A majority has it, but it is from an earlier term and is not safe until a current-term entry follows it on a majority (section 5.4.2).'
       : '';
-  if (kept === undefined) return `can only be lost: ${on}, and no node that has it can lead; ${danger}.${caveat}`;
-  return `can still commit: ${on}, and ${describeLeadership(cluster, kept, 'with it')}; can be lost: ${danger}.${caveat}`;
+  if (kept === undefined) return `can only be lost: ${on}, and no node that has it can lead; ${lossScenario}.${caveat}`;
+  return `can still commit: ${on}, and ${describeLeadership(cluster, kept, 'with it')}; can be lost: ${lossScenario}.${caveat}`;
 }
 
 function describeLeadership(cluster: GivenCluster, leadership: Leadership, qualifier: string): string {

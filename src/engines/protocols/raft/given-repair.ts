@@ -15,7 +15,7 @@ const LINES_MAX = 60;
 
 type Cluster = ScriptedCluster<RaftState, RaftMessage>;
 
-/** `first` campaigns if there is no leader. It is undefined if no node can win. */
+/** `first` is the node that campaigns if there is no leader, or undefined if no node can win. */
 export function describeRepair(
   config: RaftConfig,
   given: readonly GivenNode[],

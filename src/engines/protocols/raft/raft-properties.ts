@@ -97,7 +97,7 @@ const LOG_MATCHING: Property<RaftState> = {
   holds: ({ states }) => {
     for (const [a, left] of states.entries()) {
       for (const [b, right] of states.entries()) {
-        const violation = a < b ? mismatch(a, left, b, right) : undefined;
+        const violation = a < b ? checkLogsMatch(a, left, b, right) : undefined;
         if (violation !== undefined) return violation;
       }
     }
@@ -107,7 +107,7 @@ const LOG_MATCHING: Property<RaftState> = {
 };
 
 /** Finds the last index at which the terms match, and checks that all earlier entries match too. */
-function mismatch(a: NodeIndex, left: RaftState, b: NodeIndex, right: RaftState): ViolationMessage {
+function checkLogsMatch(a: NodeIndex, left: RaftState, b: NodeIndex, right: RaftState): ViolationMessage {
   const first = Math.max(left.log.snapshotIndex, right.log.snapshotIndex) + 1;
   let agrees = false;
   for (let index = Math.min(lastIndexOf(left.log), lastIndexOf(right.log)); index >= first; index--) {
@@ -220,7 +220,7 @@ const STATE_MACHINE_SAFETY: Property<RaftState> = {
           const one = entryAt(left.log, index);
           const other = entryAt(right.log, index);
           if (one !== undefined && other !== undefined && !sameEntry(one, other))
-            return conflict(a, b, index, one, other);
+            return describeConflict(a, b, index, one, other);
         }
       }
     }
@@ -234,7 +234,9 @@ const STATE_MACHINE_SAFETY: Property<RaftState> = {
         const index = committed.record(node, before, after);
         const first = committed.at(index);
         const own = entryAt(after.log, index);
-        return first === undefined || own === undefined ? undefined : conflict(first.by, node, index, first.entry, own);
+        return first === undefined || own === undefined
+          ? undefined
+          : describeConflict(first.by, node, index, first.entry, own);
       },
     };
   },
@@ -273,7 +275,7 @@ const NO_LOST_WRITE: Property<RaftState> = {
   name: 'no acknowledged write is lost',
   statement: 'Every acknowledged write is in the log of every later leader.',
   source: 'ongaro2014',
-  holds: lostWrite,
+  holds: checkLostWrites,
   monitor: lostWriteMonitor,
   countLost: countLostWrites,
 };
@@ -282,7 +284,7 @@ const NO_LOST_WRITE: Property<RaftState> = {
  * A response does not record its term, but that term is at most the current highest term, so the leader of the highest
  * term must have the write. A snapshot's contents are inferred from its client table.
  */
-function lostWrite({ states, answered }: View): ViolationMessage {
+function checkLostWrites({ states, answered }: View): ViolationMessage {
   const leader = latestLeader(states);
   if (leader === undefined) return undefined;
   for (const { request, response, node } of answered) {
@@ -433,6 +435,6 @@ function isLatest(states: readonly RaftState[], up: readonly boolean[], node: No
   return states.every((state, at) => state.role !== 'leader' || up[at] !== true || state.term <= term);
 }
 
-function conflict(a: NodeIndex, b: NodeIndex, index: number, one: Entry, other: Entry): string {
+function describeConflict(a: NodeIndex, b: NodeIndex, index: number, one: Entry, other: Entry): string {
   return `${name(a)} committed an entry of term ${one.term} at index ${index}, but ${name(b)} committed one of term ${other.term}`;
 }

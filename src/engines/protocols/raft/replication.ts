@@ -10,7 +10,7 @@ import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
 import { appendFor, broadcast, nextIndexAfterSend } from './broadcast.ts';
 import { applyTo, commitTo, compactIfDue } from './commit.ts';
-import { followLeader, heardTimer, withFollowerTimers } from './follower.ts';
+import { followLeader, heardLeaderTimer, withFollowerTimers } from './follower.ts';
 import {
   type Entry,
   lastIndexOf,
@@ -46,7 +46,7 @@ export function onHeartbeatTimer(state: RaftState): RaftStep {
 export function onAppendEntries(state: RaftState, from: NodeIndex, message: AppendEntries): RaftStep {
   if (message.term < state.term) return { state, outputs: [rejection(state, from, 0, message.round)] };
   const updated = followLeader(state, from);
-  const timeout = heardTimer(state);
+  const timeout = heardLeaderTimer(state);
   const conflict = conflictOf(updated.log, message);
   if (conflict !== 0)
     return {

@@ -65,9 +65,9 @@ export const raftBugs: readonly SeededBug<RaftConfig>[] = [
       operations: TWO_WRITES,
       // Starts from a leader with an unreplicated write.
       firstSteps: [
-        'the timer election of n1 fires',
-        'n1 receives vote term 1 from n2; what it sends is late',
-        `client 0 asks n1: ${JSON.stringify(WRITE)}`,
+        'election timer fires on n1',
+        'n1 receives vote term 1 from n2; its messages are delayed',
+        `client 0 sends a request to n1: ${JSON.stringify(WRITE)}`,
       ],
       violates: 'no acknowledged write is lost',
       steps: 31,

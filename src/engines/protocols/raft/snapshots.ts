@@ -1,7 +1,7 @@
 /** Log compaction (section 7 and Figure 13). A snapshot is sent in a single message, as a log without entries. */
 import type { NodeIndex } from '../../../kernel/units.ts';
 import { NO_OUTPUTS } from '../protocol.ts';
-import { followLeader, heardTimer, withFollowerTimers } from './follower.ts';
+import { followLeader, heardLeaderTimer, withFollowerTimers } from './follower.ts';
 import { membershipOf, NO_ENTRIES, type RaftLog, termAt, withEntries } from './raft-log.ts';
 import {
   type InstallSnapshot,
@@ -30,7 +30,7 @@ export function onInstallSnapshot(state: RaftState, from: NodeIndex, message: In
   const follower = followLeader(state, from);
   const next = index <= follower.commitIndex ? follower : install(follower, snapshot);
   const stored = next === follower ? NO_OUTPUTS : [persist(next)];
-  const outputs = [heardTimer(state), ...stored, reply(next.term, true)];
+  const outputs = [heardLeaderTimer(state), ...stored, reply(next.term, true)];
   return { state: next, outputs: withFollowerTimers(state, outputs) };
 }
 

@@ -41,12 +41,12 @@ const allOrCompensated: AlwaysProperty<SagaState> = {
   monitor: () => ({
     changed: (_node, before, after, view) =>
       firstViolation(orchestratorIn(view)?.sagas ?? [], (saga) =>
-        isTouched(saga, before, after) ? checkAtomicity(saga, view.states) : undefined,
+        isChangedByStep(saga, before, after) ? checkAtomicity(saga, view.states) : undefined,
       ),
   }),
 };
 
-function isTouched(saga: RunningSaga, before: SagaState | undefined, after: SagaState): boolean {
+function isChangedByStep(saga: RunningSaga, before: SagaState | undefined, after: SagaState): boolean {
   if (after.role === 'orchestrator') return before?.role !== 'orchestrator' || !before.sagas.includes(saga);
   return before?.role !== 'service' || recordOf(before, saga.client) !== recordOf(after, saga.client);
 }
@@ -82,7 +82,7 @@ const balancesSum: AlwaysProperty<SagaState> = {
     changed: (_node, before, after, view) => {
       if (after.role === 'orchestrator')
         return firstViolation(after.sagas, (saga) =>
-          isOver(saga) && isTouched(saga, before, after) ? checkBalanceSum(saga.key, view) : undefined,
+          isOver(saga) && isChangedByStep(saga, before, after) ? checkBalanceSum(saga.key, view) : undefined,
         );
       if (before?.role === 'service' && before.balances === after.balances) return undefined;
       return firstViolation(after.balances.keys(), (key) => checkBalanceSum(key, view));

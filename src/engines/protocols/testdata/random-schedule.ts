@@ -58,7 +58,7 @@ export function runRandomSchedule(options: RandomScheduleOptions): RandomSchedul
   for (let step = 0; step < steps; step++) {
     clockMs += rng.nextInt(5);
     cluster.setClock(clockMs);
-    act(cluster, clients, rng, options);
+    takeRandomStep(cluster, clients, rng, options);
     checker.checkState();
   }
   settle(cluster, () => checker.checkState());
@@ -66,7 +66,7 @@ export function runRandomSchedule(options: RandomScheduleOptions): RandomSchedul
 }
 
 /** Takes one random step: usually a delivery, otherwise a request, a timer or a fault. */
-function act(
+function takeRandomStep(
   cluster: Cluster,
   clients: Clients,
   rng: Prng,

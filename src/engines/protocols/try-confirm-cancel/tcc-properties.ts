@@ -67,13 +67,13 @@ function perTransaction(
     monitor: () => ({
       changed: (_node, before, after, view) =>
         firstViolation(transactionsIn(view), (each) =>
-          isTouched(each, before, after) ? check(each, view.states) : undefined,
+          isChangedByStep(each, before, after) ? check(each, view.states) : undefined,
         ),
     }),
   };
 }
 
-function isTouched(transaction: TccTransaction, before: TccState | undefined, after: TccState): boolean {
+function isChangedByStep(transaction: TccTransaction, before: TccState | undefined, after: TccState): boolean {
   if (after.role === 'coordinator') return before?.role !== 'coordinator' || !before.transactions.includes(transaction);
   const { client } = transaction;
   return before?.role !== 'branch' || rowOf(before, client) !== rowOf(after, client) || before.orders !== after.orders;
@@ -95,14 +95,14 @@ function checkAtomicity(transaction: TccTransaction, states: readonly TccState[]
     if (row?.number !== transaction.number) continue;
     if (row.status === 'confirmed') confirmedAt = state.self;
     if (row.status === 'cancelled') cancelledAt = state.self;
-    if (isOver(transaction) && isUnsettled(row, transaction))
+    if (isOver(transaction) && contradictsOutcome(row, transaction))
       return `${name} is ${transaction.phase}, but n${state.self + 1} has it marked as ${row.status}`;
   }
   if (confirmedAt === undefined || cancelledAt === undefined) return undefined;
   return `${name} is confirmed at n${confirmedAt + 1} and cancelled at n${cancelledAt + 1}`;
 }
 
-function isUnsettled({ status }: FenceRow, { phase }: TccTransaction): boolean {
+function contradictsOutcome({ status }: FenceRow, { phase }: TccTransaction): boolean {
   return phase === 'confirmed' ? status !== 'confirmed' : status === 'tried' || status === 'confirmed';
 }
 

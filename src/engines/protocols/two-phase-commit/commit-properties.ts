@@ -18,7 +18,7 @@ const AC4 = 'AC4 all yes can commit';
 export const AC5 = 'AC5 every participant eventually decides';
 
 export function commitProperties(_config: CommitConfig): readonly Property<CommitState>[] {
-  return [agreement, noReversal, everyYes, canCommit, allParticipantsDecide];
+  return [agreement, noReversal, commitRequiresAllYes, canCommit, allParticipantsDecide];
 }
 
 interface Decision {
@@ -121,7 +121,7 @@ function checkNoReversal(_node: number, before: CommitState, after: CommitState)
   return undefined;
 }
 
-const everyYes: AlwaysProperty<CommitState> = {
+const commitRequiresAllYes: AlwaysProperty<CommitState> = {
   kind: 'always',
   name: AC3,
   statement: 'A transaction commits only if every participant votes yes.',

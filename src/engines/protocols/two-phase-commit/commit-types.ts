@@ -167,8 +167,8 @@ export function isSame(a: TransactionId, b: TransactionId): boolean {
   return a.number === b.number && a.client === b.client && a.epoch === b.epoch;
 }
 
-/** Whether the client has a newer transaction here. */
-export function isLate(transactions: readonly HasId[], id: TransactionId): boolean {
+/** Whether `transactions` includes a newer transaction from the same client. */
+export function isSuperseded(transactions: readonly HasId[], id: TransactionId): boolean {
   return transactions.some(({ id: { client, number, epoch } }) => {
     return client === id.client && (number > id.number || (number === id.number && epoch > id.epoch));
   });

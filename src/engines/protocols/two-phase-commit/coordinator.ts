@@ -19,8 +19,8 @@ import {
   type CoordinatorState,
   type CoordinatorTransaction,
   find,
-  isLate,
   isSame,
+  isSuperseded,
   type MessageOf,
   replace,
   sendAll,
@@ -96,7 +96,7 @@ function coordinatorRequest(state: CoordinatorState, request: Request): CommitSt
   const id: TransactionId = { client, number, epoch };
   const existing = state.transactions.find((each) => each.id.client === client && each.id.number === number);
   if (existing !== undefined) return { state, outputs: isDecided(existing) ? [responseOf(existing)] : NO_OUTPUTS };
-  if (isLate(state.transactions, id) || isBusy(state, client)) return unchanged(state);
+  if (isSuperseded(state.transactions, id) || isBusy(state, client)) return unchanged(state);
   const noVoter = command.value ?? 0;
   const started: CoordinatorTransaction = {
     id,
@@ -224,7 +224,7 @@ function onInquire(state: CoordinatorState, from: NodeIndex, { id }: MessageOf<'
 function coordinatorTimer(state: CoordinatorState): CommitStep {
   const { config } = state;
   const waiting = state.transactions.filter(({ phase }) => phase === 'collecting' || phase === 'pre_committing');
-  let next: CoordinatorState = { ...state, transactions: state.transactions.map(withOneMoreRound) };
+  let next: CoordinatorState = { ...state, transactions: state.transactions.map(incrementRounds) };
   const outputs: CommitOutput[] = [];
   for (const { id, rounds, phase } of waiting) {
     const transaction = find(next.transactions, id);
@@ -243,7 +243,7 @@ function coordinatorTimer(state: CoordinatorState): CommitStep {
 }
 
 /** The first round of a phase is only a partial interval. */
-function withOneMoreRound(transaction: CoordinatorTransaction): CoordinatorTransaction {
+function incrementRounds(transaction: CoordinatorTransaction): CoordinatorTransaction {
   return transaction.isEnded ? transaction : { ...transaction, rounds: transaction.rounds + 1 };
 }
 

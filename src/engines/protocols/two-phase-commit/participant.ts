@@ -17,7 +17,7 @@ import {
   type CommitStep,
   coordinatorOf,
   find,
-  isLate,
+  isSuperseded,
   type MessageOf,
   nameOf,
   type ParticipantPhase,
@@ -56,16 +56,16 @@ export function startParticipant(
 
 function onPrepare(state: ParticipantState, _from: NodeIndex, { id, noVoter }: MessageOf<'prepare'>): CommitStep {
   const existing = find(state.transactions, id);
-  if (existing !== undefined) return { state, outputs: voteAgain(state, existing) };
+  if (existing !== undefined) return { state, outputs: resendVote(state, existing) };
   // The prepare is stale: the client's next transaction has already arrived, so the vote is no.
-  if (isLate(state.transactions, id)) return { state, outputs: [vote(state.config, id, false)] };
+  if (isSuperseded(state.transactions, id)) return { state, outputs: [vote(state.config, id, false)] };
   if (noVoter === state.self + 1) return abortUnilaterally(state, id, noVoter);
   const next = begin(state, newTransaction(id, noVoter, 'prepared'));
   const timer = state.isTicking ? [] : [inquiryTimer(state.config)];
   return { state: { ...next, isTicking: true }, outputs: [...timer, persist(next), vote(state.config, id, true)] };
 }
 
-function voteAgain({ config }: ParticipantState, { phase, id }: ParticipantTransaction): readonly CommitOutput[] {
+function resendVote({ config }: ParticipantState, { phase, id }: ParticipantTransaction): readonly CommitOutput[] {
   if (phase === 'prepared') return [vote(config, id, true)];
   return phase === 'aborted' ? [vote(config, id, false)] : NO_OUTPUTS;
 }
@@ -109,7 +109,7 @@ function onDecide(state: ParticipantState, from: NodeIndex, { id, isCommit }: Me
 function onInquire(state: ParticipantState, from: NodeIndex, { id }: MessageOf<'inquire'>): CommitStep {
   const transaction = find(state.transactions, id);
   if (transaction === undefined)
-    return isLate(state.transactions, id) ? unchanged(state) : abortUnilaterally(state, id, 0);
+    return isSuperseded(state.transactions, id) ? unchanged(state) : abortUnilaterally(state, id, 0);
   if (isOver(transaction)) return { state, outputs: [send(from, decision(transaction))] };
   const { phase, isRecovering } = transaction;
   if (phase === 'refusing' || state.config.kind === 'two_phase') return unchanged(state);

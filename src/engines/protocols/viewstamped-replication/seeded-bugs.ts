@@ -29,8 +29,8 @@ export const viewstampedReplicationBugs: readonly SeededBug<VrConfig>[] = [
       },
       correctSettings: { durability: 'diskless' },
       scenario: 'none',
-      // The backups take turns losing the primary, leaving its view and forgetting that in a restart. Their delayed
-      // messages arrive only after the restart.
+      // Each backup in turn loses contact with the primary, leaves its view, and then loses that state in a restart.
+      // Its delayed messages arrive only after the restart.
       faults: [1, 2, 1, 2, 1, 2].flatMap((node, turn) => slowUntilRestart(90 * turn + 20, 90 * turn + 80, node)),
       durationMs: 700,
     },
@@ -42,7 +42,7 @@ export const viewstampedReplicationBugs: readonly SeededBug<VrConfig>[] = [
       operations: [[WRITE]],
       // A replica forgets that it announced a view. Without this prefix, the search needs 1.6 million states to find
       // the same trace.
-      firstSteps: ['the timer view_change of n2 fires; what it sends is late', 'n2 crashes', 'n2 restarts'],
+      firstSteps: ['view_change timer fires on n2; its messages are delayed', 'n2 crashes', 'n2 restarts'],
       steps: 18,
     },
   },

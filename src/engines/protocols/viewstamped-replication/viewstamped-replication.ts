@@ -41,7 +41,7 @@ export const viewstampedReplication: Protocol<VrConfig, VrState, VrMessage, VrDu
   timers: [VIEW_CHANGE, HEARTBEAT, RECOVERY],
   initial: (config, self, durable, incarnation) => {
     if (durable !== undefined) return restart(config, self, durable);
-    return incarnation === 0 ? startFirst(config, self) : requestRecovery(recoveringState(config, self, incarnation));
+    return incarnation === 0 ? firstStart(config, self) : requestRecovery(recoveringState(config, self, incarnation));
   },
   step: (state, input) =>
     input.kind === 'message' && 'crashes' in input.message
@@ -73,7 +73,7 @@ function emptyState(config: VrConfig, self: number, status: VrState['status']): 
   };
 }
 
-function startFirst(config: VrConfig, self: number): VrStep {
+function firstStart(config: VrConfig, self: number): VrStep {
   const state = emptyState(config, self, 'normal');
   const outputs: VrOutput[] = [];
   persist(state, outputs);

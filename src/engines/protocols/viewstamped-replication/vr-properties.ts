@@ -32,7 +32,7 @@ export function vrProperties(config: VrConfig): readonly Property<VrState>[] {
       name: 'prefixes agree',
       statement: 'No two replicas commit different operations at the same op-number.',
       source: SOURCE,
-      ...checkedOnChanges(oneOperationPerNumber, ({ commit }) => commit),
+      ...checkedOnChanges(createPrefixCheck, ({ commit }) => commit),
     },
     {
       kind: 'always',
@@ -159,7 +159,7 @@ function isSame(a: Request, b: Request): boolean {
   return a === b || (a.client === b.client && a.number === b.number);
 }
 
-function oneOperationPerNumber(): NonNullable<Monitor<VrState>['changed']> {
+function createPrefixCheck(): NonNullable<Monitor<VrState>['changed']> {
   const first: { readonly operation: Request; readonly node: number }[] = [];
   return (node, before, after) => {
     for (let index = before?.commit ?? 0; index < after.commit; index++) {

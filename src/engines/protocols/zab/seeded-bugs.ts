@@ -58,11 +58,11 @@ export const zabBugs: readonly SeededBug<ZabConfig>[] = [
       operations: TWO_WRITES,
       // Starts a new election after only the leader has logged a write.
       firstSteps: [
-        'the timer finalize of n2 fires',
-        'the timer finalize of n1 fires',
-        `client 0 asks n2: ${JSON.stringify(WRITE)}; what it sends is late`,
-        'the timer limit of n1 fires',
-        ...Array.from({ length: 3 }, () => 'the timer tick of n2 fires'),
+        'finalize timer fires on n2',
+        'finalize timer fires on n1',
+        `client 0 sends a request to n2: ${JSON.stringify(WRITE)}; its messages are delayed`,
+        'limit timer fires on n1',
+        ...Array.from({ length: 3 }, () => 'tick timer fires on n2'),
       ],
       steps: 50,
     },

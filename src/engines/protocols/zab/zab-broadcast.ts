@@ -203,8 +203,8 @@ export function deliverUpTo(state: ZabState, index: number, outputs: ZabOutput[]
   }
   // Compacts only transactions delivered before this step, so that monitors can still see the ones that a step
   // delivers.
-  const shorter = compacted(history, delivered, config.committedLogTxns);
-  return serveReads({ ...state, history: shorter, delivered: end, database }, outputs);
+  const compactedHistory = compacted(history, delivered, config.committedLogTxns);
+  return serveReads({ ...state, history: compactedHistory, delivered: end, database }, outputs);
 }
 
 // Reads that bypass the broadcast. A local read returns the server's delivered state, however stale. After a sync, the

@@ -42,7 +42,7 @@ export function onFinalizeTimer(state: ZabState): ZabStep {
 
 export function onNotification(state: ZabState, from: NodeIndex, message: MessageOf<'notification'>): ZabStep {
   if (state.role === 'looking')
-    return message.role === 'looking' ? onVote(state, from, message) : onSettled(state, from, message);
+    return message.role === 'looking' ? onVote(state, from, message) : onLeaderReport(state, from, message);
   if (message.role !== 'looking') return unchanged(state);
   // A vote from the leader in a later round means that it has stepped down. ZooKeeper detects this from the closed TCP
   // connection.
@@ -73,7 +73,7 @@ function onVote(state: ZabState, from: NodeIndex, { round, vote }: MessageOf<'no
 }
 
 /** Joins a leader if a quorum follows it and the leader itself confirms that it is leading. */
-function onSettled(state: ZabState, from: NodeIndex, { role, round, vote }: MessageOf<'notification'>): ZabStep {
+function onLeaderReport(state: ZabState, from: NodeIndex, { role, round, vote }: MessageOf<'notification'>): ZabStep {
   const { election, config, self } = state;
   const report: LeaderReport = { leader: vote.leader, isLeading: role === 'leading' };
   const settled = election.settled.with(from, report);

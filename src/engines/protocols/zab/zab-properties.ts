@@ -39,7 +39,7 @@ export const zabProperties: readonly Property<ZabState>[] = [
     statement:
       'If a server delivers t before u, every server that delivers u delivers t before it: each transaction has one predecessor.',
     source: SOURCE,
-    ...checkedOnChanges(onePredecessorEach),
+    ...checkedOnChanges(createTotalOrderCheck),
   },
   {
     kind: 'always',
@@ -47,7 +47,7 @@ export const zabProperties: readonly Property<ZabState>[] = [
     statement:
       'For any two servers, the transactions that one has delivered are a prefix of those that the other has delivered.',
     source: SOURCE,
-    ...checkedOnChanges(oneTransactionPerIndex, ({ delivered }) => delivered),
+    ...checkedOnChanges(createAgreementCheck, ({ delivered }) => delivered),
   },
   {
     kind: 'always',
@@ -209,20 +209,20 @@ function broadcastSince(before: ZabState | undefined, after: ZabState): readonly
   return fresh <= 0 ? [] : after.history.log.slice(-fresh);
 }
 
-function onePredecessorEach(): ChangeHandler {
-  const before = new Map<string, { readonly previous: Transaction; readonly node: number }>();
+function createTotalOrderCheck(): ChangeHandler {
+  const predecessors = new Map<string, { readonly previous: Transaction; readonly node: number }>();
   return (_, earlier, after) =>
     checkNewDeliveries(earlier, after, (node, txn, previous) => {
       if (previous === undefined) return undefined;
-      const recorded = before.get(keyOf(txn)) ?? { previous, node };
-      before.set(keyOf(txn), recorded);
+      const recorded = predecessors.get(keyOf(txn)) ?? { previous, node };
+      predecessors.set(keyOf(txn), recorded);
       return isSame(recorded.previous, previous)
         ? undefined
         : `${name(recorded.node)} has delivered ${describeTransaction(recorded.previous)} right before ${describeZxid(txn)}, but ${name(node)} has delivered ${describeTransaction(previous)}`;
     });
 }
 
-function oneTransactionPerIndex(): ChangeHandler {
+function createAgreementCheck(): ChangeHandler {
   const first: { readonly txn: Transaction; readonly node: number }[] = [];
   return (_, before, after) =>
     checkNewDeliveries(before, after, (node, txn, _previous, index) => {

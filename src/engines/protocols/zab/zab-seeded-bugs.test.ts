@@ -10,8 +10,8 @@ import {
   definition,
   elect,
   expireLeader,
-  onFailingDisk,
   replaceLeader,
+  withFailingDisk,
 } from './testdata/zab-test-cluster.ts';
 
 describe('seeded bugs', () => {
@@ -105,7 +105,7 @@ describe('seeded bugs with a crash between two disk writes', () => {
     let isFailing = false;
     const cluster = clusterOf(
       variant === undefined ? {} : { variant },
-      onFailingDisk(() => isFailing),
+      withFailingDisk(() => isFailing),
     );
     elect(cluster, ALL);
     cluster.write(2, 1);

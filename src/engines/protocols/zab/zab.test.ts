@@ -380,7 +380,7 @@ describe('broadcast', () => {
 });
 
 /** n3 leads epoch 1, is partitioned with a proposal that only it has logged, and rejoins n2, which leads epoch 2. */
-const deposed = (afterwards: string): string => `settle
+const deposedLeaderScript = (afterwards: string): string => `settle
 fire n1 finalize
 fire n2 finalize
 fire n3 finalize
@@ -407,13 +407,13 @@ ${afterwards}state
 test('a deposed leader and its uncommitted proposal, step by step', async () => {
   const config = configOf({ settings: { sync_limit: '1' } });
   await expect(
-    `# Zab 1.0: elections by (epoch, zxid, id), NEWEPOCH, NEWLEADER, then broadcast; the deposed leader rejoins with a snapshot,\n# because its (1,1) and the (2,1) of the others are from different epochs.\n${runTranscript({ definition, config, script: deposed('') })}`,
+    `# Zab 1.0: elections by (epoch, zxid, id), NEWEPOCH, NEWLEADER, then broadcast; the deposed leader rejoins with a snapshot,\n# because its (1,1) and the (2,1) of the others are from different epochs.\n${runTranscript({ definition, config, script: deposedLeaderScript('') })}`,
   ).toMatchFileSnapshot('testdata/deposed-leader.txt');
 });
 
 test('a deposed leader with a retained database, step by step', async () => {
   const config = configOf({ variant: 'retains-database-across-election', settings: { sync_limit: '1' } });
-  const script = deposed('crash n3\nrestart n3\nsettle\n');
+  const script = deposedLeaderScript('crash n3\nrestart n3\nsettle\n');
   await expect(
     `# ZOOKEEPER-2845: n3 has not delivered its (1,1), leaves it out of its votes, and receives a DIFF; after a restart (1,1) reappears\n# before the (2,1) that the others have, and is delivered.\n${runTranscript({ definition, config, script })}`,
   ).toMatchFileSnapshot('testdata/retained-database.txt');

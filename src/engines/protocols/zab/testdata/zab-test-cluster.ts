@@ -28,7 +28,7 @@ export function configOf({ nodes = 3, variant, settings = {} }: Options = {}) {
  * Wraps the protocol so that, while `isFailing` returns true, a server stops after its first disk write for a
  * NEWLEADER.
  */
-export function onFailingDisk(isFailing: () => boolean): typeof zab {
+export function withFailingDisk(isFailing: () => boolean): typeof zab {
   return {
     ...zab,
     step: (state, input) => {
@@ -79,7 +79,7 @@ export function elect(cluster: Cluster, nodes: readonly number[]): void {
   cluster.settle();
   for (const node of nodes) if (cluster.timers[node]?.has('finalize') === true) cluster.fire(node, 'finalize');
   cluster.settle();
-  // A follower that decided before its leader sent FOLLOWERINFO too early, and must resend it.
+  // A follower that finished the election before its leader did has sent FOLLOWERINFO too early, and must resend it.
   for (const node of nodes)
     if (cluster.states[node]?.role === 'following' && cluster.timers[node]?.has('tick') === true)
       cluster.fire(node, 'tick');
