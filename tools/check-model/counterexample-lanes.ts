@@ -47,14 +47,14 @@ export function counterexampleLanes(check: Check, finding: Finding): DiagramStep
 function nodeLanes({ names, events }: Trace, states: number): readonly DiagramLane[] {
   return names.map((name, node) => {
     const descriptions: (readonly string[])[] = [];
-    let now: readonly string[] = [];
+    let current: readonly string[] = [];
     for (let step = 0; step < states; step++) {
       for (const event of events) {
         if (!('node' in event) || event.node !== node || Math.floor(event.atUs / US_PER_MS) !== step) continue;
-        if (event.kind === 'state') now = [event.role, ...event.state.split(', ')];
-        else if (event.kind === 'down') now = ['down'];
+        if (event.kind === 'state') current = [event.role, ...event.state.split(', ')];
+        else if (event.kind === 'down') current = ['down'];
       }
-      descriptions.push(now);
+      descriptions.push(current);
     }
     return { name, states: descriptions };
   });

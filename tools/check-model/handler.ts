@@ -67,7 +67,7 @@ function counterexamplePage(check: Check): string | undefined {
 function progressOf(
   { request, statistics }: Check,
   { progress, elapsedMs }: CheckContext,
-): (measures: SearchStatistics) => void {
+): (statistics: SearchStatistics) => void {
   const statesBefore = statistics.unique;
   const startMs = elapsedMs();
   return ({ unique, depth, frontier, bytes }) => {

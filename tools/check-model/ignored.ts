@@ -12,14 +12,14 @@ const CLUSTER_ARGUMENTS = [
   'skip_idle_deliveries',
 ];
 
-export function ignoredByCheck(input: ModelCheckToolRequest, isGiven: IsProvided): IgnoredArgument[] {
+export function ignoredByCheck(input: ModelCheckToolRequest, isProvided: IsProvided): IgnoredArgument[] {
   // A resumed check rejects other arguments, and listing names runs no check.
   if (input.continue !== undefined || [input.protocol, input.model, input.variant].includes('list')) return [];
   return [
     ...ignoredIf(input.model !== undefined, CLUSTER_ARGUMENTS, 'a reference model is bounded by its config'),
     ...ignoredIf((input.sweep?.length ?? 0) > 0, ['include'], 'a sweep renders no page'),
     ...ignoredIf(input.search !== 'random_walk', ['walks'], 'only search=random_walk is random'),
-    ...(['bounds.max_term', 'fairness', 'symmetry'].some(isGiven) ? ignoredBySubject(input) : []),
+    ...(['bounds.max_term', 'fairness', 'symmetry'].some(isProvided) ? ignoredBySubject(input) : []),
   ];
 }
 

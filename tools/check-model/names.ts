@@ -20,12 +20,12 @@ export function modelCheckNames(input: ModelCheckToolRequest): ModelCheckNames |
     };
   const subject = protocol === named ? { protocol } : { model: named };
   const { title, ownProperties } = prepareSubject(checkRequestFrom({ ...rest, ...subject }));
-  const own =
+  const options =
     protocol === named
       ? { variants: variantNames(getProtocol(named)), settings: settingNames(getProtocol(named)) }
       : { config: settingNames(modelNamed(named)) };
   return {
     summary: `Nothing was checked. These are the options for ${title}; settings are shown with their defaults.`,
-    names: { ...own, properties: [...ownProperties] },
+    names: { ...options, properties: [...ownProperties] },
   };
 }

@@ -113,7 +113,7 @@ describe('a counterexample violates the same property in the simulator', () => {
       'no acknowledged write is lost',
     ],
     [
-      'Viewstamped Replication: a replica that forgot what it announced',
+      'Viewstamped Replication: a replica that forgets its view change after a restart',
       {
         protocol: 'viewstamped-replication',
         variant: 'vr-diskless-recovery',

@@ -135,10 +135,10 @@ class ScheduleBuilder {
     this.sent.set(link, nth + 1);
     const inFlight = this.inFlight.get(link) ?? [];
     const text = JSON.stringify(message);
-    const isSame = this.request.network === 'unordered_duplicating' && inFlight.some((each) => each.text === text);
+    const isDuplicate = this.request.network === 'unordered_duplicating' && inFlight.some((each) => each.text === text);
     const isFull = inFlight.length >= (this.request.bounds.messagesPerLinkMax ?? Number.POSITIVE_INFINITY);
     const isPartitioned = this.partitioned.includes(from) !== this.partitioned.includes(to);
-    if (!isSame && !isFull && !isPartitioned) this.inFlight.set(link, [...inFlight, { nth, text }]);
+    if (!isDuplicate && !isFull && !isPartitioned) this.inFlight.set(link, [...inFlight, { nth, text }]);
   }
 
   private find(from: NodeIndex, to: NodeIndex, message: unknown, staysInFlight: boolean): number {
@@ -147,8 +147,8 @@ class ScheduleBuilder {
     const text = JSON.stringify(message);
     const match = inFlight.find((each) => each.text === text);
     invariant(match !== undefined, 'a delivered message must be in flight');
-    const left = inFlight.filter((each) => staysInFlight || each !== match);
-    this.inFlight.set(link, left);
+    const remaining = inFlight.filter((each) => staysInFlight || each !== match);
+    this.inFlight.set(link, remaining);
     return match.nth;
   }
 }

@@ -16,14 +16,14 @@ import type { ModelCheckToolRequest } from './schema.ts';
 
 /** The memory limit per search. A server handles several calls concurrently. */
 const BYTES_MAX = 3 * 1024 ** 3;
-const STATES_MAX_BY_DEFAULT = 20_000_000;
-const NODES_BY_DEFAULT = 3;
+const DEFAULT_STATES_MAX = 20_000_000;
+const DEFAULT_NODES = 3;
 const DEPTH_MAX = 1_000_000;
 
 export const DEFAULT_BOUNDS = { max_term: 2, messages_per_link: 1, attempts: 1 } as const;
 
 export function defaultNodes({ nodes }: AnyDefinition): number {
-  return Math.max(nodes.min, Math.min(NODES_BY_DEFAULT, nodes.max));
+  return Math.max(nodes.min, Math.min(DEFAULT_NODES, nodes.max));
 }
 
 export function checkRequestFrom(input: ModelCheckToolRequest): CheckRequest {
@@ -53,7 +53,7 @@ function searchFrom(input: ModelCheckToolRequest): SearchRequest {
     isExact: input.exact,
     usesSymmetry: input.symmetry,
     usesSleepSets: input.sleep_sets,
-    statesMax: input.max_states ?? STATES_MAX_BY_DEFAULT,
+    statesMax: input.max_states ?? DEFAULT_STATES_MAX,
     depthMax: input.bounds?.max_depth ?? DEPTH_MAX,
     bytesMax: BYTES_MAX,
     continueAfterViolation: input.full_space,

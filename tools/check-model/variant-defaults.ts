@@ -26,8 +26,12 @@ export interface CompletedInput {
 export function withVariantDefaults(input: Input): CompletedInput {
   const recorded = recordedSearch(input);
   const needed =
-    recorded === undefined ? simulatedFaults(input) : isUnconstrained(input, recorded) ? recorded : widening(recorded);
-  const added = unsetIn(input, needed);
+    recorded === undefined
+      ? simulatedFaults(input)
+      : isUnconstrained(input, recorded)
+        ? recorded
+        : wideningArguments(recorded);
+  const added = missingArguments(input, needed);
   const completed = { ...input, ...added };
   for (const group of ['settings', 'bounds', 'faults'] as const)
     if (added[group] !== undefined) Object.assign(completed, { [group]: { ...input[group], ...added[group] } });
@@ -83,13 +87,15 @@ function argumentsOf(definition: AnyDefinition, check: ModelCheckSearch): Argume
 
 /** Whether the caller set nothing that could conflict with the narrow bounds of the recorded search. */
 function isUnconstrained(input: Input, recorded: Arguments): boolean {
-  const own = [input.bounds, input.operations, input.settings, input.first_steps, input.only];
+  const overrides = [input.bounds, input.operations, input.settings, input.first_steps, input.only];
   const nodes = recorded.nodes ?? defaultNodes(getProtocol(input.protocol ?? ''));
-  return own.every((each) => each === undefined) && input.properties.length === 0 && (input.nodes ?? nodes) === nodes;
+  return (
+    overrides.every((each) => each === undefined) && input.properties.length === 0 && (input.nodes ?? nodes) === nodes
+  );
 }
 
-/** The parts of a recorded search that allow more than the defaults do, and so cannot hide a violation. */
-function widening({ settings, network, bounds = {}, faults, operations }: Arguments): Arguments {
+/** The parts of a recorded search that are wider than the defaults, and so cannot hide a violation. */
+function wideningArguments({ settings, network, bounds = {}, faults, operations }: Arguments): Arguments {
   const wider = (name: keyof typeof DEFAULT_BOUNDS): number | undefined =>
     (bounds[name] ?? 0) > DEFAULT_BOUNDS[name] ? bounds[name] : undefined;
   return defined({
@@ -105,7 +111,7 @@ function widening({ settings, network, bounds = {}, faults, operations }: Argume
   });
 }
 
-function unsetIn(input: Input, recorded: Arguments): Arguments {
+function missingArguments(input: Input, recorded: Arguments): Arguments {
   const unsetOf = <Group extends object>(current: Group | undefined, needed: Group | undefined): Group | undefined => {
     const unset = Object.entries(needed ?? {}).filter(([name]) => current?.[name as keyof Group] === undefined);
     return unset.length === 0 ? undefined : (Object.fromEntries(unset) as Group);

@@ -142,7 +142,7 @@ function progressWasMade({ subject, explorer, request }: Check): Requirement {
   };
 }
 
-/** A `sometimes` property that the caller wrote or named is a claim, not a guard. */
+/** A user-defined or explicitly selected `sometimes` property must be reached; it is not just a vacuity guard. */
 function requestedStatesReached({ properties, subject, request }: Check): Requirement[] {
   return properties
     .filter(({ name }) => request.only?.includes(name) === true || !subject.ownProperties.includes(name))

@@ -10,7 +10,7 @@ const STEPS_MAX = 8;
 
 export function briefSimulation(
   result: SimulationResult,
-  { given_states: given = [] }: SimulationToolRequest,
+  { given_states: states = [] }: SimulationToolRequest,
 ): BriefResult<SimulationResult> {
   const { verdict, invariants = [], metrics, counterexample, assumptions = [] } = result;
   // With given states, the analysis of those states is the main result, and the runs matter only if they violate a
@@ -18,7 +18,7 @@ export function briefSimulation(
   const isAboutRuns = result.given === undefined || verdict === 'violated';
   return {
     names: result.names,
-    given: result.given && briefGiven(result.given, given),
+    given: result.given && briefGiven(result.given, states),
     ...(isAboutRuns && {
       invariants: invariants.map(({ name, verdict: propertyVerdict }) => ({ name, verdict: propertyVerdict })),
       metrics: metrics && briefMetrics(metrics),

@@ -9,17 +9,21 @@ import { plural } from '../../src/kernel/format.ts';
 import type { SimulationReport } from './schema.ts';
 
 export function counterexampleFields(
-  { request, violation: broken, trace, before, after, isMinimal }: Counterexample,
+  { request, violation, trace, before, after, isMinimal }: Counterexample,
   { names }: PreparedSimulation,
 ): NonNullable<SimulationReport['counterexample']> {
   const sizes = ({ faults, operations }: Counterexample['before']): string =>
     `${plural(faults, 'fault')} and ${plural(operations, 'operation')}`;
-  const violation = { property: broken.property, text: broken.text, atUs: (broken.atMs ?? trace.endUs / 1000) * 1000 };
+  const violationEvent = {
+    property: violation.property,
+    text: violation.text,
+    atUs: (violation.atMs ?? trace.endUs / 1000) * 1000,
+  };
   return {
-    property: broken.property,
+    property: violation.property,
     seed: request.seed,
-    values: broken.text,
-    explanation: explainViolation(trace, violation)?.steps.map(({ text }) => text) ?? [],
+    values: violation.text,
+    explanation: explainViolation(trace, violationEvent)?.steps.map(({ text }) => text) ?? [],
     faults: request.faults.map((fault) => describeFault(fault, names)),
     reduced:
       request.schedule === undefined

@@ -41,11 +41,11 @@ export function displayedRun(
   const seed = mostEventful?.seed ?? prepared.request.seed;
   const options = prepared.optionsOf(seed, stepBudget(DISPLAYED_EVENTS_MAX), TRACE_EVENTS_MAX);
   const { trace, messages, operations } = run(options);
-  const done = operations.filter(({ outcome }) => outcome === 'ok').length;
+  const succeeded = operations.filter(({ outcome }) => outcome === 'ok').length;
   return {
     seed,
     trace: trace ?? { names: prepared.names, events: [], endUs: 0, omitted: 0 },
     faults: prepare(singleRunRequest(prepared.request, seed)).request.faults,
-    bytesPerOperation: done === 0 ? undefined : messages.bytes / done,
+    bytesPerOperation: succeeded === 0 ? undefined : messages.bytes / succeeded,
   };
 }

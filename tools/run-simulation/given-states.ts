@@ -18,9 +18,11 @@ type ToolAcceptor = Extract<ToolState, { readonly promised: string }>;
 
 /** `names` lists all nodes of the cluster. */
 export function givenStatesFrom(states: readonly ToolState[], names: readonly string[]): readonly GivenNodeState[] {
-  const name = states.map((each, at) => ('term' in each ? givenNode(each, at, names) : givenAcceptor(each, at, names)));
-  const logs = name.flatMap((each) => ('log' in each ? [each.log] : []));
-  return name.map((each) =>
+  const nodes = states.map((each, at) =>
+    'term' in each ? givenNode(each, at, names) : givenAcceptor(each, at, names),
+  );
+  const logs = nodes.flatMap((each) => ('log' in each ? [each.log] : []));
+  return nodes.map((each) =>
     'log' in each && each.votedFor === null ? { ...each, votedFor: leaderOf(each.term, logs) } : each,
   );
 }
@@ -61,26 +63,26 @@ export function summarizeGivenStates({ request, config }: PreparedSimulation): s
   return `${nodes.length === 0 ? 'No node' : nodes.join(', ')} can be elected.${entryText}`;
 }
 
-function givenNode(each: ToolNode, at: number, names: readonly string[]): GivenNode {
+function givenNode(state: ToolNode, at: number, names: readonly string[]): GivenNode {
   return {
-    term: each.term,
-    votedFor: each.voted_for === undefined ? null : nodeNamed(each.voted_for, names, at),
-    log: each.log,
-    commitIndex: each.commit_index,
-    role: each.role,
-    reachable: each.reachable,
+    term: state.term,
+    votedFor: state.voted_for === undefined ? null : resolveVotedFor(state.voted_for, names, at),
+    log: state.log,
+    commitIndex: state.commit_index,
+    role: state.role,
+    reachable: state.reachable,
   };
 }
 
-function givenAcceptor(each: ToolAcceptor, at: number, names: readonly string[]): GivenAcceptor {
+function givenAcceptor(state: ToolAcceptor, at: number, names: readonly string[]): GivenAcceptor {
   return {
-    promised: ballotNamed(each.promised, names, `given_states[${at}].promised`),
-    acceptedBallot: ballotNamed(each.accepted_in, names, `given_states[${at}].accepted_in`),
-    accepted: each.accepted ?? null,
+    promised: resolveBallot(state.promised, names, `given_states[${at}].promised`),
+    acceptedBallot: resolveBallot(state.accepted_in, names, `given_states[${at}].accepted_in`),
+    accepted: state.accepted ?? null,
   };
 }
 
-function nodeNamed(name: string, names: readonly string[], at: number): number {
+function resolveVotedFor(name: string, names: readonly string[], at: number): number {
   const node = names.indexOf(name);
   if (node !== -1) return node;
   return fail('input/invalid', {
@@ -92,7 +94,7 @@ function nodeNamed(name: string, names: readonly string[], at: number): number {
   });
 }
 
-function ballotNamed(name: string, names: readonly string[], path: string): number {
+function resolveBallot(name: string, names: readonly string[], path: string): number {
   return (
     parseBallot(name, names.length) ??
     fail('input/invalid', {

@@ -146,11 +146,11 @@ function combinedHash(runs: readonly RunSummary[]): string {
   const [only] = runs;
   if (only !== undefined && runs.length === 1) return only.hash;
   const lanes = [0, 8].map((at) =>
-    runs.reduce((sum, { hash, seed }) => mixed(sum, Number.parseInt(hash.slice(at, at + 8), 16), seed), 0),
+    runs.reduce((sum, { hash, seed }) => mixHash(sum, Number.parseInt(hash.slice(at, at + 8), 16), seed), 0),
   );
   return lanes.map((lane) => (lane >>> 0).toString(16).padStart(8, '0')).join('');
 }
 
-function mixed(sum: number, lane: number, seed: number): number {
+function mixHash(sum: number, lane: number, seed: number): number {
   return (sum + Math.imul(lane ^ (seed | 0), 0x9e3779b1)) | 0;
 }

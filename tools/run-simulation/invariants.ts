@@ -24,10 +24,10 @@ export function evaluateProperties(
   { definition, config, request }: PreparedSimulation,
   runs: readonly RunSummary[],
 ): PropertyVerdict[] {
-  const own = definition.protocol.properties(config).map((property) => evaluateProperty(property, runs));
+  const builtIn = definition.protocol.properties(config).map((property) => evaluateProperty(property, runs));
   const history = definition.history(config) === 'linearizable' ? [evaluateHistory(runs)] : [];
   const liveness = request.settleMs > 0 && runs.some(({ mustRecover }) => mustRecover) ? [evaluateLiveness(runs)] : [];
-  const result = [...own, ...history, ...liveness];
+  const result = [...builtIn, ...history, ...liveness];
   return isIncomplete(request, runs) ? result.map(markUndecided) : result;
 }
 
@@ -59,14 +59,14 @@ function evaluateProperty(property: Property<NodeState<unknown>>, runs: readonly
 
 function evaluateHistory(runs: readonly RunSummary[]): PropertyVerdict {
   const violations = summarizeViolations(LINEARIZABILITY, runs);
-  const open = runs.find(({ undecided: markUndecided }) => markUndecided !== undefined);
+  const inconclusive = runs.find(({ undecided }) => undecided !== undefined);
   return {
     name: LINEARIZABILITY,
     kind: 'history',
     statement: 'Every operation appears to take effect atomically between its invocation and its response.',
     ...violations,
-    ...(violations.broken_in === 0 && open !== undefined
-      ? { verdict: 'unknown' as const, first: `undecided with seed ${open.seed}: ${open.undecided}` }
+    ...(violations.broken_in === 0 && inconclusive !== undefined
+      ? { verdict: 'unknown' as const, first: `undecided with seed ${inconclusive.seed}: ${inconclusive.undecided}` }
       : {}),
   };
 }

@@ -10,18 +10,20 @@ export function metricsFields(metrics: Metrics, displayed: DisplayedRun): Simula
   const { availability, messagesPerOperation } = metrics;
   return {
     ...defined({
-      latency_ms: rounded(metrics.latencyMs),
-      write_latency_ms: rounded(metrics.writeLatencyMs),
-      failover_ms: rounded(metrics.failoverMs),
+      latency_ms: roundDistribution(metrics.latencyMs),
+      write_latency_ms: roundDistribution(metrics.writeLatencyMs),
+      failover_ms: roundDistribution(metrics.failoverMs),
       availability:
-        availability === undefined ? undefined : { mean: digits(availability.mean), min: digits(availability.min) },
+        availability === undefined
+          ? undefined
+          : { mean: roundMetric(availability.mean), min: roundMetric(availability.min) },
       lost_writes: metrics.lostWrites,
-      messages_per_op: messagesPerOperation === undefined ? undefined : digits(messagesPerOperation),
-      bytes_per_op: displayed.bytesPerOperation === undefined ? undefined : digits(displayed.bytesPerOperation),
+      messages_per_op: messagesPerOperation === undefined ? undefined : roundMetric(messagesPerOperation),
+      bytes_per_op: displayed.bytesPerOperation === undefined ? undefined : roundMetric(displayed.bytesPerOperation),
     }),
-    throughput: digits(metrics.throughputPerSecond),
-    leaderless_fraction: digits(metrics.leaderlessFraction),
-    elections_per_run: digits(metrics.electionsPerRun),
+    throughput: roundMetric(metrics.throughputPerSecond),
+    leaderless_fraction: roundMetric(metrics.leaderlessFraction),
+    elections_per_run: roundMetric(metrics.electionsPerRun),
     operations: metrics.operations,
     messages_sent: metrics.messagesSent,
     messages_lost: metrics.messagesLost,
@@ -29,20 +31,20 @@ export function metricsFields(metrics: Metrics, displayed: DisplayedRun): Simula
   };
 }
 
-function rounded(distribution: Distribution | undefined): Distribution | undefined {
+function roundDistribution(distribution: Distribution | undefined): Distribution | undefined {
   if (distribution === undefined) return undefined;
   const { count, mean, min, p50, p90, p99, max } = distribution;
   return {
     count,
-    mean: digits(mean),
-    min: digits(min),
-    p50: digits(p50),
-    p90: digits(p90),
-    p99: digits(p99),
-    max: digits(max),
+    mean: roundMetric(mean),
+    min: roundMetric(min),
+    p50: roundMetric(p50),
+    p90: roundMetric(p90),
+    p99: roundMetric(p99),
+    max: roundMetric(max),
   };
 }
 
-function digits(value: number): number {
+function roundMetric(value: number): number {
   return Number(value.toPrecision(4));
 }

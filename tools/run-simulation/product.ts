@@ -19,10 +19,10 @@ export function asProtocol(original: SimulationToolRequest): SimulationToolReque
 /** Settings may use either the product's names or the protocol's names. */
 function runAs(system: ProductFacet<'replication'>, input: SimulationToolRequest): SimulationToolRequest {
   const nodes = input.nodes ?? input.given_states?.length;
-  const own = system.settings.map(({ name }) => name);
-  const isOwn = ([name]: readonly [string, SettingValue]): boolean => own.includes(name);
+  const productSettings = system.settings.map(({ name }) => name);
+  const isProductSetting = ([name]: readonly [string, SettingValue]): boolean => productSettings.includes(name);
   const entries = Object.entries(input.settings);
-  const settings = settingsOf(system, Object.fromEntries(entries.filter(isOwn)));
+  const settings = settingsOf(system, Object.fromEntries(entries.filter(isProductSetting)));
   const definition = system.simulation?.(settings, nodes ?? DEFAULT_NODES);
   if (definition === undefined) return failNotSimulated(system);
   const { protocol } = definition;
@@ -39,7 +39,7 @@ function runAs(system: ProductFacet<'replication'>, input: SimulationToolRequest
     ...input,
     protocol,
     nodes,
-    settings: { ...definition.settings, ...Object.fromEntries(entries.filter((each) => !isOwn(each))) },
+    settings: { ...definition.settings, ...Object.fromEntries(entries.filter((each) => !isProductSetting(each))) },
   };
 }
 
@@ -93,14 +93,8 @@ const DOWN = {
 } as const satisfies NonNullable<SimulationToolRequest['faults']>[number];
 
 /** A hint if some product runs this protocol with different settings, e.g. Raft with pre-vote. */
-export function productSettingsHint({
-  protocol,
-  nodes,
-  settings,
-  variant,
-  given: original,
-}: SimulationRequest): string {
-  if (variant !== undefined || original !== undefined) return '';
+export function productSettingsHint({ protocol, nodes, settings, variant, given }: SimulationRequest): string {
+  if (variant !== undefined || given !== undefined) return '';
   const defaults = getProtocol(protocol).settings;
   const chosen = Object.keys(settings);
   for (const system of productsWith('replication')) {

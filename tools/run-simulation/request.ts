@@ -62,8 +62,8 @@ export function simulationRequestFrom(raw: SimulationToolRequest): SimulationReq
  */
 export function recordedSearch(input: SimulationToolRequest): SimulationRequest | undefined {
   const { protocol, variant, nodes, settings, scenario } = input;
-  const more = [input.faults, input.network, input.workload, input.given_states];
-  const isCustomized = scenario !== 'swarm' || more.some((each) => each !== undefined);
+  const overrides = [input.faults, input.network, input.workload, input.given_states];
+  const isCustomized = scenario !== 'swarm' || overrides.some((each) => each !== undefined);
   if (variant === undefined || isCustomized || Object.keys(settings).length > 0) return undefined;
   const recorded = searchFor(protocol, variant);
   return recorded === undefined || (nodes !== undefined && nodes !== recorded.nodes) ? undefined : recorded;

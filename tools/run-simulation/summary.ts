@@ -12,7 +12,7 @@ import { summarizeGivenStates } from './given-states.ts';
 import { countFinished } from './invariants.ts';
 import { productSettingsHint } from './product.ts';
 
-const PERCENT_DIGITS = 3;
+const SIGNIFICANT_DIGITS = 3;
 
 export function simulationSummary({ prepared, runs, metrics, invariants, example, product }: Findings): string {
   const { definition, request } = prepared;
@@ -69,26 +69,26 @@ function describeIncompleteRuns(
   return `; ${first?.exhausted ?? 'the time limit was reached'} after ${done} of ${requested} runs${at}`;
 }
 
-function describeCounterexample({ request, violation: violated, after }: NonNullable<Findings['example']>): string {
-  if (request.schedule !== undefined) return `The schedule reproduces the violation: ${violated.text}.`;
-  return `Shrunk to ${plural(after.faults, 'fault')} and ${plural(after.operations, 'operation')}: ${violated.text}.`;
+function describeCounterexample({ request, violation, after }: NonNullable<Findings['example']>): string {
+  if (request.schedule !== undefined) return `The schedule reproduces the violation: ${violation.text}.`;
+  return `Shrunk to ${plural(after.faults, 'fault')} and ${plural(after.operations, 'operation')}: ${violation.text}.`;
 }
 
 function describeMetrics({ writeLatencyMs, availability, failoverMs }: Findings['metrics']): string {
-  const digits = (value: number): string => String(Number(value.toPrecision(PERCENT_DIGITS)));
+  const format = (value: number): string => String(Number(value.toPrecision(SIGNIFICANT_DIGITS)));
   const parts = [
     ...(writeLatencyMs === undefined
       ? []
-      : [`writes took ${digits(writeLatencyMs.p50)} ms (median), ${digits(writeLatencyMs.p99)} ms (99th percentile)`]),
-    ...(availability === undefined ? [] : [`write availability was ${digits(100 * availability.mean)}%`]),
-    ...(failoverMs === undefined ? [] : [`failover took ${digits(failoverMs.p50)} ms (median)`]),
+      : [`writes took ${format(writeLatencyMs.p50)} ms (median), ${format(writeLatencyMs.p99)} ms (99th percentile)`]),
+    ...(availability === undefined ? [] : [`write availability was ${format(100 * availability.mean)}%`]),
+    ...(failoverMs === undefined ? [] : [`failover took ${format(failoverMs.p50)} ms (median)`]),
   ];
   return parts.length === 0 ? '' : `${parts.join('; ').replace(/^./, (first) => first.toUpperCase())}.`;
 }
 
 export function simulationAssumptions({ prepared, product }: Findings): string[] {
   const { request, definition } = prepared;
-  const { network, workload, scenario, given: assignments, schedule } = request;
+  const { network, workload, scenario, given, schedule } = request;
   if (schedule !== undefined)
     return [
       `The run is a schedule of ${plural(schedule.length, 'step')}, one per millisecond; nothing else happens, and times are meaningless.`,
@@ -109,7 +109,7 @@ export function simulationAssumptions({ prepared, product }: Findings): string[]
     scenario === 'swarm'
       ? "The kind, number and duration of faults are random, derived from each run's seed."
       : `Faults: ${scenario === 'none' ? 'only those listed, if any' : `the scenario ${scenario}`}.`,
-    ...(assignments === undefined ? [] : ['The cluster starts in the given states, with no message in flight.']),
+    ...(given === undefined ? [] : ['The cluster starts in the given states, with no message in flight.']),
     product === undefined
       ? `${definition.title} follows its paper, not any product's implementation; computation takes no time.`
       : `${product.title} is simulated as ${definition.title} with ${describeSettings(request.settings)}: its protocol, not its code.`,

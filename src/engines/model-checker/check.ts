@@ -121,7 +121,7 @@ export class Check {
     };
   }
 
-  run(budget: Budget, onProgress?: (measures: SearchStatistics) => void): boolean {
+  run(budget: Budget, onProgress?: (statistics: SearchStatistics) => void): boolean {
     if (!this.explorer.run(budget, onProgress)) return false;
     if (!this.isExhaustive || this.liveness !== undefined) return true;
     this.liveness = this.checkLiveness(budget);

@@ -62,15 +62,15 @@ describe('the client history check', () => {
 });
 
 /** A brute-force oracle: tries every order that respects real time, and checks each read and compare-and-set. */
-function hasOrder(history: readonly Operation[]): boolean {
-  const search = (left: readonly Operation[], extra: readonly Operation[], value: number | null): boolean => {
+function isLinearizableByBruteForce(history: readonly Operation[]): boolean {
+  const search = (left: readonly Operation[], indeterminate: readonly Operation[], value: number | null): boolean => {
     if (left.length === 0) return true;
-    return [...left, ...extra].some((next) => {
+    return [...left, ...indeterminate].some((next) => {
       const { kind, expected = null, value: written = null } = next.command;
       const isFirst = left.every((each) => each === next || (each.completedUs ?? Infinity) >= next.invokedUs);
       if (!isFirst || (kind !== 'write' && (kind === 'read' ? next.value : expected) !== value)) return false;
       const without = (list: readonly Operation[]) => list.filter((each) => each !== next);
-      return search(without(left), without(extra), kind === 'read' ? value : written);
+      return search(without(left), without(indeterminate), kind === 'read' ? value : written);
     });
   };
   const certain = history.filter(({ outcome }) => outcome === 'ok');
@@ -125,7 +125,7 @@ describe('compared with the brute-force oracle', () => {
     fc.assert(
       fc.property(fc.array(any, { maxLength: 7 }), (history) => {
         const { violations, staleReads } = check(history);
-        expect(violations.length === 0).toBe(hasOrder(history));
+        expect(violations.length === 0).toBe(isLinearizableByBruteForce(history));
         expect(staleReads).toBe(staleReadsOf(history));
         violated += violations.length;
         stale += staleReads;

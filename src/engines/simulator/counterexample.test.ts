@@ -35,9 +35,9 @@ const violationOf = (request: SimulationRequest): PropertyViolation | undefined 
   simulateRequest(request, budget())[0]?.violations.find(({ property }) => property === failing.violation.property);
 
 test('a single run with an explicit fault list reproduces the original run', () => {
-  const alone = singleRunRequest(REQUEST, failing.seed);
-  expect([alone.scenario, alone.runs]).toEqual(['none', 1]);
-  expect(simulateRequest(alone, budget())[0]?.hash).toBe(failing.hash);
+  const singleRun = singleRunRequest(REQUEST, failing.seed);
+  expect([singleRun.scenario, singleRun.runs]).toEqual(['none', 1]);
+  expect(simulateRequest(singleRun, budget())[0]?.hash).toBe(failing.hash);
 });
 
 test('shrinking reduces the run and preserves the violation', () => {

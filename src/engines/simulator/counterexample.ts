@@ -69,14 +69,14 @@ class Shrinker {
     // Use a fresh budget, so that the counterexample is reported even if shrinking ran out.
     const options = prepared.optionsOf(this.request.seed, stepBudget(DISPLAYED_EVENTS_MAX), TRACE_EVENTS_MAX);
     const result = run(options);
-    const broken = summarizeRun(options, result).violations.find(({ property }) => property === this.property);
+    const violation = summarizeRun(options, result).violations.find(({ property }) => property === this.property);
     return {
       request: this.request,
-      violation: broken ?? { property: this.property, text: 'not reproduced: the run is too long to record' },
+      violation: violation ?? { property: this.property, text: 'not reproduced: the run is too long to record' },
       trace: result.trace ?? { names: prepared.names, events: [], endUs: 0, omitted: 0 },
       before,
       after: this.size(),
-      isMinimal: this.isMinimal && broken !== undefined && this.budget.exhausted === undefined,
+      isMinimal: this.isMinimal && violation !== undefined && this.budget.exhausted === undefined,
       runs: this.runs,
     };
   }
@@ -107,9 +107,9 @@ class Shrinker {
   /** Truncates the run after the violation and drops the settling phase, unless the property is about that phase. */
   private shortenTime(): void {
     const options = prepare(this.request).optionsOf(this.request.seed, this.budget);
-    const broken = summarizeRun(options, run(options)).violations.find(({ property }) => property === this.property);
-    if (broken?.atMs === undefined || this.property === LIVENESS) return;
-    const durationMs = Math.ceil(broken.atMs) + 1;
+    const violation = summarizeRun(options, run(options)).violations.find(({ property }) => property === this.property);
+    if (violation?.atMs === undefined || this.property === LIVENESS) return;
+    const durationMs = Math.ceil(violation.atMs) + 1;
     if (durationMs >= this.request.durationMs) return;
     const faults = this.request.faults.filter(({ atMs }) => atMs < durationMs);
     this.attempt({ durationMs, settleMs: 0, faults });

@@ -7,7 +7,7 @@ import type { Trace, TraceEvent } from './trace.ts';
 
 test('the explanation matches the snapshot', async () => {
   const explanation = explainViolation(VOTE_AMNESIA);
-  if (explanation === undefined) throw new Error('the trace holds a violation');
+  if (explanation === undefined) throw new Error('expected a violation in the trace');
   await expect(`${formatExplanation(explanation)}\n`).toMatchFileSnapshot('testdata/vote-amnesia.explanation.txt');
 });
 

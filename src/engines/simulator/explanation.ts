@@ -62,10 +62,10 @@ export function explainViolation(trace: Trace, violation?: Violation): Explanati
     atUs,
     ...(node === undefined ? {} : { node }),
     summary: truncate(`${property} is violated at ${formatTime(atUs)}${by}: ${text}`, SUMMARY_LENGTH_MAX),
-    steps: inOrder(steps).map(({ atUs: stepUs, node: stepNode, text: stepText }) => ({
-      atUs: stepUs,
-      ...(stepNode === undefined ? {} : { node: stepNode }),
-      text: stepText,
+    steps: inOrder(steps).map((step) => ({
+      atUs: step.atUs,
+      ...(step.node === undefined ? {} : { node: step.node }),
+      text: step.text,
     })),
   };
 }

@@ -75,11 +75,11 @@ const LOGS = Array.from({ length: 9 }, () => ({
 test.each([
   ['acceptors', 'paxos', ACCEPTORS],
   ['logs of the maximum length', 'raft', LOGS],
-])('round-trips a request with given states: %s', (_name, protocol, invalid) => {
-  const request: SimulationRequest = { ...REQUEST, protocol, nodes: invalid.length, given: invalid };
+])('round-trips a request with given states: %s', (_name, protocol, given) => {
+  const request: SimulationRequest = { ...REQUEST, protocol, nodes: given.length, given };
   const decoded = readReplayToken(replayToken(request));
   expect(decoded).toEqual(request);
-  expect(prepare(decoded).optionsOf(1, stepBudget(1)).given).toHaveLength(invalid.length);
+  expect(prepare(decoded).optionsOf(1, stepBudget(1)).given).toHaveLength(given.length);
 });
 
 test('reads a token that predates given states', () => {

@@ -57,8 +57,8 @@ test('the search and shrinking results match the snapshot', async () => {
 test('each search targets a property of its protocol, or linearizability', () => {
   for (const { name, request, violates } of SEEDED_BUG_SEARCHES) {
     const { definition, config } = prepare(request);
-    const own = definition.protocol.properties(config).map((property) => property.name);
-    expect([name, [...own, 'linearizability']]).toEqual([name, expect.arrayContaining([violates])]);
+    const builtIn = definition.protocol.properties(config).map((property) => property.name);
+    expect([name, [...builtIn, 'linearizability']]).toEqual([name, expect.arrayContaining([violates])]);
   }
 });
 

@@ -51,8 +51,8 @@ export const LINEARIZABILITY = 'linearizability';
 export function summarizeRun(options: RunOptions, result: RunResult): RunSummary {
   const history =
     options.definition.history(options.config) === 'linearizable' ? checkHistory(result, options.budget) : NO_HISTORY;
-  const done = result.operations.filter(({ outcome }) => outcome === 'ok');
-  const writes = done.filter(({ isWrite }) => isWrite);
+  const succeeded = result.operations.filter(({ outcome }) => outcome === 'ok');
+  const writes = succeeded.filter(({ isWrite }) => isWrite);
   const count = (outcome: Operation['outcome']): number =>
     result.operations.filter((operation) => operation.outcome === outcome).length;
   return {
@@ -68,11 +68,11 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
     staleReads: history.staleReads,
     lostWrites: result.lostWrites,
     undecided: history.undecided,
-    latencyMs: histogramOf(done.map(latencyMs)),
+    latencyMs: histogramOf(succeeded.map(latencyMs)),
     writeLatencyMs: histogramOf(writes.map(latencyMs)),
-    operations: { ok: done.length, failed: count('failed'), open: count('open'), shed: result.shed },
+    operations: { ok: succeeded.length, failed: count('failed'), open: count('open'), shed: result.shed },
     durationMs: result.endUs / US_PER_MS,
-    throughputPerSecond: result.endUs === 0 ? 0 : (done.length * 1000 * US_PER_MS) / result.endUs,
+    throughputPerSecond: result.endUs === 0 ? 0 : (succeeded.length * 1000 * US_PER_MS) / result.endUs,
     availability: availabilityOf(result),
     failoverMs: result.failovers.flatMap(({ tookUs }) => (tookUs === undefined ? [] : [tookUs / US_PER_MS])),
     leaderlessMs: result.leaderlessUs / US_PER_MS,
@@ -122,9 +122,9 @@ function availabilityOf({ operations, healUs, endUs }: RunResult): number | unde
   const writes = operations.filter(
     ({ isWrite, outcome, command }) => isWrite && (outcome !== 'failed' || command.kind === 'write'),
   );
-  const done = writes.filter(({ outcome }) => outcome === 'ok');
+  const succeeded = writes.filter(({ outcome }) => outcome === 'ok');
   if (writes.length === 0) return undefined;
-  const sorted = done.map(latencyMs).sort((a, b) => a - b);
+  const sorted = succeeded.map(latencyMs).sort((a, b) => a - b);
   const slotUs = Math.max(SLOT_MS_MIN, SLOT_PER_LATENCY * (sorted[Math.floor(sorted.length / 2)] ?? 0)) * US_PER_MS;
   const slots = Math.max(1, Math.floor(Math.min(healUs, endUs) / slotUs));
   const requested = new Uint8Array(slots);

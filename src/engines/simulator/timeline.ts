@@ -53,7 +53,7 @@ const RANKS: Readonly<Record<TimelineEntry['kind'], number>> = {
 export function timelineOf(trace: Trace, entriesMax = ENTRIES_MAX): Timeline {
   const all = [...keyEventsOf(trace), ...progressEntries(trace), ...lossEntries(trace)];
   const violationUs = all.find(({ kind }) => kind === 'violation')?.atUs ?? 0;
-  const byWeight = all
+  const byPriority = all
     .map((entry, index) => ({ entry, index }))
     .sort(
       (a, b) =>
@@ -61,7 +61,7 @@ export function timelineOf(trace: Trace, entriesMax = ENTRIES_MAX): Timeline {
         Math.abs(a.entry.atUs - violationUs) - Math.abs(b.entry.atUs - violationUs) ||
         a.index - b.index,
     );
-  const kept = byWeight.slice(0, entriesMax).sort((a, b) => a.entry.atUs - b.entry.atUs || a.index - b.index);
+  const kept = byPriority.slice(0, entriesMax).sort((a, b) => a.entry.atUs - b.entry.atUs || a.index - b.index);
   return {
     entries: kept.map(({ entry }) => entry),
     omitted: all.length - kept.length,

@@ -62,9 +62,9 @@ export class Inboxes extends Interner<readonly number[]> {
 
   /** Interns an inbox after sorting its inputs into canonical order. */
   override intern(inputs: readonly number[]): number {
-    const number = super.intern(this.canonical(inputs));
-    if (number === this.deliverable.length) this.deliverable.push(this.firstOfEach(this.inputsOf(number)));
-    return number;
+    const id = super.intern(this.canonical(inputs));
+    if (id === this.deliverable.length) this.deliverable.push(this.firstOfEach(this.inputsOf(id)));
+    return id;
   }
 
   private canonical(inputs: readonly number[]): readonly number[] {

@@ -156,7 +156,7 @@ function isKeyLinearizable(history: OperationHistory, key: number): boolean {
     return next !== undefined && mayComeNext(next, byClient, linearized) ? next : undefined;
   }
 
-  const completed = byClient.reduce((sum, lane) => sum + lane.filter((each) => !isOpen(each)).length, 0);
+  const completed = byClient.reduce((sum, operations) => sum + operations.filter((each) => !isOpen(each)).length, 0);
   return canLinearize(null, completed);
 }
 

@@ -38,26 +38,26 @@ export class Orbits {
     this.actors = actors;
     this.best = new Int32Array(2 * actors + 1);
     this.inverses = permutations.map((permutation) => permutation.map((_, at) => permutation.indexOf(at)));
-    const renaming = (
-      topic: 'renamed_cell' | 'renamed_inbox' | 'renamed_environment',
-      rename: (number: number, names: readonly number[]) => number,
+    const memoizeRenaming = (
+      tableName: 'renamed_cell' | 'renamed_inbox' | 'renamed_environment',
+      rename: (id: number, permutation: readonly number[]) => number,
     ): MemoTable => {
-      const renamed = (number: number, permutation: number): number =>
-        rename(number, permutations[permutation] as readonly number[]);
-      return new MemoTable(memoLog, topic, renamed, new RenamedIds(permutations.length));
+      const renamed = (id: number, permutation: number): number =>
+        rename(id, permutations[permutation] as readonly number[]);
+      return new MemoTable(memoLog, tableName, renamed, new RenamedIds(permutations.length));
     };
-    this.cells = renaming('renamed_cell', (cell, names) => {
+    this.cells = memoizeRenaming('renamed_cell', (cell, names) => {
       const { actor, state } = steps.cells.values[cell] as Cell;
       return steps.cells.intern({ actor: names[actor] as number, state: symmetry.state(state, names) });
     });
-    this.inboxes = renaming('renamed_inbox', (inbox, names) => {
-      const inputs = inboxes.inputsOf(inbox).map((number) => {
-        const input = steps.inputs.values[number] as Input & { readonly kind: 'message' };
+    this.inboxes = memoizeRenaming('renamed_inbox', (inbox, names) => {
+      const inputs = inboxes.inputsOf(inbox).map((id) => {
+        const input = steps.inputs.values[id] as Input & { readonly kind: 'message' };
         return steps.messageInput(names[input.from] as number, symmetry.message(input.message, names));
       });
       return inboxes.intern(inputs);
     });
-    this.environments = renaming('renamed_environment', (environment, names) =>
+    this.environments = memoizeRenaming('renamed_environment', (environment, names) =>
       environments.intern(symmetry.environment(environments.values[environment], names)),
     );
   }
@@ -111,14 +111,14 @@ class RenamedIds {
     this.words = new Int32Array(INITIAL_CAPACITY * permutations);
   }
 
-  get(number: number, permutation: number): number {
-    const at = number * this.permutations + permutation;
+  get(id: number, permutation: number): number {
+    const at = id * this.permutations + permutation;
     const stored = at < this.words.length ? (this.words[at] as number) : 0;
     return stored === 0 ? ABSENT : stored - 1;
   }
 
-  set(number: number, permutation: number, renamed: number): void {
-    const at = number * this.permutations + permutation;
+  set(id: number, permutation: number, renamed: number): void {
+    const at = id * this.permutations + permutation;
     while (at >= this.words.length) {
       const words = new Int32Array(2 * this.words.length);
       words.set(this.words);

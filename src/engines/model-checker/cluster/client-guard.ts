@@ -3,7 +3,7 @@
  */
 import type { AnyDefinition } from '../../protocols/definition.ts';
 import type { ActorProperty } from '../actors/actor-model.ts';
-import { answeredOf, type ClusterEnvironment } from './cluster-environment.ts';
+import { type ClusterEnvironment, completedRequestsOf } from './cluster-environment.ts';
 import type { ClusterRequest } from './cluster-request.ts';
 import type { NodeCell } from './node-step.ts';
 
@@ -23,7 +23,7 @@ export function clientGuard(
       name: CLIENT_GUARD,
       statement: 'A client receives a successful response.',
       reached: ({ environment }) =>
-        answeredOf(environment, operations).some(
+        completedRequestsOf(environment, operations).some(
           ({ request, response }) => response.status === 'ok' && (isReadOnly || workload.isWrite(request.command)),
         ),
     },

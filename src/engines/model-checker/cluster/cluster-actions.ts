@@ -90,8 +90,8 @@ export function act(
 ): readonly CellStep[] {
   switch (action.kind) {
     case 'timer': {
-      const without = { ...cell, timers: cell.timers.filter((timer) => timer !== action.timer) };
-      const steps = stepIfUp(protocol, without, { kind: 'timer', timer: action.timer });
+      const disarmed = { ...cell, timers: cell.timers.filter((timer) => timer !== action.timer) };
+      const steps = stepIfUp(protocol, disarmed, { kind: 'timer', timer: action.timer });
       return steps.map((step) => cellStep(node, step, [{ kind: 'spent', what: 'timeouts' }]));
     }
     case 'request': {

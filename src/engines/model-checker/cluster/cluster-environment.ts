@@ -66,8 +66,8 @@ export function initialEnvironment(request: ClusterRequest): ClusterEnvironment 
 }
 
 /** Linearizability is checked only if all operations are register operations. */
-export function shouldCheckHistory({ checksHistory: isRequested, operations }: ClusterRequest): boolean {
-  return isRequested && operations.flat().every((command) => registerOperation(command) !== undefined);
+export function shouldCheckHistory({ checksHistory, operations }: ClusterRequest): boolean {
+  return checksHistory && operations.flat().every((command) => registerOperation(command) !== undefined);
 }
 
 function registerOperation({ kind, key = 0, value, expected }: Command): RegisterOperation | undefined {
@@ -203,7 +203,7 @@ function hasEnoughResponses(
 }
 
 /** All responses, grouped by client and in order of arrival. */
-export function answeredOf(
+export function completedRequestsOf(
   environment: ClusterEnvironment,
   operations: readonly (readonly Command[])[],
 ): readonly CompletedRequest[] {

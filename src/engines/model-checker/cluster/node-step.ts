@@ -132,7 +132,7 @@ export function cellStep(
 }
 
 /** Returns undefined for a delivery that changes nothing and sends nothing, so the message can stay in flight. */
-export function received(node: NodeIndex, before: NodeCell, steps: readonly NodeStep[]): CellStep | undefined {
+export function deliveryStep(node: NodeIndex, before: NodeCell, steps: readonly NodeStep[]): CellStep | undefined {
   if (steps.length === 0) return undefined;
   const step = onlyOutcome(steps.map((each) => cellStep(node, each, [])));
   const isIdle = step.sends.length === 0 && step.observations?.length === 0;

@@ -23,16 +23,16 @@ import {
 } from './cluster-actions.ts';
 import {
   afterObservation,
-  answeredOf,
   type ClientRules,
   type ClusterEnvironment,
   type ClusterObservation,
+  completedRequestsOf,
   initialEnvironment,
   shouldCheckHistory,
 } from './cluster-environment.ts';
 import type { ClusterRequest } from './cluster-request.ts';
 import { symmetryOf } from './node-renaming.ts';
-import { cellStep, type NodeCell, onlyOutcome, received, serializeCell, startNode, stepIfUp } from './node-step.ts';
+import { cellStep, deliveryStep, type NodeCell, onlyOutcome, serializeCell, startNode, stepIfUp } from './node-step.ts';
 
 type Model = ActorModel<NodeCell, unknown, ClusterEnvironment, ClusterObservation, ClusterAction>;
 
@@ -53,7 +53,7 @@ export function protocolCluster(definition: AnyDefinition, config: unknown, requ
     environment: initialEnvironment(request),
     start: (node) => onlyOutcome(startNode(protocol, config, node, {}, 0).map((step) => cellStep(node, step, []))),
     receive: (node, cell, from, message) =>
-      received(node, cell, stepIfUp(protocol, cell, { kind: 'message', from, message })),
+      deliveryStep(node, cell, stepIfUp(protocol, cell, { kind: 'message', from, message })),
     actions: (node, cell) => actionsOf(setup, partitions, node, cell),
     act: (node, cell, action) => act(setup, node, cell, action),
     isPossible: (environment, _node, action) => isPossible(rules, environment, action),
@@ -111,7 +111,7 @@ function actorProperty(
     case 'always': {
       if (property.holds !== undefined)
         return [{ ...text, kind: 'always', holds: (actorView) => property.holds?.(view(actorView)) }];
-      return property.step === undefined ? [] : [{ ...text, kind: 'always_step', holds: onRunning(property) }];
+      return property.step === undefined ? [] : [{ ...text, kind: 'always_step', holds: whileRunning(property) }];
     }
     case 'sometimes':
       return [{ ...text, kind: 'sometimes', reached: (actorView) => property.reached(view(actorView)) }];
@@ -121,7 +121,7 @@ function actorProperty(
 }
 
 /** Step properties apply only to a running node, not to crashes and restarts. */
-function onRunning(property: AlwaysProperty<NodeState<unknown>>) {
+function whileRunning(property: AlwaysProperty<NodeState<unknown>>) {
   return (node: NodeIndex, before: NodeCell, after: NodeCell): string | undefined =>
     before.isUp && after.isUp ? property.step?.(node, before.state, after.state) : undefined;
 }
@@ -143,6 +143,6 @@ function clusterView(
   return {
     states: states.map(({ state }) => state),
     up: states.map(({ isUp }) => isUp),
-    answered: answeredOf(environment, operations),
+    answered: completedRequestsOf(environment, operations),
   };
 }

@@ -265,30 +265,30 @@ const arbitraryFaults = (nodes: number): fc.Arbitrary<Fault[]> => {
   const length = fc.integer({ min: 1, max: 200 });
   const node = fc.integer({ min: 0, max: nodes - 1 });
   const crash = fc.record({ at, length, node, losesDisk: fc.boolean() }).map(
-    ({ at: atMs, length: forMs, node: each, losesDisk }): Fault => ({
+    ({ at, length, node, losesDisk }): Fault => ({
       kind: 'crash',
-      atMs,
-      untilMs: atMs + forMs,
-      nodes: [each],
+      atMs: at,
+      untilMs: at + length,
+      nodes: [node],
       losesDisk,
       tornWrite: false,
     }),
   );
   const partition = fc.record({ at, length, node }).map(
-    ({ at: atMs, length: forMs, node: each }): Fault => ({
+    ({ at, length, node }): Fault => ({
       kind: 'partition',
-      atMs,
-      untilMs: atMs + forMs,
-      nodes: [each],
+      atMs: at,
+      untilMs: at + length,
+      nodes: [node],
       direction: 'both',
     }),
   );
   const pause = fc.record({ at, length, node }).map(
-    ({ at: atMs, length: forMs, node: each }): Fault => ({
+    ({ at, length, node }): Fault => ({
       kind: 'pause',
-      atMs,
-      untilMs: atMs + forMs,
-      nodes: [each],
+      atMs: at,
+      untilMs: at + length,
+      nodes: [node],
     }),
   );
   return fc.array(fc.oneof(crash, partition, pause), { maxLength: 3 });

@@ -88,7 +88,7 @@ export abstract class Explorer<Location = unknown> {
   }
 
   /** Explores until the search terminates (true) or the budget runs out (false). Each successor costs one step. */
-  run(budget: Budget, onProgress?: (measures: SearchStatistics) => void): boolean {
+  run(budget: Budget, onProgress?: (statistics: SearchStatistics) => void): boolean {
     while (this.termination === undefined) {
       const before = this.generated;
       this.advance();

@@ -62,14 +62,12 @@ export class RandomWalk extends Explorer<readonly number[]> {
     this.walksDone += 1;
     const isLast = this.walksDone >= options.walks;
     if (this.isDone || (isLast && this.checker.violations.length > 0)) this.end();
-    else if (isLast) this.stopAfter(`${options.walks} random walks`);
-    else if (this.statistics.bytes >= options.bytesMax)
-      this.stopAfter(`reaching the limit of ${options.bytesMax} bytes`);
-  }
-
-  private stopAfter(limit: string): void {
-    const reason = `stopped after ${limit}, which do not cover all paths`;
-    this.termination = { kind: 'stopped', reason };
+    else if (isLast)
+      this.termination = {
+        kind: 'stopped',
+        reason: `stopped after ${options.walks} random walks, which do not cover all paths`,
+      };
+    else if (this.statistics.bytes >= options.bytesMax) this.stopAt(`${options.bytesMax} bytes`);
   }
 
   /** Moves to a random successor. Returns false if none is found within the boundary. */

@@ -290,10 +290,10 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
       starts: fc.array(fc.array(send, { maxLength: 2 }), { minLength: ACTORS, maxLength: ACTORS }),
       receives: table(ACTORS * STATES * MESSAGES),
       acts: table(ACTORS * STATES),
-      isCut: fc.boolean(),
+      isPartitioned: fc.boolean(),
       hasBoundary: fc.boolean(),
     })
-    .map(({ starts, receives, acts, isCut, hasBoundary, ...rest }) => ({
+    .map(({ starts, receives, acts, isPartitioned, hasBoundary, ...rest }) => ({
       ...rest,
       names: ['a', 'b', 'c'],
       environment: 0,
@@ -304,7 +304,7 @@ function arbitraryModel(): fc.Arbitrary<ActorModel<number, number, number, numbe
       isPossible: (counter, actor) => actor === 0 || counter < 2,
       observe: (counter, observation) => (counter + observation > 2 ? undefined : counter + observation),
       lose: (counter) => (counter > 1 ? undefined : counter + 1),
-      isLinked: (counter, from, to) => !isCut || counter !== 1 || from + to !== 1,
+      isLinked: (counter, from, to) => !isPartitioned || counter !== 1 || from + to !== 1,
       ...(hasBoundary ? { isWithinBoundary: (actor: number, state: number) => actor !== 1 || state < 2 } : {}),
       properties: [
         {

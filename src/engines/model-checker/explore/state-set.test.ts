@@ -46,7 +46,7 @@ describe.each([
 });
 
 /** Loads the sets with a mock hash that returns zero for every row while `collides.all` is set. */
-async function setsThatCollide() {
+async function importWithCollidingHash() {
   const collides = { all: true };
   const hash: typeof hashWords = (words, at, width, lanes) =>
     collides.all ? lanes.fill(0) : hashWords(words, at, width, lanes);
@@ -60,7 +60,7 @@ async function setsThatCollide() {
 
 describe('a zero fingerprint, which collides with the free-slot marker', () => {
   it('is stored like any other fingerprint', async () => {
-    const { FingerprintSet: Colliding, collides } = await setsThatCollide();
+    const { FingerprintSet: Colliding, collides } = await importWithCollidingHash();
     const set = new Colliding(1, true);
     expect(set.insert(new Int32Array([1]), 0)).toBe(0);
     expect(set.insert(new Int32Array([2]), 0)).toBe(-1);
@@ -73,7 +73,7 @@ describe('a zero fingerprint, which collides with the free-slot marker', () => {
   });
 
   it('does not merge distinct states in an exact set', async () => {
-    const { ExactSet: Colliding } = await setsThatCollide();
+    const { ExactSet: Colliding } = await importWithCollidingHash();
     const set = new Colliding(1);
     expect([1, 2, 1, 3].map((word) => set.insert(new Int32Array([word]), 0))).toEqual([0, 1, -1, 2]);
     expect(set.find(new Int32Array([4]), 0)).toBe(-1);

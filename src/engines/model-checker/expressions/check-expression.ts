@@ -43,7 +43,7 @@ function staticKindOf(context: Context, expression: Expression): StaticKind {
   }
 }
 
-/** Fails if the static type is staticInfo and not in `kinds`. `rule` describes the typing rule for the error message. */
+/** Fails if the static type is known and not in `kinds`. `rule` describes the typing rule for the error message. */
 export function requireKind(context: Context, expression: Expression, kinds: readonly ValueKind[], rule: string): void {
   const kind = context.staticInfo === undefined ? 'any' : staticKindOf(context, expression);
   if (kind === 'any' || kinds.includes(kind)) return;

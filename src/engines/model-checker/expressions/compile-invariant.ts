@@ -51,10 +51,8 @@ export function compileInvariant(text: string, options: InvariantOptions): Invar
 export function compileProperty(text: string, options: InvariantOptions): CompiledProperty {
   const formula = parseFormula(text, options.path);
   if (formula.kind === 'leads_to') {
-    const [from, to] = [formula.from, formula.to].map((each) => compileBody(each, text, options)) as [
-      Invariant,
-      Invariant,
-    ];
+    const from = compileBody(formula.from, text, options);
+    const to = compileBody(formula.to, text, options);
     return { kind: 'leads_to', text: `${from.text} leads to ${to.text}`, from, to };
   }
   const body = compileBody(formula.body, text, options);

@@ -83,7 +83,7 @@ function explainQuantified(context: Context, frame: Frame, expression: Quantifie
   each(frame, () => {
     count += 1;
     if (hasWitness && condition(frame) !== truth) return true;
-    if (examples.length < EXAMPLES_MAX) examples.push(instance(inner, context, frame, body, truth));
+    if (examples.length < EXAMPLES_MAX) examples.push(describeExample(inner, context, frame, body, truth));
     return !hasWitness;
   });
   if (hasWitness) return examples;
@@ -92,7 +92,7 @@ function explainQuantified(context: Context, frame: Frame, expression: Quantifie
 }
 
 /** `a = n1, b = n2: a.term is 1, b.term is 2`. */
-function instance(inner: Context, outer: Context, frame: Frame, body: Expression, truth: boolean): string {
+function describeExample(inner: Context, outer: Context, frame: Frame, body: Expression, truth: boolean): string {
   const bound = inner.scope.slice(outer.scope.length).map((name, index) => {
     return `${name} = ${labelOf(frame.slots[outer.scope.length + index])}`;
   });
@@ -115,14 +115,14 @@ function factsOf(context: Context, frame: Frame, expression: Expression): readon
     case 'binary':
       return [...factsOf(context, frame, expression.left), ...factsOf(context, frame, expression.right)];
     case 'quantified':
-      return [`${truncate(renderExpression(expression))} is ${countedValue(context, frame, expression)}`];
+      return [`${truncate(renderExpression(expression))} is ${formatQuantifiedValue(context, frame, expression)}`];
     default:
       return [`${truncate(renderExpression(expression))} is ${formatValue(evaluate(context, frame, expression))}`];
   }
 }
 
 /** `2 (n1, n3)` for a count. */
-function countedValue(context: Context, frame: Frame, expression: Quantified): string {
+function formatQuantifiedValue(context: Context, frame: Frame, expression: Quantified): string {
   const value = evaluate(context, frame, expression);
   if (expression.quantifier !== 'count') return formatValue(value);
   const { inner, each } = compileBindings(context, expression);

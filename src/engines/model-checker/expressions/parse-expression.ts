@@ -4,7 +4,8 @@
  *
  *     prefix = ("not" | "-" | "!") operand | ("all" | "some") bindings ":" e | "if" e "then" e "else" e
  *                | "let" name "=" e {"," name "=" e} "in" e | postfix
- *     bindings = names "in" domain {"," names "in" domain} names = name {"," name}
+ *     bindings = names "in" domain {"," names "in" domain}
+ *     names = name {"," name}
  *     postfix = atom { "." name ["?"] | "[" e "]" ["?"] | "[" [e] ":" [e] "]" }
  *     atom = literal | name | function "(" e {"," e} ")" | quantifier "(" bindings [":" e] ")" | "(" e ")"
  *                | "[" [e {"," e}] "]" | "{" … "}"
@@ -28,8 +29,8 @@ import { canonicalFunction, FUNCTIONS, isFunction, isQuantifier } from './functi
 import {
   BINARY_PRECEDENCE,
   COMPARISON_PRECEDENCE,
-  chains,
-  isPrefixed,
+  isChainable,
+  isPrefixQuantifier,
   LOWEST_PRECEDENCE,
   NEGATION_PRECEDENCE,
   NOT_PRECEDENCE,
@@ -77,7 +78,7 @@ function parseBinary(reader: TokenReader, minPrecedence: number): Expression {
     const { at } = takeOperator(reader, operator);
     const right = nested(reader, () => parseBinary(reader, operandPrecedence(operator, 'right')));
     left = { kind: 'binary', at, operator, left, right };
-    if (!chains(operator)) rejectChain(reader, operator);
+    if (!isChainable(operator)) rejectChain(reader, operator);
   }
 }
 
@@ -287,7 +288,7 @@ function parseCall(reader: TokenReader): Expression {
   const { text, at } = take(reader);
   take(reader);
   const name = canonicalFunction(text);
-  const isBinder = isQuantifier(name) && !isPrefixed(name);
+  const isBinder = isQuantifier(name) && !isPrefixQuantifier(name);
   if (isBinder && (!isFunction(name) || looksLikeBindings(reader))) return parseAggregate(reader, name, at);
   if (!isFunction(name)) {
     return failOnFunction(reader, text, at);

@@ -40,15 +40,15 @@ export const BINARY_PRECEDENCE: Readonly<Record<BinaryOperator, number>> = {
  * the left.
  */
 export function operandPrecedence(operator: BinaryOperator, side: 'left' | 'right'): number {
-  const own = BINARY_PRECEDENCE[operator];
-  if (!chains(operator)) return own + 1;
-  return side === (operator === 'implies' ? 'right' : 'left') ? own : own + 1;
+  const precedence = BINARY_PRECEDENCE[operator];
+  if (!isChainable(operator)) return precedence + 1;
+  return side === (operator === 'implies' ? 'right' : 'left') ? precedence : precedence + 1;
 }
 
 /** Comparisons and ranges are non-associative: `a < b < c` and `1..2..3` are errors. */
-export function chains(operator: BinaryOperator): boolean {
-  const own = BINARY_PRECEDENCE[operator];
-  return own !== COMPARISON_PRECEDENCE && own !== RANGE_PRECEDENCE;
+export function isChainable(operator: BinaryOperator): boolean {
+  const precedence = BINARY_PRECEDENCE[operator];
+  return precedence !== COMPARISON_PRECEDENCE && precedence !== RANGE_PRECEDENCE;
 }
 
 export function precedenceOf(expression: Expression): number {
@@ -58,7 +58,7 @@ export function precedenceOf(expression: Expression): number {
     case 'unary':
       return expression.operator === 'not' ? NOT_PRECEDENCE : NEGATION_PRECEDENCE;
     case 'quantified':
-      return isPrefixed(expression.quantifier) ? LOWEST_PRECEDENCE : POSTFIX_PRECEDENCE;
+      return isPrefixQuantifier(expression.quantifier) ? LOWEST_PRECEDENCE : POSTFIX_PRECEDENCE;
     case 'if':
     case 'let':
       return LOWEST_PRECEDENCE;
@@ -67,6 +67,6 @@ export function precedenceOf(expression: Expression): number {
   }
 }
 
-export function isPrefixed(quantifier: string): quantifier is 'all' | 'some' {
+export function isPrefixQuantifier(quantifier: string): quantifier is 'all' | 'some' {
   return quantifier === 'all' || quantifier === 'some';
 }

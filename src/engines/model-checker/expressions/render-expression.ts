@@ -1,7 +1,7 @@
 /** Prints an expression in canonical syntax with minimal parentheses. Parsing the output gives the same AST. */
 import type { Expression } from './expression.ts';
 import {
-  isPrefixed,
+  isPrefixQuantifier,
   LOWEST_PRECEDENCE,
   NEGATION_PRECEDENCE,
   NOT_PRECEDENCE,
@@ -48,7 +48,7 @@ export function renderExpression(expression: Expression): string {
         (each) => `${each.names.join(', ')} in ${renderOperand(each.domain, RANGE_PRECEDENCE)}`,
       );
       const inner = `${names.join(', ')}: ${renderExpression(body)}`;
-      return isPrefixed(quantifier) ? `${quantifier} ${inner}` : `${quantifier}(${inner})`;
+      return isPrefixQuantifier(quantifier) ? `${quantifier} ${inner}` : `${quantifier}(${inner})`;
     }
     case 'if':
       return `if ${renderExpression(expression.condition)} then ${renderExpression(expression.then)} else ${renderExpression(expression.else)}`;

@@ -81,27 +81,27 @@ export function renderValue(value: unknown): string {
   return text.length <= RENDERED_CHARACTERS_MAX ? text : `${text.slice(0, RENDERED_CHARACTERS_MAX)}…`;
 }
 
-/** Renders the whole value, or a prefix of at least `room` characters. */
-function renderPrefix(value: unknown, room: number): string {
-  if (typeof value === 'string') return JSON.stringify(value.slice(0, room + 1));
-  if (isList(value)) return renderCollection('[', value, (item, left) => renderPrefix(item, left), ']', room);
+/** Renders the whole value, or a prefix of at least `lengthMax` characters. */
+function renderPrefix(value: unknown, lengthMax: number): string {
+  if (typeof value === 'string') return JSON.stringify(value.slice(0, lengthMax + 1));
+  if (isList(value)) return renderCollection('[', value, (item, left) => renderPrefix(item, left), ']', lengthMax);
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (!isRecord(value)) return 'null';
   const field = (name: string, left: number): string => `${name}: ${renderPrefix(value[name], left)}`;
-  return renderCollection('{', fieldNames(value), field, '}', room);
+  return renderCollection('{', fieldNames(value), field, '}', lengthMax);
 }
 
 function renderCollection<T>(
   open: string,
   parts: readonly T[],
-  show: (part: T, room: number) => string,
+  show: (part: T, lengthMax: number) => string,
   close: string,
-  room: number,
+  lengthMax: number,
 ): string {
   let text = open;
   for (const [index, part] of parts.entries()) {
-    if (text.length > room) return text;
-    text += `${index === 0 ? '' : ', '}${show(part, room - text.length)}`;
+    if (text.length > lengthMax) return text;
+    text += `${index === 0 ? '' : ', '}${show(part, lengthMax - text.length)}`;
   }
   return `${text}${close}`;
 }

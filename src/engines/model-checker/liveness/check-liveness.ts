@@ -121,9 +121,9 @@ function obligationsOf(
   const classes = new Set([...trap].flatMap(enabledIn));
   classes.delete(-1);
   return [...classes].map(
-    (number): Obligation =>
+    (classId): Obligation =>
       (state, edge) =>
-        classOf(state, edge) === number || (fairness === 'weak' && !enabledIn(state).includes(number)),
+        classOf(state, edge) === classId || (fairness === 'weak' && !enabledIn(state).includes(classId)),
   );
 }
 
@@ -208,12 +208,12 @@ function classesOf(
     const words = graph.states.chunkOf(state);
     const at = graph.states.offsetOf(state);
     for (let edge = graph.firstEdge(state); edge < graph.firstEdge(state + 1); edge++) {
-      const number = system.fairnessClass?.(words, at, graph.action(edge)) ?? -1;
-      if (number < 0) continue;
-      const actionClass = classes.get(number) ?? { enabledIn: new Set(), taken: false };
+      const classId = system.fairnessClass?.(words, at, graph.action(edge)) ?? -1;
+      if (classId < 0) continue;
+      const actionClass = classes.get(classId) ?? { enabledIn: new Set(), taken: false };
       actionClass.enabledIn.add(state);
       actionClass.taken ||= members.has(graph.target(edge));
-      classes.set(number, actionClass);
+      classes.set(classId, actionClass);
     }
   }
   return classes;

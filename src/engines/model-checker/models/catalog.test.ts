@@ -14,7 +14,7 @@ const VARIANTS = MODELS.flatMap((model) =>
   [{}, ...choicesOf(model)].map((overrides: SettingValues) => ({
     name: [model.name, ...Object.entries(overrides).flat()].join(' '),
     model,
-    changed: overrides,
+    overrides,
   })),
 );
 
@@ -34,7 +34,7 @@ describe('the reference models', () => {
     expect(unknown.ok ? '' : unknown.failure.expected).toContain('two_phase_commit');
   });
 
-  it.each(VARIANTS)('satisfy the transition system contract: $name', ({ model, changed: overrides }) => {
+  it.each(VARIANTS)('satisfy the transition system contract: $name', ({ model, overrides }) => {
     const system = model.build({ ...defaultSettings(model.settings), ...overrides });
     const names = system.properties.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);

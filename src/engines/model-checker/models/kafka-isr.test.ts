@@ -29,8 +29,8 @@ describe('Kafka in-sync replicas', () => {
     'matches the reference search (%s)',
     (variant) => {
       const settings = { variant, replicas: 2, log_size: 1, max_records: 2 };
-      const plain = referenceSearch(build(settings));
-      expect(exploreFully(build(settings))).toEqual(plain);
+      const reference = referenceSearch(build(settings));
+      expect(exploreFully(build(settings))).toEqual(reference);
     },
   );
 

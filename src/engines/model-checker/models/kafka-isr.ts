@@ -206,12 +206,12 @@ function follow(rules: Rules, view: KafkaView, into: Successors, replica: number
   if (rules.followsKnownLeader && !isLeaderKnown) return;
   const isr = requestedIsr(view, words, at, epoch);
   const truncations = rules.truncations(view, leader, replica);
-  truncations.forEach((endOffset, number) => {
+  truncations.forEach((endOffset, truncationIndex) => {
     if (endOffset > endOffsetOf(log)) return;
     const next = into.copy(words, at);
     into.words[next + logIndex(replica)] = truncated(log, endOffset);
     into.words[next + stateIndex(replica)] = stateOf(Math.min(endOffset, hw), epoch, leader, isr);
-    into.keep(codeOf(FOLLOWS, replica, number, epoch));
+    into.keep(codeOf(FOLLOWS, replica, truncationIndex, epoch));
   });
 }
 
@@ -324,9 +324,15 @@ function describeAction(rules: Rules, view: KafkaView, action: number): ActionDe
   }
 }
 
-function describeFollow(rules: Rules, view: KafkaView, replica: number, number: number, epoch: number): string {
+function describeFollow(
+  rules: Rules,
+  view: KafkaView,
+  replica: number,
+  truncationIndex: number,
+  epoch: number,
+): string {
   const leader = requestedLeader(view, view.words, view.at, epoch);
-  const endOffset = rules.truncations(view, leader, replica)[number] ?? 0;
+  const endOffset = rules.truncations(view, leader, replica)[truncationIndex] ?? 0;
   const text = `${replicaName(replica)} follows ${replicaName(leader)} in epoch ${epoch}`;
   const isShorter = endOffset < endOffsetOf(logOf(view, replica));
   return isShorter ? `${text} and truncates its log to ${endOffset}` : text;

@@ -12,15 +12,15 @@ function build(settings: Record<string, SettingValue>): TransitionSystem {
 describe('logless reconfiguration of Raft', () => {
   it('has at most one primary per term, and matches the reference search', () => {
     const settings = { max_term: 2, max_config_version: 2 };
-    const plain = referenceSearch(build(settings));
-    expect(plain.violations).toEqual({});
-    expect(plain.reached).toEqual(new Set(['a reconfiguration reaches another server']));
-    expect(exploreFully(build(settings))).toEqual(plain);
+    const reference = referenceSearch(build(settings));
+    expect(reference.violations).toEqual({});
+    expect(reference.reached).toEqual(new Set(['a reconfiguration reaches another server']));
+    expect(exploreFully(build(settings))).toEqual(reference);
   });
 
   it('has one representative for all states that differ in the names of servers', () => {
     const settings = { max_term: 2, max_config_version: 2 };
-    const renamed = referenceSearch(build({ ...settings, symmetry: 'none' }), { keyOf: leastRenaming });
+    const renamed = referenceSearch(build({ ...settings, symmetry: 'none' }), { keyOf: smallestRenaming });
     const { unique, generated, depth } = referenceSearch(build(settings));
     expect({ unique, generated, depth }).toEqual({
       unique: renamed.unique,
@@ -91,7 +91,7 @@ const RENAMINGS = ['n1 n2 n3', 'n1 n3 n2', 'n2 n1 n3', 'n2 n3 n1', 'n3 n1 n2', '
 );
 
 /** The lexicographically smallest JSON of the state over all renamings of its three servers. */
-function leastRenaming({ servers }: StateDescription): string | undefined {
+function smallestRenaming({ servers }: StateDescription): string | undefined {
   const renamings = RENAMINGS.map((names) => {
     const renamed = JSON.stringify(servers).replaceAll(/n[123]/g, (name) => names[Number(name[1]) - 1] ?? name);
     const sorted = (JSON.parse(renamed) as { name: string; config: string[] }[]).map((server) => ({

@@ -72,7 +72,7 @@ const VERSION_SHIFT = 5;
 const CONFIG_TERM_SHIFT = 9;
 const NUMBER_MASK = 0b1111;
 /** The configuration's term and version, compared as one number with the term in the high bits. */
-const CONFIG_AGE_MASK = 0b11111111;
+const CONFIG_ORDER_MASK = 0b11111111;
 const PRIMARY = 1 << 13;
 const TERM_SHIFT = 14;
 
@@ -80,8 +80,8 @@ function configOf(server: number): number {
   return server & CONFIG_MASK;
 }
 
-function configAgeOf(server: number): number {
-  return (server >>> VERSION_SHIFT) & CONFIG_AGE_MASK;
+function configOrderOf(server: number): number {
+  return (server >>> VERSION_SHIFT) & CONFIG_ORDER_MASK;
 }
 
 function versionOf(server: number): number {
@@ -203,7 +203,7 @@ function countQuorumChoices(model: Model, words: Int32Array, at: number, i: numb
   let inTerm = 0;
   for (let j = 0; j < servers; j++) {
     const other = words[at + j] as number;
-    if (configAgeOf(other) === configAgeOf(server)) withConfig |= 1 << j;
+    if (configOrderOf(other) === configOrderOf(server)) withConfig |= 1 << j;
     if (termOf(other) === termOf(server)) inTerm |= 1 << j;
   }
   if (mistake === 'no_config_quorum_check') withConfig = all;
@@ -239,7 +239,7 @@ function becomeLeader({ servers, quorums }: Model, words: Int32Array, at: number
   let voters = 0;
   for (let j = 0; j < servers; j++) {
     const voter = words[at + j] as number;
-    if (termOf(voter) < newTerm && configAgeOf(server) >= configAgeOf(voter)) voters |= 1 << j;
+    if (termOf(voter) < newTerm && configOrderOf(server) >= configOrderOf(voter)) voters |= 1 << j;
   }
   for (const quorum of quorums[configOf(server)] as readonly number[]) {
     if (!has(quorum, i) || (quorum & ~voters) !== 0) continue;
@@ -255,7 +255,7 @@ function becomeLeader({ servers, quorums }: Model, words: Int32Array, at: number
 function propagate(words: Int32Array, at: number, into: Successors, i: number, j: number): void {
   const server = words[at + i] as number;
   const other = words[at + j] as number;
-  if (!isPrimary(other) && configAgeOf(server) > configAgeOf(other))
+  if (!isPrimary(other) && configOrderOf(server) > configOrderOf(other))
     into.keepWith(words, at, j, asSecondary(server, termOf(other)), codeOf(SEND_CONFIG, i, j));
   if (termOf(server) > termOf(other))
     into.keepWith(words, at, j, asSecondary(other, termOf(server)), codeOf(UPDATE_TERMS, i, j));

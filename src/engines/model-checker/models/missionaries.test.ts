@@ -19,7 +19,7 @@ describe('missionaries and cannibals', () => {
   });
 
   it('is unsolvable for four of each with two seats, but solvable with three seats', () => {
-    // StaticInfo since Alcuin: two seats serve up to three couples, three seats up to five.
+    // Classic result (Alcuin): two seats suffice for up to three couples, and three seats for up to five.
     expect(exploreFully(build({ missionaries: 4, cannibals: 4 })).violations).toEqual({});
     expect(exploreFully(build({ missionaries: 4, cannibals: 4, boat: 3 })).violations).toEqual({ 'not solved': 9 });
   });

@@ -5,7 +5,7 @@ import { type PaxosMessage, type PaxosServerState, paxos } from './paxos.ts';
 import type { RegisterActorState, RegisterMessage } from './register-clients.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
 
-const MINUTES_5 = 300_000;
+const TIMEOUT_MS = 300_000;
 
 const setup = (clients: number, network: 'unordered_non_duplicating' | 'unordered_duplicating' | 'ordered') =>
   paxos({ clients, servers: 3, network });
@@ -43,7 +43,7 @@ describe('single-decree Paxos', () => {
         violations: {},
       });
     },
-    MINUTES_5,
+    TIMEOUT_MS,
   );
 
   it('agrees with the reference search on the other networks', () => {

@@ -5,10 +5,10 @@ import type { SingleCopySetup } from './single-copy-register.ts';
 import { singleCopyRegister } from './single-copy-register.ts';
 import { exploreFully } from './testdata/explore-fully.ts';
 
-const MINUTES_5 = 300_000;
+const TIMEOUT_MS = 300_000;
 
-const setup = (clients: number, servers: number, more: Partial<SingleCopySetup> = {}) =>
-  singleCopyRegister({ clients, servers, network: 'unordered_non_duplicating', putCount: 1, ...more });
+const setup = (clients: number, servers: number, overrides: Partial<SingleCopySetup> = {}) =>
+  singleCopyRegister({ clients, servers, network: 'unordered_non_duplicating', putCount: 1, ...overrides });
 
 describe('the single-copy register', () => {
   it("matches Stateright's state counts for two clients and one server, and is linearizable", () => {
@@ -34,7 +34,7 @@ describe('the single-copy register', () => {
         violations: {},
       });
     },
-    MINUTES_5,
+    TIMEOUT_MS,
   );
 
   it('violates linearizability in four deliveries with two servers', () => {

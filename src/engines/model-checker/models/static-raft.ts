@@ -215,8 +215,8 @@ function commitEntry(
   const term = lastTermOf(server);
   const inTerm = termOf(server);
   if (index === 0 || (term !== inTerm && mistake !== 'commit_earlier_terms')) return;
-  const own = servers + index - 1;
-  if (committedIn(words[at + own] as number, term) !== 0) return;
+  const wordIndex = servers + index - 1;
+  if (committedIn(words[at + wordIndex] as number, term) !== 0) return;
   let holders = 0;
   for (let j = 0; j < servers; j++) {
     const other = words[at + j] as number;
@@ -224,8 +224,8 @@ function commitEntry(
   }
   for (const quorum of quorums) {
     if ((quorum & ~holders) !== 0) continue;
-    const committed = withCommitted(words[at + own] as number, term, inTerm);
-    into.keepWith(words, at, own, committed, codeOf(COMMIT_ENTRY, i, quorum));
+    const committed = withCommitted(words[at + wordIndex] as number, term, inTerm);
+    into.keepWith(words, at, wordIndex, committed, codeOf(COMMIT_ENTRY, i, quorum));
   }
 }
 

@@ -5,8 +5,10 @@
  *
  * A state consists of four bit sets of RMs:
  *
- *     voted has sent Prepared counted the TM has received its Prepared
- *     ended committed or aborted committed committed
+ * - voted: the RM has sent Prepared;
+ * - counted: the TM has received the RM's Prepared;
+ * - ended: the RM has committed or aborted;
+ * - committed: the RM has committed.
  *
  * With up to 15 RMs, two sets share a word and a state takes two words; otherwise each set has its own word. The top
  * two bits of the first word hold the TM's state, and those of the last word hold the decisions sent. With bit sets,
@@ -72,7 +74,7 @@ const ABORT_SENT = 2;
 /** The shift of the highest two bits of a word. */
 const TOP = 30;
 const BELOW_TOP = (1 << TOP) - 1;
-const RMS_THAT_SHARE_WORDS_MAX = 15;
+const PACKED_RMS_MAX = 15;
 
 /** The positions of the bit sets within a state. */
 interface Layout {
@@ -89,8 +91,8 @@ interface Layout {
 
 function layoutOf(rms: number): Layout {
   const all = (1 << rms) - 1;
-  return rms <= RMS_THAT_SHARE_WORDS_MAX
-    ? { rms, all, width: 2, secondWord: 0, secondShift: RMS_THAT_SHARE_WORDS_MAX, endedWord: 1, lastWord: 1 }
+  return rms <= PACKED_RMS_MAX
+    ? { rms, all, width: 2, secondWord: 0, secondShift: PACKED_RMS_MAX, endedWord: 1, lastWord: 1 }
     : { rms, all, width: 4, secondWord: 1, secondShift: 0, endedWord: 2, lastWord: 3 };
 }
 

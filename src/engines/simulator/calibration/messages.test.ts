@@ -50,20 +50,20 @@ function optionsOf({ protocol, nodes, settings = {} }: Case, workload: WorkloadR
 }
 
 /** The messages sent in addition to those of an idle run. Asserts that every operation succeeded. */
-function messagesAdded(each: Case, workload: WorkloadRequest): number {
+function messagesAdded(testCase: Case, workload: WorkloadRequest): number {
   const sent = (load: WorkloadRequest, operations: number): number => {
-    const result = run(optionsOf(each, load));
+    const result = run(optionsOf(testCase, load));
     expect(result.operations.filter(({ outcome }) => outcome === 'ok')).toHaveLength(operations);
     return result.messages.sent;
   };
   return sent(workload, workload.script?.length ?? OPERATIONS) - sent({ ...ONE_CLIENT, operationsMax: 0 }, 0);
 }
 
-const perOperation = (each: Case, readFraction = 0): number =>
-  messagesAdded(each, { ...ONE_CLIENT, readFraction, operationsMax: OPERATIONS }) / OPERATIONS;
+const perOperation = (testCase: Case, readFraction = 0): number =>
+  messagesAdded(testCase, { ...ONE_CLIENT, readFraction, operationsMax: OPERATIONS }) / OPERATIONS;
 
-const declared = (each: Case): number | undefined => {
-  const { definition, config } = optionsOf(each, ONE_CLIENT);
+const declared = (testCase: Case): number | undefined => {
+  const { definition, config } = optionsOf(testCase, ONE_CLIENT);
   return definition.messagesPerOperation?.(config).count;
 };
 
@@ -110,8 +110,8 @@ test.each<[protocol: string, settings: Record<string, string>, sizes: number[], 
   ['try-confirm-cancel', { retry_ms: NEVER }, [2, 3, 5], (n) => 4 * n],
 ])('%s %j matches the formula for messages per write', (protocol, settings, sizes, formula) => {
   for (const nodes of sizes) {
-    const each = { protocol, nodes, settings };
-    expect([perOperation(each), declared(each)], `${nodes} nodes`).toEqual([formula(nodes), formula(nodes)]);
+    const testCase = { protocol, nodes, settings };
+    expect([perOperation(testCase), declared(testCase)], `${nodes} nodes`).toEqual([formula(nodes), formula(nodes)]);
   }
 });
 
@@ -134,8 +134,12 @@ test.each<[protocol: string, nodes: number, expected: number]>([
 });
 
 test('asynchronous primary-backup batches writes, so it needs less than one append and ack per write', () => {
-  const each = { protocol: 'primary-backup', nodes: 3, settings: { mode: 'asynchronous', ship_interval_ms: '1000' } };
-  const added = messagesAdded(each, { ...ONE_CLIENT, operationsMax: OPERATIONS });
+  const testCase = {
+    protocol: 'primary-backup',
+    nodes: 3,
+    settings: { mode: 'asynchronous', ship_interval_ms: '1000' },
+  };
+  const added = messagesAdded(testCase, { ...ONE_CLIENT, operationsMax: OPERATIONS });
   // Twenty writes within three seconds need at most four batches of four messages.
   expect(added).toBeGreaterThan(0);
   expect(added).toBeLessThanOrEqual(4 * 4);
@@ -147,9 +151,9 @@ test('asynchronous primary-backup batches writes, so it needs less than one appe
  */
 test('Dynamo sends 2N messages if the coordinator is not a replica of the key, and 2(N - 1) if it is', () => {
   const settings = { n_replicas: '3', read_repair: 'none', anti_entropy_interval_ms: '0', retry_ms: NEVER };
-  const each = { protocol: 'dynamo', nodes: 5, settings };
+  const testCase = { protocol: 'dynamo', nodes: 5, settings };
   const messagesVia = (contacts: readonly number[]): number =>
-    messagesAdded(each, {
+    messagesAdded(testCase, {
       ...ONE_CLIENT,
       script: contacts.map((contact, index) => ({
         atMs: 100 * (index + 1),
@@ -161,7 +165,7 @@ test('Dynamo sends 2N messages if the coordinator is not a replica of the key, a
   const counts = [0, 1, 2, 3, 4].map((contact) => messagesVia([contact]));
   expect(counts.toSorted((a, b) => a - b)).toEqual([4, 4, 4, 6, 6]);
   // One write per coordinator gives the mean over coordinators, which the definition declares.
-  expect(messagesVia([0, 1, 2, 3, 4]) / 5).toBeCloseTo(declared(each) ?? Number.NaN, 12);
+  expect(messagesVia([0, 1, 2, 3, 4]) / 5).toBeCloseTo(declared(testCase) ?? Number.NaN, 12);
 });
 
 /** The protocols covered above, some with custom settings. */
@@ -181,12 +185,11 @@ const MEASURED = new Set([
   'zab',
 ]);
 
-test.each(DEFINITIONS.filter((each) => each.messagesPerOperation !== undefined && !MEASURED.has(each.name)))(
-  '$name sends the declared number of messages per write',
-  ({ name }) => {
-    for (const nodes of [3, 5, 7]) {
-      const each = { protocol: name, nodes };
-      expect(perOperation(each), `${nodes} nodes`).toBe(declared(each));
-    }
-  },
-);
+test.each(
+  DEFINITIONS.filter((testCase) => testCase.messagesPerOperation !== undefined && !MEASURED.has(testCase.name)),
+)('$name sends the declared number of messages per write', ({ name }) => {
+  for (const nodes of [3, 5, 7]) {
+    const testCase = { protocol: name, nodes };
+    expect(perOperation(testCase), `${nodes} nodes`).toBe(declared(testCase));
+  }
+});

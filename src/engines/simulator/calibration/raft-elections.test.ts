@@ -96,8 +96,8 @@ test.each([0.1, 0.2])('the split-vote rate matches the closed form at a latency 
     // Without a split vote, the first candidate wins two message delays after its timeout. A later win implies a split
     // vote.
     const sinceHeartbeatMs = streamOf(seed, 'faults').nextFloat() * config.heartbeatMs;
-    const tookMs = electionMs(election, seed) + sinceHeartbeatMs;
-    if (isSplit(config, seed, tookMs, 100 * l)) split += 1;
+    const elapsedMs = electionMs(election, seed) + sinceHeartbeatMs;
+    if (isSplit(config, seed, elapsedMs, 100 * l)) split += 1;
   }
   const expected = splitRate(5, 4, l);
   expect(Math.abs(split / trials - expected)).toBeLessThan(4 * Math.sqrt((expected * (1 - expected)) / trials));
@@ -107,8 +107,8 @@ test.each([0.1, 0.2])('the split-vote rate matches the closed form at a latency 
  * Each survivor's first timeout is the first sample from its random stream. Without a split vote, the winner's
  * heartbeat arrives three message delays after the earliest timeout.
  */
-function isSplit(config: RaftConfig, seed: number, tookMs: number, oneWayMs: number): boolean {
+function isSplit(config: RaftConfig, seed: number, elapsedMs: number, oneWayMs: number): boolean {
   const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max } = config;
   const first = Math.min(...[1, 2, 3, 4].map((node) => min + streamOf(seed, 'node', node).nextFloat() * (max - min)));
-  return tookMs > first + 3 * oneWayMs + 0.01;
+  return elapsedMs > first + 3 * oneWayMs + 0.01;
 }

@@ -57,9 +57,9 @@ function requestOf({ protocol, settings, dataset, regions, client, contact }: Ca
 /** The write latency. All three writes must take the same time; a difference would indicate a retransmission. */
 function writeMs(options: RunOptions): number {
   const { operations } = run(options);
-  const tookMs = operations.map(({ invokedUs, completedUs }) => ((completedUs ?? Number.NaN) - invokedUs) / 1000);
-  expect(tookMs).toEqual([tookMs[0], tookMs[0], tookMs[0]]);
-  return tookMs[0] ?? Number.NaN;
+  const latenciesMs = operations.map(({ invokedUs, completedUs }) => ((completedUs ?? Number.NaN) - invokedUs) / 1000);
+  expect(latenciesMs).toEqual([latenciesMs[0], latenciesMs[0], latenciesMs[0]]);
+  return latenciesMs[0] ?? Number.NaN;
 }
 
 const optionsOf = (each: Case): RunOptions => prepare(requestOf(each)).optionsOf(1, stepBudget(1e7));
@@ -174,7 +174,7 @@ describe('PBFT against BFT-SMaRt as measured on AWS', () => {
 
   test('in Oregon, consensus takes the leader 245.6 ms: measured 237.1, simulated by Delphi-BFT 249.0', () => {
     let proposedUs = 0;
-    const tookMs: number[] = [];
+    const latenciesMs: number[] = [];
     let proposed = 1;
     let executed = 0;
     run({
@@ -183,14 +183,14 @@ describe('PBFT against BFT-SMaRt as measured on AWS', () => {
         const { nextSeq, service } = state as PbftState;
         if (node !== 0) return;
         if (nextSeq > proposed) proposedUs = timeUs;
-        if (service.seq > executed) tookMs.push((timeUs - proposedUs) / 1000);
+        if (service.seq > executed) latenciesMs.push((timeUs - proposedUs) / 1000);
         proposed = nextSeq;
         executed = service.seq;
       },
     });
-    expect(tookMs).toEqual([tookMs[0], tookMs[0], tookMs[0]]);
-    expect(tookMs[0]).toBeCloseTo(245.6, 1);
-    expect(errorOf(tookMs[0] ?? Number.NaN, MEASURED_CONSENSUS_MS)).toBeLessThan(0.04);
+    expect(latenciesMs).toEqual([latenciesMs[0], latenciesMs[0], latenciesMs[0]]);
+    expect(latenciesMs[0]).toBeCloseTo(245.6, 1);
+    expect(errorOf(latenciesMs[0] ?? Number.NaN, MEASURED_CONSENSUS_MS)).toBeLessThan(0.04);
   });
 
   test('with the leader in N. California, which has longer delays in the dataset, the errors are 3 to 8%', () => {

@@ -4,10 +4,10 @@ import { checkFaults } from './check-faults.ts';
 import { describeFault } from './describe-fault.ts';
 import { SCENARIOS, type ScenarioOptions, scenarioFaults } from './scenarios.ts';
 
-const setting: ScenarioOptions = { nodeCount: 5, durationMs: 10_000, timeScaleMs: 300 };
+const options: ScenarioOptions = { nodeCount: 5, durationMs: 10_000, timeScaleMs: 300 };
 const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const describeScenario = (name: string): string[] =>
-  scenarioFaults(name, setting).map((fault) => describeFault(fault, names));
+  scenarioFaults(name, options).map((fault) => describeFault(fault, names));
 
 test('names are unique', () => {
   expect(new Set(SCENARIOS.map(({ name }) => name)).size).toBe(SCENARIOS.length);
@@ -64,7 +64,7 @@ test.each([
 });
 
 test('a rolling restart restarts every node once, one at a time', () => {
-  const faults = scenarioFaults('rolling-restart', setting);
+  const faults = scenarioFaults('rolling-restart', options);
   expect(faults.map((fault) => ('nodes' in fault ? fault.nodes : []))).toEqual([[0], [1], [2], [3], [4]]);
   for (const [index, { atMs }] of faults.entries()) {
     if (index > 0) expect(atMs).toBeGreaterThan(faults[index - 1]?.untilMs ?? 0);
@@ -72,15 +72,15 @@ test('a rolling restart restarts every node once, one at a time', () => {
 });
 
 test.each(['leader-flapping', 'coordinator-crash'])('%s leaves time for a new leader between faults', (name) => {
-  const faults = scenarioFaults(name, setting);
+  const faults = scenarioFaults(name, options);
   expect(faults.length).toBe(5);
   for (const [index, { atMs }] of faults.entries()) {
-    if (index > 0) expect(atMs - (faults[index - 1]?.untilMs ?? 0)).toBeGreaterThan(setting.timeScaleMs);
+    if (index > 0) expect(atMs - (faults[index - 1]?.untilMs ?? 0)).toBeGreaterThan(options.timeScaleMs);
   }
 });
 
 test('rejects an unknown name and lists the valid names', () => {
-  const result = attempt(() => scenarioFaults('split-brian', setting));
+  const result = attempt(() => scenarioFaults('split-brian', options));
   expect(result).toMatchObject({
     ok: false,
     failure: { code: 'input/invalid', path: 'scenario', received: '"split-brian"' },

@@ -16,7 +16,7 @@ export interface Scenario {
   readonly name: string;
   /** One sentence. */
   readonly description: string;
-  readonly faults: (setting: ScenarioOptions) => readonly Fault[];
+  readonly faults: (options: ScenarioOptions) => readonly Fault[];
 }
 
 export const SCENARIOS: readonly Scenario[] = [
@@ -24,62 +24,62 @@ export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'one-node-down',
     description: 'a follower crashes and restarts',
-    faults: (setting) => [crash(setting, ['follower'])],
+    faults: (options) => [crash(options, ['follower'])],
   },
   {
     name: 'leader-down',
     description: 'the leader crashes and restarts',
-    faults: (setting) => [crash(setting, ['leader'])],
+    faults: (options) => [crash(options, ['leader'])],
   },
   {
     name: 'leader-lost',
     description: 'the leader crashes permanently',
-    faults: (setting) => [crash(setting, ['leader'], { isPermanent: true })],
+    faults: (options) => [crash(options, ['leader'], { isPermanent: true })],
   },
   {
     name: 'f-nodes-down',
     description: 'f nodes, including the leader, crash; a majority survives',
-    faults: (setting) => [crash(setting, ['minority'])],
+    faults: (options) => [crash(options, ['minority'])],
   },
   {
     name: 'f-plus-one-nodes-down',
     description: 'f + 1 nodes crash, so the quorum is lost, and all restart',
-    faults: (setting) => [crash(setting, firstNodes(Math.floor((setting.nodeCount - 1) / 2) + 1))],
+    faults: (options) => [crash(options, firstNodes(Math.floor((options.nodeCount - 1) / 2) + 1))],
   },
   {
     name: 'minority-partition',
     description: 'a minority without the leader is partitioned from the rest',
-    faults: (setting) => [partition(setting, ['other-minority'])],
+    faults: (options) => [partition(options, ['other-minority'])],
   },
   {
     name: 'majority-partition',
     description: 'the leader is partitioned with a minority, so the majority must elect a new leader',
-    faults: (setting) => [partition(setting, ['minority'])],
+    faults: (options) => [partition(options, ['minority'])],
   },
   {
     name: 'split-brain',
     description: 'the leader is isolated from all nodes, but clients can still reach it',
-    faults: (setting) => [partition(setting, ['leader'])],
+    faults: (options) => [partition(options, ['leader'])],
   },
   {
     name: 'asymmetric-partition',
     description: 'the leader can receive messages but cannot send them',
-    faults: (setting) => [partition(setting, ['leader'], { direction: 'outbound' })],
+    faults: (options) => [partition(options, ['leader'], { direction: 'outbound' })],
   },
   {
     name: 'deaf-leader',
     description: 'the leader can send messages but cannot receive them',
-    faults: (setting) => [partition(setting, ['leader'], { direction: 'inbound' })],
+    faults: (options) => [partition(options, ['leader'], { direction: 'inbound' })],
   },
   {
     name: 'partial-partition',
     description: 'the leader and one follower cannot reach each other, while all others reach both',
-    faults: (setting) => [partition(setting, ['leader'], { from: ['follower'] })],
+    faults: (options) => [partition(options, ['leader'], { from: ['follower'] })],
   },
   {
     name: 'flapping-link',
     description: "a follower's connectivity flaps",
-    faults: (setting) => [partition(setting, ['follower'], { flapPeriodMs: Math.max(1, setting.timeScaleMs * 1.5) })],
+    faults: (options) => [partition(options, ['follower'], { flapPeriodMs: Math.max(1, options.timeScaleMs * 1.5) })],
   },
   {
     name: 'leader-flapping',
@@ -89,61 +89,61 @@ export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'slow-leader',
     description: 'everything the leader sends is delayed',
-    faults: (setting) => [{ kind: 'slow', ...middle(setting), nodes: ['leader'], delayMs: setting.timeScaleMs / 2 }],
+    faults: (options) => [{ kind: 'slow', ...middle(options), nodes: ['leader'], delayMs: options.timeScaleMs / 2 }],
   },
   {
     name: 'slow-follower',
     description: 'everything one follower sends is delayed',
-    faults: (setting) => [{ kind: 'slow', ...middle(setting), nodes: ['follower'], delayMs: setting.timeScaleMs / 2 }],
+    faults: (options) => [{ kind: 'slow', ...middle(options), nodes: ['follower'], delayMs: options.timeScaleMs / 2 }],
   },
   {
     name: 'disk-stall',
     description: 'the disk of the leader stalls',
-    faults: (setting) => [
-      { kind: 'slow-disk', ...middle(setting), nodes: ['leader'], delayMs: setting.timeScaleMs * 2 },
+    faults: (options) => [
+      { kind: 'slow-disk', ...middle(options), nodes: ['leader'], delayMs: options.timeScaleMs * 2 },
     ],
   },
   {
     name: 'clock-skew',
     description: "the leader's clock runs at half speed",
-    faults: (setting) => [{ kind: 'clock', ...middle(setting), nodes: ['leader'], rate: 0.5, jumpMs: 0 }],
+    faults: (options) => [{ kind: 'clock', ...middle(options), nodes: ['leader'], rate: 0.5, jumpMs: 0 }],
   },
   {
     name: 'clock-jump',
     description: 'the clock of one node jumps ahead',
-    faults: (setting) => [{ kind: 'clock', ...middle(setting), nodes: [0], rate: 1, jumpMs: setting.timeScaleMs * 20 }],
+    faults: (options) => [{ kind: 'clock', ...middle(options), nodes: [0], rate: 1, jumpMs: options.timeScaleMs * 20 }],
   },
   {
     name: 'pause',
     description: 'the leader pauses, as in a long garbage collection, and then resumes',
-    faults: (setting) => [{ kind: 'pause', ...middle(setting), nodes: ['leader'] }],
+    faults: (options) => [{ kind: 'pause', ...middle(options), nodes: ['leader'] }],
   },
   {
     name: 'message-loss',
     description: '20% of messages are lost',
-    faults: (setting) => [link(setting, { lossProbability: 0.2 })],
+    faults: (options) => [link(options, { lossProbability: 0.2 })],
   },
   {
     name: 'message-duplication',
     description: '33% of messages are duplicated',
-    faults: (setting) => [link(setting, { duplicationProbability: 0.33, delayMs: setting.timeScaleMs })],
+    faults: (options) => [link(options, { duplicationProbability: 0.33, delayMs: options.timeScaleMs })],
   },
   {
     name: 'message-reordering',
     description: '50% of messages are delayed and reordered',
-    faults: (setting) => [link(setting, { reorderingProbability: 0.5, delayMs: setting.timeScaleMs })],
+    faults: (options) => [link(options, { reorderingProbability: 0.5, delayMs: options.timeScaleMs })],
   },
   {
     name: 'replication-lag',
     description: 'one follower falls behind and catches up',
-    faults: (setting) => [{ kind: 'slow', ...middle(setting), nodes: ['follower'], delayMs: setting.timeScaleMs * 5 }],
+    faults: (options) => [{ kind: 'slow', ...middle(options), nodes: ['follower'], delayMs: options.timeScaleMs * 5 }],
   },
   {
     name: 'stale-reads',
     description: 'the leader pauses for a long time, a new leader is elected, and clients read from the old leader',
-    faults: (setting) => [
-      { kind: 'pause', ...middle(setting), nodes: ['leader'] },
-      { ...partition(setting, ['leader']), atMs: setting.durationMs * 0.6, untilMs: setting.durationMs * 0.85 },
+    faults: (options) => [
+      { kind: 'pause', ...middle(options), nodes: ['leader'] },
+      { ...partition(options, ['leader']), atMs: options.durationMs * 0.6, untilMs: options.durationMs * 0.85 },
     ],
   },
   {
@@ -154,12 +154,12 @@ export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'amnesia',
     description: 'a follower restarts with an empty disk',
-    faults: (setting) => [crash(setting, ['follower'], { losesDisk: true })],
+    faults: (options) => [crash(options, ['follower'], { losesDisk: true })],
   },
   {
     name: 'torn-write',
     description: 'the leader crashes in the middle of a write',
-    faults: (setting) => [crash(setting, ['leader'], { tornWrite: true })],
+    faults: (options) => [crash(options, ['leader'], { tornWrite: true })],
   },
   { name: 'rolling-restart', description: 'every node restarts, one at a time', faults: rollingRestart },
   {
@@ -170,9 +170,9 @@ export const SCENARIOS: readonly Scenario[] = [
 ];
 
 /** The faults of a scenario. An unknown name fails with the list of valid names. */
-export function scenarioFaults(name: string, setting: ScenarioOptions): readonly Fault[] {
+export function scenarioFaults(name: string, options: ScenarioOptions): readonly Fault[] {
   const scenario = SCENARIOS.find((each) => each.name === name);
-  if (scenario !== undefined) return scenario.faults(setting);
+  if (scenario !== undefined) return scenario.faults(options);
   return fail('input/invalid', {
     message: 'unknown scenario',
     path: 'scenario',
@@ -193,27 +193,27 @@ interface CrashOptions {
   readonly isPermanent?: boolean;
 }
 
-function crash(setting: ScenarioOptions, nodes: readonly NodeSelector[], options: CrashOptions = {}): Fault {
-  const { losesDisk = false, tornWrite = false, isPermanent = false } = options;
-  const { atMs, untilMs } = middle(setting);
+function crash(options: ScenarioOptions, nodes: readonly NodeSelector[], overrides: CrashOptions = {}): Fault {
+  const { losesDisk = false, tornWrite = false, isPermanent = false } = overrides;
+  const { atMs, untilMs } = middle(options);
   return { kind: 'crash', atMs, ...(isPermanent ? {} : { untilMs }), nodes, losesDisk, tornWrite };
 }
 
 type Partition = Fault & { readonly kind: 'partition' };
 
 function partition(
-  setting: ScenarioOptions,
+  options: ScenarioOptions,
   nodes: readonly NodeSelector[],
-  options: Partial<Partition> = {},
+  overrides: Partial<Partition> = {},
 ): Partition {
-  return { kind: 'partition', ...middle(setting), nodes, direction: 'both', ...options };
+  return { kind: 'partition', ...middle(options), nodes, direction: 'both', ...overrides };
 }
 
 type Link = Fault & { readonly kind: 'link' };
 
-function link(setting: ScenarioOptions, options: Partial<Link>): Link {
+function link(options: ScenarioOptions, overrides: Partial<Link>): Link {
   const noEffects = { lossProbability: 0, duplicationProbability: 0, reorderingProbability: 0, delayMs: 0 };
-  return { kind: 'link', ...middle(setting), ...noEffects, ...options };
+  return { kind: 'link', ...middle(options), ...noEffects, ...overrides };
 }
 
 function firstNodes(count: number): number[] {
@@ -227,36 +227,36 @@ function repeated({ durationMs, timeScaleMs }: ScenarioOptions, each: (atMs: num
   return Array.from({ length: count }, (_, index) => each(durationMs * 0.2 + index * gapMs, index));
 }
 
-function leaderFlapping(setting: ScenarioOptions): Fault[] {
-  return repeated(setting, (atMs) => ({
-    ...partition(setting, ['leader']),
+function leaderFlapping(options: ScenarioOptions): Fault[] {
+  return repeated(options, (atMs) => ({
+    ...partition(options, ['leader']),
     atMs,
-    untilMs: atMs + setting.timeScaleMs * 2,
+    untilMs: atMs + options.timeScaleMs * 2,
   }));
 }
 
-function coordinatorCrashes(setting: ScenarioOptions): Fault[] {
-  return repeated(setting, (atMs) => ({
-    ...crash(setting, ['leader']),
+function coordinatorCrashes(options: ScenarioOptions): Fault[] {
+  return repeated(options, (atMs) => ({
+    ...crash(options, ['leader']),
     atMs,
-    untilMs: atMs + setting.timeScaleMs * 2,
+    untilMs: atMs + options.timeScaleMs * 2,
   }));
 }
 
-function rollingRestart(setting: ScenarioOptions): Fault[] {
-  const spanMs = (setting.durationMs * 0.6) / setting.nodeCount;
-  return firstNodes(setting.nodeCount).map((node) => {
-    const atMs = setting.durationMs * 0.2 + node * spanMs;
-    return { ...crash(setting, [node]), atMs, untilMs: atMs + spanMs * 0.6 };
+function rollingRestart(options: ScenarioOptions): Fault[] {
+  const spanMs = (options.durationMs * 0.6) / options.nodeCount;
+  return firstNodes(options.nodeCount).map((node) => {
+    const atMs = options.durationMs * 0.2 + node * spanMs;
+    return { ...crash(options, [node]), atMs, untilMs: atMs + spanMs * 0.6 };
   });
 }
 
-function crashDuringRecovery(setting: ScenarioOptions): Fault[] {
-  const { durationMs, timeScaleMs } = setting;
+function crashDuringRecovery(options: ScenarioOptions): Fault[] {
+  const { durationMs, timeScaleMs } = options;
   const restartMs = durationMs * 0.35;
   const secondCrashMs = restartMs + Math.min(durationMs * 0.05, Math.max(1, timeScaleMs * 0.05));
   return [
-    { ...crash(setting, [0]), untilMs: restartMs },
-    { ...crash(setting, [0]), atMs: secondCrashMs, untilMs: secondCrashMs + timeScaleMs * 2 },
+    { ...crash(options, [0]), untilMs: restartMs },
+    { ...crash(options, [0]), atMs: secondCrashMs, untilMs: secondCrashMs + timeScaleMs * 2 },
   ];
 }

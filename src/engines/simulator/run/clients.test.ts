@@ -230,12 +230,10 @@ describe('a script', () => {
 });
 
 test('stopped clients send no more requests', () => {
-  let stop = (): void => undefined;
   const schedule = new Schedule();
   const clients = new Clients({ ...OPTIONS, ratePerSecond: 100 }, bellDefinition, {}, schedule, 1);
-  stop = () => clients.stop();
   clients.start();
-  stop();
+  clients.stop();
   while (schedule.queue.pop()) {
     schedule.nowUs = schedule.queue.timeUs;
     if (schedule.queue.kind === EVENT.arrival) clients.arrive(0);

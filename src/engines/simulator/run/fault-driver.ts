@@ -16,8 +16,8 @@ export interface FaultContext {
   readonly schedule: Schedule;
   readonly network: Network;
   readonly cluster: Cluster;
-  /** The replicas are the first `replicaCount` nodes. Role selectors refer only to replicas. */
   readonly nodeCount: number;
+  /** The replicas are the first `replicaCount` nodes. Role selectors refer only to replicas. */
   readonly replicaCount: number;
   /** The current leader, if any. */
   leader(): NodeIndex | undefined;

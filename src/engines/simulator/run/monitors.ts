@@ -97,10 +97,10 @@ export class Monitors {
     }
   }
 
-  answered(atUs: number, answer: CompletedRequest): void {
+  answered(atUs: number, completed: CompletedRequest): void {
     for (const { property, monitor } of this.responseMonitors) {
-      const text = monitor.answered?.(answer, this.view);
-      if (text !== undefined) this.addViolation({ property, text, atUs, node: answer.node });
+      const text = monitor.answered?.(completed, this.view);
+      if (text !== undefined) this.addViolation({ property, text, atUs, node: completed.node });
     }
   }
 
@@ -153,11 +153,11 @@ export class Monitors {
 }
 
 /** Monitors beyond 31 distinct filters run unfiltered. No protocol comes close to that limit. */
-function bitOf(concerns: ChangeFilter | undefined, filters: ChangeFilter[]): number {
-  if (concerns === undefined) return 0;
-  const index = filters.indexOf(concerns);
+function bitOf(filter: ChangeFilter | undefined, filters: ChangeFilter[]): number {
+  if (filter === undefined) return 0;
+  const index = filters.indexOf(filter);
   if (index !== -1) return 1 << index;
-  return filters.length < 31 ? 1 << (filters.push(concerns) - 1) : 0;
+  return filters.length < 31 ? 1 << (filters.push(filter) - 1) : 0;
 }
 
 function monitorOf(property: Property<State> & { readonly kind: 'always' }): Monitor<State> {

@@ -94,7 +94,7 @@ class Run {
     const { queue } = schedule;
     const endUs = Math.round((options.durationMs + options.settleMs) * US_PER_MS);
     let untilBudgetCheck = EVENTS_PER_BUDGET_CHECK;
-    let isSpent = false;
+    let isExhausted = false;
     while (!this.isOver() && queue.nextTimeUs() <= endUs && queue.pop()) {
       schedule.nowUs = queue.timeUs;
       if (this.handle(queue.kind, queue.a, queue.b, queue.payload)) {
@@ -103,15 +103,15 @@ class Run {
       }
       if (--untilBudgetCheck === 0) {
         untilBudgetCheck = EVENTS_PER_BUDGET_CHECK;
-        isSpent = !options.budget.spend(EVENTS_PER_BUDGET_CHECK);
-        if (isSpent) break;
+        isExhausted = !options.budget.spend(EVENTS_PER_BUDGET_CHECK);
+        if (isExhausted) break;
       }
     }
-    if (!isSpent && !this.isOver()) {
+    if (!isExhausted && !this.isOver()) {
       schedule.nowUs = endUs;
       if (options.settleMs > 0) this.pending = this.monitors.pending();
     }
-    return this.result(isSpent);
+    return this.result(isExhausted);
   }
 
   // Cluster observer.
@@ -141,10 +141,10 @@ class Run {
     const request = this.clients.requestOf(client, number) ?? this.adminRequestOf(client);
     if (request === undefined) return;
     if (response.status === 'ok' && client >= this.options.clients.count) this.nodeFaults.add('command');
-    const answer: CompletedRequest = { request, response, node };
-    this.answered.push(answer);
+    const completed: CompletedRequest = { request, response, node };
+    this.answered.push(completed);
     const previousCount = this.monitors.violations.length;
-    this.monitors.answered(this.schedule.nowUs, answer);
+    this.monitors.answered(this.schedule.nowUs, completed);
     if (this.monitors.violations.length > previousCount) this.recordViolations(previousCount);
   }
 
@@ -306,7 +306,7 @@ class Run {
     return [...this.nodeFaults, ...kinds.filter((kind) => counts[kind] > 0)];
   }
 
-  private result(isSpent: boolean): RunResult {
+  private result(isExhausted: boolean): RunResult {
     const { schedule, options, network, leadership } = this;
     leadership.end(schedule.nowUs);
     return {
@@ -326,7 +326,7 @@ class Run {
       effectiveFaults: this.effectiveFaults(),
       permanentlyDown: this.cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
-      exhausted: isSpent ? options.budget.exhausted : undefined,
+      exhausted: isExhausted ? options.budget.exhausted : undefined,
       trace: this.recorder?.trace(),
     };
   }

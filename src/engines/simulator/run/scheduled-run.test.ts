@@ -78,8 +78,8 @@ describe('a schedule', () => {
 
   test('loses a message, and delivers one twice', () => {
     const { of, result } = replay([...ELECTION, { kind: 'lose', from: 0, to: 2, nth: 0 }, deliver(0, 1, 0)]);
-    const [first, stateAfterRestart, lost] = of('message');
-    expect(stateAfterRestart).toEqual({ ...first, deliveredUs: 5000 });
+    const [first, duplicate, lost] = of('message');
+    expect(duplicate).toEqual({ ...first, deliveredUs: 5000 });
     expect(lost).toMatchObject({ from: 0, to: 2, lostBecause: 'loss' });
     expect(result.messages.lost).toBe(1);
   });
@@ -179,8 +179,8 @@ describe('reports an impossible step:', () => {
   });
 
   test('rejects a token with a malformed schedule', () => {
-    const odd = [{ kind: 'explode', node: 0 }] as unknown as ScheduledStep[];
-    expect(attempt(() => replay(odd))).toMatchObject({
+    const malformed = [{ kind: 'explode', node: 0 }] as unknown as ScheduledStep[];
+    expect(attempt(() => replay(malformed))).toMatchObject({
       failure: { message: expect.stringContaining('request.schedule[0].kind') },
     });
   });

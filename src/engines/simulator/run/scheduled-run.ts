@@ -84,16 +84,16 @@ class ScheduledRun {
     this.hasStarted = true;
     for (const [node, state] of this.cluster.states.entries())
       this.recordViolations(() => monitors.changed(0, node, undefined, state));
-    let isSpent = false;
-    while (this.at < steps.length && !this.isOver() && !isSpent) {
+    let isExhausted = false;
+    while (this.at < steps.length && !this.isOver() && !isExhausted) {
       const step = steps[this.at] as ScheduledStep;
       this.at += 1;
       schedule.nowUs = this.at * US_PER_MS;
       this.take(step);
-      isSpent = !options.budget.spend(1);
+      isExhausted = !options.budget.spend(1);
     }
-    if (!this.isOver() && !isSpent) schedule.nowUs += US_PER_MS;
-    return this.result(isSpent);
+    if (!this.isOver() && !isExhausted) schedule.nowUs += US_PER_MS;
+    return this.result(isExhausted);
   }
 
   private isOver(): boolean {
@@ -222,9 +222,9 @@ class ScheduledRun {
     this.recorder?.completed(node, request.client, request.number, response);
     const { nowUs } = this.schedule;
     if (!this.clients.onResponse(request, response, node, nowUs)) return;
-    const answer: CompletedRequest = { request, response, node };
-    this.answered.push(answer);
-    this.recordViolations(() => this.monitors.answered(nowUs, answer));
+    const completed: CompletedRequest = { request, response, node };
+    this.answered.push(completed);
+    this.recordViolations(() => this.monitors.answered(nowUs, completed));
   }
 
   private choose(): number {
@@ -250,7 +250,7 @@ class ScheduledRun {
     });
   }
 
-  private result(isSpent: boolean): RunResult {
+  private result(isExhausted: boolean): RunResult {
     const { schedule, options, leadership, monitors, cluster } = this;
     leadership.end(schedule.nowUs);
     return {
@@ -270,7 +270,7 @@ class ScheduledRun {
       effectiveFaults: [],
       permanentlyDown: cluster.up.filter((isUp) => !isUp).length,
       hash: this.hash.digest(),
-      exhausted: isSpent ? options.budget.exhausted : undefined,
+      exhausted: isExhausted ? options.budget.exhausted : undefined,
       trace: this.recorder?.trace(),
     };
   }

@@ -50,10 +50,10 @@ function lazily(choices: readonly Lazy[], index: number): fc.Arbitrary<Expressio
 
 function compoundExpressions(kind: Kind, scope: readonly string[], depth: number): Lazy[] {
   const of = (other: Kind, names: readonly string[] = scope): fc.Arbitrary<Expression> => expressions(other, names, depth);
-  const binary = (operators: readonly BinaryOperator[], operand: Kind, wellTyped: Kind = operand): fc.Arbitrary<Expression> =>
-    fc.tuple(fc.constantFrom(...operators), of(operand), of(wellTyped)).map(([operator, left, other]) => ({ kind: 'binary', at, operator, left, right: other }));
+  const binary = (operators: readonly BinaryOperator[], operand: Kind, rightOperand: Kind = operand): fc.Arbitrary<Expression> =>
+    fc.tuple(fc.constantFrom(...operators), of(operand), of(rightOperand)).map(([operator, left, other]) => ({ kind: 'binary', at, operator, left, right: other }));
   const call = (functions: readonly ('len' | 'last' | 'sum' | 'min' | 'max' | 'distinct' | 'keys' | 'values' | 'abs')[], operand: Kind): fc.Arbitrary<Expression> =>
-    fc.tuple(fc.constantFrom(...functions), of(operand)).map(([called, item]) => ({ kind: 'call', at, function: called, arguments: [item] }));
+    fc.tuple(fc.constantFrom(...functions), of(operand)).map(([identifier, item]) => ({ kind: 'call', at, function: identifier, arguments: [item] }));
   const quantified = (quantifiers: readonly Quantifier[], body: Kind): fc.Arbitrary<Expression> =>
     fc.tuple(fc.constantFrom(...quantifiers), fc.boolean()).chain(([quantifier, isPair]) => {
       const names = [`x${scope.length}`, `x${scope.length + 1}`].slice(0, isPair && quantifier !== 'filter' ? 2 : 1);
@@ -63,13 +63,13 @@ function compoundExpressions(kind: Kind, scope: readonly string[], depth: number
       });
     });
   const field = (names: readonly string[]): fc.Arbitrary<Expression> =>
-    fc.tuple(of('node'), fc.constantFrom(...names), fc.boolean()).map(([node, called, isSafe]) => ({ kind: 'field', at, of: node, name: called, isSafe }));
+    fc.tuple(of('node'), fc.constantFrom(...names), fc.boolean()).map(([node, identifier, isSafe]) => ({ kind: 'field', at, of: node, name: identifier, isSafe }));
   const item: Lazy = () => fc.tuple(of('list'), of('number'), fc.boolean()).map(([list, index, isSafe]) => ({ kind: 'item', at, of: list, index, isSafe }));
   const conditional: Lazy = () => fc.tuple(of('boolean'), of(kind), of(kind)).map(([condition, then, other]) => ({ kind: 'if', at, condition, then, else: other }));
   const bound = `x${scope.length}`;
-  const named: Lazy = () => fc.constantFrom<Kind>('number', 'string', 'list', 'boolean').chain((valueKind) =>
+  const letBinding: Lazy = () => fc.constantFrom<Kind>('number', 'string', 'list', 'boolean').chain((valueKind) =>
     fc.tuple(of(valueKind), of(kind, [...scope, bound])).map(([value, body]): Expression => ({ kind: 'let', at, name: bound, value, body })));
-  const common: Lazy[] = [conditional, named];
+  const common: Lazy[] = [conditional, letBinding];
   switch (kind) {
     case 'boolean':
       return [
@@ -82,7 +82,7 @@ function compoundExpressions(kind: Kind, scope: readonly string[], depth: number
         ...common, () => binary(['+', '-', '*', '/', '%'], 'number'), () => call(['len', 'sum', 'min', 'max'], 'list'), () => call(['abs'], 'number'), () => call(['len'], 'node'),
         () => field(['term', 'commitIndex', 'trem']), () => quantified(['count'], 'boolean'), () => quantified(['sum', 'min', 'max'], 'number'),
         () => of('number').map((operand) => ({ kind: 'unary', at, operator: '-', operand })),
-        () => fc.tuple(fc.constantFrom('sum' as const, 'min' as const, 'max' as const), of('number'), of('number')).map(([called, a, b]) => ({ kind: 'call', at, function: called, arguments: [a, b] })),
+        () => fc.tuple(fc.constantFrom('sum' as const, 'min' as const, 'max' as const), of('number'), of('number')).map(([identifier, a, b]) => ({ kind: 'call', at, function: identifier, arguments: [a, b] })),
       ];
     case 'string':
       return [...common, () => field(['name', 'role', 'votedFor'])];

@@ -99,7 +99,7 @@ function call(name: string, values: readonly unknown[]): unknown {
 }
 
 function quantified({ quantifier, bindings, body }: Quantified, bound: Bindings): unknown {
-  const names = bindings.flatMap(({ names: these, domain }) => these.map((name, index) => ({ name, domain, isFirst: index === 0 })));
+  const names = bindings.flatMap(({ names: variables, domain }) => variables.map((name, index) => ({ name, domain, isFirst: index === 0 })));
   const evaluateBody = (values: Bindings): unknown => walk(body, values);
   /** Yields the combinations lazily, in order. */
   const combinations = function* (at: number, values: Bindings): Generator<Bindings> {

@@ -36,7 +36,7 @@ export function configOf(minMs: number, maxMs: number, nodes = 5): RaftConfig {
  * vote, but including those writes raises the median for 12 to 24 ms timeouts from the measured 30 ms to 37 ms. Longer
  * timeouts fit either way.
  */
-const onlyVotesTakeTime: typeof raftDefinition.protocol = {
+const withVoteOnlyDiskLatency: typeof raftDefinition.protocol = {
   ...raftDefinition.protocol,
   step: (state, input) => {
     const { state: next, outputs } = raftDefinition.protocol.step(state, input);
@@ -66,7 +66,7 @@ export function electionMs({ config, delay, diskMs, logs, limitMs }: Election, s
   const sinceHeartbeatMs = streamOf(seed, 'faults').nextFloat() * config.heartbeatMs;
   let endUs: number | undefined;
   run({
-    definition: { ...raftDefinition, protocol: onlyVotesTakeTime },
+    definition: { ...raftDefinition, protocol: withVoteOnlyDiskLatency },
     config,
     replicaCount: logs.length,
     seed,

@@ -59,8 +59,8 @@ const bell: Protocol<BellConfig, BellState, Message, number> = {
       name: 'confirmed rings are durable',
       statement: 'No node has forgotten a ring that it confirmed.',
       holds: ({ states }) => {
-        const forgetful = states.findIndex(({ heard }, node) => node > 0 && heard < (states[0]?.confirmed[node] ?? 0));
-        return forgetful === -1 ? undefined : `n${forgetful + 1} forgot a ring`;
+        const violator = states.findIndex(({ heard }, node) => node > 0 && heard < (states[0]?.confirmed[node] ?? 0));
+        return violator === -1 ? undefined : `n${violator + 1} forgot a ring`;
       },
     },
     { kind: 'sometimes', name: 'a ring is heard', statement: 'n2 hears a ring.', reached: ({ states }) => (states[1]?.heard ?? 0) > 0 },
