@@ -39,7 +39,7 @@ test('starts each Raft node from its state and reports the analysis', () => {
   const given = findings(input);
   expect(given?.electable?.[2]).toBe('n3 cannot be elected: it cannot be reached.');
   expect(given?.entries?.[1]).toMatch(/^3:2: can still commit: .* can be lost: n2 can be elected without it/);
-  expect(given?.repair?.at(-1)).toContain('it knows 3 of 3 to be committed');
+  expect(given?.repair?.at(-1)).toContain('its commit index is 3 of 3');
 });
 
 test('starts each Paxos acceptor from its state and reports the analysis', () => {
@@ -52,7 +52,7 @@ test('starts each Paxos acceptor from its state and reports the analysis', () =>
   expect(findings(input)).toEqual({
     chosen: [
       '7 may be chosen in ballot 1.n1: n1 accepted it, n2 may have accepted it before a later ballot.',
-      '7 can still be chosen in ballot 2.n2: n2 accepted it, n1 and n3 may accept it yet.',
+      '7 can still be chosen in ballot 2.n2: n2 accepted it, n1 and n3 may still accept it.',
     ],
     proposals: ['A new proposer with promises from {n1, n2} or {n1, n3} or {n2, n3} must propose 7.'],
   });

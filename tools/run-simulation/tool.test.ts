@@ -81,7 +81,7 @@ describe('given Paxos states', () => {
       'unreachable states',
       { promised: '2.n2', accepted_in: '2.n2', accepted: 7 },
       'given_states',
-      'n1 and n2 hold different values of ballot 2.n2',
+      'n1 and n2 hold different values for ballot 2.n2',
       'states of one run',
     ],
   ])('are rejected: %s', async (_name, first, path, received, expected) => {
@@ -187,7 +187,7 @@ describe('a run of one virtual day', () => {
     const outcome = await askTool('run_simulation', { nowMs: fastClock() }).outcomeOf(input);
     const result = (outcome.ok ? outcome.value : {}) as unknown as SimulationReport;
     expect(result.verdict).toBe('violated');
-    expect(result.counterexample?.values).toContain('was told of key');
+    expect(result.counterexample?.values).toContain('completed with key');
   });
 });
 
