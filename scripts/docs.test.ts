@@ -3,7 +3,7 @@
  * only `…` matches any text. Line breaks and indentation are ignored.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -147,4 +147,10 @@ describe('docs mention only existing tools, fields and limits', () => {
     const mentioned = [...read(path).matchAll(/`([a-z]+(?:_[a-z]+)+)`/g)].map((match) => match[1] ?? '');
     expect(mentioned.filter((name) => !known.has(name) && name !== 'verb_noun')).toEqual([]);
   });
+});
+
+test.each(['CONTRIBUTING.md', 'docs/architecture.md'])('%s mentions only files that exist', (path) => {
+  const paths = read(path).match(/(?<=`)(?:src|tools|scripts|e2e|docs)\/[\w./-]+(?=`)/g) ?? [];
+  expect(paths.length).toBeGreaterThan(10);
+  expect(paths.filter((each) => !/NAME|verb-noun/.test(each) && !existsSync(ROOT + each))).toEqual([]);
 });

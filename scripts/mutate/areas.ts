@@ -35,7 +35,7 @@ export const AREAS: readonly Area[] = [
     name: 'histories',
     share: 0.3,
     sources:
-      /^src\/engines\/histories\/([^/]*$|(linearizability|object-consistency|transactions|messages|models)\/)|^tools\/check-history\/(judge-|unchecked|coverage|requirements|.*verdict)/,
+      /^src\/engines\/histories\/([^/]*$|(linearizability|object-consistency|transactions|messages|models)\/)|^tools\/check-history\/(check-(?!plan)|coverage|requirements|.*verdict)/,
     excludedSources: /\/(explain-.*|culprit|.*-reasons|guess-.*)\.ts$/,
     tests: /^(src\/engines\/histories\/|tools\/check-history)/,
     excludedTests: /\/readers\//,
@@ -44,7 +44,7 @@ export const AREAS: readonly Area[] = [
     name: 'harness',
     share: 0.15,
     sources:
-      /^src\/engines\/harness\/(findings\/|knowledge|coverage)|^tools\/test-implementation\/(judge-|explain-by-client|requirements|.*verdict)/,
+      /^src\/engines\/harness\/(findings\/|causality|coverage)|^tools\/test-implementation\/(check-|explain-by-client|requirements|.*verdict)/,
     tests: /^(src\/engines\/harness\/|tools\/test-implementation\/(?!tool))/,
     excludedTests: /\/seeded-bugs\.test\.ts$/,
   },
