@@ -6,13 +6,13 @@ import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
 import { inputSchemaOf } from '../src/runtime/registry/json-schema.ts';
 import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
 import { registry } from './index.ts';
-import { askTool } from './testdata/ask-tool.ts';
+import { toolCaller } from './testdata/tool-caller.ts';
 
 /** Long enough for a partial result, and short enough for a test. */
 const TIME_LIMIT_MS = 100;
 
 test.each(registry.tools.flatMap(boundaryCases))('%s: %s', async (name, _, args) => {
-  const outcome = await askTool(name, { nowMs: () => performance.now() }).outcomeOf(args);
+  const outcome = await toolCaller(name, { nowMs: () => performance.now() }).outcomeOf(args);
   if (!outcome.ok) expect(renderOutcome(outcome)).not.toMatch(/^internal\//);
 });
 

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
 import type { ToolResult } from '../src/runtime/registry/define-tool.ts';
 import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
-import { askTool } from './testdata/ask-tool.ts';
+import { toolCaller } from './testdata/tool-caller.ts';
 
 type Case = readonly [base: object, added: object, note: string];
 
@@ -244,9 +244,9 @@ const PARTLY_IGNORED: Readonly<Record<string, readonly Case[]>> = {
 };
 
 async function resultsOf(tool: string, [base, added, note]: Case): Promise<readonly [ToolResult, ToolResult]> {
-  const { answerTo } = askTool(tool);
-  const without = await answerTo(base);
-  const withAdded = await answerTo({ ...base, ...added });
+  const { resultOf } = toolCaller(tool);
+  const without = await resultOf(base);
+  const withAdded = await resultOf({ ...base, ...added });
   expect(withAdded.summary).toContain(note);
   expect(without.summary).not.toContain(note);
   return [without, withAdded];
@@ -276,7 +276,7 @@ test('read_run names paging arguments without a part, and a page that is shorter
   const runs = createMemoryRunStore();
   const { id } = await runs.save({ tool: 'tool', reproduce: '', parts: { lines: Array(100).fill('x'.repeat(1000)) } });
   const summaryOf = async (input: object) =>
-    (await askTool('read_run', { runs }).answerTo({ run_id: id, ...input })).summary;
+    (await toolCaller('read_run', { runs }).resultOf({ run_id: id, ...input })).summary;
   expect(await summaryOf({ limit: 2, cursor: '1' })).toContain('cursor and limit had no effect');
   expect(await summaryOf({ part: 'lines', limit: 50 })).toContain('shorter than limit');
   expect(await summaryOf({ part: 'lines', limit: 2 })).toBe('2 of 100 items of lines; the run was made by tool.');
@@ -285,5 +285,5 @@ test('read_run names paging arguments without a part, and a page that is shorter
 test('analyze_quorum accepts a number for nodes', async () => {
   const { out } = await runQuorate(['call', 'analyze_quorum', 'nodes=5', '--json']);
   expect(JSON.parse(out)).toMatchObject({ node_count: 5, quorum_size: 3, failure_tolerance: 2 });
-  expect(await askTool('analyze_quorum').refusalOf({ nodes: 1e9 })).toMatchObject({ path: 'nodes' });
+  expect(await toolCaller('analyze_quorum').failureOf({ nodes: 1e9 })).toMatchObject({ path: 'nodes' });
 });

@@ -11,7 +11,7 @@ import { stepBudget } from '../src/kernel/budget.ts';
 import type { Basis, VerdictStatus } from '../src/kernel/verdict.ts';
 import { handleAnalyzeQuorum } from './analyze-quorum/handler.ts';
 import { quorumRequestSchema } from './analyze-quorum/schema.ts';
-import { askTool } from './testdata/ask-tool.ts';
+import { toolCaller } from './testdata/tool-caller.ts';
 
 const EXIT_CODES: Readonly<Record<VerdictStatus, number>> = { holds: 0, violated: 1, unknown: 3 };
 
@@ -100,13 +100,13 @@ const CASES: readonly (readonly [tool: string, VerdictStatus, Basis, input: obje
 ];
 
 test.each(CASES)('%s says %s in every output (%#)', async (tool, verdict, basis, input, summary) => {
-  const { answerTo } = askTool(tool);
-  const concise = await answerTo(input);
+  const { resultOf } = toolCaller(tool);
+  const concise = await resultOf(input);
   expect(concise).toMatchObject({ verdict, basis, summary: expect.stringMatching(summary) });
   const counts = verdict === 'violated' ? {} : { exercised: concise.exercised };
   const shared = { verdict, basis, summary: concise.summary, ...counts };
   for (const format of ['brief', 'detailed']) {
-    expect(await answerTo({ ...input, response_format: format })).toMatchObject(shared);
+    expect(await resultOf({ ...input, response_format: format })).toMatchObject(shared);
   }
   const json = await runQuorate(['call', tool, JSON.stringify(input), '--json']);
   expect(JSON.parse(json.out)).toMatchObject(shared);
@@ -134,6 +134,6 @@ test('analyze_quorum is unknown when the budget ends before intersection is deci
 });
 
 test('analyze_consistency has no verdict when no model is required', async () => {
-  const result = await askTool('analyze_consistency').answerTo({ replication: 'consensus' });
+  const result = await toolCaller('analyze_consistency').resultOf({ replication: 'consensus' });
   expect([result.verdict, result.basis]).toEqual([undefined, undefined]);
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { ConsistencyReport } from './schema.ts';
 
-const { answerTo: analyze, refusalOf } = askTool<ConsistencyReport>('analyze_consistency');
+const { resultOf: analyze, failureOf } = toolCaller<ConsistencyReport>('analyze_consistency');
 
 const FEW = { trials: 20_000 };
 
@@ -125,5 +125,5 @@ test.each([
   [{ latency: { answer_ms: [1, 2], response_ms: [1, 2] } }, 'input/conflict', 'latency.answer_ms', 'either'],
   [{ latency: { preset: 'wan', write_ms: [1, 2] } }, 'input/conflict', 'latency.preset', 'either'],
 ])('%j is rejected', async (input, code, path, expected) => {
-  expect(await refusalOf(input)).toMatchObject({ code, path, expected: expect.stringContaining(expected) });
+  expect(await failureOf(input)).toMatchObject({ code, path, expected: expect.stringContaining(expected) });
 });

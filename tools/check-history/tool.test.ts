@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { HistoryReport } from './schema.ts';
 
 const RECORDED = fileURLToPath(new URL('../../src/engines/histories/linearizability/testdata/', import.meta.url));
 
 const files = createTextFiles([RECORDED]);
-const { answerTo: check, refusalOf } = askTool<HistoryReport>('check_history', { files });
+const { resultOf: check, failureOf } = toolCaller<HistoryReport>('check_history', { files });
 
 const line = (process: number, f: string, fields: object): string => JSON.stringify({ process, f, ...fields });
 
@@ -198,7 +198,7 @@ describe('rejects invalid input with a code and a path', () => {
       expect.stringContaining('line 1'),
     ],
   ])('%s', async (_, input, code, path) => {
-    expect(await refusalOf(input)).toMatchObject({ code, ...(path === undefined ? {} : { path }) });
+    expect(await failureOf(input)).toMatchObject({ code, ...(path === undefined ? {} : { path }) });
   });
 });
 

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { CheckpointStore } from '../../src/kernel/call-services.ts';
 import { createFileCheckpointStore, createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { ModelCheckReport } from './schema.ts';
 
 /** Uses a clock that advances on every read, so that time limits expire deterministically. */
 function createCaller(checkpoints: CheckpointStore = createMemoryCheckpointStore()) {
   let now = 0;
-  return askTool<ModelCheckReport>('check_model', { checkpoints, nowMs: () => ++now });
+  return toolCaller<ModelCheckReport>('check_model', { checkpoints, nowMs: () => ++now });
 }
 
 const TWO_PHASE = { model: 'two_phase_commit', config: { rms: 5 } };
@@ -19,7 +19,7 @@ const SHORT = { time_limit_ms: 15 };
 describe('a check that runs out of time', () => {
   test('resumes from a file checkpoint and reaches the same result as a single call', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'quorate-check-'));
-    const { answerTo: check } = createCaller(createFileCheckpointStore({ directory, nowMs: Date.now }));
+    const { resultOf: check } = createCaller(createFileCheckpointStore({ directory, nowMs: Date.now }));
     const uninterrupted = await check(TWO_PHASE);
     let part = await check({ ...TWO_PHASE, ...SHORT });
     let calls = 1;
@@ -39,7 +39,7 @@ describe('a check that runs out of time', () => {
   });
 
   test('can resume with a higher state limit', async () => {
-    const { answerTo: check } = createCaller();
+    const { resultOf: check } = createCaller();
     const { checkpoint, stopped_by } = await check({ ...TWO_PHASE, max_states: 1000 });
     expect(stopped_by).toBe('the limit of 1000 states was reached');
     expect(await check({ continue: checkpoint, max_states: 100_000 })).toMatchObject({
@@ -49,7 +49,7 @@ describe('a check that runs out of time', () => {
   });
 
   test('gives the same result when resumed twice from one checkpoint', async () => {
-    const { answerTo: check } = createCaller();
+    const { resultOf: check } = createCaller();
     const { checkpoint } = await check({ ...TWO_PHASE, ...SHORT });
     const first = await check({ continue: checkpoint });
     const second = await check({ continue: checkpoint });
@@ -57,32 +57,32 @@ describe('a check that runs out of time', () => {
   });
 
   test('explains why there is no checkpoint', async () => {
-    const small = await createCaller(createMemoryCheckpointStore(1000)).answerTo({ ...TWO_PHASE, ...SHORT });
+    const small = await createCaller(createMemoryCheckpointStore(1000)).resultOf({ ...TWO_PHASE, ...SHORT });
     expect(small.checkpoint).toBeUndefined();
     expect(small.next_steps[0]).toMatch(/^There is no checkpoint: it would exceed the limit of \d+ MB\.$/);
     const unwritable = createFileCheckpointStore({ directory: '/proc/none', nowMs: Date.now });
-    expect((await createCaller(unwritable).answerTo({ ...TWO_PHASE, ...SHORT })).next_steps[0]).toMatch(
+    expect((await createCaller(unwritable).resultOf({ ...TWO_PHASE, ...SHORT })).next_steps[0]).toMatch(
       /^There is no checkpoint: the run store cannot be used: E/,
     );
-    const walks = await createCaller().answerTo({ ...TWO_PHASE, search: 'random_walk', walks: 1_000_000, ...SHORT });
+    const walks = await createCaller().resultOf({ ...TWO_PHASE, search: 'random_walk', walks: 1_000_000, ...SHORT });
     expect(walks.next_steps[0]).toBe('There is no checkpoint: search random_walk cannot be continued.');
   });
 
   test('rejects an unknown or invalid checkpoint, and conflicting arguments', async () => {
     const store = createMemoryCheckpointStore();
-    const { answerTo: check, refusalOf } = createCaller(store);
-    expect(await refusalOf({ continue: '0'.repeat(32) })).toMatchObject({
+    const { resultOf: check, failureOf } = createCaller(store);
+    expect(await failureOf({ continue: '0'.repeat(32) })).toMatchObject({
       code: 'model/unknown_checkpoint',
       path: 'continue',
     });
     const { checkpoint = '' } = await check({ ...TWO_PHASE, ...SHORT });
-    expect(await refusalOf({ continue: checkpoint, search: 'depth_first' })).toMatchObject({
+    expect(await failureOf({ continue: checkpoint, search: 'depth_first' })).toMatchObject({
       code: 'input/conflict',
       path: 'search',
     });
-    expect(await refusalOf({ continue: checkpoint, model: 'die_hard' })).toMatchObject({ path: 'model' });
+    expect(await failureOf({ continue: checkpoint, model: 'die_hard' })).toMatchObject({ path: 'model' });
     const other = new TextEncoder().encode('another version');
-    expect(await refusalOf({ continue: await store.save(other) })).toMatchObject({ code: 'model/foreign_checkpoint' });
+    expect(await failureOf({ continue: await store.save(other) })).toMatchObject({ code: 'model/foreign_checkpoint' });
   });
 });
 
@@ -94,7 +94,7 @@ test('progress reports the state rate, depth and memory', async () => {
 
 describe('a sweep', () => {
   test('checks the base and each merged configuration', async () => {
-    const { answerTo: check } = createCaller();
+    const { resultOf: check } = createCaller();
     const report = await check({
       ...TWO_PHASE,
       config: { rms: 3 },
@@ -109,7 +109,7 @@ describe('a sweep', () => {
   });
 
   test('merges bounds and faults with the base field by field', async () => {
-    const { answerTo: check } = createCaller();
+    const { resultOf: check } = createCaller();
     const base = { protocol: 'raft', bounds: { max_term: 1, timeouts: 1 } };
     const { sweep, states } = await check({
       ...base,
@@ -122,7 +122,7 @@ describe('a sweep', () => {
   });
 
   test('shares the time limit and reports incomplete configurations', async () => {
-    const { answerTo: check } = createCaller();
+    const { resultOf: check } = createCaller();
     const { sweep, checkpoint, next_steps } = await check({ ...TWO_PHASE, sweep: [{ config: { rms: 6 } }], ...SHORT });
     expect(checkpoint).toBeUndefined();
     expect(next_steps[0]).toMatch(/^A sweep creates no checkpoints/);
@@ -131,8 +131,8 @@ describe('a sweep', () => {
   });
 
   test('fails immediately on an invalid configuration', async () => {
-    const { refusalOf } = createCaller();
-    expect(await refusalOf({ ...TWO_PHASE, sweep: [{}, { config: { rms: 'many' } }] })).toMatchObject({
+    const { failureOf } = createCaller();
+    expect(await failureOf({ ...TWO_PHASE, sweep: [{}, { config: { rms: 'many' } }] })).toMatchObject({
       path: expect.stringMatching(/^sweep\[1\]/),
     });
   });

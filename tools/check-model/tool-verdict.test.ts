@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../../src/app/cli/commands/testdata/run-quorate.ts';
 import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { ModelCheckReport } from './schema.ts';
 
-const { answerTo } = askTool<ModelCheckReport>('check_model');
+const { resultOf } = toolCaller<ModelCheckReport>('check_model');
 
 const FORGETS_VOTE = { protocol: 'raft', variant: 'forgets-vote', bounds: { max_term: 1, timeouts: 2 } };
 const ONE_TERM = { protocol: 'raft', bounds: { max_term: 1, timeouts: 1 } };
@@ -34,36 +34,36 @@ describe('a vacuous search is unknown', () => {
     [{ ...ONE_TERM, properties: ['sometimes some n in nodes: n.term = 7'] }, /^No explored state satisfies "some/],
     [{ ...ONE_TERM, nodes: 1, faults: { partitions: 1 } }, /^A single node sends no messages/],
   ])('%j', async (input, summary) => {
-    expect(await answerTo(input)).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
+    expect(await resultOf(input)).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
   });
 });
 
 describe('a non-vacuous search holds', () => {
   test('with its basis and counts, and notes that crashes were excluded', async () => {
-    const { verdict, basis, exercised, states, summary } = await answerTo(ONE_TERM);
+    const { verdict, basis, exercised, states, summary } = await resultOf(ONE_TERM);
     expect({ verdict, basis }).toEqual({ verdict: 'holds', basis: 'exhaustive' });
     expect(exercised.states).toBe(states.unique);
     expect(summary).toMatch(/allow no crash or partition.*Holds within these bounds: election safety/);
   });
 
   test('with read-only clients', async () => {
-    expect((await answerTo({ ...ONE_TERM, operations: [[{ kind: 'read' }]] })).verdict).toBe('holds');
+    expect((await resultOf({ ...ONE_TERM, operations: [[{ kind: 'read' }]] })).verdict).toBe('holds');
   });
 
   test('for a property that survives a bug that did manifest', async () => {
-    const report = await answerTo({ ...FORGETS_VOTE, only: ['commit index is monotonic'] });
+    const report = await resultOf({ ...FORGETS_VOTE, only: ['commit index is monotonic'] });
     expect(report.verdict).toBe('holds');
   });
 
   test('but a random walk is only a sample', async () => {
-    const report = await answerTo({ ...ONE_TERM, search: 'random_walk', walks: 5 });
+    const report = await resultOf({ ...ONE_TERM, search: 'random_walk', walks: 5 });
     expect(report).toMatchObject({ verdict: 'unknown', basis: 'sampled' });
   });
 });
 
 describe('a bug variant adds its required settings', () => {
   test("adds faults and keeps the caller's bounds", async () => {
-    const { verdict, summary, bounds } = await answerTo({ ...FORGETS_VOTE, bounds: { max_term: 1 } });
+    const { verdict, summary, bounds } = await resultOf({ ...FORGETS_VOTE, bounds: { max_term: 1 } });
     expect(verdict).toBe('violated');
     expect(summary).toMatch(/Added for forgets-vote: faults.crashes=1\.$/);
     expect(bounds).toContain('any number of timeouts');
@@ -73,7 +73,7 @@ describe('a bug variant adds its required settings', () => {
     variants.flatMap(({ name, check }) => (typeof check === 'object' && !check.isLarge ? [[protocol, name]] : [])),
   );
   test.each(recorded)('%s %s is found without further arguments', async (protocol, variant) => {
-    expect((await answerTo({ protocol, variant })).verdict).toBe('violated');
+    expect((await resultOf({ protocol, variant })).verdict).toBe('violated');
   });
 });
 
@@ -83,7 +83,7 @@ describe('a sweep reports the worst verdict', () => {
     [{ variant: 'election-below-majority', bounds: { timeouts: 2 } }, 'violated', /^\{.*\} violates election safety/],
     [{ bounds: { timeouts: 0 } }, 'unknown', /^\{.*\} is undecided/],
   ])('%j', async (variation, verdict, summary) => {
-    const report = await answerTo({ ...ONE_TERM, sweep: [variation] });
+    const report = await resultOf({ ...ONE_TERM, sweep: [variation] });
     expect(report).toMatchObject({ verdict, summary: expect.stringMatching(summary), sweep: [{ verdict }] });
   });
 });
@@ -94,7 +94,7 @@ test.each([
   [{ ...ONE_TERM, fairness: 'strong' }, 'fairness had no effect'],
   [{ protocol: 'saga', bounds: { max_term: 1, timeouts: 0 } }, 'bounds.max_term had no effect'],
 ])('the summary of %j lists the ignored arguments', async (input, note) => {
-  expect((await answerTo(input)).summary).toContain(note);
+  expect((await resultOf(input)).summary).toContain(note);
 });
 
 describe.each([

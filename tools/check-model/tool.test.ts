@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { ModelCheckReport } from './schema.ts';
 
-const { answerTo: check, refusalOf } = askTool<ModelCheckReport>('check_model');
+const { resultOf: check, failureOf } = toolCaller<ModelCheckReport>('check_model');
 
 describe('reference models', () => {
   test('match the published state counts of TLC and Stateright', async () => {
@@ -84,7 +84,7 @@ describe('bad input', () => {
     ['an incomplete expression', { model: 'die_hard', properties: ['big <'] }, 'model/bad_expression', 'properties[0]'],
     ['an unknown name', { model: 'die_hard', properties: ['huge < 3'] }, 'model/bad_expression', 'properties[0]'],
   ])('%s', async (_, input, code, path?: string) => {
-    const failure = await refusalOf(input);
+    const failure = await failureOf(input);
     expect(failure.code).toBe(code);
     if (path !== undefined) expect(failure.path).toBe(path);
     expect(failure.nextStep).not.toBe('');

@@ -1,9 +1,9 @@
 /** Common errors in first drafts by engineers and language models, and the hints for them. */
 import { expect, test } from 'vitest';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SpecificationResult } from './schema.ts';
 
-const { answerTo: check } = askTool<SpecificationResult>('check_specification');
+const { resultOf: check } = toolCaller<SpecificationResult>('check_specification');
 
 const moduleOf = (init: string, next: string): string =>
   ['EXTENDS Naturals, Sequences', 'VARIABLES f, g', `Init == ${init}`, `Next == ${next}`].join('\n');

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SpecificationResult } from './schema.ts';
 
 const MODULE = String.raw`---- MODULE Pair ----
@@ -23,7 +23,7 @@ Unused == 1
 ====`;
 
 describe('warnings', () => {
-  const { answerTo: check } = askTool<SpecificationResult>('check_specification');
+  const { resultOf: check } = toolCaller<SpecificationResult>('check_specification');
   const config = (more: string, behavior = 'Spec'): string =>
     `SPECIFICATION ${behavior} INVARIANT Small CONSTANT Max = 2 ${more}`;
 
@@ -66,7 +66,7 @@ describe('files', () => {
   const base = mkdtempSync(join(tmpdir(), 'quorate-spec-'));
   afterAll(() => rmSync(base, { recursive: true }));
   const root = join(base, 'allowed');
-  const { answerTo, refusalOf } = askTool<SpecificationResult>('check_specification', {
+  const { resultOf, failureOf } = toolCaller<SpecificationResult>('check_specification', {
     files: createTextFiles([root]),
   });
   const VIOLATED = 'SPECIFICATION Spec\nINVARIANT Small\nCONSTANT Max = 3\n';
@@ -91,7 +91,7 @@ describe('files', () => {
     it.each(UNREADABLE)('is an error if it is %s', async (reason, create) => {
       const folder = folderWith(MODULE.replace('Naturals', 'Naturals, Functions'));
       create(join(folder, name));
-      const { message } = await refusalOf({ path: join(folder, 'Pair.tla'), constants: { Max: 3 } });
+      const { message } = await failureOf({ path: join(folder, 'Pair.tla'), constants: { Max: 3 } });
       expect(message).toContain(name);
       expect(message).toContain(reason);
     });
@@ -100,18 +100,18 @@ describe('files', () => {
   it('needs no configuration in a folder that is reached through a link', async () => {
     const link = join(base, 'link');
     symlinkSync(folderWith(), link);
-    const result = await answerTo({ path: join(link, 'Pair.tla'), constants: { Max: 2 }, invariants: ['Small'] });
+    const result = await resultOf({ path: join(link, 'Pair.tla'), constants: { Max: 2 }, invariants: ['Small'] });
     expect(result.verdict).toBe('holds');
   });
 
   it.each(['pair.config', 'Pair.CFG', 'Pair.cfg.txt', 'small model'])('reads the configuration %s', async (name) => {
     const folder = folderWith();
     writeFileSync(join(folder, name), VIOLATED);
-    expect((await answerTo({ path: join(folder, 'Pair.tla'), config: join(folder, name) })).verdict).toBe('violated');
+    expect((await resultOf({ path: join(folder, 'Pair.tla'), config: join(folder, name) })).verdict).toBe('violated');
   });
 
   it('treats a single line with a misspelled keyword as a configuration, not a path', async () => {
-    expect((await answerTo({ specification: MODULE, config: 'INVARIENT Small' })).errors?.[0]?.message).toContain(
+    expect((await resultOf({ specification: MODULE, config: 'INVARIENT Small' })).errors?.[0]?.message).toContain(
       'INVARIENT',
     );
   });

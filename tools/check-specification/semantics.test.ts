@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SpecificationResult } from './schema.ts';
 import { EVALUATION, INSTANCES, OVERRIDES } from './testdata/semantic-cases.ts';
 
-const { answerTo: check } = askTool<SpecificationResult>('check_specification');
+const { resultOf: check } = toolCaller<SpecificationResult>('check_specification');
 
 describe.each([
   ['overrides', OVERRIDES],

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SpecificationResult } from './schema.ts';
 
-const { answerTo } = askTool<SpecificationResult>('check_specification');
+const { resultOf } = toolCaller<SpecificationResult>('check_specification');
 
 function check(lines: string, options: object = {}): Promise<SpecificationResult> {
-  return answerTo({ specification: `EXTENDS Naturals, TLC\nVARIABLE x\n${lines}`, ...options });
+  return resultOf({ specification: `EXTENDS Naturals, TLC\nVARIABLE x\n${lines}`, ...options });
 }
 
 const COUNTER = "Init == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)";

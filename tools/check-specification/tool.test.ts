@@ -6,7 +6,7 @@ import { markupErrors } from '../../src/render/diagrams/testdata/xml-checker.ts'
 import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
 import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
 import type { ModelCheckReport } from '../check-model/schema.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SpecificationResult } from './schema.ts';
 
 const COUNTER = [
@@ -28,7 +28,7 @@ writeFileSync(join(folder, 'Counter.tla'), COUNTER);
 writeFileSync(join(folder, 'Counter.cfg'), 'SPECIFICATION Spec\nCONSTANT Max = 3\nINVARIANT Bounded\n');
 writeFileSync(join(folder, 'Wide.tla'), '---- MODULE Wide ----\nEXTENDS Counter\nNarrow == x < 2\n====');
 
-const { answerTo: check } = askTool('check_specification', { files: createTextFiles([folder]) });
+const { resultOf: check } = toolCaller('check_specification', { files: createTextFiles([folder]) });
 
 describe('check_specification', () => {
   test('checks text with constants and properties as arguments', async () => {
@@ -166,17 +166,17 @@ describe('a check that reaches a limit', () => {
   const caller = (checkpoints = createMemoryCheckpointStore()) => {
     let now = 0;
     const services = { files: createTextFiles([folder]), checkpoints, nowMs: () => ++now };
-    return askTool<SpecificationResult>('check_specification', services);
+    return toolCaller<SpecificationResult>('check_specification', services);
   };
 
   test('resumes in later calls and reaches the same result as a single call', async () => {
-    const { answerTo } = caller();
-    const complete = await answerTo(options);
-    let partial = await answerTo({ ...options, time_limit_ms: 10 });
+    const { resultOf } = caller();
+    const complete = await resultOf(options);
+    let partial = await resultOf({ ...options, time_limit_ms: 10 });
     let calls = 1;
     for (; partial.verdict === 'unknown'; calls++) {
       expect(partial.stopped_by).toBe('time limit of 10 ms reached');
-      partial = await answerTo({ continue: partial.checkpoint, time_limit_ms: 10 });
+      partial = await resultOf({ continue: partial.checkpoint, time_limit_ms: 10 });
     }
     expect(calls).toBeGreaterThan(2);
     const { verdict, states, properties } = complete;
@@ -185,28 +185,28 @@ describe('a check that reaches a limit', () => {
   });
 
   test('restarts with a note if the source or an argument has changed', async () => {
-    const { answerTo } = caller();
+    const { resultOf } = caller();
     writeFileSync(join(folder, 'Long.tla'), WIDE.replace('Counter', 'Long'));
-    const before = await answerTo({ ...options, specification: undefined, path: 'Long.tla', max_states: 500 });
-    const resumed = await answerTo({ continue: before.checkpoint });
+    const before = await resultOf({ ...options, specification: undefined, path: 'Long.tla', max_states: 500 });
+    const resumed = await resultOf({ continue: before.checkpoint });
     expect(resumed).toMatchObject({ verdict: 'holds', states: { distinct: 61 * 61 } });
     expect(resumed.next_steps.join()).not.toContain('was restarted');
-    const narrower = await answerTo({ continue: before.checkpoint, constants: { Max: 9 } });
+    const narrower = await resultOf({ continue: before.checkpoint, constants: { Max: 9 } });
     expect(narrower).toMatchObject({ verdict: 'holds', states: { distinct: 100 } });
     expect(narrower.next_steps[0]).toBe('arguments have changed since the checkpoint: the check was restarted.');
     writeFileSync(join(folder, 'Long.tla'), WIDE.replace('Counter', 'Long').replace('x <= Max', 'x < Max'));
-    const changed = await answerTo({ continue: before.checkpoint });
+    const changed = await resultOf({ continue: before.checkpoint });
     expect(changed).toMatchObject({ verdict: 'violated' });
     expect(changed.next_steps[0]).toBe('Long.tla has changed since the checkpoint: the check was restarted.');
   });
 
   test('rejects the checkpoint of another tool', async () => {
     const checkpoints = createMemoryCheckpointStore();
-    const other = await askTool<ModelCheckReport>('check_model', { checkpoints }).answerTo({
+    const other = await toolCaller<ModelCheckReport>('check_model', { checkpoints }).resultOf({
       model: 'two_phase_commit',
       max_states: 100,
     });
-    expect(await caller(checkpoints).refusalOf({ continue: other.checkpoint })).toMatchObject({
+    expect(await caller(checkpoints).failureOf({ continue: other.checkpoint })).toMatchObject({
       code: 'model/foreign_checkpoint',
       path: 'continue',
     });

@@ -5,10 +5,10 @@
 import { expect, test } from 'vitest';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { markupErrors } from '../../src/render/diagrams/testdata/xml-checker.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { PartitionReport } from './schema.ts';
 
-const { answerTo: plan, refusalOf } = askTool<PartitionReport>('plan_partitions');
+const { resultOf: plan, failureOf } = toolCaller<PartitionReport>('plan_partitions');
 
 test('balance and hot keys match an independent count of the requests', async () => {
   const rng = createPrng(8);
@@ -144,6 +144,6 @@ test.each([
   [{ scheme: 'range', keys: ['a', 'b'], system: 'mysql' }, 'input/invalid at system'],
   [{ scheme: 'composite', keys: ['a:1'] }, 'input/missing at partitions'],
 ])('rejects an invalid request: %j', async (args, failure) => {
-  const { code, path } = await refusalOf(args);
+  const { code, path } = await failureOf(args);
   expect(`${code} at ${path}`).toBe(failure);
 });

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -44,10 +44,10 @@ const ARGUMENTS = [
 /** Algorithms for which `hash` names a function. */
 const CHOOSE_HASH = ['jump_of_string', 'libhashkit'];
 
-const { answerTo, outcomeOf } = askTool('plan_partitions');
+const { resultOf, outcomeOf } = toolCaller('plan_partitions');
 
 async function lookups(args: Json): Promise<readonly Json[]> {
-  return (await answerTo(args)).lookups as readonly Json[];
+  return (await resultOf(args)).lookups as readonly Json[];
 }
 
 function splitVector(algorithm: string, vector: Json): { readonly args: Json; readonly expected: Json } {
@@ -215,8 +215,8 @@ test.each<[string, Json, Json]>([
 ])('accepts shorthand: %s', async (_, shorthand, strict) => {
   const [first, second] = await Promise.all([shorthand, strict].map((args) => outcomeOf(args)));
   expect(first).toMatchObject({ ok: true });
-  const resultOf = (outcome: typeof first) => ({ ...(outcome?.ok ? outcome.value : {}), reproduce: '' });
-  expect(resultOf(first)).toEqual(resultOf(second));
+  const comparable = (outcome: typeof first) => ({ ...(outcome?.ok ? outcome.value : {}), reproduce: '' });
+  expect(comparable(first)).toEqual(comparable(second));
 });
 
 test('movement counts distinct keys, not requests', async () => {

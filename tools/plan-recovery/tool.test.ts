@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { productsWith } from '../../src/catalog/products/catalog.ts';
 import { SCENARIOS } from '../../src/engines/recovery/scenarios.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import { briefRecovery } from './brief-recovery.ts';
 import type { RecoveryReport } from './schema.ts';
 
-const { answerTo, refusalOf } = askTool<RecoveryReport>('plan_recovery');
+const { resultOf, failureOf } = toolCaller<RecoveryReport>('plan_recovery');
 
 const THREE = ['n1', 'n2', 'n3'];
 
@@ -21,7 +21,7 @@ test('removes a lost etcd member before adding its replacement, using the addres
     affected: ['n3'],
     replacement: { name: 'n4', host: 'fd00::4' },
   };
-  const { steps } = await answerTo({ system: 'etcd', version: '3.5', scenario: 'member lost', topology });
+  const { steps } = await resultOf({ system: 'etcd', version: '3.5', scenario: 'member lost', topology });
   const commands = steps.map(({ command }) => command);
   const removal = commands.findIndex((command) => command.includes('member remove'));
   const addition = commands.findIndex((command) => command.includes('member add n4'));
@@ -37,7 +37,7 @@ test('removes a lost etcd member before adding its replacement, using the addres
 test('renders every scenario of every product completely, with a source', async () => {
   for (const system of productsWith('recovery')) {
     for (const scenario of Object.keys(SCENARIOS)) {
-      const result = await answerTo({ system: system.id, scenario });
+      const result = await resultOf({ system: system.id, scenario });
       expect(JSON.stringify(result), `${system.id} ${scenario}`).not.toMatch(/\{\{[a-z]|undefined/);
       expect(result.references.length).toBeGreaterThan(0);
     }
@@ -46,11 +46,11 @@ test('renders every scenario of every product completely, with a source', async 
 
 test('treats quorum loss without a survivor as all-down', async () => {
   const topology = { nodes: THREE, affected: THREE };
-  expect((await answerTo({ system: 'galera', scenario: 'quorum-lost', topology })).scenario).toBe('all-down');
+  expect((await resultOf({ system: 'galera', scenario: 'quorum-lost', topology })).scenario).toBe('all-down');
 });
 
 test('asks for a missing version and labels version-specific steps', async () => {
-  const { summary, steps, next_steps: next } = await answerTo({ system: 'tikv', scenario: 'quorum_loss' });
+  const { summary, steps, next_steps: next } = await resultOf({ system: 'tikv', scenario: 'quorum_loss' });
   expect(summary).toContain('Which version');
   expect(new Set(steps.map(({ versions }) => versions))).toEqual(new Set([undefined, '< 6.1', '>= 6.1']));
   expect(next.join()).toContain('5.4, 6.1, 6.5');
@@ -60,16 +60,16 @@ test('accepts informal topologies', async () => {
   const nodes = [{ name: 'n1', ip: '10.0.0.1', role: 'leader' }, { name: 'n2' }, { name: 'n3', status: 'down' }];
   const expected = { nodes: [{ name: 'n1', host: '10.0.0.1' }, 'n2', 'n3'], affected: ['n3'], leader: 'n1' };
   const request = { system: 'etcd', version: '3.6', scenario: 'member-lost' };
-  const { steps } = await answerTo({ ...request, topology: expected });
+  const { steps } = await resultOf({ ...request, topology: expected });
   for (const topology of [nodes, { members: nodes }, { servers: nodes, failed: ['n3'] }, { nodes, down: 'n3' }]) {
-    expect((await answerTo({ ...request, topology })).steps).toEqual(steps);
+    expect((await resultOf({ ...request, topology })).steps).toEqual(steps);
   }
 });
 
 test('uses only the commands of the selected deployment', async () => {
   const topology = { nodes: THREE, affected: ['n2', 'n3'] };
   const commandsOf = async (request: object): Promise<string> => {
-    const { steps } = await answerTo({ system: 'etcd', scenario: 'quorum-lost', topology, ...request });
+    const { steps } = await resultOf({ system: 'etcd', scenario: 'quorum-lost', topology, ...request });
     return steps.map(({ command }) => command).join('\n');
   };
   const kubeadm = await commandsOf({ deployment: 'kubeadm' });
@@ -85,7 +85,7 @@ test('uses only the commands of the selected deployment', async () => {
 
 test('lists assumptions in the preconditions', async () => {
   const topology = { nodes: THREE, affected: ['n3'] };
-  const { preconditions } = await answerTo({ system: 'etcd', scenario: 'member-lost', topology });
+  const { preconditions } = await resultOf({ system: 'etcd', scenario: 'member-lost', topology });
   expect(preconditions[0]).toMatch(/runs under systemd.*kubeadm, k3s or docker-compose/);
   expect(preconditions[1]).toMatch(/^n1 is the most up-to-date/);
 });
@@ -93,10 +93,10 @@ test('lists assumptions in the preconditions', async () => {
 test('starts by locating the data directory, unless it was given', async () => {
   const request = { system: 'mongodb', scenario: 'member-lost' };
   const topology = { nodes: THREE, affected: ['n3'] };
-  const { steps } = await answerTo({ ...request, topology });
+  const { steps } = await resultOf({ ...request, topology });
   expect(steps[0]).toMatchObject({ on: ['n3'], verify: { expect: 'DATA_DIR=/' }, danger: 'none: read-only' });
   const settings = { data_dir: '/data/mongo db', service: 'mongod' };
-  const withSettings = await answerTo({ ...request, topology: { ...topology, settings } });
+  const withSettings = await resultOf({ ...request, topology: { ...topology, settings } });
   const commands = withSettings.steps.map(({ command }) => command).join('\n');
   expect(commands).toContain("find '/data/mongo db' -mindepth 1");
   expect(commands).not.toMatch(/DATA_DIR|SERVICE/);
@@ -130,7 +130,7 @@ test.each([
     /dedicated directory/,
   ],
 ])('rejects %j at %s and lists the valid values', async (change, path, expected) => {
-  const failure = await refusalOf({ system: 'etcd', version: '3.5', scenario: 'member-lost', ...change });
+  const failure = await failureOf({ system: 'etcd', version: '3.5', scenario: 'member-lost', ...change });
   expect(failure.path).toBe(path);
   expect(`${failure.expected} ${failure.nextStep}`).toMatch(expected);
 });
@@ -142,7 +142,7 @@ test('rejects names that contain shell metacharacters', async () => {
       const name = `${before}${character}${after}`;
       for (const node of [name, { name: 'n2', host: name }, { name: 'n2', user: name }]) {
         const topology = { nodes: ['n1', node, 'n3'], affected: ['n1'] };
-        expect((await refusalOf({ system: 'etcd', scenario: 'member-lost', topology })).code).toBe('input/invalid');
+        expect((await failureOf({ system: 'etcd', scenario: 'member-lost', topology })).code).toBe('input/invalid');
       }
     }),
     { seed: 8, numRuns: 50 },
@@ -151,13 +151,13 @@ test('rejects names that contain shell metacharacters', async () => {
 
 test('rejects names that look like options', async () => {
   const topology = { nodes: ['n1', '--force', 'n3'], affected: ['n1'] };
-  expect((await refusalOf({ system: 'etcd', scenario: 'member-lost', topology })).path).toBe('topology.nodes[1].name');
+  expect((await failureOf({ system: 'etcd', scenario: 'member-lost', topology })).path).toBe('topology.nodes[1].name');
 });
 
 test('the brief result keeps every instruction, precondition and warning', async () => {
   for (const system of productsWith('recovery')) {
     for (const scenario of ['quorum-lost', 'member-lost', 'shards-unavailable']) {
-      const result = await answerTo({ system: system.id, scenario });
+      const result = await resultOf({ system: system.id, scenario });
       const { preconditions, never, data_loss: loss, steps } = result;
       const expected = steps.map(({ danger, ...step }) => (danger.startsWith('none') ? step : { ...step, danger }));
       expect(briefRecovery(result)).toMatchObject({ preconditions, never, data_loss: loss, steps: expected });
@@ -176,7 +176,7 @@ test.each([
 ])(
   '%s, %s: compare, back up, start, wait, and only then force a failover',
   async (system, scenario, compare, force) => {
-    const { steps } = await answerTo({ system, scenario, topology: { nodes: THREE, affected: ['n1'] } });
+    const { steps } = await resultOf({ system, scenario, topology: { nodes: THREE, affected: ['n1'] } });
     const firstWith = (pattern: RegExp): number => steps.findIndex(({ command }) => pattern.test(command));
     const wait = steps.findIndex(({ verify }) => verify.wait_seconds === 600);
     const forced = steps.findLastIndex(({ command }) => force.test(command));
@@ -188,7 +188,7 @@ test.each([
 );
 
 test('a generic runbook warns against starting a stale master', async () => {
-  const { never } = await answerTo({ system: 'redis-cluster', scenario: 'disk-full' });
+  const { never } = await resultOf({ system: 'redis-cluster', scenario: 'disk-full' });
   expect(never[0]).toMatch(/Do not use these steps to start a master that is down/);
 });
 
@@ -220,12 +220,12 @@ test.each([
   ],
   [{ topology: { nodes: ['n1', { name: 'n2', status: 'syncing' }, 'n3'], affected: ['n3'] } }, /the status of n2/],
 ])('the summary reports the ineffective argument in %j', async (change, note) => {
-  expect((await answerTo({ system: 'etcd', scenario: 'member-lost', ...change })).summary).toMatch(note);
+  expect((await resultOf({ system: 'etcd', scenario: 'member-lost', ...change })).summary).toMatch(note);
 });
 
 test('does not report arguments that affect the commands, even with default values', async () => {
   const nodes = [{ name: 'n1', host: '10.0.0.1', role: 'follower' }, 'n2', 'n3'];
   const topology = { nodes, affected: ['n3'], leader: 'n2', replacement: { name: 'n4' }, settings: { port: 2379 } };
-  const { summary } = await answerTo({ system: 'etcd', scenario: 'member-lost', topology });
+  const { summary } = await resultOf({ system: 'etcd', scenario: 'member-lost', topology });
   expect(summary).not.toMatch(/depend|effect/);
 });

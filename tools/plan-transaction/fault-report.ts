@@ -2,7 +2,7 @@
 import { ALL_OR_COMPENSATED, BALANCES_SUM } from '../../src/engines/protocols/saga/saga-properties.ts';
 import {
   ALL_OR_NONE,
-  OUTSIDE_CANCELLED,
+  SIDE_EFFECTS_CANCELLED,
   STOCK_ADDS_UP,
 } from '../../src/engines/protocols/try-confirm-cancel/tcc-properties.ts';
 import { AC1 } from '../../src/engines/protocols/two-phase-commit/commit-properties.ts';
@@ -64,7 +64,7 @@ const VIOLATION_EFFECTS: Readonly<Record<string, string>> = {
   [ALL_OR_COMPENSATED]: 'The saga is compensated, but one step was not undone',
   [ALL_OR_NONE]: 'The branches have reached different outcomes',
   [STOCK_ADDS_UP]: 'A reservation was used or released twice, or was never released',
-  [OUTSIDE_CANCELLED]: 'An external effect of a failed try was never canceled',
+  [SIDE_EFFECTS_CANCELLED]: 'An external effect of a failed try was never canceled',
 };
 
 function recoveryOf(pattern: PatternName, row: MatrixRow, downtimeMs: number): string {

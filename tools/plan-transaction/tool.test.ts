@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { DEFINITION_TARGETS } from '../../src/engines/transactions/definitions/catalog.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import { type TransactionReport, transactionRequestSchema } from './schema.ts';
 
-const { answerTo, refusalOf } = askTool<TransactionReport>('plan_transaction');
+const { resultOf, failureOf } = toolCaller<TransactionReport>('plan_transaction');
 
 const rulesOf = ({ lint }: TransactionReport, severity = 'error'): string[] =>
   lint.flatMap((each) => (each.severity === severity ? [`${each.rule} ${each.step}`] : []));
@@ -40,12 +40,12 @@ describe('pattern selection', () => {
       'choreographed_saga',
     ],
   ])('chooses the pattern for %s', async (_, input, pattern) => {
-    expect(await answerTo(input)).toMatchObject({ pattern, unmet: [] });
+    expect(await resultOf(input)).toMatchObject({ pattern, unmet: [] });
   });
 
   test('reports that no pattern is atomic, non-blocking and partition-tolerant', async () => {
     const requirements = { atomic: true, non_blocking: true, partitions: true };
-    const { summary, unmet, references } = await answerTo({ steps: ['debit', 'credit'], requirements });
+    const { summary, unmet, references } = await resultOf({ steps: ['debit', 'credit'], requirements });
     expect(summary).toMatch(/^No pattern meets all requirements/);
     expect(unmet.join()).toMatch(/no atomic commit .* on every side/);
     expect(references.map(({ id }) => id)).toContain('skeen1983');
@@ -53,7 +53,7 @@ describe('pattern selection', () => {
 
   test('never proposes an impossible pattern', async () => {
     const participants = ['REST API of bank A', 'REST API of bank B'];
-    const { pattern, unmet } = await answerTo({ participants, requirements: ['atomic'] });
+    const { pattern, unmet } = await resultOf({ participants, requirements: ['atomic'] });
     expect([pattern, unmet]).toEqual(['tcc', ['other transactions see reservations']]);
   });
 
@@ -64,7 +64,7 @@ describe('pattern selection', () => {
     ['choreography-based saga', 'choreographed_saga'],
     ['try_confirm_cancel', 'tcc'],
   ])('recognizes %s', async (name, pattern) => {
-    expect((await answerTo({ steps: ['a', 'b'], pattern: name })).pattern).toBe(pattern);
+    expect((await resultOf({ steps: ['a', 'b'], pattern: name })).pattern).toBe(pattern);
   });
 
   test('names the participants that cannot prepare', async () => {
@@ -72,13 +72,13 @@ describe('pattern selection', () => {
       { name: 'orders', system: 'PostgreSQL' },
       { name: 'cards', system: 'Stripe' },
     ];
-    const { unmet } = await answerTo({ participants, pattern: 'XA' });
+    const { unmet } = await resultOf({ participants, pattern: 'XA' });
     expect(unmet).toEqual(['cards cannot prepare a transaction and commit it later']);
   });
 
   test('checks round trips against the latency limit', async () => {
     const requirements = { latency_ms: 100, rtt_ms: 60 };
-    const { alternatives } = await answerTo({ steps: [RESERVE, CHARGE, BOOK], requirements, pattern: 'saga' });
+    const { alternatives } = await resultOf({ steps: [RESERVE, CHARGE, BOOK], requirements, pattern: 'saga' });
     expect(alternatives.find(({ pattern }) => pattern === 'tcc')?.why_not).toEqual([
       '2 round trips take 120 ms, more than 100 ms',
     ]);
@@ -86,13 +86,13 @@ describe('pattern selection', () => {
 });
 
 test('reports the maximum round-trip time if only a latency limit is given', async () => {
-  const { assumptions } = await answerTo({ steps: ['a', 'b'], pattern: '2pc', requirements: { latency_ms: 50 } });
+  const { assumptions } = await resultOf({ steps: ['a', 'b'], pattern: '2pc', requirements: { latency_ms: 50 } });
   expect(assumptions.join()).toMatch(/at most 25 ms.*50 ms.*rtt_ms/);
 });
 
 describe('lint', () => {
   test('reports nothing for a valid saga', async () => {
-    const report = await answerTo({ steps: [RESERVE, CHARGE, BOOK] });
+    const report = await resultOf({ steps: [RESERVE, CHARGE, BOOK] });
     expect([rulesOf(report), rulesOf(report, 'warning')]).toEqual([[], []]);
   });
 
@@ -115,14 +115,14 @@ describe('lint', () => {
       ],
     ],
   ])('finds %s', async (finding, steps) => {
-    expect(rulesOf(await answerTo({ steps, pattern: 'saga' }))).toEqual([finding]);
+    expect(rulesOf(await resultOf({ steps, pattern: 'saga' }))).toEqual([finding]);
   });
 
   test('suggests a safe order unless dependencies prevent it', async () => {
     const late = { ...RESERVE, name: 'late' };
-    const { next_steps: next } = await answerTo({ steps: [BOOK, RESERVE, CHARGE, late], pattern: 'saga' });
+    const { next_steps: next } = await resultOf({ steps: [BOOK, RESERVE, CHARGE, late], pattern: 'saga' });
     expect(next.join()).toContain('always continue or compensate: reserve, late, charge, book.');
-    const constrained = await answerTo({
+    const constrained = await resultOf({
       steps: [RESERVE, CHARGE, { ...late, depends_on: ['charge'] }],
       pattern: 'saga',
     });
@@ -130,22 +130,22 @@ describe('lint', () => {
   });
 
   test('suggests moving an email after the pivot', async () => {
-    const report = await answerTo({ steps: [RESERVE, { name: 'send mail', ...DEFAULTS }, CHARGE], pattern: 'saga' });
+    const report = await resultOf({ steps: [RESERVE, { name: 'send mail', ...DEFAULTS }, CHARGE], pattern: 'saga' });
     expect(rulesOf(report)).toEqual(['effect-before-pivot send mail']);
     expect(report.next_steps.join()).toContain('always continue or compensate: reserve, charge, send mail.');
   });
 
   test('reports missing settings, once if all steps lack them', async () => {
-    const report = await answerTo({ steps: [{ ...RESERVE, timeout_ms: null }, CHARGE, BOOK] });
+    const report = await resultOf({ steps: [{ ...RESERVE, timeout_ms: null }, CHARGE, BOOK] });
     expect(rulesOf(report, 'warning')).toEqual(['missing-timeout reserve']);
-    const bare = await answerTo({ steps: ['a', 'b'], pattern: 'saga' });
+    const bare = await resultOf({ steps: ['a', 'b'], pattern: 'saga' });
     expect(rulesOf(bare, 'warning')).toEqual(['missing-timeout all steps']);
     expect(rulesOf(bare)).toEqual(['missing-compensation a']);
   });
 
   test('requires a fence, a confirm and a cancel for each try-confirm-cancel participant', async () => {
     const seat = { name: 'seat', confirm: 'book', cancel: 'free', fence: true, ...DEFAULTS };
-    const report = await answerTo({
+    const report = await resultOf({
       steps: [seat, { name: 'card', confirm: 'take', fence: false, ...DEFAULTS }],
       pattern: 'tcc',
     });
@@ -159,7 +159,7 @@ describe('lint', () => {
 });
 
 test('reports when two-phase commit blocks, which participants wait, and how it ends', async () => {
-  const { blocking, crash_matrix: rows } = await answerTo({ participants: ['orders', 'payments'], pattern: '2pc' });
+  const { blocking, crash_matrix: rows } = await resultOf({ participants: ['orders', 'payments'], pattern: '2pc' });
   expect(blocking).toMatchObject({ possible: true, in_doubt: ['orders', 'payments'] });
   expect(blocking.when).toEqual([
     'after prepare → orders',
@@ -180,21 +180,21 @@ describe('definitions', () => {
     ['outbox', 'postgresql'],
     ['2pc', 'postgresql'],
   ])('%s defaults to the target %s', async (pattern, target) => {
-    const { definitions } = await answerTo({ steps: [RESERVE, CHARGE], pattern });
+    const { definitions } = await resultOf({ steps: [RESERVE, CHARGE], pattern });
     expect(definitions.map((each) => each.target)).toEqual([target]);
   });
 
   test.each(['paxos_commit', 'choreographed_saga'])(
     '%s has no definition, and the result explains why',
     async (pattern) => {
-      const { definitions, next_steps: next } = await answerTo({ steps: [RESERVE, CHARGE], pattern });
+      const { definitions, next_steps: next } = await resultOf({ steps: [RESERVE, CHARGE], pattern });
       expect([definitions, next.at(-1)]).toEqual([[], expect.stringMatching(/^There (is|are) no definition/)]);
     },
   );
 
   test('lists all targets in the input description and in the error for an unknown target', async () => {
     const names = [...new Set(DEFINITION_TARGETS.map(({ name }) => name))];
-    const { expected } = await refusalOf({ steps: [CHARGE, BOOK], pattern: 'outbox', targets: ['bpml'] });
+    const { expected } = await failureOf({ steps: [CHARGE, BOOK], pattern: 'outbox', targets: ['bpml'] });
     expect(expected).toBe(`one of ${names.join(', ')}`);
     const described = transactionRequestSchema.shape.targets.description ?? '';
     expect(names.filter((name) => !described.includes(name))).toEqual([]);
@@ -202,7 +202,7 @@ describe('definitions', () => {
 
   test('every definition warns about a step without a compensation', async () => {
     const steps = [{ ...RESERVE, compensation: null }, CHARGE];
-    const { definitions } = await answerTo({ steps, pattern: 'saga', targets: ['temporal', 'BPMN'] });
+    const { definitions } = await resultOf({ steps, pattern: 'saga', targets: ['temporal', 'BPMN'] });
     for (const { warnings } of definitions) expect(warnings[0]).toMatch(/^Nothing undoes "reserve"/);
   });
 });
@@ -234,11 +234,11 @@ describe('bad input', () => {
     ],
     ['a negative timeout', { steps: [{ name: 'a', timeout_ms: -1 }] }, 'input/invalid', 'steps[0].timeout_ms'],
   ])('%s', async (_, input, code, path) => {
-    expect(await refusalOf(input)).toMatchObject({ code, path });
+    expect(await failureOf(input)).toMatchObject({ code, path });
   });
 
   test('reports a misspelled field name', async () => {
-    const { assumptions } = await answerTo({ steps: [{ ...RESERVE, tiemout: 5 }, CHARGE] });
+    const { assumptions } = await resultOf({ steps: [{ ...RESERVE, tiemout: 5 }, CHARGE] });
     expect(assumptions.join()).toContain('ignored: steps[0].tiemout');
   });
 });

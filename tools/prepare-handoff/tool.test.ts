@@ -1,11 +1,11 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import type { Handoff } from '../../src/runtime/schemas/handoff.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 
-const { answerTo } = askTool('prepare_handoff');
+const { resultOf } = toolCaller('prepare_handoff');
 
-const handoffOf = async (args: object): Promise<Handoff> => (await answerTo(args)).handoff as Handoff;
+const handoffOf = async (args: object): Promise<Handoff> => (await resultOf(args)).handoff as Handoff;
 
 const QUESTION = { kind: 'question', text: 'Which key partitions the orders?' };
 
@@ -89,8 +89,8 @@ test('accepts an agent listed by the caller and expects the default reply format
 });
 
 test('solve_problem includes a handoff for its follow-up question', async () => {
-  const solveTool = askTool('solve_problem');
-  const { handoff, evidence } = await solveTool.answerTo({
+  const solveTool = toolCaller('solve_problem');
+  const { handoff, evidence } = await solveTool.resultOf({
     problem_type: 'replication',
     nodes: 2,
     consistency_requirement: 'eventual',
@@ -98,7 +98,7 @@ test('solve_problem includes a handoff for its follow-up question', async () => 
   expect(handoff).toMatchObject({ to: '03-database-design', depth: 1, visited: ['02-distributed-systems'] });
   const runs = (all: unknown) => (all as { run?: string }[]).map(({ run }) => run);
   expect(runs((handoff as Handoff).evidence)).toEqual(runs(evidence));
-  expect(await solveTool.answerTo({ problem_type: 'conflict', nodes: 1 })).not.toHaveProperty('handoff');
+  expect(await solveTool.resultOf({ problem_type: 'conflict', nodes: 1 })).not.toHaveProperty('handoff');
 });
 
 test('includes the same specification that solve_problem returns for the problem', async () => {
@@ -107,7 +107,7 @@ test('includes the same specification that solve_problem returns for the problem
   const { specification } = await handoffOf(request);
   expect(specification?.specification).toMatch(/^Nodes == 1 \.\. 5\nQuorum == 3$/m);
   const include = ['specification'];
-  const solution = await askTool('solve_problem').answerTo({ ...problem, include, response_format: 'brief' });
+  const solution = await toolCaller('solve_problem').resultOf({ ...problem, include, response_format: 'brief' });
   expect(solution.specification).toEqual(specification);
-  expect(await askTool('review_solution').answerTo({ problem, solution })).toMatchObject({ valid: true });
+  expect(await toolCaller('review_solution').resultOf({ problem, solution })).toMatchObject({ valid: true });
 });

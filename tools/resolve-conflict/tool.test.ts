@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { ConflictReport } from './schema.ts';
 
-const { answerTo, refusalOf } = askTool<ConflictReport>('resolve_conflict');
+const { resultOf, failureOf } = toolCaller<ConflictReport>('resolve_conflict');
 
 test('last write wins loses a later write with a lagging clock, and reports the skew', async () => {
   const versions = [
     { id: 'old', value: 'x', clock: { A: 1 }, timestamp: '2026-01-01T00:00:00.200Z' },
     { id: 'new', value: 'y', clock: { A: 1, B: 1 }, timestamp: '2026-01-01T00:00:00.080Z' },
   ];
-  const { merged, lost_updates: lost, comparison, evidence } = await answerTo({ versions, strategy: 'LWW' });
+  const { merged, lost_updates: lost, comparison, evidence } = await resultOf({ versions, strategy: 'LWW' });
   expect(merged).toBe('x');
   expect(lost).toMatchObject([{ id: 'new', value: 'y' }]);
   expect(comparison).toMatchObject([
@@ -24,24 +24,24 @@ test('mentions a node that appears in clocks but wrote none of the versions', as
     { value: 'x', node: 'A', clock: { A: 2, Z: 1 } },
     { value: 'y', node: 'B', clock: { A: 1, B: 1 } },
   ];
-  expect((await answerTo({ versions })).assumptions.join()).toContain('also include Z');
+  expect((await resultOf({ versions })).assumptions.join()).toContain('also include Z');
 });
 
 test('accepts any JSON value and returns it unchanged', async () => {
   const values = [null, false, 3, 'text', [1, ['a']], { deep: { er: [null] } }];
   const versions = values.map((value, index) => ({ value, clock: { [`n${index}`]: 1 } }));
-  expect((await answerTo({ versions })).merged).toEqual(values);
+  expect((await resultOf({ versions })).merged).toEqual(values);
 });
 
 test('reports event clocks keyed by process name', async () => {
-  const { events, causality } = await answerTo({ operations: ['P1 sends m', 'P2 local', 'P2 receives m'] });
+  const { events, causality } = await resultOf({ operations: ['P1 sends m', 'P2 local', 'P2 receives m'] });
   expect(events?.at(-1)).toEqual({ id: 'e3', clock: { P1: 1, P2: 2 }, lamport: 2 });
   expect(causality).toMatchObject({ concurrent_pairs: 1, ordered_pairs: 2 });
 });
 
 test("a script reports each replica's value and the merged value for every type", async () => {
   const operations = ['A: add(x)', 'B merges in the state of A', 'A: remove(x)', 'B: add(x)', 'C: add({"y": 1})'];
-  const { merged, comparison } = await answerTo({ operations, data_type: '2P-Set' });
+  const { merged, comparison } = await resultOf({ operations, data_type: '2P-Set' });
   expect(merged).toEqual([{ y: 1 }]);
   expect(comparison?.find(({ strategy }) => strategy === 'or_set')).toMatchObject({
     replicas: { A: [], B: ['x'], C: [{ y: 1 }] },
@@ -53,13 +53,13 @@ test("a script reports each replica's value and the merged value for every type"
 test('operational transformation diverges with three replicas, and both final values are reported', async () => {
   const edits = ['A: insert(2, "x")', 'B: delete(1)', 'C: insert(1, "y")'];
   const operations = ['A: insert(0, "abc")', 'B merges A', 'C merges A', ...edits];
-  const { converges, comparison } = await answerTo({ operations, strategy: 'operational transform' });
+  const { converges, comparison } = await resultOf({ operations, strategy: 'operational transform' });
   expect(converges).toBe(false);
   expect(comparison?.find(({ strategy }) => strategy === 'ot')?.note).toMatch(/end with "ayxc" and "axyc"/);
 });
 
 test('refutes a custom merge with two orders that give different results', async () => {
-  const { converges, summary } = await answerTo({ operations: ['a + a = a', 'a + b = b', 'b + a = a', 'b + b = b'] });
+  const { converges, summary } = await resultOf({ operations: ['a + a = a', 'a + b = b', 'b + a = a', 'b + b = b'] });
   expect(converges).toBe(false);
   expect(summary).toContain('a + b = b, but b + a = a');
 });
@@ -69,7 +69,7 @@ test('steps may be objects', async () => {
     { replica: 'A', op: 'increment', amount: 2 },
     { replica: 'B', op: 'decrement' },
   ];
-  expect((await answerTo({ operations })).merged).toBe(1);
+  expect((await resultOf({ operations })).merged).toBe(1);
 });
 
 test.each<[string, object, object]>([
@@ -82,12 +82,12 @@ test.each<[string, object, object]>([
     [{ value: 'x', timestamp: '2026-01-01 10:00:00' }],
   ],
 ])('normalizes %s', async (_, natural, strict) => {
-  const [first, second] = await Promise.all([answerTo({ versions: natural }), answerTo({ versions: strict })]);
+  const [first, second] = await Promise.all([resultOf({ versions: natural }), resultOf({ versions: strict })]);
   expect({ ...first, reproduce: '' }).toEqual({ ...second, reproduce: '' });
 });
 
 test('a script may be a single string and use assignments', async () => {
-  const { merged } = await answerTo({ operations: 'A: title = one\nB: color = "red"\n' });
+  const { merged } = await resultOf({ operations: 'A: title = one\nB: color = "red"\n' });
   expect(merged).toEqual({ title: 'one', color: 'red' });
 });
 
@@ -98,7 +98,7 @@ test('the sub-millisecond and logical parts of a hybrid clock break ties', async
       { value: 'later', clock: later },
       { value: 'earlier', clock: earlier },
     ];
-    expect((await answerTo({ versions, strategy: 'lww' })).merged).toBe('later');
+    expect((await resultOf({ versions, strategy: 'lww' })).merged).toBe('later');
   }
 });
 
@@ -113,7 +113,7 @@ test.each([
     timestamp: seconds * perSecond,
   }));
   const certain = async (skewMs: number) => {
-    const { comparison, assumptions } = await answerTo({ versions, strategy: 'lww', clock_skew_ms: skewMs });
+    const { comparison, assumptions } = await resultOf({ versions, strategy: 'lww', clock_skew_ms: skewMs });
     expect(assumptions?.some((text) => text.startsWith(`The timestamps are ${unit}`))).toBe(unit !== 'milliseconds');
     return comparison?.find(({ strategy }) => strategy === 'lww')?.certain;
   };
@@ -125,7 +125,7 @@ test('rejects mixed timestamp units and names both', async () => {
     { value: 1, timestamp: 1_700_000_000_000 },
     { value: 2, timestamp: 1_700_000_000_040_000 },
   ];
-  const { message, path } = await refusalOf({ versions });
+  const { message, path } = await failureOf({ versions });
   expect([message, path]).toEqual([
     expect.stringMatching(/versions\[0\].*milliseconds.*microseconds/),
     'versions[1].timestamp',
@@ -136,10 +136,10 @@ test('accepts a hybrid clock in any unit, and rejects a number that lost precisi
   const inUnit = (physical: (ms: number) => unknown) =>
     [1_700_000_000_000, 1_700_000_000_040].map((ms) => ({ value: ms, clock: { physical: physical(ms), logical: 0 } }));
   for (const physical of [(ms: number) => ms, (ms: number) => ms * 1000, (ms: number) => `${ms}000000`]) {
-    const { comparison } = await answerTo({ versions: inUnit(physical), strategy: 'lww', clock_skew_ms: 50 });
+    const { comparison } = await resultOf({ versions: inUnit(physical), strategy: 'lww', clock_skew_ms: 50 });
     expect(comparison).toContainEqual(expect.objectContaining({ strategy: 'lww', certain: false }));
   }
-  expect((await refusalOf({ versions: inUnit((ms) => ms * 1e6) })).nextStep).toContain('in quotes');
+  expect((await failureOf({ versions: inUnit((ms) => ms * 1e6) })).nextStep).toContain('in quotes');
 });
 
 test('states that a counter starts at 0 if the common ancestor is missing', async () => {
@@ -147,13 +147,13 @@ test('states that a counter starts at 0 if the common ancestor is missing', asyn
     { value: 3, clock: { A: 2 } },
     { value: 5, clock: { A: 1, B: 1 } },
   ];
-  const alone = await answerTo({ versions: siblings, data_type: 'counter', strategy: 'crdt' });
+  const alone = await resultOf({ versions: siblings, data_type: 'counter', strategy: 'crdt' });
   expect(alone).toMatchObject({
     merged: 8,
     assumptions: expect.arrayContaining([expect.stringContaining('a counter at 0')]),
   });
   const versions = [{ value: 2, clock: { A: 1 } }, ...siblings];
-  const { merged, assumptions } = await answerTo({ versions, data_type: 'counter', strategy: 'crdt' });
+  const { merged, assumptions } = await resultOf({ versions, data_type: 'counter', strategy: 'crdt' });
   expect(merged).toBe(6);
   expect(JSON.stringify(assumptions)).not.toContain('a counter at 0');
 });
@@ -164,17 +164,17 @@ test('the brief format accepts the same strategy aliases as the full format', as
     { value: ['y'], clock: { B: 1 } },
   ];
   for (const strategy of ['merge', 'union', 'vector_clock']) {
-    const { merged } = await answerTo({ versions, strategy });
-    expect((await answerTo({ versions, strategy, response_format: 'brief' })).merged).toEqual(merged);
+    const { merged } = await resultOf({ versions, strategy });
+    expect((await resultOf({ versions, strategy, response_format: 'brief' })).merged).toEqual(merged);
   }
   const operations = ['A: add(x)', 'B: add(y)'];
-  const { comparison } = await answerTo({ operations, strategy: 'OR-Set', response_format: 'brief' });
+  const { comparison } = await resultOf({ operations, strategy: 'OR-Set', response_format: 'brief' });
   expect(comparison).toMatchObject([{ strategy: 'or_set', replicas: { A: ['x'], B: ['y'] } }]);
 });
 
 test('a brief result for a long event script has the last clock of each process', async () => {
   const operations = ['P1 sends m', ...new Array<string>(40).fill('P2 local'), 'P2 receives m', 'P1 local'];
-  const { events } = await answerTo({ operations, response_format: 'brief' });
+  const { events } = await resultOf({ operations, response_format: 'brief' });
   expect(events?.map(({ id, clock }) => [id, clock])).toEqual([
     ['e42', { P1: 1, P2: 41 }],
     ['e43', { P1: 2, P2: 0 }],
@@ -203,7 +203,7 @@ test.each<[string, object, string]>([
   ],
   ['ten thousand versions', { versions: Array.from({ length: 10_000 }, (_, value) => ({ value })) }, 'versions'],
 ])('rejects %s with the argument path and a next step', async (_, input, path) => {
-  const failure = await refusalOf(input);
+  const failure = await failureOf(input);
   expect(failure.code).toMatch(/^input\//);
   expect(failure.path).toBe(path);
   expect(failure.nextStep).toBeTruthy();

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../../src/app/cli/commands/testdata/run-quorate.ts';
 import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SimulationReport } from './schema.ts';
 
-const { answerTo } = askTool<SimulationReport>('run_simulation');
+const { resultOf } = toolCaller<SimulationReport>('run_simulation');
 
 const RAFT = { protocol: 'raft', nodes: 3, runs: 2, duration_ms: 2000, settle_ms: 1000 };
 const during = (fault: object) => ({ ...RAFT, faults: [{ at_ms: 1000, until_ms: 1500, ...fault }] });
@@ -26,7 +26,7 @@ describe('vacuous runs are unknown', () => {
     [during({ kind: 'clock', nodes: ['leader'] }), /^No clock fault took effect/],
     [during({ kind: 'command', nodes: ['leader'], command: 'abdicate' }), /^No command fault took effect/],
   ])('%j', async (input, summary) => {
-    expect(await answerTo(input)).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
+    expect(await resultOf(input)).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary) });
   });
 });
 
@@ -43,7 +43,7 @@ describe('non-vacuous runs hold', () => {
     { kind: 'clock', nodes: ['leader'], jump_ms: 20 },
     { kind: 'command', nodes: ['leader'], command: 'transfer', command_nodes: ['n2'] },
   ])('under %j', async (fault) => {
-    expect(await answerTo(during(fault))).toMatchObject({
+    expect(await resultOf(during(fault))).toMatchObject({
       verdict: 'holds',
       basis: 'sampled',
       exercised: { runs: 2, fault_kinds: 1 },
@@ -51,13 +51,13 @@ describe('non-vacuous runs hold', () => {
   });
 
   test.each(PROTOCOLS.map(({ name }) => name))('%s under random faults', async (protocol) => {
-    const { verdict, summary } = await answerTo({ protocol, runs: 2, duration_ms: 2000 });
+    const { verdict, summary } = await resultOf({ protocol, runs: 2, duration_ms: 2000 });
     expect(verdict, summary).toBe('holds');
   });
 });
 
 test('a variant adds its recorded faults if random faults miss the bug', async () => {
-  const { verdict, summary } = await answerTo({ ...RAFT, variant: 'forgets-vote', workload: { clients: 1 } });
+  const { verdict, summary } = await resultOf({ ...RAFT, variant: 'forgets-vote', workload: { clients: 1 } });
   expect(verdict).toBe('violated');
   expect(summary).toContain('Random faults did not trigger forgets-vote');
 });
@@ -72,12 +72,12 @@ test.each([
   [{ ...RAFT, protocol: 'saga', workload: { read_fraction: 0.9 } }, 'workload.read_fraction had no effect'],
   [{ protocol: 'raft', variant: 'acknowledges-alone', duration_ms: 50 }, 'duration_ms had no effect'],
 ])('the summary of %j lists the ignored arguments', async (input, note) => {
-  expect((await answerTo(input)).summary).toContain(note);
+  expect((await resultOf(input)).summary).toContain(note);
 });
 
 test('a replay names the arguments that its token overrides', async () => {
-  const { counterexample } = await answerTo({ protocol: 'raft', variant: 'acknowledges-alone' });
-  const { summary } = await answerTo({ replay: counterexample?.replay, nodes: 5, seed: 3 });
+  const { counterexample } = await resultOf({ protocol: 'raft', variant: 'acknowledges-alone' });
+  const { summary } = await resultOf({ replay: counterexample?.replay, nodes: 5, seed: 3 });
   expect(summary).toMatch(/nodes and seed had no effect: a replay token/);
 });
 

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ToolResult } from '../../src/runtime/registry/define-tool.ts';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import { type SimulationReport, simulationReportSchema } from './schema.ts';
 
 const ABD = { protocol: 'abd-register', nodes: 3, runs: 3, duration_ms: 2000, settle_ms: 1000 };
 
-const { answerTo, refusalOf, outcomeOf } = askTool<SimulationReport & ToolResult>('run_simulation');
+const { resultOf, failureOf, outcomeOf } = toolCaller<SimulationReport & ToolResult>('run_simulation');
 
 test('a fault-free run matches the closed-form message count and has no violations', async () => {
-  const result = await answerTo({ ...ABD, scenario: 'none' });
+  const result = await resultOf({ ...ABD, scenario: 'none' });
   expect(result.verdict).toBe('holds');
   expect(result.metrics.availability).toEqual({ mean: 1, min: 1 });
   expect(result.metrics.messages_per_op).toBeCloseTo(12, 0);
@@ -17,16 +17,16 @@ test('a fault-free run matches the closed-form message count and has no violatio
 });
 
 test('results are deterministic for a seed and differ between seeds', async () => {
-  const first = await answerTo({ ...ABD, seed: 5 });
-  const second = await answerTo({ ...ABD, seed: 5 });
+  const first = await resultOf({ ...ABD, seed: 5 });
+  const second = await resultOf({ ...ABD, seed: 5 });
   expect(first).toEqual(second);
-  expect((await answerTo({ ...ABD, seed: 50 })).hash).not.toBe(first.hash);
+  expect((await resultOf({ ...ABD, seed: 50 })).hash).not.toBe(first.hash);
 });
 
 test('a violation includes a shrunk run whose token reproduces it', async () => {
-  const original = await answerTo({ ...ABD, nodes: 2, variant: 'quorums-do-not-meet', duration_ms: 500 });
+  const original = await resultOf({ ...ABD, nodes: 2, variant: 'quorums-do-not-meet', duration_ms: 500 });
   expect([original.verdict, original.counterexample?.property]).toEqual(['violated', 'stored by a quorum']);
-  const replayed = await answerTo({ replay: original.counterexample?.replay });
+  const replayed = await resultOf({ replay: original.counterexample?.replay });
   expect(replayed.verdict).toBe('violated');
   expect(replayed.counterexample?.values).toBe(original.counterexample?.values);
   expect(replayed.counterexample?.replay).toBe(original.counterexample?.replay);
@@ -47,7 +47,7 @@ describe('given Paxos states', () => {
   };
 
   test('are analyzed, and the cluster starts from them', async () => {
-    const result = await answerTo(CHOSEN_8);
+    const result = await resultOf(CHOSEN_8);
     expect(result.given?.chosen).toEqual(['8 is chosen in ballot 2.n2: n2 and n3 accepted it.']);
     expect(result.given?.proposals).toEqual([
       'A new proposer with promises from {n1, n2} or {n1, n3} or {n2, n3} must propose 8.',
@@ -59,9 +59,9 @@ describe('given Paxos states', () => {
   });
 
   test('lead a buggy proposer to a second value, and are included in the replay token', async () => {
-    const original = await answerTo({ ...CHOSEN_8, variant: 'paxos-any-reported-value' });
+    const original = await resultOf({ ...CHOSEN_8, variant: 'paxos-any-reported-value' });
     expect([original.verdict, original.counterexample?.property]).toEqual(['violated', 'at most one value chosen']);
-    const replayed = await answerTo({ replay: original.counterexample?.replay });
+    const replayed = await resultOf({ replay: original.counterexample?.replay });
     expect(replayed.counterexample?.values).toBe(original.counterexample?.values);
     expect(replayed.given).toEqual(original.given);
   });
@@ -85,7 +85,7 @@ describe('given Paxos states', () => {
       'states of one run',
     ],
   ])('are rejected: %s', async (_name, first, path, received, expected) => {
-    const failure = await refusalOf({ ...CHOSEN_8, given_states: [first, ...CHOSEN_8.given_states.slice(1)] });
+    const failure = await failureOf({ ...CHOSEN_8, given_states: [first, ...CHOSEN_8.given_states.slice(1)] });
     expect(failure).toMatchObject({ path, received: expect.stringContaining(received) });
     expect(failure.expected).toContain(expected);
     expect(failure.nextStep).toMatch(/"promised":|Example of a valid call: run_simulation/);
@@ -151,7 +151,7 @@ describe('rejects invalid input with its path and a next step', () => {
     ['an invalid token', { protocol: undefined, replay: 'q1.00000000.e30' }, 'replay', 'simulation/foreign_token'],
     ['neither a protocol nor a token', { protocol: undefined, nodes: undefined }, 'protocol', 'input/missing'],
   ])('%s', async (_name, change, path, code) => {
-    const failure = await refusalOf({ ...ABD, ...change });
+    const failure = await failureOf({ ...ABD, ...change });
     expect(failure.code).toContain(code);
     if (path !== '') expect(failure.path).toBe(path);
     expect(failure.nextStep).not.toBe('');
@@ -170,7 +170,7 @@ describe('a run of one virtual day', () => {
 
   test('stops at the time limit, reports its progress and keeps its metrics', async () => {
     const input = { ...ABD, runs: 2, scenario: 'none', duration_ms: 86_400_000, time_limit_ms: 20_000 };
-    const outcome = await askTool('run_simulation', { nowMs: fastClock() }).outcomeOf(input);
+    const outcome = await toolCaller('run_simulation', { nowMs: fastClock() }).outcomeOf(input);
     const result = (outcome.ok ? outcome.value : {}) as unknown as SimulationReport;
     expect(result.verdict).toBe('unknown');
     expect(result.summary).toMatch(
@@ -184,7 +184,7 @@ describe('a run of one virtual day', () => {
 
   test('stops early at a violation', async () => {
     const input = { ...ABD, runs: 2, variant: 'quorums-do-not-meet', duration_ms: 86_400_000, time_limit_ms: 2000 };
-    const outcome = await askTool('run_simulation', { nowMs: fastClock() }).outcomeOf(input);
+    const outcome = await toolCaller('run_simulation', { nowMs: fastClock() }).outcomeOf(input);
     const result = (outcome.ok ? outcome.value : {}) as unknown as SimulationReport;
     expect(result.verdict).toBe('violated');
     expect(result.counterexample?.values).toContain('completed with key');
@@ -276,7 +276,7 @@ test('any input gives a schema-valid result or a descriptive error', async () =>
   let successes = 0;
   await fc.assert(
     fc.asyncProperty(input, async (each) => {
-      const outcome = await askTool('run_simulation', { nowMs: () => performance.now() }).outcomeOf(each);
+      const outcome = await toolCaller('run_simulation', { nowMs: () => performance.now() }).outcomeOf(each);
       if (!outcome.ok) expect(outcome.failure.code).toMatch(/^(?:input|simulation)\//);
       else {
         successes += 1;
@@ -290,9 +290,9 @@ test('any input gives a schema-valid result or a descriptive error', async () =>
 }, 60_000);
 
 test('finds and shrinks a seeded bug that is requested by name only', async () => {
-  const { verdict, counterexample } = await answerTo({ protocol: 'raft', variant: 'commits-earlier-terms' });
+  const { verdict, counterexample } = await resultOf({ protocol: 'raft', variant: 'commits-earlier-terms' });
   expect([verdict, counterexample?.property]).toEqual(['violated', 'leader completeness']);
-  const again = await answerTo({ replay: counterexample?.replay });
+  const again = await resultOf({ replay: counterexample?.replay });
   expect(again.counterexample?.values).toBe(counterexample?.values);
 });
 
@@ -300,12 +300,12 @@ test.each([
   ['raft', '017621baac576257'],
   ['dynamo', '41cc158e0fe70af7'],
 ])('the hash of ten %s runs is pinned across processes, threads and Node versions', async (protocol, hash) => {
-  expect((await answerTo({ protocol, runs: 10, duration_ms: 4000 })).hash).toBe(hash);
+  expect((await resultOf({ protocol, runs: 10, duration_ms: 4000 })).hash).toBe(hash);
 });
 
 test('asynchronous failover loses acknowledged writes and synchronous failover does not; both report the count', async () => {
   const runWithMode = (mode: string) =>
-    answerTo({ protocol: 'primary-backup', settings: { mode }, runs: 10, duration_ms: 2000 });
+    resultOf({ protocol: 'primary-backup', settings: { mode }, runs: 10, duration_ms: 2000 });
   const lossy = await runWithMode('asynchronous');
   const { count = 0, runs = 0 } = lossy.metrics.lost_writes ?? {};
   expect([count >= runs, runs]).toEqual([true, lossy.invariants.find(({ name }) => name.includes('lost'))?.broken_in]);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { askTool } from '../testdata/ask-tool.ts';
+import { toolCaller } from '../testdata/tool-caller.ts';
 import type { TimeoutReport } from './schema.ts';
 
-const { answerTo, refusalOf } = askTool<TimeoutReport>('tune_timeouts');
+const { resultOf, failureOf } = toolCaller<TimeoutReport>('tune_timeouts');
 
 /** https://etcd.io/docs/v3.6/tuning/: 130 ms within the United States, and a timeout of at least ten round trips. */
 test('etcd across a continent gets a timeout of ten round trips, in etcd’s config format', async () => {
-  const { config, recommended, warnings } = await answerTo({ system: 'etcd', nodes: 5, rtt_ms: 130, rtt_p99_ms: 180 });
+  const { config, recommended, warnings } = await resultOf({ system: 'etcd', nodes: 5, rtt_ms: 130, rtt_p99_ms: 180 });
   expect(parse(config.content)).toEqual({ 'heartbeat-interval': 130, 'election-timeout': 1300 });
   expect(recommended).toMatchObject({
     heartbeat_ms: 130,
@@ -18,14 +18,14 @@ test('etcd across a continent gets a timeout of ten round trips, in etcd’s con
 });
 
 test('caps the etcd timeout at 50 s and warns, citing the source', async () => {
-  const { recommended, warnings } = await answerTo({ system: 'etcd', rtt_ms: 8000 });
+  const { recommended, warnings } = await resultOf({ system: 'etcd', rtt_ms: 8000 });
   expect(recommended.election_timeout_min_ms).toBe(50_000);
   expect(warnings.join()).toMatch(/election-timeout is at a limit of etcd.*https:/);
 });
 
 /** MongoDB manual: with the defaults, the median time to elect a new primary should not exceed 12 s. */
 test('MongoDB has a new primary within the 12 s that its manual states', async () => {
-  const { failover_ms: failover } = await answerTo({ system: 'mongodb', rtt_ms: 1 });
+  const { failover_ms: failover } = await resultOf({ system: 'mongodb', rtt_ms: 1 });
   expect(failover.p50).toBeGreaterThan(8000);
   expect(failover.p50).toBeLessThan(12_000);
 });
@@ -33,8 +33,8 @@ test('MongoDB has a new primary within the 12 s that its manual states', async (
 /** Ongaro and Ousterhout 2014, section 9.3: five milliseconds of randomness give a median of 287 ms. */
 test('warns that a narrow timeout range causes split votes', async () => {
   const narrowRange = { nodes: 5, rtt_ms: 4, election_timeout_min_ms: 150, election_timeout_max_ms: 155 };
-  const narrow = await answerTo(narrowRange);
-  const wide = await answerTo({ ...narrowRange, election_timeout_max_ms: 300 });
+  const narrow = await resultOf(narrowRange);
+  const wide = await resultOf({ ...narrowRange, election_timeout_max_ms: 300 });
   expect(narrow.split_vote_rate).toBeGreaterThan(0.4);
   expect(wide.split_vote_rate).toBeLessThan(0.01);
   expect(narrow.failover_ms.p50).toBeGreaterThan(wide.failover_ms.p50);
@@ -43,33 +43,33 @@ test('warns that a narrow timeout range causes split votes', async () => {
 
 test('a heavy latency tail causes false elections, and a longer timeout reduces them', async () => {
   const stalling = { rtt_ms: 2, rtt_p99_ms: 60 };
-  const short = await answerTo({ ...stalling, election_timeout_min_ms: 150 });
-  const long = await answerTo({ ...stalling, election_timeout_min_ms: 1500 });
+  const short = await resultOf({ ...stalling, election_timeout_min_ms: 150 });
+  const long = await resultOf({ ...stalling, election_timeout_min_ms: 1500 });
   expect(short.false_election_rate).toBeGreaterThan(10 * long.false_election_rate);
   expect(short.warnings.join()).toContain('times per day');
 });
 
 test('on a healthy network, points to disks and pauses and accounts for them', async () => {
-  const quiet = await answerTo({ system: 'etcd', rtt_ms: 1 });
+  const quiet = await resultOf({ system: 'etcd', rtt_ms: 1 });
   expect(quiet.false_election_rate).toBe(0);
   expect(quiet.summary).toMatch(/not by these round trips: check packet loss, slow disks \(fsync_p99_ms\) and pauses/);
-  const slow = await answerTo({ system: 'etcd', rtt_ms: 1, fsync_p99_ms: 500, election_timeout_min_ms: 1000 });
+  const slow = await resultOf({ system: 'etcd', rtt_ms: 1, fsync_p99_ms: 500, election_timeout_min_ms: 1000 });
   expect(slow.false_election_rate).toBeGreaterThan(1);
   expect(slow.warnings.join()).toContain('times per day');
-  const paused = await answerTo({ system: 'etcd', rtt_ms: 1, pause_ms: 2000, election_timeout_min_ms: 1000 });
+  const paused = await resultOf({ system: 'etcd', rtt_ms: 1, pause_ms: 2000, election_timeout_min_ms: 1000 });
   expect(paused.warnings.join()).toContain('A pause of 2000 ms triggers a failover');
 });
 
 test('accepts two members only with an external coordinator', async () => {
-  expect((await answerTo({ system: 'patroni', nodes: 2, rtt_ms: 1 })).failover_ms.p50).toBeGreaterThan(0);
-  expect(await refusalOf({ system: 'etcd', nodes: 2, rtt_ms: 1 })).toMatchObject({
+  expect((await resultOf({ system: 'patroni', nodes: 2, rtt_ms: 1 })).failover_ms.p50).toBeGreaterThan(0);
+  expect(await failureOf({ system: 'etcd', nodes: 2, rtt_ms: 1 })).toMatchObject({
     path: 'nodes',
     message: expect.stringContaining('not a majority'),
   });
 });
 
 test('Kafka consumer groups get session settings instead of election settings', async () => {
-  const { recommended, summary, warnings } = await answerTo({ system: 'kafka consumer group', rtt_ms: 20 });
+  const { recommended, summary, warnings } = await resultOf({ system: 'kafka consumer group', rtt_ms: 20 });
   expect(recommended.settings.map(({ name, value }) => [name, value])).toEqual([
     ['session.timeout.ms', 45_000],
     ['heartbeat.interval.ms', 3000],
@@ -79,7 +79,7 @@ test('Kafka consumer groups get session settings instead of election settings', 
 });
 
 test('uses the longest timeout when members have different settings', async () => {
-  const { recommended, warnings } = await answerTo({
+  const { recommended, warnings } = await resultOf({
     system: 'consul',
     rtt_ms: 1,
     node_timeouts_ms: [1000, 5000, 5000],
@@ -90,13 +90,13 @@ test('uses the longest timeout when members have different settings', async () =
 
 test('a lease as long as the timeout is not safe on clocks that drift', async () => {
   const tikv = { system: 'tikv', rtt_ms: 1 };
-  expect((await answerTo(tikv)).lease).toMatchObject({ safe: true, tolerated_drift_ppm: 52_631 });
-  expect((await answerTo({ ...tikv, clock_drift_ppm: 60_000 })).lease).toMatchObject({ safe: false });
+  expect((await resultOf(tikv)).lease).toMatchObject({ safe: true, tolerated_drift_ppm: 52_631 });
+  expect((await resultOf({ ...tikv, clock_drift_ppm: 60_000 })).lease).toMatchObject({ safe: false });
 });
 
 test('renders charts on request without changing the results', async () => {
-  const plain = await answerTo({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30 });
-  const withCharts = await answerTo({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30, charts: true });
+  const plain = await resultOf({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30 });
+  const withCharts = await resultOf({ system: 'etcd', rtt_ms: 1, rtt_p99_ms: 30, charts: true });
   expect(plain.charts).toBeUndefined();
   expect(withCharts.failover_ms).toEqual(plain.failover_ms);
   expect(withCharts.charts?.failover_svg).toMatch(/^<svg.*median.*<\/svg>\s*$/s);
@@ -133,11 +133,11 @@ test.each([
   ],
   ['an outage-level 99th percentile', { rtt_ms: 1, rtt_p99_ms: 500 }, 'input/invalid', 'rtt_p99_ms'],
 ])('rejects %s', async (_, input, code, path) => {
-  expect(await refusalOf(input)).toMatchObject({ code, path });
+  expect(await failureOf(input)).toMatchObject({ code, path });
 });
 
 test('an unknown system lists the known systems and suggests the closest name', async () => {
-  const { expected, nextStep } = await refusalOf({ system: 'mongdb', rtt_ms: 1 });
+  const { expected, nextStep } = await failureOf({ system: 'mongdb', rtt_ms: 1 });
   expect(expected).toMatch(/etcd.*mongodb.*patroni/);
   expect(nextStep).toContain('"mongodb"');
 });

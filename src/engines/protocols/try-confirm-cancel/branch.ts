@@ -25,7 +25,7 @@ import {
   type TransactionRef,
 } from './tcc-types.ts';
 
-export const UNTOUCHED: Stock = { free: OPENING_STOCK, reserved: 0, used: 0 };
+export const INITIAL_STOCK: Stock = { free: OPENING_STOCK, reserved: 0, used: 0 };
 
 export function startBranch(config: TccConfig, self: NodeIndex, durable: TccDurable | undefined): TccStep {
   const { stocks, rows, orders } = durable?.role === 'branch' ? durable : { stocks: [], rows: [], orders: [] };
@@ -112,11 +112,11 @@ function emptyRollback(state: BranchState, transaction: TransactionRef): TccStep
 }
 
 export function stockOf({ stocks }: BranchState, key: number): Stock {
-  return stocks[key] ?? UNTOUCHED;
+  return stocks[key] ?? INITIAL_STOCK;
 }
 
 function withStock(state: BranchState, key: number, stock: Stock): BranchState {
-  return { ...state, stocks: withItem(state.stocks, key, stock, UNTOUCHED) };
+  return { ...state, stocks: withItem(state.stocks, key, stock, INITIAL_STOCK) };
 }
 
 function withRow(

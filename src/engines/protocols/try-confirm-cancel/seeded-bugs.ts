@@ -2,7 +2,7 @@
 
 import { UNRELIABLE_NETWORK } from '../kit/search-presets.ts';
 import type { SeededBug } from '../kit/seeded-bug.ts';
-import { ALL_OR_NONE, EVERY_TRANSACTION_ENDS, OUTSIDE_CANCELLED } from './tcc-properties.ts';
+import { ALL_OR_NONE, EVERY_TRANSACTION_ENDS, SIDE_EFFECTS_CANCELLED } from './tcc-properties.ts';
 import type { TccConfig } from './tcc-types.ts';
 
 export const tryConfirmCancelBugs: readonly SeededBug<TccConfig>[] = [
@@ -10,7 +10,7 @@ export const tryConfirmCancelBugs: readonly SeededBug<TccConfig>[] = [
     name: 'tcc-fence-same-local-txn',
     statement:
       'The fence row is part of the local transaction of Try, so a Try that fails after an external side effect leaves no row, and Cancel treats it as an empty rollback.',
-    violates: OUTSIDE_CANCELLED,
+    violates: SIDE_EFFECTS_CANCELLED,
     source: 'apache/incubator-seata#6374, #4530',
     overrides: () => ({ fencesFirst: false }),
     search: {

@@ -20,7 +20,7 @@ import {
 } from './tcc-types.ts';
 
 export const ALL_OR_NONE = 'all branches confirm or all cancel';
-export const OUTSIDE_CANCELLED = 'side effects of a failed Try are cancelled';
+export const SIDE_EFFECTS_CANCELLED = 'side effects of a failed Try are cancelled';
 export const STOCK_ADDS_UP = 'stock adds up';
 export const EVERY_TRANSACTION_ENDS = 'every transaction ends';
 
@@ -47,7 +47,7 @@ const allOrNone = perTransaction(
 );
 
 const sideEffectsCancelled = perTransaction(
-  OUTSIDE_CANCELLED,
+  SIDE_EFFECTS_CANCELLED,
   'When a transaction is cancelled, no branch has an outstanding external order for it.',
   checkExternalOrders,
 );

@@ -6,7 +6,7 @@ import { createScriptedCluster } from '../scripted-cluster.ts';
 import { readSettings } from '../settings.ts';
 import { runRandomSchedule } from '../testdata/random-schedule.ts';
 import { runTranscript } from '../testdata/transcript.ts';
-import { ALL_OR_NONE, EVERY_TRANSACTION_ENDS, OUTSIDE_CANCELLED } from './tcc-properties.ts';
+import { ALL_OR_NONE, EVERY_TRANSACTION_ENDS, SIDE_EFFECTS_CANCELLED } from './tcc-properties.ts';
 import { tryConfirmCancel } from './try-confirm-cancel.ts';
 import { tryConfirmCancelDefinition } from './try-confirm-cancel-definition.ts';
 
@@ -212,7 +212,7 @@ describe('a Try that fails after placing its external order', () => {
     const cluster = clusterOf({ variant: 'tcc-fence-same-local-txn' });
     cluster.request(2, 1, 1, { kind: 'reserve', key: 0, value: 1 });
     cluster.settle();
-    expect(checkProperty(cluster, OUTSIDE_CANCELLED)).toBe(
+    expect(checkProperty(cluster, SIDE_EFFECTS_CANCELLED)).toBe(
       'T1.1 is cancelled, but n1 still has an external order for it',
     );
   });

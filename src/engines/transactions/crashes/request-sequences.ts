@@ -4,7 +4,7 @@
  */
 import { configFrom } from '../../protocols/config-from.ts';
 import { createScriptedCluster } from '../../protocols/scripted-cluster.ts';
-import { UNTOUCHED } from '../../protocols/try-confirm-cancel/branch.ts';
+import { INITIAL_STOCK } from '../../protocols/try-confirm-cancel/branch.ts';
 import { OPENING_STOCK, type Stock } from '../../protocols/try-confirm-cancel/tcc-types.ts';
 import { tryConfirmCancelDefinition } from '../../protocols/try-confirm-cancel/try-confirm-cancel-definition.ts';
 import { partlyFenced } from './unfenced-branch.ts';
@@ -36,7 +36,7 @@ export function runSequence(requests: readonly BranchRequest[], hasFence: boolea
   const transaction = { client: 1, number: 1, key: 0, failsAt: 0 };
   for (const kind of requests) cluster.inject(COORDINATOR, BRANCH, { kind, transaction });
   const branch = cluster.states[BRANCH];
-  const stock = (branch?.role === 'branch' && branch.stocks[0]) || UNTOUCHED;
+  const stock = (branch?.role === 'branch' && branch.stocks[0]) || INITIAL_STOCK;
   const used = requests.includes('confirm') ? 1 : 0;
   return {
     requests,

@@ -1,6 +1,6 @@
 /**
- * Calls a tool as tests do: `const { answerTo, refusalOf } = askTool<TimeoutReport>('tune_timeouts')`. The clock stands
- * still, since what an answer says must not depend on how fast it was computed.
+ * Calls a tool in process, for tests: `const { resultOf, failureOf } = toolCaller<TimeoutReport>('tune_timeouts')`.
+ * The clock is frozen, so that a result does not depend on the speed of the machine.
  */
 import type { Failure, Result } from '../../src/kernel/failure.ts';
 import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
@@ -10,30 +10,30 @@ import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts
 import type { CallOptions } from '../../src/runtime/runs/tool-executor.ts';
 import { registry } from '../index.ts';
 
-export interface AskedTool<Report> {
+export interface ToolCaller<Report> {
   readonly outcomeOf: (input: unknown, options?: CallOptions) => Promise<Result<ToolResult>>;
-  /** Throws the refusal. */
-  readonly answerTo: (input: unknown) => Promise<Report>;
-  /** Throws where the call was accepted. */
-  readonly refusalOf: (input: unknown) => Promise<Failure>;
+  /** Throws if the call fails. */
+  readonly resultOf: (input: unknown) => Promise<Report>;
+  /** Throws if the call succeeds. */
+  readonly failureOf: (input: unknown) => Promise<Failure>;
 }
 
-export function askTool<Report = ToolResult>(
+export function toolCaller<Report = ToolResult>(
   name: string,
   services: Partial<InProcessExecutorOptions> = {},
-): AskedTool<Report> {
+): ToolCaller<Report> {
   const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0, ...services });
-  const outcomeOf: AskedTool<Report>['outcomeOf'] = (input, options) => executor.call(name, input, options);
+  const outcomeOf: ToolCaller<Report>['outcomeOf'] = (input, options) => executor.call(name, input, options);
   return {
     outcomeOf,
-    answerTo: async (input) => {
+    resultOf: async (input) => {
       const outcome = await outcomeOf(input);
       if (!outcome.ok) throw new Error(renderOutcome(outcome));
       return outcome.value as Report;
     },
-    refusalOf: async (input) => {
+    failureOf: async (input) => {
       const outcome = await outcomeOf(input);
-      if (outcome.ok) throw new Error(`answered: ${String(outcome.value.summary)}`);
+      if (outcome.ok) throw new Error(`expected a failure, got: ${String(outcome.value.summary)}`);
       return outcome.failure;
     },
   };
