@@ -189,7 +189,7 @@ const IGNORED: Readonly<Record<string, readonly Case[]>> = {
 const PARTLY_IGNORED: Readonly<Record<string, readonly Case[]>> = {
   analyze_quorum: [
     [{ nodes, reads: 'a*b + c' }, { reads: 'a*b' }, 'nodes[2] had no effect: the node is in no read or write quorum'],
-    [{ node_count: 6 }, { system: 'cassandra' }, 'All nodes are taken as the replicas of one partition'],
+    [{ node_count: 6 }, { system: 'cassandra' }, 'All nodes are treated as replicas of one partition'],
   ],
   analyze_consistency: [
     [{ system: 'etcd' }, { replication: 'asynchronous' }, 'replication asynchronous overrides system'],
@@ -238,7 +238,7 @@ const PARTLY_IGNORED: Readonly<Record<string, readonly Case[]>> = {
     [
       { pattern: '2pc', participants: ['postgres', 'mysql'] },
       { participants: ['postgres', 'sqlite'] },
-      'It is assumed, not known, that sqlite can prepare',
+      'The plan assumes that sqlite can prepare',
     ],
   ],
 };
@@ -278,8 +278,8 @@ test('read_run names paging arguments without a part, and a page that is shorter
   const summaryOf = async (input: object) =>
     (await toolCaller('read_run', { runs }).resultOf({ run_id: id, ...input })).summary;
   expect(await summaryOf({ limit: 2, cursor: '1' })).toContain('cursor and limit had no effect');
-  expect(await summaryOf({ part: 'lines', limit: 50 })).toContain('shorter than limit');
-  expect(await summaryOf({ part: 'lines', limit: 2 })).toBe('2 of 100 items of lines; the run was made by tool.');
+  expect(await summaryOf({ part: 'lines', limit: 50 })).toContain('fewer items than limit');
+  expect(await summaryOf({ part: 'lines', limit: 2 })).toBe('2 of 100 items of lines; the run was created by tool.');
 });
 
 test('analyze_quorum accepts a number for nodes', async () => {
