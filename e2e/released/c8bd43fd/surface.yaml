@@ -1056,7 +1056,7 @@ answers:
     history: word holds violated unknown
     findings list:
       kind: string
-      blame: word program client context
+      blame: word program client surroundings
       text: string
       at_ms: integer
       operation?: string
