@@ -47,7 +47,7 @@ const CASES: readonly (readonly [tool: string, VerdictStatus, Basis, input: obje
     'holds',
     'proof',
     { membership_change: { from: ['a', 'b', 'c'], to: ['c', 'd', 'e'] } },
-    /joint quorums\. The verdict does not cover a change in one step\.$/,
+    /joint quorums\. The verdict does not cover a single-step change\.$/,
   ],
   [
     'analyze_quorum',
@@ -128,7 +128,7 @@ test('analyze_quorum is unknown when the budget ends before intersection is deci
   expect(report(1)).toMatchObject({
     verdict: 'unknown',
     summary: expect.stringMatching(
-      /^The computation ended before it decided quorum intersection.*: raise time_limit_ms/,
+      /^The computation stopped before deciding quorum intersection.*: raise time_limit_ms/,
     ),
   });
 });
