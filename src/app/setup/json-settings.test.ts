@@ -36,7 +36,7 @@ describe('a server is added in the style of the file', () => {
     expect(parse(added(text), [], { allowTrailingComma: true })).toMatchObject({ servers: { quorate: SERVER } });
   });
 
-  test('replaces an existing server with that name and leaves its surroundings unchanged', () => {
+  test('replaces an existing server with that name and leaves the rest unchanged', () => {
     const text = '{\n  "servers": {\n    "quorate": {"url": "x"}, // old\n    "b": {}\n  }\n}';
     expect(added(text)).toBe(
       '{\n  "servers": {\n    "quorate": {\n      "command": "node",\n      "args": [\n        "quorate.mjs"\n      ]\n    }, // old\n' +

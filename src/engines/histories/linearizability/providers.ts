@@ -50,7 +50,7 @@ export function findProviders(problem: IndexedOperations, lookAhead: LookAhead |
   return { requiresState, start, list: Int32Array.from(list) };
 }
 
-/** Of equivalent open operations only the last is tracked, because the searches linearize the others first. */
+/** Tracks only the last of several equivalent open operations, because the searches linearize the others first. */
 class InFlightOperations {
   private readonly problem: IndexedOperations;
   private readonly completing = new Set<number>();
