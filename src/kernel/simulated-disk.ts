@@ -1,0 +1,88 @@
+/** The disk of one simulated node. It survives crashes, and loses unsynced changes at a power failure. */
+import type { Prng } from './prng.ts';
+
+/** The value of `TMPDIR` in a simulated process. The directory exists on every disk and starts empty. */
+export const SIMULATED_TMPDIR = '/tmp/quorate-simulated';
+
+export interface SimulatedDisk {
+  /** The file system for a new process. */
+  mount(): FileSystem;
+  /**
+   * Ends the current mount: its later calls have no effect on the disk, and may throw `EIO`. With `powerLoss`, unsynced
+   * changes are lost, except for any that the generator chooses to keep.
+   */
+  crash(powerLoss?: Prng): void;
+  readonly usage: DiskUsage;
+}
+
+export interface DiskUsage {
+  /** The files that were created, written or renamed to. */
+  readonly written: ReadonlySet<string>;
+  /** The paths that a process tried to open for reading, or to stat. */
+  readonly read: ReadonlySet<string>;
+  /** Bytes read from files that an earlier mount wrote. */
+  readonly recoveredBytes: number;
+  readonly syncs: number;
+  /** The unsynced writes, truncations, renames and removals that power failures have discarded. */
+  readonly lostChanges: number;
+}
+
+/** POSIX file operations. Paths are absolute and normalized. Failures throw a `DiskError`. */
+export interface FileSystem {
+  /** Returns a descriptor, which is at least 3. A directory can be opened for reading, in order to sync it. */
+  open(path: string, flags: OpenFlags): number;
+  close(descriptor: number): void;
+  /** Returns the number of bytes read. Without `position`, reads at the descriptor's offset and advances it. */
+  read(descriptor: number, into: Uint8Array, position?: number): number;
+  /** Copies `bytes`. Without `position`, writes at the descriptor's offset and advances it. */
+  write(descriptor: number, bytes: Uint8Array, position?: number): void;
+  /** Returns the new offset. */
+  seek(descriptor: number, offset: number, whence: 'start' | 'current' | 'end'): number;
+  truncate(descriptor: number, size: number): void;
+  sync(descriptor: number): void;
+  stat(pathOrDescriptor: string | number): FileStatus;
+  rename(from: string, to: string): void;
+  unlink(path: string): void;
+  /** The parent must exist. */
+  makeDirectory(path: string): void;
+  removeDirectory(path: string): void;
+  /** The names in a directory, sorted. */
+  list(path: string): readonly string[];
+}
+
+export interface OpenFlags {
+  readonly read?: boolean;
+  readonly write?: boolean;
+  readonly append?: boolean;
+  readonly create?: boolean;
+  readonly exclusive?: boolean;
+  readonly truncate?: boolean;
+  /** `O_SYNC` or `O_DSYNC`. */
+  readonly sync?: boolean;
+}
+
+export interface FileStatus {
+  readonly isDirectory: boolean;
+  readonly size: number;
+}
+
+export type DiskErrorCode =
+  | 'EBADF'
+  | 'EEXIST'
+  | 'EINVAL'
+  | 'EIO'
+  | 'EISDIR'
+  | 'ENOENT'
+  | 'ENOSPC'
+  | 'ENOTDIR'
+  | 'ENOTEMPTY';
+
+export class DiskError extends Error {
+  override readonly name = 'DiskError';
+  readonly code: DiskErrorCode;
+
+  constructor(code: DiskErrorCode) {
+    super(code);
+    this.code = code;
+  }
+}

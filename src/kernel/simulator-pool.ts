@@ -1,0 +1,47 @@
+/** The threads that run deterministic simulations of one program, and the services available inside them. */
+import type { InvariantHooks, Sandbox } from './sandbox.ts';
+import type { SimulatedDisk } from './simulated-disk.ts';
+
+export interface SimulatorRequest {
+  /** The tool whose `simulate` function runs the jobs. */
+  readonly toolName: string;
+  readonly command: readonly string[];
+  /** The path of the user's invariant file. */
+  readonly invariants?: string | undefined;
+  /** Defaults to one per core. */
+  readonly threads?: number | undefined;
+}
+
+export interface SimulatorPool {
+  /** `JavaScript`, `TypeScript`, `Go` or `Python`. */
+  readonly language: string;
+  /** The limits of this language's simulation, as clauses for a result's `assumptions`. */
+  readonly assumptions: readonly string[];
+  /** The working directory of the simulated processes. */
+  readonly directory: string;
+  readonly threads: number;
+  /**
+   * Runs the tool's `simulate` function on a free thread; jobs and results are structured clones. Rejects with
+   * `NotSimulatable`, or with the job's own error.
+   *
+   * A job must be deterministic. If a step loops endlessly or exhausts the memory, the thread is replaced and the job is
+   * run again, and that step then calls `NodeHost.hung` instead of running.
+   */
+  run(job: unknown): Promise<unknown>;
+  /** Stops the threads, and rejects the unfinished jobs. */
+  close(): Promise<void>;
+}
+
+/** The context of a job. */
+export interface SimulatorContext {
+  readonly sandbox: Sandbox;
+  /**
+   * Creates a disk that shows the machine's files as read-only originals, except for the `hidden` files and the contents
+   * of `hidden` directories. Nothing is written to the machine.
+   */
+  readonly createDisk: (hidden: readonly string[]) => SimulatedDisk;
+  /** Evaluates the invariant file again, so that its variables are reset. Absent if there is no such file. */
+  readonly loadInvariants?: (() => InvariantHooks) | undefined;
+  /** Real time, for ending a job at its deadline. */
+  readonly nowMs: () => number;
+}
