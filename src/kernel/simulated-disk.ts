@@ -27,7 +27,10 @@ export interface DiskUsage {
   readonly lostChanges: number;
 }
 
-/** POSIX file operations. Paths are absolute and normalized. Failures throw a `DiskError`. */
+/**
+ * POSIX file operations. Paths are absolute and normalized. Failures throw a `DiskError`. Using a device other than
+ * `/dev/null`, or a file in `/proc` or `/sys`, throws `NotSimulatable`.
+ */
 export interface FileSystem {
   /** Returns a descriptor, which is at least 3. A directory can be opened for reading, in order to sync it. */
   open(path: string, flags: OpenFlags): number;
