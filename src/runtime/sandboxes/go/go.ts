@@ -1,0 +1,66 @@
+/** Simulates a Go program by building it for WebAssembly (`wasip1`) and running it under a virtual WASI host. */
+import { readFile } from 'node:fs/promises';
+import { relative } from 'node:path';
+import type { Sandbox } from '../../../kernel/sandbox.ts';
+import type { Build, Language } from '../language.ts';
+import { buildModule } from './build-module.ts';
+import { findTarget } from './find-target.ts';
+import { Machine, type Program } from './machine.ts';
+import { webAssembly } from './webassembly.ts';
+
+export interface GoBuild extends Build {
+  /** The path of the patched WebAssembly module. */
+  readonly modulePath: string;
+  readonly argv: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+/** An instance whose memory has grown beyond this size is not reused, so that the memory is freed. */
+const MAX_REUSED_BYTES = 64 * 2 ** 20;
+
+function createSandbox(program: Program): Sandbox {
+  const machines = new Map<number, Machine>();
+  return {
+    start(host) {
+      let machine = machines.get(host.index);
+      if (machine === undefined || machine.memory.bytes.length > MAX_REUSED_BYTES) {
+        machine = new Machine(program, host);
+        machines.set(host.index, machine);
+      } else {
+        machine.restart(host);
+      }
+      // A process runs only during its steps, so there is nothing to stop.
+      return { step: machine.step.bind(machine), stop: () => {} };
+    },
+    close: () => machines.clear(),
+  };
+}
+
+export const go: Language<GoBuild> = {
+  async prepare(launch) {
+    const target = await findTarget(launch);
+    if (target === undefined) return undefined;
+    const { modulePath, sourceDirectory } = await buildModule(target, launch);
+    return {
+      language: 'Go',
+      assumptions: [
+        `the Go source in ${relative(launch.directory, sourceDirectory) || '.'} behaves the same when built for WebAssembly (GOOS=wasip1)`,
+        ...target.assumptions,
+        'goroutines run one at a time and switch only at blocking calls, locks, atomic operations, select and clock reads, so data races are not found',
+      ],
+      modulePath,
+      argv: target.argv,
+      // On `wasip1`, Go takes the working directory from PWD.
+      environment: { ...launch.environment, PWD: launch.directory },
+    };
+  },
+
+  async load(build) {
+    const terminated = (text: string): Buffer => Buffer.from(`${text}\0`);
+    return createSandbox({
+      module: new webAssembly.Module(await readFile(build.modulePath)),
+      argv: build.argv.map(terminated),
+      environment: Object.entries(build.environment).map(([name, value]) => terminated(`${name}=${value}`)),
+    });
+  },
+};

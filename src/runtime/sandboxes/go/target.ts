@@ -1,0 +1,35 @@
+/** The description of a Go program's source and build settings. */
+import { realpathSync } from 'node:fs';
+import { isAbsolute, relative, sep } from 'node:path';
+import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import type { Launch } from '../language.ts';
+import type { GoInvocation } from './toolchain.ts';
+
+export interface Target extends GoInvocation {
+  /** One package, or the `.go` files of one. */
+  readonly packages: readonly string[];
+  readonly buildFlags: readonly string[];
+  readonly argv: readonly string[];
+  /** The user's executable, if the command names one. No source may be newer than it. */
+  readonly binary?: string;
+  readonly assumptions: readonly string[];
+}
+
+export function isInside(directory: string, path: string): boolean {
+  const route = relative(directory, path);
+  return route.split(sep)[0] !== '..' && !isAbsolute(route);
+}
+
+export function checkConfinement(launch: Launch, source: string): void {
+  if (launch.isConfined && !isInside(realpathSync(launch.directory), realpathSync(source))) {
+    throw new NotSimulatable('its Go source is outside the directory in which programs may run');
+  }
+}
+
+/** Reduces a value of `-ldflags` to its `-X` flags. Others, such as `-s`, would remove the function names or fail on `wasip1`. */
+export function linkerVariables(ldflags: string): string[] {
+  const words = ldflags.match(/'[^']*'|"[^"]*"|\S+/g) ?? [];
+  const isX = (word: string | undefined): boolean => word === '-X' || word === '--X';
+  const kept = words.filter((word, index) => isX(word) || isX(words[index - 1]) || /^['"]?--?X=/.test(word));
+  return kept.length === 0 ? [] : [`-ldflags=${kept.join(' ')}`];
+}
