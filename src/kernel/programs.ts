@@ -1,3 +1,5 @@
+import type { SimulatorPool, SimulatorRequest } from './simulator-pool.ts';
+
 /** Process management for the programs that the operator allows, and the clock that they run on. */
 export interface Programs {
   /** A monotonic clock. */
@@ -20,6 +22,11 @@ export interface Programs {
     temporaryFolder?: string,
     clockSpeed?: number,
   ): RunningProgram;
+  /**
+   * Prepares a command for deterministic simulation, under the same rules as `start`, except that its first word need not
+   * be executable and may be a directory. Rejects with `NotSimulatable`. The pool is closed at the end of the call.
+   */
+  openSimulator(request: SimulatorRequest): Promise<SimulatorPool>;
   /** Finds an unused port. */
   freePort(): Promise<number>;
   /** Creates an empty temporary directory, which is removed at the end of the call. */

@@ -10,6 +10,8 @@ export interface SimulatorRequest {
   readonly invariants?: string | undefined;
   /** Defaults to one per core. */
   readonly threads?: number | undefined;
+  /** Closes the pool. A tool's context supplies the signal of the call. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface SimulatorPool {
@@ -25,7 +27,8 @@ export interface SimulatorPool {
    * `NotSimulatable`, or with the job's own error.
    *
    * A job must be deterministic. If a step loops endlessly or exhausts the memory, the thread is replaced and the job is
-   * run again, and that step then calls `NodeHost.hung` instead of running.
+   * run again, and that step then calls `NodeHost.hung` instead of running. Each such step costs about 3 s, and a third
+   * one in the same job rejects it with `NotSimulatable`.
    */
   run(job: unknown): Promise<unknown>;
   /** Stops the threads, and rejects the unfinished jobs. */
@@ -42,6 +45,9 @@ export interface SimulatorContext {
   readonly createDisk: (hidden: readonly string[]) => SimulatedDisk;
   /** Evaluates the invariant file again, so that its variables are reset. Absent if there is no such file. */
   readonly loadInvariants?: (() => InvariantHooks) | undefined;
-  /** Real time, for ending a job at its deadline. */
+  /**
+   * Real time on the clock of `Programs.nowMs`, for ending a job at its deadline. In a repeated job, it stands still until
+   * the hung step is reached.
+   */
   readonly nowMs: () => number;
 }

@@ -1,8 +1,14 @@
 /**
- * Resolves a tool by name in a worker thread. The bundle loads each tool separately, since loading all tools takes
- * longer than most calls; see `scripts/build/precomputed-tools.ts`.
+ * Resolves a tool by name in a worker thread. Each tool is loaded separately, since loading all tools takes longer than
+ * most calls. The bundle replaces this module; see `scripts/build/precomputed-tools.ts`.
  */
-import { registry } from '../../../tools/index.ts';
+import { existsSync } from 'node:fs';
+import type { AnyTool } from '../../runtime/registry/tool-registry.ts';
 import type { FindTool } from '../../runtime/runs/tool-worker.ts';
 
-export const findTool: FindTool = (name) => registry.find(name);
+/** An unknown name falls back to the registry, which reports the error. */
+export const findTool: FindTool = async (name) => {
+  const url = new URL(`../../../tools/${name.replaceAll(/[^a-z]/g, '-')}/tool.ts`, import.meta.url);
+  const exported = existsSync(url) ? Object.values((await import(url.href)) as Record<string, AnyTool>) : [];
+  return exported.find((tool) => tool.name === name) ?? (await import('../../../tools/index.ts')).registry.find(name);
+};

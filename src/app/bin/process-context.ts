@@ -53,7 +53,7 @@ export function createProcessContext(program: string): CliContext {
       // A user with shell access can start any program anyway, so programs are not confined.
       const scope = { directory: process.cwd(), isConfined: false, path: process.env.PATH ?? '' };
       // The command started with the process, at time 0.
-      const programs = createPrograms(scope, 0);
+      const programs = createPrograms({ ...scope, simulator: { script: program } }, 0);
       return createInterruptibleExecutor(
         { script: program, runDirectory: runDirectory(state), fileRoots, workingDirectory: process.cwd(), timeLimitMs },
         createInProcessExecutor({ registry, runs, checkpoints, files, programs, nowMs, runParts, timeLimitMs }),

@@ -13,6 +13,7 @@ export function withFasterClock(programs: Programs, clockSpeed: number): Program
     nowMs: () => programs.nowMs() * clockSpeed,
     after: (delayMs, callback) => programs.after(delayMs / clockSpeed, callback),
     start: (command, listener, folder) => programs.start(command, listener, folder, clockSpeed),
+    openSimulator: (request) => programs.openSimulator(request),
     freePort: () => programs.freePort(),
     folder: (name) => programs.folder(name),
     relay: (port, isOpen, latencyMs) => programs.relay(port, isOpen, () => latencyMs() / clockSpeed),

@@ -20,6 +20,7 @@ async function startGroup() {
       callback();
       return () => {};
     },
+    openSimulator: () => Promise.reject(new Error('not simulated')),
     freePort: () => Promise.resolve(1),
     folder: () => '',
     start: () => {

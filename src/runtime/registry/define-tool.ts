@@ -10,6 +10,7 @@ import type { CheckpointStore, PartsRunner, TextFiles } from '../../kernel/call-
 import type { FailureCode } from '../../kernel/failure.ts';
 import type { IgnoredArgument, IsProvided } from '../../kernel/ignored-arguments.ts';
 import type { Programs } from '../../kernel/programs.ts';
+import type { SimulatorContext } from '../../kernel/simulator-pool.ts';
 import type { Seed } from '../../kernel/units.ts';
 import type { WithOptionalVerdict } from '../../kernel/verdict.ts';
 
@@ -151,6 +152,8 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
    * Computes one part for `context.inParts`. Input and output are JSON, and the result must not depend on the thread.
    */
   readonly part?: (part: unknown, context: PartContext) => unknown;
+  /** Runs one job of a pool from `context.programs.openSimulator`, in a simulator thread. */
+  readonly simulate?: (job: unknown, context: SimulatorContext) => unknown;
 }
 
 export interface ToolDefinition<Input extends z.ZodObject = z.ZodObject, Output extends z.ZodObject = z.ZodObject>

@@ -1,5 +1,5 @@
 /** Resolves a command to an executable, and reports problems before anything is started. */
-import { accessSync, constants, realpathSync, statSync } from 'node:fs';
+import { accessSync, constants, realpathSync, type Stats, statSync } from 'node:fs';
 import { delimiter, join, relative, resolve, sep } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
 
@@ -12,6 +12,16 @@ export interface ProgramScope {
   readonly path: string;
   /** The caller's timeout; absent on the command line. */
   readonly timeLimitMs?: number;
+  readonly simulator?: SimulatorSettings;
+}
+
+export interface SimulatorSettings {
+  /** URL of the module that simulator threads run. Required in a bundle. */
+  readonly script?: string;
+  /** By default, a request gets as many threads as it asks for. */
+  readonly threadsMax?: number | undefined;
+  /** Overrides the CPU time after which a step counts as hung. */
+  readonly stepCpuMaxMs?: number;
 }
 
 /** The server times out a call after 50 s. */
@@ -24,18 +34,55 @@ export function confinedTo(directory: string): ProgramScope {
 
 /** Returns the command with its executable resolved to a full path. */
 export function findProgram([name = '', ...args]: readonly string[], scope: ProgramScope): readonly string[] {
-  const withNul = [name, ...args].find((word) => word.includes('\0'));
+  const path = locate([name, ...args], scope, isFile);
+  if (!isExecutable(path)) failNotExecutable(name);
+  return [path, ...args];
+}
+
+/** Like `findProgram`, but for simulation: the first word need not be executable, and may be a directory. */
+export function findSource([name = '', ...args]: readonly string[], scope: ProgramScope): readonly string[] {
+  // A directory named `go` or `node` must not shadow the command.
+  const acceptsDirectory = name !== '' && (scope.isConfined || findCommand(name, scope) === undefined);
+  return [locate([name, ...args], scope, (path) => isFile(path) || (acceptsDirectory && isDirectory(path))), ...args];
+}
+
+/** Returns the full path of an invariant file. It is code, so it is confined like a program. */
+export function findInvariantFile(name: string, scope: ProgramScope): string {
+  const path = resolve(scope.directory, name);
+  if (isFile(path) && isAllowed(path, scope)) return path;
+  const details = { path: 'invariants', received: received(name) };
+  if (scope.isConfined) {
+    return fail('program/not_allowed', {
+      ...details,
+      message: 'the invariant file must exist in the directory that the operator allowed',
+      expected: 'a JavaScript or TypeScript file in that directory, e.g. "./invariants.ts"',
+      nextStep: 'Put the file next to the program.',
+    });
+  }
+  return fail('file/unreadable', {
+    ...details,
+    message: 'there is no such invariant file',
+    expected: 'a JavaScript or TypeScript file',
+    nextStep: 'Use a path relative to the current directory, e.g. ./invariants.ts',
+  });
+}
+
+function locate(command: readonly string[], scope: ProgramScope, isLocal: (path: string) => boolean): string {
+  const [name = ''] = command;
+  const withNul = command.find((word) => word.includes('\0'));
   if (withNul !== undefined) failOnNul(withNul);
   const localPath = resolve(scope.directory, name);
-  if (isFile(localPath)) {
-    if (scope.isConfined && !isInside(realpathSync(localPath), realpathSync(scope.directory))) failOutsideScope(name);
-    if (!isExecutable(localPath)) failNotExecutable(name);
-    return [localPath, ...args];
-  }
+  if (isLocal(localPath)) return isAllowed(localPath, scope) ? localPath : failOutsideScope(name);
   if (scope.isConfined) return failOutsideScope(name);
-  const folders = name.includes(sep) ? [] : scope.path.split(delimiter);
-  const found = findExecutable(folders, name);
-  return found === undefined ? failNotFound(name) : [found, ...args];
+  return findCommand(name, scope) ?? failNotFound(name);
+}
+
+function findCommand(name: string, scope: ProgramScope): string | undefined {
+  return findExecutable(name.includes(sep) ? [] : scope.path.split(delimiter), name);
+}
+
+function isAllowed(path: string, scope: ProgramScope): boolean {
+  return !scope.isConfined || isInside(realpathSync(path), realpathSync(scope.directory));
 }
 
 /** Returns the path of the first executable with this name in `folders`. */
@@ -45,11 +92,19 @@ export function findExecutable(folders: readonly string[], name: string): string
 }
 
 function isFile(path: string): boolean {
+  return statusOf(path)?.isFile() === true;
+}
+
+function isDirectory(path: string): boolean {
+  return statusOf(path)?.isDirectory() === true;
+}
+
+function statusOf(path: string): Stats | undefined {
   try {
-    return statSync(path).isFile();
+    return statSync(path);
   } catch {
     // Also covers ENOTDIR, ENAMETOOLONG and ELOOP.
-    return false;
+    return undefined;
   }
 }
 

@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { fail } from '../../kernel/failure.ts';
 import type { ProgramListener, Programs, Relay, RunningProgram } from '../../kernel/programs.ts';
+import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
 import { createConnectionOwners } from './connection-owners.ts';
 import { findProgram, type ProgramScope } from './find-program.ts';
 import { programEnvironment } from './program-environment.ts';
@@ -51,36 +52,44 @@ export const NO_PROGRAMS: Programs = {
   calledMs: 0,
   clockSpeed: 1,
   after: () => () => {},
-  start: ([name = '']) =>
-    fail('program/not_allowed', {
-      message: 'starting programs is not allowed on this server',
-      path: 'program',
-      received: JSON.stringify(name),
-      nextStep:
-        'The operator can allow it with quorate serve --run FOLDER, or you can run quorate test PROGRAM yourself.',
-    }),
+  start: failNotAllowed,
+  openSimulator: async ({ command }) => failNotAllowed(command),
   freePort,
   folder: () => '',
   relay: (port) => openRelay(port, () => false),
 };
 
+function failNotAllowed([name = '']: readonly string[]): never {
+  return fail('program/not_allowed', {
+    message: 'starting programs is not allowed on this server',
+    path: 'program',
+    received: JSON.stringify(name),
+    nextStep:
+      'The operator can allow it with quorate serve --run FOLDER, or you can run quorate test PROGRAM yourself.',
+  });
+}
+
 export interface StartedPrograms extends Programs {
-  /** Kills all running programs. */
+  /** Kills all running programs and simulators. */
   close(): void;
 }
 
 /** Pausing and killing programs needs `sh`, process groups and signals. */
 const WINDOWS_PROGRAMS: StartedPrograms = {
   ...NO_PROGRAMS,
-  start: () =>
-    fail('program/not_started', {
-      message: 'programs cannot be tested on native Windows, which has no process groups or SIGSTOP',
-      received: 'win32',
-      expected: 'Linux or macOS',
-      nextStep: 'Install WSL (wsl --install), and run quorate and your program inside it.',
-    }),
+  start: failOnWindows,
+  openSimulator: async () => failOnWindows(),
   close: () => {},
 };
+
+function failOnWindows(): never {
+  return fail('program/not_started', {
+    message: 'programs cannot be tested on native Windows, which has no process groups or SIGSTOP',
+    received: 'win32',
+    expected: 'Linux or macOS',
+    nextStep: 'Install WSL (wsl --install), and run quorate and your program inside it.',
+  });
+}
 
 export function createPrograms(
   scope: ProgramScope,
@@ -97,7 +106,8 @@ export function createPrograms(
   /** Programs by process group id. */
   const groups = new Map<number, RunningProgram>();
   const ownerOf = createConnectionOwners(() => new Set(groups.keys()));
-  let folder: string | undefined;
+  const folders = createFolders(watchdog);
+  const simulators = createSimulators(scope, () => folders.create('build'));
   return {
     nowMs: () => performance.now(),
     calledMs,
@@ -109,13 +119,8 @@ export function createPrograms(
       ports.add(port);
       return port;
     },
-    folder: (name) => {
-      if (folder === undefined) {
-        folder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
-        watchdog.notify('folder', folder);
-      }
-      return mkdtempSync(join(folder, `${name}-`));
-    },
+    folder: folders.create,
+    openSimulator: simulators.open,
     relay: async (toPort, isOpen, latencyMs) => {
       const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
       relays.add(relay);
@@ -143,8 +148,47 @@ export function createPrograms(
       timers.cancelAll();
       for (const program of running) program.kill();
       for (const relay of relays) relay.close();
+      simulators.closeAll();
       watchdog.close();
-      if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+      folders.removeAll();
+    },
+  };
+}
+
+function createFolders(watchdog: Watchdog): { readonly create: Programs['folder']; readonly removeAll: () => void } {
+  let root: string | undefined;
+  return {
+    create: (name) => {
+      if (root === undefined) {
+        root = mkdtempSync(join(tmpdir(), 'quorate-test-'));
+        watchdog.notify('folder', root);
+      }
+      return mkdtempSync(join(root, `${name}-`));
+    },
+    removeAll: () => {
+      if (root !== undefined) rmSync(root, { recursive: true, force: true, maxRetries: 5 });
+    },
+  };
+}
+
+function createSimulators(
+  scope: ProgramScope,
+  createScratchDirectory: () => string,
+): { readonly open: Programs['openSimulator']; readonly closeAll: () => void } {
+  const pools: SimulatorPool[] = [];
+  let isClosed = false;
+  return {
+    open: async (request) => {
+      const { openSimulator } = await import('./open-simulator.ts');
+      const pool = await openSimulator(request, scope, createScratchDirectory);
+      pools.push(pool);
+      if (isClosed || request.signal?.aborted === true) await pool.close();
+      else request.signal?.addEventListener('abort', () => void pool.close(), { once: true });
+      return pool;
+    },
+    closeAll: () => {
+      isClosed = true;
+      for (const pool of pools) void pool.close();
     },
   };
 }

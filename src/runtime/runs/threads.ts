@@ -1,6 +1,7 @@
 /** Starts a worker pool. Each thread runs the program's own entry file, which then acts as a worker. */
 import { fileURLToPath } from 'node:url';
 import { pool as createPool, type Pool } from 'workerpool';
+import { threadEntry } from './thread-entry.ts';
 import type { WorkerStart } from './worker-data.ts';
 
 /** Grace period for a canceled call; its thread is terminated after at most twice this time. */
@@ -13,9 +14,7 @@ export interface ThreadOptions extends WorkerStart {
 }
 
 export function startThreads({ threads, waitingMax, heapMaxMb, ...start }: ThreadOptions): Pool {
-  const url = new URL(start.script);
-  const entry = url.pathname.endsWith('.ts') ? new URL('./typescript-worker.mjs', import.meta.url) : url;
-  return createPool(fileURLToPath(entry), {
+  return createPool(fileURLToPath(threadEntry(start.script)), {
     workerType: 'thread',
     maxWorkers: threads,
     maxQueueSize: waitingMax,

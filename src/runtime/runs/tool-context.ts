@@ -66,7 +66,7 @@ export function createToolContext(
     runs,
     checkpoints,
     files,
-    programs,
+    programs: { ...programs, openSimulator: (request) => programs.openSimulator({ signal, ...request }) },
     elapsedMs: () => nowMs() - startMs,
     inParts: (parts, onDone = () => {}, sharing = 'freely') =>
       runParts({ tool, parts, onDone, sharing, budget, budgetOf, remainingMs, signal }),

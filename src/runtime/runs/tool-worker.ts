@@ -14,6 +14,7 @@ import { invariant } from '../../kernel/invariant.ts';
 import { callTool } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
+import { currentThreadPath } from '../thread-time.ts';
 import { createFileCheckpointStore } from './checkpoint-store.ts';
 import { confinedTo } from './find-program.ts';
 import { createInputRecorder, type InputFile } from './input-files.ts';
@@ -21,7 +22,6 @@ import { createThreadedParts } from './parts.ts';
 import { createPrograms } from './programs.ts';
 import { createFileRunStore } from './run-store.ts';
 import { createTextFiles } from './text-files.ts';
-import { currentThreadPath } from './thread-time.ts';
 import { createToolContext } from './tool-context.ts';
 import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
@@ -114,7 +114,7 @@ export function startToolWorker(findTool: FindTool): void {
     const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
     const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
     const scope = start.programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder));
-    const programs = scope && createPrograms(scope);
+    const programs = scope && createPrograms({ ...scope, simulator: { script, threadsMax: threadsPerCall } });
     const recorder = request.wantsInputs
       ? createInputRecorder({ files, programsDirectory: scope?.directory })
       : undefined;

@@ -19,11 +19,11 @@ import { attempt, fail, type Result } from '../../kernel/failure.ts';
 import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import { INPUT_DEPTH_MAX } from '../registry/check-input.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
+import { threadCpuMs } from '../thread-time.ts';
 import { cancelledCall, crashedCall, longWaitCall, queueFullCall, timedOutCall } from './call-failures.ts';
 import { createLanes, type Lanes, type Ticket } from './lanes.ts';
 import { runDirectory } from './state-directory.ts';
 import { runOnThread, type ThreadCall } from './thread-call.ts';
-import { threadCpuMs } from './thread-time.ts';
 import { startThreads } from './threads.ts';
 import type { CallOptions, ToolExecutor } from './tool-executor.ts';
 

@@ -5,7 +5,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { createPrng, type Prng } from '../../kernel/prng.ts';
 import { NotSimulatable } from '../../kernel/sandbox.ts';
 import { type FileSystem, type OpenFlags, SIMULATED_TMPDIR } from '../../kernel/simulated-disk.ts';
-import type { Seed } from '../../kernel/units.ts';
 import { createDisk } from './disk.ts';
 import { DISK_BYTES_MAX } from './disk-volume.ts';
 
@@ -117,8 +116,8 @@ describe.runIf(process.platform === 'linux')('compared with the real file system
   it('gives the same results and errors for random operations, and leaves the originals unchanged', () => {
     const shared = createOriginals();
     for (let seed = 0; seed < 60; seed++) {
-      const simulated = runRandomOperations(createDisk([]).mount(), shared, createPrng(seed as Seed));
-      expect(simulated, `seed ${seed}`).toEqual(runRandomOperations(real, createOriginals(), createPrng(seed as Seed)));
+      const simulated = runRandomOperations(createDisk([]).mount(), shared, createPrng(seed));
+      expect(simulated, `seed ${seed}`).toEqual(runRandomOperations(real, createOriginals(), createPrng(seed)));
     }
     expect(fs.readdirSync(shared, { recursive: true }).sort()).toEqual(['a', 'b', 'b/a']);
     expect(fs.readFileSync(join(shared, 'a'), 'utf8')).toBe('original');
@@ -184,7 +183,7 @@ describe('a power loss', () => {
     for (let seed = 0; seed < 500; seed++) {
       const disk = createDisk([]);
       run(disk.mount());
-      disk.crash(createPrng(seed as Seed));
+      disk.crash(createPrng(seed));
       const files = disk.mount();
       const outcome = paths.map((path) => readText(files, path)).join();
       counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
@@ -262,7 +261,7 @@ describe('a power loss', () => {
     append(files, LOG, 'b');
     disk.crash();
     disk.mount();
-    disk.crash(createPrng(0 as Seed));
+    disk.crash(createPrng(0));
     expect([readText(disk.mount(), LOG), disk.usage.lostChanges, disk.usage.syncs]).toEqual(['a', 1, 1]);
   });
 });

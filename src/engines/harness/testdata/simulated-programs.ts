@@ -2,6 +2,7 @@
 import { EventQueue } from '../../../kernel/event-queue.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../../kernel/programs.ts';
+import { NotSimulatable } from '../../../kernel/sandbox.ts';
 
 interface NodeEnvironment {
   readonly id: string;
@@ -43,6 +44,10 @@ export class SimulatedPrograms implements Programs {
     return () => {
       isCanceled = true;
     };
+  }
+
+  openSimulator(): Promise<never> {
+    return Promise.reject(new NotSimulatable('it is a test double'));
   }
 
   freePort(): never {

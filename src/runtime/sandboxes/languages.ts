@@ -1,0 +1,56 @@
+/** The simulated languages. Each is loaded on demand, and a simulator thread loads only its own. */
+import { closeSync, openSync, readSync } from 'node:fs';
+import { basename } from 'node:path';
+import { invariant } from '../../kernel/invariant.ts';
+import { NotSimulatable } from '../../kernel/sandbox.ts';
+import type { Build, Language, Launch } from './language.ts';
+
+/** In the order in which they are asked. */
+const LANGUAGES: Readonly<Record<string, () => Promise<Language>>> = {};
+
+const SIMULATED = 'JavaScript, TypeScript, Go and Python';
+
+export interface PreparedProgram {
+  /** The key for `loadLanguage`. */
+  readonly languageId: string;
+  readonly build: Build;
+}
+
+export function loadLanguage(id: string): Promise<Language> {
+  const load = LANGUAGES[id];
+  invariant(load !== undefined, `${id} is a simulated language`);
+  return load();
+}
+
+/** Throws `NotSimulatable` if no language accepts the command. */
+export async function prepareProgram(launch: Launch): Promise<PreparedProgram> {
+  for (const [languageId, load] of Object.entries(LANGUAGES)) {
+    const build = await (await load()).prepare(launch);
+    if (build !== undefined) return { languageId, build };
+  }
+  const [file = ''] = launch.command;
+  throw new NotSimulatable(
+    isShell(file)
+      ? `${basename(file)} is a shell wrapper; pass the command that it runs instead (${SIMULATED} are simulated)`
+      : `${basename(file)} is not source code in a simulated language (${SIMULATED})`,
+  );
+}
+
+const SHELL_NAME = /^(?:ba|da|k|z)?sh$|\.(?:ba)?sh$/;
+const SHELL_SHEBANG = /^#!.*[/ ](?:ba|da|k|z)?sh\b/;
+const SHEBANG_BYTES_MAX = 128;
+
+function isShell(file: string): boolean {
+  if (SHELL_NAME.test(basename(file))) return true;
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(file, 'r');
+    const head = Buffer.alloc(SHEBANG_BYTES_MAX);
+    return SHELL_SHEBANG.test(head.toString('latin1', 0, readSync(descriptor, head)));
+  } catch {
+    // A directory, or a file without read permission.
+    return false;
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}

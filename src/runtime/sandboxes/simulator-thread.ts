@@ -1,0 +1,84 @@
+/** The body of a simulator thread: loads the program once, and runs one job at a time. */
+import { getHeapStatistics } from 'node:v8';
+import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
+import { invariant } from '../../kernel/invariant.ts';
+import type { InvariantHooks, Sandbox } from '../../kernel/sandbox.ts';
+import type { SimulatorContext } from '../../kernel/simulator-pool.ts';
+import { currentThreadPath } from '../thread-time.ts';
+import { createDisk } from './disk.ts';
+import { loadLanguage } from './languages.ts';
+import {
+  encodeError,
+  type JobRequest,
+  type PoolMessage,
+  processClockMs,
+  type SimulatorStart,
+  type ThreadMessage,
+} from './thread-messages.ts';
+import { WatchedJob } from './watched-job.ts';
+
+type Simulate = (job: unknown, context: SimulatorContext) => unknown;
+
+interface SimulatingTool {
+  readonly simulate?: Simulate;
+}
+
+type FindTool = (name: string) => SimulatingTool | Promise<SimulatingTool>;
+
+interface Loaded {
+  readonly simulate: Simulate;
+  readonly sandbox: Sandbox;
+  readonly loadInvariants: (() => InvariantHooks) | undefined;
+}
+
+/** Call it from the thread's entry point if `workerData.isSimulator` is set; it returns immediately. */
+export function startSimulatorThread(findTool: FindTool): void {
+  const start = workerData as SimulatorStart;
+  const port = parentPort as MessagePort;
+  const reply = (message: ThreadMessage): void => port.postMessage(message);
+  // The pool never reads this stream, so its output would accumulate.
+  process.stdout.write = (): boolean => true;
+  reply({ thread: currentThreadPath() });
+  let loading: Promise<Loaded> | undefined;
+  const run = async (request: JobRequest): Promise<void> => {
+    try {
+      loading ??= load(start, findTool);
+      const result = await runJob(start, await loading, request);
+      reply({ result, heapBytes: getHeapStatistics().used_heap_size });
+    } catch (error) {
+      reply({ error: encodeError(error) });
+    }
+  };
+  const close = async (): Promise<void> => {
+    (await loading?.catch(() => undefined))?.sandbox.close();
+    process.exit();
+  };
+  port.on('message', (message: PoolMessage) => void (message === 'close' ? close() : run(message)));
+}
+
+async function load({ toolName, languageId, build }: SimulatorStart, findTool: FindTool): Promise<Loaded> {
+  const [{ simulate }, language] = await Promise.all([findTool(toolName), loadLanguage(languageId)]);
+  invariant(simulate !== undefined, `${toolName} defines a simulate function`);
+  const loadInvariants = undefined;
+  return { simulate, loadInvariants, sandbox: await language.load(build) };
+}
+
+function runJob({ activity, originMs }: SimulatorStart, loaded: Loaded, request: JobRequest): Promise<unknown> {
+  const watched = new WatchedJob(activity, request);
+  const context: SimulatorContext = {
+    sandbox: watched.sandbox(loaded.sandbox),
+    createDisk,
+    loadInvariants: loaded.loadInvariants && watched.invariants(loaded.loadInvariants),
+    nowMs: watched.clock(() => processClockMs() - originMs),
+  };
+  // A sandbox drains the microtask queue within a step, which is impossible inside a microtask.
+  return new Promise((resolve, reject) => {
+    setImmediate(() => {
+      try {
+        resolve(loaded.simulate(request.job, context));
+      } catch (error) {
+        reject(error);
+      }
+    });
+  });
+}
