@@ -1,5 +1,5 @@
 /**
- * Generates the git-ignored `*.generated.ts` modules from Markdown, YAML and the browser script.
+ * Generates the git-ignored `*.generated.ts` modules from Markdown, YAML, Python and the browser script.
  * `scripts/with-codegen.ts` calls this before a script runs, and `run-folder.ts` before the tests.
  *
  * The first line of each module contains a hash of its sources, so that it is regenerated only when they change.
@@ -60,6 +60,11 @@ function modules(): GeneratedModule[] {
       // The output of esbuild depends on its version.
       sources: [...filesIn('src/render/diagrams', '.ts'), ...filesIn('src/kernel', '.ts'), 'package-lock.json'],
       make: async () => (await import('./page-script.ts')).generatePageScript(ROOT),
+    },
+    {
+      path: 'src/runtime/sandboxes/python/bootstrap.generated.ts',
+      sources: filesIn('src/runtime/sandboxes/python/bootstrap', '.py'),
+      make: async (paths) => (await import('./python-bootstrap.ts')).generatePythonBootstrap(paths, read),
     },
   ];
 }

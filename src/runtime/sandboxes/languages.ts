@@ -6,7 +6,9 @@ import { NotSimulatable } from '../../kernel/sandbox.ts';
 import type { Build, Language, Launch } from './language.ts';
 
 /** In the order in which they are asked. */
-const LANGUAGES: Readonly<Record<string, () => Promise<Language>>> = {};
+const LANGUAGES: Readonly<Record<string, () => Promise<Language>>> = {
+  python: async () => (await import('./python/python.ts')).python,
+};
 
 const SIMULATED = 'JavaScript, TypeScript, Go and Python';
 

@@ -1,0 +1,86 @@
+"""Refuses whatever would reach outside the simulation. This prevents accidents and is not a security boundary."""
+import _posixsubprocess
+import _signal
+import fcntl
+import os
+import sys
+from importlib.machinery import ExtensionFileLoader
+
+from . import channel
+from .patching import is_standard, patch_module
+
+# The replaced functions raise no audit events, so each of these events comes from a real operation.
+REFUSED_EVENTS = {
+    "ctypes.dlopen": "ctypes",
+    "ctypes.dlsym": "ctypes",
+    "mmap.__new__": "mmap",
+    "os.fork": "child processes (os.fork or multiprocessing)",
+    "os.spawn": "child processes (os.spawn)",
+    "socket.__new__": "network sockets",
+    "sqlite3.connect": "sqlite3",
+    "subprocess.Popen": "child processes (subprocess)",
+    "syslog.syslog": "syslog",
+    **{f"socket.{name}": f"socket.{name}" for name in ("getaddrinfo", "gethostbyaddr", "gethostbyname", "getnameinfo")},
+    **{
+        f"os.{name}": f"os.{name}"
+        for name in (
+            *("chflags", "chmod", "chown", "exec", "forkpty", "kill", "killpg", "link", "mkdir", "posix_spawn", "remove"),
+            *("removexattr", "rename", "rmdir", "setxattr", "symlink", "system", "truncate", "utime"),
+        )
+    },
+}
+REFUSED_OS_FUNCTIONS = (
+    *("eventfd", "fchdir", "fstatvfs", "lockf", "memfd_create", "mkfifo", "mknod", "openpty", "posix_fadvise"),
+    *("posix_fallocate", "preadv", "pwritev", "readinto", "readv", "splice", "sync", "timerfd_create"),
+)
+REFUSED_SIGNAL_FUNCTIONS = ("alarm", "pause", "pthread_kill", "raise_signal", "setitimer", "sigtimedwait", "sigwait")
+REFUSED_STANDARD_EXTENSIONS = ("_dbm", "_gdbm", "_interpreters", "_posixshmem", "_tkinter", "_xxsubinterpreters")
+# Native packages that only encode, decode or validate data.
+ALLOWED_EXTENSIONS = ("msgpack", "msgspec", "orjson", "pydantic_core", "rapidjson", "simplejson", "ujson", "yaml")
+
+create_extension = ExtensionFileLoader.create_module
+signal_handlers = {}
+
+
+def audit(event, arguments):
+    if event in REFUSED_EVENTS:
+        channel.refuse(REFUSED_EVENTS[event])
+    elif event == "open" and arguments[2] & (os.O_WRONLY | os.O_RDWR | os.O_CREAT):
+        channel.refuse(f"a native function to write {arguments[0]}")
+
+
+def create_allowed_extension(loader, spec):
+    if spec.name == "_multiprocessing" or spec.name in REFUSED_STANDARD_EXTENSIONS:
+        channel.refuse(f"the module {spec.name.lstrip('_')}")
+    if not is_standard(spec.origin) and spec.name.partition(".")[0] not in ALLOWED_EXTENSIONS:
+        channel.refuse(f"the native extension {spec.name}")
+    return create_extension(loader, spec)
+
+
+def set_signal_handler(number, handler):
+    """Only records the handler: a simulated process receives no signals, and the watchdog needs the real ones."""
+    previous = signal_handlers.get(number, _signal.SIG_DFL)
+    signal_handlers[number] = handler
+    return previous
+
+
+def install():
+    ExtensionFileLoader.create_module = create_allowed_extension
+    for module, prefix, names in ((os, "os", REFUSED_OS_FUNCTIONS), (_signal, "signal", REFUSED_SIGNAL_FUNCTIONS)):
+        patch_module(module, **{name: channel.refusing(f"{prefix}.{name}") for name in names if hasattr(module, name)})
+    patch_module(fcntl, ioctl=channel.refusing("fcntl.ioctl"))
+    patch_module(_posixsubprocess, fork_exec=channel.refusing("child processes (multiprocessing)"))
+    patch_module(
+        _signal,
+        getsignal=lambda number: signal_handlers.get(number, _signal.SIG_DFL),
+        set_wakeup_fd=lambda *args, **kwargs: -1,
+        siginterrupt=lambda number, flag: None,
+        signal=set_signal_handler,
+    )
+    # `signal` copies the functions of `_signal` when it is imported.
+    sys.modules.pop("signal", None)
+
+
+def enforce():
+    """Called after the fork, since an audit hook cannot be removed."""
+    sys.addaudithook(audit)
