@@ -53,5 +53,5 @@ export async function findTarget(launch: Launch): Promise<Target | undefined> {
     const packages = files.map((file) => resolve(launch.directory, file));
     return { ...DEFAULTS, directory: dirname(program), packages, argv: [program, ...rest] };
   }
-  return isGoBinary(program) ? await findBinaryTarget(launch, program) : undefined;
+  return isGoBinary(program) ? findBinaryTarget(launch, program) : undefined;
 }

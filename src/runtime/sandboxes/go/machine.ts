@@ -1,7 +1,6 @@
 /** A WebAssembly instance of a patched Go program, with the WASI host that runs one simulated process after another in it. */
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import { type NodeHost, NotSimulatable, VIRTUAL_EPOCH_MS } from '../../../kernel/sandbox.ts';
-import type { Seed } from '../../../kernel/units.ts';
 import { LinearMemory } from './linear-memory.ts';
 import { REFUSED_FEATURES } from './patch-module.ts';
 import { Preemption } from './preemption.ts';
@@ -74,7 +73,7 @@ class Process {
 
   constructor(host: NodeHost) {
     this.host = host;
-    this.prng = createPrng(host.seed as Seed);
+    this.prng = createPrng(host.seed);
     this.preemption = new Preemption(this.prng);
     this.files = new FileTable(host.files);
     this.stdout = new LineSplitter((line) => host.send(line));

@@ -1,0 +1,3 @@
+module quorate/bench/raft
+
+go 1.21
