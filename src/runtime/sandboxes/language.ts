@@ -19,6 +19,11 @@ export interface Build {
   readonly language: string;
   /** See `SimulatorPool.assumptions`. */
   readonly assumptions: readonly string[];
+  /**
+   * Set if a real process could keep working during a step that never ends. Such a step is then not a hang of the node:
+   * it throws `NotSimulatable` with this clause.
+   */
+  readonly endlessStepClause?: string;
 }
 
 export interface Language<LanguageBuild extends Build = Build> {

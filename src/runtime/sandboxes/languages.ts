@@ -8,6 +8,7 @@ import type { Build, Language, Launch } from './language.ts';
 /** In the order in which they are asked. */
 const LANGUAGES: Readonly<Record<string, () => Promise<Language>>> = {
   python: async () => (await import('./python/python.ts')).python,
+  go: async () => (await import('./go/go.ts')).go,
 };
 
 const SIMULATED = 'JavaScript, TypeScript, Go and Python';

@@ -92,7 +92,7 @@ function checkUpToDate(binary: string, packages: readonly Package[], launch: Lau
 }
 
 export async function buildModule(target: Target, launch: Launch): Promise<BuiltModule> {
-  checkConfinement(launch, existsSync(target.directory) ? target.directory : '/');
+  checkConfinement(launch, target.directory);
   const wasmTarget = { ...target, variables: { ...target.variables, ...WASIP1 } };
   // With `-e`, errors that only `wasip1` has are left to the build, whose message names the platform.
   const [native, wasm] = await Promise.all([
@@ -121,9 +121,8 @@ export async function buildModule(target: Target, launch: Launch): Promise<Built
     `-o=${modulePath}`,
     `-overlay=${overlayPath}`,
     '-buildvcs=false',
-    // These override GOFLAGS.
+    // GOFLAGS may enable the race detector, which `wasip1` lacks.
     '-race=false',
-    '-ldflags=',
     ...UNINLINED_PACKAGES.map((name) => `-gcflags=${name}=-l`),
     ...target.buildFlags,
   ];

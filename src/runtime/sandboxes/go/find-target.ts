@@ -1,5 +1,5 @@
 /** Recognizes the commands that run a Go program. */
-import { readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
@@ -30,6 +30,7 @@ function parseGoRun(launch: Launch, go: string, words: string[]): Target {
     else if (name === 'tags' || name === 'mod') buildFlags.push(`-${name}=${value}`);
     else if (!IGNORED_FLAGS.has(name)) throw new NotSimulatable(`go run is given the flag -${name}`);
   }
+  if (!existsSync(directory)) throw new NotSimulatable('the directory of go run -C does not exist');
   const [packages, args] = splitPackages(words);
   const [first] = packages;
   if (first === undefined) throw new NotSimulatable('go run is given no package');

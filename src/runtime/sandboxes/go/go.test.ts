@@ -26,10 +26,7 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
     sandbox = await go.load(structuredClone(build));
   }, BUILD_TIMEOUT_MS);
 
-  afterAll(() => {
-    sandbox.close();
-    rmSync(root, { recursive: true });
-  });
+  afterAll(() => rmSync(root, { recursive: true }));
 
   function start({ seed = 1, index = 0, disk = createDisk([]), within = sandbox } = {}) {
     const [stdout, stderr]: [string[], string[]] = [[], []];

@@ -44,10 +44,12 @@ export const go: Language<GoBuild> = {
     return {
       language: 'Go',
       assumptions: [
-        `the Go source in ${relative(launch.directory, sourceDirectory) || '.'} behaves the same when built for WebAssembly (GOOS=wasip1)`,
+        `the Go source in ${relative(launch.directory, sourceDirectory) || 'the working directory'} behaves the same when built for WebAssembly (GOOS=wasip1)`,
         ...target.assumptions,
         'goroutines run one at a time and switch only at blocking calls, locks, atomic operations, select and clock reads, so data races are not found',
       ],
+      endlessStepClause:
+        'a goroutine loops without blocking, locking or using select or sync/atomic, where WebAssembly cannot preempt it',
       modulePath,
       argv: target.argv,
       // On `wasip1`, Go takes the working directory from PWD.
