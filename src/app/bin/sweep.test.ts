@@ -62,7 +62,7 @@ test('a program is tested with one seed per job, and retested after one of its m
   writeFiles(folder, { 'reply.cjs': 'module.exports = () => "wrong";' });
   const { code, out, err } = await sweep(folder, ...args).ended;
   expect([code, JSON.parse(out).verdicts]).toEqual([1, { violated: 3 }]);
-  expect(err).toContain('cannot be verified');
+  expect(err).toContain('a source file in "." has changed');
 });
 
 test('the verdict holds even if the program appends to a file named on its command line', async () => {

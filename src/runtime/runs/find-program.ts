@@ -81,7 +81,8 @@ function findCommand(name: string, scope: ProgramScope): string | undefined {
   return findExecutable(name.includes(sep) ? [] : scope.path.split(delimiter), name);
 }
 
-function isAllowed(path: string, scope: ProgramScope): boolean {
+/** `path` must exist. */
+export function isAllowed(path: string, scope: Pick<ProgramScope, 'directory' | 'isConfined'>): boolean {
   return !scope.isConfined || isInside(realpathSync(path), realpathSync(scope.directory));
 }
 
@@ -91,11 +92,11 @@ export function findExecutable(folders: readonly string[], name: string): string
   return files.find((file) => isFile(file) && isExecutable(file));
 }
 
-function isFile(path: string): boolean {
+export function isFile(path: string): boolean {
   return statusOf(path)?.isFile() === true;
 }
 
-function isDirectory(path: string): boolean {
+export function isDirectory(path: string): boolean {
   return statusOf(path)?.isDirectory() === true;
 }
 

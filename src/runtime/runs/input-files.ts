@@ -3,17 +3,23 @@
  *
  * The recorder wraps the services through which a tool reaches the file system, so it does not depend on argument
  * names. Failed lookups are recorded too: a `.cfg` file that appears later changes the result just as an edit does.
- * Files that a started program opens cannot be observed; only files on its command line are recorded.
+ * Files that a started program opens cannot be observed; the files on its command line and the source files of
+ * its project are recorded instead.
  */
 import { createHash } from 'node:crypto';
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { closeSync, openSync, readSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import type { TextFiles } from '../../kernel/call-services.ts';
 import { attempt } from '../../kernel/failure.ts';
 import type { Programs } from '../../kernel/programs.ts';
+import { isAllowed, isDirectory, isFile, type ProgramScope } from './find-program.ts';
+import { findProjectRoot, isSourceName, listSources } from './source-tree.ts';
 
-/** `file` was read and `folder` was listed by the tool; `program` and `argument` come from a started command. */
-export const INPUT_KINDS = ['file', 'folder', 'program', 'argument'] as const;
+/**
+ * `file` was read and `folder` was listed by the tool. `program` and `argument` come from a started or simulated command,
+ * and `sources` is the directory of its project. An invariant file counts as a program.
+ */
+export const INPUT_KINDS = ['file', 'folder', 'program', 'argument', 'sources'] as const;
 
 export interface InputFile {
   readonly kind: (typeof INPUT_KINDS)[number];
@@ -34,6 +40,8 @@ export interface InputSources {
   readonly files: TextFiles;
   /** Working directory of started programs; undefined if none may be started. */
   readonly programsDirectory?: string | undefined;
+  /** Whether to ignore files outside `programsDirectory`, whose digests a remote caller must not learn. */
+  readonly isConfined?: boolean | undefined;
 }
 
 export interface InputRecorder {
@@ -49,6 +57,17 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
     const key = `${kind} ${path}`;
     if (!recorded.has(key)) recorded.set(key, { kind, path, digest: currentDigest({ kind, path }, sources) });
   };
+  const commands = new Set<string>();
+  const recordCommand = (command: readonly string[]): void => {
+    const key = JSON.stringify(command);
+    if (commands.has(key)) return;
+    commands.add(key);
+    for (const [index, word] of command.entries()) {
+      record(index === 0 ? 'program' : 'argument', word);
+      const root = projectOf(word, index === 0, sources.programsDirectory);
+      if (root !== undefined) record('sources', root);
+    }
+  };
   return {
     files: {
       list: (path) => {
@@ -63,23 +82,39 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
     watch: (programs) => ({
       ...programs,
       start: (command, ...rest) => {
-        for (const [index, word] of command.entries()) record(index === 0 ? 'program' : 'argument', word);
+        recordCommand(command);
         return programs.start(command, ...rest);
+      },
+      openSimulator: (request) => {
+        recordCommand(request.command);
+        if (request.invariants !== undefined) recordCommand([request.invariants]);
+        return programs.openSimulator(request);
       },
     }),
     inputs: () =>
       [...recorded.values()]
-        .filter(({ kind, digest }) => kind !== 'argument' || digest !== NO_FILE)
+        .filter(({ kind, digest }) => (kind !== 'argument' && kind !== 'sources') || digest !== NO_FILE)
         .map((input) => (currentDigest(input, sources) === input.digest ? input : { ...input, digest: CHANGED })),
   };
 }
 
+/** The project of a word that names a local program, source file or directory. */
+function projectOf(word: string, isProgram: boolean, base: string | undefined): string | undefined {
+  if (base === undefined || word === '') return undefined;
+  const path = resolve(base, word);
+  if (isDirectory(path)) return findProjectRoot(path, base);
+  return isFile(path) && (isProgram || isSourceName(word)) ? findProjectRoot(dirname(path), base) : undefined;
+}
+
 export function currentDigest(
   { kind, path }: Pick<InputFile, 'kind' | 'path'>,
-  { files, programsDirectory }: InputSources,
+  { files, programsDirectory: directory, isConfined = false }: InputSources,
 ): string {
-  if (kind === 'program' || kind === 'argument')
-    return programsDirectory === undefined ? NOT_ALLOWED : digestOfBytes(resolve(programsDirectory, path));
+  if (kind !== 'file' && kind !== 'folder') {
+    if (directory === undefined) return NOT_ALLOWED;
+    const digestOf = kind === 'sources' ? digestOfSources : digestOfBytes;
+    return digestOf(resolve(directory, path), { directory, isConfined });
+  }
   const digest = attempt(() =>
     kind === 'folder' ? sha256([JSON.stringify(files.list(path))]) : files.read(path, ({ chunks }) => sha256(chunks)),
   );
@@ -87,12 +122,20 @@ export function currentDigest(
   return digest.failure.code === 'file/not_allowed' ? NOT_ALLOWED : digest.failure.message;
 }
 
+type Confinement = Pick<ProgramScope, 'directory' | 'isConfined'>;
+
+function digestOfSources(root: string, scope: Confinement): string {
+  const names = isDirectory(root) && isAllowed(root, scope) ? listSources(root) : [];
+  if (names.length === 0) return NO_FILE;
+  return sha256(names.map((name) => `${name}\0${digestOfBytes(join(root, name), scope)}\0`));
+}
+
 /** Programs are often binaries, which the text service would reject or decode with loss. */
-function digestOfBytes(path: string): string {
+function digestOfBytes(path: string, scope: Confinement): string {
   try {
-    return statSync(path).isFile() ? sha256(bytesOf(path)) : NO_FILE;
+    return isFile(path) && isAllowed(path, scope) ? sha256(bytesOf(path)) : NO_FILE;
   } catch {
-    // Most command arguments are not paths.
+    // The file is unreadable, or was just removed.
     return NO_FILE;
   }
 }

@@ -116,7 +116,7 @@ export function startToolWorker(findTool: FindTool): void {
     const scope = start.programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder));
     const programs = scope && createPrograms({ ...scope, simulator: { script, threadsMax: threadsPerCall } });
     const recorder = request.wantsInputs
-      ? createInputRecorder({ files, programsDirectory: scope?.directory })
+      ? createInputRecorder({ files, programsDirectory: scope?.directory, isConfined: scope?.isConfined })
       : undefined;
     const environment = {
       programs: programs && (recorder?.watch(programs) ?? programs),

@@ -12,7 +12,7 @@ export interface WorkerStart {
   readonly workingDirectory?: string | undefined;
   /** Directory from which calls may start programs. */
   readonly programsFolder?: string | undefined;
-  /** Overrides `programsFolder` for a local sweep, whose programs are not confined to a directory. */
+  /** Overrides `programsFolder` for a sweep, whose jobs have no deadline and, if local, are not confined. */
   readonly programScope?: ProgramScope | undefined;
   /** Extra threads that a call may start for its parts; defaults to one per core. */
   readonly threadsPerCall?: number | undefined;

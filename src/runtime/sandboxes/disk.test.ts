@@ -68,7 +68,7 @@ describe.runIf(process.platform === 'linux')('compared with the real file system
     },
     rename: fs.renameSync,
     unlink: fs.unlinkSync,
-    makeDirectory: (path) => void fs.mkdirSync(path),
+    makeDirectory: (path) => fs.mkdirSync(path),
     removeDirectory: fs.rmdirSync,
     list: (path) => fs.readdirSync(path).sort(),
   };
@@ -119,7 +119,7 @@ describe.runIf(process.platform === 'linux')('compared with the real file system
       const simulated = runRandomOperations(createDisk([]).mount(), shared, createPrng(seed));
       expect(simulated, `seed ${seed}`).toEqual(runRandomOperations(real, createOriginals(), createPrng(seed)));
     }
-    expect(fs.readdirSync(shared, { recursive: true }).sort()).toEqual(['a', 'b', 'b/a']);
+    expect(fs.readdirSync(shared, { recursive: true, encoding: 'utf8' }).sort()).toEqual(['a', 'b', 'b/a']);
     expect(fs.readFileSync(join(shared, 'a'), 'utf8')).toBe('original');
   });
 });

@@ -36,9 +36,12 @@ export async function connect(url: string): Promise<Redis> {
   return failOnConnection(url, error);
 }
 
-/** The name includes the quorate version, because another version may compute different results. */
-export function queueName(version: string): string {
-  return `quorate-${version}`;
+/**
+ * The name includes the quorate version, because another version may compute different results. Jobs that start programs
+ * have their own queue, so that a worker that may not run them does not take them from one that may.
+ */
+export function queueName(version: string, startsPrograms = false): string {
+  return `quorate-${version}${startsPrograms ? '-programs' : ''}`;
 }
 
 /** The address without its credentials and its query, which may hold a password too. */

@@ -25,6 +25,8 @@ const queuedJobSchema = z.object({
 }) satisfies z.ZodType<QueuedJob>;
 
 export interface WorkerOptions extends QueueOptions {
+  /** Whether to also take the jobs that start programs. */
+  readonly startsPrograms: boolean;
   readonly signal: AbortSignal;
   readonly onConnected: () => void;
   readonly onDone: (done: number) => void;
@@ -53,27 +55,32 @@ export async function runQueueWorker(runner: JobRunner, options: WorkerOptions):
     done += 1;
     onDone(done);
   };
-  const worker = new Worker(queueName(version), processJob, {
-    connection: redis,
-    concurrency: runner.threads,
-    lockDuration: LOCK_MS,
-    stalledInterval: LOCK_MS / 2,
-    maxStalledCount: REDELIVERIES_MAX,
-  });
-  // The client reconnects automatically.
-  worker.on('error', () => {});
   let active = 0;
-  worker.on('active', () => active++);
-  for (const event of ['completed', 'failed'] as const) worker.on(event, () => active--);
+  // With jobs from both queues, the runner still runs only one per thread.
+  const names = [queueName(version), ...(options.startsPrograms ? [queueName(version, true)] : [])];
+  const workers = names.map((name) => {
+    const worker = new Worker(name, processJob, {
+      connection: redis,
+      concurrency: runner.threads,
+      lockDuration: LOCK_MS,
+      stalledInterval: LOCK_MS / 2,
+      maxStalledCount: REDELIVERIES_MAX,
+    });
+    // The client reconnects automatically.
+    worker.on('error', () => {});
+    worker.on('active', () => active++);
+    for (const event of ['completed', 'failed'] as const) worker.on(event, () => active--);
+    return worker;
+  });
   const stopWatching = watchServer(redis, options);
   onConnected();
   await unlessAborted(new Promise(() => {}), signal);
   // A graceful close would wait forever for a server that is down.
-  await worker.pause(true);
+  await Promise.all(workers.map((worker) => worker.pause(true)));
   await Promise.all(running);
   for (let waitedMs = 0; active > 0 && waitedMs < CLOSE_TIMEOUT_MS; waitedMs += CLOSE_POLL_MS)
     await pause(CLOSE_POLL_MS);
-  await worker.close(true);
+  await Promise.all(workers.map((worker) => worker.close(true)));
   stopWatching();
   redis.disconnect();
 }

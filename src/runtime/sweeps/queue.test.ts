@@ -95,7 +95,10 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
     expect(JSON.parse(read.out).summary).toMatch(/may not read keys\.txt.*start the worker with --files FOLDER/);
     expect(read.out + read.err).not.toContain('only-on-the-worker');
     const started = await sweep(createProject(files), 'test_implementation', 'program=./node.sh').ended;
-    expect(JSON.parse(started.out).failure.code).toBe('program/not_allowed');
+    expect(JSON.parse(started.out).failure).toMatchObject({
+      code: 'program/not_allowed',
+      next_step: expect.stringContaining('Start a worker with --run FOLDER'),
+    });
   });
 
   test('a worker writes only to the keys of the sweep that owns the job', async () => {

@@ -49,9 +49,16 @@ export interface SweepQueue {
 
 export type OnOutcome = (index: number, outcome: JobOutcome) => Promise<void>;
 
-interface OpenQueue extends QueueOptions {
+export interface SubmitOptions extends QueueOptions {
+  /** Whether the jobs need workers that were started with `--run`. */
+  readonly startsPrograms: boolean;
+}
+
+interface OpenQueue extends SubmitOptions {
   readonly redis: Redis;
   readonly queue: Queue;
+  /** The queue that every worker serves, if it is not `queue`. */
+  readonly generalQueue: Queue | undefined;
   readonly key: string;
   readonly sweep: Sweep;
 }
@@ -61,17 +68,19 @@ export function doneKey(sweepKey: string): string {
   return `${sweepKey}:done`;
 }
 
-export async function openQueue(options: QueueOptions, sweep: Sweep, name: string): Promise<SweepQueue> {
+export async function openQueue(options: SubmitOptions, sweep: Sweep, name: string): Promise<SweepQueue> {
   const redis = await connect(options.url);
   const { Queue } = await import('bullmq');
-  const queue = new Queue(queueName(options.version), { connection: redis });
-  queue.on('error', () => {});
-  const open: OpenQueue = { ...options, redis, queue, key: KEY_PREFIX + name, sweep };
+  const createQueue = (startsPrograms: boolean): Queue =>
+    new Queue(queueName(options.version, startsPrograms), { connection: redis }).on('error', () => {});
+  const queue = createQueue(options.startsPrograms);
+  const generalQueue = options.startsPrograms ? createQueue(false) : undefined;
+  const open: OpenQueue = { ...options, redis, queue, generalQueue, key: KEY_PREFIX + name, sweep };
   const stopWatching = watchServer(redis, options);
   const close = async (): Promise<void> => {
     stopWatching();
     redis.disconnect();
-    await queue.close();
+    await Promise.all([queue.close(), generalQueue?.close()]);
   };
   try {
     await register(open).catch(failOnServerError);
@@ -125,6 +134,11 @@ async function runQueued(
         read = 0;
         await enqueue(open, [...missing.values()], pass);
       }
+      // A sweep that has made progress waits for its workers to return.
+      if (missing.size === open.sweep.jobs.length && (await isRefused(open))) {
+        for (const index of missing.keys()) await onOutcome(index, REFUSED_OUTCOME);
+        return;
+      }
       await checkWorkers();
     }
     if (indexes.length === 0) await pause(POLL_MS);
@@ -137,17 +151,30 @@ const CORRUPT_OUTCOME: JobOutcome = failedOutcome({
   nextStep: 'Check that every worker runs this version of quorate, and run the same command again.',
 });
 
+const REFUSED_OUTCOME: JobOutcome = failedOutcome({
+  code: 'program/not_allowed',
+  message: 'none of the connected workers may start programs',
+  nextStep: 'Start a worker with --run FOLDER, where FOLDER contains the program, or omit --queue.',
+});
+
+/** Whether workers are connected, but none of them may run the jobs. */
+async function isRefused({ queue, generalQueue }: OpenQueue): Promise<boolean> {
+  return generalQueue !== undefined && !(await hasWorkers(queue)) && (await hasWorkers(generalQueue));
+}
+
+/** Some servers disallow CLIENT LIST; an active job then implies a worker. */
+async function hasWorkers(queue: Queue): Promise<boolean> {
+  return (await queue.getWorkersCount().catch(() => queue.getActiveCount())) > 0;
+}
+
 /** Returns a check that reports once each time the last worker disappears. */
-function createWorkerCheck({ queue, url, version, onNotice }: OpenQueue): () => Promise<void> {
+function createWorkerCheck({ queue, url, version, startsPrograms, onNotice }: OpenQueue): () => Promise<void> {
+  const command = `quorate worker --queue ${withoutPassword(url)}${startsPrograms ? ' --run FOLDER' : ''}`;
   let hadWorkers = true;
   return async () => {
-    // Some servers disallow CLIENT LIST; an active job then implies a worker.
-    const hasWorkers = (await queue.getWorkersCount().catch(() => queue.getActiveCount())) > 0;
-    if (hadWorkers && !hasWorkers)
-      onNotice(
-        `Waiting for a worker of version ${version}. Start one with: quorate worker --queue ${withoutPassword(url)}`,
-      );
-    hadWorkers = hasWorkers;
+    const isServed = await hasWorkers(queue);
+    if (hadWorkers && !isServed) onNotice(`Waiting for a worker of version ${version}. Start one with: ${command}`);
+    hadWorkers = isServed;
   };
 }
 

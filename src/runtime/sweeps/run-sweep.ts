@@ -178,11 +178,14 @@ function withSweepRemedy(outcome: JobOutcome, isQueued: boolean): JobOutcome {
   const denied = outcome.inputs?.findLast(({ digest }) => digest === NOT_ALLOWED);
   if (outcome.failure?.code === 'file/not_allowed' && denied !== undefined)
     return { ...outcome, ...failedOutcome(notAllowedFailure(denied.path, isQueued)) };
-  if (outcome.failure?.code !== 'program/not_allowed' || !isQueued) return outcome;
+  if (outcome.failure?.code !== 'program/not_allowed' || !isQueued || outcome.inputs === undefined) return outcome;
+  const { path = 'program', received } = outcome.failure;
   return failedOutcome({
     code: 'program/not_allowed',
-    message: 'queue workers do not start programs',
-    nextStep: 'Omit --queue to run the jobs on this machine.',
+    message: `${received ?? 'the program'} is not in the worker's --run directory`,
+    path,
+    nextStep:
+      'Copy it there, and pass a path relative to that directory with no interpreter before it, e.g. ./node.js.',
   });
 }
 

@@ -40,12 +40,15 @@ export function describeMismatch({ input, current }: Mismatch, isQueued: boolean
   if (input === undefined) return 'an earlier version did not record the input files';
   if (input.digest === NOT_ALLOWED || current === NOT_ALLOWED)
     return `reading ${renderReceived(input.path)} was not allowed`;
-  return `${renderReceived(input.path)} has changed${isQueued ? ' or differs on a worker' : ''}`;
+  const name = `${input.kind === 'sources' ? 'a source file in ' : ''}${renderReceived(input.path)}`;
+  return `${name} has changed${isQueued ? ' or differs on a worker' : ''}`;
 }
 
 /** Why a stored outcome cannot be reused although its recorded inputs match; undefined if it can. */
-export function reasonToDiscard({ failure, inputs = [] }: JobOutcome): string | undefined {
+export function reasonToDiscard({ failure, exercised, inputs = [] }: JobOutcome): string | undefined {
   if (failure !== undefined) return 'an error may have been corrected since';
+  // A simulated search is deterministic, and the sources of its project are among the inputs.
+  if (exercised?.schedules !== undefined && inputs.some(({ kind }) => kind === 'sources')) return undefined;
   const startedProgram = inputs.some(({ kind }) => kind === 'program');
   return startedProgram ? 'the modules and libraries that a program under test loads cannot be verified' : undefined;
 }
@@ -68,17 +71,19 @@ export function mismatchFailure({ input, current }: Mismatch, isQueued: boolean)
   }
   if (input.digest === NOT_ALLOWED) return notAllowedFailure(input.path, isQueued);
   if (current === NOT_ALLOWED) return notAllowedFailure(input.path, false);
+  const name = input.kind === 'sources' ? `a source file in ${renderReceived(input.path)}` : `the file ${input.path}`;
+  const flag = input.kind === 'file' || input.kind === 'folder' ? '--files' : '--run';
   if (isQueued) {
     return {
       code: 'queue/worker_mismatch',
-      message: `the file ${input.path} differs between a worker and this machine`,
+      message: `${name} differs between a worker and this machine`,
       expected: 'the same content on both machines, or the file on neither',
-      nextStep: "Copy this machine's files into the --files directory of every worker, and run the same command again.",
+      nextStep: `Copy this machine's files into the ${flag} directory of every worker, and run the same command again.`,
     };
   }
   return {
     code: 'file/changed',
-    message: `the file ${input.path} kept changing while the sweep ran`,
+    message: `${name} kept changing while the sweep ran`,
     expected: 'input files that stay the same',
     nextStep: 'Run the sweep on a copy.',
   };

@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { freePort } from '../../../runtime/runs/relay.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
+
+/** Replaces `CLOSED` with a loopback address whose port this test has just opened and closed. */
+async function withClosedPort(text: string): Promise<string> {
+  return text.includes('CLOSED') ? text.replace('CLOSED', `127.0.0.1:${await freePort()}`) : text;
+}
 
 describe('quorate sweep', () => {
   test('compares configurations, in the order in which they were given', async () => {
@@ -111,18 +117,18 @@ describe('quorate sweep', () => {
   });
 
   test.each([
-    'redis://:secret@127.0.0.1:1',
-    'redis://ada:secret@secret@127.0.0.1:1/2',
-    'redis://127.0.0.1:1?password=secret',
-    'redis://127.0.0.1:1/?password=secret@secret',
-    '127.0.0.1:1?password=secret',
-    ':secret@127.0.0.1:1',
-    'redis://:secret/secret@127.0.0.1:1',
-    'redis://:secret#secret@127.0.0.1:1',
-    'redis://:secret?secret@127.0.0.1:1',
-    'redis://:secret%@127.0.0.1:1',
+    'redis://:secret@CLOSED',
+    'redis://ada:secret@secret@CLOSED/2',
+    'redis://CLOSED?password=secret',
+    'redis://CLOSED/?password=secret@secret',
+    'CLOSED?password=secret',
+    ':secret@CLOSED',
+    'redis://:secret/secret@CLOSED',
+    'redis://:secret#secret@CLOSED',
+    'redis://:secret?secret@CLOSED',
+    'redis://:secret%@CLOSED',
   ])('does not print the password in %s', async (address) => {
-    const { err, exitCode } = await runQuorate(['sweep', 'analyze_quorum', '--queue', address]);
+    const { err, exitCode } = await runQuorate(['sweep', 'analyze_quorum', '--queue', await withClosedPort(address)]);
     expect([err, exitCode]).toEqual([expect.not.stringContaining('secret'), 2]);
   });
 
@@ -135,9 +141,9 @@ describe('quorate sweep', () => {
     [['analyze_quorum', '--files', 'no-such-folder'], '(at --files)'],
     [['analyze_quorum', '--seeds', '5'], 'takes no seeds'],
     [['analyze_quorum', '-e', 'node_count'], 'no values to try'],
-    [['analyze_quorum', '--queue', 'redis://127.0.0.1:1'], 'cannot connect to the queue server'],
+    [['analyze_quorum', '--queue', 'redis://CLOSED'], 'cannot connect to the queue server'],
   ])('rejects %j', async (args, message) => {
-    const { err, exitCode } = await runQuorate(['sweep', ...args]);
+    const { err, exitCode } = await runQuorate(['sweep', ...(await Promise.all(args.map(withClosedPort)))]);
     expect([err, exitCode]).toEqual([expect.stringContaining(message), 2]);
   });
 });

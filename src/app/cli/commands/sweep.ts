@@ -76,16 +76,18 @@ async function runSweepCommand(cli: CliContext, { sweep, notes }: SweepPlan, fla
   const onNotice = noticeWriter(terminal, bar);
   // A user who can type this command can start any program anyway.
   const programScope = { directory, isConfined: false, path: terminal.environment.PATH ?? '' };
+  const startsPrograms = cli.registry.find(sweep.tool).startsPrograms === true;
   const workers =
     flags.queue === undefined
       ? await createJobRunner(threads, { fileRoots, programScope })
-      : await openQueue({ url: flags.queue, version, onNotice }, sweep, flags.name ?? sweep.fingerprint);
+      : await openQueue(
+          { url: flags.queue, version, startsPrograms, onNotice },
+          sweep,
+          flags.name ?? sweep.fingerprint,
+        );
   const running = runSweep(sweep, {
     stateDirectory,
-    sources: {
-      files: createTextFiles(fileRoots),
-      programsDirectory: flags.queue === undefined ? directory : undefined,
-    },
+    sources: { files: createTextFiles(fileRoots), programsDirectory: directory },
     signal: cli.interruption(),
     workers,
     onNotice,
@@ -115,6 +117,7 @@ interface WorkerFlags {
   readonly queue: string;
   readonly threads?: string;
   readonly files: readonly string[];
+  readonly run?: string;
 }
 
 export function addWorkerCommand(program: Command, cli: CliContext): void {
@@ -123,7 +126,8 @@ export function addWorkerCommand(program: Command, cli: CliContext): void {
     description:
       'Runs the jobs that `quorate sweep --queue` submits to a Redis or Valkey server. On Ctrl-C, running jobs are ' +
       'finished first; if a worker dies, its jobs are reassigned. A worker serves only sweeps from the same quorate version.\n\n' +
-      'A worker starts no programs, and reads no files without --files. Anyone who can write to the queue can read the files that it allows.',
+      'A worker reads no files without --files, and starts no programs without --run. Anyone who can write to the queue can ' +
+      'read those files and run those programs, with any arguments.',
   })
     .requiredOption('-q, --queue <address>', 'e.g. redis://127.0.0.1:6379')
     .option('-t, --threads <count>', 'number of concurrent jobs; default: one per core')
@@ -133,26 +137,31 @@ export function addWorkerCommand(program: Command, cli: CliContext): void {
       repeatable,
       [],
     )
-    .action(async ({ queue: url, threads, files }: WorkerFlags) => {
+    .option('--run <folder>', 'a folder whose programs test_implementation may start or simulate')
+    .action(async ({ queue: url, threads, files, run }: WorkerFlags) => {
       const { terminal, version, createJobRunner, interruption } = cli;
       const fileRoots = files.map((folder) => existingFolder(folder));
+      const directory = run === undefined ? undefined : existingFolder(run, '--run');
+      const programScope = directory === undefined ? undefined : { directory, isConfined: true, path: '' };
       const [{ runQueueWorker }, { withoutPassword }] = await Promise.all([
         import('../../../runtime/sweeps/queue-worker.ts'),
         import('../../../runtime/sweeps/queue-connection.ts'),
       ]);
-      const runner = await createJobRunner(threadsOf(threads), { fileRoots });
+      const runner = await createJobRunner(threadsOf(threads), { fileRoots, programScope });
       const bar = createProgressBar(terminal);
       const onNotice = noticeWriter(terminal, bar);
       const access =
         fileRoots.length === 0 ? 'no files; --files FOLDER allows a folder' : `files in ${fileRoots.join(', ')}`;
+      const programs = directory === undefined ? '' : ` They may run the programs in ${directory}.`;
       const working = runQueueWorker(runner, {
         url,
         version,
+        startsPrograms: directory !== undefined,
         signal: interruption(),
         onNotice,
         onConnected: () =>
           onNotice(
-            `Processing jobs from ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.`,
+            `Processing jobs from ${withoutPassword(url)} with ${runner.threads} threads, until Ctrl-C. Jobs may read ${access}.${programs}`,
           ),
         onDone: (done) => bar.report?.(0, 1, `${done} jobs done`),
       });
