@@ -7,6 +7,7 @@ import type { Build, Language, Launch } from './language.ts';
 
 /** In the order in which they are asked. */
 const LANGUAGES: Readonly<Record<string, () => Promise<Language>>> = {
+  javascript: async () => (await import('./javascript/javascript.ts')).javascript,
   python: async () => (await import('./python/python.ts')).python,
   go: async () => (await import('./go/go.ts')).go,
 };

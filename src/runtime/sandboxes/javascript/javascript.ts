@@ -1,0 +1,47 @@
+/** Simulates programs for Node.js, in JavaScript or TypeScript. */
+import { realpathSync } from 'node:fs';
+import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import type { Build, Language, Launch } from '../language.ts';
+import { parseCommand } from './command.ts';
+import { isTypeScript, Resolver } from './loader/resolve.ts';
+
+export interface JavaScriptBuild extends Build {
+  /** The real path of the entry point. */
+  readonly entry: string;
+  readonly argv: readonly string[];
+  readonly directory: string;
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+const ASSUMPTIONS = ['each line of standard input arrives in its own turn of the event loop'];
+
+export const javascript: Language<JavaScriptBuild> = {
+  prepare: async (launch) => prepare(launch),
+  // The compiler is imported on demand, because only the simulator threads need it.
+  load: async (build) => (await import('./sandbox.ts')).createSandbox(build),
+};
+
+function prepare({ command, directory, environment, isConfined }: Launch): JavaScriptBuild | undefined {
+  const parsed = parseCommand(command, environment.NODE_OPTIONS);
+  if (parsed === undefined) return undefined;
+  const script = resolve(directory, parsed.script);
+  const entry = new Resolver().resolvePath(script);
+  if (entry === undefined) throw new NotSimulatable(`the script ${parsed.script} does not exist`);
+  if (isConfined && !isInside(realpathSync(directory), entry)) {
+    throw new NotSimulatable(`the script ${parsed.script} is outside the allowed directory`);
+  }
+  return {
+    language: isTypeScript(entry) ? 'TypeScript' : 'JavaScript',
+    assumptions: ASSUMPTIONS,
+    entry,
+    argv: [process.execPath, script, ...parsed.args],
+    directory,
+    environment,
+  };
+}
+
+function isInside(directory: string, path: string): boolean {
+  const route = relative(directory, path);
+  return route.split(sep)[0] !== '..' && !isAbsolute(route);
+}

@@ -1,0 +1,105 @@
+/** Compiles each source file once per thread. */
+import { isBuiltin } from 'node:module';
+import { basename, dirname } from 'node:path';
+import { runInThisContext } from 'node:vm';
+import { NotSimulatable } from '../../../../kernel/sandbox.ts';
+import { type ImportKind, isTypeScript, Resolver, readText } from './resolve.ts';
+import { type TransformedModule, transformModule } from './transform.ts';
+import { compileTypeScript } from './typescript.ts';
+
+/** A location from which specifiers are resolved. */
+export interface Importer {
+  readonly path: string;
+  readonly resolved: Record<ImportKind, Map<string, Resolved>>;
+}
+
+export interface CompiledModule extends Importer, Omit<TransformedModule, 'code'> {
+  readonly directory: string;
+  readonly evaluate: (this: unknown, ...parameters: unknown[]) => unknown;
+}
+
+/** A file, the name of a built-in module without `node:`, or undefined if there is no such module. */
+type Resolved = CompiledModule | string | undefined;
+
+export class Compiler {
+  private readonly resolver = new Resolver();
+  private readonly modules = new Map<string, CompiledModule>();
+  private readonly asynchronous = new Map<CompiledModule, boolean>();
+
+  /** Compiles a file and everything that it visibly imports, so that no step has to wait for the compiler. */
+  compileEntry(path: string): CompiledModule {
+    const entry = this.compile(path);
+    for (const importer of this.modules.values()) {
+      for (const specifier of importer.imports) this.resolve(specifier, importer, 'import');
+      for (const { specifier, kind } of importer.lazyImports) {
+        try {
+          this.resolve(specifier, importer, kind);
+        } catch {
+          // The program may never reach this import. If it does, `resolve` throws again.
+        }
+      }
+    }
+    return entry;
+  }
+
+  /** Whether the file is part of the program. */
+  has(path: string): boolean {
+    return this.modules.has(path);
+  }
+
+  importerAt(path: string): Importer {
+    return this.modules.get(path) ?? { path, resolved: { import: new Map(), require: new Map() } };
+  }
+
+  /** Throws `NotSimulatable` if the file exists but cannot be compiled. */
+  resolve(specifier: string, importer: Importer, kind: ImportKind): Resolved {
+    const cache = importer.resolved[kind];
+    const cached = cache.get(specifier);
+    if (cached !== undefined || cache.has(specifier)) return cached;
+    const path = isBuiltin(specifier) ? undefined : this.resolver.resolve(specifier, importer.path, kind);
+    const builtin = isBuiltin(specifier) ? specifier.replace(/^node:/, '') : undefined;
+    cache.set(specifier, path === undefined ? builtin : this.compile(path));
+    return cache.get(specifier);
+  }
+
+  /** Whether the module or one of its static imports uses top-level await. */
+  isAsynchronous(root: CompiledModule): boolean {
+    let result = this.asynchronous.get(root);
+    if (result === undefined) {
+      const graph = new Set([root]);
+      for (const importer of graph) {
+        for (const specifier of importer.imports) {
+          const imported = this.resolve(specifier, importer, 'import');
+          if (typeof imported === 'object') graph.add(imported);
+        }
+      }
+      result = [...graph].some(({ hasTopLevelAwait }) => hasTopLevelAwait);
+      this.asynchronous.set(root, result);
+    }
+    return result;
+  }
+
+  private compile(path: string): CompiledModule {
+    const cached = this.modules.get(path);
+    if (cached !== undefined) return cached;
+    if (path.endsWith('.node')) throw new NotSimulatable(`it loads the native add-on ${basename(path)}`);
+    try {
+      const { code, ...properties } = this.transform(path);
+      const evaluate = runInThisContext(code, { filename: path }) as CompiledModule['evaluate'];
+      const compiled = { ...properties, ...this.importerAt(path), directory: dirname(path), evaluate };
+      this.modules.set(path, compiled);
+      return compiled;
+    } catch (error) {
+      throw new NotSimulatable(`${path} cannot be compiled: ${(error as Error).message}`);
+    }
+  }
+
+  private transform(path: string): TransformedModule {
+    const text = readText(path);
+    if (path.endsWith('.json')) return transformModule(`module.exports=JSON.parse(${JSON.stringify(text)})`, false);
+    const source = isTypeScript(path)
+      ? compileTypeScript(text, this.resolver.tsconfig(path)?.config.compilerOptions)
+      : text;
+    return transformModule(source, this.resolver.isDeclaredModule(path));
+  }
+}
