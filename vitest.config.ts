@@ -29,6 +29,7 @@ const LONG = [
   'src/engines/model-checker/models/single-copy-register.test.ts',
   'src/engines/recovery/checks.test.ts',
   'src/engines/retry/targets/clients.test.ts',
+  'src/runtime/runs/open-simulator.test.ts',
   'src/runtime/runs/worker-pool.test.ts',
   'scripts/build/bundle-program.test.ts',
   'scripts/build/crlf-checkout.test.ts',

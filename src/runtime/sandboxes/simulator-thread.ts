@@ -9,6 +9,7 @@ import { createDisk } from './disk.ts';
 import { loadLanguage } from './languages.ts';
 import {
   encodeError,
+  HOOK_SLOT,
   type JobRequest,
   type PoolMessage,
   processClockMs,
@@ -30,6 +31,9 @@ interface Loaded {
   readonly sandbox: Sandbox;
   readonly loadInvariants: (() => InvariantHooks) | undefined;
 }
+
+/** Differs from the number of every hook call in a job. */
+const LOADING_CALL = -1;
 
 /** Call it from the thread's entry point if `workerData.isSimulator` is set; it returns immediately. */
 export function startSimulatorThread(findTool: FindTool): void {
@@ -56,11 +60,23 @@ export function startSimulatorThread(findTool: FindTool): void {
   port.on('message', (message: PoolMessage) => void (message === 'close' ? close() : run(message)));
 }
 
-async function load({ toolName, languageId, build }: SimulatorStart, findTool: FindTool): Promise<Loaded> {
+async function load(start: SimulatorStart, findTool: FindTool): Promise<Loaded> {
+  const { toolName, languageId, build, invariants, activity } = start;
   const [{ simulate }, language] = await Promise.all([findTool(toolName), loadLanguage(languageId)]);
   invariant(simulate !== undefined, `${toolName} defines a simulate function`);
-  const loadInvariants = undefined;
+  const loadInvariants = invariants === undefined ? undefined : await loadWatchedInvariants(invariants, activity);
   return { simulate, loadInvariants, sandbox: await language.load(build) };
+}
+
+/** Loading evaluates the file's top-level code, which may never end. */
+async function loadWatchedInvariants(path: string, activity: Int32Array): Promise<() => InvariantHooks> {
+  const { loadInvariantFile } = await import('./javascript/invariants.ts');
+  activity[HOOK_SLOT] = LOADING_CALL;
+  try {
+    return await loadInvariantFile(path);
+  } finally {
+    activity[HOOK_SLOT] = 0;
+  }
 }
 
 function runJob({ activity, originMs }: SimulatorStart, loaded: Loaded, request: JobRequest): Promise<unknown> {

@@ -6,19 +6,16 @@ import { startSimulatorThread } from '../simulator-thread.ts';
 export interface TestJob {
   /** Each line is sent to a new process, and each line of its output to the `onMessage` hook. */
   readonly lines: readonly string[];
-  /** The remaining lines are skipped after this time. */
-  readonly deadlineMs?: number;
   readonly fails?: boolean;
 }
 
 /** Returns the output of the processes, and their other events. */
-function simulate(job: unknown, { sandbox, createDisk, loadInvariants, nowMs }: SimulatorContext): string[] {
-  const { lines, deadlineMs = Number.POSITIVE_INFINITY, fails = false } = job as TestJob;
+function simulate(job: unknown, { sandbox, createDisk, loadInvariants }: SimulatorContext): string[] {
+  const { lines, fails = false } = job as TestJob;
   if (fails) fail('input/conflict', { message: 'the job fails', path: 'job', nextStep: 'Send another job.' });
   const hooks = loadInvariants?.();
   const events: string[] = [];
   for (const line of lines) {
-    if (nowMs() > deadlineMs) break;
     const node = sandbox.start({
       index: 0,
       seed: 1,
