@@ -33,6 +33,7 @@ const PROBE =
 
 const ASSUMPTIONS = [
   'Python threads switch only where they wait, use a lock, print a line or sync a file, so races between other statements are not explored',
+  'a Python loop that polls the clock or its input is slowed to one round per 20 ms while it is idle',
   'all nodes use the same hash seed for strings',
 ];
 

@@ -16,7 +16,6 @@ class Lock:
         if timeout != -1 and (timeout < 0 or not blocking):
             raise ValueError("timeout value must be positive" if blocking else "can't specify a timeout for a non-blocking call")
         if self._is_preemptible:
-            scheduler.poll()
             scheduler.preempt()
         if self._owner is not None:
             if not blocking or timeout == 0:

@@ -7,10 +7,11 @@ import sys
 from importlib.machinery import ExtensionFileLoader
 
 from . import channel
-from .patching import is_standard, patch_module
+from .patching import after_import, is_standard, patch_module
 
 # The replaced functions raise no audit events, so each of these events comes from a real operation.
 REFUSED_EVENTS = {
+    "cpython.PyInterpreterState_New": "subinterpreters",
     "ctypes.dlopen": "ctypes",
     "ctypes.dlsym": "ctypes",
     "mmap.__new__": "mmap",
@@ -34,7 +35,7 @@ REFUSED_OS_FUNCTIONS = (
     *("posix_fallocate", "preadv", "pwritev", "readinto", "readv", "splice", "sync", "timerfd_create"),
 )
 REFUSED_SIGNAL_FUNCTIONS = ("alarm", "pause", "pthread_kill", "raise_signal", "setitimer", "sigtimedwait", "sigwait")
-REFUSED_STANDARD_EXTENSIONS = ("_dbm", "_gdbm", "_interpreters", "_posixshmem", "_tkinter", "_xxsubinterpreters")
+REFUSED_MODULES = ("_dbm", "_gdbm", "_tkinter")
 # Native packages that only encode, decode or validate data.
 ALLOWED_EXTENSIONS = ("msgpack", "msgspec", "orjson", "pydantic_core", "rapidjson", "simplejson", "ujson", "yaml")
 
@@ -49,9 +50,22 @@ def audit(event, arguments):
         channel.refuse(f"a native function to write {arguments[0]}")
 
 
+class RefusingFinder:
+    def find_spec(self, name, path=None, target=None):
+        if name in REFUSED_MODULES:
+            channel.refuse(f"the module {name[1:]}")
+
+
+def patch_multiprocessing(module):
+    """Named semaphores and shared memory are real files, and are created before the first process is."""
+    import _multiprocessing
+    import _posixshmem
+
+    _posixshmem.shm_open = _multiprocessing.SemLock = channel.refusing("multiprocessing")
+    _multiprocessing.SemLock.SEM_VALUE_MAX = 1
+
+
 def create_allowed_extension(loader, spec):
-    if spec.name == "_multiprocessing" or spec.name in REFUSED_STANDARD_EXTENSIONS:
-        channel.refuse(f"the module {spec.name.lstrip('_')}")
     if not is_standard(spec.origin) and spec.name.partition(".")[0] not in ALLOWED_EXTENSIONS:
         channel.refuse(f"the native extension {spec.name}")
     return create_extension(loader, spec)
@@ -65,6 +79,8 @@ def set_signal_handler(number, handler):
 
 
 def install():
+    sys.meta_path.insert(0, RefusingFinder())
+    after_import("multiprocessing", patch_multiprocessing)
     ExtensionFileLoader.create_module = create_allowed_extension
     for module, prefix, names in ((os, "os", REFUSED_OS_FUNCTIONS), (_signal, "signal", REFUSED_SIGNAL_FUNCTIONS)):
         patch_module(module, **{name: channel.refusing(f"{prefix}.{name}") for name in names if hasattr(module, name)})

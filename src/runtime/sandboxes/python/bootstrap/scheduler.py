@@ -54,7 +54,7 @@ deadlines = {}
 # The threads whose sleep was inserted or extended by backoff, each with the earliest time at which it may resume.
 backed_off = {}
 # `now` is the time of the step. `clock` is ahead of it by one microsecond for each clock read.
-now = clock = last_activity = 0
+now = clock = last_input = last_send = 0
 waits = 0
 switch_rate = stall_rate = 0
 random = None
@@ -72,14 +72,14 @@ def start(seed, on_input):
 
 
 def receive_step():
-    global now, clock, last_activity
+    global now, clock, last_input
     request = channel.receive()
     watchdog.arm()
     now = int(TIME.unpack_from(request)[0])
     if clock < now:
         clock = now
     if len(request) > TIME.size:
-        last_activity = now
+        last_input = now
         deliver_input(request[TIME.size :])
     for thread in [thread for thread, deadline in deadlines.items() if deadline <= now]:
         wake(thread)
@@ -174,7 +174,7 @@ def poll(weight=1):
     thread.polls += weight
     # Sleeping inside a critical section would starve other threads, so the scheduler looks for a better point first.
     if thread.polls >= POLL_BUDGET and (not thread.locks_held or thread.polls >= 4 * POLL_BUDGET) and random:
-        back_off(clock + 1, clock + BACKOFF_MIN)
+        back_off(clock + 1, clock + BACKOFF_MIN, last_input)
 
 
 def sleep(seconds, *wait_lists):
@@ -185,12 +185,12 @@ def sleep(seconds, *wait_lists):
     thread.has_read_clock = False
     thread.short_sleeps += 1
     if is_poll and thread.short_sleeps > SHORT_SLEEPS_BEFORE_BACKOFF:
-        back_off(deadline, deadline, *wait_lists)
+        back_off(deadline, deadline, max(last_input, last_send), *wait_lists)
     else:
         wait(deadline, *wait_lists, is_poll=is_poll)
 
 
-def back_off(earliest, deadline, *wait_lists):
+def back_off(earliest, deadline, last_activity, *wait_lists):
     """Sleeps until the deadline, or for half the time that the thread has polled in vain if that is longer."""
     thread = current
     thread.polling_since = min(thread.polling_since, clock)
@@ -202,7 +202,11 @@ def back_off(earliest, deadline, *wait_lists):
 
 def preempt():
     """A point at which the operating system might run another thread."""
-    if thread_count > 1 and switch_rate:
+    if thread_count == 1:
+        return
+    # The thread may be polling for a change that another thread makes.
+    poll()
+    if switch_rate:
         draw = random()
         if draw < stall_rate:
             suspend(clock + 1 + int(random() ** 3 * STALL_MAX))

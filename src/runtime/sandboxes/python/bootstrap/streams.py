@@ -25,7 +25,8 @@ def os_error(code, *paths):
 
 def make_status(mode, size=0, inode=0):
     seconds = 1_735_689_600
-    return os.stat_result((mode, inode, 1, 1, 0, 0, size, *[seconds] * 3, *[float(seconds)] * 3, *[seconds * 10**9] * 3))
+    times = [seconds] * 3 + [float(seconds)] * 3 + [seconds * 10**9] * 3
+    return os.stat_result((mode, inode, 1, 1, 0, 0, size, *times, 4096, -(-size // 512)))
 
 
 class Description:
@@ -114,7 +115,7 @@ class Output(Description):
 
     def write(self, data, position=None):
         if self.kind == channel.STDOUT:
-            scheduler.last_activity = scheduler.now
+            scheduler.last_send = scheduler.now
         channel.queue(self.kind, data)
 
 
@@ -270,7 +271,6 @@ class TextOutput(io.TextIOWrapper):
     def write(self, text):
         length = io.TextIOWrapper.write(self, text)
         if text[-1:] == "\n":
-            scheduler.poll()
             scheduler.preempt()
         return length
 

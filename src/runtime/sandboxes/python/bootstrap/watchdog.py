@@ -68,9 +68,14 @@ def program_stack(frame):
     stack = []
     while frame:
         if not frame.f_code.co_filename.startswith("<") and not is_standard(frame.f_code.co_filename):
-            stack.append((frame, frame.f_lineno or frame.f_code.co_firstlineno))
+            stack.append((frame, line_of(frame)))
         frame = frame.f_back
     return stack[::-1]
+
+
+def line_of(frame):
+    """A backward jump may have no line of its own."""
+    return frame.f_lineno or [line for start, _, line in frame.f_code.co_lines() if line and start <= frame.f_lasti][-1]
 
 
 def locate_loop():
