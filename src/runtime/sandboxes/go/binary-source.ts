@@ -1,9 +1,18 @@
 /** Finds the source and the build settings of a Go executable. */
-import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, realpathSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  realpathSync,
+  symlinkSync,
+} from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
-import { checkConfinement, linkerVariables, type Target } from './target.ts';
+import { checkConfinement, linkerVariables, parseTags, type Target } from './target.ts';
 import { runGo } from './toolchain.ts';
 
 /** The linker puts the build ID within this many bytes of the start (cmd/internal/buildid). */
@@ -109,6 +118,15 @@ function fileList(directory: string, filesWithCode: readonly string[]): string[]
   return [...new Set([...filesWithCode, ...declarations])].sort();
 }
 
+/** `go install path@version` builds in the module cache, where Go rejects overlays, so that source is reached by a link. */
+function outsideModuleCache(directory: string, launch: Launch): string {
+  const [, root, rest = ''] = /^(.*@v\d[^/\\]*)(.*)$/.exec(directory) ?? [];
+  if (root === undefined) return directory;
+  const link = join(launch.scratchDirectory, 'module');
+  symlinkSync(root, link, 'junction');
+  return join(link, rest);
+}
+
 export async function findBinaryTarget(launch: Launch, program: string): Promise<Target> {
   const binary = realpathSync(program);
   const name = basename(program);
@@ -128,14 +146,14 @@ export async function findBinaryTarget(launch: Launch, program: string): Promise
   }
 
   const { settings } = info;
-  const tags = settings.get('-tags');
   const variables = [...settings].filter(([key]) => key === 'GOEXPERIMENT' || key === 'CGO_ENABLED');
   return {
     go: 'go',
-    directory,
+    directory: outsideModuleCache(directory, launch),
     variables: Object.fromEntries(variables),
     packages: info.packagePath === FILE_LIST ? fileList(directory, mainFiles) : ['.'],
-    buildFlags: [...(tags === undefined ? [] : [`-tags=${tags}`]), ...linkerVariables(settings.get('-ldflags') ?? '')],
+    tags: parseTags(settings.get('-tags') ?? ''),
+    buildFlags: linkerVariables(settings.get('-ldflags') ?? ''),
     argv: launch.command,
     binary,
     assumptions: settings.has('-trimpath')

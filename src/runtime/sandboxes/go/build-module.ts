@@ -1,7 +1,7 @@
 /** Builds a Go program for `wasip1`, after checking that the result is the program that would run as a real process. */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
-import { basename, join, relative } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
 import { patchModule, SUPPORT_SOURCE, UNINLINED_PACKAGES } from './patch-module.ts';
@@ -39,12 +39,17 @@ const FIELDS: readonly (keyof Package)[] = [
 
 export interface BuiltModule {
   readonly modulePath: string;
+  /** The directory of the main package, relative to the working directory. */
   readonly sourceDirectory: string;
+}
+
+function commonFlags({ tags, buildFlags }: Target): string[] {
+  return ['-buildvcs=false', ...(tags.length === 0 ? [] : [`-tags=${tags.join(',')}`]), ...buildFlags];
 }
 
 /** Lists the program's packages outside the standard library. The main package is last. */
 async function listPackages(target: Target, launch: Launch, flags: readonly string[]): Promise<Package[]> {
-  const args = ['list', '-deps', `-json=${FIELDS.join(',')}`, '-buildvcs=false', ...flags, ...target.buildFlags];
+  const args = ['list', '-deps', `-json=${FIELDS.join(',')}`, ...flags, ...commonFlags(target)];
   const output = await runGo(launch, target, [...args, ...target.packages], 'its Go packages cannot be loaded');
   const packages = JSON.parse(`[${output.replaceAll(/^\}\r?\n\{/gm, '},{')}]`) as Package[];
   return packages.filter(({ Standard }) => Standard !== true);
@@ -78,7 +83,7 @@ function checkPortable(native: readonly Package[], wasm: readonly Package[]): vo
 function checkUpToDate(binary: string, packages: readonly Package[], launch: Launch): void {
   const builtMs = statSync(binary).mtimeMs;
   const sources = packages
-    .filter(isLocal)
+    .filter((candidate) => isLocal(candidate) || candidate.Dir?.split(sep).includes('vendor'))
     .flatMap(({ Dir = '', GoFiles = [], EmbedFiles = [], Module }) => [
       ...[...GoFiles, ...EmbedFiles].map((file) => join(Dir, file)),
       ...(Module?.GoMod === undefined ? [] : [Module.GoMod]),
@@ -91,47 +96,57 @@ function checkUpToDate(binary: string, packages: readonly Package[], launch: Lau
   }
 }
 
-export async function buildModule(target: Target, launch: Launch): Promise<BuiltModule> {
-  checkConfinement(launch, target.directory);
-  const wasmTarget = { ...target, variables: { ...target.variables, ...WASIP1 } };
-  // With `-e`, errors that only `wasip1` has are left to the build, whose message names the platform.
-  const [native, wasm] = await Promise.all([
-    listPackages(target, launch, []),
-    listPackages(wasmTarget, launch, ['-e']),
-  ]);
-  const main = native.at(-1);
-  if (main?.Name !== 'main' || main.Dir === undefined) {
-    throw new NotSimulatable(`${target.packages.join(' ')} is not a main package`);
-  }
-  checkConfinement(launch, main.Dir);
-  checkPortable(native, wasm);
-  if (target.binary !== undefined) checkUpToDate(target.binary, native, launch);
-
+/** Builds the module into the scratch directory, and returns its path. */
+async function compile(target: Target, launch: Launch, mainDirectory: string): Promise<string> {
   // The overlay adds the support file without writing to the user's directory.
   const supportPath = join(launch.scratchDirectory, SUPPORT_FILE);
   const overlayPath = join(launch.scratchDirectory, 'go-overlay.json');
   const modulePath = join(launch.scratchDirectory, 'program.wasm');
   await writeFile(supportPath, SUPPORT_SOURCE);
-  await writeFile(overlayPath, JSON.stringify({ Replace: { [join(main.Dir, SUPPORT_FILE)]: supportPath } }));
+  await writeFile(overlayPath, JSON.stringify({ Replace: { [join(mainDirectory, SUPPORT_FILE)]: supportPath } }));
   const [first = ''] = target.packages;
-  const packages = first.endsWith('.go')
-    ? [...target.packages, first.slice(0, -basename(first).length) + SUPPORT_FILE]
-    : target.packages;
+  const supportFile = first.endsWith('.go') ? [first.slice(0, -basename(first).length) + SUPPORT_FILE] : [];
   const flags = [
     `-o=${modulePath}`,
     `-overlay=${overlayPath}`,
-    '-buildvcs=false',
-    // GOFLAGS may enable the race detector, which `wasip1` lacks.
-    '-race=false',
     ...UNINLINED_PACKAGES.map((name) => `-gcflags=${name}=-l`),
-    ...target.buildFlags,
+    ...commonFlags(target),
   ];
-  await runGo(
-    launch,
-    wasmTarget,
-    ['build', ...flags, ...packages],
-    'it does not build with GOOS=wasip1, which needs Go 1.21 or later',
-  );
+  const failure = 'it does not build with GOOS=wasip1, which needs Go 1.21 or later';
+  await runGo(launch, target, ['build', ...flags, ...target.packages, ...supportFile], failure);
+  return modulePath;
+}
+
+/** Returns the target with the settings for `wasip1`, and the packages of that build. */
+async function forWasip1(native: Target, launch: Launch): Promise<[Target, Package[]]> {
+  // GOFLAGS may enable the race detector, which `wasip1` lacks.
+  const buildFlags = [...native.buildFlags, '-race=false'];
+  const target = { ...native, buildFlags, variables: { ...native.variables, ...WASIP1 } };
+  // With `-e`, errors that only `wasip1` has are left to the build, whose message names the platform.
+  const packages = await listPackages(target, launch, ['-e']);
+
+  // Older versions of the widely used logrus do not build for `wasip1`. The tag selects their code for platforms without terminals.
+  const logrusFiles = packages.find(({ ImportPath }) => ImportPath === 'github.com/sirupsen/logrus')?.GoFiles ?? [];
+  if (logrusFiles.filter((file) => file.startsWith('terminal_check')).join() !== 'terminal_check_notappengine.go') {
+    return [target, packages];
+  }
+  const tagged = { ...target, tags: [...target.tags, 'nacl'] };
+  return [tagged, await listPackages(tagged, launch, ['-e'])];
+}
+
+export async function buildModule(target: Target, launch: Launch): Promise<BuiltModule> {
+  checkConfinement(launch, target.directory);
+  const native = await listPackages(target, launch, []);
+  const main = native.at(-1);
+  if (main?.Name !== 'main' || main.Dir === undefined) {
+    throw new NotSimulatable(`${target.packages.join(' ')} is not a main package`);
+  }
+  checkConfinement(launch, main.Dir);
+  if (target.binary !== undefined) checkUpToDate(target.binary, native, launch);
+  const [wasmTarget, wasm] = await forWasip1(target, launch);
+  checkPortable(native, wasm);
+
+  const modulePath = await compile(wasmTarget, launch, main.Dir);
   await writeFile(modulePath, patchModule(await readFile(modulePath)));
-  return { modulePath, sourceDirectory: main.Dir };
+  return { modulePath, sourceDirectory: relative(realpathSync(launch.directory), realpathSync(main.Dir)) };
 }

@@ -4,13 +4,13 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
 import { findBinaryTarget, isGoBinary, isMainFile } from './binary-source.ts';
-import { linkerVariables, type Target } from './target.ts';
+import { linkerVariables, parseTags, type Target } from './target.ts';
 
 /** The flags of `go run` that take a value, and those that do not change what a simulated program does. */
 const VALUE_FLAGS: ReadonlySet<string> = new Set(['C', 'gcflags', 'ldflags', 'mod', 'p', 'tags']);
 const IGNORED_FLAGS: ReadonlySet<string> = new Set(['a', 'buildvcs', 'gcflags', 'p', 'race', 'trimpath', 'v', 'x']);
 
-const DEFAULTS = { go: 'go', variables: {}, buildFlags: [], assumptions: [] } as const;
+const DEFAULTS = { go: 'go', variables: {}, tags: [], buildFlags: [], assumptions: [] } as const;
 
 /** Splits the leading `.go` files, or else the first word, from the program's arguments. */
 function splitPackages(words: readonly string[]): [packages: string[], args: string[]] {
@@ -21,13 +21,15 @@ function splitPackages(words: readonly string[]): [packages: string[], args: str
 
 function parseGoRun(launch: Launch, go: string, words: string[]): Target {
   const buildFlags: string[] = [];
+  let tags: string[] = [];
   let { directory } = launch;
   while (words[0]?.startsWith('-')) {
     const [, name = '', inlineValue] = /^--?([^=]*)(?:=(.*))?$/s.exec(words.shift() ?? '') ?? [];
     const value = inlineValue ?? (VALUE_FLAGS.has(name) ? words.shift() : undefined) ?? '';
     if (name === 'C') directory = resolve(directory, value);
     else if (name === 'ldflags') buildFlags.push(...linkerVariables(value));
-    else if (name === 'tags' || name === 'mod') buildFlags.push(`-${name}=${value}`);
+    else if (name === 'tags') tags = parseTags(value);
+    else if (name === 'mod') buildFlags.push(`-mod=${value}`);
     else if (!IGNORED_FLAGS.has(name)) throw new NotSimulatable(`go run is given the flag -${name}`);
   }
   if (!existsSync(directory)) throw new NotSimulatable('the directory of go run -C does not exist');
@@ -36,7 +38,7 @@ function parseGoRun(launch: Launch, go: string, words: string[]): Target {
   if (first === undefined) throw new NotSimulatable('go run is given no package');
   if (first.includes('@'))
     throw new NotSimulatable(`${first} is not a local package; check out its source and run that`);
-  return { ...DEFAULTS, go, directory, packages, buildFlags, argv: [basename(first, '.go'), ...args] };
+  return { ...DEFAULTS, go, directory, packages, tags, buildFlags, argv: [basename(first, '.go'), ...args] };
 }
 
 /** Returns undefined if the command does not run a Go program. That case needs no toolchain. */

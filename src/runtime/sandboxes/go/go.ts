@@ -1,6 +1,5 @@
 /** Simulates a Go program by building it for WebAssembly (`wasip1`) and running it under a virtual WASI host. */
 import { readFile } from 'node:fs/promises';
-import { relative } from 'node:path';
 import type { Sandbox } from '../../../kernel/sandbox.ts';
 import type { Build, Language } from '../language.ts';
 import { buildModule } from './build-module.ts';
@@ -44,7 +43,7 @@ export const go: Language<GoBuild> = {
     return {
       language: 'Go',
       assumptions: [
-        `the Go source in ${relative(launch.directory, sourceDirectory) || 'the working directory'} behaves the same when built for WebAssembly (GOOS=wasip1)`,
+        `the Go source in ${sourceDirectory || 'the working directory'} behaves the same when built for WebAssembly (GOOS=wasip1)`,
         ...target.assumptions,
         'goroutines run one at a time and switch only at blocking calls, locks, atomic operations, select and clock reads, so data races are not found',
       ],
@@ -52,8 +51,8 @@ export const go: Language<GoBuild> = {
         'a goroutine loops without blocking, locking or using select or sync/atomic, where WebAssembly cannot preempt it',
       modulePath,
       argv: target.argv,
-      // On `wasip1`, Go takes the working directory from PWD.
-      environment: { ...launch.environment, PWD: launch.directory },
+      // On `wasip1`, Go takes the working directory from PWD, and crashes if it is told to start a second thread.
+      environment: { ...launch.environment, PWD: launch.directory, GOMAXPROCS: '1' },
     };
   },
 

@@ -10,6 +10,7 @@ import { type GoBuild, go } from './go.ts';
 import { BUILD_TIMEOUT_MS, GO_COMMAND, launchIn, SKIP_GO, writeModule } from './testdata/toolchain.ts';
 
 const MAIN = 'package main\n\nvar word = "plain"\n\nfunc main() { println(word) }\n';
+const LOGRUS = 'github.com/sirupsen/logrus';
 const WITHOUT_GO = { environment: { PATH: '' } };
 
 let root: string;
@@ -100,6 +101,19 @@ describe.skipIf(SKIP_GO)('Go source', { timeout: BUILD_TIMEOUT_MS }, () => {
     expect(await refusal(prepare(directory, [GO_COMMAND, 'run', ...args]))).toContain(clause);
   });
 
+  it('builds a version of logrus that does not know wasip1', async () => {
+    const directory = writeModule(root, {
+      'go.mod': `module example.com/node\ngo 1.21\nrequire ${LOGRUS} v1.9.0\n`,
+      'main.go': `package main\n\nimport "${LOGRUS}"\n\nfunc main() { println(logrus.IsTerminal) }\n`,
+      'vendor/modules.txt': `# ${LOGRUS} v1.9.0\n## explicit\n${LOGRUS}\n`,
+      [`vendor/${LOGRUS}/terminal_check_notappengine.go`]:
+        '//go:build !nacl\n\npackage logrus\n\nvar IsTerminal = unixOnly()\n',
+      [`vendor/${LOGRUS}/terminal_check_no_terminal.go`]:
+        '//go:build nacl\n\npackage logrus\n\nvar IsTerminal = false\n',
+    });
+    expect(await logOf(await prepare(directory, [directory]))).toEqual(['false']);
+  });
+
   it('refuses a package outside a confined directory', async () => {
     const directory = join(writeModule(root, { 'main.go': MAIN, 'inner/a.txt': '' }), 'inner');
     expect(await refusal(prepare(directory, [GO_COMMAND, 'run', '..'], { isConfined: true }))).toContain('outside');
@@ -114,6 +128,14 @@ describe.skipIf(SKIP_GO)('a Go binary', { timeout: BUILD_TIMEOUT_MS }, () => {
       'word.go': 'package main\n\nconst word = "listed"\n',
     });
     expect(await logOf(await prepare(root, [buildBinary(directory, 'a.go', 'word.go')]))).toEqual(['listed']);
+  });
+
+  it('is rebuilt from the module cache', async () => {
+    const cache = mkdtempSync(join(root, 'cache-'));
+    const directory = join(cache, 'node@v1.0.0');
+    renameSync(writeModule(root, { 'cmd/main.go': MAIN }), directory);
+    const environment = { ...(process.env as Record<string, string>), GOMODCACHE: cache };
+    expect(await logOf(await prepare(root, [buildBinary(directory, './cmd')], { environment }))).toEqual(['plain']);
   });
 
   it('is refused unless its source is present, allowed and not newer', async () => {

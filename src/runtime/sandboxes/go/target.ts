@@ -8,6 +8,7 @@ import type { GoInvocation } from './toolchain.ts';
 export interface Target extends GoInvocation {
   /** One package, or the `.go` files of one. */
   readonly packages: readonly string[];
+  readonly tags: readonly string[];
   readonly buildFlags: readonly string[];
   readonly argv: readonly string[];
   /** The user's executable, if the command names one. No source may be newer than it. */
@@ -24,6 +25,10 @@ export function checkConfinement(launch: Launch, source: string): void {
   if (launch.isConfined && !isInside(realpathSync(launch.directory), realpathSync(source))) {
     throw new NotSimulatable('its Go source is outside the directory in which programs may run');
   }
+}
+
+export function parseTags(value: string): string[] {
+  return value.split(/[, ]/).filter((tag) => tag !== '');
 }
 
 /** Reduces a value of `-ldflags` to its `-X` flags. Others, such as `-s`, would remove the function names or fail on `wasip1`. */

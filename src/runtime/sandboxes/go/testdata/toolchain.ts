@@ -17,7 +17,7 @@ export function launchIn(root: string, directory: string, command: readonly stri
   return {
     command,
     directory,
-    environment: { ...(process.env as Record<string, string>), GREETING: 'grüezi', TMPDIR: SIMULATED_TMPDIR },
+    environment: { ...(process.env as Record<string, string>), GOMAXPROCS: '4', GREETING: 'grüezi', TMPDIR: SIMULATED_TMPDIR },
     scratchDirectory: mkdtempSync(join(root, 'scratch-')),
     isConfined: false,
     ...changes,
