@@ -88,13 +88,6 @@ function runJob({ activity, originMs }: SimulatorStart, loaded: Loaded, request:
     nowMs: watched.clock(() => processClockMs() - originMs),
   };
   // A sandbox drains the microtask queue within a step, which is impossible inside a microtask.
-  return new Promise((resolve, reject) => {
-    setImmediate(() => {
-      try {
-        resolve(loaded.simulate(request.job, context));
-      } catch (error) {
-        reject(error);
-      }
-    });
-  });
+  const simulate = async (): Promise<unknown> => await loaded.simulate(request.job, context);
+  return new Promise((resolve) => setImmediate(() => resolve(simulate())));
 }
