@@ -41,7 +41,7 @@ describe('compared with a real process', () => {
     });
     const { stdout } = run(await load(launchOf([PYTHON, '-um', 'app', '-x'], directory)));
     expect(readdirSync(directory)).not.toContain('__pycache__');
-    expect(`${stdout}\n`).toBe(String(execFileSync(PYTHON, ['-um', 'app', '-x'], { cwd: directory })));
+    expect(`${stdout.join()}\n`).toBe(String(execFileSync(PYTHON, ['-um', 'app', '-x'], { cwd: directory })));
   });
 });
 
@@ -128,7 +128,9 @@ test('a killed process fails the step, and closing leaves no process or FIFO', a
     pid = Number(line);
   };
   const files = createDisk([]).mount();
-  sandbox.start({ index: 0, seed: 1, files, send, log: ignore, exited: ignore, hung: ignore }).step(0, 'print_real_pid');
+  sandbox
+    .start({ index: 0, seed: 1, files, send, log: ignore, exited: ignore, hung: ignore })
+    .step(0, 'print_real_pid');
   sandbox.close();
   await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow('ESRCH'), { timeout: 60_000 });
   expect(readdirSync(launch.scratchDirectory)).toEqual([]);

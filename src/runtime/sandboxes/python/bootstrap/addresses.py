@@ -1,4 +1,5 @@
 """Makes the default hash of objects, and with it the order of sets, independent of memory addresses."""
+
 from _weakref import ref
 from itertools import count
 

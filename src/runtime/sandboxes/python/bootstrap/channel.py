@@ -4,6 +4,7 @@ The connection of one process to the simulator. `channel.ts` is the other end.
 A frame is a kind (1 byte), the length of its payload (4 bytes) and the payload. Output is queued, and written together
 with the next frame that needs a reply, so that a step without file operations is a single round trip.
 """
+
 from posix import _exit, read, write
 from struct import Struct
 

@@ -1,4 +1,5 @@
 """`time` and `datetime` on virtual time."""
+
 import datetime
 import time
 

@@ -1,4 +1,5 @@
 """Seeded randomness, and fixed answers to questions about the machine."""
+
 import os
 import random
 

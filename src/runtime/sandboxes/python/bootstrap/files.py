@@ -1,4 +1,5 @@
 """`open` and the functions of `os` that take a path, on the simulated disk. The import system bypasses them."""
+
 import builtins
 import errno
 import io
@@ -123,7 +124,9 @@ def open_raw(file, mode="r", closefd=True, opener=None):
     else:
         file = os.fspath(file)
         flags = os.O_RDWR if "+" in mode else os.O_RDONLY if kind == "r" else os.O_WRONLY
-        flags |= {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "x": os.O_CREAT | os.O_EXCL, "a": os.O_CREAT | os.O_APPEND}[kind]
+        flags |= {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "x": os.O_CREAT | os.O_EXCL, "a": os.O_CREAT | os.O_APPEND}[
+            kind
+        ]
         descriptor = (opener or open_descriptor)(file, flags)
     raw = streams.RawFile(descriptor, file, kind + "b" + "+" * ("+" in mode), closefd)
     if kind == "r" and stat.S_ISDIR(streams.lookup(descriptor).status().st_mode):

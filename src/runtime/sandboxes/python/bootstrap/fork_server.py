@@ -1,4 +1,5 @@
 """Sets up the interpreter once, then forks a process for each start of a node. `fork-server.ts` is the client."""
+
 import gc
 import os
 import posix
@@ -27,7 +28,7 @@ def main(settings, startup_modules):
 
 
 def serve(*paths):
-    """Returns the seed in each child. In the server, returns None once the simulator is gone and the children are dead."""
+    """Returns the seed in each child. The server returns None, once the simulator and the children are gone."""
     children = set()
     is_child = False
     try:

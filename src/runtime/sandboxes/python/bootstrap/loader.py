@@ -1,4 +1,5 @@
 """The entry point, passed to `python -c`. Reads the settings and the other bootstrap modules from standard input."""
+
 import sys
 
 # `-c` puts the working directory first, where a user's file could shadow a module that the bootstrap needs.

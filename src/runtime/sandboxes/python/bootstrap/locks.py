@@ -1,5 +1,10 @@
-"""The locks of `_thread`, on the scheduler. `threading` and `queue` build all other synchronization from them."""
+"""The native synchronization primitives, on the scheduler. `threading` and `queue` build all others from them."""
+
+from collections import deque
+from types import GenericAlias
+
 from . import scheduler
+from .scheduler import preempt
 
 
 class Lock:
@@ -14,9 +19,9 @@ class Lock:
 
     def acquire(self, blocking=True, timeout=-1):
         if timeout != -1 and (timeout < 0 or not blocking):
-            raise ValueError("timeout value must be positive" if blocking else "can't specify a timeout for a non-blocking call")
+            raise ValueError("a timeout must be positive, and needs a blocking call")
         if self._is_preemptible:
-            scheduler.preempt()
+            preempt()
         if self._owner is not None:
             if not blocking or timeout == 0:
                 return False
@@ -32,12 +37,10 @@ class Lock:
         if self._owner is None:
             raise RuntimeError("release unlocked lock")
         self._owner = None
-        for thread in self._waiters:
-            if thread.is_waiting:
-                scheduler.wake(thread)
-                break
+        if self._waiters:
+            scheduler.wake_one(self._waiters)
         if self._is_preemptible:
-            scheduler.preempt()
+            preempt()
 
     def locked(self):
         return self._owner is not None
@@ -55,49 +58,40 @@ class Lock:
         """Standard modules register this method. A simulated process cannot fork."""
 
 
-class RLock:
-    __slots__ = ("_lock", "_count", "__weakref__")
-    _lock_type = Lock
-
-    def __init__(self):
-        self._lock = self._lock_type()
-        self._count = 0
+class RLock(Lock):
+    __slots__ = ("_count",)
 
     def acquire(self, blocking=True, timeout=-1):
-        if self._lock._owner is not scheduler.current and not self._lock.acquire(blocking, timeout):
+        if self._owner is scheduler.current:
+            self._count += 1
+        elif Lock.acquire(self, blocking, timeout):
+            self._count = 1
+        else:
             return False
-        self._count += 1
         return True
 
     def release(self):
-        if self._lock._owner is not scheduler.current:
+        if self._owner is not scheduler.current:
             raise RuntimeError("cannot release un-acquired lock")
         self._count -= 1
         if not self._count:
-            self._lock.release()
-
-    def locked(self):
-        return self._lock.locked()
-
-    __enter__ = Lock.__enter__
-    __exit__ = Lock.__exit__
-    _at_fork_reinit = Lock._at_fork_reinit
+            Lock.release(self)
 
     # `threading.Condition` calls the remaining methods.
 
     def _is_owned(self):
-        return self._lock._owner is scheduler.current
+        return self._owner is scheduler.current
 
     def _recursion_count(self):
         return self._count if self._is_owned() else 0
 
     def _release_save(self):
-        count, self._count = self._count, 0
-        self._lock.release()
+        count = self._count
+        Lock.release(self)
         return count
 
     def _acquire_restore(self, count):
-        self._lock.acquire()
+        Lock.acquire(self)
         self._count = count
 
 
@@ -110,4 +104,42 @@ class InternalLock(Lock):
 
 class InternalRLock(RLock):
     __slots__ = ()
-    _lock_type = InternalLock
+    _is_preemptible = False
+
+
+class Empty(Exception):
+    pass
+
+
+class SimpleQueue:
+    def __init__(self):
+        self._items = deque()
+        self._waiters = []
+
+    def put(self, item, block=True, timeout=None):
+        self._items.append(item)
+        scheduler.wake_one(self._waiters)
+
+    def get(self, block=True, timeout=None):
+        if block and timeout is not None and timeout < 0:
+            raise ValueError("'timeout' must be a non-negative number")
+        preempt()
+        deadline = scheduler.deadline_after(timeout)
+        while not self._items:
+            if not block or timeout == 0 or scheduler.now >= deadline:
+                raise Empty()
+            scheduler.wait(deadline, self._waiters)
+        return self._items.popleft()
+
+    def get_nowait(self):
+        return self.get(False)
+
+    def qsize(self):
+        preempt()
+        return len(self._items)
+
+    def empty(self):
+        return not self.qsize()
+
+    put_nowait = put
+    __class_getitem__ = classmethod(GenericAlias)

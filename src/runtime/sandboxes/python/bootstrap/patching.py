@@ -1,4 +1,5 @@
 """Helpers for replacing parts of the standard library."""
+
 import gc
 import sys
 from functools import partial

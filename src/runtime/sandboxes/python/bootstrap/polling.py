@@ -1,4 +1,5 @@
 """`select`, `selectors` and the socket pair that wakes an asyncio event loop, on simulated descriptors."""
+
 import select
 import sys
 

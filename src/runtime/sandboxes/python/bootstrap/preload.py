@@ -1,12 +1,12 @@
 """
-Makes starts cheap: before the first fork, compiles the program's modules and imports the standard modules that they use.
+Makes starts cheap: before the first fork, compiles the program's modules and imports the library modules that they use.
 None of the program's code runs here, and the result depends only on the sources, so all forks start in the same state.
 """
+
 import ast
 import posix
 import sys
 import warnings
-from importlib import import_module
 from importlib.machinery import PathFinder, SourceFileLoader
 
 from .patching import is_standard
@@ -15,7 +15,14 @@ FILES_MAX = 300
 # Importing these has visible effects.
 NEVER_PRELOADED = ("__main__", "__hello__", "antigravity", "idlelib", "this")
 # Modules that the key imports only on first use.
-LAZY_IMPORTS = {"asyncio": ["concurrent.futures.thread"], "concurrent": ["concurrent.futures.thread"], "argparse": ["shutil", "locale"]}
+LAZY_IMPORTS = {
+    "argparse": ["_colorize", "locale", "shutil"],
+    "asyncio": ["concurrent.futures.thread"],
+    "concurrent": ["concurrent.futures.thread"],
+    "pydantic": ["pydantic._internal._model_construction", "pydantic.fields", "pydantic.plugin._loader"],
+}
+# Common packages that are slow to import, and whose import draws no random numbers and starts no threads.
+PRELOADED_PACKAGES = ("attr", "attrs", "msgspec", "orjson", "pydantic", "sortedcontainers", "typing_extensions")
 
 compiled = {}
 load_code = SourceFileLoader.get_code
@@ -32,12 +39,14 @@ def preload(settings, startup_modules):
         scan.add_directory(sys.path[0])
     SourceFileLoader.get_code = lambda loader, name: compiled.get(loader.path) or load_code(loader, name)
 
-    sys.path[:] = [entry for entry in program_path if is_standard(entry + "/")]
-    for name in scan.standard_modules:
+    sys.path[:] = [entry for entry in program_path if is_standard(entry + "/") or entry.endswith("-packages")]
+    for name in scan.library_modules:
         try:
-            import_module(name)
+            # Unlike `import_module`, this also triggers the lazy import of an attribute.
+            parent, _, attribute = name.rpartition(".")
+            __import__(parent or name, fromlist=[attribute])
         except Exception:
-            # The name is an attribute, or the import fails again when the program reaches it.
+            # The import fails again when the program reaches it.
             pass
     sys.path[:] = program_path
     # A file of the program takes precedence over a standard module that a real process would not have loaded yet.
@@ -51,10 +60,14 @@ def is_shadowed(name):
     return spec is not None and spec.has_location and not is_standard(spec.origin)
 
 
+def is_preloadable(package, origin):
+    return is_standard(origin) or (package in PRELOADED_PACKAGES and "-packages/" in origin)
+
+
 class Scan:
     def __init__(self):
         self.seen = set()
-        self.standard_modules = []
+        self.library_modules = []
         self.has_dynamic_import = False
 
     def add_module(self, name):
@@ -65,8 +78,8 @@ class Scan:
         search_path = sys.path
         for length, part in enumerate(parts, 1):
             spec = PathFinder.find_spec(part, search_path)
-            if parts[0] in sys.builtin_module_names or (spec and spec.origin and is_standard(spec.origin)):
-                self.standard_modules += [name, *LAZY_IMPORTS.get(parts[0], [])]
+            if parts[0] in sys.builtin_module_names or is_preloadable(parts[0], spec and spec.origin or ""):
+                self.library_modules += [name, *LAZY_IMPORTS.get(parts[0], [])]
                 return
             if spec is None:
                 return
@@ -92,7 +105,6 @@ class Scan:
             elif isinstance(node, ast.ImportFrom):
                 parents = package.split(".")[: package.count(".") + 2 - node.level] if node.level else []
                 for alias in node.names:
-                    self.add_module(".".join(filter(None, [*parents, node.module])))
                     self.add_module(".".join(filter(None, [*parents, node.module, alias.name])))
             elif isinstance(node, ast.Attribute) and "-packages/" not in path:
                 is_sys_path = node.attr == "path" and getattr(node.value, "id", None) == "sys"

@@ -1,4 +1,5 @@
 """Runs the user's program in a forked process, from its first line to its exit, as the interpreter would."""
+
 import atexit
 import builtins
 import os

@@ -1,4 +1,5 @@
 """Refuses whatever would reach outside the simulation. This prevents accidents and is not a security boundary."""
+
 import _posixsubprocess
 import _signal
 import fcntl
@@ -9,11 +10,14 @@ from importlib.machinery import ExtensionFileLoader
 from . import channel
 from .patching import after_import, is_standard, patch_module
 
+AUDITED_OS_FUNCTIONS = (
+    *("chflags", "chmod", "chown", "exec", "forkpty", "kill", "killpg", "link", "mkdir", "posix_spawn", "remove"),
+    *("removexattr", "rename", "rmdir", "setxattr", "symlink", "system", "truncate", "utime"),
+)
 # The replaced functions raise no audit events, so each of these events comes from a real operation.
 REFUSED_EVENTS = {
     "cpython.PyInterpreterState_New": "subinterpreters",
-    "ctypes.dlopen": "ctypes",
-    "ctypes.dlsym": "ctypes",
+    "ctypes.dlsym": "a native function through ctypes",
     "mmap.__new__": "mmap",
     "os.fork": "child processes (os.fork or multiprocessing)",
     "os.spawn": "child processes (os.spawn)",
@@ -22,13 +26,7 @@ REFUSED_EVENTS = {
     "subprocess.Popen": "child processes (subprocess)",
     "syslog.syslog": "syslog",
     **{f"socket.{name}": f"socket.{name}" for name in ("getaddrinfo", "gethostbyaddr", "gethostbyname", "getnameinfo")},
-    **{
-        f"os.{name}": f"os.{name}"
-        for name in (
-            *("chflags", "chmod", "chown", "exec", "forkpty", "kill", "killpg", "link", "mkdir", "posix_spawn", "remove"),
-            *("removexattr", "rename", "rmdir", "setxattr", "symlink", "system", "truncate", "utime"),
-        )
-    },
+    **{f"os.{name}": f"os.{name}" for name in AUDITED_OS_FUNCTIONS},
 }
 REFUSED_OS_FUNCTIONS = (
     *("eventfd", "fchdir", "fstatvfs", "lockf", "memfd_create", "mkfifo", "mknod", "openpty", "posix_fadvise"),

@@ -1,9 +1,10 @@
 """
 Virtual time and the thread scheduler.
 
-Each simulated thread runs on a real thread, but only `current` may run: the others are blocked on their gates. The thread
-that finds nothing runnable ends the step and receives the next one. Times are integer microseconds.
+Each simulated thread runs on a real thread, but only `current` may run: the others are blocked on their gates. The
+thread that finds nothing runnable ends the step and receives the next one. Times are integer microseconds.
 """
+
 import gc
 from _random import Random
 from _thread import allocate_lock
@@ -14,8 +15,8 @@ from . import channel, watchdog
 
 TIME = Struct("<d")
 WAITS_PER_COLLECTION = 2000
-# Each process draws one pair: the probability of a thread switch at a preemption point, and that of a stall. A stall lets
-# later input overtake the thread, which a switch alone cannot, since computation takes no time.
+# Each process draws one pair: the probability of a thread switch at a preemption point, and that of a stall. A stall
+# lets later input overtake the thread, which a switch alone cannot, since computation takes no time.
 PREEMPTION_RATES = ((0, 0), (0.02, 0), (0.1, 0.002), (0.3, 0.02))
 # CPython's default switch interval.
 STALL_MAX = 5000
@@ -126,6 +127,12 @@ def wake(thread):
         runnable.append(thread)
 
 
+def wake_one(waiters):
+    for thread in waiters:
+        if thread.is_waiting:
+            return wake(thread)
+
+
 def wake_all(waiters):
     for thread in waiters:
         wake(thread)
@@ -178,7 +185,7 @@ def poll(weight=1):
 
 
 def sleep(seconds, *wait_lists):
-    """Like `wait`, but extends the short sleeps of an idle loop. A loop that counts ticks reads no clock and is exact."""
+    """Like `wait`, but extends the short sleeps of an idle loop. A loop that reads no clock is exact."""
     thread = current
     deadline = deadline_after(seconds)
     is_poll = deadline - clock <= SHORT_SLEEP_MAX and thread.has_read_clock and not thread.locks_held
@@ -205,7 +212,9 @@ def preempt():
     if thread_count == 1:
         return
     # The thread may be polling for a change that another thread makes.
-    poll()
+    current.polls += 1
+    if current.polls >= POLL_BUDGET:
+        poll()
     if switch_rate:
         draw = random()
         if draw < stall_rate:

@@ -1,4 +1,5 @@
 """The descriptor table, the standard streams and pipes, and the functions of `os` that take a descriptor."""
+
 import errno
 import fcntl
 import io
@@ -12,7 +13,7 @@ from . import channel, scheduler
 from .locks import InternalLock
 from .patching import patch_module
 
-# Simulated descriptors are numbered above the real ones, so that a function that is not replaced cannot reach a real file.
+# Simulated descriptors are numbered above the real ones, so that a native function cannot reach a real file.
 FIRST_DESCRIPTOR = 100
 EMPTY_READ_WEIGHT = 125
 
@@ -243,7 +244,7 @@ class RawFile(io.RawIOBase):
 
 
 class PipeBuffer(io.BufferedReader):
-    """A reader holds the buffer's real lock while it waits, so a second reader must wait on a simulated lock instead."""
+    """A reader holds the buffer's real lock while it waits, so a second reader must wait on a simulated one."""
 
     def __init__(self, *args):
         super().__init__(*args)
@@ -266,7 +267,7 @@ class PipeBuffer(io.BufferedReader):
 
 
 class TextOutput(io.TextIOWrapper):
-    """Preempts only after a whole line, since CPython does not switch threads between the writes of a buffered `print`."""
+    """Preempts only after a whole line: CPython does not switch threads between the writes of a buffered `print`."""
 
     def write(self, text):
         length = io.TextIOWrapper.write(self, text)

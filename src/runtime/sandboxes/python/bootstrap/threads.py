@@ -1,4 +1,5 @@
 """A replacement for the module `_thread` of Python 3.9 to 3.14, on which the unchanged `threading` runs."""
+
 import _thread
 import functools
 import os
@@ -10,7 +11,7 @@ from itertools import count
 from types import ModuleType, SimpleNamespace
 
 from . import channel, scheduler
-from .locks import InternalLock, InternalRLock, Lock, RLock
+from .locks import Empty, InternalLock, InternalRLock, Lock, RLock, SimpleQueue
 
 idents = count(scheduler.main.ident + 1)
 # Real threads are reused: that is faster, and a real thread's teardown would run concurrently with the next thread.
@@ -175,8 +176,8 @@ def install():
     for name in list(sys.modules):
         if name.partition(".")[0] in ("threading", "queue", "logging", "concurrent", "asyncio", "tempfile"):
             del sys.modules[name]
-    # `queue` falls back to a `SimpleQueue` in Python. The native one blocks on a real lock.
-    sys.modules["_queue"] = None
+    sys.modules["_queue"] = ModuleType("_queue")
+    vars(sys.modules["_queue"]).update(Empty=Empty, SimpleQueue=SimpleQueue)
     functools.RLock = RLock
     # A node is a new process, so the fork that creates it must not be visible to the standard library.
     os.register_at_fork = lambda **hooks: None

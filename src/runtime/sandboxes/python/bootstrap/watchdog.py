@@ -1,4 +1,5 @@
 """Ends a step that does not end by itself. The simulator cannot, because it is blocked in a read."""
+
 import ast
 import faulthandler
 import linecache
@@ -20,8 +21,8 @@ samples = []
 
 def install(settings, scheduler):
     """
-    SIGPROF reports a loop in Python code. Native code never runs a Python handler, so for a native loop (SIGVTALRM) or a
-    blocked native call (SIGALRM), `faulthandler` writes the stacks to the simulator and the process dies.
+    SIGPROF reports a loop in Python code. Native code never runs a Python handler, so for a native loop (SIGVTALRM) or
+    a blocked native call (SIGALRM), `faulthandler` writes the stacks to the simulator and the process dies.
     """
     global cpu_seconds, blocked_seconds
     cpu_seconds, blocked_seconds = settings["stepCpuSeconds"], settings["stepBlockedSeconds"]
@@ -48,10 +49,8 @@ def sample(main_frame, scheduler):
     if len(samples) < SAMPLE_COUNT:
         return
     setitimer(ITIMER_PROF, 0)
-    # Keeps the looping thread from taking the interpreter back.
-    sys.setswitchinterval(1000)
-    del channel.queued[QUEUED_FRAMES_KEPT:]
     place, loop = locate_loop()
+    del channel.queued[QUEUED_FRAMES_KEPT:]
     if scheduler.thread_count > 1 and not scheduler.current.locks_held and may_await_other_thread(loop):
         reason = f"a thread loops{place} without sleeping or locking, and simulated threads switch only at such calls"
         channel.finish(channel.REFUSED, reason)

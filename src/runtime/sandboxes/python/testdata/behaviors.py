@@ -1,4 +1,5 @@
 """Runs the function that the first line of input names, so that many cases share one fork server."""
+
 import asyncio
 import datetime
 import select

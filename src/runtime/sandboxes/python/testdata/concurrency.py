@@ -1,4 +1,5 @@
 """Prints results that do not depend on the thread schedule or on timing. Reads three lines."""
+
 import asyncio
 import contextvars
 import logging

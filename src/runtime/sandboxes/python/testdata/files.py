@@ -1,4 +1,5 @@
 """Prints the results of file operations in the working directory."""
+
 import glob
 import json
 import os

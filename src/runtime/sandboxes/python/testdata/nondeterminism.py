@@ -1,4 +1,5 @@
 """Prints one line for each source of nondeterminism."""
+
 import asyncio
 import os
 import random
@@ -34,7 +35,14 @@ def race():
     return order
 
 
-for value in (random.random(), random.Random().random(), os.urandom(8), secrets.token_hex(), uuid.uuid4(), uuid.uuid1()):
+for value in (
+    random.random(),
+    random.Random().random(),
+    os.urandom(8),
+    secrets.token_hex(),
+    uuid.uuid4(),
+    uuid.uuid1(),
+):
     print("seeded", value)
 print("seeded", race())
 print("fixed", [peer.number for peer in {Peer(number) for number in range(20)}], set("abcdefgh"))
