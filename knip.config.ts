@@ -27,6 +27,7 @@ export default {
   ignoreBinaries: [
     'biome',
     'envoy',
+    'go',
     'knip',
     'mkfifo',
     'nginx',

@@ -113,6 +113,10 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
     expect(totals()).toEqual(first);
   });
 
+  it('adjusts the arguments of a preempted atomic operation when the stack moves', () => {
+    expect(start().run(['shrink'])).toEqual(['30000']);
+  });
+
   it('gives nodes distinct process IDs and timestamps', () => {
     const values = [0, 1, 2].flatMap((index) => start({ index }).run(['identity'])[0]?.split(' '));
     expect(new Set(values).size).toBe(6);

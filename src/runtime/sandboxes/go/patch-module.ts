@@ -7,7 +7,7 @@
  * the address below SP, unless the global PAUSE is set.
  */
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
-import { signedLeb128, unsignedLeb128, WasmModule } from './wasm-module.ts';
+import { CALL, signedLeb128, unsignedLeb128, WasmModule } from './wasm-module.ts';
 
 /** A file that is added to the main package. It declares the imports and the function that the patches call. */
 export const SUPPORT_SOURCE = `package main
@@ -102,7 +102,7 @@ const i32 = (value: number): Code => [0x41, ...signedLeb128(value)];
 const i64 = (value: number): Code => [0x42, ...signedLeb128(value)];
 const get = (global: number): Code => [0x23, ...unsignedLeb128(global)];
 const set = (global: number): Code => [0x24, ...unsignedLeb128(global)];
-const call = (index: number): Code => [0x10, ...unsignedLeb128(index)];
+const call = (index: number): Code => [CALL, ...unsignedLeb128(index)];
 const load32 = (offset: number): Code => [0x28, 0, offset];
 const store32 = (offset: number): Code => [0x36, 0, offset];
 const store64 = (offset: number): Code => [0x37, 0, offset];
@@ -161,6 +161,15 @@ function patchMemorySize(module: WasmModule): void {
   }
 }
 
+/** The functions of `sync/atomic` are assembly stubs without a stack map. Each jumps to a Go function that has one. */
+function implementation(module: WasmModule, index: number): number {
+  const name = module.names.get(index) ?? '';
+  if (!name.startsWith('sync_atomic.')) return index;
+  const callee = module.calleeAfter(index, i32(0));
+  if (callee === undefined || !module.names.get(callee)?.includes('_atomic.')) throw unrecognized(name);
+  return callee;
+}
+
 /** Calls `quorateYield` at a preemption point when the fuel runs out. Go does not preempt goroutines on WebAssembly. */
 function patchPreemption(module: WasmModule): void {
   const fuel = module.addGlobal('i32');
@@ -182,8 +191,9 @@ function patchPreemption(module: WasmModule): void {
 
   for (const [functions, amount] of PREEMPTION_POINTS) {
     for (const index of matching(module, functions)) {
-      // The return address is the function's entry, as in a call of `morestack`, so the arguments have a stack map.
-      const pushEntry = [...add(SP, -8), ...get(SP), ...i64(module.tableIndex(index) * 2 ** 16), ...store64(0)];
+      // The return address is a function's entry, as in a call of `morestack`, so the collector sees the arguments.
+      const entry = module.tableIndex(implementation(module, index)) * 2 ** 16;
+      const pushEntry = [...add(SP, -8), ...get(SP), ...i64(entry), ...store64(0)];
       const onEmpty = [...pushEntry, ...callYield, DROP, ...i32(1), RETURN];
       prepend(module, index, when([...RESUME_BLOCK, I32_EQZ], consume(amount, onEmpty)));
     }

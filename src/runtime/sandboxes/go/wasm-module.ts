@@ -6,7 +6,8 @@ const EXPORT_KIND = { function: 0, global: 3 } as const;
 const HEADER_BYTES = 8;
 const FUNCTION_NAMES = 1;
 
-export const VALUE_TYPE = { i32: 0x7f, i64: 0x7e } as const;
+export const CALL = 0x10;
+const VALUE_TYPE = { i32: 0x7f, i64: 0x7e } as const;
 
 export function unsignedLeb128(value: number): number[] {
   return value < 0x80 ? [value] : [(value & 0x7f) | 0x80, ...unsignedLeb128(value >>> 7)];
@@ -102,6 +103,13 @@ export class WasmModule {
   /** The instructions of a function, including the final `end`. */
   code(index: number): Buffer {
     return this.split(index)[1];
+  }
+
+  /** The index of the function whose call follows the first occurrence of `prefix` in a function's code. */
+  calleeAfter(index: number, prefix: readonly number[]): number | undefined {
+    const code = this.code(index);
+    const offset = code.indexOf(Buffer.from([...prefix, CALL]));
+    return offset < 0 ? undefined : new Reader(code.subarray(offset + prefix.length + 1)).integer();
   }
 
   setCode(index: number, ...parts: readonly (Buffer | readonly number[])[]): void {

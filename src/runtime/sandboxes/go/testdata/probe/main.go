@@ -53,6 +53,7 @@ var commands = map[string]func(argument string){
 	"random":   random,
 	"identity": func(string) { fmt.Println(os.Getpid(), time.Now().UnixNano()) },
 	"race":     race,
+	"shrink":   shrink,
 	"poll":     poll,
 	"release": func(string) {
 		released.Store(true)
@@ -155,6 +156,19 @@ func race(string) {
 		}()
 	}
 	go func() { group.Wait(); fmt.Println(total.Load()) }()
+}
+
+// shrink counts in a variable on the stack, which a collection moves while the goroutine is preempted.
+func shrink(string) {
+	go func() {
+		depth(2000)
+		go func() { runtime.GC() }()
+		var total int32
+		for i := 0; i < 30_000; i++ {
+			atomic.AddInt32(&total, 1)
+		}
+		fmt.Println(total)
+	}()
 }
 
 // poll starts goroutines that wait for the release command without ever blocking.
