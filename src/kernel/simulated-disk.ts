@@ -85,7 +85,11 @@ export class DiskError extends Error {
   readonly code: DiskErrorCode;
 
   constructor(code: DiskErrorCode) {
+    // Programs probe for missing files at every start, and capturing a stack would cost more than the call itself.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
     super(code);
+    Error.stackTraceLimit = stackTraceLimit;
     this.code = code;
   }
 }

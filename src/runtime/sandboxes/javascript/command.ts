@@ -12,6 +12,8 @@ export interface ScriptCommand {
 const SCRIPT_EXTENSION = /\.[cm]?[jt]s$/;
 const RUNNER = /^(?:node|nodejs|tsx|ts-node|ts-node-esm|ts-node-script|ts-node-transpile-only)(?:\.exe|\.cmd)?$/;
 const NPX = /^npx(?:\.cmd)?$/;
+/** These are Node.js scripts themselves, but they only start another process. */
+const PACKAGE_MANAGER = /^(?:npm|npx|pnpm|pnpx|yarn)(?:\.cmd)?$/;
 const NPX_FLAGS = new Set(['-y', '--yes', '--no', '--no-install', '--offline', '--prefer-offline', '--']);
 const PRELOAD_FLAGS = new Set(['--import', '--require', '-r', '--loader', '--experimental-loader']);
 const TYPESCRIPT_LOADER = /^(?:tsx|ts-node)(?:\/(?:esm|cjs|register)(?:\/transpile-only)?)?$/;
@@ -29,7 +31,8 @@ const NEUTRAL_FLAG = new RegExp(
 /** Returns undefined if the command runs something else. */
 export function parseCommand(command: readonly string[], nodeOptions = ''): ScriptCommand | undefined {
   const [program = '', ...rest] = command;
-  const words = runnerArguments(command) ?? scriptArguments(program, rest);
+  const isPackageManager = PACKAGE_MANAGER.test(basename(program));
+  const words = runnerArguments(command) ?? (isPackageManager ? undefined : scriptArguments(program, rest));
   if (words === undefined) return undefined;
   skipFlags(nodeOptions.split(/\s+/).filter(Boolean), ' in NODE_OPTIONS');
   const [script, ...args] = skipFlags(words, '');

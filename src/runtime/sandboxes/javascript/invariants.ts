@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import type { InvariantHooks } from '../../../kernel/sandbox.ts';
-import { createGlobalPrototype } from './global-prototype.ts';
+import { createGlobalPrototype } from './lazy-properties.ts';
 import { Compiler } from './loader/compiler.ts';
 import { type Exports, ModuleRegistry } from './loader/registry.ts';
 import { Resolver } from './loader/resolve.ts';

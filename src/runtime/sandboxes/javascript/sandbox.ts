@@ -1,11 +1,13 @@
 /** Compiles a program, and starts its processes in the current thread. */
-import type { Sandbox } from '../../../kernel/sandbox.ts';
+import { NotSimulatable, type Sandbox } from '../../../kernel/sandbox.ts';
 import { createGlobal } from './builtins/globals.ts';
 import { createBuiltin } from './builtins/modules.ts';
 import { Compiler } from './loader/compiler.ts';
 import { ModuleRegistry } from './loader/registry.ts';
+import { watchSharedObjects } from './shared-objects.ts';
 import { type Program, running, SimulatedProcess } from './simulated-process.ts';
-import { installThreadHooks } from './thread-hooks.ts';
+
+const ISOLATION_CHECK_STARTS_MAX = 4096;
 
 /** Throws `NotSimulatable` if the entry point or one of its static imports cannot be compiled. */
 export function createSandbox(build: Pick<Program, 'argv' | 'directory' | 'environment'> & { entry: string }): Sandbox {
@@ -15,19 +17,33 @@ export function createSandbox(build: Pick<Program, 'argv' | 'directory' | 'envir
     argv: build.argv,
     directory: build.directory,
     environment: build.environment,
-    main: () => {
-      const registry: ModuleRegistry = new ModuleRegistry(compiler, {
-        global: createGlobal(),
-        builtin: (name) => createBuiltin(name, registry),
-        refuse: (error) => running().abort(error),
-      });
-      return registry.run(entry);
-    },
+    entry,
+    createModules: () => new ModuleRegistry(compiler, { global: createGlobal(), builtin: createBuiltin, refuse }),
+    checkIsolation: createIsolationCheck(),
     // The simulator's own frames would distract the reader, and make the logs depend on the caller of the step.
     prepareStackTrace: (error, frames) =>
       [Error.prototype.toString.call(error), ...frames.flatMap((frame) => formatFrame(frame, compiler))].join('\n'),
   };
-  return { start: (host) => new SimulatedProcess(program, host), close: installThreadHooks() };
+  return { start: (host) => new SimulatedProcess(program, host), close: () => {} };
+}
+
+function refuse(error: NotSimulatable): never {
+  return running().abort(error);
+}
+
+/** A check costs as much as dozens of starts, so the intervals between checks double up to a limit. */
+function createIsolationCheck(): () => void {
+  const findChange = watchSharedObjects();
+  let starts = 0;
+  let nextCheck = 1;
+  let changed: string | undefined;
+  return () => {
+    if (++starts === nextCheck) {
+      nextCheck += Math.min(starts, ISOLATION_CHECK_STARTS_MAX);
+      changed ??= findChange();
+    }
+    if (changed !== undefined) throw new NotSimulatable(`it modifies ${changed}, which all simulated nodes share`);
+  };
 }
 
 /** Omits the column, which the transformation does not preserve. */

@@ -8,8 +8,9 @@ import type { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import { type NodeHost, NotSimulatable, type SandboxedNode } from '../../../kernel/sandbox.ts';
-import type { Seed } from '../../../kernel/units.ts';
-import { ModuleNotFound } from './loader/registry.ts';
+import type { CompiledModule } from './loader/compiler.ts';
+import { ModuleNotFound, type ModuleRegistry } from './loader/registry.ts';
+import { installHooks, removeHooks } from './thread-hooks.ts';
 import { type QueuedTimer, TimerQueue } from './timer-queue.ts';
 
 /** What all processes of a sandbox have in common. */
@@ -17,8 +18,10 @@ export interface Program {
   readonly argv: readonly string[];
   readonly directory: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** Evaluates the entry point in the running process. */
-  readonly main: () => unknown;
+  readonly entry: CompiledModule;
+  readonly createModules: () => ModuleRegistry;
+  /** Called after the first step of each process. Throws `NotSimulatable` if a process has changed shared state. */
+  readonly checkIsolation: () => void;
   readonly prepareStackTrace: (error: Error, frames: NodeJS.CallSite[]) => string;
 }
 
@@ -33,7 +36,7 @@ const FREE_IMMEDIATE_ROUNDS = 32;
 const IMMEDIATE_DELAY_US_MAX = 1000;
 
 /** Unwinds the stack of a process that has ended. */
-const TERMINATED = Object.freeze(new Error('The process has ended.'));
+const TERMINATED: Error = Object.freeze(new Error('The process has ended.'));
 
 /** Runs the `process.nextTick` and promise queues, and reports unhandled rejections. No public API does so synchronously. */
 const drainMicrotasks = (process as unknown as { _tickCallback: () => void })._tickCallback;
@@ -47,8 +50,14 @@ export function running(): SimulatedProcess {
   return current;
 }
 
-export function runningIfAny(): SimulatedProcess | undefined {
-  return current;
+function enter(owner: SimulatedProcess): void {
+  current = owner;
+  installHooks(owner, owner.program.prepareStackTrace);
+}
+
+function leave(): void {
+  current = undefined;
+  removeHooks();
 }
 
 /** Returns an accessor for a value that each process creates on first use. */
@@ -69,6 +78,7 @@ export function refuse(feature: string): never {
 export class SimulatedProcess implements SandboxedNode {
   readonly host: NodeHost;
   readonly program: Program;
+  readonly modules: ModuleRegistry;
   readonly timers = new TimerQueue();
   readonly slots: unknown[] = new Array(slotCount);
   immediates: Pick<QueuedTimer, 'fire'>[] = [];
@@ -90,10 +100,11 @@ export class SimulatedProcess implements SandboxedNode {
   constructor(program: Program, host: NodeHost) {
     this.program = program;
     this.host = host;
+    this.modules = program.createModules();
   }
 
   get random(): Prng {
-    this.generator ??= createPrng((this.host.seed >>> 0) as Seed);
+    this.generator ??= createPrng(this.host.seed >>> 0);
     return this.generator;
   }
 
@@ -105,16 +116,15 @@ export class SimulatedProcess implements SandboxedNode {
   step(nowUs: number, line?: string): number {
     if (!this.isAlive) return Number.POSITIVE_INFINITY;
     if (nowUs > this.clockUs) this.clockUs = nowUs;
-    const { prepareStackTrace } = Error;
-    Error.prepareStackTrace = this.program.prepareStackTrace;
-    current = this;
+    const isFirstStep = this.startedUs < 0;
+    enter(this);
     try {
       this.runEventLoop(nowUs, line);
     } finally {
-      current = undefined;
-      Error.prepareStackTrace = prepareStackTrace;
+      leave();
     }
     if (this.failure !== undefined) throw this.failure.error;
+    if (isFirstStep) this.program.checkIsolation();
     if (!this.isAlive) return Number.POSITIVE_INFINITY;
     const timerUs = this.timers.first?.dueUs ?? Number.POSITIVE_INFINITY;
     return Math.max(nowUs + 1, this.immediates.length > 0 ? Math.min(timerUs, this.immediatesDueUs) : timerUs);
@@ -179,7 +189,11 @@ export class SimulatedProcess implements SandboxedNode {
     if (!this.isAlive) return;
     if (this.partialLines[2] !== '') this.emitLine(2, '');
     this.isAlive = false;
-    this.host.exited(reason);
+    try {
+      this.host.exited(reason);
+    } catch (error) {
+      this.failure = { error };
+    }
   }
 
   private runEventLoop(nowUs: number, line: string | undefined): void {
@@ -198,7 +212,7 @@ export class SimulatedProcess implements SandboxedNode {
     this.startedUs = nowUs;
     this.runTask({
       fire: () => {
-        const result = this.program.main();
+        const result = this.modules.run(this.program.entry);
         if (result instanceof Promise) result.catch((error) => this.handleUncaught(error, 'uncaughtException'));
       },
     });

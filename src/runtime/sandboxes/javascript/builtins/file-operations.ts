@@ -35,6 +35,7 @@ export type Steps = Generator<string, void>;
 
 const { O_WRONLY, O_RDWR, O_APPEND, O_CREAT, O_EXCL, O_TRUNC, O_SYNC, O_DSYNC, COPYFILE_EXCL } = fs.constants;
 const STANDARD_STREAM = /^\/(?:dev\/(?:fd\/|std)|proc\/self\/fd\/)(?:(0|in)|(1|out)|(2|err))$/;
+const NORMALIZED_PATH = /^(?:\/[^/.][^/]*)+$/;
 const SYSTEM_ERRORS = new Map([...getSystemErrorMap().values()]);
 
 /** Makes a system call, and converts its failure to the error that Node.js throws. */
@@ -60,7 +61,8 @@ function invalidArgument(name: string, value: unknown): never {
 function absolute(path: PathLike): string {
   if (path instanceof URL) return fileURLToPath(path);
   if (typeof path !== 'string' && !Buffer.isBuffer(path)) invalidArgument('path', path);
-  return resolve(running().program.directory, path.toString());
+  const text = path.toString();
+  return NORMALIZED_PATH.test(text) ? text : resolve(running().program.directory, text);
 }
 
 function optionsOf(options: Options | BufferEncoding | null | undefined): Options {
@@ -89,28 +91,24 @@ export function standardDescriptor(path: unknown): number | undefined {
 }
 
 function parseFlags(flags: string | number): OpenFlags {
-  if (typeof flags === 'number') {
-    const has = (bits: number): boolean => (flags & bits) !== 0;
-    const access = { read: !has(O_WRONLY), write: has(O_WRONLY | O_RDWR), append: has(O_APPEND) };
-    return {
-      ...access,
-      create: has(O_CREAT),
-      exclusive: has(O_EXCL),
-      truncate: has(O_TRUNC),
-      sync: has(O_SYNC | O_DSYNC),
-    };
-  }
-  const has = (letter: string): boolean => flags.includes(letter);
-  const access = { read: has('r') || has('+'), write: !has('r') || has('+'), append: has('a') };
-  return { ...access, create: !has('r'), exclusive: has('x'), truncate: has('w'), sync: has('s') };
+  const has = (letter: string, bits: number): boolean =>
+    typeof flags === 'number' ? (flags & bits) !== 0 : flags.includes(letter);
+  const isUpdate = has('+', O_RDWR);
+  const isWriteOnly = has('w', O_WRONLY) || has('a', O_WRONLY);
+  return {
+    read: isUpdate || !isWriteOnly,
+    write: isUpdate || isWriteOnly,
+    append: has('a', O_APPEND),
+    create: has('w', O_CREAT) || has('a', O_CREAT),
+    exclusive: has('x', O_EXCL),
+    truncate: has('w', O_TRUNC),
+    sync: has('s', O_SYNC | O_DSYNC),
+  };
 }
 
 function open(path: PathLike, flags?: string | number | null): number {
   const target = absolute(path);
-  if (!/^\/(?:dev|proc|sys)\/(?!shm\/)/.test(target)) {
-    return call('open', target, (files) => files.open(target, parseFlags(flags ?? 'r')));
-  }
-  return standardDescriptor(target) ?? refuse(`the file ${target}`);
+  return standardDescriptor(target) ?? call('open', target, (files) => files.open(target, parseFlags(flags ?? 'r')));
 }
 
 function close(descriptor: number): void {
@@ -300,7 +298,7 @@ export function exists(path: PathLike): boolean {
   return Boolean(path) && statusIfExists(absolute(path)) !== undefined;
 }
 
-/** The operations that take effect at one instant. The disk has no permissions and no symbolic links. */
+/** The operations that take effect at one instant. The disk has no owners, permissions or symbolic links. */
 export const ATOMIC_OPERATIONS = {
   ...{
     open,
@@ -323,6 +321,8 @@ export const ATOMIC_OPERATIONS = {
   fdatasync: fsync,
   lstat: stat,
   chmod: access,
+  chown: access,
+  fchown: (descriptor: number): void => void status(descriptor, 'fchown'),
   fchmod: (descriptor: number): void => void status(descriptor, 'fchmod'),
   fstat: (descriptor: number, options?: Options): fs.Stats =>
     toStats(descriptor <= 2 ? { isDirectory: false, size: 0 } : status(descriptor, 'fstat'), options),
@@ -330,8 +330,10 @@ export const ATOMIC_OPERATIONS = {
   writev: (descriptor: number, buffers: readonly unknown[], position?: Position): number =>
     writeAt(descriptor, Buffer.concat(buffers.map((buffer) => bytesOf(buffer))), offsetOf(position)),
   realpath: (path: PathLike): string => {
-    status(absolute(path), 'realpath');
-    return absolute(path);
+    const target = absolute(path);
+    status(target, 'realpath');
+    // Programs compare the real path of `process.argv[1]` with their module's, to find out whether they are the entry point.
+    return target === running().program.argv[1] ? fs.realpathSync(target) : target;
   },
 };
 

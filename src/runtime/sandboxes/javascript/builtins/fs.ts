@@ -22,7 +22,7 @@ import { checkCallback, timers } from './timers.ts';
 import { restrict } from './unsupported.ts';
 
 type Operation = (...args: unknown[]) => unknown;
-type Callback = (error: unknown, ...results: unknown[]) => void;
+type Callback = (error: Error | null, ...results: unknown[]) => void;
 type OperationName = keyof typeof ATOMIC_OPERATIONS | keyof typeof COMPOUND_OPERATIONS;
 
 const CALL_DELAY_US = { min: 20, max: 200 };
@@ -51,7 +51,7 @@ function runAsynchronously(name: OperationName, args: unknown[], done: Callback)
     try {
       result = steps?.next() ?? { done: true, value: OPERATIONS[name](...args) };
     } catch (error) {
-      done(error);
+      done(error as Error);
       return;
     }
     if (result.done !== true) afterDelay(result.value, advance);
@@ -67,7 +67,7 @@ function runAsPromise(name: OperationName, ...args: unknown[]): Promise<unknown>
     if (Symbol.iterator in data || Symbol.asyncIterator in data) refuse(`fs.promises.${name} with an iterable`);
   }
   return new Promise((resolve, reject) => {
-    runAsynchronously(name, args, (error, result) => (error === null ? resolve(result) : reject(error as Error)));
+    runAsynchronously(name, args, (error, result) => (error === null ? resolve(result) : reject(error)));
   });
 }
 
@@ -138,14 +138,21 @@ class FileHandle extends EventEmitter {
   readonly #pending = new Set<Promise<unknown>>();
 
   static {
-    const methods = { sync: 'fsync', datasync: 'fdatasync', stat: 'fstat', truncate: 'ftruncate', chmod: 'fchmod' };
+    const methods = {
+      sync: 'fsync',
+      datasync: 'fdatasync',
+      stat: 'fstat',
+      truncate: 'ftruncate',
+      chmod: 'fchmod',
+      chown: 'fchown',
+    };
     const sameName = ['read', 'write', 'writev', 'readFile', 'writeFile', 'appendFile'].map((name) => [name, name]);
     for (const [method, name] of [...Object.entries(methods), ...sameName] as [string, OperationName][]) {
       Reflect.set(FileHandle.prototype, method, function run(this: FileHandle, ...args: unknown[]) {
         return this.#run(name, args);
       });
     }
-    for (const method of ['readv', 'chown', 'utimes', 'readableWebStream']) {
+    for (const method of ['readv', 'utimes', 'readableWebStream']) {
       Reflect.set(FileHandle.prototype, method, () => refuse(`FileHandle.${method}`));
     }
     Reflect.set(FileHandle.prototype, Reflect.get(Symbol, 'asyncDispose'), Reflect.get(FileHandle.prototype, 'close'));
@@ -192,7 +199,7 @@ class FileHandle extends EventEmitter {
 
 export function createFsPromises(): object {
   const names = NAMES.filter((name) => !DESCRIPTOR_OPERATION.test(name));
-  return restrict('fs.promises', fs.promises, /^constants$/, {
+  return restrict('fs.promises', fs.promises, /^$/, {
     ...Object.fromEntries(names.map((name) => [name, (...args: unknown[]) => runAsPromise(name, ...args)])),
     open: async (...args: unknown[]) => new FileHandle((await runAsPromise('open', ...args)) as number),
   });
@@ -201,13 +208,14 @@ export function createFsPromises(): object {
 export function createFs(): object {
   const existsWithCallback = (path: PathLike, done: (found: boolean) => void): void =>
     void timers.setImmediate(() => done(exists(path)));
-  return restrict('fs', fs, /^(?:constants|Stats|Dirent)$/, {
+  return restrict('fs', fs, /^(?:Stats|Dirent)$/, {
     ...CALLBACK_FORMS,
     ...Object.fromEntries(NAMES.map((name) => [`${name}Sync`, synchronous(name)])),
     exists: Object.defineProperty(existsWithCallback, promisify.custom, {
       value: async (path: PathLike) => exists(path),
     }),
     existsSync: exists,
+    realpathSync: Object.assign((path: PathLike) => OPERATIONS.realpath(path), { native: OPERATIONS.realpath }),
     createReadStream,
     createWriteStream,
   });

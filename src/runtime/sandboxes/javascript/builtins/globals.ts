@@ -1,5 +1,5 @@
 /** The global object of a simulated process. */
-import { createGlobalPrototype } from '../global-prototype.ts';
+import { createGlobalPrototype } from '../lazy-properties.ts';
 import { SHARED_GLOBALS } from '../loader/transform.ts';
 import { running } from '../simulated-process.ts';
 import { createDate, virtualPerformance } from './clocks.ts';
@@ -11,7 +11,7 @@ import { unsupported } from './unsupported.ts';
 
 /** The globals of Node.js that use no clock, randomness or I/O. */
 const PURE =
-  /^(?:Buffer|URL\w*|Text(?:En|De)coder\w*|AbortController|Event|EventTarget|CustomEvent|DOMException|Headers|structuredClone|atob|btoa|(?:Readable|Writable|Transform)\w*Stream\w*|(?:Readable|Writable|Transform)Stream\w*|\w+QueuingStrategy|(?:Async)?DisposableStack|SuppressedError)$/;
+  /^(?:Buffer|URL\w*|Text(?:En|De)coder\w*|AbortController|Event|EventTarget|CustomEvent|DOMException|Headers|structuredClone|atob|btoa|(?:Readable|Writable|Transform)Stream\w*|\w+QueuingStrategy|(?:Async)?DisposableStack|SuppressedError)$/;
 
 /** Garbage collection is not deterministic, so the target is never collected. */
 class StrongRef {

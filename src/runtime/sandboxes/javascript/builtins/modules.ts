@@ -1,17 +1,16 @@
 /** The built-in modules of a simulated process. */
-import { builtinModules, createRequire, isBuiltin } from 'node:module';
+import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import readline from 'node:readline';
 import readlinePromises from 'node:readline/promises';
 import util from 'node:util';
 import { SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
-import type { ModuleRegistry } from '../loader/registry.ts';
 import { perProcess, running } from '../simulated-process.ts';
 import { virtualPerformance } from './clocks.ts';
 import { virtualConsole } from './console.ts';
 import { createFs, createFsPromises } from './fs.ts';
-import { virtualProcess } from './process.ts';
+import { processModule } from './process.ts';
 import { createCrypto } from './random.ts';
 import { withLineShortcut } from './stdio.ts';
 import { timerPromises, timers } from './timers.ts';
@@ -47,14 +46,20 @@ const virtualPath = copied(() => ({
   relative: (from: string, to: string) => path.relative(resolvePath(from), resolvePath(to)),
 }));
 const fsPromises = copied(createFsPromises);
-const fs = copied(() => ({ ...createFs(), promises: undefined }));
+const fs = copied(createFs);
 const virtualReadlinePromises = copied(() => ({
   ...readlinePromises,
   createInterface: withLineShortcut(readlinePromises.createInterface as never),
 }));
 
-const MODULES: Record<string, (registry: ModuleRegistry) => unknown> = {
-  process: virtualProcess,
+const perfHooks = restricted('perf_hooks', /^$/);
+
+/** Compiled imports copy a module's own properties, so the placeholders of common modules need the real names. */
+const UNSUPPORTED = ['async_hooks', 'child_process', 'dgram', 'dns', 'dns/promises', 'http2', 'https', 'tls', 'vm'];
+
+const MODULES: Record<string, () => unknown> = {
+  ...Object.fromEntries(UNSUPPORTED.map((name) => [name, restricted(name, /^$/)])),
+  process: processModule,
   console: virtualConsole,
   fs: () => Object.assign(fs(), { promises: fsPromises() }),
   'fs/promises': fsPromises,
@@ -69,17 +74,9 @@ const MODULES: Record<string, (registry: ModuleRegistry) => unknown> = {
     ...util,
     parseArgs: (config?: object) => util.parseArgs({ args: running().program.argv.slice(2), ...config }),
   })),
-  perf_hooks: () => ({
-    performance: virtualPerformance(),
-    PerformanceObserver: unsupported('PerformanceObserver'),
-    monitorEventLoopDelay: unsupported('perf_hooks.monitorEventLoopDelay'),
-    createHistogram: unsupported('perf_hooks.createHistogram'),
-  }),
-  module: (registry) => ({
-    builtinModules,
-    isBuiltin,
-    createRequire: (location: string | URL) => registry.createRequireAt(location),
-    register: unsupported('module.register'),
+  perf_hooks: () => ({ ...perfHooks(), performance: virtualPerformance() }),
+  module: restricted('module', /^(?:builtinModules|isBuiltin)$/, {
+    createRequire: (location: string | URL) => running().modules.createRequireAt(location),
   }),
   os: restricted('os', /^(?:arch|endianness|homedir|hostname|machine|platform|release|type|userInfo|version)$/, {
     tmpdir: () => SIMULATED_TMPDIR,
@@ -97,12 +94,12 @@ const MODULES: Record<string, (registry: ModuleRegistry) => unknown> = {
     workerData: null,
     threadId: 0,
   }),
-  cluster: () => ({ isPrimary: true, isMaster: true, isWorker: false, fork: unsupported('cluster.fork') }),
+  cluster: restricted('cluster', /^$/, { isPrimary: true, isMaster: true, isWorker: false }),
 };
 
 /** `name` has no `node:` prefix. */
-export function createBuiltin(name: string, registry: ModuleRegistry): unknown {
+export function createBuiltin(name: string): unknown {
   const create = MODULES[name];
-  if (create !== undefined) return create(registry);
+  if (create !== undefined) return create();
   return PURE.test(name) ? loadReal(`node:${name}`) : unsupported(name);
 }

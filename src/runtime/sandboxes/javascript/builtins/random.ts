@@ -7,7 +7,7 @@ import { restrict, unsupported } from './unsupported.ts';
 type Callback = (error: null, value: unknown) => void;
 
 const DETERMINISTIC_CRYPTO =
-  /^(?:create(?:Hash|Hmac|Cipheriv|Decipheriv|SecretKey|PublicKey|PrivateKey|Verify)|hash|Hash|Hmac|KeyObject|get(?:Hashes|Ciphers|Curves)|timingSafeEqual|(?:pbkdf2|scrypt|hkdf)Sync|constants)$/;
+  /^(?:create(?:Hash|Hmac|Cipheriv|Decipheriv|SecretKey|PublicKey|PrivateKey|Verify)|hash|Hash|Hmac|KeyObject|get(?:Hashes|Ciphers|Curves)|timingSafeEqual|(?:pbkdf2|scrypt|hkdf)Sync)$/;
 
 const MATH = Object.fromEntries([
   ...Object.getOwnPropertyNames(Math).map((name) => [name, Reflect.get(Math, name)]),

@@ -19,13 +19,14 @@ export function unsupported(name: string): unknown {
   });
 }
 
-/** Copies a real module, replacing its functions by placeholders unless their names match `pure`. */
+/** Copies a real module, replacing its functions and objects by placeholders unless their names match `pure`. */
 export function restrict(name: string, real: object, pure: RegExp, overrides: object = {}): Record<string, unknown> {
   const members = Object.entries(Object.getOwnPropertyDescriptors(real))
     .filter(([, { enumerable }]) => enumerable)
-    .map(([key, { value, get }]): [string, unknown] => {
-      if (pure.test(key)) return [key, Reflect.get(real, key)];
-      return [key, get !== undefined || typeof value === 'function' ? unsupported(`${name}.${key}`) : value];
+    .map(([key, descriptor]): [string, unknown] => {
+      if (pure.test(key) || key === 'constants') return [key, Reflect.get(real, key)];
+      const { value } = descriptor;
+      return [key, 'get' in descriptor || Object(value) === value ? unsupported(`${name}.${key}`) : value];
     });
   return Object.fromEntries([...members, ...Object.entries(overrides)]);
 }

@@ -104,7 +104,7 @@ class ModuleInstance extends Importable {
   }
 
   async import(specifier: unknown): Promise<Exports> {
-    await undefined;
+    await Promise.resolve();
     const target = this.#registry.resolve(String(specifier), this.#compiled, 'import');
     if (typeof target !== 'string') await this.#registry.loadAsynchronously(target, this, new Set());
     return this.#registry.load(target, this).namespace;

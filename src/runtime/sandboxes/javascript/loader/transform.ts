@@ -184,7 +184,7 @@ class ModuleRewriter {
   private rewriteNamedExport(node: ExportNamedDeclaration): void {
     const { declaration, source, specifiers } = node;
     if (declaration) {
-      const variables = this.scopes.getDeclaredVariables(declaration as Parameters<typeof analyze>[0] & never);
+      const variables = this.scopes.getDeclaredVariables(declaration as never);
       for (const { name, scope } of variables) if (scope.type === 'module') this.exported.set(name, name);
     }
     const variable = source ? this.link(source) : undefined;
