@@ -108,6 +108,7 @@ describe('modules', () => {
         { function inBlock() { return 'block'; } }
         console.log({ implicit, other, key }, global.implicit, new explicit() instanceof explicit, inBlock());
         console.log(Buffer.from('a') instanceof Uint8Array, structuredClone(new Map()) instanceof Map, btoa('a'));
+        console.log(Function('return this')() === globalThis);
         class Deadline extends Date {}
         console.log(new Deadline(5) instanceof Deadline, new Date(0), new Date() instanceof Date, typeof Date());
         const { log } = console;

@@ -192,8 +192,8 @@ describe('features that are not simulated', () => {
     await expect(outcome).rejects.toThrow(message);
   });
 
-  it('include a module that cannot be found', async () => {
-    await expect(simulate({ 'main.mjs': `import 'missing';` })).rejects.toThrow(NotSimulatable);
+  it.each([`import 'missing';`, `await new Function('return import("node:path")')();`])('include %s', async (code) => {
+    await expect(simulate({ 'main.mjs': code })).rejects.toThrow('an import failed');
   });
 
   it('include state in shared objects, but not polyfills', async () => {

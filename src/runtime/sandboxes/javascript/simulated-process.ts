@@ -75,6 +75,12 @@ export function refuse(feature: string): never {
   return running().abort(new NotSimulatable(`it uses ${feature}, which is not simulated`));
 }
 
+/** A real process might succeed: its resolver may find the module, and its `new Function` code can call `import()`. */
+function isImportFailure(error: unknown): error is Error {
+  if (error instanceof ModuleNotFound) return true;
+  return error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_VM_DYNAMIC_IMPORT');
+}
+
 export class SimulatedProcess implements SandboxedNode {
   readonly host: NodeHost;
   readonly program: Program;
@@ -278,7 +284,7 @@ export class SimulatedProcess implements SandboxedNode {
   private handleUncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void {
     if (!this.isAlive) return;
     try {
-      if (error instanceof ModuleNotFound) this.abort(new NotSimulatable(`an import failed: ${error.message}`));
+      if (isImportFailure(error)) this.abort(new NotSimulatable(`an import failed: ${error.message}`));
       this.events?.emit('uncaughtExceptionMonitor', error, origin);
       if (this.events?.emit('uncaughtException', error, origin) === true) return;
       this.writeLine(2, error instanceof Error ? inspect(error) : `Uncaught ${inspect(error)}`);

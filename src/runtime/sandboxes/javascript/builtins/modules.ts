@@ -55,7 +55,7 @@ const virtualReadlinePromises = copied(() => ({
 const perfHooks = restricted('perf_hooks', /^$/);
 
 /** Compiled imports copy a module's own properties, so the placeholders of common modules need the real names. */
-const UNSUPPORTED = ['async_hooks', 'child_process', 'dgram', 'dns', 'dns/promises', 'http2', 'https', 'tls', 'vm'];
+const UNSUPPORTED = ['child_process', 'dgram', 'dns', 'dns/promises', 'http2', 'https', 'tls', 'vm'];
 
 const MODULES: Record<string, () => unknown> = {
   ...Object.fromEntries(UNSUPPORTED.map((name) => [name, restricted(name, /^$/)])),
@@ -83,6 +83,8 @@ const MODULES: Record<string, () => unknown> = {
     availableParallelism: () => 1,
     cpus: () => [{ model: os.arch(), speed: 0, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
   }),
+  // `AsyncLocalStorage` would lose its context in virtual timers.
+  async_hooks: restricted('async_hooks', /^AsyncResource$/),
   tty: restricted('tty', /^$/, { isatty: () => false }),
   v8: restricted('v8', /serialize/i),
   zlib: restricted('zlib', /Sync$|^crc32$/),

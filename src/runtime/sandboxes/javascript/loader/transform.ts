@@ -7,6 +7,7 @@
 import { runInNewContext } from 'node:vm';
 import {
   type AnyNode,
+  type CallExpression,
   type ExportAllDeclaration,
   type ExportDefaultDeclaration,
   type ExportNamedDeclaration,
@@ -31,7 +32,10 @@ export interface TransformedModule {
 }
 
 const COMMONJS_VARIABLES = ['exports', 'require', 'module', '__filename', '__dirname'];
-const STATEFUL = /^(?:globalThis|console|Date|Math|WeakRef|FinalizationRegistry|Atomics|WebAssembly)$/;
+const STATEFUL = /^(?:globalThis|console|Date|Temporal|Math|WeakRef|FinalizationRegistry|Atomics|WebAssembly)$/;
+
+/** Older packages find the global object with `Function('return this')()`. */
+const GLOBAL_OBJECT_IDIOM = /^(?:new )?Function\(["']return this;?["']\)\(\)$/;
 
 /** The language's globals that all processes share. */
 export const SHARED_GLOBALS: ReadonlySet<string> = new Set(
@@ -139,9 +143,7 @@ class ModuleRewriter {
         this.noteLazyImport(node.source, 'import');
         break;
       case 'CallExpression':
-        if (node.callee.type === 'Identifier' && node.callee.name === 'require') {
-          this.noteLazyImport(node.arguments[0], 'require');
-        }
+        this.inspectCall(node);
         break;
       case 'MetaProperty':
         if (node.meta.name === 'import') this.replace(node.start, node.end, '$module.meta');
@@ -165,6 +167,12 @@ class ModuleRewriter {
         throw new SyntaxError('the with statement is not supported');
       default:
     }
+  }
+
+  private inspectCall({ callee, arguments: args, start, end }: CallExpression): void {
+    if (callee.type === 'Identifier' && callee.name === 'require') this.noteLazyImport(args[0], 'require');
+    else if (args.length === 0 && GLOBAL_OBJECT_IDIOM.test(this.source.slice(start, end)))
+      this.replace(start, end, ' $global');
   }
 
   private noteLazyImport(argument: AnyNode | undefined, kind: 'import' | 'require'): void {
