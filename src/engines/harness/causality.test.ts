@@ -50,13 +50,7 @@ test('a request that went through a service counts as reaching all nodes', () =>
   expect(causality.complete(1, 0)).toEqual([0, 1, 2]);
 });
 
-test('only the latest 300 open requests are tracked', () => {
-  const causality = new CausalityTracker(3);
-  for (let request = 0; request <= 300; request++) causality.requested(request, 1);
-  expect([causality.complete(0, 1), causality.complete(1, 1)]).toEqual([undefined, [1]]);
-});
-
-test('a message without new information copies nothing, so messages keep sharing one map', () => {
+test('a message without new information copies nothing, so messages keep sharing one matrix', () => {
   const causality = new CausalityTracker(3);
   causality.requested(1, 0);
   causality.merge(1, causality.of(0));

@@ -5,69 +5,88 @@
  *
  * A node on such a path may have ignored the request, so the count is an upper bound: a count below a majority proves
  * that the response had no quorum. Shared disks and read leases are not visible to this analysis.
+ *
+ * Each node keeps a matrix clock whose components count client requests (Wuu and Bernstein, PODC 1984), so the cost of a
+ * message does not depend on the number of open requests.
  */
 
-/** Sets of nodes are stored as bit masks. */
+/** Every message merges a matrix of nodes × nodes integers. */
 export const NODES_TRACKED_MAX = 30;
 
-/** Maximum number of requests that are tracked at the same time. */
-const REQUESTS_TRACKED_MAX = 300;
+/**
+ * The entry at `row * nodes + column` is the number of requests to node `column` that are known to have reached node
+ * `row`. Immutable, so that messages can share it.
+ */
+export type CausalContext = readonly number[];
 
-/** Maps each open request to the nodes that it has reached. Immutable, so that messages can share it. */
-export type CausalContext = ReadonlyMap<number, number>;
-
-const EMPTY: CausalContext = new Map();
+interface OpenRequest {
+  readonly node: number;
+  /** The position among the requests to that node, from 1. */
+  readonly ordinal: number;
+}
 
 export class CausalityTracker {
   private readonly contexts: CausalContext[];
-  private readonly open = new Set<number>();
-  private readonly allNodes: number;
+  /** The context that each node merged last. Idle traffic repeats it, and is then skipped. */
+  private readonly merged: (CausalContext | undefined)[] = [];
+  private readonly open = new Map<number, OpenRequest>();
+  private readonly nodes: number;
 
   constructor(nodes: number) {
-    this.contexts = Array.from({ length: nodes }, () => EMPTY);
-    this.allNodes = 2 ** nodes - 1;
+    const empty = new Array<number>(nodes * nodes).fill(0);
+    this.contexts = Array.from({ length: nodes }, () => empty);
+    this.nodes = nodes;
   }
 
   /** A client's request reached a node. */
   requested(request: number, node: number): void {
-    this.open.add(request);
-    // Sets iterate in insertion order, so the first request is the oldest and the least likely to get a response.
-    const [oldest = request] = this.open;
-    if (this.open.size > REQUESTS_TRACKED_MAX) this.open.delete(oldest);
-    this.merge(node, new Map([[request, 0]]));
+    const context = this.of(node).slice();
+    const own = node * this.nodes + node;
+    const ordinal = (context[own] ?? 0) + 1;
+    context[own] = ordinal;
+    this.contexts[node] = context;
+    this.open.set(request, { node, ordinal });
   }
 
   /** The causal context that a message from `node` carries. */
   of(node: number): CausalContext {
-    return this.contexts[node] ?? EMPTY;
+    return this.contexts[node] ?? [];
   }
 
   merge(node: number, incoming: CausalContext): void {
+    if (this.merged[node] === incoming) return;
+    this.merged[node] = incoming;
+    const { nodes } = this;
     const before = this.of(node);
-    let after: Map<number, number> | undefined;
-    for (const [request, nodes] of incoming) {
-      if (!this.open.has(request)) continue;
-      const previous = before.get(request) ?? 0;
-      const merged = previous | nodes | (1 << node);
-      if (merged === previous) continue;
-      after ??= new Map([...before].filter(([each]) => this.open.has(each)));
-      after.set(request, merged);
+    let after: number[] | undefined;
+    for (let index = 0; index < incoming.length; index++) {
+      const count = incoming[index] as number;
+      if (count <= (before[index] as number)) continue;
+      after ??= before.slice();
+      after[index] = Math.max(after[index] as number, count);
+      // The requests that have reached any node on the path have now reached the receiver too.
+      const own = node * nodes + (index % nodes);
+      after[own] = Math.max(after[own] as number, count);
     }
     if (after !== undefined) this.contexts[node] = after;
   }
 
   /** A request that reaches a service counts as reaching all nodes, because the service acts as a quorum. */
   throughService(incoming: CausalContext): CausalContext {
-    return new Map([...incoming.keys()].map((request) => [request, this.allNodes]));
+    const { nodes } = this;
+    return incoming.map((_, index) => incoming[(index % nodes) * (nodes + 1)] ?? 0);
   }
 
-  /**
-   * Stops tracking the request and returns the nodes that it had reached when `node` responded. Returns undefined if
-   * the request was no longer tracked.
-   */
+  /** Returns the nodes that the request had reached when `node` responded; undefined for a second response. */
   complete(request: number, node: number): readonly number[] | undefined {
-    const nodes = this.of(node).get(request) ?? 0;
-    if (!this.open.delete(request)) return undefined;
-    return this.contexts.flatMap((_, each) => ((nodes & (1 << each)) !== 0 ? [each] : []));
+    const opened = this.open.get(request);
+    if (opened === undefined) return undefined;
+    this.open.delete(request);
+    const context = this.of(node);
+    const reached: number[] = [];
+    for (let each = 0; each < this.nodes; each++) {
+      if ((context[each * this.nodes + opened.node] ?? 0) >= opened.ordinal) reached.push(each);
+    }
+    return reached;
   }
 }

@@ -4,36 +4,14 @@
  *
  * As soon as a write is acknowledged, a client of another node reads the key, to catch stale local reads.
  *
- * A request that times out may still take effect, so its client continues as a new process, as in Jepsen. A late
- * response is recorded with its actual time.
+ * A response that arrives after the timeout is recorded with its actual time.
  */
 
 import type { Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
-import type { Outcome, Value } from '../histories/history.ts';
-import type { Cluster, NodeResponse } from './cluster.ts';
-import { type Body, isDefiniteError, KEY_ALREADY_EXISTS, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './message.ts';
+import type { Cluster } from './cluster.ts';
+import { type ClientOperation, OperationLog } from './operation-log.ts';
 import type { Request, RequestSource } from './workloads/workload.ts';
-
-export interface ClientOperation {
-  /** `c3`, or `c3.2` after two indeterminate requests. */
-  readonly process: string;
-  readonly node: number;
-  readonly f: string;
-  readonly key: Value | undefined;
-  readonly input: Value;
-  readonly startMs: number;
-  outcome: Outcome;
-  output?: Value;
-  endMs?: number;
-  error?: string;
-  /** The node processed the request and rejected it, e.g. a compare-and-set that found another value. */
-  isRejected?: true;
-  /** The responding node, which differs from `node` if the request was forwarded. */
-  respondedBy?: number;
-  /** The nodes that the request could have reached before the response was sent. */
-  reachedNodes?: readonly number[];
-}
 
 export interface ClientsOptions {
   readonly cluster: Cluster;
@@ -47,33 +25,18 @@ export interface ClientsOptions {
   readonly onSuccess: (operation: ClientOperation) => void;
 }
 
-/** A response that is neither the expected type nor an error. */
-export interface InvalidResponse {
-  readonly operation: ClientOperation;
-  readonly text: string;
-}
-
-const REJECTION_CODES: ReadonlySet<unknown> = new Set([KEY_DOES_NOT_EXIST, KEY_ALREADY_EXISTS, PRECONDITION_FAILED]);
-const TICK_MS = 0.001;
-const INVALID_RESPONSES_MAX = 100;
-const QUOTED_LENGTH_MAX = 200;
-
 interface IdleClient {
   readonly untilMs: number;
   readonly cancel: () => void;
 }
 
 export class Clients {
-  readonly operations: ClientOperation[] = [];
-  readonly invalidResponses: InvalidResponse[] = [];
-  /** The number of indeterminate requests of each client. */
-  private readonly lostSessions = new Map<number, number>();
+  readonly log: OperationLog;
   private readonly nodeOf: number[];
   /** Idle clients and the times of their next requests. */
   private readonly waiting = new Map<number, IdleClient>();
   /** The node that served the last read-back. */
   private lastChecked = 0;
-  private lastTimestampMs = 0;
   private readonly options: ClientsOptions;
   private isStopped = false;
   /** While true, clients send no new requests. */
@@ -81,6 +44,7 @@ export class Clients {
 
   constructor(options: ClientsOptions) {
     this.options = options;
+    this.log = new OperationLog(() => options.programs.nowMs());
     this.nodeOf = Array.from({ length: options.clients }, (_, client) => client % options.nodes);
   }
 
@@ -93,12 +57,31 @@ export class Clients {
     this.isStopped = true;
   }
 
-  /** Sends a request as any client, including one that is not part of the workload. */
-  async send(client: number, node: number, request: Request, timeoutMs?: number): Promise<ClientOperation> {
-    const lost = this.lostSessions.get(client) ?? 0;
-    const process = lost === 0 ? `c${client + 1}` : `c${client + 1}.${lost}`;
-    const operation = await this.request(process, node, request, timeoutMs);
-    if (operation.outcome === 'open') this.lostSessions.set(client, lost + 1);
+  /** Sends a request as any client, including one that is not part of the workload. Resolves on response or timeout. */
+  async send(
+    client: number,
+    node: number,
+    request: Request,
+    timeoutMs = this.options.timeoutMs,
+  ): Promise<ClientOperation> {
+    const { cluster, programs, onSuccess } = this.options;
+    const operation = this.log.invoke(client, node, request);
+    await new Promise<void>((resolve) => {
+      const cancel = programs.after(timeoutMs, () => {
+        operation.error = `no response within ${timeoutMs} ms`;
+        resolve();
+      });
+      cluster.request(operation.process, node, request.body, (response) => {
+        cancel();
+        this.log.complete(operation, request, response);
+        if (operation.outcome === 'ok') {
+          onSuccess(operation);
+          this.readBack(operation);
+        }
+        resolve();
+      });
+    });
+    if (operation.outcome === 'open') this.log.abandon(client);
     return operation;
   }
 
@@ -141,84 +124,4 @@ export class Clients {
     if (operation.outcome !== 'ok' && !isPinned) this.nodeOf[client] = (node + 1) % nodes;
     this.scheduleNext(client, Math.max(dueMs ?? 0, this.options.programs.nowMs()));
   }
-
-  /** Resolves on the response or on the timeout. */
-  private request(
-    process: string,
-    node: number,
-    request: Request,
-    timeoutMs = this.options.timeoutMs,
-  ): Promise<ClientOperation> {
-    const { cluster, programs } = this.options;
-    const { f, key, input, body } = request;
-    const operation: ClientOperation = {
-      process,
-      node,
-      f,
-      key,
-      input,
-      startMs: this.nextTimestampMs(),
-      outcome: 'open',
-    };
-    this.operations.push(operation);
-    return new Promise((resolve) => {
-      const cancel = programs.after(timeoutMs, () => {
-        operation.error = `no response within ${timeoutMs} ms`;
-        resolve(operation);
-      });
-      cluster.request(process, node, body, (response) => {
-        cancel();
-        this.complete(operation, request, response);
-        resolve(operation);
-      });
-    });
-  }
-
-  /** A strictly increasing timestamp, so that sequential events never appear concurrent. */
-  private nextTimestampMs(): number {
-    this.lastTimestampMs = Math.max(this.options.programs.nowMs(), this.lastTimestampMs + TICK_MS);
-    return this.lastTimestampMs;
-  }
-
-  private complete(
-    operation: ClientOperation,
-    request: Request,
-    { body, node, reachedNodes, error }: NodeResponse,
-  ): void {
-    const output = readResponse(request, body);
-    if (output !== undefined) {
-      delete operation.error;
-      Object.assign(operation, {
-        outcome: 'ok',
-        output,
-        endMs: this.nextTimestampMs(),
-        respondedBy: node,
-        reachedNodes,
-      });
-      this.options.onSuccess(operation);
-      this.readBack(operation);
-      return;
-    }
-    operation.error = (error ?? describeResponse(body)).slice(0, QUOTED_LENGTH_MAX);
-    if (body.type === 'error') {
-      if (!isDefiniteError(body)) return;
-      const isRejected = REJECTION_CODES.has(body.code);
-      const endMs = this.nextTimestampMs();
-      Object.assign(operation, { outcome: 'failed', endMs, ...(isRejected && { isRejected }) });
-    } else if (this.invalidResponses.length < INVALID_RESPONSES_MAX)
-      this.invalidResponses.push({ operation, text: operation.error });
-  }
-}
-
-/** An error is described without its message ids, so that equal errors can be counted. */
-function describeResponse(body: Body): string {
-  if (body.type !== 'error') return JSON.stringify(body);
-  const { code = null, text } = body;
-  return `error ${JSON.stringify(code)}${typeof text === 'string' && text !== '' ? `: ${text}` : ''}`;
-}
-
-/** The output of the request; undefined for an error or a malformed response. */
-function readResponse({ body, outputOf, outputWithoutKey }: Request, response: Body): Value | undefined {
-  if (response.type === 'error') return response.code === KEY_DOES_NOT_EXIST ? outputWithoutKey : undefined;
-  return response.type === `${body.type}_ok` ? outputOf(response) : undefined;
 }

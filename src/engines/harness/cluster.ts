@@ -45,7 +45,14 @@ export interface NodeResponse {
 
 /** A node error that no injected fault can explain. */
 export interface NodeError {
-  readonly kind: 'node-ended' | 'not-ready' | 'not-json' | 'unknown-receiver' | 'answers-late' | 'client-ended';
+  readonly kind:
+    | 'node-ended'
+    | 'node-hung'
+    | 'not-ready'
+    | 'not-json'
+    | 'unknown-receiver'
+    | 'answers-late'
+    | 'client-ended';
   readonly atMs: number;
   readonly node: number;
   readonly text: string;
@@ -78,17 +85,17 @@ const ANSI_COLOR = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 export class Journal {
   readonly nodeErrors: NodeError[] = [];
   readonly log: LogLine[] = [];
-  private readonly programs: Programs;
+  private readonly clock: Pick<Programs, 'nowMs'>;
 
-  constructor(programs: Programs) {
-    this.programs = programs;
+  constructor(clock: Pick<Programs, 'nowMs'>) {
+    this.clock = clock;
   }
 
   /** Appends a line of a node's log. Only the most recent lines are kept. */
   appendLog(node: number, text: string): void {
     if (this.log.length >= 2 * LOG_LINES_MAX) this.log.splice(0, LOG_LINES_MAX);
     this.log.push({
-      atMs: this.programs.nowMs(),
+      atMs: this.clock.nowMs(),
       node,
       text: text.replace(ANSI_COLOR, '').slice(0, LOG_LINE_LENGTH_MAX),
     });
@@ -96,6 +103,6 @@ export class Journal {
 
   recordError(kind: NodeError['kind'], node: number, text: string): void {
     if (this.nodeErrors.length >= NODE_ERRORS_MAX) return;
-    this.nodeErrors.push({ kind, node, text, atMs: this.programs.nowMs() });
+    this.nodeErrors.push({ kind, node, text, atMs: this.clock.nowMs() });
   }
 }

@@ -2,8 +2,9 @@
  * Measures what a run has exercised. The same predicates decide whether a fault or a run continues, and whether a run
  * without a violation may be reported as `holds`, so a slow machine lengthens a run instead of weakening its verdict.
  */
-import type { ClientOperation } from './clients.ts';
+
 import { isNetworkFault } from './faults.ts';
+import type { ClientOperation } from './operation-log.ts';
 import type { TestPlan } from './test-plan.ts';
 import type { InjectedFault, TestRecord } from './test-record.ts';
 import { WORKLOADS } from './workloads/catalog.ts';

@@ -28,9 +28,9 @@ export type FaultName = FaultKind | keyof typeof FAULT_ALIASES;
 /** All accepted input names, with the aliases first. */
 export const FAULT_NAMES = [...Object.keys(FAULT_ALIASES), ...FAULT_KINDS] as readonly FaultName[];
 
-export function resolveFaultName(name: FaultName): FaultKind {
-  const aliases: Partial<Record<FaultName, FaultKind>> = FAULT_ALIASES;
-  return aliases[name] ?? (name as FaultKind);
+export function resolveFaultName<Name extends string>(name: Name): FaultKind | Exclude<Name, FaultName> {
+  const aliases: Partial<Record<string, FaultKind>> = FAULT_ALIASES;
+  return aliases[name] ?? (name as Exclude<Name, FaultName>);
 }
 
 /** The name that messages use for a fault kind. */

@@ -7,10 +7,9 @@
 import type { Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import { type CausalContext, CausalityTracker, NODES_TRACKED_MAX } from './causality.ts';
-import { parseExact, stringifyExact } from './exact-json.ts';
 import { Leadership } from './leadership.ts';
-import type { Envelope, Message } from './message.ts';
-import { createServices, type Service } from './services.ts';
+import type { Envelope } from './message.ts';
+import { callService, createServices, type Service } from './services.ts';
 
 export const LATENCY_DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const;
 
@@ -121,15 +120,11 @@ export class Network {
   }
 
   private serve(service: Service, request: Envelope, caller: number, context: CausalContext | undefined): void {
-    // A service returns values as they were written, so it needs numbers that are neither rounded nor quoted.
-    const { body: exact } = parseExact(request.text) as Message;
-    const response = service({ ...exact, type: request.body.type }, request.src);
-    const { msg_id: replyTo } = exact;
+    const response = callService(service, request);
     this.messages += 1;
     this.after(this.latencyMs(this.link(request.dest, request.src)), () => {
       if (context !== undefined) this.causality?.merge(caller, this.causality.throughService(context));
-      const body = replyTo === undefined ? response : { ...response, in_reply_to: replyTo };
-      this.options.toNode(caller, stringifyExact({ src: request.dest, dest: request.src, body }));
+      this.options.toNode(caller, response);
     });
   }
 

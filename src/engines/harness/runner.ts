@@ -7,7 +7,7 @@ import { createPrng, type Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { Value } from '../histories/history.ts';
 import type { ClientBug } from './client-probe.ts';
-import { type ClientOperation, Clients } from './clients.ts';
+import { Clients } from './clients.ts';
 import { type Cluster, NodeNotReady } from './cluster.ts';
 import { hasEnoughOperations, hasServers, needsMoreTime, type RunSnapshot, tookEffect } from './coverage.ts';
 import {
@@ -25,6 +25,7 @@ import {
 import { findMinorityResponses } from './findings/minority-responses.ts';
 import type { ChurnEnvironment } from './leader-churn.ts';
 import { NodeGroup } from './node-group.ts';
+import type { ClientOperation } from './operation-log.ts';
 import { ServerGroup } from './server-group.ts';
 import type { TestPlan } from './test-plan.ts';
 import type { InjectedFault, TestRecord } from './test-record.ts';
@@ -160,10 +161,11 @@ class TestRunner {
     }
     clients.stop();
     const { messages } = cluster;
-    const finalReads = this.firstSuccessMs === undefined ? [] : await this.runFinalReads();
+    const finalReads =
+      this.firstSuccessMs === undefined || this.plan.skipsFinalReads === true ? [] : await this.runFinalReads();
     const clientBug = await this.clientBug;
     const { nodeErrors, log } = cluster.journal;
-    const { operations, invalidResponses } = clients;
+    const { operations, invalidResponses } = clients.log;
     const { faults, latenessMs } = this;
     return {
       operations,
@@ -187,7 +189,7 @@ class TestRunner {
     const body = { type: 'topology', topology: neighborsIn(topology, nodes) };
     const request = { f: 'topology', input: null, body, outputOf: () => null };
     await Promise.all(nodes.map((_, node) => this.clients.send(clients + node, node, request)));
-    this.clients.operations.length = 0;
+    this.clients.log.operations.length = 0;
     this.firstSuccessMs = undefined;
   }
 
@@ -254,7 +256,7 @@ class TestRunner {
     if (!isLate && (activeFaults > 0 || faults.length === faultsChecked)) return false;
     if (isLate) this.nextCheckMs = nowMs + OVERTIME_CHECK_INTERVAL_MS;
     this.faultsChecked = faults.length;
-    this.isViolated = services.isViolated?.(clients.operations) === true;
+    this.isViolated = services.isViolated?.(clients.log.operations) === true;
     return this.isViolated;
   }
 
@@ -263,7 +265,7 @@ class TestRunner {
    * a verdict. Skipped if the program has already violated its guarantee.
    */
   private async awaitRecovery(): Promise<void> {
-    const { operations } = this.clients;
+    const { operations } = this.clients.log;
     if (this.isViolated || findMinorityResponses(this.plan, operations).length > 0) return;
     const healedMs = Math.max(0, ...this.faults.map(({ toMs }) => toMs));
     const endMs = this.services.programs.nowMs();
@@ -338,7 +340,7 @@ class TestRunner {
 
   private snapshot(): RunSnapshot {
     const { plan, faults, clients, cluster } = this;
-    return { plan, record: { faults, operations: clients.operations, peerTraffic: cluster.peerTraffic } };
+    return { plan, record: { faults, operations: clients.log.operations, peerTraffic: cluster.peerTraffic } };
   }
 
   private churnEnvironment(untilMs: number): ChurnEnvironment {
@@ -397,7 +399,7 @@ class TestRunner {
       );
       const outputs = reads.map(({ output = null }): Value => output);
       const isDone =
-        reads.every(({ outcome }) => outcome === 'ok') && isComplete?.(outputs, clients.operations) !== false;
+        reads.every(({ outcome }) => outcome === 'ok') && isComplete?.(outputs, clients.log.operations) !== false;
       if (isDone || services.programs.nowMs() >= untilMs || services.signal.aborted) return reads;
       await this.sleep(isPaged ? PAGING_STEP_MS : CONVERGENCE_POLL_MS);
     }
@@ -411,7 +413,7 @@ class TestRunner {
       const elapsedMs = programs.nowMs() - startMs;
       const forMs = limitMs();
       if (isReached() || elapsedMs >= forMs || signal.aborted) return;
-      const count = this.clients.operations.length;
+      const count = this.clients.log.operations.length;
       progress(Math.round(elapsedMs), forMs, `${count} operations, ${this.faults.length} faults`);
       await this.sleep(Math.max(1, Math.min(STEP_MS, forMs - elapsedMs)));
     }

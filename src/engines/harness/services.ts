@@ -6,10 +6,18 @@
 import { canonicalJson } from '../../kernel/canonical-json.ts';
 import type { Prng } from '../../kernel/prng.ts';
 import type { Value } from '../histories/history.ts';
-import { stringifyExact } from './exact-json.ts';
-import { type Body, errorBody, KEY_DOES_NOT_EXIST, NOT_SUPPORTED, PRECONDITION_FAILED } from './message.ts';
+import { parseExact, stringifyExact } from './exact-json.ts';
+import {
+  type Body,
+  type Envelope,
+  errorBody,
+  KEY_DOES_NOT_EXIST,
+  type Message,
+  NOT_SUPPORTED,
+  PRECONDITION_FAILED,
+} from './message.ts';
 
-/** Handles a request. The network sets `in_reply_to` on the response. */
+/** Handles a request. `callService` sets `in_reply_to` on the response. */
 export type Service = (request: Body, caller: string) => Body;
 
 export function createServices(rng: Prng): ReadonlyMap<string, Service> {
@@ -19,6 +27,15 @@ export function createServices(rng: Prng): ReadonlyMap<string, Service> {
     ['lww-kv', lastWriterWinsStore(rng.fork('lww-kv'))],
     ['lin-tso', timestamps()],
   ]);
+}
+
+/** Returns the text of the service's response. */
+export function callService(service: Service, request: Envelope): string {
+  // A service returns values as they were written, so it needs numbers that are neither rounded nor quoted.
+  const { body: exact } = parseExact(request.text) as Message;
+  const response = service({ ...exact, type: request.body.type }, request.src);
+  const body = exact.msg_id === undefined ? response : { ...response, in_reply_to: exact.msg_id };
+  return stringifyExact({ src: request.dest, dest: request.src, body });
 }
 
 interface Decision {

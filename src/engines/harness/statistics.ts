@@ -1,5 +1,5 @@
 /** Statistics of a test run: outcomes, latencies and message counts. */
-import type { ClientOperation } from './clients.ts';
+import type { ClientOperation } from './operation-log.ts';
 import type { TestRecord } from './test-record.ts';
 
 export interface TestStatistics {

@@ -21,6 +21,8 @@ export interface TestPlan extends Pick<WorkloadOptions, 'keys' | 'operationsPerT
   readonly durationMinMs?: number;
   /** The run is not extended beyond this time. */
   readonly deadlineMs?: number | undefined;
+  /** A smoke test does not wait for the nodes to converge. */
+  readonly skipsFinalReads?: boolean;
   readonly expects: Expectations;
   /** The fault kinds to schedule, or the faults of an earlier run to replay. */
   readonly faults: readonly FaultKind[] | readonly PlannedFault[];

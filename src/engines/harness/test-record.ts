@@ -1,8 +1,8 @@
 /** The record of one test run: the history, the injected faults and the logs. */
 import type { ClientBug } from './client-probe.ts';
-import type { ClientOperation, InvalidResponse } from './clients.ts';
 import type { LogLine, NodeError } from './cluster.ts';
 import type { PlannedFault, Target } from './faults.ts';
+import type { ClientOperation, InvalidResponse } from './operation-log.ts';
 
 export interface InjectedFault extends PlannedFault {
   /** Includes any extension, so that a replay lasts as long. */

@@ -4,7 +4,7 @@
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import { possibleSums } from '../workloads/counters.ts';
 import { findLostCommit, lastCommits, type Offsets } from '../workloads/kafka.ts';
 import { type Finding, namesOf, type TestRun } from './finding.ts';

@@ -2,7 +2,7 @@
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { formatList } from '../../../kernel/format.ts';
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import type { TestPlan } from '../test-plan.ts';
 import type { TestRecord } from '../test-record.ts';
 
@@ -26,6 +26,8 @@ export const FINDING_KINDS = [
   'client-ended',
   'client-repeats-writes',
   'client-denies-writes',
+  'invariant-violated',
+  'node-hung',
 ] as const;
 
 /** The component that is responsible for a finding. "surroundings" means the test environment. */

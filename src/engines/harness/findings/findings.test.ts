@@ -1,7 +1,7 @@
 /** Tests each check on records just inside and just outside its reporting threshold. */
 import { describe, expect, test } from 'vitest';
 import type { Value } from '../../histories/history.ts';
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import { failures, fault, operations, recordedRun, type TestRunFields } from '../testdata/recorded-run.ts';
 import { checkFinalReads } from './final-reads.ts';
 import { blameOf, describeOperation, type Finding, type TestRun } from './finding.ts';

@@ -2,7 +2,7 @@
  * Finds responses that were sent before the request could have reached a majority. A write on a minority can be lost,
  * and a local read can be stale, even if this history does not show it.
  */
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import type { TestPlan } from '../test-plan.ts';
 import { WORKLOADS } from '../workloads/catalog.ts';
 import { type Finding, namesOf } from './finding.ts';

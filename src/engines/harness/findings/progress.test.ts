@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import { findUnavailability } from './progress.ts';
 
 const invocation = { process: 'c1', node: 0, f: 'read', key: 1, input: null, startMs: 0 };

@@ -1,6 +1,6 @@
 /** Finds nodes that stop working: they exit, print invalid messages, or stop responding. */
 import { groupBy } from '../../../kernel/group-by.ts';
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import { WORKLOADS } from '../workloads/catalog.ts';
 import { type Finding, namesOf, type TestRun } from './finding.ts';
 

@@ -2,7 +2,7 @@
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../../histories/history.ts';
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import { type Finding, namesOf, type TestRun } from './finding.ts';
 
 export function findWrongResponses(testRun: TestRun): Finding[] {

@@ -1,6 +1,6 @@
 /** Builds the records of runs without running anything, for tests of the verdict. */
 import { createPrng } from '../../../kernel/prng.ts';
-import type { ClientOperation } from '../clients.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import { chooseTarget, type FaultKind, isNetworkFault } from '../faults.ts';
 import type { TestRun } from '../findings/finding.ts';
 import { KNOWN_STORES } from '../known-stores.ts';

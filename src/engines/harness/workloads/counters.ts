@@ -16,14 +16,15 @@ function counter(activity: string, deltaMin: number): Workload {
   return {
     activity,
     property: 'convergence to the sum of all additions',
+    example: { type: 'add', delta: 1 },
     isWrite: ({ f }) => f === 'add',
     needsMajority: false,
     hasTopology: false,
     create: ({ rng }) => ({
-      next: () => {
-        if (rng.nextInt(2) === 0) return read;
-        const delta = deltaMin + rng.nextInt(DELTA_MAX - deltaMin + 1);
-        return plainRequest('add', delta, { type: 'add', delta });
+      next: () => (rng.nextInt(2) === 0 ? read : add(deltaMin + rng.nextInt(DELTA_MAX - deltaMin + 1))),
+      requestFor: ({ type, delta }) => {
+        if (type === 'read') return read;
+        return type === 'add' && typeof delta === 'number' && (delta >= 0 || deltaMin < 0) ? add(delta) : undefined;
       },
       finalRead: () => read,
       isComplete: (responses, operations) => {
@@ -32,6 +33,10 @@ function counter(activity: string, deltaMin: number): Workload {
       },
     }),
   };
+}
+
+function add(delta: number): Request {
+  return plainRequest('add', delta, { type: 'add', delta });
 }
 
 /** The valid final values. Each indeterminate addition may or may not have taken effect. */

@@ -12,6 +12,7 @@ const LOGS = 4;
 export const kafka: Workload = {
   activity: 'send messages to logs, poll them and commit offsets',
   property: 'log integrity (no loss, duplication or reordering)',
+  example: { type: 'send', key: '0', msg: 1 },
   isWrite: ({ f }) => f === 'send',
   needsMajority: false,
   hasTopology: false,
@@ -26,25 +27,27 @@ export const kafka: Workload = {
       body: { type: 'poll', offsets: Object.fromEntries(positions) },
       outputOf: ({ msgs }) => readPolledMessages(msgs, positions),
     });
-    const send = (log: string): Request => ({
-      f: 'send',
-      key: log,
-      input: sent,
-      body: { type: 'send', key: log, msg: sent++ },
-      outputOf: ({ offset }) => (typeof offset === 'number' ? { partition: log, offset } : undefined),
-    });
     const finalPositions = new Map<number, Map<string, number>>();
     let hasReadAll = false;
     return {
       next: (client) => {
         const positions = next[client] ?? new Map<string, number>();
         const choice = rng.nextInt(10);
-        if (choice < 5) return send(logs[rng.nextInt(keys)] ?? '0');
+        if (choice < 5) return send(logs[rng.nextInt(keys)] ?? '0', sent++);
         if (choice < 8) return poll(positions);
         const read = [...positions].flatMap(([log, offset], index) =>
           index % clients === client && offset > 0 ? [[log, offset - 1] as const] : [],
         );
         return choice === 8 && read.length > 0 ? commit(Object.fromEntries(read)) : listCommitted(logs);
+      },
+      requestFor: ({ type, key, msg, offsets }) => {
+        if (type === 'list_committed_offsets') return listCommitted(logs);
+        if (type === 'send')
+          return typeof key === 'string' && logs.includes(key) && typeof msg === 'number' ? send(key, msg) : undefined;
+        if (!isRecord(offsets) || !Object.values(offsets).every((offset) => typeof offset === 'number'))
+          return undefined;
+        if (type === 'poll') return poll(new Map(Object.entries(offsets as Offsets)));
+        return type === 'commit_offsets' ? commit(offsets as Offsets) : undefined;
       },
       isPaged: true,
       // All messages, page by page, and then the commits.
@@ -84,6 +87,16 @@ export function findLostCommit(commits: ReadonlyMap<string, number>, listed: Val
 }
 
 export type Offsets = Readonly<Record<string, number>>;
+
+function send(log: string, message: number): Request {
+  return {
+    f: 'send',
+    key: log,
+    input: message,
+    body: { type: 'send', key: log, msg: message },
+    outputOf: ({ offset }) => (typeof offset === 'number' ? { partition: log, offset } : undefined),
+  };
+}
 
 function commit(offsets: { readonly [log: string]: number }): Request {
   return { f: 'commit', input: offsets, body: { type: 'commit_offsets', offsets }, outputOf: () => null };

@@ -3,17 +3,20 @@ import type { Value } from '../../histories/history.ts';
 import { plainRequest, type Request, type Workload } from './workload.ts';
 
 const KEYS = 5;
+/** Generated values start at 1. */
+const CLOSING_VALUE = 0;
 
 export const linKv: Workload = {
   activity: 'read, write and compare-and-set keys',
   property: 'linearizability',
+  example: { type: 'write', key: 1, value: 5 },
   isWrite: ({ f }) => f !== 'read',
   needsMajority: true,
   hasTopology: false,
   create: ({ rng, keys = KEYS }) => {
     let written = 0;
-    const lastSeen = new Map<number, Value>();
-    const read = (key: number): Request => ({
+    const lastSeen = new Map<Value, Value>();
+    const read = (key: Value): Request => ({
       f: 'read',
       key,
       input: null,
@@ -32,11 +35,26 @@ export const linKv: Workload = {
         const choice = rng.nextInt(3);
         if (choice === 0) return read(key);
         written += 1;
-        if (choice === 1 || from === undefined) {
-          return { ...plainRequest('write', written, { type: 'write', key, value: written }), key };
-        }
-        return { ...plainRequest('cas', [from, written], { type: 'cas', key, from, to: written }), key };
+        return choice === 1 || from === undefined ? write(key, written) : cas(key, from, written);
+      },
+      requestFor: ({ type, key, value, from, to }) => {
+        if (key === undefined) return undefined;
+        if (type === 'read') return read(key);
+        if (type === 'write') return value === undefined ? undefined : write(key, value);
+        return type === 'cas' && from !== undefined && to !== undefined ? cas(key, from, to) : undefined;
+      },
+      closingRequests: (operations) => {
+        const used = [...new Set(operations.map(({ key = 0 }) => key))];
+        return [...used.map(read), write(used[0] ?? 0, CLOSING_VALUE)];
       },
     };
   },
 };
+
+function write(key: Value, value: Value): Request {
+  return { ...plainRequest('write', value, { type: 'write', key, value }), key };
+}
+
+function cas(key: Value, from: Value, to: Value): Request {
+  return { ...plainRequest('cas', [from, to], { type: 'cas', key, from, to }), key };
+}

@@ -6,6 +6,7 @@ import { plainRequest, type Request, type Workload } from './workload.ts';
 export const broadcast: Workload = growingSet({
   activity: 'broadcast messages and read them',
   add: (message) => plainRequest('broadcast', message, { type: 'broadcast', message }),
+  elementField: 'message',
   elements: ({ messages }) => messages,
   hasTopology: true,
 });
@@ -13,6 +14,7 @@ export const broadcast: Workload = growingSet({
 export const gSet: Workload = growingSet({
   activity: 'add elements to a set and read it',
   add: (element) => plainRequest('add', element, { type: 'add', element }),
+  elementField: 'element',
   elements: ({ value }) => value,
   hasTopology: false,
 });
@@ -23,11 +25,12 @@ const EMPTY: Value = [];
 interface GrowingSet {
   readonly activity: string;
   readonly add: (element: number) => Request;
+  readonly elementField: string;
   readonly elements: (response: Body) => Value | undefined;
   readonly hasTopology: boolean;
 }
 
-function growingSet({ activity, add, elements, hasTopology }: GrowingSet): Workload {
+function growingSet({ activity, add, elementField, elements, hasTopology }: GrowingSet): Workload {
   const read: Request = {
     f: 'read',
     input: null,
@@ -40,6 +43,7 @@ function growingSet({ activity, add, elements, hasTopology }: GrowingSet): Workl
   return {
     activity,
     property: 'eventual delivery to every node',
+    example: add(1).body,
     isWrite: ({ f }) => f !== 'read',
     hasTopology,
     needsMajority: false,
@@ -47,6 +51,10 @@ function growingSet({ activity, add, elements, hasTopology }: GrowingSet): Workl
       let added = 0;
       return {
         next: () => (rng.nextInt(2) === 0 ? read : add(added++)),
+        requestFor: ({ type, [elementField]: element }) => {
+          if (type === 'read') return read;
+          return typeof element === 'number' && type === add(element).body.type ? add(element) : undefined;
+        },
         finalRead: () => read,
         isComplete: (responses, operations) => {
           const observed = responses.map((response) => new Set(Array.isArray(response) ? response : []));

@@ -16,13 +16,33 @@ function transactions(write: 'append' | 'w'): Workload {
   return {
     activity: write === 'append' ? 'read and append to lists in transactions' : 'read and write keys in transactions',
     property: 'strict serializability',
+    example: {
+      type: 'txn',
+      txn: [
+        [write, 1, 5],
+        ['r', 2, null],
+      ],
+    },
     isWrite: ({ input }) => (input as readonly (readonly Value[])[]).some(([f]) => f === write),
     needsMajority: false,
     hasTopology: false,
     create: (options) => {
       const nextOperation = operations(write, options);
       const { rng, operationsPerTransactionMax: lengthMax = OPERATIONS_MAX } = options;
-      return { next: () => transaction(Array.from({ length: 1 + rng.nextInt(lengthMax) }, nextOperation)) };
+      const isMicroOperation = (micro: Value): boolean =>
+        Array.isArray(micro) && micro.length === 3 && (micro[0] === 'r' || micro[0] === write);
+      return {
+        next: () => transaction(Array.from({ length: 1 + rng.nextInt(lengthMax) }, nextOperation)),
+        requestFor: ({ type, txn }) =>
+          type === 'txn' && Array.isArray(txn) && txn.every(isMicroOperation) ? transaction(txn) : undefined,
+        closingRequests: (history) => {
+          const used = history.flatMap(({ input }) =>
+            (input as readonly (readonly Value[])[]).map(([, key = 0]) => key),
+          );
+          const keys = used.length === 0 ? [0] : [...new Set(used)].slice(-KEYS);
+          return keys.map((key) => transaction([['r', key, null]]));
+        },
+      };
     },
   };
 }

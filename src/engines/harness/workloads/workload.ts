@@ -21,6 +21,10 @@ export interface Request {
  */
 export interface RequestSource {
   next(client: number): Request;
+  /** The request with this body, for scenarios; undefined if the workload has no such request. */
+  readonly requestFor: (body: Body) => Request | undefined;
+  /** Requests that show progress and read back the state after a simulated schedule, if there is no `finalRead`. */
+  readonly closingRequests?: (operations: readonly OperationSummary[]) => readonly Request[];
   /** A read of the key that was just written; undefined if the operation wrote nothing. */
   readonly readBack?: (write: AcknowledgedWrite) => Request | undefined;
   /** The final read, which is sent to each node after the workload ends. */
@@ -40,6 +44,7 @@ export interface AcknowledgedWrite {
 /** The fields of a history operation that workloads need. */
 export interface OperationSummary {
   readonly f: string;
+  readonly key?: Value | undefined;
   readonly input: Value;
   readonly outcome: Outcome;
 }
@@ -57,6 +62,8 @@ export interface Workload {
   readonly activity: string;
   /** Completes "no violation of …". */
   readonly property: string;
+  /** The body of a typical request, for error messages. */
+  readonly example: Body;
   /** Absent if the workload stores nothing. */
   readonly isWrite?: (operation: OperationSummary) => boolean;
   /** Whether a request must reach a majority of the nodes before the response. */
