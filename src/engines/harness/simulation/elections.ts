@@ -1,0 +1,45 @@
+/**
+ * Forces elections by moving one node's clock ahead, so that its election timeout expires first. This is the `Timeout`
+ * action of Raft's TLA+ specification, and it works on any program that waits with timers.
+ */
+import type { Packet } from './packet.ts';
+import type { World } from './world.ts';
+
+const JUMP_MAX_US = 120_000_000;
+const TIMERS_MAX = 10_000;
+/** A deposed leader needs one attempt to step down, and a node with an old term one more to catch up. */
+const ATTEMPTS = 4;
+
+/** Fires the node's timers early until it sends a protocol message to another node. Returns whether it did. */
+export function forceTimeout({ cluster, leaders, profile }: World, node: number): boolean {
+  const process = cluster.processAt(node);
+  let hasSent = false;
+  const observer = (packet: Packet): void => {
+    const isProtocol = profile.epochField === undefined || leaders.epochOf(packet) !== undefined;
+    hasSent ||= packet.to >= 0 && packet.to !== node && isProtocol;
+  };
+  cluster.packetObservers.push(observer);
+  let jumpedUs = 0;
+  for (let timers = 0; timers < TIMERS_MAX && !hasSent && cluster.halt === undefined; timers++) {
+    if (jumpedUs + process.wakeUs - cluster.nowUs > JUMP_MAX_US) break;
+    jumpedUs += process.jumpToTimer(cluster.nowUs);
+  }
+  cluster.packetObservers.splice(cluster.packetObservers.indexOf(observer), 1);
+  return hasSent;
+}
+
+/** Returns as soon as the node sends its first message as leader, before that message is delivered. */
+export function elect(world: World, node: number): boolean {
+  const { cluster, leaders, timing } = world;
+  const before = leaders.elections.length;
+  const isElected = (): boolean => leaders.elections.length > before && leaders.elections.at(-1)?.node === node;
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const sent = leaders.leaderMessages[node];
+    if (!forceTimeout(world, node)) return isElected();
+    if (isElected()) return true;
+    // A leader that still sends heartbeats after a round trip has not been deposed.
+    if (attempt > 0 && leaders.leaderMessages[node] !== sent) return leaders.leader === node;
+    if (cluster.runUntil(isElected, timing.roundUs)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,167 @@
+/**
+ * Reduces a failing schedule to few and simple steps.
+ *
+ * Removing a step shifts the nodes' later random timeouts, so a smaller schedule may fail only with another seed. Each
+ * candidate is therefore tried with the current seed first, and with more seeds once that makes no more progress. The
+ * effort is counted in runs, not in time, so the result does not depend on the machine.
+ */
+import type { SimulatedRun } from './run-schedule.ts';
+import type { Schedule, Step } from './scenario.ts';
+import { tookEffect } from './tally.ts';
+
+export interface ShrinkOptions {
+  /** Runs the schedule, and returns the run if it shows the violation. */
+  readonly failingRun: (schedule: Schedule) => SimulatedRun | undefined;
+  /** The cluster sizes that may be tried. */
+  readonly sizes: readonly number[];
+  readonly isOverdue: () => boolean;
+}
+
+const RUNS_MAX = 4_000;
+/** The number of seeds per candidate in each pass. */
+const SEEDS_PER_PASS = [1, 4, 12];
+
+export function shrinkSchedule(failing: SimulatedRun, options: ShrinkOptions): Schedule {
+  const shrinker = new Shrinker(failing, options);
+  for (const seeds of SEEDS_PER_PASS) {
+    shrinker.seeds = seeds;
+    for (let before: SimulatedRun | undefined; before !== shrinker.best; ) {
+      before = shrinker.best;
+      shrinker.pass();
+    }
+  }
+  return shrinker.best.schedule;
+}
+
+class Shrinker {
+  best: SimulatedRun;
+  seeds = 1;
+  private runs = 0;
+  private readonly options: ShrinkOptions;
+
+  constructor(failing: SimulatedRun, options: ShrinkOptions) {
+    this.best = failing;
+    this.options = options;
+  }
+
+  pass(): void {
+    const effective = this.best.steps.filter(tookEffect).map(({ step }) => step);
+    if (effective.length < this.steps.length) this.attempt({ steps: effective });
+    this.simplifySetup();
+    this.removeSteps();
+    for (let index = 0; index < this.steps.length; index++) this.simplifyStep(index);
+    if (this.seeds === 1) this.removePairs();
+  }
+
+  private get steps(): readonly Step[] {
+    return this.best.schedule.steps;
+  }
+
+  private simplifySetup(): void {
+    const { latency, nodes } = this.best.schedule;
+    if (latency.distribution !== 'constant') this.attempt({ latency: { ...latency, distribution: 'constant' } });
+    for (const size of this.options.sizes.filter((each) => each < nodes)) {
+      const steps = withoutUnusedNodes(this.steps, this.best.plan.nodes, size);
+      if (steps !== undefined && this.attempt({ nodes: size, steps })) return;
+    }
+  }
+
+  /** Removes halves, quarters and so on, from the end, where the steps after the violation are. */
+  private removeSteps(): void {
+    const largest = this.seeds === 1 ? this.steps.length : 2;
+    for (let size = largest; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+      for (let end = this.steps.length; end > 0; end = Math.min(end - size, this.steps.length)) {
+        this.attempt({ steps: [...this.steps.slice(0, Math.max(0, end - size)), ...this.steps.slice(end)] });
+      }
+    }
+  }
+
+  /** Some steps can only be removed together, such as a partition and the election that it permits. */
+  private removePairs(): void {
+    if (this.steps.length > PAIRS_STEPS_MAX) return;
+    for (let first = 0; first < this.steps.length; first++) {
+      for (let second = first + 1; second < this.steps.length; second++) {
+        this.attempt({ steps: this.steps.filter((_, index) => index !== first && index !== second) });
+      }
+    }
+  }
+
+  private simplifyStep(index: number): void {
+    for (let isSimpler = true; isSimpler; ) {
+      const record = this.best.steps[index];
+      isSimpler =
+        record !== undefined &&
+        simplerSteps(record.step).some((step) => this.attempt({ steps: this.steps.with(index, step) }));
+    }
+  }
+
+  private attempt(change: Partial<Schedule>): boolean {
+    const candidate = { ...this.best.schedule, ...change };
+    for (let offset = 0; offset < this.seeds && this.runs < RUNS_MAX && !this.options.isOverdue(); offset++) {
+      this.runs += 1;
+      const run = this.options.failingRun({ ...candidate, seed: candidate.seed + offset });
+      if (run === undefined) continue;
+      this.best = run;
+      return true;
+    }
+    return false;
+  }
+}
+
+const PAIRS_STEPS_MAX = 24;
+
+/** Each result has a smaller count, fewer fields or a simpler action, so repeated simplification ends. */
+function simplerSteps(step: Step): Step[] {
+  const without = (...fields: (keyof Step)[]): Step[] =>
+    fields.some((field) => field in step)
+      ? [
+          Object.fromEntries(
+            Object.entries(step).filter(([field]) => !fields.includes(field as keyof Step)),
+          ) as unknown as Step,
+        ]
+      : [];
+  const { count = 1 } = step;
+  const fewer = [...new Set([count >> 2, count >> 1, count - Math.ceil(count / 8)])].filter(
+    (each) => each > 0 && each < count,
+  );
+  const smaller = fewer.map((each) => ({ ...step, count: each }));
+  switch (step.do) {
+    case 'write':
+      return [...without('count'), ...smaller, ...without('ms')];
+    case 'cas':
+      return without('expected').map((write): Step => ({ ...write, do: 'write' }));
+    case 'read':
+      return without('ms');
+    case 'load':
+      return smaller;
+    case 'crash':
+      return [...without('power_loss'), ...((step.ms ?? 0) > 0 ? [{ ...step, ms: 0 }] : [])];
+    case 'hold':
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+      return without('probability');
+    default:
+      return [];
+  }
+}
+
+/** Renames the nodes that the steps use to the first `size` names. Returns undefined if they use more. */
+function withoutUnusedNodes(steps: readonly Step[], names: readonly string[], size: number): Step[] | undefined {
+  const used = names.filter((name) => steps.some(({ node, from, to }) => [node, from, to].includes(name)));
+  if (used.length > size) return undefined;
+  const kept = [...used, ...names.filter((name) => !used.includes(name))].slice(0, size);
+  const rename = (name: string): string[] =>
+    names.includes(name) ? names.slice(0, size).filter((_, index) => kept[index] === name) : [name];
+  return steps.map((step) => {
+    const { node, from, to, nodes, groups } = step;
+    return {
+      ...step,
+      ...(node !== undefined && { node: rename(node)[0] }),
+      ...(from !== undefined && { from: rename(from)[0] }),
+      ...(to !== undefined && { to: rename(to)[0] }),
+      ...(nodes !== undefined && { nodes: nodes.flatMap(rename) }),
+      ...(groups !== undefined && { groups: groups.map((group) => group.flatMap(rename)) }),
+    };
+  });
+}

@@ -1,0 +1,199 @@
+/** Generates fault steps that suit the cluster's current state. Every step that might not happen is optional. */
+import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
+import { CLIENT, type Step } from '../scenario.ts';
+import type { World } from '../world.ts';
+import type { Dice } from './dice.ts';
+
+export type Steps = Generator<Step, void>;
+
+export class Nemesis {
+  readonly all: readonly number[];
+  readonly majority: number;
+  /** The types of the messages between nodes that this run has shown, in addition to those of the profile. */
+  private readonly types: Map<string, boolean>;
+  private readonly world: World;
+  private readonly dice: Dice;
+  private readonly faults: FaultSelection;
+
+  constructor(world: World, dice: Dice, faults: FaultSelection) {
+    this.world = world;
+    this.dice = dice;
+    this.faults = faults;
+    this.all = world.cluster.names.map((_, node) => node);
+    this.majority = Math.floor(this.all.length / 2) + 1;
+    this.types = new Map(world.profile.messageTypes.map(({ type, hasEpoch }) => [type, hasEpoch]));
+  }
+
+  allows(kind: SimulatedFaultKind): boolean {
+    return this.faults.kinds.includes(kind);
+  }
+
+  name(node: number): string {
+    return this.world.cluster.names[node] ?? '';
+  }
+
+  anyNode(): number {
+    return this.dice.between(0, this.all.length - 1);
+  }
+
+  /** The leader, or else the node that is most likely to act as one. */
+  leader(): number {
+    const { leaders, clients } = this.world;
+    return leaders.leader ?? leaders.elections.at(-1)?.node ?? clients.lastAcknowledged ?? this.anyNode();
+  }
+
+  others(node: number): number[] {
+    return this.dice.shuffle(this.all.filter((each) => each !== node));
+  }
+
+  /** Tries the candidates that can reach a majority, until one of them is leader. */
+  *changeLeader(among = this.others(this.world.leaders.leader ?? -1)): Steps {
+    const { leaders, profile, timing } = this.world;
+    const candidates = among.filter((node) => this.reachable(node) >= this.majority);
+    if (candidates.length === 0) return;
+    if (profile.leaderTypes.length === 0) yield { do: 'advance', ms: Math.round(timing.electionUs / 500) };
+    else if (!this.allows('clock-jump')) yield* this.awaitLeader(candidates);
+    else {
+      for (const node of candidates) {
+        yield { do: 'elect', node: this.name(node), optional: true };
+        if (leaders.leader === node) return;
+      }
+    }
+  }
+
+  *awaitLeader(candidates: readonly number[]): Steps {
+    const ms = Math.round((3 * this.world.timing.electionUs) / 1_000);
+    yield { do: 'wait_for_leader', nodes: candidates.map((node) => this.name(node)), ms, optional: true };
+  }
+
+  *timeout(): Steps {
+    yield { do: 'timeout', node: this.name(this.anyNode()), optional: true };
+  }
+
+  /** Separates the given nodes from all others. */
+  *isolate(...groups: readonly (readonly number[])[]): Steps {
+    yield {
+      do: 'partition',
+      groups: groups.map((group) => group.toSorted((a, b) => a - b).map((node) => this.name(node))),
+    };
+  }
+
+  /** The node and up to a minority of others, or up to half of an even cluster. */
+  minorityWith(node: number): number[] {
+    return [node, ...this.others(node).slice(0, this.dice.between(0, Math.max(0, (this.all.length >> 1) - 1)))];
+  }
+
+  *partition(): Steps {
+    yield* this.isolate(this.minorityWith(this.target()));
+  }
+
+  *bridge(): Steps {
+    const [bridge = 0, ...rest] = this.dice.shuffle(this.all);
+    const half = rest.length >> 1;
+    yield* this.isolate([bridge, ...rest.slice(0, half)], [bridge, ...rest.slice(half)]);
+  }
+
+  *oneWay(): Steps {
+    const node = this.name(this.target());
+    yield { do: 'partition', ...(this.dice.chance(0.5) ? { from: node } : { to: node }) };
+  }
+
+  *drop(): Steps {
+    yield { do: 'drop', ...this.pattern(), ...this.extent(), optional: true };
+  }
+
+  *hold(): Steps {
+    yield { do: 'hold', ...this.pattern(), ...this.extent(), optional: true };
+  }
+
+  *delay(): Steps {
+    yield { do: 'delay', ...this.pattern(), ...this.extent(), ms: this.duration(), optional: true };
+  }
+
+  *duplicate(): Steps {
+    const { dice, faults } = this;
+    const types = [...this.types].flatMap(([type, hasEpoch]) => (hasEpoch ? [type] : []));
+    const pattern = faults.duplicatesAll ? this.pattern() : { ...this.pattern(), type: dice.pick(types) };
+    if (!faults.duplicatesAll && pattern.type === undefined) return;
+    const rule = { ...pattern, ...this.extent(), optional: true };
+    yield dice.chance(0.5) ? { do: 'hold', copy: true, ...rule } : { do: 'duplicate', ...rule, ms: this.duration() };
+  }
+
+  /** Releases everything, or the messages like one of the held messages. */
+  *release(): Steps {
+    const { dice } = this;
+    const packet = dice.pick(this.world.cluster.network.heldPackets);
+    if (packet === undefined) return;
+    const similar = { to: this.name(packet.to), type: packet.type, ...(dice.chance(0.5) && { count: 1 }) };
+    yield { do: 'release', ...(dice.chance(0.6) && similar), optional: true };
+  }
+
+  *pause(): Steps {
+    const paused = this.all.filter((node) => this.world.cluster.processAt(node).isPaused);
+    if (paused.length > 0) yield { do: 'resume' };
+    else yield { do: 'pause', node: this.name(this.target()), optional: true };
+  }
+
+  /** Crashes one node, several or all, either now or right after a send. Most crashed nodes restart at once. */
+  *crash(): Steps {
+    const { dice } = this;
+    const isPowerLoss = this.allows('power-loss') && (!this.allows('kill') || dice.chance(0.75));
+    const crash = {
+      do: 'crash',
+      ...(isPowerLoss && { power_loss: true }),
+      ms: dice.chance(0.7) ? 0 : this.duration(),
+    } as const;
+    const scope = dice.between(0, 9);
+    if (scope < 4) yield { ...crash, node: this.name(this.target()) };
+    else if (scope < 6) yield crash;
+    else if (scope < 7) yield { ...crash, nodes: this.others(this.target()).map((node) => this.name(node)) };
+    else {
+      const type = dice.chance(0.85) ? dice.pick([...this.types.keys()]) : undefined;
+      yield { ...crash, ...(type === undefined ? { to: CLIENT } : { type }), optional: true };
+    }
+  }
+
+  /** From one message delay to several elections. */
+  duration(): number {
+    const { roundUs, electionUs } = this.world.timing;
+    return this.dice.logUniform(roundUs / 8_000, (2 * electionUs) / 1_000);
+  }
+
+  /** Makes the rare types, such as a snapshot, available to later rules. */
+  watchTypes(): void {
+    const { cluster, leaders } = this.world;
+    cluster.packetObservers.push((packet) => {
+      if (packet.to >= 0 && !this.types.has(packet.type))
+        this.types.set(packet.type, leaders.epochOf(packet) !== undefined);
+    });
+  }
+
+  private target(): number {
+    return this.dice.chance(0.5) ? this.leader() : this.anyNode();
+  }
+
+  private pattern(): Pick<Step, 'from' | 'to' | 'type'> {
+    const { dice } = this;
+    const type = dice.chance(0.8) ? dice.pick([...this.types.keys()]) : undefined;
+    const end = dice.between(0, 2);
+    const node = this.name(this.target());
+    return { ...(end === 0 && { from: node }), ...(end === 1 && { to: node }), ...(type !== undefined && { type }) };
+  }
+
+  private extent(): Pick<Step, 'count' | 'probability'> {
+    const { dice } = this;
+    const extent = dice.between(0, 3);
+    if (extent === 0) return { probability: dice.between(1, 5) / 10 };
+    return extent === 1 ? {} : { count: dice.between(1, this.all.length) };
+  }
+
+  /** The number of responsive nodes with which the node can exchange messages, including itself. */
+  private reachable(node: number): number {
+    const { cluster } = this.world;
+    const { network } = cluster;
+    const isUp = (each: number): boolean => cluster.processAt(each).isRunning && !cluster.processAt(each).isPaused;
+    if (!isUp(node)) return 0;
+    return this.all.filter((each) => isUp(each) && !network.isBlocked(node, each) && !network.isBlocked(each, node))
+      .length;
+  }
+}

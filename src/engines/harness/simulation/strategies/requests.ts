@@ -1,0 +1,73 @@
+/** Generates the client steps of a schedule. For lin-kv they are explicit, so that a shrunk scenario reads as a story. */
+import type { Step } from '../scenario.ts';
+import type { World } from '../world.ts';
+import type { Dice } from './dice.ts';
+import type { Nemesis, Steps } from './nemesis.ts';
+
+const BURST_MAX = 70;
+
+export class Requests {
+  private nextValue = 1;
+  /** The last value that was written to each key. */
+  private readonly written = new Map<number, number>();
+  private readonly world: World;
+  private readonly dice: Dice;
+  private readonly nemesis: Nemesis;
+
+  constructor(world: World, dice: Dice, nemesis: Nemesis) {
+    this.world = world;
+    this.dice = dice;
+    this.nemesis = nemesis;
+  }
+
+  /** The leader, a node that may still consider itself leader, or any node. */
+  target(): number {
+    const { dice, nemesis, world } = this;
+    if (dice.chance(0.25)) return nemesis.anyNode();
+    return (dice.chance(0.5) ? dice.pick(world.leaders.actingLeaders) : undefined) ?? nemesis.leader();
+  }
+
+  *write(node = this.target(), count = 1): Steps {
+    const { dice } = this;
+    const key = this.key();
+    const expected = this.written.get(key);
+    const value = this.nextValue;
+    this.nextValue += count;
+    this.written.set(key, value + count - 1);
+    if (count > 1) yield* this.operation({ do: 'write', key, value, count }, node);
+    else if (expected !== undefined && dice.chance(0.25))
+      yield* this.operation({ do: 'cas', key, expected, value }, node);
+    else yield* this.operation({ do: 'write', key, value }, node);
+  }
+
+  *read(node = this.target()): Steps {
+    yield* this.operation({ do: 'read', key: this.key() }, node);
+  }
+
+  /** Enough writes to exceed a batch or to trigger a snapshot. */
+  *burst(node = this.target()): Steps {
+    yield* this.write(node, Math.round(this.dice.logUniform(2, BURST_MAX)));
+  }
+
+  private *operation(step: Step, node: number): Steps {
+    const { world, nemesis, dice } = this;
+    const target = { node: nemesis.name(node) };
+    if (world.plan.workload === 'lin-kv') {
+      // The next step often begins while the request is in progress.
+      const ms = dice.chance(0.25) ? dice.pick([0, this.latencies(1.5), this.latencies(2.5)]) : undefined;
+      yield { ...step, ...target, ...(ms !== undefined && { ms }) };
+      return;
+    }
+    const ms = this.latencies(2);
+    yield { do: 'load', ...(dice.chance(0.5) && target), count: step.count ?? dice.between(1, 4), ms };
+    if (dice.chance(0.75)) yield { do: 'advance', ms: this.latencies(6) };
+  }
+
+  private latencies(count: number): number {
+    return Number((count * this.world.plan.latency.meanMs).toPrecision(2));
+  }
+
+  private key(): number {
+    return this.dice.between(0, (this.world.plan.keys ?? 1) - 1);
+  }
+}

@@ -1,0 +1,184 @@
+/**
+ * The strategies that generate schedules. Each seed enables its own subset of the faults, with its own weights, because
+ * a fault that is always present suppresses the bugs that need its absence (Groce et al., "Swarm Testing", ISSTA 2012).
+ */
+import { createPrng } from '../../../../kernel/prng.ts';
+import type { TestPlan } from '../../test-plan.ts';
+import { type FaultSelection, fitsCluster, type SimulatedFaultKind } from '../fault-kinds.ts';
+import type { StepSource } from '../run-schedule.ts';
+import type { Setup } from '../scenario.ts';
+import type { World } from '../world.ts';
+import { Dice } from './dice.ts';
+import { Nemesis, type Steps } from './nemesis.ts';
+import { Requests } from './requests.ts';
+
+export interface SearchSpace {
+  readonly plan: TestPlan;
+  /** The cluster sizes, in ascending order. */
+  readonly sizes: readonly number[];
+  readonly faults: FaultSelection;
+  /** Whether the caller chose the plan's latency. */
+  readonly hasLatency: boolean;
+}
+
+interface Tools {
+  readonly world: World;
+  readonly dice: Dice;
+  readonly nemesis: Nemesis;
+  readonly requests: Requests;
+}
+
+type Move = readonly [steps: () => Steps, weight: number];
+
+const LOAD_MAX = 300;
+
+export function generateSchedule(space: SearchSpace, seed: number): { setup: Setup; source: StepSource } {
+  const dice = new Dice(createPrng(seed).fork('strategy'));
+  const { plan, sizes, hasLatency } = space;
+  // Most bugs need only the smallest cluster, where they are also the most likely.
+  const nodes = dice.weighted(sizes.map((size, index) => [size, index === 0 ? 3 : size % 2 === 0 ? 0.4 : 1.6])) ?? 1;
+  const distribution = dice.pick(['constant', 'constant', 'uniform', 'exponential'] as const) ?? 'constant';
+  const latency = hasLatency ? plan.latency : { meanMs: dice.pick([1, 1, 1, 5]) ?? 1, distribution };
+  const keys = plan.keys ?? (plan.workload === 'lin-kv' ? dice.between(1, 3) : dice.pick([undefined, 1, 2]));
+  const faults = { ...space.faults, kinds: space.faults.kinds.filter((kind) => fitsCluster(kind, nodes)) };
+  const source: StepSource = (world) => {
+    const nemesis = new Nemesis(world, dice, faults);
+    nemesis.watchTypes();
+    const hasLeader = world.profile.leaderTypes.length > 0;
+    const strategy = dice.weighted([
+      [stepwise, hasLeader ? 7 : 1],
+      [underLoad, 1],
+      [leaderChurn, nemesis.allows('succession') ? 2 : 0],
+    ]);
+    return (strategy ?? stepwise)({ world, dice, nemesis, requests: new Requests(world, dice, nemesis) });
+  };
+  return { setup: { seed, nodes, latency, keys }, source };
+}
+
+/** A random walk over requests and faults, in which little time passes, so that few timers interfere. */
+function* stepwise(tools: Tools): Steps {
+  const { dice, nemesis, requests } = tools;
+  const moves: Move[] = [
+    [() => requests.write(), 5],
+    [() => requests.read(), 3],
+    ...swarm(dice, [
+      [() => requests.burst(), 1],
+      [() => wait(tools), 3],
+      [() => nemesis.changeLeader(), 4],
+      ...faultMoves(tools),
+    ]),
+  ];
+  yield* start(tools);
+  for (let count = dice.between(6, 50); count > 0; count--) yield* play(dice, moves);
+  yield* inspect(tools);
+}
+
+/** Overlapping faults at the time scale of the program's own timeouts, under a background load. */
+function* underLoad(tools: Tools): Steps {
+  const { world, dice } = tools;
+  const electionMs = world.timing.electionUs / 1_000;
+  const moves = swarm(dice, faultMoves(tools).slice(0, -1));
+  const durationMs = dice.logUniform(3 * electionMs, Math.max(30 * electionMs, 10_000));
+  const intervalMs = durationMs / dice.between(3, 20);
+  const count = Math.min(LOAD_MAX, Math.ceil((world.plan.ratePerSecond * durationMs) / 1_000));
+  yield* start(tools);
+  yield { do: 'load', count: Math.round(dice.logUniform(Math.min(10, count), count)), ms: durationMs };
+  while (world.cluster.nowUs < world.clients.loadEndUs) {
+    yield* play(dice, moves);
+    yield { do: 'advance', ms: dice.logUniform(intervalMs / 10, 3 * intervalMs) };
+  }
+  yield* inspect(tools);
+}
+
+/**
+ * Each leader is cut off with entries that few others have, and earlier leaders return, as in figure 8 of the Raft
+ * paper. Other faults are rare, because they would interrupt the sequence.
+ */
+function* leaderChurn(tools: Tools): Steps {
+  const { world, dice, nemesis, requests } = tools;
+  const noise = swarm(dice, faultMoves(tools));
+  const noiseRate = dice.pick([0, 0.2, 0.6]) ?? 0;
+  const hasBursts = dice.chance(0.5);
+  yield* start(tools);
+  for (let round = dice.between(2, 8); round > 0; round--) {
+    const leader = nemesis.leader();
+    if (dice.chance(noiseRate)) yield* play(dice, noise);
+    if (dice.chance(0.3)) yield* requests.write(leader);
+    // The leader replicates for a few message delays, often too few to catch a follower up.
+    if (dice.chance(0.4))
+      yield { do: 'advance', ms: Number((dice.between(1, 8) * world.plan.latency.meanMs).toPrecision(2)) };
+    yield* nemesis.isolate(nemesis.minorityWith(leader));
+    if (dice.chance(0.7)) yield* hasBursts && dice.chance(0.5) ? requests.burst(leader) : requests.write(leader);
+    const earlier = world.leaders.elections.map(({ node }) => node).reverse();
+    yield* nemesis.changeLeader([...new Set([...(dice.chance(0.6) ? earlier : []), ...nemesis.others(leader)])]);
+    if (dice.chance(0.3)) yield* requests.read();
+  }
+  yield* inspect(tools);
+}
+
+/** The last move is the only one that moves a clock without a purpose. */
+function faultMoves({ world, dice, nemesis }: Tools): Move[] {
+  const ifAllowed = (kinds: readonly SimulatedFaultKind[], steps: () => Steps, weight: number): Move => [
+    steps,
+    kinds.some((kind) => nemesis.allows(kind)) ? weight : 0,
+  ];
+  function* takeOver(): Steps {
+    yield* nemesis.isolate(nemesis.minorityWith(nemesis.leader()));
+    yield* nemesis.changeLeader();
+  }
+  function* heal(): Steps {
+    if (world.cluster.network.hasFaults) yield { do: 'heal' };
+  }
+  function* hold(): Steps {
+    yield* world.cluster.network.heldPackets.length > 0 && dice.chance(0.6) ? nemesis.release() : nemesis.hold();
+  }
+  function* duplicate(): Steps {
+    yield* world.cluster.network.heldPackets.length > 0 && dice.chance(0.6) ? nemesis.release() : nemesis.duplicate();
+  }
+  return [
+    [heal, 3],
+    ifAllowed(['cut'], () => nemesis.partition(), 3),
+    ifAllowed(['succession'], takeOver, 2),
+    ifAllowed(['bridge'], () => nemesis.bridge(), 1),
+    ifAllowed(['one-way'], () => nemesis.oneWay(), 1),
+    ifAllowed(['loss'], () => nemesis.drop(), 1.5),
+    ifAllowed(['delay'], hold, 5),
+    ifAllowed(['delay'], () => nemesis.delay(), 1),
+    ifAllowed(['duplicate'], duplicate, 4),
+    ifAllowed(['pause'], () => nemesis.pause(), 1),
+    ifAllowed(['kill', 'power-loss'], () => nemesis.crash(), 3),
+    ifAllowed(['clock-jump'], () => nemesis.timeout(), 2),
+  ];
+}
+
+/** Disables about half of the moves, and scales the weights of the others. */
+function swarm(dice: Dice, moves: readonly Move[]): Move[] {
+  return moves.map(([steps, weight]) => [steps, dice.chance(0.5) ? weight * dice.logUniform(0.5, 3) : 0]);
+}
+
+function* play(dice: Dice, moves: readonly Move[]): Steps {
+  yield* dice.weighted(moves)?.() ?? [];
+}
+
+function* wait({ world, dice, nemesis }: Tools): Steps {
+  const latencyMs = world.timing.roundUs / 8_000;
+  yield { do: 'advance', ms: dice.chance(0.6) ? dice.logUniform(latencyMs, 4 * latencyMs) : nemesis.duration() };
+}
+
+function* start({ world, nemesis }: Tools): Steps {
+  if (world.profile.leaderTypes.length > 0) yield* nemesis.changeLeader();
+  else if (world.plan.workload === 'lin-kv') yield { do: 'advance' };
+}
+
+/** A follower's state becomes visible only when it leads, so the schedule ends with other leaders and reads. */
+function* inspect({ world, dice, nemesis }: Tools): Steps {
+  const { profile, plan } = world;
+  if (profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump') || plan.workload !== 'lin-kv') return;
+  if (world.cluster.network.hasFaults && dice.chance(0.8)) yield { do: 'heal' };
+  yield* nemesis.release();
+  if (dice.chance(0.5)) yield { do: 'advance' };
+  for (const node of nemesis.others(nemesis.leader()).slice(0, dice.between(0, 2))) {
+    yield* nemesis.changeLeader([node]);
+    for (let key = 0; key < (plan.keys ?? 1); key++) yield { do: 'read', node: nemesis.name(node), key };
+  }
+}
