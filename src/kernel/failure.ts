@@ -71,6 +71,8 @@ export const FAILURE_CODES = {
   'model/unknown_checkpoint': 'No checkpoint with that id is stored: it never existed, has expired, or is corrupt.',
   'program/not_allowed':
     'The operator has not allowed starting programs, or the program is outside the allowed directory.',
+  'program/not_simulatable':
+    'The arguments need deterministic simulation, which cannot run this program; the message says why.',
   'program/not_started': 'A program cannot be started; the message says why.',
   'queue/full': 'The sweep queue has no memory left for more jobs.',
   'queue/name_taken': 'Another sweep uses this name in the queue.',

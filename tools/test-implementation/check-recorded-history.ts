@@ -1,7 +1,7 @@
 /** Runs the history checker on the recorded history, for workloads that have a consistency model. */
 
-import type { ClientOperation } from '../../src/engines/harness/clients.ts';
 import { findMinorityResponses } from '../../src/engines/harness/findings/minority-responses.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { TestRecord } from '../../src/engines/harness/test-record.ts';
 import type { WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';

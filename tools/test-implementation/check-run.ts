@@ -23,13 +23,13 @@ export interface CheckedRun extends TestRun {
 }
 
 export interface CheckOptions {
-  readonly consistency: HistoryRequest['consistency'];
+  readonly consistency?: HistoryRequest['consistency'];
   /** The fraction of requests that must succeed. */
   readonly availability: number;
 }
 
 /** Root causes, which are reported first: a node that exits or addresses an unknown node causes other violations. */
-const ROOT_CAUSES: ReadonlySet<Finding['kind']> = new Set(['node-ended', 'not-ready', 'unknown-receiver']);
+const ROOT_CAUSES: ReadonlySet<Finding['kind']> = new Set(['node-ended', 'node-hung', 'not-ready', 'unknown-receiver']);
 
 export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: HistoryContext): CheckedRun {
   const { report, toDiagram: render } = checkRecordedHistory(testRun, checkOptions.consistency, context) ?? {};

@@ -1,6 +1,6 @@
 /** A violation may be blamed on the client only for a write that could have lost its connection to a fault. */
 import { expect, test } from 'vitest';
-import type { ClientOperation } from '../../src/engines/harness/clients.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import { fault, operations, recordedRun } from '../../src/engines/harness/testdata/recorded-run.ts';
 import { explainByClient } from './explain-by-client.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
-import type { ClientOperation } from '../../src/engines/harness/clients.ts';
 import { describeOperation, type Finding, type TestRun } from '../../src/engines/harness/findings/finding.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { HistoryReport } from '../check-history/schema.ts';
 
 /** Operations that were pending within this time of a fault's start or end may have lost their connection. */

@@ -1,87 +1,130 @@
-/**
- * Handles `test_implementation`: runs the requested number of tests, checks each run and reports the worst one, which
- * is the first violation or else the first run without a verdict.
- */
+/** Handles `test_implementation`: chooses between deterministic simulation and real processes. */
 
-import { withFasterClock } from '../../src/engines/harness/clock-speed.ts';
+import { resolveFaultName } from '../../src/engines/harness/faults.ts';
 import { runTest } from '../../src/engines/harness/runner.ts';
+import { isRealFault } from '../../src/engines/harness/simulation/fault-kinds.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
-import { type Budget, createBudget } from '../../src/kernel/budget.ts';
-import { plural } from '../../src/kernel/format.ts';
-import type { Programs } from '../../src/kernel/programs.ts';
-import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
-import type { HistoryContext } from '../check-history/history-case.ts';
-import { violationDetector } from './check-recorded-history.ts';
-import { type CheckedRun, checkRun } from './check-run.ts';
-import { argumentNotes } from './ignored-arguments.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import { formatList } from '../../src/kernel/format.ts';
+import { NotSimulatable } from '../../src/kernel/sandbox.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+import type { CheckedRun } from './check-run.ts';
 import { planOf } from './plan.ts';
-import { renderRun } from './render-run.ts';
-import { reportRuns } from './report.ts';
+import { checkRealRun, reportRealRun, runRealTest, type TestContext } from './real-test.ts';
 import type { TestReport, TestRequest } from './schema.ts';
-import { shrinkFaults } from './shrink-faults.ts';
-import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
+import { applyScenario } from './simulated/scenario-settings.ts';
+import { runSimulatedTest } from './simulated/simulated-test.ts';
+import { Simulator } from './simulated/simulator.ts';
+import { validateScenario } from './simulated/validate-scenario.ts';
 
-export interface TestContext extends HistoryContext {
-  readonly programs: Programs;
-  readonly signal: AbortSignal;
-}
+const SIMULATED_CLIENTS_DEFAULT = 4;
+const SMOKE_TEST_MS = 700;
 
-export async function handleTestImplementation(request: TestRequest, context: TestContext): Promise<TestReport> {
-  const programs = withFasterClock(context.programs, request.clock_speed);
-  const plan = planOf(request, programs.nowMs() - programs.calledMs);
-  const checkOptions = { consistency: request.consistency, availability: request.availability };
-  const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
-    const record = await runTest(each, {
-      ...context,
-      programs,
-      // An explicitly requested duration is never cut short.
-      isViolated: request.seconds === undefined ? violationDetector(each, request.consistency, context) : undefined,
-      progress: (doneMs, totalMs, message) => {
-        const run = total === 1 ? '' : `run ${done + 1} of ${total}, `;
-        context.progress(Math.round(done * totalMs + doneMs), total * totalMs, `${run}${message}`);
-      },
+export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
+  const request = applyScenario(input);
+  const forSimulation = argumentsForSimulation(request);
+  const forRealTime = argumentsForRealTime(request);
+  if (forSimulation.length > 0 && forRealTime.length > 0) {
+    fail('input/conflict', {
+      message: `simulation is needed for ${formatList(forSimulation)}, and real time for ${formatList(forRealTime)}`,
+      path: 'mode',
+      received: request.mode,
+      nextStep: 'Remove one of these arguments.',
     });
-    return checkRun({ plan: each, record }, checkOptions, { ...context, budget: checkBudget(context.programs) });
-  };
-  const { runs } = request;
-  const verdicts: Verdict[] = [];
-  const run = async (index: number): Promise<{ checkedRun: CheckedRun; verdict: Verdict }> => {
-    const deadlineMs = deadlineOfRun(programs, runs - index);
-    const checkedRun = await runOnce({ ...plan, seed: plan.seed + index, deadlineMs }, index, runs);
-    const verdict = verdictOfRun(checkedRun);
-    verdicts.push(verdict);
-    return { checkedRun, verdict };
-  };
-  let worst = await run(0);
-  while (verdicts.length < runs && !context.signal.aborted) {
-    const next = await run(verdicts.length);
-    if (isWorse(next.verdict, worst.verdict)) worst = next;
   }
-  const isShrunk = request.shrink && worst.verdict.verdict === 'violated';
-  const reported = isShrunk ? await shrinkFaults(worst.checkedRun, runOnce, context.signal) : worst.checkedRun;
-  const { length: faults } = reported.record.faults;
-  const reportedVerdict = isShrunk
-    ? withNotes(verdictOfRun(reported), [
-        `${plural(faults, 'fault')} ${faults === 1 ? 'is' : 'are'} enough to reproduce it.`,
-      ])
-    : worst.verdict;
-  const verdict = verdictOfRuns(reportedVerdict, { verdicts, isInterrupted: context.signal.aborted });
-  const repeats = { failed: verdicts.filter((each) => each.verdict === 'violated').length, runs: verdicts.length };
-  const report = reportRuns(withNotes(verdict, argumentNotes(request, reported)), reported, repeats, request);
-  return { ...report, ...renderRun(report, reported, request.include) };
+  if (forRealTime.length > 0) {
+    const tuning = forRealTime.filter((name) => name === 'clock_speed' || name === 'availability');
+    const notes =
+      request.mode === 'auto' && tuning.length === forRealTime.length
+        ? [`It ran in real time because of ${formatList(tuning)}.`]
+        : [];
+    return withNotes(await runRealTest(request, context), notes);
+  }
+  try {
+    return await simulate(request, context, forSimulation.length === 0);
+  } catch (error) {
+    if (!(error instanceof NotSimulatable)) throw error;
+    if (forSimulation.length === 0) {
+      return withNotes(await runRealTest(request, context), [
+        `It ran in real time, without simulation, because ${error.message}.`,
+      ]);
+    }
+    return fail('program/not_simulatable', {
+      message: `the program cannot be simulated, because ${error.message}`,
+      path: 'program',
+      received: JSON.stringify(request.program),
+      expected: 'a deterministic JavaScript, TypeScript, Go or Python node',
+      nextStep: `To test it with real processes, remove ${formatList(forSimulation)}.`,
+    });
+  }
 }
 
-/** Divides the time until the caller's deadline evenly among the remaining runs. */
-function deadlineOfRun(programs: Programs, runsLeft: number): number | undefined {
-  const nowMs = programs.nowMs();
-  return programs.deadlineMs && nowMs + (programs.deadlineMs - nowMs) / runsLeft;
+function argumentsForSimulation(request: TestRequest): string[] {
+  const fields = (['scenario', 'invariants', 'schedules', 'trace'] as const).filter(
+    (name) => request[name] !== undefined,
+  );
+  const faults = (request.faults ?? []).filter((name) => !isRealFault(resolveFaultName(name)));
+  return [
+    ...(request.mode === 'simulated' ? ['mode simulated'] : []),
+    ...fields,
+    ...faults.map((name) => `the fault ${name}`),
+  ];
 }
 
-const CHECK_TIMEOUT_MS = 20_000;
+function argumentsForRealTime(request: TestRequest): string[] {
+  return [
+    ...(request.mode === 'real' ? ['mode real'] : []),
+    ...(['server', 'client', 'store', 'replay'] as const).filter((name) => request[name] !== undefined),
+    ...(request.clock_speed === 1 ? [] : ['clock_speed']),
+    ...(request.availability === 0 ? [] : ['availability']),
+  ];
+}
 
-/** The checking budget, which starts after the run. */
-function checkBudget(programs: Programs): Budget {
-  const nowMs = (): number => programs.nowMs();
-  const deadline = { nowMs, atMs: nowMs() + CHECK_TIMEOUT_MS, limitMs: CHECK_TIMEOUT_MS };
-  return createBudget({ steps: Number.MAX_SAFE_INTEGER, deadline });
+/** With `isAutomatic`, a short run with real processes first catches what simulation would hide or get wrong. */
+async function simulate(request: TestRequest, context: TestContext, isAutomatic: boolean): Promise<TestReport> {
+  const { programs, progress } = context;
+  const realPlan = planOf({ ...request, faults: request.faults && [] }, 0);
+  const plan: TestPlan = { ...realPlan, faults: [], clients: request.clients ?? SIMULATED_CLIENTS_DEFAULT };
+  if (request.scenario !== undefined) validateScenario(request.scenario.steps, plan);
+  progress(0, 1_000 * request.runs, 'preparing the simulation');
+  const { program: command = [], invariants, threads } = request;
+  const pool = await programs.openSimulator({ toolName: 'test_implementation', command, invariants, threads });
+  try {
+    const simulator = new Simulator(pool, plan, request);
+    const [probing, smoking] = await Promise.allSettled([
+      simulator.probe(programs.deadlineMs ?? Infinity),
+      isAutomatic ? runSmokeTest(realPlan, request, context) : undefined,
+    ]);
+    if (smoking.status === 'rejected') throw smoking.reason;
+    const smoke = smoking.value;
+    if (smoke !== undefined && !isWorking(smoke)) return reportSmokeTest(smoke, request);
+    if (probing.status === 'rejected') throw probing.reason;
+    if (smoke !== undefined && !simulator.isHealthy) {
+      throw new NotSimulatable(
+        'it worked as a real process but failed in simulation without any fault; mode simulated shows how',
+      );
+    }
+    const report = await runSimulatedTest(simulator, request, context);
+    return smoke?.verdict === 'violated' && report.verdict !== 'violated' ? reportSmokeTest(smoke, request) : report;
+  } finally {
+    await pool.close();
+  }
+}
+
+async function runSmokeTest(plan: TestPlan, request: TestRequest, context: TestContext): Promise<CheckedRun> {
+  const short: TestPlan = { ...plan, faults: [], durationMs: SMOKE_TEST_MS, deadlineMs: 0, skipsFinalReads: true };
+  const record = await runTest(short, { ...context, progress: () => {} });
+  return checkRealRun({ plan: short, record }, request, context);
+}
+
+/** Whether the processes started, spoke the protocol and served a request. */
+function isWorking({ record, findings }: CheckedRun): boolean {
+  const hasNodeError = findings.some(({ kind }) => record.nodeErrors.some((error) => error.kind === kind));
+  return !hasNodeError && record.operations.some(({ outcome }) => outcome === 'ok');
+}
+
+function reportSmokeTest(smoke: CheckedRun, request: TestRequest): TestReport {
+  return withNotes(reportRealRun(smoke, request), [
+    'This happened in a short run with real processes, before any simulation.',
+  ]);
 }

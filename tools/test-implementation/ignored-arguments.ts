@@ -8,16 +8,29 @@ import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { GUARANTEES } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
 import { meanLatencyMs } from './plan.ts';
-import type { TestRequest } from './schema.ts';
+import { SCENARIO_SETTINGS, type TestRequest } from './schema.ts';
+import { applyScenario } from './simulated/scenario-settings.ts';
+
+const OVERRIDDEN = 'the scenario has its own value';
 
 /** The arguments that have no effect because of other arguments. */
 export function ignoredArguments(request: TestRequest): IgnoredArgument[] {
-  const { workload, program, replay, nodes } = request;
+  const { program, replay, scenario } = request;
+  const { workload, nodes, mode, replay: realReplay } = applyScenario(request);
+  const isReal = mode === 'real' || program === undefined || realReplay !== undefined;
   const { hasTopology, needsMajority } = WORKLOADS[workload];
   const unused = `the workload ${workload} has no such setting`;
-  const hasNoFaults = (replay?.faults ?? request.faults)?.length === 0;
+  const hasNoFaults = (realReplay?.faults ?? request.faults)?.length === 0;
   return [
     ...when(replay !== undefined, ['faults', 'seed'], 'replay supplies the faults and the seed'),
+    ...when(scenario !== undefined, ['faults', 'rate', 'nodes_min'], 'the scenario determines the run'),
+    ...when(scenario?.seed !== undefined, ['seed'], OVERRIDDEN),
+    ...when(
+      true,
+      SCENARIO_SETTINGS.filter((name) => (scenario?.[name] ?? request[name]) !== request[name]),
+      OVERRIDDEN,
+    ),
+    ...when(isReal, ['nodes_min', 'threads', 'builtin_invariants'], 'the test is not simulated'),
     ...when(!hasTopology, ['topology'], unused),
     ...when(GUARANTEES[workload] === undefined, ['keys'], unused),
     ...when(!workload.startsWith('txn-'), ['transaction_length_max', 'writes_per_key_max'], unused),

@@ -10,6 +10,7 @@ import {
 } from '../../src/engines/harness/faults.ts';
 import { KNOWN_STORES } from '../../src/engines/harness/known-stores.ts';
 import { commandsOf } from '../../src/engines/harness/server-group.ts';
+import { isRealFault } from '../../src/engines/harness/simulation/fault-kinds.ts';
 import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { fail } from '../../src/kernel/failure.ts';
@@ -20,7 +21,7 @@ import { SECONDS_MAX, type TestRequest } from './schema.ts';
 export function planOf(request: TestRequest, spentMs: number): TestPlan {
   const { nodes, first_node: first, replay, seconds } = request;
   const isProgram = request.program !== undefined;
-  const faults = request.faults?.map(resolveFaultName);
+  const faults = request.faults?.map(resolveFaultName).filter(isRealFault);
   const requested = replay === undefined ? (faults ?? []).filter((kind) => canInject(kind, nodes)) : [];
   const durationMinMs = Math.min(durationToFit(requested, true), SECONDS_MAX * 1_000);
   const addedMs = Math.max(0, durationMinMs - DURATION_DEFAULT_MS);

@@ -18,32 +18,58 @@ export function reportRuns(
   repeats: TestReport['repeats'],
   request: TestRequest,
 ): TestReport {
-  const { findings, history, plan, record } = checkedRun;
+  const { history, plan, record } = checkedRun;
   const { nodes } = plan;
-  const statistics = statisticsOf(record);
-  const inMs = (ms: number): number => Math.max(0, Math.round(ms - record.startMs));
+  const recorded = reportRecord(checkedRun, request);
+  const { statistics } = recorded;
   return {
     ...verdict,
     history,
     repeats,
+    ...recorded,
+    mode: 'real',
+    faults: record.faults.map((fault) => ({
+      what: describeFault(fault.kind, fault.target, nodes),
+      from_ms: sinceStartMs(fault.fromMs, record),
+      to_ms: sinceStartMs(fault.toMs, record),
+      messages_struck: fault.messagesAffected,
+      answers: successesDuring(fault, record.operations).length,
+      acknowledged_by: [fault.acknowledgedBefore, fault.acknowledgedAfter].flatMap((node) => nodes[node ?? -1] ?? []),
+    })),
+    replay: { seed: plan.seed, faults: record.faults.map(toReplayedFault) },
+    evidence: [
+      {
+        kind: 'history',
+        claim: `The clients ${WORKLOADS[plan.workload].activity}.`,
+        method: `the program ran on ${plural(nodes.length, 'node')}, with ${plural(record.faults.length, 'fault')}`,
+        result: `${statistics.ok} operations succeeded, ${statistics.failed} failed, ${statistics.unknown} were indeterminate`,
+      },
+    ],
+    assumptions: assumptionsOf(checkedRun),
+    references: [],
+    next_steps: [...stepsForEnvironment(checkedRun), ...nextSteps(verdict, checkedRun, repeats)],
+  };
+}
+
+/** The fields that are derived from the record of a run in the same way, whether it was real or simulated. */
+export function reportRecord(
+  checkedRun: CheckedRun,
+  request: TestRequest,
+): Pick<TestReport, 'findings' | 'statistics' | 'recorded' | 'log'> {
+  const { findings, plan, record } = checkedRun;
+  const { nodes } = plan;
+  const statistics = statisticsOf(record);
+  return {
     findings: findings.map((finding) => ({
       kind: finding.kind,
       blame: blameOf(finding, record),
       text: finding.text,
       others: finding.others,
-      at_ms: inMs(finding.atMs),
+      at_ms: sinceStartMs(finding.atMs, record),
       nodes: finding.nodes.map((node) => nodes[node] ?? ''),
       ...(finding.operation !== undefined && { operation: describeOperation(finding.operation) }),
       ...faultAt(record.faults, finding.atMs),
       log_lines: logLines(checkedRun, finding),
-    })),
-    faults: record.faults.map((fault) => ({
-      what: describeFault(fault.kind, fault.target, nodes),
-      from_ms: inMs(fault.fromMs),
-      to_ms: inMs(fault.toMs),
-      messages_struck: fault.messagesAffected,
-      answers: successesDuring(fault, record.operations).length,
-      acknowledged_by: [fault.acknowledgedBefore, fault.acknowledgedAfter].flatMap((node) => nodes[node ?? -1] ?? []),
     })),
     statistics: {
       ok: statistics.ok,
@@ -60,21 +86,13 @@ export function reportRuns(
         },
       }),
     },
-    replay: { seed: plan.seed, faults: record.faults.map(toReplayedFault) },
     ...(request.include.includes('history') && { recorded: recordedHistory(checkedRun) }),
     ...(request.include.includes('log') && { log: fullLog(checkedRun) }),
-    evidence: [
-      {
-        kind: 'history',
-        claim: `The clients ${WORKLOADS[plan.workload].activity}.`,
-        method: `the program ran on ${plural(nodes.length, 'node')}, with ${plural(record.faults.length, 'fault')}`,
-        result: `${statistics.ok} operations succeeded, ${statistics.failed} failed, ${statistics.unknown} were indeterminate`,
-      },
-    ],
-    assumptions: assumptionsOf(checkedRun),
-    references: [],
-    next_steps: [...stepsForEnvironment(checkedRun), ...nextSteps(verdict, checkedRun, repeats)],
   };
+}
+
+function sinceStartMs(ms: number, { startMs }: CheckedRun['record']): number {
+  return Math.max(0, Math.round(ms - startMs));
 }
 
 /** The limitations of this run. */

@@ -1,6 +1,5 @@
 /** The requirements for a `holds` verdict on one run, and notes on the run's coverage gaps. */
 
-import type { ClientOperation } from '../../src/engines/harness/clients.ts';
 import {
   hasAcknowledgedWrite,
   hasEnoughSuccesses,
@@ -27,6 +26,7 @@ import {
   preferredFaultName,
 } from '../../src/engines/harness/faults.ts';
 import { namesOf, type TestRun } from '../../src/engines/harness/findings/finding.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { groupBy } from '../../src/kernel/group-by.ts';
@@ -196,7 +196,7 @@ function faultNames(kinds: readonly FaultKind[]): string {
 const ERRORS_LISTED_MAX = 3;
 
 /** The most frequent errors in parentheses, e.g. ` (298 × "permission denied")`; empty without errors. */
-function errorCounts(operations: readonly ClientOperation[]): string {
+export function errorCounts(operations: readonly ClientOperation[]): string {
   const errors = operations.flatMap(({ error }) => error ?? []);
   const counts = [...groupBy(errors, (text) => text)]
     .sort(([, a], [, b]) => b.length - a.length)

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults.ts';
 import { STORE_NAMES } from '../../src/engines/harness/known-stores.ts';
 import type { Latency } from '../../src/engines/harness/network.ts';
+import { SIMULATION_ONLY_FAULTS } from '../../src/engines/harness/simulation/fault-kinds.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
 import { WORKLOADS, type WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
@@ -16,6 +17,7 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
+import { stepSchema, traceQuerySchema } from './simulated/step-schema.ts';
 
 const NODES_MAX = 100;
 const CLIENTS_MAX = 1_000;
@@ -27,6 +29,10 @@ const WORD_LENGTH_MAX = 4_096;
 const FAULTS_MAX = 1_000;
 const CLOCK_SPEED_MAX = 10;
 const LATENCY_MS_MAX = 60_000;
+const STEPS_MAX = 2_000;
+/** Searches with different seeds share no schedule, as long as each has at most this many. */
+export const SCHEDULES_MAX = 100_000_000;
+const THREADS_MAX = 256;
 
 const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 
@@ -55,7 +61,12 @@ const replayedFaultSchema = z.strictObject({
   processes: z.array(nodeNumber).max(NODES_MAX).describe('Indexes of the paused or killed nodes.'),
 });
 
-export const testRequestSchema = z.strictObject({
+const seed = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
+const faultNames = z.array(z.enum([...FAULT_NAMES, ...SIMULATION_ONLY_FAULTS])).max(FAULTS_MAX);
+const schedules = z.int().min(1).max(SCHEDULES_MAX);
+
+/** The arguments that determine the cluster and its workload. */
+const setup = z.strictObject({
   program: commandLine
     .optional()
     .describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"]; each node is one process.'),
@@ -77,21 +88,17 @@ export const testRequestSchema = z.strictObject({
     ),
   ),
   nodes: z.int().min(1).max(NODES_MAX).default(5).describe('1 to 100.'),
-  faults: z
-    .array(z.enum(FAULT_NAMES))
-    .max(FAULTS_MAX)
+  faults: faultNames
     .optional()
-    .describe(
-      'E.g. partition, pause; aimed at the leader; each must take effect. Default by workload. kill needs durable nodes.',
-    ),
-  seconds: z
-    .number()
-    .min(1)
-    .max(SECONDS_MAX)
-    .optional()
-    .describe('After the first success; default up to 7, or as long as `faults` need.'),
+    .describe('E.g. partition, pause; each must take effect. Default: those that the program should tolerate.'),
+  seconds: z.number().min(1).max(SECONDS_MAX).optional().describe('Search budget, or real run time; default about 7.'),
   clients: unlisted(
-    z.int().min(1).max(CLIENTS_MAX).optional().describe('Concurrent clients; default 20, or 9 for client programs.'),
+    z
+      .int()
+      .min(1)
+      .max(CLIENTS_MAX)
+      .optional()
+      .describe('Concurrent clients; default 20, 9 for client programs, 4 in simulation.'),
   ),
   rate: unlisted(z.number().min(0.1).max(RATE_MAX).default(200).describe('Total operations per second.')),
   latency_ms: unlisted(
@@ -100,7 +107,7 @@ export const testRequestSchema = z.strictObject({
       .min(0)
       .max(LATENCY_MS_MAX)
       .optional()
-      .describe('Mean latency between nodes, e.g. 100; default 0, or 10 between servers.'),
+      .describe('Mean latency between nodes, e.g. 100; default 0, 10 between servers, 1 to 5 in simulation.'),
   ),
   latency_distribution: unlisted(z.enum(DISTRIBUTIONS).default('constant').describe('Distribution of the latency.')),
   topology: unlisted(
@@ -140,16 +147,7 @@ export const testRequestSchema = z.strictObject({
     z.number().min(0).max(1).default(0).describe('Fraction of requests that must succeed, e.g. 1 for all.'),
   ),
   runs: z.int().min(1).max(RUNS_MAX).default(1).describe('Runs with different seeds; counts the failures.'),
-  shrink: z.boolean().default(false).describe('Minimize the faults and links of a failing run.'),
-  replay: unlisted(
-    z
-      .strictObject({
-        seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).describe('Seed.'),
-        faults: z.array(replayedFaultSchema).max(FAULTS_MAX).describe('Faults.'),
-      })
-      .optional()
-      .describe('The `replay` field of an earlier result, to inject the same faults.'),
-  ),
+  shrink: z.boolean().default(false).describe('Minimize a failing real run or scenario.'),
   include: unlisted(
     z
       .array(z.enum(['history', 'log', 'page_html', 'timeline_svg']))
@@ -163,6 +161,88 @@ export const testRequestSchema = z.strictObject({
     z.int().min(1).max(10_000).optional().describe('Maximum writes per key, for transactions.'),
   ),
   first_node: unlisted(z.int().min(0).max(1).default(0).describe('Number in the name of the first node: n0 or n1.')),
+  builtin_invariants: unlisted(
+    z.boolean().default(true).describe("false to skip the simulation's checks of Raft's invariants on the messages."),
+  ),
+});
+
+/** The arguments that a scenario may carry, and then overrides. */
+export const SCENARIO_SETTINGS = [
+  'workload',
+  'consistency',
+  'nodes',
+  'clients',
+  'latency_ms',
+  'latency_distribution',
+  'topology',
+  'majority_for',
+  'keys',
+  'transaction_length_max',
+  'writes_per_key_max',
+  'first_node',
+  'builtin_invariants',
+] as const;
+
+type Setting = (typeof SCENARIO_SETTINGS)[number];
+
+const scenarioSettings = Object.fromEntries(
+  SCENARIO_SETTINGS.map((name) => [
+    name,
+    unlisted(setup.shape[name].unwrap().optional().describe(`Overrides ${name}.`)),
+  ]),
+) as { [Name in Setting]: z.ZodOptional<ReturnType<(typeof setup.shape)[Name]['unwrap']>> };
+
+const scenarioSchema = z.strictObject({
+  ...scenarioSettings,
+  seed: seed.optional().describe('The first seed to try.'),
+  steps: z
+    .array(stepSchema)
+    .max(STEPS_MAX)
+    .describe('Run in order. Afterwards all faults heal, and everything is read back.'),
+});
+
+const replaySchema = z.strictObject({
+  seed: seed.describe('Seed.'),
+  faults: z.array(replayedFaultSchema).max(FAULTS_MAX).describe('Faults.'),
+  simulation: z
+    .strictObject({
+      scenario: scenarioSchema.optional().describe('The reported scenario.'),
+      schedules: schedules.optional().describe('The length of a search that found nothing.'),
+      faults: faultNames.optional().describe('The fault kinds of that search.'),
+    })
+    .optional()
+    .describe('Present if the test was simulated.'),
+});
+
+export const testRequestSchema = setup.extend({
+  mode: z
+    .enum(['auto', 'simulated', 'real'])
+    .default('auto')
+    .describe('auto simulates JavaScript, TypeScript, Go and Python nodes, and runs the rest in real time.'),
+  scenario: scenarioSchema.optional().describe('A schedule to execute instead of a search, with up to 200 seeds.'),
+  trace: traceQuerySchema.optional().describe("Returns a page of the simulated run's messages and logs."),
+  invariants: z
+    .string()
+    .max(WORD_LENGTH_MAX)
+    .optional()
+    .describe(
+      'A JS or TS file that exports onMessage({src,dest,body}) or onState(node, loggedJson); a returned string is a violation.',
+    ),
+  schedules: unlisted(
+    schedules.optional().describe('A number of schedules instead of a time budget, for a repeatable result.'),
+  ),
+  nodes_min: unlisted(
+    z
+      .int()
+      .min(1)
+      .max(NODES_MAX)
+      .optional()
+      .describe('The smallest cluster of a search; default 3 for lin-kv, otherwise nodes.'),
+  ),
+  threads: unlisted(z.int().min(1).max(THREADS_MAX).optional().describe('Simulation threads; default one per core.')),
+  replay: unlisted(
+    replaySchema.optional().describe('The `replay` field of an earlier result, to inject the same faults.'),
+  ),
   seed: seedField,
   response_format: responseFormatField,
 });
@@ -176,6 +256,7 @@ export const testResultSchema = z.object({
     'holds: these runs exercised the program and showed no violation; that proves nothing about other schedules.',
   ),
   ...basisFields,
+  mode: z.enum(['simulated', 'real']).describe('How the program ran.'),
   history: verdictSchema.describe('The verdict on the history alone, without findings about messages and processes.'),
   findings: z
     .array(
@@ -226,13 +307,23 @@ export const testResultSchema = z.object({
         .optional()
         .describe('Time until all reads include an acknowledged element.'),
     })
-    .describe('Statistics of the reported run.'),
+    .describe(
+      'Statistics of the reported run; a simulation without a violation counts the operations of all schedules.',
+    ),
   repeats: z
     .object({ failed: count.describe('Runs with a violation.'), runs: count.describe('All runs.') })
     .describe('The failure rate across runs.'),
-  replay: z
-    .object({ seed: count.describe('Seed.'), faults: z.array(replayedFaultSchema).describe('Faults.') })
-    .describe('Pass this as `replay` to inject the same faults again.'),
+  steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
+  scenario: scenarioSchema.optional().describe('Pass this as `scenario` to repeat the simulated run exactly.'),
+  trace: z
+    .object({
+      events: z.array(z.string()).describe('Messages and log lines, in order.'),
+      total: count.describe('Events that match the query.'),
+      next_offset: count.optional().describe('The offset of the next page.'),
+    })
+    .optional()
+    .describe('The requested page of the trace.'),
+  replay: replaySchema.describe('Pass this as `replay` to inject the same faults again.'),
   recorded: z.string().optional().describe('The history, as JSON lines for check_history.'),
   log: z.string().optional().describe("The nodes' standard error."),
   timeline_svg: z.string().optional().describe('The verdict and the history as an SVG timeline.'),
@@ -240,6 +331,7 @@ export const testResultSchema = z.object({
   ...trailingFields,
 });
 
+export type Scenario = z.output<typeof scenarioSchema>;
 export type TestRequest = z.output<typeof testRequestSchema>;
 /** The handler's result. The registry adds `reproduce`. */
 export type TestReport = WithVerdict<Omit<z.input<typeof testResultSchema>, 'reproduce'>>;

@@ -3,14 +3,15 @@ import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { handleTestImplementation } from './handler.ts';
 import { ignoredArguments } from './ignored-arguments.ts';
 import { testRequestSchema, testResultSchema } from './schema.ts';
+import { runJob } from './simulated/jobs.ts';
 
 export const testImplementation = defineTool({
   name: 'test_implementation',
   title: 'Test an implementation under faults',
   description:
-    "Jepsen-style test: runs the user's program as a cluster, injects partitions, delays and pauses under load, and reports " +
-    'the violated guarantee and the fault. About 10 s per run, or more.',
-  useWhen: 'distributed code was written or changed, before saying that it works',
+    "Jepsen-style test of the user's unchanged program: searches thousands of fault schedules in deterministic simulation, or executes " +
+    'your scenario, and returns the violated guarantee with the shortest steps. About 10 s.',
+  useWhen: 'distributed code was written or changed, or to prove a suspected bug',
   notFor: 'recorded histories (check_history) or designs (check_model)',
   input: testRequestSchema,
   output: testResultSchema,
@@ -28,8 +29,27 @@ export const testImplementation = defineTool({
     },
   ],
   run: (request, context) => handleTestImplementation(request, context),
+  simulate: runJob,
   ignored: ignoredArguments,
-  brief: ({ history, findings, faults, statistics, repeats, recorded, log, timeline_svg, page_html }) => ({
+  brief: (
+    {
+      mode,
+      history,
+      findings,
+      faults,
+      steps,
+      scenario,
+      trace,
+      statistics,
+      repeats,
+      recorded,
+      log,
+      timeline_svg,
+      page_html,
+    },
+    input,
+  ) => ({
+    mode,
     history,
     findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({
       kind,
@@ -39,7 +59,14 @@ export const testImplementation = defineTool({
       nodes,
       log_lines: lines.slice(-2),
     })),
-    faults: faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected })),
+    // The steps already describe the faults, and a caller that sent a scenario needs only the seed from the summary.
+    faults:
+      steps === undefined
+        ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
+        : [],
+    steps,
+    scenario: input.scenario === undefined || input.shrink ? scenario : undefined,
+    trace,
     statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },
     repeats,
     // Present only if `include` names them.

@@ -86,10 +86,17 @@ function exercisedBy(testRun: TestRun): Exercised {
   };
 }
 
-function holdsSummary({ plan, record: { operations, faults }, historyReport }: CheckedRun): string {
+/** Completes "no violation of …". */
+export function checkedProperty({ plan, historyReport }: CheckedRun): string {
   const checked = historyReport?.consistency;
   const isDefault = checked === GUARANTEES[plan.workload]?.consistency;
-  const property = isDefault ? WORKLOADS[plan.workload].property : `the consistency model ${checked}`;
+  return isDefault ? WORKLOADS[plan.workload].property : `the consistency model ${checked}`;
+}
+
+function holdsSummary(checkedRun: CheckedRun): string {
+  const { plan } = checkedRun;
+  const { operations, faults } = checkedRun.record;
+  const property = checkedProperty(checkedRun);
   const effect =
     faults.length === 0
       ? 'without faults'
@@ -114,7 +121,7 @@ function findingsSummary(first: Finding, { findings: [, second, ...others], reco
 }
 
 /** Capitalizes the text unless it begins with the name of a node. */
-function asSentence(text: string, names: readonly string[]): string {
+export function asSentence(text: string, names: readonly string[]): string {
   const [word = ''] = text.split(/[ :,]/, 1);
   return names.includes(word) ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }

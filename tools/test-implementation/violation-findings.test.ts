@@ -1,8 +1,8 @@
 /** The finding for a violated history names its cause and counts the further anomalies. */
 import { expect, test } from 'vitest';
 import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
-import type { ClientOperation } from '../../src/engines/harness/clients.ts';
 import type { Finding } from '../../src/engines/harness/findings/finding.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import { fault, operations, recordedRun } from '../../src/engines/harness/testdata/recorded-run.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { checkRun } from './check-run.ts';

@@ -121,6 +121,7 @@ function inputOf(programArgs: readonly string[], flags: MaelstromFlags): object 
   };
   return {
     program: [flags.bin, ...programArgs],
+    mode: 'real',
     workload: flags.workload,
     nodes,
     faults,

@@ -13,9 +13,15 @@ import { splitShellWords } from '../input/shell-words.ts';
 import { withoutReplay } from '../render/test-run.ts';
 import { renderTestRunJunit } from '../render/test-run-junit.ts';
 import { type FileFlags, type OutputFile, outputFiles, writeOutputFiles, writeText } from './output-files.ts';
+import { restoreResult } from './restore-result.ts';
 import { runCall } from './run-call.ts';
+import { loadScenarioFile, saveScenario } from './scenario-file.ts';
 
 const FIELDS = {
+  mode: 'mode',
+  schedules: 'schedules',
+  invariants: 'invariants',
+  threads: 'threads',
   workload: 'workload',
   store: 'store',
   nodes: 'nodes',
@@ -40,21 +46,29 @@ interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
   readonly client?: string;
   readonly faults?: string;
   readonly replay?: string;
+  readonly scenario?: string;
+  readonly save?: string;
+  readonly trace?: string | true;
   readonly set: readonly string[];
   readonly junit?: string;
   readonly json?: true;
 }
 
 const DESCRIPTION =
-  'Starts your program as a cluster, injects faults while clients use it, and reports which guarantee ' +
-  'was violated, and under which fault. The program is a node that implements the Maelstrom protocol: one JSON message per line on ' +
+  'Runs your program as a cluster, injects faults while clients use it, and reports which guarantee ' +
+  'was violated, and by which steps. The program is a node that implements the Maelstrom protocol: one JSON message per line on ' +
   'standard input and output. Put -- before the program if it takes options.\n\n' +
-  'The default faults are leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run. ' +
-  'A default lin-kv run has time only for leader-churn; the summary names the faults that were skipped.\n\n' +
+  'JavaScript, TypeScript, Go and Python nodes run unchanged in deterministic simulation, which searches many fault schedules. A failure is ' +
+  'shrunk and saved as a scenario file, which --scenario runs again. Other programs and servers run in real time, with one schedule: ' +
+  'leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
 const EXAMPLES: Examples = [
-  ['quorate test ./raft.py', 'a key-value store on 5 nodes, with partitions that force new leaders'],
+  ['quorate test ./raft.py', 'search for bugs in a key-value store'],
+  [
+    'quorate test ./raft.py --scenario stale-read.yaml --trace step=4',
+    'run a schedule, and show the messages of one step',
+  ],
   ['quorate test ./gossip --workload broadcast --nodes 25 --latency 100', 'a broadcast workload on 25 nodes'],
   ['quorate test --store etcd --nodes 3', 'try it on a real store'],
   [
@@ -73,6 +87,22 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     examples: EXAMPLES,
   })
     .argument('[program...]', 'the command that starts a node, e.g. ./raft.py')
+    .option('--mode <mode>', 'auto, simulated or real; default auto, which simulates when it can')
+    .option('--scenario <file>', 'run the steps in a YAML or JSON file instead of a search')
+    .option(
+      '--save <file>',
+      'where to save a failing scenario; default quorate-scenario-ID.yaml, unless --json is given',
+    )
+    .option(
+      '--trace [filters]',
+      'show the messages and logs of the simulated run, e.g. step=3,node=n1,type=vote,offset=40',
+    )
+    .option('--invariants <file>', 'a JavaScript or TypeScript file that checks every message and logged state')
+    .option(
+      '--schedules <count>',
+      'search this many schedules instead of for a time, which makes the result repeatable',
+    )
+    .option('--threads <count>', 'simulation threads; default one per core')
     .option('--server <command>', 'test your own store instead, e.g. ./kv --port {port} --peers {peers}')
     .option('--client <command>', 'client for --server: reads one operation per line and writes one outcome per line')
     .option('--store <name>', 'test a locally installed store instead: etcd, redis')
@@ -80,14 +110,14 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(
       '--faults <kinds>',
-      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill; each must take effect',
+      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,power-loss,clock-jump; each must take effect',
     )
     .option(
       '--seconds <count>',
-      'workload duration after the first success; default up to 7, or as long as --faults requires',
+      'search budget, or in real time the workload duration; default 7, or as long as real --faults require',
     )
-    .option('--latency <ms>', 'mean latency between nodes; default 0, or 10 between servers')
-    .option('--clients <count>', 'number of concurrent clients; default 20, or 9 for servers')
+    .option('--latency <ms>', 'mean latency between nodes; default 0, 10 between servers, 1 to 5 in simulation')
+    .option('--clients <count>', 'number of concurrent clients; default 20, 9 for servers, 4 in simulation')
     .option('--rate <count>', 'total operations per second; default 200')
     .option('-c, --consistency <name>', 'the isolation level to check; default strict-serializable')
     .option(
@@ -100,7 +130,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     )
     .option('--runs <count>', 'repeat with different seeds, and report how many runs fail')
     .option('--seed <number>', 'random seed for workload and faults')
-    .option('--shrink', 'find the fewest faults and partitioned links that still cause the violation')
+    .option('--shrink', 'minimize a failing real run or scenario; a simulated search always does')
     .option('--replay <file>', 'rerun a test with the same faults, from a result saved with --json')
     .option(
       '--set <field=value>',
@@ -108,7 +138,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
       repeatable,
       [],
     )
-    .option('--html <file>', 'write an HTML page with the verdict, the findings and the history')
+    .option('--html <file>', 'write an HTML page with the verdict, the findings and a diagram')
     .option('--history <file>', 'write the client history, for quorate check')
     .option('--log <file>', 'write the log of all nodes')
     .option('--junit <file>', 'write a JUnit XML report')
@@ -120,8 +150,9 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
   const tool = cli.registry.find('test_implementation');
   const files = outputFiles(FILES, flags);
   const schema = inputSchemaOf(tool);
-  const request = inputOf(programArgs, flags, files, schema);
   const { stdin } = cli.terminal;
+  const fromFile = flags.scenario === undefined ? {} : await loadScenarioFile(flags.scenario, stdin.chunks);
+  const request = { ...fromFile, ...inputOf(programArgs, flags, files, schema) };
   const { input, notes } =
     flags.replay === undefined
       ? { input: request, notes: [] }
@@ -132,7 +163,12 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
     postProcess: async (result, executor) => {
       const { terminal } = cli;
       const seconds = (terminal.nowMs() - startMs) / 1_000;
-      const annotated = withNotes({ ...result, summary: String(result.summary) }, notes);
+      const isSaved =
+        flags.save !== undefined ||
+        (flags.json !== true && (flags.scenario === undefined || flags.shrink !== undefined));
+      const full = await restoreResult(result, executor, (name) => ['scenario', 'steps', 'replay'].includes(name));
+      const saveNotes = isSaved ? await saveScenario(full, input, flags.save, terminal) : [];
+      const annotated = withNotes({ ...full, summary: String(result.summary) }, [...notes, ...saveNotes]);
       const report = renderTestRunJunit(annotated, `quorate test ${programArgs.join(' ')}`.trim(), seconds);
       if (flags.junit !== undefined) await writeText(flags.junit, report, terminal);
       const remaining = await writeOutputFiles(annotated, files, executor, terminal);
@@ -148,7 +184,11 @@ function inputOf(
   files: readonly OutputFile[],
   schema: JsonSchema,
 ): object {
-  const request = applyAssignments({}, [...fieldAssignments(FIELDS, flags), ...flags.set], schema) as {
+  const request = applyAssignments(
+    {},
+    [...fieldAssignments(FIELDS, flags), ...traceAssignments(flags), ...flags.set],
+    schema,
+  ) as {
     include?: unknown;
   };
   const included = [request.include ?? [], files.map(({ field }) => INCLUDED[field])].flat();
@@ -160,6 +200,11 @@ function inputOf(
     ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
     ...(files.length > 0 && { include: [...new Set(included)] }),
   };
+}
+
+function traceAssignments({ trace }: TestFlags): string[] {
+  if (trace === undefined) return [];
+  return trace === true ? ['trace={}'] : trace.split(',').map((filter) => `trace.${filter.trim()}`);
 }
 
 function faultsOf(text: string): readonly string[] {

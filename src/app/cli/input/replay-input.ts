@@ -7,7 +7,7 @@ import { nameOf, readText } from './read-input.ts';
 import { splitShellWords } from './shell-words.ts';
 
 /** Fields that are specific to one run and are not replayed. */
-const PER_RUN_FIELDS = ['seed', 'faults', 'runs', 'shrink', 'include'];
+const PER_RUN_FIELDS = ['seed', 'faults', 'runs', 'shrink', 'include', 'scenario', 'schedules', 'trace'];
 const TARGET_FIELDS = ['program', 'server', 'client', 'store'];
 
 /** Returns the earlier test's input with the same faults; `overrides` take precedence. */

@@ -1,6 +1,10 @@
-/** Removes the exact fault schedule from human-readable output; `--replay` reads it from the `--json` output. */
+/**
+ * Removes the machine-readable schedule from the output for people: `--replay` reads it from the `--json` output, and a
+ * scenario is saved as a file. The steps of a scenario already describe its faults.
+ */
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 
 export function withoutReplay(result: ToolResult): ToolResult {
-  return Object.fromEntries(Object.entries(result).filter(([name]) => name !== 'replay'));
+  const omitted = ['replay', 'scenario', ...(result.steps === undefined ? [] : ['faults'])];
+  return Object.fromEntries(Object.entries(result).filter(([name]) => !omitted.includes(name)));
 }

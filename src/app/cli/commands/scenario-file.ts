@@ -1,0 +1,56 @@
+/** Scenario files: the `scenario` of `test_implementation` as YAML, together with its program and invariant file. */
+import { fingerprint } from '../../../kernel/canonical-json.ts';
+import { defined } from '../../../kernel/defined.ts';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
+import { parseDocument } from '../input/parse-document.ts';
+import { nameOf, readText } from '../input/read-input.ts';
+import type { Terminal } from '../terminal.ts';
+import { writeText } from './output-files.ts';
+
+const ID_LENGTH = 8;
+
+/** Returns the tool's arguments. A file may also be a bare list of steps. */
+export async function loadScenarioFile(file: string, stdin: AsyncIterable<Uint8Array>): Promise<object> {
+  const document = await parseDocument(await readText(file, stdin), nameOf(file));
+  if (Array.isArray(document)) return { scenario: { steps: document } };
+  if (typeof document !== 'object' || document === null || !('steps' in document)) {
+    return fail('input/invalid', {
+      message: `${nameOf(file)} is not a scenario`,
+      path: '--scenario',
+      received: renderReceived(document),
+      expected: 'a mapping with steps, or a list of steps',
+      nextStep: 'For example: steps: [{do: elect, node: n0}, {do: write, key: 1, value: 5}]',
+    });
+  }
+  const { program, invariants, ...scenario } = document as Record<string, unknown>;
+  return { ...defined({ program, invariants }), scenario };
+}
+
+/** Writes the scenario of a violation, and returns a note for the summary. The default name depends on the content. */
+export async function saveScenario(
+  result: ToolResult,
+  input: { readonly program?: unknown; readonly invariants?: unknown },
+  requestedPath: string | undefined,
+  terminal: Pick<Terminal, 'err'>,
+): Promise<string[]> {
+  if (result.verdict !== 'violated' || result.scenario === undefined) {
+    return requestedPath === undefined ? [] : [`${requestedPath} was not written: no simulated schedule failed.`];
+  }
+  const content = {
+    ...defined({ program: input.program, invariants: input.invariants }),
+    ...(result.scenario as object),
+  };
+  const path = requestedPath ?? `quorate-scenario-${fingerprint(content).slice(0, ID_LENGTH)}.yaml`;
+  const [finding] = result.findings as readonly { readonly text: string }[];
+  const { formatScenario } = await import('../render/scenario-yaml.ts');
+  const text = formatScenario(content, finding?.text ?? '', result.steps as readonly string[]);
+  try {
+    await writeText(path, text, terminal);
+  } catch (error) {
+    // A read-only working directory must not hide the violation.
+    if (requestedPath !== undefined) throw error;
+    return [`${path} could not be written; choose a path with --save.`];
+  }
+  return [`Run it again with: quorate test --scenario ${path}`];
+}

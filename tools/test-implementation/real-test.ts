@@ -1,0 +1,98 @@
+/**
+ * Tests real processes in real time: performs the requested number of runs, checks each run and reports the worst one, which
+ * is the first violation or else the first run without a verdict.
+ */
+
+import { withFasterClock } from '../../src/engines/harness/clock-speed.ts';
+import type { TestRun } from '../../src/engines/harness/findings/finding.ts';
+import { runTest } from '../../src/engines/harness/runner.ts';
+import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
+import { type Budget, createBudget } from '../../src/kernel/budget.ts';
+import { plural } from '../../src/kernel/format.ts';
+import type { Programs } from '../../src/kernel/programs.ts';
+import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
+import type { HistoryContext } from '../check-history/history-case.ts';
+import { violationDetector } from './check-recorded-history.ts';
+import { type CheckedRun, checkRun } from './check-run.ts';
+import { argumentNotes } from './ignored-arguments.ts';
+import { planOf } from './plan.ts';
+import { renderRun } from './render-run.ts';
+import { reportRuns } from './report.ts';
+import type { TestReport, TestRequest } from './schema.ts';
+import { shrinkFaults } from './shrink-faults.ts';
+import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
+
+export interface TestContext extends HistoryContext {
+  readonly programs: Programs;
+  readonly signal: AbortSignal;
+}
+
+export async function runRealTest(request: TestRequest, context: TestContext): Promise<TestReport> {
+  const programs = withFasterClock(context.programs, request.clock_speed);
+  const plan = planOf(request, programs.nowMs() - programs.calledMs);
+  const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
+    const record = await runTest(each, {
+      ...context,
+      programs,
+      // An explicitly requested duration is never cut short.
+      isViolated: request.seconds === undefined ? violationDetector(each, request.consistency, context) : undefined,
+      progress: (doneMs, totalMs, message) => {
+        const run = total === 1 ? '' : `run ${done + 1} of ${total}, `;
+        context.progress(Math.round(done * totalMs + doneMs), total * totalMs, `${run}${message}`);
+      },
+    });
+    return checkRealRun({ plan: each, record }, request, context);
+  };
+  const { runs } = request;
+  const verdicts: Verdict[] = [];
+  const run = async (index: number): Promise<{ checkedRun: CheckedRun; verdict: Verdict }> => {
+    const deadlineMs = deadlineOfRun(programs, runs - index);
+    const checkedRun = await runOnce({ ...plan, seed: plan.seed + index, deadlineMs }, index, runs);
+    const verdict = verdictOfRun(checkedRun);
+    verdicts.push(verdict);
+    return { checkedRun, verdict };
+  };
+  let worst = await run(0);
+  while (verdicts.length < runs && !context.signal.aborted) {
+    const next = await run(verdicts.length);
+    if (isWorse(next.verdict, worst.verdict)) worst = next;
+  }
+  const isShrunk = request.shrink && worst.verdict.verdict === 'violated';
+  const reported = isShrunk ? await shrinkFaults(worst.checkedRun, runOnce, context.signal) : worst.checkedRun;
+  const { length: faults } = reported.record.faults;
+  const reportedVerdict = isShrunk
+    ? withNotes(verdictOfRun(reported), [
+        `${plural(faults, 'fault')} ${faults === 1 ? 'is' : 'are'} enough to reproduce it.`,
+      ])
+    : worst.verdict;
+  const verdict = verdictOfRuns(reportedVerdict, { verdicts, isInterrupted: context.signal.aborted });
+  const repeats = { failed: verdicts.filter((each) => each.verdict === 'violated').length, runs: verdicts.length };
+  const report = reportRuns(withNotes(verdict, argumentNotes(request, reported)), reported, repeats, request);
+  return { ...report, ...renderRun(report, reported, request.include) };
+}
+
+export function checkRealRun(testRun: TestRun, request: TestRequest, context: TestContext): CheckedRun {
+  return checkRun(testRun, request, { ...context, budget: checkBudget(context.programs) });
+}
+
+/** Reports a single run. */
+export function reportRealRun(checkedRun: CheckedRun, request: TestRequest): TestReport {
+  const verdict = verdictOfRun(checkedRun);
+  const report = reportRuns(verdict, checkedRun, { failed: verdict.verdict === 'violated' ? 1 : 0, runs: 1 }, request);
+  return { ...report, ...renderRun(report, checkedRun, request.include) };
+}
+
+/** Divides the time until the caller's deadline evenly among the remaining runs. */
+function deadlineOfRun(programs: Programs, runsLeft: number): number | undefined {
+  const nowMs = programs.nowMs();
+  return programs.deadlineMs && nowMs + (programs.deadlineMs - nowMs) / runsLeft;
+}
+
+const CHECK_TIMEOUT_MS = 20_000;
+
+/** The checking budget, which starts after the run. */
+function checkBudget(programs: Programs): Budget {
+  const nowMs = (): number => programs.nowMs();
+  const deadline = { nowMs, atMs: nowMs() + CHECK_TIMEOUT_MS, limitMs: CHECK_TIMEOUT_MS };
+  return createBudget({ steps: Number.MAX_SAFE_INTEGER, deadline });
+}

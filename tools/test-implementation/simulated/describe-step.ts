@@ -1,0 +1,126 @@
+/** Describes the steps of a run in words, each with what came of it. */
+import type { ClientOperation } from '../../../src/engines/harness/operation-log.ts';
+import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
+import { isCrashAfterSend, LEADER, type Step } from '../../../src/engines/harness/simulation/scenario.ts';
+import type { StepRecord } from '../../../src/engines/harness/simulation/step-runner.ts';
+import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
+import { formatList, formatNumber, plural } from '../../../src/kernel/format.ts';
+import { groupBy } from '../../../src/kernel/group-by.ts';
+
+const VALUE_LENGTH_MAX = 80;
+
+/** One line per step, and one for the recovery phase if the first finding arose there. */
+export function describeSteps(run: SimulatedRun, findingMs: number | undefined): string[] {
+  const lines = run.steps.map(
+    (record, index) => `${index + 1}. ${describeStep(record, run)}${outcomeOf(record, run, index + 1)}`,
+  );
+  const isInRecovery = findingMs !== undefined && findingMs * 1_000 >= run.healedUs;
+  return isInRecovery
+    ? [...lines, `${lines.length + 1}. (after every scenario) heal all faults, and read everything back`]
+    : lines;
+}
+
+export function describeStep({ step, nodes, operations }: StepRecord, { plan }: SimulatedRun): string {
+  const resolved = plan.nodes[nodes[0] ?? -1];
+  const reference = step.node ?? LEADER;
+  const node = resolved === undefined || resolved === reference ? reference : `${reference} (${resolved})`;
+  const { key = 0, count, ms } = step;
+  const input = canonicalJson(operations[0]?.input ?? step.value ?? null);
+  switch (step.do) {
+    case 'wait_for_leader':
+      return `wait for ${step.nodes === undefined ? 'a new leader' : `${formatList(step.nodes, 'or')} to lead`}${step.as === undefined ? '' : `, named ${step.as}`}`;
+    case 'elect':
+      return `elect ${node}`;
+    case 'timeout':
+      return `time out ${node}`;
+    case 'write':
+      return (count ?? 1) > 1
+        ? `write key ${key} at ${node} ${count} times, from ${input}`
+        : `write key ${key} = ${input} at ${node}`;
+    case 'read':
+      return step.key === undefined && plan.workload !== 'lin-kv' ? `read at ${node}` : `read key ${key} at ${node}`;
+    case 'cas':
+      return `compare-and-set key ${key} ${input} at ${node}`;
+    case 'request':
+      return `send ${canonicalJson(step.body).slice(0, VALUE_LENGTH_MAX)} to ${node}`;
+    case 'load':
+      return `start ${count === undefined ? 'random requests' : plural(count, 'random request')}${step.node === undefined ? '' : ` at ${node}`}${ms === undefined ? '' : `, over ${formatNumber(ms)} ms`}`;
+    case 'partition':
+      return describePartition(step);
+    case 'heal':
+      return 'heal the network';
+    case 'crash':
+      return describeCrash(step);
+    case 'pause':
+      return `pause ${node}`;
+    case 'restart':
+    case 'resume':
+      return `${step.do} ${step.node === undefined ? 'all nodes' : node}`;
+    case 'advance':
+      return ms === undefined ? 'wait as long as an election takes' : `wait ${formatNumber(ms)} ms`;
+    case 'wait_for_message':
+      return `wait for ${describeMessages({ ...step, count: count ?? 1 })}`;
+    default:
+      return `${step.copy === true ? 'hold copies of' : step.do} ${describeMessages(step)}${ms === undefined ? '' : ` with a delay of ${formatNumber(ms)} ms`}`;
+  }
+}
+
+function describePartition({ groups, from, to }: Step): string {
+  if (groups === undefined) return `block messages from ${from ?? 'any node'} to ${to ?? 'any node'}`;
+  const lists = groups.map((group) => group.join(', '));
+  return lists.length === 1 ? `partition ${lists[0]} from the others` : `partition into ${lists.join(' | ')}`;
+}
+
+function describeCrash(step: Step): string {
+  const { node, nodes, power_loss: isPowerLoss, ms } = step;
+  const isDeferred = isCrashAfterSend(step);
+  const target =
+    nodes === undefined
+      ? (node ?? (isDeferred ? 'a node' : 'all nodes'))
+      : formatList(nodes, isDeferred ? 'or' : 'and');
+  const when = isDeferred ? ` right after it sends ${describeMessages({ ...step, count: 1 })}` : '';
+  const restart = ms === undefined ? '' : `, and restart ${ms === 0 ? 'at once' : `after ${formatNumber(ms)} ms`}`;
+  return `${isPowerLoss === true ? 'cut the power of' : 'crash'} ${target}${when}${restart}`;
+}
+
+function describeMessages({ count, probability, type, from, to, where }: Step): string {
+  const share = probability === undefined ? [] : [`${formatNumber(100 * probability)}% of`];
+  return [
+    ...share,
+    ...(count === undefined ? [] : [count]),
+    ...(type === undefined ? [] : [type]),
+    count === 1 ? 'message' : 'messages',
+    ...(from === undefined ? [] : [`from ${from}`]),
+    ...(to === undefined ? [] : [`to ${to}`]),
+    ...(where === undefined ? [] : [`with ${canonicalJson(where)}`]),
+  ].join(' ');
+}
+
+function outcomeOf(record: StepRecord, { trace, plan }: SimulatedRun, number: number): string {
+  const { step, nodes, operations, effect, impossible } = record;
+  const elections = (trace?.events ?? []).flatMap((event) =>
+    event.kind === 'leader' && event.step === number ? `${plan.nodes[event.node]} ${event.text}` : [],
+  );
+  const affected =
+    step.do === 'crash'
+      ? nodes.map((node) => `${plan.nodes[node]} crashed`)
+      : [plural(effect?.affected ?? 0, 'message')];
+  const parts = [
+    ...(impossible === undefined ? [] : [step.optional === true ? impossible : `COULD NOT HAPPEN: ${impossible}`]),
+    ...(effect !== undefined && effect.affected > 0 ? affected : []),
+    ...describeOutcomes(record, operations),
+    ...elections.slice(-3),
+  ];
+  return parts.length === 0 ? '' : `: ${parts.join('; ')}`;
+}
+
+function describeOutcomes({ endUs }: StepRecord, operations: readonly ClientOperation[]): string[] {
+  const outcomes = operations.map(({ outcome, output = null, error, endMs = 0 }) => {
+    const value = output === null ? '' : ` ${canonicalJson(output).slice(0, VALUE_LENGTH_MAX)}`;
+    // Timestamps run up to a few microseconds ahead of the clock, to keep them distinct.
+    const isLate = endMs * 1_000 > endUs + 100;
+    return outcome === 'ok' ? `ok${value}${isLate ? ', in a later step' : ''}` : (error ?? 'no response');
+  });
+  if (outcomes.length <= 1) return outcomes;
+  return [...groupBy(outcomes, (text) => text)].map(([text, { length }]) => `${length} × ${text}`);
+}

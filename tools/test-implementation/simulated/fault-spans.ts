@@ -1,0 +1,35 @@
+/** The period during which each fault step of a run was in effect. */
+import { faultKindOf } from '../../../src/engines/harness/simulation/fault-kinds.ts';
+import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
+import type { Step } from '../../../src/engines/harness/simulation/scenario.ts';
+import type { StepRecord } from '../../../src/engines/harness/simulation/step-runner.ts';
+
+export interface FaultSpan {
+  readonly record: StepRecord;
+  readonly untilUs: number;
+}
+
+export function faultSpans({ steps, healedUs }: SimulatedRun): FaultSpan[] {
+  return steps.flatMap((record, index) => {
+    const { step, startUs, endUs } = record;
+    const kind = faultKindOf(step);
+    if (kind === undefined) return [];
+    if (kind === 'clock-jump') return { record, untilUs: endUs };
+    if (step.do === 'crash' && step.ms !== undefined) return { record, untilUs: startUs + 1_000 * step.ms };
+    return { record, untilUs: steps.slice(index + 1).find((later) => ends(later.step, step))?.startUs ?? healedUs };
+  });
+}
+
+function ends(later: Step, fault: Step): boolean {
+  const isSameNode = later.node === undefined || later.node === (fault.node ?? later.node);
+  switch (fault.do) {
+    case 'crash':
+      return later.do === 'restart' && isSameNode;
+    case 'pause':
+      return later.do === 'resume' && isSameNode;
+    case 'hold':
+      return later.do === 'release';
+    default:
+      return later.do === 'heal' || (fault.do === 'partition' && later.groups !== undefined);
+  }
+}

@@ -1,0 +1,100 @@
+/** The jobs of a simulated test, which run in simulator threads. Apart from its deadline, each is a pure function. */
+import type { Finding } from '../../../src/engines/harness/findings/finding.ts';
+import { type Probe, probe } from '../../../src/engines/harness/simulation/probe.ts';
+import type { Profile } from '../../../src/engines/harness/simulation/profile.ts';
+import { runSchedule, type SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
+import type { Schedule } from '../../../src/engines/harness/simulation/scenario.ts';
+import { shrinkSchedule } from '../../../src/engines/harness/simulation/shrink.ts';
+import { addTally, firstMissedStep, type Tally, tallyRun } from '../../../src/engines/harness/simulation/tally.ts';
+import { Trace } from '../../../src/engines/harness/simulation/trace.ts';
+import type { Subject } from '../../../src/engines/harness/simulation/world.ts';
+import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
+import type { SimulatorContext } from '../../../src/kernel/simulator-pool.ts';
+import type { CheckOptions } from '../check-run.ts';
+import { checkSimulatedRun } from './check-simulated-run.ts';
+import { runIndex, type ScheduleSpace } from './schedule-space.ts';
+
+/** The fields that all jobs of a test share. */
+export interface JobBase {
+  readonly plan: TestPlan;
+  readonly profiles: Readonly<Record<number, Profile>>;
+  readonly consistency: CheckOptions['consistency'];
+  readonly deadlineMs: number;
+}
+
+interface JobTypes {
+  probe: [{ readonly nodes: number; readonly directory: string }, Probe];
+  search: [{ readonly space: ScheduleSpace; readonly from: number; readonly to: number }, Batch];
+  shrink: [Failure & { readonly sizes: readonly number[] }, Shrunk];
+  /** Runs a schedule, or the schedule at an index, with tracing. */
+  trace: [{ readonly schedule: Schedule } | { readonly space: ScheduleSpace; readonly index: number }, SimulatedRun];
+}
+
+export type JobKind = keyof JobTypes;
+export type JobInput<Kind extends JobKind> = JobTypes[Kind][0];
+export type JobResult<Kind extends JobKind> = JobTypes[Kind][1];
+type Job = { [Kind in JobKind]: JobBase & { readonly kind: Kind } & JobInput<Kind> }[JobKind];
+
+export interface Failure {
+  readonly schedule: Schedule;
+  readonly kinds: readonly Finding['kind'][];
+}
+
+export interface Batch {
+  /** Counts the schedules up to and including a failing one. */
+  readonly tally: Tally;
+  readonly failure?: Failure | undefined;
+  /** The first schedule that performed the most steps before one could not happen. */
+  readonly furthest?: { readonly index: number; readonly steps: number } | undefined;
+}
+
+export interface Shrunk {
+  readonly schedule: Schedule;
+  readonly isComplete: boolean;
+}
+
+export function runJob(input: unknown, context: SimulatorContext): JobResult<JobKind> {
+  const job = input as Job;
+  const subject: Subject = { ...context, ...job, isOverdue: () => context.nowMs() > job.deadlineMs };
+  switch (job.kind) {
+    case 'probe':
+      return probe(subject, job.nodes, job.directory);
+    case 'search':
+      return search(subject, job);
+    case 'shrink':
+      return shrink(subject, job);
+    case 'trace':
+      return 'schedule' in job
+        ? runSchedule(subject, job.schedule, new Trace())
+        : runIndex(subject, job.space, job.index, new Trace());
+  }
+}
+
+function search(subject: Subject, { space, from, to, consistency }: JobBase & JobInput<'search'>): Batch {
+  const tally: Tally = {};
+  let furthest: Batch['furthest'];
+  for (let index = from; index < to && !subject.isOverdue(); index++) {
+    const run = runIndex(subject, space, index);
+    if (run.halt === 'overdue') break;
+    const { verdict, findings } = checkSimulatedRun(run, consistency);
+    addTally(tally, tallyRun(run, verdict === 'unknown' && findings.length === 0));
+    if (findings.length > 0)
+      return { tally, failure: { schedule: run.schedule, kinds: findings.map(({ kind }) => kind) } };
+    const missed = firstMissedStep(run);
+    const steps = missed < 0 ? run.steps.length : missed;
+    if (steps > (furthest?.steps ?? -1)) furthest = { index, steps };
+  }
+  return { tally, furthest };
+}
+
+function shrink(subject: Subject, { schedule, kinds, sizes, consistency }: JobBase & JobInput<'shrink'>): Shrunk {
+  const failingRun = (candidate: Schedule): SimulatedRun | undefined => {
+    const run = runSchedule(subject, candidate);
+    if (run.halt === 'overdue') return undefined;
+    return checkSimulatedRun(run, consistency).findings.some(({ kind }) => kinds.includes(kind)) ? run : undefined;
+  };
+  const failing = failingRun(schedule);
+  const { isOverdue } = subject;
+  const shrunk = failing === undefined ? schedule : shrinkSchedule(failing, { failingRun, sizes, isOverdue });
+  return { schedule: shrunk, isComplete: !isOverdue() };
+}

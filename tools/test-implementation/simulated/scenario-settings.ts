@@ -1,0 +1,31 @@
+/** A scenario carries the arguments that its run depends on, so that a saved one reproduces the run by itself. */
+import type { Schedule } from '../../../src/engines/harness/simulation/scenario.ts';
+import { defined } from '../../../src/kernel/defined.ts';
+import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../schema.ts';
+
+/** The request with the arguments that its scenario, or the replay of a simulated test, overrides. */
+export function applyScenario(request: TestRequest): TestRequest {
+  const { replay, ...rest } = request;
+  const replayed: TestRequest =
+    replay?.simulation === undefined ? request : { ...rest, ...defined(replay.simulation), seed: replay.seed };
+  const { steps: _, seed: __, ...settings } = replayed.scenario ?? {};
+  return { ...replayed, ...defined(settings) };
+}
+
+export function scenarioOf({ seed, nodes, latency, keys, steps }: Schedule, request: TestRequest): Scenario {
+  const defaults = testRequestSchema.parse({});
+  const changed = SCENARIO_SETTINGS.filter((name) => request[name] !== defaults[name]).map((name) => [
+    name,
+    request[name],
+  ]);
+  const hasLoad = steps.some((step) => step.do === 'load');
+  return {
+    ...Object.fromEntries(changed),
+    nodes,
+    seed,
+    latency_ms: latency.meanMs,
+    latency_distribution: latency.distribution,
+    ...(keys !== undefined && (hasLoad || request.workload !== 'lin-kv') && { keys }),
+    steps,
+  };
+}

@@ -1,0 +1,48 @@
+/** Numbers the schedules of a test, so that any thread can run any of them and the first failure is well defined. */
+import type { Latency } from '../../../src/engines/harness/network.ts';
+import type { FaultSelection } from '../../../src/engines/harness/simulation/fault-kinds.ts';
+import { runSchedule, runSteps, type SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
+import type { Schedule, Step } from '../../../src/engines/harness/simulation/scenario.ts';
+import { generateSchedule } from '../../../src/engines/harness/simulation/strategies/strategies.ts';
+import type { Trace } from '../../../src/engines/harness/simulation/trace.ts';
+import type { Subject } from '../../../src/engines/harness/simulation/world.ts';
+import { SCHEDULES_MAX } from '../schema.ts';
+
+export type ScheduleSpace = {
+  readonly firstSeed: number;
+  /** Whether the caller chose the plan's latency. */
+  readonly hasLatency: boolean;
+} & ({ readonly steps: readonly Step[] } | { readonly sizes: readonly number[]; readonly faults: FaultSelection });
+
+const SEARCHES_MAX = Math.floor(Number.MAX_SAFE_INTEGER / SCHEDULES_MAX) - 1;
+
+/** The first schedule of a search has no faults, and supplies the latency and message statistics. */
+export const BASELINE_INDEX = 0;
+const BASELINE_REQUESTS = 100;
+const LATENCY_DEFAULT_MS = 1;
+
+export function firstSeedOf(searchSeed: number): number {
+  return (searchSeed % SEARCHES_MAX) * SCHEDULES_MAX;
+}
+
+export function runIndex(subject: Subject, space: ScheduleSpace, index: number, trace?: Trace): SimulatedRun {
+  const { plan } = subject;
+  const seed = (space.firstSeed + index) % Number.MAX_SAFE_INTEGER;
+  if ('steps' in space || index === BASELINE_INDEX) {
+    // Constant latency keeps messages in order, as people assume when they write a scenario.
+    const usual: Latency = { meanMs: LATENCY_DEFAULT_MS, distribution: seed % 2 === 0 ? 'constant' : 'uniform' };
+    const latency = space.hasLatency ? plan.latency : usual;
+    const steps = 'steps' in space ? space.steps : baselineSteps(subject);
+    const schedule: Schedule = { seed, nodes: plan.nodes.length, latency, keys: plan.keys, steps };
+    return runSchedule(subject, schedule, trace);
+  }
+  const { setup, source } = generateSchedule({ ...space, plan }, seed);
+  return runSteps(subject, setup, source, trace);
+}
+
+function baselineSteps({ plan, profiles }: Subject): Step[] {
+  const hasLeader = (profiles[plan.nodes.length]?.leaderTypes.length ?? 0) > 0;
+  const ms = Math.ceil((1_000 * BASELINE_REQUESTS) / plan.ratePerSecond);
+  const start: Step = hasLeader ? { do: 'wait_for_leader', optional: true } : { do: 'advance' };
+  return [start, { do: 'load', count: BASELINE_REQUESTS, ms }];
+}

@@ -1,0 +1,89 @@
+/** A program that is ready to be simulated: its threads, and its profile for each cluster size. */
+import type { Probe } from '../../../src/engines/harness/simulation/probe.ts';
+import type { Profile } from '../../../src/engines/harness/simulation/profile.ts';
+import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
+import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
+import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
+import { NotSimulatable } from '../../../src/kernel/sandbox.ts';
+import type { SimulatorPool } from '../../../src/kernel/simulator-pool.ts';
+import type { TestRequest } from '../schema.ts';
+import type { JobInput, JobKind, JobResult } from './jobs.ts';
+import type { ScheduleSpace } from './schedule-space.ts';
+
+/** The smallest cluster that tolerates a failure. */
+const NODES_MIN_DEFAULT = 3;
+const SMALLER_SIZES_MAX = 3;
+
+export class Simulator {
+  readonly pool: SimulatorPool;
+  readonly plan: TestPlan;
+  /** Whether the requested cluster worked without faults. */
+  isHealthy = false;
+  private readonly profiles: Record<number, Profile> = {};
+  private readonly request: TestRequest;
+
+  constructor(pool: SimulatorPool, plan: TestPlan, request: TestRequest) {
+    this.pool = pool;
+    this.plan = plan;
+    this.request = request;
+  }
+
+  /** The cluster sizes that have a profile, in ascending order. */
+  get sizes(): number[] {
+    return Object.keys(this.profiles).map(Number);
+  }
+
+  /** The profile of the requested cluster size. */
+  get profile(): Profile {
+    return this.profiles[this.plan.nodes.length] as Profile;
+  }
+
+  run<Kind extends JobKind>(kind: Kind, input: JobInput<Kind>, deadlineMs: number): Promise<JobResult<Kind>> {
+    const { plan, profiles, request } = this;
+    const job = { kind, ...input, plan, profiles, consistency: request.consistency, deadlineMs };
+    return this.pool.run(job) as Promise<JobResult<Kind>>;
+  }
+
+  /** A smaller cluster is searched only if it works without faults, since a program may assume its size. */
+  async probe(deadlineMs: number): Promise<void> {
+    const { directory } = this.pool;
+    const requested = this.plan.nodes.length;
+    const sizes = [requested, ...this.smallerSizes()];
+    const probes = await Promise.all(sizes.map((nodes) => this.run('probe', { nodes, directory }, deadlineMs)));
+    for (const [index, nodes] of sizes.entries()) {
+      const { profile, isHealthy } = probes[index] as Probe;
+      if (nodes === requested) this.isHealthy = isHealthy;
+      if (nodes !== requested && !(isHealthy && this.isHealthy)) continue;
+      this.profiles[nodes] = this.request.builtin_invariants ? profile : { ...profile, raftFields: {} };
+    }
+  }
+
+  /** Runs a schedule twice, and compares everything that the nodes sent. */
+  async checkDeterminism(space: ScheduleSpace, index: number, deadlineMs: number): Promise<void> {
+    const runs = await Promise.all([0, 1].map(() => this.run('trace', { space, index }, deadlineMs)));
+    if (runs.some(({ halt }) => halt === 'overdue')) return;
+    const [first = [], second = []] = runs.map(sentMessages);
+    const longer = first.length > second.length ? first : second;
+    const position = longer.findIndex((_, each) => first[each] !== second[each]);
+    if (position < 0) return;
+    const quote = (messages: readonly string[]): string => messages[position]?.slice(0, QUOTED_LENGTH_MAX) ?? 'nothing';
+    throw new NotSimulatable(
+      `it is not deterministic: with the same seed, it sent ${quote(first)} in one run and ${quote(second)} in another`,
+    );
+  }
+
+  private smallerSizes(): number[] {
+    const { nodes, nodes_min: nodesMin, scenario, workload } = this.request;
+    const min = nodesMin ?? (WORKLOADS[workload].needsMajority ? NODES_MIN_DEFAULT : nodes);
+    const count = scenario === undefined ? Math.min(SMALLER_SIZES_MAX, Math.max(0, nodes - min)) : 0;
+    return Array.from({ length: count }, (_, index) => min + index);
+  }
+}
+
+const QUOTED_LENGTH_MAX = 200;
+
+function sentMessages({ trace }: SimulatedRun): string[] {
+  return (trace?.events ?? []).flatMap((event) =>
+    event.kind === 'message' ? `${event.text} at ${event.atUs} µs` : [],
+  );
+}

@@ -1,0 +1,78 @@
+/** The schemas of a scenario step and of a trace query. The descriptions are all that a model knows of the language. */
+import * as z from 'zod';
+import { ACTIONS } from '../../../src/engines/harness/simulation/scenario.ts';
+import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
+
+const NAME_LENGTH_MAX = 200;
+const NODES_MAX = 100;
+const COUNT_MAX = 10_000;
+const MS_MAX = 3_600_000;
+const TRACE_PAGE_MAX = 500;
+
+const name = z.string().max(NAME_LENGTH_MAX);
+const names = z.array(name).max(NODES_MAX);
+const datum = z.union([z.number(), name]);
+const scalar = z.union([z.number(), name, z.boolean(), z.null()]);
+const milliseconds = z.number().min(0).max(MS_MAX);
+
+export const stepSchema = z.strictObject({
+  do: z
+    .enum(ACTIONS)
+    .describe(
+      "elect: fires node's election timer until it leads, and returns before its first message as leader arrives. timeout: fires it once. " +
+        'write, read, cas, request: wait briefly for the response. load: count random requests in the background, over ms. ' +
+        'hold, drop, duplicate, delay: rules for messages that match from, to, type, where, also those in flight. ' +
+        'heal: ends partitions and rules, except holds. release: delivers matching held messages now, across partitions; without count it ends the hold. ' +
+        'crash: now, or with type or to, right after the next such send. Time passes only in waits, requests and advance.',
+    ),
+  node: name
+    .optional()
+    .describe(
+      'n0, n1, …, a name from as or followers, "leader" or "follower". Default: the leader; all for crash, restart, resume.',
+    ),
+  nodes: names.optional().describe('wait_for_leader: one of these, else any new leader. crash: several.'),
+  as: name.optional().describe('wait_for_leader: names the leader.'),
+  followers: names.optional().describe('wait_for_leader: names the other nodes.'),
+  groups: z
+    .array(names)
+    .max(NODES_MAX)
+    .optional()
+    .describe(
+      'partition, e.g. [["n0"]]; unlisted nodes form one group; replaces the last. With from or to instead: one-way.',
+    ),
+  key: datum.optional().describe('Default 0.'),
+  value: datum.optional().describe('To write; default unique.'),
+  expected: datum.optional().describe('cas: the old value.'),
+  body: z
+    .record(name, z.union([scalar, z.array(z.array(scalar)), z.record(name, z.number())]))
+    .optional()
+    .describe('request: for other workloads, e.g. {"type":"add","delta":1}.'),
+  outcome: z.enum(['ok', 'error', 'pending']).optional().describe('The request must end like this.'),
+  from: name.optional().describe('Sender.'),
+  to: name.optional().describe('Receiver; for crash and wait_for_message also "client".'),
+  type: name.optional().describe('Message type.'),
+  where: z.record(name, scalar).optional().describe('Body fields, e.g. {"term":2,"entries.length":0}.'),
+  count: z.int().min(1).max(COUNT_MAX).optional().describe('Messages (rules: default all), or writes.'),
+  probability: unlisted(
+    z.number().gt(0).max(1).optional().describe('The share of matching messages that a rule affects.'),
+  ),
+  copy: z.boolean().optional().describe('hold: deliver the message, and hold a duplicate.'),
+  power_loss: z.boolean().optional().describe('crash: unsynced writes are lost.'),
+  ms: milliseconds
+    .optional()
+    .describe('Duration, delay or longest wait (0: none); latency is 1 ms. crash: restart after this.'),
+  optional: z.boolean().optional().describe('The step need not happen, e.g. an election that correct code refuses.'),
+});
+
+export const traceQuerySchema = z.strictObject({
+  step: z.int().min(0).max(COUNT_MAX).optional().describe('During this step, from 1.'),
+  node: name.optional().describe('From, to or at this node.'),
+  type: name.optional().describe('A message type, or "log".'),
+  contains: unlisted(name.optional().describe('Text that the line contains.')),
+  from_ms: unlisted(milliseconds.optional().describe('Start of the period.')),
+  to_ms: unlisted(milliseconds.optional().describe('End of the period.')),
+  offset: z.int().min(0).max(1_000_000).default(0).describe('Events to skip.'),
+  limit: unlisted(z.int().min(1).max(TRACE_PAGE_MAX).default(40).describe('Events per page.')),
+});
+
+export type TraceQuery = z.output<typeof traceQuerySchema>;

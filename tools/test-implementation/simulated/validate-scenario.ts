@@ -1,0 +1,106 @@
+/** Rejects scenario steps that could never run: missing or misplaced fields, unknown nodes, and foreign requests. */
+import {
+  ACTION_FIELDS,
+  type Action,
+  CLIENT,
+  FOLLOWER,
+  LEADER,
+  type Step,
+  type StepField,
+} from '../../../src/engines/harness/simulation/scenario.ts';
+import { bodyOf } from '../../../src/engines/harness/simulation/step-runner.ts';
+import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
+import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
+import { closestName } from '../../../src/kernel/closest-name.ts';
+import { fail } from '../../../src/kernel/failure.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
+import { createPrng } from '../../../src/kernel/prng.ts';
+
+/** The fields of which an action needs at least one, and a step that has it. */
+const REQUIRED: Partial<Record<Action, { readonly fields: readonly StepField[]; readonly example: object }>> = {
+  elect: { fields: ['node'], example: { node: 'n0' } },
+  timeout: { fields: ['node'], example: { node: 'n0' } },
+  cas: { fields: ['expected'], example: { key: 1, expected: 5, value: 6 } },
+  request: { fields: ['body'], example: { body: { type: 'read' } } },
+  partition: { fields: ['groups', 'from', 'to'], example: { groups: [['n0']] } },
+};
+
+export function validateScenario(steps: readonly Step[], plan: TestPlan): void {
+  const known = new Set([...plan.nodes, LEADER, FOLLOWER]);
+  for (const [index, step] of steps.entries()) {
+    const path = `scenario.steps[${index}]`;
+    validateFields(step, path);
+    validateNodes(step, path, known);
+    validateRequest(step, path, plan);
+    const bound = [...(step.as === undefined ? [] : [step.as]), ...(step.followers ?? [])];
+    const reserved = bound.find((name) => [...plan.nodes, LEADER, FOLLOWER, CLIENT].includes(name));
+    if (reserved !== undefined || (step.followers?.length ?? 0) >= plan.nodes.length) {
+      fail('input/invalid', {
+        message: reserved === undefined ? 'there are more names than followers' : 'that name already has a meaning',
+        path,
+        received: JSON.stringify(reserved ?? step.followers),
+        expected: `new names for the leader and at most ${plural(plan.nodes.length - 1, 'follower')}`,
+        nextStep: 'For example {"do":"wait_for_leader","as":"A","followers":["B"]}; to choose the leader, use elect.',
+      });
+    }
+    for (const name of bound) known.add(name);
+  }
+}
+
+function validateFields(step: Step, path: string): void {
+  const allowed: readonly string[] = ACTION_FIELDS[step.do];
+  const given = Object.keys(step).filter((field) => field !== 'do' && field !== 'optional');
+  const misplaced = given.find((field) => !allowed.includes(field) || isExcluded(step, field));
+  if (misplaced !== undefined) {
+    fail('input/invalid', {
+      message: `${misplaced} has no effect in this ${step.do} step`,
+      path: `${path}.${misplaced}`,
+      received: JSON.stringify(step),
+      expected: allowed.length === 0 ? 'no other field' : `fields among ${allowed.join(', ')}`,
+      nextStep: 'Remove or rename the field.',
+    });
+  }
+  const required = REQUIRED[step.do];
+  if (required === undefined || required.fields.some((field) => given.includes(field))) return;
+  fail('input/missing', {
+    message: `${step.do} needs ${formatList(required.fields, 'or')}`,
+    path,
+    received: JSON.stringify(step),
+    nextStep: `For example: ${JSON.stringify({ do: step.do, ...required.example })}`,
+  });
+}
+
+/** Whether another field of the step overrides this one. */
+function isExcluded({ groups, nodes }: Step, field: string): boolean {
+  return (groups !== undefined && (field === 'from' || field === 'to')) || (nodes !== undefined && field === 'node');
+}
+
+function validateNodes(step: Step, path: string, known: ReadonlySet<string>): void {
+  const { node, nodes = [], groups = [], from, to } = step;
+  const seesClients = step.do === 'crash' || step.do === 'wait_for_message';
+  const receiver = seesClients && to === CLIENT ? undefined : to;
+  const unknown = [node, from, receiver, ...nodes, ...groups.flat()].find(
+    (name) => name !== undefined && !known.has(name),
+  );
+  if (unknown === undefined) return;
+  const closest = closestName(unknown, [...known]);
+  fail('input/invalid', {
+    message: 'the step names an unknown node',
+    path,
+    received: JSON.stringify(unknown),
+    expected: `one of ${[...known].join(', ')}`,
+    nextStep: `${closest === undefined ? 'Use one of these' : `Use ${closest}`}, raise nodes, or name the node in an earlier wait_for_leader step.`,
+  });
+}
+
+function validateRequest(step: Step, path: string, plan: TestPlan): void {
+  if (!['write', 'read', 'cas', 'request'].includes(step.do)) return;
+  const { create, example } = WORKLOADS[plan.workload];
+  if (create({ ...plan, rng: createPrng(0) }).requestFor(bodyOf(step, 0)) !== undefined) return;
+  fail('input/invalid', {
+    message: `the workload ${plan.workload} has no such request`,
+    path,
+    received: JSON.stringify(step),
+    nextStep: `For example: ${JSON.stringify({ do: 'request', node: plan.nodes[0], body: example })}`,
+  });
+}

@@ -1,0 +1,236 @@
+/** The verdict of a simulated test, and the requirements for `holds`. */
+import { isNetworkFault, preferredFaultName } from '../../../src/engines/harness/faults.ts';
+import {
+  fitsCluster,
+  isRealFault,
+  SIMULATED_FAULT_KINDS,
+  type SimulatedFaultKind,
+} from '../../../src/engines/harness/simulation/fault-kinds.ts';
+import { raftInvariantNames } from '../../../src/engines/harness/simulation/raft-invariants.ts';
+import { firstMissedStep } from '../../../src/engines/harness/simulation/tally.ts';
+import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
+import { closestName } from '../../../src/kernel/closest-name.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
+import { formatThousands } from '../../../src/kernel/format-time.ts';
+import {
+  type Exercised,
+  holdsIfExercised,
+  type Requirement,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../../src/kernel/verdict.ts';
+import { errorCounts } from '../requirements.ts';
+import { asSentence, checkedProperty } from '../verdict.ts';
+import { describeStep } from './describe-step.ts';
+import type { SimulationOutcome } from './outcome.ts';
+import { describeActivity } from './trace-page.ts';
+
+const SUCCESSES_MIN = 10;
+/** With fewer, the search has hardly begun. */
+const SCHEDULES_MIN = 5;
+/** A few undecided schedules are noted; more than this share leave the test without a verdict. */
+const UNDECIDED_SHARE_MAX = 0.1;
+
+export function simulationVerdict(outcome: SimulationOutcome): Verdict {
+  const evidence = { basis: 'sampled', exercised: exercisedBy(outcome) } as const;
+  if (outcome.run.findings.length > 0) return violated({ ...evidence, summary: violationSummary(outcome) });
+  const verdict = holdsIfExercised({ ...evidence, summary: holdsSummary(outcome), requires: requirementsOf(outcome) });
+  return verdict.verdict === 'holds' ? withNotes(verdict, coverageNotes(outcome)) : verdict;
+}
+
+function exercisedBy({ tally }: SimulationOutcome): Exercised {
+  const faults = SIMULATED_FAULT_KINDS.flatMap((kind) =>
+    tally[kind] === undefined ? [] : [[kind, tally[kind]] as const],
+  );
+  return {
+    schedules: tally.schedules ?? 0,
+    simulated_seconds: Math.round((tally.simulatedMs ?? 0) / 1_000),
+    elections: tally.elections ?? 0,
+    answers: tally.ok ?? 0,
+    acknowledged_writes: tally.acknowledgedWrites ?? 0,
+    answers_during_faults: tally.answersDuringFaults ?? 0,
+    faults: faults.reduce((sum, [, count]) => sum + count, 0),
+    ...Object.fromEntries(faults.map(([kind, count]) => [`${faultName(kind).replace('-', '_')}_faults`, count])),
+  };
+}
+
+function violationSummary({ run, tally, faults, shrinking, repeats }: SimulationOutcome): string {
+  const [first, second, ...others] = run.findings;
+  const also = second === undefined ? '' : ` Also: ${second.text}.`;
+  const more = others.length === 0 ? '' : ` ${plural(others.length, 'more finding')}.`;
+  const steps = `${plural(run.steps.length, 'step')} on ${plural(run.plan.nodes.length, 'node')}`;
+  const found =
+    faults === undefined
+      ? `The scenario fails with seed ${run.schedule.seed}, after ${plural(tally.schedules ?? 0, 'run')}.`
+      : `Found after ${count(tally.schedules, 'simulated schedule')}; the scenario that reproduces it has ${steps}.`;
+  const cut = shrinking?.isComplete === false ? ' Shrinking ran out of time.' : '';
+  const rate = repeats.runs > 1 ? ` ${repeats.failed} of ${repeats.runs} searches failed.` : '';
+  return `${asSentence(first?.text ?? '', run.plan.nodes)}.${also}${more} ${found}${cut}${rate}`;
+}
+
+function holdsSummary(outcome: SimulationOutcome): string {
+  const { tally, faults, run, simulator } = outcome;
+  const hasInvariantFile = (tally.onMessage ?? tally.onState ?? tally.onCrash) !== undefined;
+  const properties = [
+    checkedProperty(run),
+    ...(raftInvariantNames(simulator.profile).length > 0 ? ["Raft's invariants"] : []),
+    ...(hasInvariantFile ? ['the invariant file'] : []),
+  ];
+  const opening = `No violation of ${formatList(properties, 'or')} was found`;
+  if (faults === undefined)
+    return `${opening}: the scenario ran to its end with ${tally.complete} of ${count(tally.schedules, 'seed')}.`;
+  const sizes = formatList(simulator.sizes.map(String), 'or');
+  const elections = tally.elections === 0 ? '' : `, ${count(tally.elections, 'election')}`;
+  return (
+    `${opening} in ${count(tally.schedules, 'schedule')} on ${sizes} ${sizes === '1' ? 'node' : 'nodes'}: ` +
+    `${formatDuration(tally.simulatedMs ?? 0)} of simulated time, ${count(tally.ok, 'successful request')}${elections} and ` +
+    `${count(exercisedBy(outcome).faults, 'fault')}. Other schedules may still fail.`
+  );
+}
+
+function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requirement[]] {
+  const { tally, run, faults, isInterrupted } = outcome;
+  const { schedules = 0, ok = 0, undecided = 0 } = tally;
+  const moreTime = 'raise seconds or schedules';
+  if (schedules === 0) return [{ isMet: false, missing: 'No schedule finished in time', remedy: moreTime }];
+  if (ok === 0) {
+    const missing = `Nothing was checked, because no request succeeded${errorCounts(run.record.operations)}`;
+    return [{ isMet: false, missing, remedy: 'look for the cause in the node logs' }];
+  }
+  return [
+    { isMet: !isInterrupted, missing: 'The test was interrupted', remedy: 'run it again' },
+    {
+      isMet: undecided <= UNDECIDED_SHARE_MAX * schedules,
+      missing: `${undecided} of ${count(schedules, 'schedule')} had no successful request, a million events, or a history that the checker could not decide`,
+      remedy: 'check the trace for a message storm, or use fewer nodes',
+    },
+    ...(['onMessage', 'onState'] as const).map((hook) => ({
+      isMet: tally[hook] !== 0,
+      missing: `${hook} in the invariant file was never called`,
+      remedy:
+        hook === 'onState'
+          ? 'make the nodes log their state as one-line JSON objects on standard error'
+          : 'check the node logs',
+    })),
+    ...(faults === undefined ? [scenarioRequirement(outcome)] : searchRequirements(outcome)),
+  ];
+}
+
+function searchRequirements(outcome: SimulationOutcome): Requirement[] {
+  const { tally, simulator } = outcome;
+  const { workload, expects, nodes } = simulator.plan;
+  const { schedules = 0, ok = 0, acknowledgedWrites = 0, answersDuringFaults = 0, peerMessages } = tally;
+  const unused = unusedFaults(outcome).filter((kind) => expects.traffic || peerMessages !== 0 || !isNetworkKind(kind));
+  const hasFaults = (exercisedBy(outcome).faults ?? 0) > 0;
+  return [
+    {
+      isMet: schedules >= SCHEDULES_MIN && ok >= SUCCESSES_MIN,
+      missing: `Only ${count(schedules, 'schedule')} ran, with ${count(ok, 'successful request')}`,
+      remedy: 'raise seconds or schedules',
+    },
+    {
+      isMet: WORKLOADS[workload].isWrite === undefined || acknowledgedWrites > 0,
+      missing: 'No write was acknowledged',
+      remedy: 'make sure that the clients can write',
+    },
+    {
+      isMet: unused.length === 0 || (!expects.everyFault && hasFaults),
+      missing: `The ${faultNames(unused)} never took effect${causeOfUnused(outcome, unused)}`,
+      remedy:
+        peerMessages === 0
+          ? 'limit faults to pause and kill, or set expect_traffic to false if that is by design'
+          : 'raise seconds or nodes, or remove it from faults',
+    },
+    {
+      isMet: !hasFaults || !expects.failover || nodes.length <= 2 || answersDuringFaults > 0,
+      missing: 'No request succeeded after a fault had begun',
+      remedy: 'raise seconds, or set expect_failover to false if that is by design',
+    },
+  ];
+}
+
+function scenarioRequirement({ run, tally, simulator }: SimulationOutcome): Requirement {
+  const index = firstMissedStep(run);
+  const record = run.steps[index];
+  if ((tally.complete ?? 0) > 0 || record === undefined) return { isMet: true, missing: '', remedy: '' };
+  const { step, startUs, endUs, effect } = record;
+  const sent = (run.trace?.events ?? []).flatMap((event) =>
+    event.kind === 'message' && run.plan.nodes.includes(event.src) ? event.type : [],
+  );
+  const types = [...new Set([...simulator.profile.messageTypes.map(({ type }) => type), ...sent])];
+  const opening = `Step ${index + 1} (${describeStep(record, run)}) could not happen with any of ${count(tally.schedules, 'seed')}`;
+  if (step.type !== undefined && !types.includes(step.type)) {
+    const closest = closestName(step.type, types);
+    return {
+      isMet: false,
+      missing: `${opening}, because no node ever sent the type ${JSON.stringify(step.type)}`,
+      remedy:
+        closest === undefined
+          ? `use one of ${types.join(', ')}, or add steps that cause it`
+          : `did you mean ${closest}? The types are ${types.join(', ')}`,
+    };
+  }
+  // A rule stays in force after its own step.
+  const activity = describeActivity(run, startUs, effect === undefined || endUs > startUs ? endUs : run.healedUs);
+  return {
+    isMet: false,
+    missing: `${opening}. With seed ${run.schedule.seed}, ${record.impossible}; ${activity}`,
+    remedy: `correct the scenario (trace {"step":${index + 1}} shows the messages), or mark the step optional if correct code refuses it`,
+  };
+}
+
+function coverageNotes(outcome: SimulationOutcome): string[] {
+  const { tally, faults, run, simulator } = outcome;
+  const unused = unusedFaults(outcome);
+  const skipped = run.steps.flatMap(({ impossible }, index) =>
+    impossible === undefined ? [] : `step ${index + 1} (${impossible})`,
+  );
+  const { isDurable, syncsDisk } = simulator.profile;
+  const isDefault = faults !== undefined && !simulator.plan.expects.everyFault;
+  return [
+    ...(unused.length > 0 ? [`The ${faultNames(unused)} never took effect${causeOfUnused(outcome, unused)}.`] : []),
+    ...(isDefault && !isDurable ? ['No node was crashed, because the program keeps no state on disk.'] : []),
+    ...(isDefault && isDurable && !syncsDisk
+      ? ['Power loss was not tested, because the program never syncs its files.']
+      : []),
+    ...((tally.undecided ?? 0) > 0 ? [`${count(tally.undecided, 'schedule')} had no verdict.`] : []),
+    ...(faults === undefined && skipped.length > 0
+      ? [`Optional steps that did not happen: ${skipped.join(', ')}.`]
+      : []),
+  ];
+}
+
+function unusedFaults({ faults, tally, simulator: { plan } }: SimulationOutcome): SimulatedFaultKind[] {
+  const planned = (faults?.kinds ?? []).filter(
+    (kind) => plan.expects.everyFault || fitsCluster(kind, plan.nodes.length),
+  );
+  return planned.filter((kind) => tally[kind] === undefined);
+}
+
+function causeOfUnused({ tally, simulator }: SimulationOutcome, unused: readonly SimulatedFaultKind[]): string {
+  if (tally.peerMessages === 0) return ', because the nodes sent each other no messages';
+  const needsLeader = unused.includes('succession') && simulator.profile.leaderTypes.length === 0;
+  return needsLeader ? ', because no message type identifies a leader' : '';
+}
+
+function isNetworkKind(kind: SimulatedFaultKind): boolean {
+  return isRealFault(kind) && isNetworkFault(kind);
+}
+
+function faultName(kind: SimulatedFaultKind): string {
+  return isRealFault(kind) ? preferredFaultName(kind) : kind;
+}
+
+function faultNames(kinds: readonly SimulatedFaultKind[]): string {
+  return `${kinds.length === 1 ? 'fault' : 'faults'} ${formatList(kinds.map(faultName))}`;
+}
+
+function count(value: number | undefined, noun: string): string {
+  return `${formatThousands(value ?? 0)} ${noun}${value === 1 ? '' : 's'}`;
+}
+
+function formatDuration(ms: number): string {
+  if (ms >= 3_600_000) return `${(ms / 3_600_000).toFixed(1)} hours`;
+  return ms >= 120_000 ? `${Math.round(ms / 60_000)} minutes` : `${Math.round(ms / 1_000)} seconds`;
+}
