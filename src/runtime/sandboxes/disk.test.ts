@@ -158,6 +158,15 @@ describe.skipIf(process.platform === 'win32')('a simulated disk', () => {
     expect(readText(files, LOG)).toBe('x');
   });
 
+  it('counts a file in append mode as read only once it is read', () => {
+    const disk = createDisk([]);
+    const files = disk.mount();
+    const descriptor = files.open(STATE, { read: true, write: true, append: true, create: true });
+    expect(disk.usage.read).toEqual(new Set());
+    files.read(descriptor, new Uint8Array(1));
+    expect(disk.usage.read).toEqual(new Set([STATE]));
+  });
+
   it('keeps everything at a crash, and ignores the crashed process', () => {
     const disk = createDisk([]);
     const crashed = disk.mount();

@@ -64,7 +64,8 @@ class Mount implements FileSystem {
   }
 
   open(path: string, flags: OpenFlags): number {
-    if (isReadable(flags) && !this.hasEnded && path !== NULL_DEVICE) this.usage.read.add(path);
+    // A log file is often opened for reading too, but never read.
+    if (isReadable(flags) && !flags.append) this.noteRead(path);
     const link = this.resolve(path);
     if (link.inode !== undefined && flags.create && flags.exclusive) throw new DiskError('EEXIST');
     const file: OpenFile = { path, inode: link.inode ?? this.createFile(path, link, flags), flags, offset: 0 };
@@ -87,6 +88,7 @@ class Mount implements FileSystem {
     const file = this.openFile(descriptor);
     if (!isReadable(file.flags)) throw new DiskError('EBADF');
     if (file.inode instanceof Directory) throw new DiskError('EISDIR');
+    if (file.flags.append) this.noteRead(file.path);
     const count = file.inode.content.read(into, checkedOffset(position ?? file.offset));
     if (position === undefined) file.offset += count;
     if (file.inode.firstWriter < this.number) this.usage.recoveredBytes += count;
@@ -192,6 +194,10 @@ class Mount implements FileSystem {
   private resolve(path: string): Link {
     if (this.hasEnded) throw new DiskError('EIO');
     return this.volume.resolve(path);
+  }
+
+  private noteRead(path: string): void {
+    if (!this.hasEnded && path !== NULL_DEVICE) this.usage.read.add(path);
   }
 
   private openFile(descriptor: number): OpenFile {
