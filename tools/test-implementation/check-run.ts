@@ -26,13 +26,17 @@ export interface CheckOptions {
   readonly consistency?: HistoryRequest['consistency'];
   /** The fraction of requests that must succeed. */
   readonly availability: number;
+  /** The caller has already shown that the history satisfies its consistency model. */
+  readonly skipsHistory?: boolean;
 }
 
 /** Root causes, which are reported first: a node that exits or addresses an unknown node causes other violations. */
 const ROOT_CAUSES: ReadonlySet<Finding['kind']> = new Set(['node-ended', 'node-hung', 'not-ready', 'unknown-receiver']);
 
 export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: HistoryContext): CheckedRun {
-  const { report, toDiagram: render } = checkRecordedHistory(testRun, checkOptions.consistency, context) ?? {};
+  const { consistency, skipsHistory = false } = checkOptions;
+  const { report, toDiagram: render } =
+    (skipsHistory ? undefined : checkRecordedHistory(testRun, consistency, context)) ?? {};
   const responseFindings = [...checkFinalReads(testRun), ...findWrongResponses(testRun)];
   const nodeErrors = findNodeErrors(testRun);
   const findings = [

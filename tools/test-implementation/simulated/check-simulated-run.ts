@@ -1,4 +1,5 @@
 /** Checks a simulated run like a real one, and adds the violations that the simulation itself observed. */
+import { isClearlyLinearizable } from '../../../src/engines/harness/quick-linearizability.ts';
 import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
@@ -15,12 +16,15 @@ const readsNoFile = (): never => {
 };
 
 export function checkSimulatedRun(run: SimulatedRun, consistency: CheckOptions['consistency']): CheckedSimulation {
+  // Only a traced run is reported, and so needs the checker's report.
+  const isQuick = run.trace === undefined && run.plan.workload === 'lin-kv' && consistency === undefined;
+  const skipsHistory = isQuick && isClearlyLinearizable(run.record.operations, stepBudget(CHECK_STEPS_MAX));
   const context: HistoryContext = {
     budget: stepBudget(CHECK_STEPS_MAX),
     progress: () => {},
     files: { list: readsNoFile, read: readsNoFile },
   };
-  const checked = checkRun(run, { consistency, availability: 0 }, context);
+  const checked = checkRun(run, { consistency, availability: 0, skipsHistory }, context);
   // The recovery phase decides liveness, because only it knows when the faults ended.
   const clientFindings = checked.findings.filter(
     ({ kind, operation }) => kind !== 'no-progress' || operation !== undefined,
@@ -28,4 +32,9 @@ export function checkSimulatedRun(run: SimulatedRun, consistency: CheckOptions['
   const findings = [...clientFindings, ...run.violations];
   const undecided = run.halt === undefined ? checked.history : 'unknown';
   return { ...run, ...checked, findings, verdict: findings.length > 0 ? 'violated' : undecided };
+}
+
+/** Whether the run may hide a violation, because it was cut short or its history was too hard to check. */
+export function isUndecided({ halt, historyReport, findings }: CheckedSimulation): boolean {
+  return findings.length === 0 && (halt !== undefined || historyReport?.unknown !== undefined);
 }

@@ -102,8 +102,13 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
     { isMet: !isInterrupted, missing: 'The test was interrupted', remedy: 'run it again' },
     {
       isMet: undecided <= UNDECIDED_SHARE_MAX * schedules,
-      missing: `${undecided} of ${count(schedules, 'schedule')} had no successful request, a million events, or a history that the checker could not decide`,
+      missing: `${undecided} of ${count(schedules, 'schedule')} had a million events, or a history that the checker could not decide`,
       remedy: 'check the trace for a message storm, or use fewer nodes',
+    },
+    {
+      isMet: (tally.held ?? 0) > 0,
+      missing: `No history tested the guarantee (${run.historyReport?.summary.replace(/\.$/, '')})`,
+      remedy: 'let a write succeed',
     },
     ...(['onMessage', 'onState'] as const).map((hook) => ({
       isMet: tally[hook] !== 0,

@@ -10,6 +10,8 @@ export type Counter =
   | 'undecided'
   /** Schedules in which every step that is not optional happened. */
   | 'complete'
+  /** Schedules whose history exercised the guarantee, and satisfied it. */
+  | 'held'
   | 'simulatedMs'
   | 'elections'
   | 'peerMessages'

@@ -4,7 +4,7 @@ import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 import type { Nemesis, Steps } from './nemesis.ts';
 
-const BURST_MAX = 70;
+const BURST_MAX = 40;
 
 export class Requests {
   private nextValue = 1;

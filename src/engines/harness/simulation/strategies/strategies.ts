@@ -30,7 +30,7 @@ interface Tools {
 
 type Move = readonly [steps: () => Steps, weight: number];
 
-const LOAD_MAX = 300;
+const LOAD_MAX = 80;
 
 export function generateSchedule(space: SearchSpace, seed: number): { setup: Setup; source: StepSource } {
   const dice = new Dice(createPrng(seed).fork('strategy'));
