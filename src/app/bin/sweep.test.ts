@@ -3,7 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
-import { counterFiles, createProject, startCommand, writeFiles } from '../../runtime/sweeps/testdata/project.ts';
+import {
+  counterFiles,
+  createProject,
+  ECHO_FILES,
+  startCommand,
+  writeFiles,
+} from '../../runtime/sweeps/testdata/project.ts';
 
 const program = join(await builtProgram(), 'quorate.mjs');
 const sweep = (folder: string, ...args: string[]) => startCommand(program, folder, ['sweep', ...args, '--json']);
@@ -42,18 +48,7 @@ test('if the state directory is a file, the sweep warns but completes', async ()
   expect([code, JSON.parse(out).done, err]).toEqual([0, 2, expect.stringMatching(/^Warning: [^\n]*\n$/)]);
 });
 
-const ECHO_NODE = `#!/usr/bin/env node
-const reply = require('./reply.cjs');
-const log = process.argv[2];
-if (log !== undefined) require('node:fs').appendFileSync(log, 'started\\n');
-require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
-  const { src, dest, body } = JSON.parse(line);
-  const answer = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: reply(body.echo) };
-  process.stdout.write(JSON.stringify({ src: dest, dest: src, body: answer }) + '\\n');
-});
-`;
-const ECHO_FILES = { 'echo.cjs': ECHO_NODE, 'reply.cjs': 'module.exports = (echo) => echo;' };
-const ECHO_TEST = ['test_implementation', 'workload=echo', 'seconds=1', 'nodes=1', 'faults=[]'];
+const ECHO_TEST = ['test_implementation', 'mode=real', 'workload=echo', 'seconds=1', 'nodes=1', 'faults=[]'];
 
 test('a program is tested with one seed per job, and retested after one of its modules is edited', async () => {
   const folder = createProject(ECHO_FILES);

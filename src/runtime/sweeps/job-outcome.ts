@@ -18,6 +18,9 @@ const outcomeSchema = z.object({
   exercised: countsSchema.optional(),
   hash: z.string().optional(),
   reproduce: z.string().optional(),
+  /** The scenario of a violation that a simulation found, and its steps in words. */
+  scenario: z.json().optional(),
+  steps: z.array(z.string()).optional(),
   failure: z
     .object({
       code: z.string(),
@@ -37,14 +40,14 @@ const outcomeSchema = z.object({
 
 export type JobOutcome = z.output<typeof outcomeSchema>;
 
-/** Numeric result fields that are summed over jobs. */
-const SUMMED_FIELDS = ['runs_done', 'runs_broken', 'states', 'claims_checked'] as const;
+/** Numeric fields of a result or its `exercised` that are summed over jobs. */
+const SUMMED_FIELDS = ['runs_done', 'runs_broken', 'states', 'claims_checked', 'schedules'] as const;
 
 export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile[] | undefined): JobOutcome {
   if (!result.ok) return { ...failedOutcome(result.failure), ...defined({ inputs }) };
-  const { summary, verdict, basis, exercised, hash, reproduce } = result.value;
+  const { summary, verdict, basis, exercised, hash, reproduce, scenario, steps } = result.value;
   const counts = SUMMED_FIELDS.flatMap((name) => {
-    const value = result.value[name];
+    const value = name === 'schedules' ? (exercised as ToolResult | undefined)?.schedules : result.value[name];
     const count = typeof value === 'object' && value !== null ? (value as { distinct?: unknown }).distinct : value;
     return typeof count === 'number' ? [[name, count] as const] : [];
   });
@@ -52,6 +55,7 @@ export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile
     summary: String(summary),
     counts: Object.fromEntries(counts),
     ...defined({ verdict, basis, exercised, hash: typeof hash === 'string' ? hash : undefined, reproduce, inputs }),
+    ...(verdict === 'violated' && scenario !== undefined && defined({ scenario, steps })),
   });
 }
 

@@ -10,13 +10,14 @@ import { freePort, startRedisServer } from '../../../e2e/redis-server.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
 import { queueName } from './queue-connection.ts';
-import { counterFiles, createProject, type Files, startCommand, writeFiles } from './testdata/project.ts';
+import { counterFiles, createProject, ECHO_FILES, type Files, startCommand, writeFiles } from './testdata/project.ts';
 
 const isRequired = process.env.CI === 'true' || spawnSync('redis-server', ['--version']).status === 0;
 const program = join(await builtProgram(), 'quorate.mjs');
 
 const COUNTER = ['check_specification', 'path=Counter.tla', '-e', 'constants.N=2,3'];
 const QUORUM = ['analyze_quorum', '-e', 'node_count=3,4,5'];
+const SEARCH = ['test_implementation', 'program=./echo.cjs', 'workload=echo', 'nodes=1', 'faults=[]', 'schedules=20'];
 const POLLING = { timeout: 40_000 };
 
 async function startQueue(options: readonly string[] = []) {
@@ -99,6 +100,40 @@ describe.runIf(isRequired)('a sweep through redis-server', { timeout: 120_000 },
       code: 'program/not_allowed',
       next_step: expect.stringContaining('Start a worker with --run FOLDER'),
     });
+  });
+
+  test('spreads a simulated search over the workers with --run, and saves the failing scenario', async () => {
+    const { sweep, startWorker } = await startQueue();
+    const files = {
+      ...ECHO_FILES,
+      'silent.cjs': 'exports.onMessage = ({ body }) => (body.type === "echo_ok" ? "a node replied" : undefined);',
+    };
+    await Promise.all([startWorker(files), startWorker(files, '--run', '.')]);
+    const folder = createProject(files);
+    const passed = JSON.parse((await sweep(folder, ...SEARCH, '--seeds', '2').ended).out);
+    expect(passed).toMatchObject({ verdicts: { holds: 2 }, totals: { schedules: 40 } });
+    expect(passed.summary).toContain('They ran 40 schedules in total.');
+
+    const { summary, violation } = JSON.parse((await sweep(folder, ...SEARCH, 'invariants=silent.cjs').ended).out);
+    expect(violation.scenario.steps).toBeInstanceOf(Array);
+    const [, file = ''] = /quorate test --scenario (\S+)/.exec(summary) ?? [];
+    const replayed = await startCommand(program, folder, ['test', '--scenario', file]).ended;
+    expect([replayed.code, replayed.out]).toEqual([1, expect.stringMatching(/a\s+node\s+replied/)]);
+  });
+
+  test('rejects a search from a worker whose imported module differs, or that lacks the program', async () => {
+    const { sweep, startWorker } = await startQueue();
+    await startWorker({ ...ECHO_FILES, 'reply.cjs': 'module.exports = (text) => text;' }, '--run', '.');
+    const folder = createProject({ ...ECHO_FILES, 'other.cjs': '' });
+    const [differing, missing] = await Promise.all([
+      sweep(folder, ...SEARCH).ended,
+      sweep(folder, 'test_implementation', 'program=./other.cjs').ended,
+    ]);
+    expect(JSON.parse(differing.out).failure).toMatchObject({
+      code: 'queue/worker_mismatch',
+      message: 'a source file in "." differs between a worker and this machine',
+    });
+    expect(JSON.parse(missing.out).failure.message).toBe(`"./other.cjs" is not in the worker's --run directory`);
   });
 
   test('a worker writes only to the keys of the sweep that owns the job', async () => {

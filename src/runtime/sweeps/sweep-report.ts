@@ -4,6 +4,7 @@
  */
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
+import { plural } from '../../kernel/format.ts';
 import {
   holdsIfExercised,
   type Requirement,
@@ -25,7 +26,10 @@ export type SweepReport = Verdict & {
   readonly verdicts: Counts;
   readonly totals: Counts;
   /** The first job that found a violation. */
-  readonly violation?: { readonly arguments: Arguments; readonly summary: string; readonly reproduce?: string };
+  readonly violation?: { readonly arguments: Arguments } & Pick<
+    JobOutcome,
+    'summary' | 'reproduce' | 'scenario' | 'steps'
+  >;
   /** The first job that failed. */
   readonly failure?: { readonly arguments: Arguments } & NonNullable<JobOutcome['failure']>;
   /** One row per finished job; omitted if the sweep has too many jobs. */
@@ -52,6 +56,7 @@ export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOut
     return outcome === undefined ? [] : [{ varied, outcome }];
   });
   const violation = firstWith('violated', done);
+  const { reproduce, steps, scenario } = violation?.outcome ?? {};
   const failed = firstWith('failed', done);
   return {
     ...verdictOf(sweep, done),
@@ -64,7 +69,7 @@ export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOut
       violation: violation && {
         arguments: violation.varied,
         summary: violation.outcome.summary,
-        ...defined({ reproduce: violation.outcome.reproduce }),
+        ...defined({ reproduce, steps, scenario }),
       },
       failure: failed?.outcome.failure && { arguments: failed.varied, ...failed.outcome.failure },
       rows:
@@ -89,7 +94,9 @@ export function describeCounts(counts: Counts): string {
 function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict {
   const verdicts = tally(done);
   const doneText = done.length < jobs.length ? `${done.length} of ${jobs.length}` : `All ${jobs.length}`;
-  const progress = `${doneText} jobs are done: ${describeCounts(verdicts)}.`;
+  const { schedules } = sum(done.map(({ outcome }) => outcome.counts));
+  const searched = schedules === undefined ? '' : ` They ran ${plural(schedules, 'schedule')} in total.`;
+  const progress = `${doneText} jobs are done: ${describeCounts(verdicts)}.${searched}`;
   const hasVerdicts = done.some(({ outcome }) => outcome.verdict !== undefined);
   const evidence = {
     basis: weakestBasis(done.flatMap(({ outcome }) => outcome.basis ?? [])),

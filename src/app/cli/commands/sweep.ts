@@ -2,8 +2,12 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
+import { defined } from '../../../kernel/defined.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { createTextFiles, rootsOfDirectory } from '../../../runtime/runs/text-files.ts';
+import type { Sweep } from '../../../runtime/sweeps/plan-sweep.ts';
+import type { SweepReport } from '../../../runtime/sweeps/sweep-report.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
 import type { CliContext, CommandContext } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
@@ -15,6 +19,7 @@ import { renderResult } from '../render/result.ts';
 import { withoutControls } from '../render/wrap.ts';
 import type { Terminal } from '../terminal.ts';
 import { parseInteger } from './parse-integer.ts';
+import { saveScenario } from './scenario-file.ts';
 import { planOf, type SweepFlags, type SweepPlan } from './sweep-plan.ts';
 
 const THREADS_MAX = 1_000;
@@ -94,11 +99,25 @@ async function runSweepCommand(cli: CliContext, { sweep, notes }: SweepPlan, fla
     onProgress: ({ done, jobs, verdicts }) => bar.report?.(done, jobs, describeCounts(verdicts)),
   });
   const result = await awaitThenClose(running, bar, workers);
-  const report = { ...withNotes(result, notes) };
+  const report = { ...withNotes(result, [...notes, ...(await saveViolation(result, sweep, terminal))]) };
   if (report.done < report.jobs) onNotice('Stopped. Run the same command again to resume.');
   const page = pageFor(terminal.out, terminal.environment);
-  terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderResult(report, page));
+  terminal.out.write(flags.json === true ? `${JSON.stringify(report)}\n` : renderResult(withoutScenario(report), page));
   return exitCodeOf({ ok: true, value: report });
+}
+
+/** Saves the scenario of the first violation as `quorate test` does, and returns a note for the summary. */
+async function saveViolation({ violation }: SweepReport, { jobs }: Sweep, terminal: Terminal): Promise<string[]> {
+  if (violation?.scenario === undefined) return [];
+  const { scenario, steps = [], summary } = violation;
+  const input = jobs.find(({ varied }) => varied === violation.arguments)?.input ?? {};
+  const result = { verdict: 'violated', scenario, steps, findings: [{ text: summary }] };
+  return saveScenario(result, input, undefined, terminal);
+}
+
+/** The steps already describe the scenario in words. */
+function withoutScenario(report: SweepReport): ToolResult {
+  return { ...report, ...(report.violation && { violation: defined({ ...report.violation, scenario: undefined }) }) };
 }
 
 /** Unlike the progress bar, notices also go to a pipe. */

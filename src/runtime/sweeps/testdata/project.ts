@@ -28,6 +28,19 @@ export function counterFiles(limit: number): Files {
   };
 }
 
+const ECHO_NODE = `#!/usr/bin/env node
+const reply = require('./reply.cjs');
+const log = process.argv[2];
+if (log !== undefined) require('node:fs').appendFileSync(log, 'started\\n');
+require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const answer = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: reply(body.echo) };
+  process.stdout.write(JSON.stringify({ src: dest, dest: src, body: answer }) + '\\n');
+});
+`;
+/** A node for the echo workload, with one imported module. */
+export const ECHO_FILES: Files = { 'echo.cjs': ECHO_NODE, 'reply.cjs': 'module.exports = (echo) => echo;' };
+
 export function createProject(files: Files = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-sweep-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
