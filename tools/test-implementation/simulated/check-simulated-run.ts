@@ -6,10 +6,13 @@ import { invariant } from '../../../src/kernel/invariant.ts';
 import type { HistoryContext } from '../../check-history/history-case.ts';
 import { type CheckedRun, type CheckOptions, checkRun } from '../check-run.ts';
 
-export type CheckedSimulation = CheckedRun & SimulatedRun;
+export interface CheckedSimulation extends CheckedRun, SimulatedRun {
+  /** The run may hide a violation, because it was cut short or its history was too hard to check. */
+  readonly isUndecided: boolean;
+}
 
 /** A limit in steps keeps the verdict independent of the machine. */
-const CHECK_STEPS_MAX = 3_000_000;
+const CHECK_STEPS_MAX = 1_000_000;
 
 const readsNoFile = (): never => {
   invariant(false, 'a recorded history is not read from a file');
@@ -30,11 +33,7 @@ export function checkSimulatedRun(run: SimulatedRun, consistency: CheckOptions['
     ({ kind, operation }) => kind !== 'no-progress' || operation !== undefined,
   );
   const findings = [...clientFindings, ...run.violations];
-  const undecided = run.halt === undefined ? checked.history : 'unknown';
-  return { ...run, ...checked, findings, verdict: findings.length > 0 ? 'violated' : undecided };
-}
-
-/** Whether the run may hide a violation, because it was cut short or its history was too hard to check. */
-export function isUndecided({ halt, historyReport, findings }: CheckedSimulation): boolean {
-  return findings.length === 0 && (halt !== undefined || historyReport?.unknown !== undefined);
+  const isUndecided = findings.length === 0 && (run.halt ?? context.budget.exhausted) !== undefined;
+  const verdict = findings.length > 0 ? 'violated' : isUndecided ? 'unknown' : checked.history;
+  return { ...run, ...checked, findings, verdict, isUndecided };
 }

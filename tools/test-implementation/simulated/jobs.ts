@@ -11,7 +11,7 @@ import type { Subject } from '../../../src/engines/harness/simulation/world.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import type { SimulatorContext } from '../../../src/kernel/simulator-pool.ts';
 import type { CheckOptions } from '../check-run.ts';
-import { checkSimulatedRun, isUndecided } from './check-simulated-run.ts';
+import { checkSimulatedRun } from './check-simulated-run.ts';
 import { runIndex, type ScheduleSpace } from './schedule-space.ts';
 
 /** The fields that all jobs of a test share. */
@@ -76,9 +76,8 @@ function search(subject: Subject, { space, from, to, consistency }: JobBase & Jo
   for (let index = from; index < to && !subject.isOverdue(); index++) {
     const run = runIndex(subject, space, index);
     if (run.halt === 'overdue') break;
-    const checked = checkSimulatedRun(run, consistency);
-    const { verdict, findings } = checked;
-    addTally(tally, { ...tallyRun(run, isUndecided(checked)), held: verdict === 'holds' ? 1 : 0 });
+    const { verdict, findings, isUndecided } = checkSimulatedRun(run, consistency);
+    addTally(tally, { ...tallyRun(run, isUndecided), held: verdict === 'holds' ? 1 : 0 });
     if (findings.length > 0)
       return { tally, failure: { schedule: run.schedule, kinds: findings.map(({ kind }) => kind) } };
     const missed = firstMissedStep(run);

@@ -16,6 +16,7 @@ export class NodeProcess {
   isPaused = false;
   /** Whether the current process has responded to `init`. */
   isReady = false;
+  starts = 0;
   private process: SandboxedNode | undefined;
   private timerUs = Infinity;
   /** The node's clock is ahead of simulated time by the sum of its clock jumps. */
@@ -57,6 +58,7 @@ export class NodeProcess {
       hung: ifCurrent(listener.hung),
     });
     this.process = process;
+    this.starts += 1;
   }
 
   step(nowUs: number, line?: string): void {

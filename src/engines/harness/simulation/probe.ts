@@ -3,7 +3,7 @@ import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import { type DiskUsage, SIMULATED_TMPDIR } from '../../../kernel/simulated-disk.ts';
 import { WORKLOADS } from '../workloads/catalog.ts';
 import type { Packet } from './packet.ts';
-import { type Profile, UNKNOWN_PROFILE } from './profile.ts';
+import { type MessageType, type Profile, UNKNOWN_PROFILE } from './profile.ts';
 import { recognizeProtocol } from './recognize-protocol.ts';
 import { awaitReady, retry } from './recovery.ts';
 import { startNodes } from './run-schedule.ts';
@@ -18,6 +18,7 @@ export interface Probe {
 
 const LATENCY_MS = 0.01;
 const REQUESTS_MIN = 12;
+const CATCH_UP_REQUESTS = 60;
 const RESPONSE_TIMEOUT_US = 2_000_000;
 const SCALE_MIN_MS = 100;
 /** Long enough for several heartbeats, and for a periodic flush to disk. */
@@ -48,11 +49,13 @@ function probeWith(
   try {
     const profile = { ...unknown, ...observe(world) };
     const isHealthy = profile.isResponsive && cluster.halt === undefined;
+    const rareTypes = isHealthy ? findCatchUpTypes(world, profile) : [];
     const usages = (): DiskUsage[] => cluster.nodes.map(({ disk }) => disk.usage);
     if (isHealthy && usages().some(({ written }) => written.size > 0)) restartAll(world);
     const isDurable = usages().some(({ recoveredBytes }) => recoveredBytes > 0);
     const syncsDisk = usages().some(({ syncs }) => syncs > 0);
-    return { profile: { ...profile, isDurable, syncsDisk }, isHealthy, usages: usages() };
+    const messageTypes = [...profile.messageTypes, ...rareTypes];
+    return { profile: { ...profile, messageTypes, isDurable, syncsDisk }, isHealthy, usages: usages() };
   } finally {
     cluster.close();
   }
@@ -81,6 +84,24 @@ function observe(world: World): Partial<Profile> {
   const traffic = { all: packets, steady: packets.slice(steadyFrom), idle: packets.slice(idleFrom) };
   const protocol = recognizeProtocol(traffic, cluster.nodes.length, WORKLOADS[plan.workload].hasTopology);
   return { ...protocol, isResponsive: true, electionMs, responseMs: Math.ceil(responseMs) };
+}
+
+/** The types that a leader sends only to a follower that has fallen far behind, such as a snapshot. */
+function findCatchUpTypes(world: World, { leaderTypes, messageTypes, epochField, electionMs }: Profile): MessageType[] {
+  const { cluster, clients } = world;
+  if (leaderTypes.length === 0 || cluster.nodes.length < 3) return [];
+  const types = new Map(messageTypes.map((each) => [each.type, each]));
+  cluster.packetObservers.push(({ to, type, body }) => {
+    if (to >= 0 && !types.has(type)) types.set(type, { type, hasEpoch: typeof body[epochField ?? ''] === 'number' });
+  });
+  const leader = clients.lastAcknowledged ?? 0;
+  const follower = (leader + 1) % cluster.nodes.length;
+  cluster.network.block((from, to) => from === follower || to === follower);
+  clients.startLoad(CATCH_UP_REQUESTS, 500 * electionMs, leader);
+  cluster.advance(500 * electionMs);
+  cluster.network.heal();
+  cluster.advance(500 * electionMs);
+  return [...types.values()].slice(messageTypes.length);
 }
 
 function restartAll(world: World): void {

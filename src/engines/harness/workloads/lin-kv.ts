@@ -45,7 +45,7 @@ export const linKv: Workload = {
       },
       closingRequests: (operations) => {
         const used = [...new Set(operations.map(({ key = 0 }) => key))];
-        return [...used.map(read), write(used[0] ?? 0, CLOSING_VALUE)];
+        return [...used.map(read), write(used[0] ?? 0, CLOSING_VALUE), read(used[0] ?? 0)];
       },
     };
   },

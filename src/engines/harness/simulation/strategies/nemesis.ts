@@ -134,23 +134,37 @@ export class Nemesis {
     else yield { do: 'pause', node: this.name(this.target()), optional: true };
   }
 
-  /** Crashes one node, several or all, either now or right after a send. Most crashed nodes restart at once. */
+  /** Crashes one node, several or all, either now or right after a send. */
   *crash(): Steps {
-    const { dice } = this;
-    const isPowerLoss = this.allows('power-loss') && (!this.allows('kill') || dice.chance(0.75));
-    const crash = {
-      do: 'crash',
-      ...(isPowerLoss && { power_loss: true }),
-      ms: dice.chance(0.7) ? 0 : this.duration(),
-    } as const;
-    const scope = dice.between(0, 9);
-    if (scope < 4) yield { ...crash, node: this.name(this.target()) };
-    else if (scope < 6) yield crash;
-    else if (scope < 7) yield { ...crash, nodes: this.others(this.target()).map((node) => this.name(node)) };
-    else {
-      const type = dice.chance(0.85) ? dice.pick([...this.types.keys()]) : undefined;
-      yield { ...crash, ...(type === undefined ? { to: CLIENT } : { type }), optional: true };
+    const scope = this.dice.between(0, 9);
+    if (scope < 6) yield* this.crashNode(scope < 4 ? this.target() : undefined);
+    else if (scope < 7) yield { ...this.crashStep(), nodes: this.others(this.target()).map((node) => this.name(node)) };
+    else yield* this.crashAfterSend(undefined);
+  }
+
+  /** Without a node, crashes all of them. */
+  *crashNode(node: number | undefined): Steps {
+    yield { ...this.crashStep(), ...(node !== undefined && { node: this.name(node) }) };
+  }
+
+  /** A node's unsynced writes are most exposed between a send and the end of that step. */
+  *crashAfterSend(node: number | undefined): Steps {
+    const { dice, world } = this;
+    const isLeader = node !== undefined && node === world.leaders.leader;
+    const type = dice.chance(0.85)
+      ? dice.pick(isLeader ? world.profile.leaderTypes : [...this.types.keys()])
+      : undefined;
+    const trigger = type === undefined ? { to: CLIENT } : { type };
+    yield { ...this.crashStep(), ...(node !== undefined && { node: this.name(node) }), ...trigger, optional: true };
+  }
+
+  /** Two nodes campaign at nearly the same time. */
+  *race(): Steps {
+    const { dice, world } = this;
+    for (const node of this.others(world.leaders.leader ?? -1).slice(0, 2)) {
+      yield { do: 'timeout', node: this.name(node), optional: true };
     }
+    yield { do: 'advance', ms: dice.logUniform(world.timing.roundUs / 8_000, world.timing.roundUs / 1_000) };
   }
 
   /** From one message delay to several elections. */
@@ -166,6 +180,13 @@ export class Nemesis {
       if (packet.to >= 0 && !this.types.has(packet.type))
         this.types.set(packet.type, leaders.epochOf(packet) !== undefined);
     });
+  }
+
+  /** Most crashed nodes restart at once. */
+  private crashStep(): Step {
+    const { dice } = this;
+    const isPowerLoss = this.allows('power-loss') && (!this.allows('kill') || dice.chance(0.75));
+    return { do: 'crash', ...(isPowerLoss && { power_loss: true }), ms: dice.chance(0.7) ? 0 : this.duration() };
   }
 
   private target(): number {

@@ -45,8 +45,8 @@ export class Requests {
   }
 
   /** Enough writes to exceed a batch or to trigger a snapshot. */
-  *burst(node = this.target()): Steps {
-    yield* this.write(node, Math.round(this.dice.logUniform(2, BURST_MAX)));
+  *burst(node = this.target(), countMax = BURST_MAX): Steps {
+    yield* this.write(node, Math.round(this.dice.logUniform(3, countMax)));
   }
 
   private *operation(step: Step, node: number): Steps {

@@ -46,9 +46,9 @@ export function generateSchedule(space: SearchSpace, seed: number): { setup: Set
     nemesis.watchTypes();
     const hasLeader = world.profile.leaderTypes.length > 0;
     const strategy = dice.weighted([
-      [stepwise, hasLeader ? 7 : 1],
+      [stepwise, hasLeader ? 6 : 1],
       [underLoad, 1],
-      [leaderChurn, nemesis.allows('succession') ? 2 : 0],
+      [leaderChurn, nemesis.allows('succession') ? 4 : 0],
     ]);
     return (strategy ?? stepwise)({ world, dice, nemesis, requests: new Requests(world, dice, nemesis) });
   };
@@ -57,7 +57,7 @@ export function generateSchedule(space: SearchSpace, seed: number): { setup: Set
 
 /** A random walk over requests and faults, in which little time passes, so that few timers interfere. */
 function* stepwise(tools: Tools): Steps {
-  const { dice, nemesis, requests } = tools;
+  const { world, dice, nemesis, requests } = tools;
   const moves: Move[] = [
     [() => requests.write(), 5],
     [() => requests.read(), 3],
@@ -65,11 +65,18 @@ function* stepwise(tools: Tools): Steps {
       [() => requests.burst(), 1],
       [() => wait(tools), 3],
       [() => nemesis.changeLeader(), 4],
+      [() => nemesis.timeout(), nemesis.allows('clock-jump') ? 2 : 0],
+      [() => nemesis.race(), nemesis.allows('clock-jump') ? 2 : 0],
       ...faultMoves(tools),
     ]),
   ];
   yield* start(tools);
-  for (let count = dice.between(6, 50); count > 0; count--) yield* play(dice, moves);
+  for (let count = dice.between(6, 40); count > 0; count--) {
+    yield* play(dice, moves);
+    // Requests achieve little while there is no leader.
+    if (world.leaders.leader === undefined && nemesis.allows('clock-jump') && dice.chance(0.5))
+      yield* nemesis.changeLeader();
+  }
   yield* inspect(tools);
 }
 
@@ -77,7 +84,7 @@ function* stepwise(tools: Tools): Steps {
 function* underLoad(tools: Tools): Steps {
   const { world, dice } = tools;
   const electionMs = world.timing.electionUs / 1_000;
-  const moves = swarm(dice, faultMoves(tools).slice(0, -1));
+  const moves = swarm(dice, faultMoves(tools));
   const durationMs = dice.logUniform(3 * electionMs, Math.max(30 * electionMs, 10_000));
   const intervalMs = durationMs / dice.between(3, 20);
   const count = Math.min(LOAD_MAX, Math.ceil((world.plan.ratePerSecond * durationMs) / 1_000));
@@ -99,25 +106,30 @@ function* leaderChurn(tools: Tools): Steps {
   const noise = swarm(dice, faultMoves(tools));
   const noiseRate = dice.pick([0, 0.2, 0.6]) ?? 0;
   const hasBursts = dice.chance(0.5);
+  const hasStaleMessages = dice.chance(0.3) && nemesis.allows('delay');
+  const hasCrashes = dice.chance(0.3) && (nemesis.allows('kill') || nemesis.allows('power-loss'));
   yield* start(tools);
   for (let round = dice.between(2, 8); round > 0; round--) {
     const leader = nemesis.leader();
     if (dice.chance(noiseRate)) yield* play(dice, noise);
-    if (dice.chance(0.3)) yield* requests.write(leader);
+    if (hasStaleMessages && dice.chance(0.6))
+      yield* nemesis.allows('duplicate') && dice.chance(0.5) ? nemesis.duplicate() : nemesis.hold();
+    if (dice.chance(0.4)) yield* requests.write(leader);
     // The leader replicates for a few message delays, often too few to catch a follower up.
     if (dice.chance(0.4))
       yield { do: 'advance', ms: Number((dice.between(1, 8) * world.plan.latency.meanMs).toPrecision(2)) };
     yield* nemesis.isolate(nemesis.minorityWith(leader));
     if (dice.chance(0.7)) yield* hasBursts && dice.chance(0.5) ? requests.burst(leader) : requests.write(leader);
+    if (hasCrashes && dice.chance(0.5)) yield* nemesis.crashNode(leader);
     const earlier = world.leaders.elections.map(({ node }) => node).reverse();
     yield* nemesis.changeLeader([...new Set([...(dice.chance(0.6) ? earlier : []), ...nemesis.others(leader)])]);
+    if (hasStaleMessages && dice.chance(0.4)) yield* nemesis.release();
     if (dice.chance(0.3)) yield* requests.read();
   }
   yield* inspect(tools);
 }
 
-/** The last move is the only one that moves a clock without a purpose. */
-function faultMoves({ world, dice, nemesis }: Tools): Move[] {
+function faultMoves({ world, dice, nemesis, requests }: Tools): Move[] {
   const ifAllowed = (kinds: readonly SimulatedFaultKind[], steps: () => Steps, weight: number): Move => [
     steps,
     kinds.some((kind) => nemesis.allows(kind)) ? weight : 0,
@@ -125,6 +137,11 @@ function faultMoves({ world, dice, nemesis }: Tools): Move[] {
   function* takeOver(): Steps {
     yield* nemesis.isolate(nemesis.minorityWith(nemesis.leader()));
     yield* nemesis.changeLeader();
+  }
+  function* crashDuringWrite(): Steps {
+    yield* nemesis.crashAfterSend(dice.chance(0.6) ? nemesis.leader() : nemesis.anyNode());
+    yield* requests.write(nemesis.leader());
+    if (world.leaders.leader === undefined) yield* nemesis.changeLeader();
   }
   function* heal(): Steps {
     if (world.cluster.network.hasFaults) yield { do: 'heal' };
@@ -147,13 +164,14 @@ function faultMoves({ world, dice, nemesis }: Tools): Move[] {
     ifAllowed(['duplicate'], duplicate, 4),
     ifAllowed(['pause'], () => nemesis.pause(), 1),
     ifAllowed(['kill', 'power-loss'], () => nemesis.crash(), 3),
-    ifAllowed(['clock-jump'], () => nemesis.timeout(), 2),
+    ifAllowed(['kill', 'power-loss'], crashDuringWrite, 3),
   ];
 }
 
-/** Disables about half of the moves, and scales the weights of the others. */
+/** Disables some or most of the moves, and scales the weights of the others. */
 function swarm(dice: Dice, moves: readonly Move[]): Move[] {
-  return moves.map(([steps, weight]) => [steps, dice.chance(0.5) ? weight * dice.logUniform(0.5, 3) : 0]);
+  const share = dice.pick([0.2, 0.35, 0.6]) ?? 0;
+  return moves.map(([steps, weight]) => [steps, dice.chance(share) ? weight * dice.logUniform(0.5, 3) : 0]);
 }
 
 function* play(dice: Dice, moves: readonly Move[]): Steps {
@@ -165,20 +183,35 @@ function* wait({ world, dice, nemesis }: Tools): Steps {
   yield { do: 'advance', ms: dice.chance(0.6) ? dice.logUniform(latencyMs, 4 * latencyMs) : nemesis.duration() };
 }
 
-function* start({ world, nemesis }: Tools): Steps {
+/** Some bugs need a log of a certain length before the first fault. */
+function* start({ world, dice, nemesis, requests }: Tools): Steps {
   if (world.profile.leaderTypes.length > 0) yield* nemesis.changeLeader();
   else if (world.plan.workload === 'lin-kv') yield { do: 'advance' };
+  if (dice.chance(0.35)) yield* requests.burst(nemesis.leader(), 12);
 }
 
-/** A follower's state becomes visible only when it leads, so the schedule ends with other leaders and reads. */
+/**
+ * Makes latent damage visible. A lost or wrong entry shows only when its node restarts or leads, and the leader would
+ * repair some of it, so the schedule ends with restarts, other leaders and reads, often without the last leader.
+ */
 function* inspect({ world, dice, nemesis }: Tools): Steps {
-  const { profile, plan } = world;
-  if (profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump') || plan.workload !== 'lin-kv') return;
-  if (world.cluster.network.hasFaults && dice.chance(0.8)) yield { do: 'heal' };
+  const { profile, plan, cluster, timing } = world;
+  const hasCrashed = cluster.nodes.some(({ starts }) => starts > 1);
+  if (plan.workload !== 'lin-kv' || profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump')) {
+    if (hasCrashed && dice.chance(0.5)) yield* nemesis.crashNode(undefined);
+    return;
+  }
+  const leader = nemesis.leader();
+  if (cluster.nodes.some(({ isPaused }) => isPaused)) yield { do: 'resume' };
+  if (cluster.network.hasFaults) yield { do: 'heal' };
   yield* nemesis.release();
-  if (dice.chance(0.5)) yield { do: 'advance' };
-  for (const node of nemesis.others(nemesis.leader()).slice(0, dice.between(0, 2))) {
+  if (nemesis.allows('cut') && dice.chance(0.5)) yield* nemesis.isolate([leader]);
+  else
+    yield { do: 'advance', ms: Math.round(dice.chance(0.7) ? timing.electionUs / 4_000 : timing.electionUs / 1_000) };
+  if (hasCrashed && dice.chance(0.5)) yield* nemesis.crashNode(undefined);
+  for (const node of nemesis.others(leader).slice(0, dice.between(1, 3))) {
     yield* nemesis.changeLeader([node]);
+    if (world.leaders.leader !== node) continue;
     for (let key = 0; key < (plan.keys ?? 1); key++) yield { do: 'read', node: nemesis.name(node), key };
   }
 }
