@@ -17,7 +17,7 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
-import { stepSchema, traceQuerySchema } from './simulated/step-schema.ts';
+import { SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './simulated/step-schema.ts';
 
 const NODES_MAX = 100;
 const CLIENTS_MAX = 1_000;
@@ -219,7 +219,7 @@ export const testRequestSchema = setup.extend({
     .enum(['auto', 'simulated', 'real'])
     .default('auto')
     .describe('auto simulates JavaScript, TypeScript, Go and Python nodes, and runs the rest in real time.'),
-  scenario: scenarioSchema.optional().describe('A schedule to execute instead of a search, with up to 200 seeds.'),
+  scenario: scenarioSchema.optional().describe(SCENARIO_LANGUAGE),
   trace: traceQuerySchema.optional().describe("Returns a page of the simulated run's messages and logs."),
   invariants: z
     .string()
@@ -314,7 +314,9 @@ export const testResultSchema = z.object({
     .object({ failed: count.describe('Runs with a violation.'), runs: count.describe('All runs.') })
     .describe('The failure rate across runs.'),
   steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
-  scenario: scenarioSchema.optional().describe('Pass this as `scenario` to repeat the simulated run exactly.'),
+  scenario: scenarioSchema
+    .optional()
+    .describe('The scenario that a search or shrinking found; pass it as `scenario` to repeat the run exactly.'),
   trace: z
     .object({
       events: z.array(z.string()).describe('Messages and log lines, in order.'),

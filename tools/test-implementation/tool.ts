@@ -31,24 +31,21 @@ export const testImplementation = defineTool({
   run: (request, context) => handleTestImplementation(request, context),
   simulate: runJob,
   ignored: ignoredArguments,
-  brief: (
-    {
-      mode,
-      history,
-      findings,
-      faults,
-      steps,
-      scenario,
-      trace,
-      statistics,
-      repeats,
-      recorded,
-      log,
-      timeline_svg,
-      page_html,
-    },
-    input,
-  ) => ({
+  brief: ({
+    mode,
+    history,
+    findings,
+    faults,
+    steps,
+    scenario,
+    trace,
+    statistics,
+    repeats,
+    recorded,
+    log,
+    timeline_svg,
+    page_html,
+  }) => ({
     mode,
     history,
     findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({
@@ -59,13 +56,13 @@ export const testImplementation = defineTool({
       nodes,
       log_lines: lines.slice(-2),
     })),
-    // The steps already describe the faults, and a caller that sent a scenario needs only the seed from the summary.
+    // The steps already describe the faults.
     faults:
       steps === undefined
         ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
         : [],
     steps,
-    scenario: input.scenario === undefined || input.shrink ? scenario : undefined,
+    scenario,
     trace,
     statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },
     repeats,

@@ -1,9 +1,11 @@
 /** Checks a simulated run like a real one, and adds the violations that the simulation itself observed. */
+import type { Finding } from '../../../src/engines/harness/findings/finding.ts';
 import { isClearlyLinearizable } from '../../../src/engines/harness/quick-linearizability.ts';
 import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import type { HistoryContext } from '../../check-history/history-case.ts';
+import { recordedOperations } from '../check-recorded-history.ts';
 import { type CheckedRun, type CheckOptions, checkRun } from '../check-run.ts';
 
 export interface CheckedSimulation extends CheckedRun, SimulatedRun {
@@ -32,8 +34,22 @@ export function checkSimulatedRun(run: SimulatedRun, consistency: CheckOptions['
   const clientFindings = checked.findings.filter(
     ({ kind, operation }) => kind !== 'no-progress' || operation !== undefined,
   );
-  const findings = [...clientFindings, ...run.violations];
+  const findings = [...clientFindings.map((finding) => withStepNumbers(finding, run)), ...run.violations];
   const isUndecided = findings.length === 0 && (run.halt ?? context.budget.exhausted) !== undefined;
   const verdict = findings.length > 0 ? 'violated' : isUndecided ? 'unknown' : checked.history;
   return { ...run, ...checked, findings, verdict, isUndecided };
+}
+
+/** The history checker cites lines of the history, which the reader of a scenario does not see. */
+function withStepNumbers(finding: Finding, run: SimulatedRun): Finding {
+  if (finding.kind !== 'history-violated') return finding;
+  const operations = recordedOperations(run);
+  const text = finding.text.replaceAll(/\(line (\d+)\)/g, (citation, line: string) => {
+    const operation = operations[Number(line) - 1];
+    if (operation === undefined) return citation;
+    const index = run.steps.findIndex((step) => step.operations.includes(operation));
+    if (index >= 0) return `(step ${index + 1})`;
+    return operation.startMs * 1_000 >= run.healedUs ? '(after all faults had healed)' : citation;
+  });
+  return { ...finding, text };
 }

@@ -8,6 +8,14 @@ import { formatList, formatNumber, plural } from '../../../src/kernel/format.ts'
 import { groupBy } from '../../../src/kernel/group-by.ts';
 
 const VALUE_LENGTH_MAX = 80;
+const EFFECTS: Partial<Record<Step['do'], string>> = {
+  partition: ' blocked',
+  hold: ' held',
+  release: ' released',
+  drop: ' dropped',
+  duplicate: ' duplicated',
+  delay: ' delayed',
+};
 
 /** One line per step, and one for the recovery phase if the first finding arose there. */
 export function describeSteps(run: SimulatedRun, findingMs: number | undefined): string[] {
@@ -30,7 +38,7 @@ export function describeStep({ step, nodes, operations }: StepRecord, { plan }: 
     case 'wait_for_leader':
       return `wait for ${step.nodes === undefined ? 'a new leader' : `${formatList(step.nodes, 'or')} to lead`}${step.as === undefined ? '' : `, named ${step.as}`}`;
     case 'elect':
-      return `elect ${node}`;
+      return `elect ${node}${ms === 0 ? ', and continue before its first messages arrive' : ''}`;
     case 'timeout':
       return `time out ${node}`;
     case 'write':
@@ -101,22 +109,26 @@ function outcomeOf(record: StepRecord, { trace, plan }: SimulatedRun, number: nu
   const elections = (trace?.events ?? []).flatMap((event) =>
     event.kind === 'leader' && event.step === number ? `${plan.nodes[event.node]} ${event.text}` : [],
   );
-  const affected =
-    step.do === 'crash'
-      ? nodes.map((node) => `${plan.nodes[node]} crashed`)
-      : [plural(effect?.affected ?? 0, 'message')];
+  const messages = `${plural(effect?.affected ?? 0, 'message')}${EFFECTS[step.do] ?? ''}`;
+  const affected = step.do === 'crash' ? nodes.map((node) => `${plan.nodes[node]} crashed`) : [messages];
+  const wasLeader = step.do === 'elect' && impossible === undefined && elections.length === 0;
   const parts = [
     ...(impossible === undefined ? [] : [step.optional === true ? impossible : `COULD NOT HAPPEN: ${impossible}`]),
     ...(effect !== undefined && effect.affected > 0 ? affected : []),
     ...describeOutcomes(record, operations),
-    ...elections.slice(-3),
+    ...(wasLeader ? ['it was leader already'] : elections.slice(-3)),
   ];
   return parts.length === 0 ? '' : `: ${parts.join('; ')}`;
 }
 
 function describeOutcomes({ endUs }: StepRecord, operations: readonly ClientOperation[]): string[] {
-  const outcomes = operations.map(({ outcome, output = null, error, endMs = 0 }) => {
-    const value = output === null ? '' : ` ${canonicalJson(output).slice(0, VALUE_LENGTH_MAX)}`;
+  const outcomes = operations.map(({ f, outcome, output = null, error, endMs = 0 }) => {
+    const value =
+      output === null
+        ? f === 'read'
+          ? ' null (no such key)'
+          : ''
+        : ` ${canonicalJson(output).slice(0, VALUE_LENGTH_MAX)}`;
     // Timestamps run up to a few microseconds ahead of the clock, to keep them distinct.
     const isLate = endMs * 1_000 > endUs + 100;
     return outcome === 'ok' ? `ok${value}${isLate ? ', in a later step' : ''}` : (error ?? 'no response');

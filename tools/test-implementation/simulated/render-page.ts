@@ -5,7 +5,7 @@ import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { renderSpaceTimePage } from '../../../src/render/diagrams/space-time-page.ts';
 import type { DiagramEvent, DiagramMessage } from '../../../src/render/diagrams/trace-data.ts';
-import type { TestReport } from '../schema.ts';
+import type { Scenario, TestReport } from '../schema.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
 import { describeStep } from './describe-step.ts';
 import { faultSpans } from './fault-spans.ts';
@@ -22,7 +22,7 @@ const LOSSES: Readonly<Record<Exclude<MessageFate, 'delivered'>, NonNullable<Dia
   'receiver down': 'down',
 };
 
-export function renderSimulationPage(report: TestReport, run: CheckedSimulation): string {
+export function renderSimulationPage(report: TestReport, run: CheckedSimulation, scenario: Scenario): string {
   const { plan, trace, findings, steps, healedUs } = run;
   const traced = trace?.events ?? [];
   const messages = traced
@@ -63,7 +63,7 @@ export function renderSimulationPage(report: TestReport, run: CheckedSimulation)
     })),
     timelineOmitted: Math.max(0, shown.length - TIMELINE_ROWS_MAX),
     ...(findings.length > 0 && { explanation: { summary: 'The steps that lead to the violation', steps: rows ?? [] } }),
-    reproduce: `# Save as scenario.json, and run: quorate test --scenario scenario.json -- PROGRAM\n${JSON.stringify(report.scenario ?? report.replay)}`,
+    reproduce: `# Save as scenario.json, and run: quorate test --scenario scenario.json -- PROGRAM\n${JSON.stringify(scenario)}`,
   });
 }
 

@@ -40,7 +40,8 @@ export function reportSimulation(outcome: SimulationOutcome, request: TestReques
     faults,
     statistics: { ...record.statistics, ...(first === undefined && totals) },
     repeats,
-    ...(hasScenario && { steps: describeSteps(run, first?.atMs), scenario }),
+    ...(hasScenario && { steps: describeSteps(run, first?.atMs) }),
+    ...(outcome.shrinking !== undefined || (hasScenario && request.scenario === undefined) ? { scenario } : {}),
     ...(request.trace !== undefined && { trace: tracePage(run, request.trace) }),
     replay: { seed: request.seed, faults: [], simulation: hasScenario ? { scenario } : search },
     evidence: [
@@ -63,7 +64,7 @@ export function reportSimulation(outcome: SimulationOutcome, request: TestReques
   return {
     ...report,
     ...timeline,
-    ...(request.include.includes('page_html') && { page_html: renderSimulationPage(report, run) }),
+    ...(request.include.includes('page_html') && { page_html: renderSimulationPage(report, run, scenario) }),
   };
 }
 
@@ -99,10 +100,12 @@ function assumptionsOf({ simulator, run }: SimulationOutcome): string[] {
 
 function nextSteps(verdict: TestReport['verdict'], { scenario, trace }: TestRequest): string[] {
   const inspect =
-    trace === undefined ? ['See the messages and logs: pass the scenario with trace {} or trace {"step":2}.'] : [];
+    trace === undefined
+      ? ['See the messages and logs: pass the scenario with its seed, and trace {} or trace {"step":2}.']
+      : [];
   if (verdict === 'violated')
     return [...inspect, 'After a fix, run the same scenario again, and then a search without it.'];
-  if (verdict === 'unknown') return scenario === undefined ? ['Check the node logs: include ["log"].'] : [];
+  if (verdict === 'unknown') return scenario === undefined ? ['Check the node logs: include ["log"].'] : inspect;
   return scenario === undefined
     ? ['Search longer: seconds 30.', 'To test a specific suspicion, write it as a scenario.']
     : inspect;

@@ -9,6 +9,8 @@ import type { Simulator } from './simulator.ts';
 
 export interface SearchLimits {
   readonly schedules: number;
+  /** The search ends after this many schedules if none of them has performed all of its steps. */
+  readonly patience: number;
   readonly deadlineMs: number;
   readonly nowMs: () => number;
   readonly signal: AbortSignal;
@@ -23,15 +25,15 @@ export async function searchSchedules(
   space: ScheduleSpace,
   limits: SearchLimits,
 ): Promise<Batch> {
-  const { schedules, deadlineMs, nowMs, signal, onProgress } = limits;
+  const { schedules, patience, deadlineMs, nowMs, signal, onProgress } = limits;
   const batches: Promise<Batch>[] = [];
   let next = 0;
   let done = 0;
   let hasFailed = false;
-  const work = async (): Promise<void> => {
-    for (let size = 1; next < schedules && !hasFailed && !signal.aborted && nowMs() < deadlineMs; ) {
+  const work = async (end: number): Promise<void> => {
+    for (let size = 1; next < end && !hasFailed && !signal.aborted && nowMs() < deadlineMs; ) {
       const from = next;
-      next = Math.min(schedules, next + size);
+      next = Math.min(end, next + size);
       const startMs = nowMs();
       const running = simulator.run('search', { space, from, to: next }, deadlineMs);
       batches.push(running);
@@ -42,8 +44,12 @@ export async function searchSchedules(
       size = nowMs() - startMs < BATCH_MS ? 2 * size : Math.ceil(size / 2);
     }
   };
-  await Promise.all(Array.from({ length: simulator.pool.threads }, work));
-  return merge(await Promise.all(batches));
+  const searchUntil = async (end: number): Promise<Batch> => {
+    await Promise.all(Array.from({ length: simulator.pool.threads }, () => work(end)));
+    return merge(await Promise.all(batches));
+  };
+  const first = await searchUntil(Math.min(patience, schedules));
+  return (first.tally.complete ?? 0) === 0 ? first : searchUntil(schedules);
 }
 
 function merge(batches: readonly Batch[]): Batch {

@@ -15,7 +15,9 @@ import { searchSchedules } from './search.ts';
 import type { Simulator } from './simulator.ts';
 
 const SECONDS_DEFAULT = 7;
-const SCENARIO_SEEDS_DEFAULT = 200;
+const SCENARIO_SEEDS_DEFAULT = 100;
+/** A scenario that cannot happen with this many seeds is probably wrong, and its author is waiting. */
+const SCENARIO_PATIENCE = 25;
 const SHRINK_MIN_MS = 20_000;
 /** Before the caller's deadline: the time that the search leaves for shrinking, and that both leave for the report. */
 const SHRINK_RESERVE_MS = 8_000;
@@ -84,13 +86,11 @@ function searchOnce(
   const startMs = programs.nowMs();
   const availableMs = ((programs.deadlineMs ?? Infinity) - SHRINK_RESERVE_MS - startMs) / (runs - run);
   const budgetMs = Math.min(availableMs, 1_000 * (seconds ?? (schedules === undefined ? SECONDS_DEFAULT : Infinity)));
-  const isOpenEnded = scenario === undefined || seconds !== undefined;
-  // Without a response there is nothing to check, and the first schedule shows why.
-  const count = simulator.profile.isResponsive
-    ? (schedules ?? (isOpenEnded ? SCHEDULES_MAX : SCENARIO_SEEDS_DEFAULT))
-    : 1;
+  const count = scheduleCount(simulator, request);
+  const isDefaultScenario = scenario !== undefined && seconds === undefined && schedules === undefined;
   return searchSchedules(simulator, space, {
     schedules: count,
+    patience: isDefaultScenario ? SCENARIO_PATIENCE : count,
     deadlineMs: startMs + budgetMs,
     nowMs: () => programs.nowMs(),
     signal,
@@ -99,6 +99,15 @@ function searchOnce(
       progress(Math.round(1_000 * (run + share)), 1_000 * runs, plural(done, 'schedule'));
     },
   });
+}
+
+function scheduleCount({ profile }: Simulator, { seconds, schedules, scenario, trace }: TestRequest): number {
+  // Without a response there is nothing to check, and the first schedule shows why.
+  if (!profile.isResponsive) return 1;
+  if (schedules !== undefined) return schedules;
+  if (scenario === undefined || seconds !== undefined) return SCHEDULES_MAX;
+  // The caller wants to see the run of that very seed.
+  return trace !== undefined && scenario.seed !== undefined ? 1 : SCENARIO_SEEDS_DEFAULT;
 }
 
 /** A scenario that the caller wrote is reported as it is, unless the caller asks for shrinking. */

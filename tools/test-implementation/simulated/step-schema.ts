@@ -1,4 +1,4 @@
-/** The schemas of a scenario step and of a trace query. The descriptions are all that a model knows of the language. */
+/** The schemas of a scenario step and of a trace query. */
 import * as z from 'zod';
 import { ACTIONS } from '../../../src/engines/harness/simulation/scenario.ts';
 import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
@@ -15,11 +15,25 @@ const datum = z.union([z.number(), name]);
 const scalar = z.union([z.number(), name, z.boolean(), z.null()]);
 const milliseconds = z.number().min(0).max(MS_MAX);
 
+/** The tool list omits the descriptions of nested fields, so this text must be enough to write a scenario. */
+export const SCENARIO_LANGUAGE = [
+  'Steps to execute instead of a search, with up to 100 seeds, e.g. {"steps":[{"do":"elect","node":"n0"},{"do":"write","key":1,"value":5},',
+  '{"do":"partition","groups":[["n0"]]},{"do":"elect","node":"n1"},{"do":"write","key":1,"value":6},{"do":"read","node":"n0","key":1}]}.',
+  'Nodes: n0, n1, …, leader (default), follower. Latency is 1 ms, and time passes only while a step waits. do:',
+  'elect(node; ms 0 returns before its first messages arrive), timeout(node) fires its timer once, wait_for_leader(as, followers, nodes);',
+  'write(node, key, value, count), read, cas(expected, value), request(body): an idle client waits briefly, or ms (0: not at all), or for outcome; load(count, ms): random requests;',
+  'partition(groups, or one-way from/to) also cuts messages in flight, and replaces the last groups;',
+  'hold(copy), drop, duplicate(ms), delay(ms): for the next count (default all) messages that match from, to, type, where {field: value};',
+  'release(same) delivers held messages now; heal ends all but holds; wait_for_message(same);',
+  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, pause, resume, advance(ms).',
+  'A step that cannot happen gives unknown, unless optional. Afterwards all faults heal and everything is read back.',
+].join(' ');
+
 export const stepSchema = z.strictObject({
   do: z
     .enum(ACTIONS)
     .describe(
-      "elect: fires node's election timer until it leads, and returns before its first message as leader arrives. timeout: fires it once. " +
+      "elect: fires node's election timer until it leads, then waits a few round trips, or ms; ms 0 returns before its first messages arrive. timeout: fires it once. " +
         'write, read, cas, request: wait briefly for the response. load: count random requests in the background, over ms. ' +
         'hold, drop, duplicate, delay: rules for messages that match from, to, type, where, also those in flight. ' +
         'heal: ends partitions and rules, except holds. release: delivers matching held messages now, across partitions; without count it ends the hold. ' +
@@ -72,7 +86,7 @@ export const traceQuerySchema = z.strictObject({
   from_ms: unlisted(milliseconds.optional().describe('Start of the period.')),
   to_ms: unlisted(milliseconds.optional().describe('End of the period.')),
   offset: z.int().min(0).max(1_000_000).default(0).describe('Events to skip.'),
-  limit: unlisted(z.int().min(1).max(TRACE_PAGE_MAX).default(40).describe('Events per page.')),
+  limit: unlisted(z.int().min(1).max(TRACE_PAGE_MAX).default(25).describe('Events per page.')),
 });
 
 export type TraceQuery = z.output<typeof traceQuerySchema>;

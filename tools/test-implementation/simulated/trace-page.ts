@@ -6,7 +6,7 @@ import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { TestReport } from '../schema.ts';
 import type { TraceQuery } from './step-schema.ts';
 
-const LINE_LENGTH_MAX = 400;
+const LINE_LENGTH_MAX = 300;
 const ACTIVITIES_MAX = 6;
 
 export function tracePage({ trace, plan }: SimulatedRun, query: TraceQuery): NonNullable<TestReport['trace']> {

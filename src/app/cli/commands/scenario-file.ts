@@ -34,12 +34,13 @@ export async function saveScenario(
   requestedPath: string | undefined,
   terminal: Pick<Terminal, 'err'>,
 ): Promise<string[]> {
-  if (result.verdict !== 'violated' || result.scenario === undefined) {
+  const { scenario } = (result.replay as { readonly simulation?: { readonly scenario?: object } }).simulation ?? {};
+  if (result.verdict !== 'violated' || scenario === undefined) {
     return requestedPath === undefined ? [] : [`${requestedPath} was not written: no simulated schedule failed.`];
   }
   const content = {
     ...defined({ program: input.program, invariants: input.invariants }),
-    ...(result.scenario as object),
+    ...scenario,
   };
   const path = requestedPath ?? `quorate-scenario-${fingerprint(content).slice(0, ID_LENGTH)}.yaml`;
   const [finding] = result.findings as readonly { readonly text: string }[];

@@ -166,7 +166,7 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
       const isSaved =
         flags.save !== undefined ||
         (flags.json !== true && (flags.scenario === undefined || flags.shrink !== undefined));
-      const full = await restoreResult(result, executor, (name) => ['scenario', 'steps', 'replay'].includes(name));
+      const full = await restoreResult(result, executor, (name) => /^(?:scenario|steps|replay)\b/.test(name));
       const saveNotes = isSaved ? await saveScenario(full, input, flags.save, terminal) : [];
       const annotated = withNotes({ ...full, summary: String(result.summary) }, [...notes, ...saveNotes]);
       const report = renderTestRunJunit(annotated, `quorate test ${programArgs.join(' ')}`.trim(), seconds);

@@ -43,3 +43,17 @@ export function elect(world: World, node: number): boolean {
   }
   return false;
 }
+
+/** Completes "n1 …" after `elect` has failed. */
+export function explainDefeat({ cluster, leaders }: World, node: number): string {
+  if (leaders.actingLeaders.includes(node)) {
+    return 'still acts as the leader of an earlier term, because it has not heard of the newer one';
+  }
+  const { network, nodes } = cluster;
+  const reachable = nodes.filter(
+    ({ isRunning, isPaused }, each) =>
+      isRunning && !isPaused && !network.isBlocked(node, each) && !network.isBlocked(each, node),
+  ).length;
+  if (2 * reachable <= nodes.length) return `reaches only ${reachable} of ${nodes.length} nodes, including itself`;
+  return 'did not win an election: its log may be behind, or its votes held or dropped';
+}

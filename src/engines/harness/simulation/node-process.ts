@@ -16,6 +16,8 @@ export class NodeProcess {
   isPaused = false;
   /** Whether the current process has responded to `init`. */
   isReady = false;
+  /** A process that has printed anything has read `init`, and so knows its id. */
+  hasPrinted = false;
   starts = 0;
   private process: SandboxedNode | undefined;
   private timerUs = Infinity;
@@ -100,5 +102,6 @@ export class NodeProcess {
     this.timerUs = Infinity;
     this.isPaused = false;
     this.isReady = false;
+    this.hasPrinted = false;
   }
 }

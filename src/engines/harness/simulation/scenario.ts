@@ -40,7 +40,7 @@ const OPERATION = ['node', 'ms', 'outcome'] as const;
 /** The fields that each action accepts. Every action also accepts `optional`. */
 export const ACTION_FIELDS = {
   wait_for_leader: ['as', 'followers', 'nodes', 'ms'],
-  elect: ['node'],
+  elect: ['node', 'ms'],
   timeout: ['node'],
   write: [...OPERATION, 'key', 'value', 'count'],
   read: [...OPERATION, 'key'],

@@ -131,6 +131,7 @@ function simplerSteps(step: Step): Step[] {
     case 'cas':
       return without('expected').map((write): Step => ({ ...write, do: 'write' }));
     case 'read':
+    case 'elect':
       return without('ms');
     case 'load':
       return smaller;

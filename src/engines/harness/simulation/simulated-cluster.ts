@@ -139,7 +139,7 @@ export class SimulatedCluster implements NetworkHost {
     const text = this.requestText(client, node, body, onResponse);
     this.causality?.requested(this.lastRequest, node);
     const traced = client === 'c0' ? undefined : this.traceMessage(client, this.names[node] ?? '', body.type, text);
-    this.input(node, text, undefined, traced);
+    this.input(node, text, undefined, traced, true);
   }
 
   processAt(node: number): NodeProcess {
@@ -188,16 +188,18 @@ export class SimulatedCluster implements NetworkHost {
     return JSON.stringify({ src: client, dest: this.names[node], body: { ...body, msg_id: this.lastRequest } });
   }
 
+  /** A node may call services and peers while it handles `init`, so only clients wait for `init_ok`. */
   private input(
     node: number,
     text: string,
     context: CausalContext | undefined,
     traced: TracedMessage | undefined,
+    isFromClient = false,
   ): void {
     const process = this.processAt(node);
     if (!process.isRunning) setFate(traced, 'receiver down', this.nowUs);
-    else if (process.isPaused || !process.isReady)
-      this.inboxes[node]?.push(() => this.input(node, text, context, traced));
+    else if (process.isPaused || !(process.isReady || (process.hasPrinted && !isFromClient)))
+      this.inboxes[node]?.push(() => this.input(node, text, context, traced, isFromClient));
     else {
       setFate(traced, 'delivered', this.nowUs);
       if (context !== undefined) this.causality?.merge(node, context);
@@ -220,6 +222,9 @@ export class SimulatedCluster implements NetworkHost {
   }
 
   private route(from: number, text: string): void {
+    const process = this.processAt(from);
+    if (!process.hasPrinted) this.after(0, () => this.drainInbox(from));
+    process.hasPrinted = true;
     const message = parseUnchecked(text);
     const to = this.indexes.get(message?.dest ?? '');
     if (message === undefined || to === undefined) {

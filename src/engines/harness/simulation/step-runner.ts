@@ -1,7 +1,7 @@
 /** The interpreter of scenario steps. A step that cannot happen is recorded as such, and the run continues. */
 import type { Body } from '../message.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import { elect, forceTimeout } from './elections.ts';
+import { elect, explainDefeat, forceTimeout } from './elections.ts';
 import type { Effect, MessageRule } from './faulty-network.ts';
 import { ImpossibleStep, NodeNames } from './node-names.ts';
 import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
@@ -88,8 +88,14 @@ export class StepRunner {
     this.armed.clear();
     if (trace !== undefined) trace.step = this.records.length + 1;
     for (const record of this.records) {
-      if (record.effect?.affected === 0 && record.step.do !== 'partition') record.impossible ??= 'no message matched';
+      if (record.effect?.affected === 0 && !this.isPrecaution(record.step)) record.impossible ??= 'no message matched';
     }
+  }
+
+  /** A step that only keeps messages from arriving has done its job if none was sent, unless its type is misspelled. */
+  private isPrecaution({ do: action, count, type }: Step): boolean {
+    const isKnownType = type === undefined || this.world.profile.messageTypes.some((each) => each.type === type);
+    return action === 'partition' || (action === 'drop' && count === undefined && isKnownType);
   }
 
   private waitForLeader(step: Step, record: StepRecord): void {
@@ -121,8 +127,10 @@ export class StepRunner {
       return;
     }
     if (world.profile.leaderTypes.length === 0) throw new ImpossibleStep(NO_LEADER_TYPE);
-    if (!elect(world, node)) throw new ImpossibleStep(`${name} did not win an election`);
+    if (!elect(world, node)) throw new ImpossibleStep(`${name} ${explainDefeat(world, node)}`);
     this.electionsSeen = world.leaders.elections.length;
+    // By default, the followers hear from the new leader before the next step.
+    if (step.ms !== 0) world.cluster.advance(microseconds(step, world.timing.roundUs));
   }
 
   private operate(step: Step, record: StepRecord): void {

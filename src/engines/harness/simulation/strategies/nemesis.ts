@@ -55,7 +55,7 @@ export class Nemesis {
     else if (!this.allows('clock-jump')) yield* this.awaitLeader(candidates);
     else {
       for (const node of candidates) {
-        yield { do: 'elect', node: this.name(node), optional: true };
+        yield { do: 'elect', node: this.name(node), ...(this.dice.chance(0.7) && { ms: 0 }), optional: true };
         if (leaders.leader === node) return;
       }
     }
