@@ -49,7 +49,7 @@ for (const [language, commandOf] of Object.entries(LANGUAGES)) {
     let caught = 0;
     for (let seed = 1; seed <= total; seed++) {
       const command = [...commandOf(program), ...(bug === undefined ? [] : [bug])];
-      const { verdict, findings } = await runOnce({ program: command, ...input, seed });
+      const { verdict, findings } = await runOnce({ mode: 'real', program: command, ...input, seed });
       if (verdict !== 'holds') caught += 1;
       for (const { kind } of findings) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
     }

@@ -11,7 +11,7 @@ import { type ResponseFormat, withDefaultFormat } from '../../src/runtime/runs/r
 import { registry } from '../index.ts';
 import { runSimulated } from './testdata/run-simulated.ts';
 
-const SHORT = { program: ['node'], nodes: 2, seconds: 1, rate: 40, faults: [] };
+const SHORT = { mode: 'real', program: ['node'], nodes: 2, seconds: 1, rate: 40, faults: [] };
 
 async function call(
   input: Record<string, unknown>,

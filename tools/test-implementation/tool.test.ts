@@ -27,6 +27,7 @@ async function tryProgram(
     nowMs: () => performance.now(),
   });
   const outcome = await executor.call('test_implementation', {
+    mode: 'real',
     program,
     seconds: 1,
     nodes: 3,

@@ -1,4 +1,4 @@
-/** Runs the test programs in simulated time. */
+/** Runs the real-time harness on a virtual clock, with in-process test programs. */
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { type TestReport, testRequestSchema } from '../schema.ts';
 import { createGossip } from '../../../src/engines/harness/testdata/gossip.mjs';
@@ -12,7 +12,7 @@ export function runSimulated(
   input: object,
   programs: Readonly<Record<string, NodeProgram>> = PROGRAMS,
 ): Promise<TestReport> {
-  const request = testRequestSchema.parse({ seed: 1, program: Object.keys(programs), ...input });
+  const request = testRequestSchema.parse({ mode: 'real', seed: 1, program: Object.keys(programs), ...input });
   const environment = new SimulatedPrograms(request.seed, programs);
   const files = {
     list: () => [],

@@ -44,7 +44,7 @@ test.each(['SIGINT', 'SIGKILL'] as const)(
     writeFileSync(node, lines.join('\n'), { mode: 0o755 });
     const pidsOf = (): string[] =>
       existsSync(started) ? readFileSync(started, 'utf8').split(/\s+/).filter(Boolean) : [];
-    const args = ['--import', 'tsx', 'src/app/bin/quorate.ts', 'test', node, '--nodes', `${NODES}`, '--seconds', '600'];
+    const args = ['--import', 'tsx', 'src/app/bin/quorate.ts', 'test', node, '--mode', 'real', '--nodes', `${NODES}`, '--seconds', '600'];
     const command = spawn(process.execPath, args, { stdio: 'ignore' });
     await expect.poll(() => pidsOf().length, { timeout: 50_000 }).toBe(3 * NODES);
     expect(pidsOf().every(isRunning)).toBe(true);
