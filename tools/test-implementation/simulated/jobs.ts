@@ -88,10 +88,12 @@ function search(subject: Subject, { space, from, to, consistency }: JobBase & Jo
 }
 
 function shrink(subject: Subject, { schedule, kinds, sizes, consistency }: JobBase & JobInput<'shrink'>): Shrunk {
+  // A violation that clients observed is stronger evidence than the findings that accompany it, so it must remain.
+  const required = kinds.includes('history-violated') ? ['history-violated'] : kinds;
   const failingRun = (candidate: Schedule): SimulatedRun | undefined => {
     const run = runSchedule(subject, candidate);
     if (run.halt === 'overdue') return undefined;
-    return checkSimulatedRun(run, consistency).findings.some(({ kind }) => kinds.includes(kind)) ? run : undefined;
+    return checkSimulatedRun(run, consistency).findings.some(({ kind }) => required.includes(kind)) ? run : undefined;
   };
   const failing = failingRun(schedule);
   const { isOverdue } = subject;
