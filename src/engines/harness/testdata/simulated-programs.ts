@@ -32,6 +32,9 @@ export class SimulatedPrograms implements Programs {
   constructor(seed: number, nodes: Readonly<Record<string, NodeProgram>>) {
     this.random = createPrng(seed);
     this.nodes = nodes;
+    // A tool's context copies `Programs` with a spread, which skips the methods of the prototype.
+    for (const name of ['nowMs', 'after', 'openSimulator', 'freePort', 'folder', 'relay', 'start'] as const)
+      Object.assign(this, { [name]: this[name].bind(this) });
   }
 
   nowMs(): number {
