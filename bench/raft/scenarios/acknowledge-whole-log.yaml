@@ -8,7 +8,6 @@ steps:
   - { do: write, node: n0, value: 5, count: 2, outcome: pending }
   - { do: crash, node: n0, ms: 0 }
   - { do: elect, node: n1 }
-  - { do: advance, ms: 10 }
   # n1 sends entries 1 to 4, and n0 acknowledges 7.
   - { do: heal }
   - { do: wait_for_message, from: n0, type: append_entries_res, where: { success: true } }

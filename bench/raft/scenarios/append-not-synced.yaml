@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: partition, groups: [[n2]] }
   - { do: write, node: n0, value: 1 }
   - { do: crash, node: n1, power_loss: true, ms: 0 }

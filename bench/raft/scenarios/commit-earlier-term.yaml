@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   # Entries 2 to 5 of term 1, one full batch, stay on n0. The no-op of term 2 stays on n2.
   - { do: drop, type: append_entries }
   - { do: write, node: n0, value: 1, count: 4, outcome: pending }

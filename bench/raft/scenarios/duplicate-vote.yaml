@@ -2,7 +2,6 @@
 nodes: 5
 steps:
   - { do: elect, node: n2 }
-  - { do: advance, ms: 10 }
   - { do: partition, groups: [[n0, n1]] }
   - { do: write, node: n2, value: 1 }
   - { do: duplicate, from: n1, type: request_vote_res }

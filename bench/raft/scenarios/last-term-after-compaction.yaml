@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: partition, groups: [[n2]] }
   # The no-op and 15 writes fill one snapshot. n1 compacts when a heartbeat tells it the commit index.
   - { do: write, node: n0, value: 1, count: 15 }

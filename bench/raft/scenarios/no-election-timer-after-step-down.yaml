@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: drop, type: append_entries }
   - { do: write, node: n0, value: 1, outcome: pending }
   # n0 steps down with an entry that no other node has.

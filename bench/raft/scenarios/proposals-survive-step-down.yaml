@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: partition, groups: [[n0]] }
   - { do: write, node: n0, value: 1, outcome: pending }
   - { do: write, node: n0, value: 2, key: 1, outcome: pending }

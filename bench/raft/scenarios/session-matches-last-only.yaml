@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: hold, type: forward, count: 1, copy: true }
   - { do: write, node: n1, value: 1 }
   - { do: write, node: n1, value: 2 }

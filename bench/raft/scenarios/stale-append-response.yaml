@@ -7,9 +7,7 @@ steps:
   - { do: hold, from: n1, type: append_entries_res, count: 1 }
   - { do: advance, ms: 150 }
   - { do: elect, node: n1 }
-  - { do: advance, ms: 10 }
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: release }
   # n0 is deposed without knowing it, and serves the read without contacting a follower.
   - { do: partition, groups: [[n0]] }

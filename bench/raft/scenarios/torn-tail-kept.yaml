@@ -2,12 +2,10 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   # The leader sends an entry before it syncs it.
   - { do: crash, node: n0, type: append_entries, power_loss: true, ms: 0 }
   - { do: write, node: n0, value: 1, outcome: pending }
   - { do: elect, node: n1 }
-  - { do: advance, ms: 10 }
   # n0 appends this write after the torn record, and loses it in an ordinary restart.
   - { do: partition, groups: [[n2]] }
   - { do: write, node: n1, value: 2, key: 1 }

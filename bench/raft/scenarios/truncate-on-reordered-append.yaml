@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: partition, groups: [[n2]] }
   - { do: hold, to: n1, type: append_entries, count: 1, copy: true }
   - { do: write, node: n0, value: 1 }

@@ -4,7 +4,7 @@ steps:
   - { do: partition, groups: [[n0, n2], [n1, n2]] }
   - { do: hold, from: n1, type: request_vote }
   - { do: timeout, node: n1 }
-  - { do: elect, node: n0 }
+  - { do: elect, node: n0, ms: 0 }
   - { do: crash, node: n2 }
   - { do: restart, node: n2 }
   - { do: release }

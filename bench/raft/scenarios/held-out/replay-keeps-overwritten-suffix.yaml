@@ -2,13 +2,11 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   # Entries 2 to 5 stay on n0. The restart ends its retries.
   - { do: partition, groups: [[n0]] }
   - { do: write, node: n0, value: 1, count: 4, outcome: pending }
   - { do: crash, node: n0, ms: 0 }
   - { do: elect, node: n1 }
-  - { do: advance, ms: 10 }
   # n0 replaces them with entries 2 and 3 of term 2, and recovers entries 4 and 5.
   - { do: partition, groups: [[n2]] }
   - { do: write, node: n1, value: 5, key: 1 }

@@ -2,7 +2,6 @@
 nodes: 3
 steps:
   - { do: elect, node: n0 }
-  - { do: advance, ms: 10 }
   - { do: partition, groups: [[n1]] }
   - { do: write, node: n0, value: 1, count: 15 }
   # n1 catches up from the first snapshot, and then compacts its own log at index 32.
