@@ -1,0 +1,24 @@
+/**
+ * Writes everything that ships:
+ *
+ *   quorate.mjs   the program, which `npx quorate` and the Claude Code plugin run
+ *   lib/          lazily loaded modules
+ *   mcpb/         the bundle for Claude Desktop, ready to be packed
+ */
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import packageJson from '../../package.json' with { type: 'json' };
+import { registry } from '../../tools/index.ts';
+import { bundleProgram } from './bundle-program.ts';
+import { mcpbManifest } from './mcpb-manifest.ts';
+
+/** Returns a line that describes the result. */
+export async function writeDist(root: string, dist: string): Promise<string> {
+  const bytes = await bundleProgram(root, registry, dist);
+  const server = join(dist, 'mcpb/server');
+  for (const path of ['quorate.mjs', 'lib']) cpSync(join(dist, path), join(server, path), { recursive: true });
+  writeFileSync(join(dist, 'mcpb/manifest.json'), `${JSON.stringify(mcpbManifest(packageJson, registry), null, 2)}\n`);
+  cpSync(join(root, 'LICENSE'), join(dist, 'mcpb/LICENSE'));
+  cpSync(join(root, '.claude-plugin/icon.png'), join(dist, 'mcpb/icon.png'));
+  return `dist/quorate.mjs: ${Math.round(bytes / 1024)} KiB with its modules, quorate ${packageJson.version}`;
+}
