@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
  * Test files that run long searches or hundreds of processes, and rarely fail. `npm test` skips them and `npm run
@@ -49,6 +50,23 @@ const LONG = [
   'tools/test-implementation/tool.test.ts',
 ];
 
+/** The slowest files start first, so that none of them runs alone at the end. A fresh clone has no recorded durations. */
+const SLOWEST = [
+  'src/app/mcp/built-package.test.ts',
+  'src/app/evals/answer-keys.test.ts',
+  'src/engines/recovery/checks.test.ts',
+  'tools/test-implementation/seeded-bugs.test.ts',
+  'src/runtime/sweeps/queue.test.ts',
+];
+
+class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    const slowest = SLOWEST.flatMap((path) => sorted.filter(({ moduleId }) => moduleId.endsWith(`/${path}`)));
+    return [...new Set([...slowest, ...sorted])];
+  }
+}
+
 export default defineConfig({
   test: {
     projects: [
@@ -63,6 +81,7 @@ export default defineConfig({
       { extends: true, test: { name: 'long', include: LONG } },
     ],
     reporters: ['default', './scripts/count-reporter.ts'],
+    sequence: { sequencer: SlowestFirst },
     globalSetup: ['./scripts/testdata/run-folder.ts'],
     testTimeout: 60_000,
     hookTimeout: 60_000,

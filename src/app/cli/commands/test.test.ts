@@ -4,8 +4,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { builtProgram } from '../../../../scripts/build/testdata/built-program.ts';
 
 const NODES = 3;
+const program = join(await builtProgram(), 'quorate.mjs');
 
 let folder = '';
 
@@ -44,7 +46,7 @@ test.each(['SIGINT', 'SIGKILL'] as const)(
     writeFileSync(node, lines.join('\n'), { mode: 0o755 });
     const pidsOf = (): string[] =>
       existsSync(started) ? readFileSync(started, 'utf8').split(/\s+/).filter(Boolean) : [];
-    const args = ['--import', 'tsx', 'src/app/bin/quorate.ts', 'test', node, '--mode', 'real', '--nodes', `${NODES}`, '--seconds', '600'];
+    const args = [program, 'test', node, '--mode', 'real', '--nodes', `${NODES}`, '--seconds', '600'];
     const command = spawn(process.execPath, args, { stdio: 'ignore' });
     await expect.poll(() => pidsOf().length, { timeout: 50_000 }).toBe(3 * NODES);
     expect(pidsOf().every(isRunning)).toBe(true);
