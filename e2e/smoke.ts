@@ -13,6 +13,10 @@ import { type ProgramOptions, runToSuccess } from './run-program.ts';
 const INSTALL_TIMEOUT_MS = 600_000;
 const FIXTURES = 'e2e/released/c8bd43fd/testdata';
 
+const SIMULATION =
+  'quorate test --mode simulated --schedules 20 --seed 1 -n 3 --json -- ' +
+  'src/engines/harness/testdata/run-node.mjs raft.mjs createRaft';
+
 const REQUESTS = [
   {
     id: 1,
@@ -44,13 +48,20 @@ const COMMANDS: readonly (readonly [string, string, number, RegExp])[] = [
   ['sweep', 'quorate sweep run_simulation protocol=raft --seeds 20 --per-job 10 --json', 0, /"runs_done":20/],
 ];
 
-export function smokeChecks(major: string, repository: string, options: ProgramOptions): Check[] {
+/** `simulations` collects the output of the simulated run by Node version, and is shared by all versions. */
+export function smokeChecks(
+  major: string,
+  repository: string,
+  options: ProgramOptions,
+  simulations: Map<string, string>,
+): Check[] {
   const checks: Check[] = [
     { name: 'install from a clone', run: () => install(major, repository, options) },
     ...COMMANDS.map(([name, command, exitCode, pattern]) => ({
       name,
       run: () => expectOutput(command, exitCode, pattern, options),
     })),
+    { name: 'simulation', run: () => expectSameSimulation(major, simulations, options) },
     { name: 'Ctrl-C of a search', run: () => interruptSearch(options) },
   ];
   return checks.map(({ name, run }) => ({ name: `Node ${major}: ${name}`, run }));
@@ -79,6 +90,19 @@ async function install(major: string, repository: string, options: ProgramOption
     `${command}\nprinted to standard error:\n${stderr}`,
   );
   return `${version}, ${command}, ${lines.length} lines of npm warnings`;
+}
+
+/** A seed must give the same result on every Node version, or a saved scenario would not be portable. */
+async function expectSameSimulation(
+  major: string,
+  simulations: Map<string, string>,
+  options: ProgramOptions,
+): Promise<string> {
+  const output = await expectOutput(SIMULATION, 0, /^.*"verdict":"holds".*"mode":"simulated".*/s, options);
+  simulations.set(major, output);
+  for (const [other, expected] of simulations)
+    expectThat(output === expected, `${SIMULATION}\nprinted:\n${output}\nbut on Node ${other}:\n${expected}`);
+  return `the same JSON on Node ${[...simulations.keys()].join(', ')}`;
 }
 
 /** This search takes minutes. The interrupt must print the states explored so far and a checkpoint. */

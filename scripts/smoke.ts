@@ -25,6 +25,7 @@ const ownEnv = Object.fromEntries(
 await installPackages(NODES, ownEnv);
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-smoke-'));
+const simulations = new Map<string, string>();
 const checks = majors.flatMap((major) => {
   const folder = join(scratch, major);
   mkdirSync(folder);
@@ -37,7 +38,7 @@ const checks = majors.flatMap((major) => {
     npm_config_update_notifier: 'false',
     QUORATE_STATE_DIR: join(folder, 'state'),
   };
-  return smokeChecks(major, ROOT, { cwd: join(folder, 'clone'), env });
+  return smokeChecks(major, ROOT, { cwd: join(folder, 'clone'), env }, simulations);
 });
 const failed = await runChecks(checks, (line) => process.stdout.write(`${line}\n`));
 rmSync(scratch, { recursive: true, force: true });

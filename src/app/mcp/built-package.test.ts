@@ -48,7 +48,7 @@ interface Call {
 const PROGRAM_CALLS: readonly Omit<Call, 'tool'>[] = [
   {
     title: 'a correct program',
-    input: { program: ['./unreplicated.mjs'], workload: 'echo', nodes: 1, faults: [], seconds: 1 },
+    input: { mode: 'real', program: ['./unreplicated.mjs'], workload: 'echo', nodes: 1, faults: [], seconds: 1 },
     expected: { verdict: 'holds' },
   },
   { title: 'a program outside the allowed directory', input: { program: ['/bin/cat'] }, fails: 'program/not_allowed' },
@@ -107,6 +107,25 @@ describe.each(TRANSPORTS)('%s', (transport) => {
         expect(meta?.[PAGE_KEY]).toContain('<!DOCTYPE html>');
       });
     });
+  });
+});
+
+describe('a server with --run', () => {
+  const client = useClient('stdio', '2025-11-25', 'brief');
+
+  test('executes a scenario in simulation', async () => {
+    const steps = [
+      { do: 'write', node: 'n0', value: 7, outcome: 'ok' },
+      { do: 'read', node: 'n1' },
+    ];
+    const input = { program: ['./unreplicated.mjs'], nodes: 2, seed: 1, scenario: { steps } };
+    const result = expectSuccess(await client().callTool('test_implementation', input));
+    expectValid(registry.find('test_implementation'), 'brief', result);
+    expect(result).toMatchObject({ verdict: 'violated', mode: 'simulated', history: 'violated' });
+    expect((result.steps as string[]).slice(0, 2)).toEqual([
+      expect.stringMatching(/writ.*7/),
+      expect.stringMatching(/read.*n1/),
+    ]);
   });
 });
 
