@@ -50,13 +50,16 @@ const LONG = [
   'tools/test-implementation/tool.test.ts',
 ];
 
-/** The slowest files start first, so that none of them runs alone at the end. A fresh clone has no recorded durations. */
+/**
+ * The slowest files start first, so that none of them runs alone at the end; a fresh clone has no recorded durations.
+ * Those that mostly wait lead, because CI still runs the fast tests at that point.
+ */
 const SLOWEST = [
+  'src/runtime/sweeps/queue.test.ts',
   'src/app/mcp/built-package.test.ts',
+  'tools/test-implementation/tool.test.ts',
   'src/app/evals/answer-keys.test.ts',
   'src/engines/recovery/checks.test.ts',
-  'tools/test-implementation/seeded-bugs.test.ts',
-  'src/runtime/sweeps/queue.test.ts',
 ];
 
 class SlowestFirst extends BaseSequencer {
