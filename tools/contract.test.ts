@@ -39,6 +39,8 @@ const SERVER_AND_TOOL_LENGTH_MAX = 60;
 const DESCRIPTION_LENGTH_MAX = 800;
 const TOOL_COUNT_MAX = 20;
 const LIST_TOKENS_MAX = 6_000;
+/** `serve --run` adds `test_implementation`, whose schema describes the steps of a scenario. */
+const LIST_WITH_PROGRAMS_TOKENS_MAX = 9_000;
 
 /** Applies to every example. The median for realistic questions is much lower; see `npm run answer-tokens`. */
 const BRIEF_TOKENS_MAX = 800;
@@ -199,6 +201,12 @@ describe('the list of tools', () => {
     const tokens = countTokens(list);
     process.stdout.write(`tools/list: ${tokens} of ${LIST_TOKENS_MAX} tokens for ${served.tools.length} tools\n`);
     expect(tokens).toBeLessThan(LIST_TOKENS_MAX);
+    return annotate(`${tokens} tokens`);
+  });
+
+  test('costs fewer than 9,000 tokens with the tools that start programs', ({ annotate }) => {
+    const tokens = countTokens(JSON.stringify({ tools: describeTools(registry) }));
+    expect(tokens).toBeLessThan(LIST_WITH_PROGRAMS_TOKENS_MAX);
     return annotate(`${tokens} tokens`);
   });
 });
