@@ -40,6 +40,7 @@ test('the listed tool calls answer every covered case, even with brief results',
     concurrency: 1,
     spendUsdMax: 0,
     arms: [createOfflineArm(withDefaultFormat('brief', executor), 'test')],
+    simulator: executor,
     store: openResultStore(),
     signal: new AbortController().signal,
   });

@@ -61,7 +61,7 @@ export function exportQuestions(cases: readonly EvalCase[], folder: string, isLa
 const README = `# Questions about distributed systems
 
 Each line of \`questions.jsonl\` is a question, with the names and types of its answer fields and the files that it refers to.
-Write the answers into \`answers.json\` and your name into \`agent\`, then grade them with \`quorate eval grade answers.json\`. For a \`config\` field, you may give the name of a file in
+Write the answers into \`answers.json\` and your name into \`agent\`, then grade them with \`quorate eval grade answers.json\`. For a \`config\` or \`scenario\` field, you may give the name of a file in
 this folder instead of its content.
 
 To measure effort, run commands through \`./note QUESTION-ID <<'END'\` (followed by the commands and \`END\`). It records characters written and read, calls and seconds
@@ -126,7 +126,8 @@ export function submissionArm(
         submitted === undefined || Object.values(submitted).every((value) => value === null || value === '');
       if (isEmpty) return { steps: [], notCovered: 'no answer was submitted', ...usage };
       const answer = Object.entries(normalizeAnswer(submitted, expected)).map(([field, value]) => {
-        const isFile = typeof grading[field] === 'object' && 'behaves_in' in grading[field];
+        const rule = grading[field];
+        const isFile = typeof rule === 'object' && ('behaves_in' in rule || 'exposes' in rule);
         return [field, isFile ? contentOf(value, [folder, join(folder, id)]) : value];
       });
       return { steps: [], answer: Object.fromEntries(answer), ...usage };
@@ -134,7 +135,7 @@ export function submissionArm(
   };
 }
 
-/** A configuration may be submitted as the name of a file next to the answers or next to the question's files. */
+/** A configuration or scenario may be submitted as the name of a file next to the answers or next to the question's files. */
 function contentOf(submitted: unknown, folders: readonly string[]): unknown {
   const name = typeof submitted === 'string' ? submitted.trim() : '';
   if (!/^[\w./-]+$/.test(name) || name.split('/').includes('..')) return submitted;

@@ -7,6 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
+import type { ToolExecutor } from '../../runtime/runs/tool-executor.ts';
 import type { Arm, ArmAnswer } from './arms/arm.ts';
 import type { EvalCase } from './cases/eval-case.ts';
 import { writeCaseFile } from './cases/write-case-file.ts';
@@ -31,6 +32,8 @@ export interface EvalRun {
   readonly nowMs: () => number;
   /** Grades the prose answers of paid arms. Without it, phrase matching decides. */
   readonly judge?: Judge | undefined;
+  /** Runs the scenarios among the answers. Without it, they remain unchecked. */
+  readonly simulator?: ToolExecutor;
   readonly watch?: (result: EvalResult, done: number, total: number) => void;
 }
 
@@ -81,7 +84,7 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
     for (let index = next++; index < questions.length; index = next++) {
       const question = questions[index] as Question;
       const stored = store.find(question.key);
-      const result = stored === undefined ? await ask(question) : await regradeUnchecked(stored, question, store);
+      const result = stored === undefined ? await ask(question) : await regradeUnchecked(stored, question, run);
       if (typeof result === 'string') {
         skipped.push(result);
         continue;
@@ -98,9 +101,13 @@ export async function runEvals(run: EvalRun): Promise<EvalOutcome> {
 /**
  * Regrades a stored answer that could not be checked earlier, in case the required program has since been installed.
  */
-async function regradeUnchecked(stored: EvalResult, { evalCase }: Question, store: ResultStore): Promise<EvalResult> {
+async function regradeUnchecked(
+  stored: EvalResult,
+  { evalCase }: Question,
+  { store, simulator }: EvalRun,
+): Promise<EvalResult> {
   if (stored.outcome !== 'error') return stored;
-  const fields = await gradeAnswer(stored.answer as Readonly<Record<string, unknown>>, evalCase);
+  const fields = await gradeAnswer(stored.answer as Readonly<Record<string, unknown>>, evalCase, simulator);
   const result = { ...stored, fields, outcome: outcomeOf(fields) };
   if (result.outcome !== 'error') store.add(result);
   return result;
@@ -170,7 +177,7 @@ async function askAndGrade({ arm, evalCase, repeat, key }: Question, run: EvalRu
     for (const [name, text] of Object.entries(evalCase.files)) writeCaseFile(join(directory, name), text);
     const startMs = nowMs();
     const armAnswer = await arm.answer(evalCase, { directory, signal });
-    const graded = await grade(evalCase, armAnswer);
+    const graded = await grade(evalCase, armAnswer, run.simulator);
     // An interruption can cause a wrong answer, but not a right one.
     const isInterrupted = signal.aborted && graded.outcome === 'failed';
     const family = familyOf(evalCase);
@@ -195,9 +202,10 @@ const STORED_CHARACTERS_MAX = 2_000;
 async function grade(
   evalCase: EvalCase,
   { answer, failure, isInfrastructure, notCovered, steps, tokens, costUsd, effort }: ArmAnswer,
+  simulator: ToolExecutor | undefined,
 ): Promise<Omit<EvalResult, 'key' | 'arm' | 'case' | 'topic' | 'family' | 'repeat' | 'ms'>> {
   const calls = steps.filter((step) => 'tool' in step);
-  const fields = notCovered === undefined ? await gradeAnswer(answer ?? {}, evalCase) : [];
+  const fields = notCovered === undefined ? await gradeAnswer(answer ?? {}, evalCase, simulator) : [];
   const unanswered = isInfrastructure === true ? 'error' : 'failed';
   return {
     outcome: notCovered !== undefined ? 'not_covered' : answer === undefined ? unanswered : outcomeOf(fields),

@@ -59,7 +59,7 @@ interface GradeFlags {
   readonly json?: true;
 }
 
-export function addGradeCommand(command: Command, { terminal, setExitCode }: CommandContext): void {
+export function addGradeCommand(command: Command, { terminal, setExitCode, createExecutor }: CommandContext): void {
   addCommand(command, 'grade', {
     summary: 'grade a completed answers.json',
     examples: [['quorate eval grade a/answers.json b/answers.json', 'two agents side by side']],
@@ -76,10 +76,12 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Com
       if (ignored.length > 0)
         terminal.err.write(`Ignored unknown questions or fields: ${withoutControls(ignored.join(', '))}.\n`);
       const directory = withWriteErrors(tmpdir(), () => mkdtempSync(join(tmpdir(), 'quorate-eval-')));
+      const simulator = createExecutor();
       const outcome = await runEvals({
         cases: casesOf(files, all),
         arms: armsOfFiles(files),
         directory,
+        simulator,
         repeats: 1,
         concurrency: 1,
         spendUsdMax: 0,
@@ -87,6 +89,7 @@ export function addGradeCommand(command: Command, { terminal, setExitCode }: Com
         signal: new AbortController().signal,
         nowMs: terminal.nowMs,
       }).finally(() => rmSync(directory, { recursive: true, force: true }));
+      await simulator.close();
       const lines = outcome.results.map((result) => `${JSON.stringify(result)}\n`).join('');
       terminal.out.write(
         json === true ? lines : renderEvalOutcome(outcome, pageFor(terminal.out, terminal.environment)),

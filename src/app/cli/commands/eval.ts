@@ -143,6 +143,7 @@ async function run(cli: CliContext, names: readonly string[], flags: EvalFlags):
       // process.
       signal: isLarge && !arms.some(({ isPaid }) => isPaid) ? new AbortController().signal : cli.interruption(),
       judge: flags.judge === undefined ? undefined : await createNamedJudge(flags.judge, services),
+      simulator: services.offlineExecutor,
       store: openResultStore(flags.results),
       watch: ({ arm, case: id }, done, total) => bar.report?.(done, total, `${arm}: ${id}`),
     });

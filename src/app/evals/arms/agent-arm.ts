@@ -58,13 +58,13 @@ export function createAgentArm(options: AgentArmOptions): Arm {
   };
 }
 
-/** A model with tools gets the file paths; a model without tools gets the file contents. */
+/** A model with tools gets the file paths; a model without tools gets the contents that the question lacks. */
 function questionFor({ question, files }: EvalCase, canRead: boolean, directory: ArmContext['directory']): string {
   const names = Object.keys(files);
   if (names.length === 0) return question;
   if (canRead) return `${question}\n\nThe files: ${names.map((name) => join(directory, name)).join(', ')}`;
   const texts = Object.entries(files).map(([name, text]) => `${name}:\n${text}`);
-  return [question, ...texts].join('\n\n');
+  return [question, ...texts.filter((text) => !question.includes(text))].join('\n\n');
 }
 
 /** The answer schema. The field names and types are all that the model sees of the answer key. */

@@ -12,6 +12,7 @@ import { nodeProgramBaseline } from './node-program.ts';
 import { programSettingsBaseline } from './program-settings.ts';
 import { queueSpecificationBaseline } from './queue-specification.ts';
 import { raftRulesBaseline } from './raft-rules.ts';
+import { raftScenarioBaseline } from './raft-scenario.ts';
 import { registerTransactionsBaseline } from './register-transactions.ts';
 
 export const BASELINES: Readonly<Record<string, Baseline>> = {
@@ -25,5 +26,6 @@ export const BASELINES: Readonly<Record<string, Baseline>> = {
   'program-settings': programSettingsBaseline,
   'queue-specification': queueSpecificationBaseline,
   'raft-rules': raftRulesBaseline,
+  'raft-scenario': raftScenarioBaseline,
   'register-transactions': registerTransactionsBaseline,
 };

@@ -6,6 +6,7 @@
 import * as z from 'zod';
 import { PARSER_NAMES } from '../grading/real-parsers.ts';
 import { outageSchema } from '../recovery/check-recovery.ts';
+import { exposureSchema } from '../scenarios/check-scenario.ts';
 import { PROGRAM_NAMES } from '../settings/check-settings.ts';
 import { requirementSchema } from '../settings/requirement.ts';
 
@@ -39,10 +40,10 @@ const behaviorSchema = z.strictObject({ behaves_in: z.enum(PROGRAM_NAMES), wishe
 const recoverySchema = z.strictObject({ recovers: z.literal('etcd'), outage: outageSchema });
 
 const gradingSchema = z.union(
-  [leafGradingSchema, z.strictObject({ map: leafGradingSchema }), behaviorSchema, recoverySchema],
+  [leafGradingSchema, z.strictObject({ map: leafGradingSchema }), behaviorSchema, recoverySchema, exposureSchema],
   {
     error:
-      'expected exact, set, verdict, {abs}, {rel}, {any_of}, {mentions, never}, {in_order, never}, {accepted_by, has}, {map: one of these}, {behaves_in, wishes} or {recovers, outage}',
+      'expected exact, set, verdict, {abs}, {rel}, {any_of}, {mentions, never}, {in_order, never}, {accepted_by, has}, {map: one of these}, {behaves_in, wishes}, {recovers, outage} or {exposes, steps_max}',
   },
 );
 

@@ -18,6 +18,7 @@ import { observedRemoveSet } from './observed-remove-set.ts';
 import { programSettings } from './program-settings/program-settings.ts';
 import { queueSpecification } from './queue-specification.ts';
 import { raftRules } from './raft-rules.ts';
+import { raftScenario } from './raft-scenario/raft-scenario.ts';
 import { raftVotes } from './raft-votes.ts';
 import { registerHistory } from './register-history.ts';
 import { registerTransactions } from './register-transactions.ts';
@@ -44,6 +45,7 @@ export const FAMILIES: readonly Family[] = [
   gridRacks,
   programSettings,
   etcdRecovery,
+  raftScenario,
 ];
 
 export interface InstanceRequest {

@@ -5,8 +5,10 @@
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { renderReceived } from '../../../kernel/failure.ts';
+import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 import type { AnswerFields, Grading } from '../cases/case-schema.ts';
 import { checkRecovery } from '../recovery/check-recovery.ts';
+import { checkScenario, type Exposure } from '../scenarios/check-scenario.ts';
 import { checkSettings } from '../settings/check-settings.ts';
 import { parseWith } from './real-parsers.ts';
 import { selectValue } from './selector.ts';
@@ -27,14 +29,16 @@ export interface AnswerKey {
   readonly grading: Readonly<Record<string, Grading>>;
 }
 
+/** `simulator` runs the scenarios among the answers. Without it, they remain unchecked. */
 export function gradeAnswer(
   actual: Readonly<Record<string, unknown>>,
   { answer, grading }: AnswerKey,
+  simulator?: ToolExecutor,
 ): Promise<FieldGrade[]> {
   return Promise.all(
     Object.entries(answer).map(async ([field, expected]) => ({
       field,
-      ...(await gradeField(actual[field], expected, grading[field] ?? 'exact')),
+      ...(await gradeField(actual[field], expected, grading[field] ?? 'exact', simulator)),
     })),
   );
 }
@@ -43,9 +47,15 @@ type Grade = Omit<FieldGrade, 'field'>;
 type BehaviorGrading = Extract<Grading, { behaves_in: unknown }>;
 type ParserGrading = Extract<Grading, { accepted_by: unknown }>;
 type RecoveryGrading = Extract<Grading, { recovers: unknown }>;
-type Comparison = Exclude<Grading, BehaviorGrading | RecoveryGrading>;
+type Comparison = Exclude<Grading, BehaviorGrading | RecoveryGrading | Exposure>;
 
-async function gradeField(actual: unknown, expected: unknown, grading: Grading): Promise<Grade> {
+async function gradeField(
+  actual: unknown,
+  expected: unknown,
+  grading: Grading,
+  simulator?: ToolExecutor,
+): Promise<Grade> {
+  if (isExposure(grading)) return gradeScenario(actual, grading, simulator);
   if (isBehaviorGrading(grading)) return gradeSettings(actual, grading);
   if (isRecoveryGrading(grading)) return gradeRecovery(actual, grading);
   const why = mismatchOf(actual, expected, grading);
@@ -60,6 +70,18 @@ function isBehaviorGrading(grading: Grading): grading is BehaviorGrading {
 
 function isRecoveryGrading(grading: Grading): grading is RecoveryGrading {
   return typeof grading === 'object' && 'recovers' in grading;
+}
+
+function isExposure(grading: Grading): grading is Exposure {
+  return typeof grading === 'object' && 'exposes' in grading;
+}
+
+async function gradeScenario(actual: unknown, exposure: Exposure, simulator?: ToolExecutor): Promise<Grade> {
+  if (actual === undefined || actual === null || actual === '') return { passed: false, why: 'no answer' };
+  const { problem, missing, ignored } = await checkScenario(textOf(actual), exposure, simulator);
+  const rest = ignored.length === 0 ? {} : { ignored };
+  if (problem !== undefined) return { passed: false, why: problem, ...rest };
+  return missing === undefined ? { passed: true, ...rest } : { passed: false, unchecked: true, why: missing, ...rest };
 }
 
 async function gradeSettings(actual: unknown, { behaves_in: program, wishes }: BehaviorGrading): Promise<Grade> {
@@ -90,7 +112,7 @@ function missingParser(actual: unknown, { accepted_by: parser }: ParserGrading):
   return 'missing' in parsed ? parsed.missing : undefined;
 }
 
-/** A configuration may be given as a JSON value instead of a JSON string. */
+/** A configuration or scenario may be given as a JSON value instead of a JSON string. */
 function textOf(actual: unknown): string {
   return typeof actual === 'string' ? actual : JSON.stringify(actual);
 }

@@ -1,12 +1,13 @@
 /**
  * An executor that runs the programs of eval questions in simulated time, so that their test runs are as fast as other
- * calls. It supports programs that consist of `run.mjs` and `node.mjs`.
+ * calls. It supports programs that consist of `run.mjs` and `node.mjs`, and scenarios.
  */
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { StartedPrograms } from '../../../runtime/runs/programs.ts';
 import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
 import { type NodeProgram, SimulatedPrograms } from '../../../engines/harness/testdata/simulated-programs.ts';
+import { createSimulatingExecutor } from './in-process-simulator.ts';
 
 const SEED = 1;
 
@@ -16,6 +17,7 @@ export function withSimulatedPrograms(create: (programs?: StartedPrograms) => To
     call: async (tool, input, options) => {
       const [program] = (input as { readonly program?: readonly string[] }).program ?? [];
       if (program === undefined) return base.call(tool, input, options);
+      if ('scenario' in (input as object)) return createSimulatingExecutor().call(tool, input, options);
       const { createNode } = (await import(pathToFileURL(join(dirname(program), 'node.mjs')).href)) as {
         readonly createNode: NodeProgram;
       };
