@@ -45,5 +45,12 @@ export const DIAGRAM_CALLS: Readonly<Record<string, object>> = {
   analyze_consistency: { replicas: 3, read_quorum: 1, write_quorum: 1 },
   tune_timeouts: { system: 'etcd', nodes: 5, rtt_ms: 10 },
   plan_partitions: { scheme: 'hash', nodes: [{ id: 'a' }, { id: 'b' }, { id: 'c' }], partitions: 64 },
-  test_implementation: { mode: 'real', program: ['./single_leader.py'], nodes: 2, faults: [], seconds: 1, majority_for: 'none' },
+  test_implementation: {
+    mode: 'real',
+    program: ['./single_leader.py'],
+    nodes: 2,
+    faults: [],
+    seconds: 1,
+    majority_for: 'none',
+  },
 };
