@@ -2,6 +2,7 @@
  * npm run bench [-- TOPIC…] [--json] [--readme]
  * npm run bench -- model-checking [--rows=ROW,ROW…]
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
+ * npm run bench -- test-bugs [--seed=SEED] [--schedules=COUNT]
  *
  * `--readme` records the targets and measurements in bench/README.md.
  * Exits with 1 if a topic could not be measured or missed a target.
@@ -20,6 +21,8 @@ import { retry } from './retry.ts';
 import { simulation } from './simulation.ts';
 import { specifications } from './specifications.ts';
 import { startUp } from './start-up.ts';
+import { testBugs } from './test-bugs.ts';
+import { testSpeed } from './test-speed.ts';
 import { type Comparison, type Measured, median, type Options, type Topic } from './topic.ts';
 
 const TOPICS: readonly Topic[] = [
@@ -28,6 +31,8 @@ const TOPICS: readonly Topic[] = [
   retry,
   partitioning,
   simulation,
+  testSpeed,
+  testBugs,
   knownBugs,
   knownBugChecks,
   modelChecking,

@@ -1,0 +1,61 @@
+/** Runs `quorate test` from a freshly built bundle, and measures the process. */
+import { spawn } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { bundleProgram } from '../scripts/build/bundle-program.ts';
+import { registry } from '../tools/index.ts';
+
+export const ROOT = fileURLToPath(new URL('..', import.meta.url));
+
+export interface TestMeasurement {
+  readonly verdict: string;
+  readonly summary: string;
+  readonly exercised: Readonly<Record<string, number>>;
+  readonly findings: readonly { readonly kind: string }[];
+  readonly scenario?: { readonly steps: readonly unknown[] };
+  /** The JSON output without the command that reproduces it. */
+  readonly output: string;
+  readonly wallMs: number;
+  /** All threads of the process, but not its child processes. */
+  readonly cpuMs: number;
+  readonly peakMb: number;
+}
+
+export type RunTest = (...parameters: readonly string[]) => Promise<TestMeasurement>;
+
+const USAGE_FILE = 'usage.json';
+const REPORT_USAGE = `data:text/javascript,import fs from 'node:fs'; import { isMainThread } from 'node:worker_threads';
+  if (isMainThread) process.on('exit', () => fs.writeFileSync('${USAGE_FILE}', JSON.stringify(process.resourceUsage())));`;
+
+/** The commands run in `folder`, which is removed afterwards. */
+export async function withTestCommand<Result>(use: (run: RunTest, folder: string) => Promise<Result>): Promise<Result> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-bench-'));
+  try {
+    await bundleProgram(ROOT, registry, folder);
+    return await use((...parameters) => runTest(folder, parameters), folder);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+async function runTest(folder: string, parameters: readonly string[]): Promise<TestMeasurement> {
+  const startMs = performance.now();
+  const child = spawn(process.execPath, ['--import', REPORT_USAGE, 'quorate.mjs', 'test', '--json', ...parameters], {
+    cwd: folder,
+    env: { ...process.env, QUORATE_STATE_DIR: join(folder, 'state') },
+  });
+  const [output, errors] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    new Promise((resolve) => child.once('close', resolve)),
+  ]);
+  const wallMs = performance.now() - startMs;
+  if (!output.includes('"verdict"')) throw new Error(`quorate test ${parameters.join(' ')} failed: ${output}${errors}`);
+  const { reproduce: _, ...result } = JSON.parse(output) as TestMeasurement & { readonly reproduce: string };
+  const usage = JSON.parse(await readFile(join(folder, USAGE_FILE), 'utf8')) as NodeJS.ResourceUsage;
+  const cpuMs = (usage.userCPUTime + usage.systemCPUTime) / 1_000;
+  return { ...result, output: JSON.stringify(result), wallMs, cpuMs, peakMb: usage.maxRSS / 1_024 };
+}
