@@ -41,12 +41,16 @@ export const testSpeed: Topic = {
         context: { 'start-up': 'included, as is the build of the Go node' },
         checks: [
           ...javascriptChecks(one, two, javascriptRow),
-          { claim: 'Go, per CPU-second', measured: describeRates(go, go.cpuMs, goRow), holds: true },
+          {
+            claim: 'Go: faster than real mode, per CPU-second',
+            measured: describeRates(go, go.cpuMs, goRow),
+            holds: goRow.ratio > 1,
+          },
           // The Python nodes are child processes, which run in lock-step with the one thread.
           {
-            claim: 'Python, per second on one thread',
+            claim: 'Python: faster than real mode, per second on one thread',
             measured: describeRates(python, python.wallMs, pythonRow),
-            holds: true,
+            holds: pythonRow.ratio > 1,
           },
         ],
       };

@@ -96,6 +96,25 @@ test('examples in docs/specifications.md', () => {
   expect(path).toContain('Election.tla');
 }, 60_000);
 
+/** The `yaml` block is the scenario, and each `diff` block is applied to the file that contains its text. */
+test('the transcript in docs/scenarios.md', () => {
+  const scenario = join(scratch, 'stale-read.yaml');
+  const node = join(scratch, 'register.mjs');
+  writeFileSync(node, read('docs/examples/register/register.mjs'));
+  const verdicts: string[] = [];
+  for (const [block, kind, text = ''] of read('docs/scenarios.md').matchAll(/^```(yaml|diff|console)\n(.*?)^```$/gms)) {
+    const path = text.includes('{ do:') ? scenario : node;
+    if (kind === 'yaml') writeFileSync(path, text);
+    else if (kind === 'diff') writeFileSync(path, applyDiff(readFileSync(path, 'utf8'), text));
+    for (const { command, output } of examplesOf(block)) {
+      const printed = runInShell(command, scratch);
+      if (!matches(output, printed)) expect(printed).toBe(output.join('\n'));
+      verdicts.push(/^verdict +(\w+)/m.exec(printed)?.[1] ?? '');
+    }
+  }
+  expect(verdicts).toEqual(['unknown', 'violated', 'holds', 'holds']);
+});
+
 /** Applies a unified diff without headers. The context and removed lines must occur in `text`. */
 function applyDiff(text: string, diff: string): string {
   const withoutSign = (excluded: string): string =>

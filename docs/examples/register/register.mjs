@@ -12,7 +12,7 @@ const versions = new Map();
 const calls = new Map();
 
 function send(dest, body) {
-  console.log(JSON.stringify({ src: id, dest, body }));
+  process.stdout.write(`${JSON.stringify({ src: id, dest, body })}\n`);
 }
 
 function newer(a, b) {

@@ -40,5 +40,7 @@ export function narrower(page: Page): Page {
 }
 
 export function bullets(items: readonly string[], page: Page): string[] {
+  const isNumbered = items.every((item, index) => item.startsWith(`${index + 1}. `));
+  if (isNumbered) return items.flatMap((item) => hanging('', 3, withoutControls(item), page));
   return items.flatMap((item) => hanging('• ', 2, withoutControls(item), page));
 }

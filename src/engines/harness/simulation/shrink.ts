@@ -49,6 +49,7 @@ class Shrinker {
     if (effective.length < this.steps.length) this.attempt({ steps: effective });
     this.simplifySetup();
     this.removeSteps();
+    this.mergeWaits();
     for (let index = 0; index < this.steps.length; index++) this.simplifyStep(index);
     if (this.seeds === 1) this.removePairs();
   }
@@ -73,6 +74,16 @@ class Shrinker {
       for (let end = this.steps.length; end > 0; end = Math.min(end - size, this.steps.length)) {
         this.attempt({ steps: [...this.steps.slice(0, Math.max(0, end - size)), ...this.steps.slice(end)] });
       }
+    }
+  }
+
+  private mergeWaits(): void {
+    for (let index = this.steps.length - 1; index > 0; index--) {
+      const [first, second] = this.steps.slice(index - 1);
+      if (first?.do !== 'advance' || second?.do !== 'advance' || first.ms === undefined || second.ms === undefined)
+        continue;
+      const ms = Math.round(1_000 * (first.ms + second.ms)) / 1_000;
+      this.attempt({ steps: this.steps.toSpliced(index - 1, 2, { do: 'advance', ms }) });
     }
   }
 

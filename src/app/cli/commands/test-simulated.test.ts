@@ -1,0 +1,94 @@
+/** Tests `quorate test` in simulation as it ships: the bundle, real threads, and real processes where `auto` uses them. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { builtProgram } from '../../../../scripts/build/testdata/built-program.ts';
+import { nodeSource } from '../../../../tools/test-implementation/simulated/testdata/simulate.ts';
+
+const program = join(await builtProgram(), 'quorate.mjs');
+const REGISTER = readFileSync(new URL('../../../../docs/examples/register/register.mjs', import.meta.url), 'utf8');
+const ECHO = ['--workload', 'echo', '--nodes', '1', '--seconds', '1', '--json'];
+
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'quorate-simulated-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+function quorateTest(...parameters: string[]) {
+  const env = { ...process.env, NO_COLOR: '1', QUORATE_STATE_DIR: join(folder, 'state') };
+  return spawnSync(process.execPath, [program, 'test', ...parameters], { cwd: folder, env, encoding: 'utf8' });
+}
+
+function writeNode(source: string): string {
+  writeFileSync(join(folder, 'node.mjs'), source.startsWith('#!') ? source : `#!/usr/bin/env node\n${source}`, {
+    mode: 0o755,
+  });
+  return './node.mjs';
+}
+
+test('a failure is the same on one thread and on three, and its saved scenario fails again', () => {
+  const search = [writeNode(REGISTER), '--schedules', '5000'];
+  const [one, three] = ['1', '3'].map((threads) => quorateTest(...search, '--threads', threads));
+  expect(one?.status).toBe(1);
+  expect(three?.stdout.replace('threads=3', 'threads=1')).toBe(one?.stdout);
+  const saved = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
+  expect(saved).toHaveLength(1);
+  const again = quorateTest('--scenario', saved[0]!, '--json');
+  expect(again.status).toBe(1);
+  expect(JSON.parse(again.stdout).exercised.schedules).toBe(1);
+  writeFileSync(join(folder, 'result.json'), again.stdout);
+  expect(JSON.parse(quorateTest('--replay', 'result.json', '--json').stdout).findings).toEqual(
+    JSON.parse(again.stdout).findings,
+  );
+});
+
+test('auto simulates a program that works as a real process', () => {
+  const { stdout } = quorateTest(writeNode(nodeSource('const handle = ({ echo }) => ({ echo });')), ...ECHO);
+  expect(JSON.parse(stdout).mode).toBe('simulated');
+});
+
+test('auto runs real processes, and says why, if the program cannot be simulated', () => {
+  const source = nodeSource(
+    "import { execSync } from 'node:child_process'; execSync('true'); const handle = ({ echo }) => ({ echo });",
+  );
+  const { mode, summary } = JSON.parse(quorateTest(writeNode(source), ...ECHO, '--faults', 'none').stdout);
+  expect(mode).toBe('real');
+  expect(summary).toMatch(/without simulation, because it uses .*child_process/);
+});
+
+test('auto reports a crash at startup from the real processes', () => {
+  const { status, stdout } = quorateTest(writeNode('process.exit(3);'), ...ECHO);
+  expect(status).toBe(1);
+  expect(JSON.parse(stdout)).toMatchObject({ mode: 'real', summary: expect.stringContaining('exit code 3') });
+});
+
+test('an endless loop is a finding', () => {
+  const source = nodeSource("function handle({ echo }) { while (echo === 'loop'); return { echo }; }");
+  writeFileSync(join(folder, 'loop.yaml'), '- { do: request, node: n0, body: { type: echo, echo: loop } }');
+  const { status, stdout } = quorateTest(
+    writeNode(source),
+    '--workload',
+    'echo',
+    '--scenario',
+    'loop.yaml',
+    '--threads',
+    '1',
+    '--json',
+  );
+  expect(status).toBe(1);
+  expect(JSON.parse(stdout).findings[0].kind).toBe('node-hung');
+});
+
+test.each([
+  ['nodes: 3', 'is not a scenario'],
+  ['steps: [{do: explode}]', 'wait_for_leader'],
+  ['steps: [', 'YAML'],
+])('rejects the scenario file %j', (text, message) => {
+  writeFileSync(join(folder, 'bad.yaml'), text);
+  const { status, stderr } = quorateTest('./node.mjs', '--scenario', 'bad.yaml');
+  expect(status).toBe(2);
+  expect(stderr).toContain(message);
+});

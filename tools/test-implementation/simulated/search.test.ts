@@ -1,0 +1,198 @@
+/** The search, its shrinking, its invariants and its verdicts. */
+import { describe, expect, test } from 'vitest';
+import { applyBug, BUGS } from '../../../bench/raft/bugs.ts';
+import { failureOfSimulating, nodeSource, RAFT, simulate } from './testdata/simulate.ts';
+
+const withBug = (name: string): string => applyBug(RAFT, BUGS.find((bug) => bug.name === name)!);
+
+/** A store for one node, which appends to its log and syncs it as `sync` says. */
+const diskStore = (sync: string): string =>
+  nodeSource(`import fs from 'node:fs';
+    const path = process.env.TMPDIR + '/log';
+    const log = fs.openSync(path, 'a');
+    const lines = fs.readFileSync(path, 'utf8').split('\\n').filter((line) => line.endsWith(']'));
+    const values = new Map(lines.map((line) => JSON.parse(line)));
+    function handle({ type, key, value, from, to }) {
+      if (type === 'read') return { value: values.get(key) ?? null };
+      if (type === 'cas' && values.get(key) !== from) return { type: 'error', code: 22 };
+      values.set(key, value ?? to);
+      fs.writeSync(log, '\\n' + JSON.stringify([key, value ?? to]));
+      ${sync};
+    }`);
+
+test('the correct Raft holds under every kind of fault, whatever the number of threads', async () => {
+  const { exercised, ...report } = await simulate(RAFT, { schedules: 120 });
+  expect(report.verdict, report.summary).toBe('holds');
+  expect(report.basis).toBe('sampled');
+  expect(Object.keys(exercised).filter((name) => name.endsWith('_faults'))).toHaveLength(12);
+  const replayed = await simulate(RAFT, { replay: report.replay, threads: 3 });
+  expect(replayed.exercised).toEqual(exercised);
+});
+
+test.each([
+  ['append-not-synced', 'power_loss'],
+  ['read-joins-earlier-round', 'read'],
+  ['no-election-timer-after-step-down', 'n'],
+])('finds %s, and shrinks it to a scenario that fails again and that the correct node passes', async (name, needed) => {
+  const { verdict, scenario, findings, replay } = await simulate(withBug(name), { schedules: 300, threads: 3 });
+  expect(verdict).toBe('violated');
+  expect(scenario?.steps.length).toBeLessThanOrEqual(12);
+  expect(JSON.stringify(scenario?.steps)).toContain(needed);
+  expect((await simulate(withBug(name), { replay })).findings).toEqual(findings);
+  expect((await simulate(RAFT, { scenario, schedules: 3 })).verdict).toBe('holds');
+});
+
+describe('default faults', () => {
+  const input = { nodes: 1, schedules: 60 };
+
+  test('a store that never syncs is only killed, and the summary says so', async () => {
+    const { verdict, summary, exercised } = await simulate(diskStore(''), input);
+    expect(verdict).toBe('holds');
+    expect(exercised.kill_faults).toBeGreaterThan(0);
+    expect(summary).toContain('Power loss was not tested');
+  });
+
+  test('a requested power loss shows the missing sync', async () => {
+    const unsynced = await simulate(diskStore(''), { ...input, faults: ['power-loss'] });
+    const synced = await simulate(diskStore('fs.fsyncSync(log)'), { ...input, faults: ['power-loss'] });
+    expect([unsynced.verdict, synced.verdict]).toEqual(['violated', 'holds']);
+  });
+
+  test('leases turn off clock jumps', async () => {
+    const { exercised } = await simulate(RAFT, { majority_for: 'writes', schedules: 15 });
+    expect(exercised.elections).toBeGreaterThan(15);
+    expect(exercised.clock_jump_faults).toBeUndefined();
+  });
+});
+
+describe('unknown', () => {
+  const ECHO = nodeSource('const handle = ({ echo }) => ({ echo });');
+
+  test.each([
+    [
+      'a requested fault has no effect',
+      ECHO,
+      { faults: ['partition'], schedules: 10 },
+      'the nodes sent each other no messages',
+    ],
+    ['too few schedules ran', ECHO, { schedules: 1 }, 'Only 1 schedule ran'],
+    [
+      'no request succeeds',
+      nodeSource("const handle = () => ({ type: 'error', code: 11 });"),
+      { schedules: 10 },
+      'no request succeeded',
+    ],
+    [
+      'a hook is never called',
+      ECHO,
+      { schedules: 10, invariants: 'export function onState() {}' },
+      'onState in the invariant file was never called',
+    ],
+  ])('if %s', async (_, source, input, reason) => {
+    const { verdict, summary } = await simulate(source, { workload: 'echo', ...input });
+    expect(summary).toContain(reason);
+    expect(verdict).toBe('unknown');
+  });
+});
+
+describe('invariants', () => {
+  const twoLeaders = {
+    nodes: 3,
+    steps: [
+      { do: 'hold', type: 'append_entries' },
+      { do: 'timeout', node: 'n0' },
+      { do: 'timeout', node: 'n1' },
+      { do: 'advance', ms: 10 },
+    ],
+  };
+  const votesTwice = RAFT.replace('(votedFor === null || votedFor === src)', 'true');
+  const input = { scenario: twoLeaders, schedules: 1 };
+  const violations = async (source: string, more: object): Promise<string[]> =>
+    (await simulate(source, { ...input, ...more })).findings
+      .filter(({ kind }) => kind === 'invariant-violated')
+      .map(({ text }) => text);
+
+  test("Raft's are checked on the messages, unless they are turned off", async () => {
+    expect(await violations(votesTwice, {})).toEqual([
+      'n2 voted for both n0 and n1 in term 1 (violates one vote per term)',
+      'n0 and n1 were both leader in term 1 (violates one leader per term)',
+    ]);
+    expect(await violations(votesTwice, { builtin_invariants: false })).toEqual([]);
+  });
+
+  test('a file sees the logged states', async () => {
+    const invariants = `import assert from 'node:assert';
+      export function onState(node: string, { term }: { term: number }, { states }) {
+        const leaders = Object.keys(states).filter((each) => states[each].role === 'leader' && states[each].term === term);
+        assert(leaders.length < 2, 'leaders: ' + leaders);
+      }`;
+    expect(await violations(votesTwice, { builtin_invariants: false, invariants })).toEqual([
+      'leaders: n0,n1 (violates the invariant file)',
+    ]);
+    expect(await violations(RAFT, { invariants })).toEqual([]);
+  });
+
+  test('a file sees the messages, and starts anew in each schedule', async () => {
+    const invariants = `let last = 0;
+      export const onMessage = (message, { timeMs }) => (timeMs < last ? 'time went back' : void (last = timeMs));`;
+    expect((await simulate(RAFT, { schedules: 6, invariants })).verdict).toBe('holds');
+  });
+
+  test.each([
+    ['export const onMessage = (message) => message.missing.field;', 'threw TypeError'],
+    ['export async function onMessage() {}', 'is asynchronous'],
+  ])('a bug in the file is bad input: %s', async (invariants, message) => {
+    const failure = await failureOfSimulating(RAFT, { ...input, invariants });
+    expect(failure).toMatchObject({
+      code: 'input/invalid',
+      path: 'invariants',
+      message: expect.stringContaining(message),
+    });
+  });
+});
+
+test('an uncaught exception is reported with the log lines of the node', async () => {
+  const source = nodeSource(
+    "const handle = ({ echo }) => { if (Date.now() % 1000 > 400) throw new Error('too late'); return { echo }; };",
+  );
+  const { findings } = await simulate(source, { workload: 'echo', schedules: 10 });
+  expect(findings[0]).toMatchObject({ kind: 'node-ended', log_lines: [expect.stringContaining('Error: too late')] });
+});
+
+test.each([
+  [
+    'is not deterministic',
+    nodeSource("const handle = () => ({ id: new Function('return Math.random()')() });"),
+    'not deterministic',
+  ],
+  [
+    'starts a process',
+    nodeSource("import { execSync } from 'node:child_process'; const handle = () => execSync('true');"),
+    'child_process',
+  ],
+  [
+    'shares a file',
+    nodeSource(
+      "import fs from 'node:fs'; const path = process.env.TMPDIR + '/ids'; const handle = () => { fs.appendFileSync(path, 'x'); return { id: fs.readFileSync(path).length }; };",
+    ),
+    'simulated nodes share no disk',
+  ],
+])('a program that %s is not simulated', async (_, source, reason) => {
+  const failure = await failureOfSimulating(source, { workload: 'unique-ids', schedules: 5 });
+  expect(failure).toMatchObject({ code: 'program/not_simulatable', message: expect.stringContaining(reason) });
+});
+
+test('arguments for simulation conflict with arguments for real time', async () => {
+  const failure = await failureOfSimulating(RAFT, { mode: 'real', faults: ['power-loss'] });
+  expect(failure.message).toBe('simulation is needed for the fault power-loss, and real time for mode real');
+});
+
+test('the page shows the verdict and the steps, and escapes the text of the nodes', async () => {
+  const source = nodeSource(
+    "const handle = () => { console.error('<script>log</script>'); return { echo: '</script><b>' }; };",
+  );
+  const { page_html: page } = await simulate(source, { workload: 'echo', schedules: 5, include: ['page_html'] });
+  expect(page).toContain('Violated');
+  expect(page).toContain('&lt;script&gt;log');
+  expect(page).not.toMatch(/<script>log|<\/script><b>/);
+});
