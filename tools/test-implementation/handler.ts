@@ -97,9 +97,12 @@ async function simulate(request: TestRequest, context: TestContext, isAutomatic:
     ]);
     if (smoking.status === 'rejected') throw smoking.reason;
     const smoke = smoking.value;
-    if (smoke !== undefined && !isWorking(smoke)) return reportSmokeTest(smoke, request);
+    // If no request succeeds in either mode, simulation can tell an endless loop from a slow machine.
+    const failsAlike = probing.status === 'fulfilled' && !simulator.isHealthy;
+    if (smoke !== undefined && (hasNodeError(smoke) || !(hasSuccess(smoke) || failsAlike)))
+      return reportSmokeTest(smoke, request);
     if (probing.status === 'rejected') throw probing.reason;
-    if (smoke !== undefined && !simulator.isHealthy) {
+    if (smoke !== undefined && hasSuccess(smoke) && !simulator.isHealthy) {
       throw new NotSimulatable(
         'it worked as a real process but failed in simulation without any fault; mode simulated shows how',
       );
@@ -117,10 +120,12 @@ async function runSmokeTest(plan: TestPlan, request: TestRequest, context: TestC
   return checkRealRun({ plan: short, record }, request, context);
 }
 
-/** Whether the processes started, spoke the protocol and served a request. */
-function isWorking({ record, findings }: CheckedRun): boolean {
-  const hasNodeError = findings.some(({ kind }) => record.nodeErrors.some((error) => error.kind === kind));
-  return !hasNodeError && record.operations.some(({ outcome }) => outcome === 'ok');
+function hasNodeError({ record, findings }: CheckedRun): boolean {
+  return findings.some(({ kind }) => record.nodeErrors.some((error) => error.kind === kind));
+}
+
+function hasSuccess({ record }: CheckedRun): boolean {
+  return record.operations.some(({ outcome }) => outcome === 'ok');
 }
 
 function reportSmokeTest(smoke: CheckedRun, request: TestRequest): TestReport {

@@ -55,6 +55,8 @@ export function describeStep({ step, nodes, operations }: StepRecord, { plan }: 
       return `start ${count === undefined ? 'random requests' : plural(count, 'random request')}${step.node === undefined ? '' : ` at ${node}`}${ms === undefined ? '' : `, over ${formatNumber(ms)} ms`}`;
     case 'partition':
       return describePartition(step);
+    case 'expect_progress':
+      return 'expect the connected majority to serve a request';
     case 'heal':
       return 'heal the network';
     case 'crash':
@@ -115,6 +117,7 @@ function outcomeOf(record: StepRecord, { trace, plan }: SimulatedRun, number: nu
   const parts = [
     ...(impossible === undefined ? [] : [step.optional === true ? impossible : `COULD NOT HAPPEN: ${impossible}`]),
     ...(effect !== undefined && effect.affected > 0 ? affected : []),
+    ...(record.stall === undefined ? [] : ['it did not']),
     ...describeOutcomes(record, operations),
     ...(wasLeader ? ['it was leader already'] : elections.slice(-3)),
   ];

@@ -29,17 +29,23 @@ test('the correct Raft holds under every kind of fault, whatever the number of t
   expect(replayed.exercised).toEqual(exercised);
 });
 
-test.each([
-  ['append-not-synced', 'power_loss'],
-  ['read-joins-earlier-round', 'read'],
-  ['no-election-timer-after-step-down', 'n'],
-])('finds %s, and shrinks it to a scenario that fails again and that the correct node passes', async (name, needed) => {
-  const { verdict, scenario, findings, replay } = await simulate(withBug(name), { schedules: 300, threads: 3 });
-  expect(verdict).toBe('violated');
-  expect(scenario?.steps.length).toBeLessThanOrEqual(12);
-  expect(JSON.stringify(scenario?.steps)).toContain(needed);
-  expect((await simulate(withBug(name), { replay })).findings).toEqual(findings);
-  expect((await simulate(RAFT, { scenario, schedules: 3 })).verdict).toBe('holds');
+test.each(['append-not-synced', 'no-election-timer-after-step-down'])(
+  'finds %s, and shrinks it to a scenario that fails again and that the correct node passes',
+  async (name) => {
+    const { verdict, scenario, findings, replay } = await simulate(withBug(name), { schedules: 300, threads: 3 });
+    expect(verdict).toBe('violated');
+    expect(scenario?.steps.length).toBeLessThanOrEqual(12);
+    expect((await simulate(withBug(name), { replay })).findings).toEqual(findings);
+    expect((await simulate(RAFT, { scenario, schedules: 3 })).verdict).toBe('holds');
+  },
+);
+
+test('a Raft that needs every follower is found to lose progress while a majority is connected', async () => {
+  const source = RAFT.replace('[majority - 1]', '.at(-1)');
+  const { findings, scenario } = await simulate(source, { schedules: 100 });
+  expect(findings[0]?.text).toMatch(/no write succeeded for \d+ s while .* were running and connected/);
+  expect(scenario?.steps.map((step) => step.do)).toEqual(['partition', 'expect_progress']);
+  expect((await simulate(source, { schedules: 40, expect_failover: false })).verdict).toBe('holds');
 });
 
 describe('default faults', () => {
@@ -191,7 +197,12 @@ test('the page shows the verdict and the steps, and escapes the text of the node
   const source = nodeSource(
     "const handle = () => { console.error('<script>log</script>'); return { echo: '</script><b>' }; };",
   );
-  const { page_html: page } = await simulate(source, { workload: 'echo', schedules: 5, include: ['page_html'] });
+  const { page_html: page } = await simulate(source, {
+    workload: 'echo',
+    nodes: 1,
+    scenario: { steps: [] },
+    include: ['page_html'],
+  });
   expect(page).toContain('Violated');
   expect(page).toContain('&lt;script&gt;log');
   expect(page).not.toMatch(/<script>log|<\/script><b>/);

@@ -30,7 +30,9 @@ export async function runSimulatedTest(
 ): Promise<TestReport> {
   const { deadlineMs = Infinity } = context.programs;
   const firstSpace = spaceOf(simulator, request, 0);
-  await simulator.checkDeterminism(firstSpace, request.scenario === undefined ? 1 : 0, deadlineMs);
+  // A program that fails without any fault needs no search, and each run of an endless loop costs seconds.
+  if (simulator.isHealthy)
+    await simulator.checkDeterminism(firstSpace, request.scenario === undefined ? 1 : 0, deadlineMs);
   const searches: (Batch & { readonly space: ScheduleSpace })[] = [];
   while (searches.length < request.runs && !context.signal.aborted) {
     const space = spaceOf(simulator, request, searches.length);

@@ -25,7 +25,7 @@ export const SCENARIO_LANGUAGE = [
   'partition(groups, or one-way from/to) also cuts messages in flight, and replaces the last groups;',
   'hold(copy), drop, duplicate(ms), delay(ms): for the next count (default all) messages that match from, to, type, where {field: value};',
   'release(same) delivers held messages now; heal ends all but holds; wait_for_message(same);',
-  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, pause, resume, advance(ms).',
+  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, pause, resume, advance(ms), expect_progress (of a connected majority).',
   'A step that cannot happen gives unknown, unless optional. Afterwards all faults heal and everything is read back.',
 ].join(' ');
 

@@ -53,6 +53,10 @@ export class FaultyNetwork {
     return this.held;
   }
 
+  get hasRules(): boolean {
+    return this.rules.length > 0;
+  }
+
   /** Whether `heal` would change anything. */
   get hasFaults(): boolean {
     return this.blockedBy.some((partition) => partition !== undefined) || !this.rules.every(isHold);

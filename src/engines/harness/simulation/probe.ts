@@ -91,10 +91,12 @@ function findCatchUpTypes(world: World, { leaderTypes, messageTypes, epochField,
   const { cluster, clients } = world;
   if (leaderTypes.length === 0 || cluster.nodes.length < 3) return [];
   const types = new Map(messageTypes.map((each) => [each.type, each]));
-  cluster.packetObservers.push(({ to, type, body }) => {
+  let leader = 0;
+  cluster.packetObservers.push(({ from, to, type, body }) => {
+    if (leaderTypes.includes(type)) leader = from;
     if (to >= 0 && !types.has(type)) types.set(type, { type, hasEpoch: typeof body[epochField ?? ''] === 'number' });
   });
-  const leader = clients.lastAcknowledged ?? 0;
+  cluster.advance(500 * electionMs);
   const follower = (leader + 1) % cluster.nodes.length;
   cluster.network.block((from, to) => from === follower || to === follower);
   clients.startLoad(CATCH_UP_REQUESTS, 500 * electionMs, leader);

@@ -1,5 +1,5 @@
 /**
- * The liveness phase that ends every simulated run: all faults heal, and the cluster must serve requests again and return
+ * The liveness checks. At the end of every simulated run all faults heal, and the cluster must serve requests again and return
  * everything that it has acknowledged.
  */
 import type { Finding } from '../findings/finding.ts';
@@ -35,7 +35,7 @@ export function awaitReady({ cluster }: World): void {
 }
 
 export function recover(world: World): Recovery {
-  const { cluster, clients, profile } = world;
+  const { cluster, clients } = world;
   if (cluster.halt !== undefined) return { finalReads: [], stall: undefined };
   cluster.network.heal();
   for (let node = 0; node < cluster.nodes.length; node++) cluster.resume(node);
@@ -45,34 +45,69 @@ export function recover(world: World): Recovery {
   const { source } = clients;
   if (source.finalRead !== undefined)
     return { finalReads: awaitConvergence(world, source.finalRead), stall: undefined };
-  const healedMs = cluster.nowUs / 1_000;
   const requests = source.closingRequests?.(clients.log.operations) ?? [source.next(0)];
-  const isStalled = requests.some((request) => retry(world, () => request) === undefined);
-  if (!isStalled || cluster.halt !== undefined || !profile.isResponsive) return { finalReads: [], stall: undefined };
+  return { finalReads: [], stall: requireProgress(world, requests, allNodes(world), 'after all faults had healed') };
+}
+
+/** Sends the requests to the given nodes in turn, and returns a finding if one of them never succeeds. */
+export function requireProgress(
+  world: World,
+  requests: readonly Request[],
+  nodes: readonly number[],
+  condition: string,
+): Finding | undefined {
+  const { cluster, clients, profile } = world;
+  const atMs = cluster.nowUs / 1_000;
+  const isStalled = requests.some((request) => retry(world, () => request, nodes) === undefined);
+  if (!isStalled || cluster.halt !== undefined || !profile.isResponsive) return undefined;
   const operation = clients.log.operations.at(-1);
   const text =
-    `the nodes stopped making progress: no ${operation?.f} succeeded at any node for ` +
-    `${Math.round(limitUs(world) / 1e6)} s after all faults had healed (${operation?.error ?? 'no response'})`;
-  const nodes = cluster.names.map((_, node) => node);
-  return { finalReads: [], stall: { kind: 'no-progress', atMs: healedMs, text, operation, nodes, others: 0 } };
+    `the nodes stopped making progress: no ${operation?.f} succeeded for ` +
+    `${Math.round(limitUs(world) / 1e6)} s ${condition} (${operation?.error ?? 'no response'})`;
+  return { kind: 'no-progress', atMs, text, operation, nodes, others: 0 };
+}
+
+/**
+ * The running nodes that form a majority and are undisturbed: they reach each other and no other node. Under a partial
+ * partition or a message rule, even a correct protocol may make no progress.
+ */
+export function healthyMajority({ cluster }: World): number[] | undefined {
+  const { network, nodes } = cluster;
+  if (network.hasRules) return undefined;
+  const up = nodes.flatMap(({ isRunning, isPaused }, node) => (isRunning && !isPaused ? [node] : []));
+  const groups = up.map((node) => up.filter((other) => !network.isBlocked(node, other)));
+  const isSeparate = (group: readonly number[]): boolean =>
+    group.every((a) =>
+      up.every((b) => network.isBlocked(a, b) !== group.includes(b) && network.isBlocked(b, a) !== group.includes(b)),
+    );
+  return groups.find((group) => 2 * group.length > nodes.length && isSeparate(group));
+}
+
+function allNodes({ cluster }: World): number[] {
+  return cluster.names.map((_, node) => node);
 }
 
 /** Sends a request to one node after another, beginning with the leader, and returns the operation that succeeded. */
-export function retry(world: World, nextRequest: () => Request): ClientOperation | undefined {
+export function retry(
+  world: World,
+  nextRequest: () => Request,
+  nodes: readonly number[] = allNodes(world),
+): ClientOperation | undefined {
   const { cluster, clients, leaders, timing } = world;
   const endUs = cluster.nowUs + limitUs(world);
-  let node = leaders.leader ?? clients.lastAcknowledged ?? 0;
+  let turn = Math.max(0, nodes.indexOf(leaders.leader ?? clients.lastAcknowledged ?? 0));
   let success: ClientOperation | undefined;
   const onSuccess = (operation: ClientOperation): void => {
     success ??= operation;
   };
   for (let waitUs = timing.responseUs; cluster.nowUs < endUs && cluster.halt === undefined; waitUs *= RETRY_BACKOFF) {
     const leader = leaders.leader;
-    clients.send(node, nextRequest(), undefined, onSuccess);
+    clients.send(nodes[turn % nodes.length] ?? 0, nextRequest(), undefined, onSuccess);
     const isOver = (): boolean => success !== undefined || leaders.leader !== leader;
     cluster.runUntil(isOver, Math.round(Math.min(waitUs, RETRY_INTERVAL_MAX_US)));
     if (success !== undefined) break;
-    node = leaders.leader === leader ? (node + 1) % cluster.nodes.length : (leaders.leader ?? node);
+    const elected = leaders.leader === leader ? -1 : nodes.indexOf(leaders.leader ?? -1);
+    turn = elected < 0 ? turn + 1 : elected;
   }
   return success;
 }

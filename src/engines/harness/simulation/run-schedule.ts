@@ -68,7 +68,7 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
       },
       schedule: { ...setup, steps: runner.records.map(({ step }) => step) },
       steps: runner.records,
-      violations: [...world.violations.values(), ...(stall === undefined ? [] : [stall])],
+      violations: [...world.violations.values(), ...[...runner.records, { stall }].flatMap((each) => each.stall ?? [])],
       elections: world.leaders.elections,
       hookCalls: world.hookCalls,
       halt: cluster.halt,

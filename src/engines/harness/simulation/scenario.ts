@@ -60,6 +60,7 @@ export const ACTION_FIELDS = {
   pause: ['node'],
   resume: ['node'],
   advance: ['ms'],
+  expect_progress: [],
 } as const;
 
 export type Action = keyof typeof ACTION_FIELDS;

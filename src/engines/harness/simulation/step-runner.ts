@@ -1,10 +1,13 @@
 /** The interpreter of scenario steps. A step that cannot happen is recorded as such, and the run continues. */
+import { formatList } from '../../../kernel/format.ts';
+import type { Finding } from '../findings/finding.ts';
 import type { Body } from '../message.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import { elect, explainDefeat, forceTimeout } from './elections.ts';
 import type { Effect, MessageRule } from './faulty-network.ts';
 import { ImpossibleStep, NodeNames } from './node-names.ts';
 import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
+import { healthyMajority, requireProgress } from './recovery.ts';
 import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from './scenario.ts';
 import { isPending } from './simulated-clients.ts';
 import type { World } from './world.ts';
@@ -20,10 +23,13 @@ export interface StepRecord {
   effect?: Effect;
   /** The reason why the step could not happen. */
   impossible?: string;
+  /** Present if the progress that the step expected did not come. */
+  stall?: Finding;
 }
 
 /** Values that a scenario leaves open start here, above those that people choose. */
 const FIRST_AUTOMATIC_VALUE = 1_001;
+const PROGRESS_KEY = 1_000;
 const LOAD_COUNT_DEFAULT = 20;
 const NO_LEADER_TYPE = 'no message type identifies a leader in this program; use timeout and wait_for_message instead';
 
@@ -58,6 +64,7 @@ export class StepRunner {
     restart: (step, record) => this.restart(step, record),
     pause: (step, record) => this.runningProcess(this.resolve(step.node, record)).pause(),
     resume: (step, record) => this.resume(step, record),
+    expect_progress: (_, record) => this.expectProgress(record),
     advance: (step) => this.world.cluster.advance(microseconds(step, this.world.timing.electionUs)),
   };
 
@@ -242,6 +249,24 @@ export class StepRunner {
 
   private resume(step: Step, record: StepRecord): void {
     for (const node of this.nodeOrAll(step, record)) this.world.cluster.resume(node);
+  }
+
+  private expectProgress(record: StepRecord): void {
+    const { world } = this;
+    const { cluster, clients } = world;
+    const majority = healthyMajority(world);
+    if (majority === undefined) throw new ImpossibleStep('no majority of the nodes was running and undisturbed');
+    const names = formatList(majority.map((node) => cluster.names[node] ?? ''));
+    // A key of its own keeps the write from hiding an earlier lost one.
+    const write = clients.source.requestFor({ type: 'write', key: PROGRESS_KEY, value: this.nextValue++ });
+    const stall = requireProgress(
+      world,
+      [write ?? clients.source.next(0)],
+      majority,
+      `while ${names} were running and connected`,
+    );
+    record.nodes.push(...majority);
+    if (stall !== undefined) record.stall = stall;
   }
 
   private patternOf({ from, to, type, where }: Step, record?: StepRecord): MessagePattern {

@@ -4,6 +4,7 @@
  */
 import { createPrng } from '../../../../kernel/prng.ts';
 import type { TestPlan } from '../../test-plan.ts';
+import { WORKLOADS } from '../../workloads/catalog.ts';
 import { type FaultSelection, fitsCluster, type SimulatedFaultKind } from '../fault-kinds.ts';
 import type { StepSource } from '../run-schedule.ts';
 import type { Setup } from '../scenario.ts';
@@ -194,8 +195,11 @@ function* start({ world, dice, nemesis, requests }: Tools): Steps {
  * Makes latent damage visible. A lost or wrong entry shows only when its node restarts or leads, and the leader would
  * repair some of it, so the schedule ends with restarts, other leaders and reads, often without the last leader.
  */
-function* inspect({ world, dice, nemesis }: Tools): Steps {
+function* inspect(tools: Tools): Steps {
+  const { world, dice, nemesis } = tools;
   const { profile, plan, cluster, timing } = world;
+  const toleratesMinority = WORKLOADS[plan.workload].needsMajority && plan.expects.failover && plan.nodes.length > 2;
+  if (toleratesMinority && nemesis.allows('cut') && dice.chance(0.15)) return yield* loseMinority(tools);
   const hasCrashed = cluster.nodes.some(({ starts }) => starts > 1);
   if (plan.workload !== 'lin-kv' || profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump')) {
     if (hasCrashed && dice.chance(0.5)) yield* nemesis.crashNode(undefined);
@@ -214,4 +218,15 @@ function* inspect({ world, dice, nemesis }: Tools): Steps {
     if (world.leaders.leader !== node) continue;
     for (let key = 0; key < (plan.keys ?? 1); key++) yield { do: 'read', node: nemesis.name(node), key };
   }
+}
+
+/** Liveness with a bare majority: healing everything would hide a node that can never catch up, or a quorum too large. */
+function* loseMinority({ world, dice, nemesis }: Tools): Steps {
+  const { cluster } = world;
+  if (cluster.nodes.some(({ isPaused }) => isPaused)) yield { do: 'resume' };
+  if (cluster.nodes.some(({ isRunning }) => !isRunning)) yield { do: 'restart', optional: true };
+  if (cluster.network.hasFaults) yield { do: 'heal' };
+  if (cluster.network.hasRules) yield { do: 'release', optional: true };
+  yield* nemesis.isolate(dice.shuffle(nemesis.all).slice(nemesis.majority));
+  yield { do: 'expect_progress', optional: true };
 }
