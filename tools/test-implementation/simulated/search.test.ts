@@ -192,18 +192,3 @@ test('arguments for simulation conflict with arguments for real time', async () 
   const failure = await failureOfSimulating(RAFT, { mode: 'real', faults: ['power-loss'] });
   expect(failure.message).toBe('simulation is needed for the fault power-loss, and real time for mode real');
 });
-
-test('the page shows the verdict and the steps, and escapes the text of the nodes', async () => {
-  const source = nodeSource(
-    "const handle = () => { console.error('<script>log</script>'); return { echo: '</script><b>' }; };",
-  );
-  const { page_html: page } = await simulate(source, {
-    workload: 'echo',
-    nodes: 1,
-    scenario: { steps: [] },
-    include: ['page_html'],
-  });
-  expect(page).toContain('Violated');
-  expect(page).toContain('&lt;script&gt;log');
-  expect(page).not.toMatch(/<script>log|<\/script><b>/);
-});

@@ -82,6 +82,15 @@ test('an endless loop is a finding', () => {
   expect(JSON.parse(stdout).findings[0].kind).toBe('node-hung');
 });
 
+test('the page shows the verdict and the logs, and escapes the text of the nodes', () => {
+  const source = nodeSource("const handle = () => { console.error('<script>log'); return { echo: '</script><b>' }; };");
+  quorateTest(writeNode(source), ...ECHO, '--mode', 'simulated', '--html', 'page.html');
+  const page = readFileSync(join(folder, 'page.html'), 'utf8');
+  expect(page).toContain('<b>Violated.</b>');
+  expect(page).toContain('n0 logs: &#60;script&#62;log');
+  expect(page).not.toMatch(/<script>log|<\/script><b>/);
+});
+
 test.each([
   ['nodes: 3', 'is not a scenario'],
   ['steps: [{do: explode}]', 'wait_for_leader'],
