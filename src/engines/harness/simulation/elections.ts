@@ -7,8 +7,8 @@ import type { World } from './world.ts';
 
 const JUMP_MAX_US = 120_000_000;
 const TIMERS_MAX = 10_000;
-/** A deposed leader needs one attempt to step down, and a node with an old term one more to catch up. */
-const ATTEMPTS = 4;
+/** A node may need one attempt to learn the current term, one to win, and one for a timer to send its first heartbeat. */
+const ATTEMPTS = 3;
 
 /** Fires the node's timers early until it sends a protocol message to another node. Returns whether it did. */
 export function forceTimeout({ cluster, leaders, profile }: World, node: number): boolean {

@@ -65,8 +65,8 @@ export function watchUserInvariants(
 }
 
 function violationOf(hook: string, invoke: () => unknown, defer: (error: () => never) => void): string | undefined {
-  const reject = (problem: string): undefined =>
-    void defer(() =>
+  const reject = (problem: string): undefined => {
+    defer(() =>
       fail('input/invalid', {
         message: `${hook} in the invariant file ${problem.slice(0, TEXT_LENGTH_MAX)}`,
         path: 'invariants',
@@ -74,6 +74,8 @@ function violationOf(hook: string, invoke: () => unknown, defer: (error: () => n
         nextStep: 'Fix the invariant file.',
       }),
     );
+    return undefined;
+  };
   try {
     const result = invoke();
     if (typeof (result as PromiseLike<unknown> | undefined)?.then === 'function') return reject('is asynchronous');

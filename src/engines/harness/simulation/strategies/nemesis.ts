@@ -106,6 +106,19 @@ export class Nemesis {
     yield { do: 'hold', ...this.pattern(), ...this.extent(), optional: true };
   }
 
+  /** Holds the next message that the node sends, or the next few. */
+  *holdNext(node: number): Steps {
+    const { dice } = this;
+    const type = dice.chance(0.4) ? dice.pick([...this.types.keys()]) : undefined;
+    yield {
+      do: 'hold',
+      from: this.name(node),
+      ...(type !== undefined && { type }),
+      count: dice.pick([1, 1, this.all.length - 1]) || 1,
+      optional: true,
+    };
+  }
+
   *delay(): Steps {
     yield { do: 'delay', ...this.pattern(), ...this.extent(), ms: this.duration(), optional: true };
   }

@@ -5,6 +5,7 @@ import type { Dice } from './dice.ts';
 import type { Nemesis, Steps } from './nemesis.ts';
 
 const BURST_MAX = 40;
+const KEYS_READ_MAX = 5;
 
 export class Requests {
   private nextValue = 1;
@@ -42,6 +43,12 @@ export class Requests {
 
   *read(node = this.target()): Steps {
     yield* this.operation({ do: 'read', key: this.key() }, node);
+  }
+
+  *readAll(node: number): Steps {
+    if (this.world.plan.workload !== 'lin-kv') return yield* this.read(node);
+    const keys = Math.min(KEYS_READ_MAX, this.world.plan.keys ?? 1);
+    for (let key = 0; key < keys; key++) yield { do: 'read', node: this.nemesis.name(node), key };
   }
 
   /** Enough writes to exceed a batch or to trigger a snapshot. */

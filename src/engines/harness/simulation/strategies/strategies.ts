@@ -8,6 +8,7 @@ import { WORKLOADS } from '../../workloads/catalog.ts';
 import { type FaultSelection, fitsCluster, type SimulatedFaultKind } from '../fault-kinds.ts';
 import type { StepSource } from '../run-schedule.ts';
 import type { Setup } from '../scenario.ts';
+import { isPending } from '../simulated-clients.ts';
 import type { World } from '../world.ts';
 import { Dice } from './dice.ts';
 import { Nemesis, type Steps } from './nemesis.ts';
@@ -31,13 +32,13 @@ interface Tools {
 
 type Move = readonly [steps: () => Steps, weight: number];
 
-const LOAD_MAX = 80;
+const LOAD_MAX = 50;
 
 export function generateSchedule(space: SearchSpace, seed: number): { setup: Setup; source: StepSource } {
   const dice = new Dice(createPrng(seed).fork('strategy'));
   const { plan, sizes, hasLatency } = space;
   // Most bugs need only the smallest cluster, where they are also the most likely.
-  const nodes = dice.weighted(sizes.map((size, index) => [size, index === 0 ? 3 : size % 2 === 0 ? 0.4 : 1.6])) ?? 1;
+  const nodes = dice.weighted(sizes.map((size, index) => [size, index === 0 ? 3 : size % 2 === 0 ? 0.3 : 1.2])) ?? 1;
   const distribution = dice.pick(['constant', 'constant', 'uniform', 'exponential'] as const) ?? 'constant';
   const latency = hasLatency ? plan.latency : { meanMs: dice.pick([1, 1, 1, 5]) ?? 1, distribution };
   const keys = plan.keys ?? (plan.workload === 'lin-kv' ? dice.between(1, 3) : dice.pick([undefined, 1, 2]));
@@ -65,6 +66,7 @@ function* stepwise(tools: Tools): Steps {
     ...swarm(dice, [
       [() => requests.burst(), 1],
       [() => wait(tools), 3],
+      [() => overtake(tools), nemesis.allows('delay') ? 3 : 0],
       [() => nemesis.changeLeader(), 4],
       [() => nemesis.timeout(), nemesis.allows('clock-jump') ? 2 : 0],
       [() => nemesis.race(), nemesis.allows('clock-jump') ? 2 : 0],
@@ -72,7 +74,7 @@ function* stepwise(tools: Tools): Steps {
     ]),
   ];
   yield* start(tools);
-  for (let count = dice.between(6, 40); count > 0; count--) {
+  for (let count = dice.between(5, 28); count > 0; count--) {
     yield* play(dice, moves);
     // Requests achieve little while there is no leader.
     if (world.leaders.leader === undefined && nemesis.allows('clock-jump') && dice.chance(0.5))
@@ -86,7 +88,7 @@ function* underLoad(tools: Tools): Steps {
   const { world, dice } = tools;
   const electionMs = world.timing.electionUs / 1_000;
   const moves = swarm(dice, faultMoves(tools));
-  const durationMs = dice.logUniform(3 * electionMs, Math.max(30 * electionMs, 10_000));
+  const durationMs = dice.logUniform(3 * electionMs, Math.max(40 * electionMs, 10_000));
   const intervalMs = durationMs / dice.between(3, 20);
   const count = Math.min(LOAD_MAX, Math.ceil((world.plan.ratePerSecond * durationMs) / 1_000));
   yield* start(tools);
@@ -110,7 +112,7 @@ function* leaderChurn(tools: Tools): Steps {
   const hasStaleMessages = dice.chance(0.3) && nemesis.allows('delay');
   const hasCrashes = dice.chance(0.3) && (nemesis.allows('kill') || nemesis.allows('power-loss'));
   yield* start(tools);
-  for (let round = dice.between(2, 8); round > 0; round--) {
+  for (let round = dice.between(2, 6); round > 0; round--) {
     const leader = nemesis.leader();
     if (dice.chance(noiseRate)) yield* play(dice, noise);
     if (hasStaleMessages && dice.chance(0.6))
@@ -126,6 +128,13 @@ function* leaderChurn(tools: Tools): Steps {
     yield* nemesis.changeLeader([...new Set([...(dice.chance(0.6) ? earlier : []), ...nemesis.others(leader)])]);
     if (hasStaleMessages && dice.chance(0.4)) yield* nemesis.release();
     if (dice.chance(0.3)) yield* requests.read();
+    if (dice.chance(0.25)) {
+      // The old leader is repaired, and then shows its state.
+      yield { do: 'heal' };
+      yield* requests.read(nemesis.leader());
+      yield* nemesis.changeLeader([leader]);
+      yield* requests.readAll(leader);
+    }
   }
   yield* inspect(tools);
 }
@@ -179,6 +188,19 @@ function* play(dice: Dice, moves: readonly Move[]): Steps {
   yield* dice.weighted(moves)?.() ?? [];
 }
 
+/** One message of a request is delayed until the request has been retried and later requests have completed. */
+function* overtake({ world, dice, nemesis, requests }: Tools): Steps {
+  const node = nemesis.anyNode();
+  yield* nemesis.holdNext(node);
+  yield* requests.write(node);
+  if (dice.chance(0.5)) yield* requests.read(node);
+  if (world.clients.log.operations.some(isPending))
+    yield { do: 'advance', ms: Math.round(world.timing.electionUs / 3_000) };
+  for (let count = dice.between(0, 2); count > 0; count--) yield* requests.write();
+  yield* nemesis.release();
+  yield* requests.readAll(requests.target());
+}
+
 function* wait({ world, dice, nemesis }: Tools): Steps {
   const latencyMs = world.timing.roundUs / 8_000;
   yield { do: 'advance', ms: dice.chance(0.6) ? dice.logUniform(latencyMs, 4 * latencyMs) : nemesis.duration() };
@@ -215,8 +237,7 @@ function* inspect(tools: Tools): Steps {
   if (hasCrashed && dice.chance(0.5)) yield* nemesis.crashNode(undefined);
   for (const node of nemesis.others(leader).slice(0, dice.between(1, 3))) {
     yield* nemesis.changeLeader([node]);
-    if (world.leaders.leader !== node) continue;
-    for (let key = 0; key < (plan.keys ?? 1); key++) yield { do: 'read', node: nemesis.name(node), key };
+    if (world.leaders.leader === node) yield* tools.requests.readAll(node);
   }
 }
 
