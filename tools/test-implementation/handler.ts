@@ -5,7 +5,7 @@ import { runTest } from '../../src/engines/harness/runner.ts';
 import { isRealFault } from '../../src/engines/harness/simulation/fault-kinds.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { fail } from '../../src/kernel/failure.ts';
-import { formatList } from '../../src/kernel/format.ts';
+import { formatList, plural } from '../../src/kernel/format.ts';
 import { NotSimulatable } from '../../src/kernel/sandbox.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
@@ -16,9 +16,14 @@ import { applyScenario } from './simulated/scenario-settings.ts';
 import { runSimulatedTest } from './simulated/simulated-test.ts';
 import { Simulator } from './simulated/simulator.ts';
 import { validateScenario } from './simulated/validate-scenario.ts';
+import { SCHEDULES_MIN } from './simulated/verdict.ts';
 
 const SIMULATED_CLIENTS_DEFAULT = 4;
 const SMOKE_TEST_MS = 700;
+/** A program that needs longer than this for its first simulated runs is better tested in real time. */
+const PROBE_MS = 15_000;
+const SCHEDULES_SUFFICIENT = 30;
+const REAL_RUN_MS = 15_000;
 
 export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
   const request = applyScenario(input);
@@ -92,7 +97,7 @@ async function simulate(request: TestRequest, context: TestContext, isAutomatic:
   try {
     const simulator = new Simulator(pool, plan, request);
     const [probing, smoking] = await Promise.allSettled([
-      simulator.probe(programs.deadlineMs ?? Infinity),
+      simulator.probe(Math.min(programs.deadlineMs ?? Infinity, isAutomatic ? programs.nowMs() + PROBE_MS : Infinity)),
       isAutomatic ? runSmokeTest(realPlan, request, context) : undefined,
     ]);
     if (smoking.status === 'rejected') throw smoking.reason;
@@ -108,10 +113,39 @@ async function simulate(request: TestRequest, context: TestContext, isAutomatic:
       );
     }
     const report = await runSimulatedTest(simulator, request, context);
-    return smoke?.verdict === 'violated' && report.verdict !== 'violated' ? reportSmokeTest(smoke, request) : report;
+    if (smoke === undefined || report.verdict === 'violated') return report;
+    if (smoke.verdict === 'violated') return reportSmokeTest(smoke, request);
+    return hasSuccess(smoke) ? await supplementShortSearch(report, request, context) : report;
   } finally {
     await pool.close();
   }
+}
+
+/** For a program that simulates slowly, one long real-time run can find more than a few short schedules. */
+async function supplementShortSearch(
+  report: TestReport,
+  request: TestRequest,
+  context: TestContext,
+): Promise<TestReport> {
+  const { programs, signal } = context;
+  const { schedules = 0 } = report.exercised;
+  const hasTime = (programs.deadlineMs ?? Infinity) - programs.nowMs() > REAL_RUN_MS;
+  if (schedules >= SCHEDULES_SUFFICIENT || request.faults?.length === 0 || !hasTime || signal.aborted) return report;
+  // The run's default duration counts from the start of the call.
+  const restarted = { ...programs, calledMs: programs.nowMs() };
+  const real = await runRealTest(
+    { ...request, seconds: undefined, runs: 1 },
+    { ...context, programs: restarted, progress: () => {} },
+  );
+  if (
+    real.verdict === 'violated' ||
+    (real.verdict === 'holds' && report.verdict === 'unknown' && schedules < SCHEDULES_MIN)
+  ) {
+    return withNotes(real, [
+      `It ran in real time, because simulation completed only ${plural(schedules, 'schedule')}.`,
+    ]);
+  }
+  return withNotes(report, ['The program simulates slowly, so it also ran once in real time, without a violation.']);
 }
 
 async function runSmokeTest(plan: TestPlan, request: TestRequest, context: TestContext): Promise<CheckedRun> {

@@ -137,7 +137,7 @@ function diagramFaults(run: CheckedSimulation): DiagramEvent[] {
     const { step, startUs, nodes } = record;
     if (faultKindOf(step) === 'clock-jump')
       return [{ kind: 'timer', atUs: startUs, node: nodes[0] ?? 0, timer: 'election' }];
-    const fault = step.do === 'drop' ? 'loss' : step.do === 'hold' ? 'delay' : step.do;
+    const fault = ['partition', 'crash', 'pause'].includes(step.do) ? step.do : 'link';
     return [
       { kind: 'fault', atUs: startUs, untilUs, fault, nodes: [...new Set(nodes)], text: describeStep(record, run) },
     ];

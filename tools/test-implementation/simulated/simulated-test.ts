@@ -18,6 +18,7 @@ const SECONDS_DEFAULT = 7;
 const SCENARIO_SEEDS_DEFAULT = 100;
 /** A scenario that cannot happen with this many seeds is probably wrong, and its author is waiting. */
 const SCENARIO_PATIENCE = 25;
+const DETERMINISM_CHECK_MS = 4_000;
 const SHRINK_MIN_MS = 20_000;
 /** Before the caller's deadline: the time that the search leaves for shrinking, and that both leave for the report. */
 const SHRINK_RESERVE_MS = 8_000;
@@ -32,7 +33,11 @@ export async function runSimulatedTest(
   const firstSpace = spaceOf(simulator, request, 0);
   // A program that fails without any fault needs no search, and each run of an endless loop costs seconds.
   if (simulator.isHealthy)
-    await simulator.checkDeterminism(firstSpace, request.scenario === undefined ? 1 : 0, deadlineMs);
+    await simulator.checkDeterminism(
+      firstSpace,
+      request.scenario === undefined ? 1 : 0,
+      context.programs.nowMs() + DETERMINISM_CHECK_MS,
+    );
   const searches: (Batch & { readonly space: ScheduleSpace })[] = [];
   while (searches.length < request.runs && !context.signal.aborted) {
     const space = spaceOf(simulator, request, searches.length);

@@ -61,10 +61,12 @@ export class Simulator {
   /** Runs a schedule twice, and compares everything that the nodes sent. */
   async checkDeterminism(space: ScheduleSpace, index: number, deadlineMs: number): Promise<void> {
     const runs = await Promise.all([0, 1].map(() => this.run('trace', { space, index }, deadlineMs)));
-    if (runs.some(({ halt }) => halt === 'overdue')) return;
     const [first = [], second = []] = runs.map(sentMessages);
-    const longer = first.length > second.length ? first : second;
-    const position = longer.findIndex((_, each) => first[each] !== second[each]);
+    // Runs that were cut short can only be compared as far as both got.
+    const choose = runs.some(({ halt }) => halt === 'overdue') ? Math.min : Math.max;
+    const position = Array.from({ length: choose(first.length, second.length) }).findIndex(
+      (_, each) => first[each] !== second[each],
+    );
     if (position < 0) return;
     const quote = (messages: readonly string[]): string => messages[position]?.slice(0, QUOTED_LENGTH_MAX) ?? 'nothing';
     throw new NotSimulatable(

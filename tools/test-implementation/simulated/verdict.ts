@@ -28,7 +28,7 @@ import { describeActivity } from './trace-page.ts';
 
 const SUCCESSES_MIN = 10;
 /** With fewer, the search has hardly begun. */
-const SCHEDULES_MIN = 5;
+export const SCHEDULES_MIN = 5;
 /** A few undecided schedules are noted; more than this share leave the test without a verdict. */
 const UNDECIDED_SHARE_MAX = 0.1;
 

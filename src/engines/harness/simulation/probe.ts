@@ -52,6 +52,7 @@ function probeWith(
     const rareTypes = isHealthy ? findCatchUpTypes(world, profile) : [];
     const usages = (): DiskUsage[] => cluster.nodes.map(({ disk }) => disk.usage);
     if (isHealthy && usages().some(({ written }) => written.size > 0)) restartAll(world);
+    if (cluster.halt === 'overdue') throw new NotSimulatable('a run without faults took too long to simulate');
     const isDurable = usages().some(({ recoveredBytes }) => recoveredBytes > 0);
     const syncsDisk = usages().some(({ syncs }) => syncs > 0);
     const messageTypes = [...profile.messageTypes, ...rareTypes];

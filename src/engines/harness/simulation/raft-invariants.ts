@@ -11,7 +11,7 @@ export type ReportViolation = (invariant: string, text: string, nodes: readonly 
 
 const ONE_LEADER = 'one leader per term';
 const ONE_VOTE = 'one vote per term';
-const COMMITTED_ENTRIES = 'committed entries never change';
+const COMMITTED_ENTRIES = 'leader completeness';
 
 export function raftInvariantNames({ raftFields: { term, vote, log } }: Profile): string[] {
   return term === undefined ? [] : [ONE_LEADER, ...(vote ? [ONE_VOTE] : []), ...(log ? [COMMITTED_ENTRIES] : [])];
