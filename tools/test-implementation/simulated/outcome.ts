@@ -5,7 +5,7 @@ import type { CheckedSimulation } from './check-simulated-run.ts';
 import type { Simulator } from './simulator.ts';
 
 export interface SimulationOutcome {
-  readonly simulator: Pick<Simulator, 'plan' | 'profile' | 'sizes' | 'pool'>;
+  readonly simulator: Pick<Simulator, 'plan' | 'profile' | 'sizes' | 'pool' | 'isHealthy'>;
   readonly tally: Tally;
   /** The faults of a search; undefined for a scenario. */
   readonly faults: FaultSelection | undefined;
@@ -14,4 +14,6 @@ export interface SimulationOutcome {
   readonly shrinking?: { readonly stepsBefore: number; readonly isComplete: boolean } | undefined;
   readonly repeats: { readonly failed: number; readonly runs: number };
   readonly isInterrupted: boolean;
+  /** The caller's time limit ended the search before its own budget did. */
+  readonly isCutShort: boolean;
 }

@@ -101,6 +101,18 @@ describe('unknown', () => {
   });
 });
 
+test('a crash that only the first run without faults shows leaves no verdict', async () => {
+  const source = nodeSource('let count = 0; const handle = ({ echo }) => (++count > 5 ? process.exit(1) : { echo });');
+  const { verdict, summary } = await simulate(source, {
+    workload: 'echo',
+    nodes: 1,
+    scenario: { steps: [] },
+    schedules: 1,
+  });
+  expect(summary).toContain('A node failed in the run without faults');
+  expect(verdict).toBe('unknown');
+});
+
 describe('invariants', () => {
   const twoLeaders = {
     nodes: 3,

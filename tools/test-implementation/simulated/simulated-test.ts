@@ -52,6 +52,7 @@ export async function runSimulatedTest(
     faults: 'faults' in firstSpace ? firstSpace.faults : undefined,
     repeats: { failed: failures.length, runs: searches.length },
     isInterrupted: context.signal.aborted,
+    isCutShort: context.programs.nowMs() >= deadlineMs - SHRINK_RESERVE_MS,
   };
   const [failure] = failures;
   if (failure !== undefined)

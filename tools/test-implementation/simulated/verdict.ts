@@ -99,6 +99,11 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
     return [{ isMet: false, missing, remedy: 'look for the cause in the node logs' }];
   }
   return [
+    {
+      isMet: outcome.simulator.isHealthy,
+      missing: 'A node failed in the run without faults that precedes the test, and no schedule repeated that',
+      remedy: moreTime,
+    },
     { isMet: !isInterrupted, missing: 'The test was interrupted', remedy: 'run it again' },
     {
       isMet: undecided <= UNDECIDED_SHARE_MAX * schedules,
@@ -195,6 +200,7 @@ function coverageNotes(outcome: SimulationOutcome): string[] {
   const isDefault = faults !== undefined && !simulator.plan.expects.everyFault;
   return [
     ...(unused.length > 0 ? [`The ${faultNames(unused)} never took effect${causeOfUnused(outcome, unused)}.`] : []),
+    ...(outcome.isCutShort ? ['The time limit of the call ended the search; quorate test has no such limit.'] : []),
     ...(isDefault && !isDurable ? ['No node was crashed, because the program keeps no state on disk.'] : []),
     ...(isDefault && isDurable && !syncsDisk
       ? ['Power loss was not tested, because the program never syncs its files.']
