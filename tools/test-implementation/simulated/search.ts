@@ -48,6 +48,7 @@ export async function searchSchedules(
     await Promise.all(Array.from({ length: simulator.pool.threads }, () => work(end)));
     return merge(await Promise.all(batches));
   };
+  if ('steps' in space) await searchUntil(1);
   const first = await searchUntil(Math.min(patience, schedules));
   return (first.tally.complete ?? 0) === 0 ? first : searchUntil(schedules);
 }

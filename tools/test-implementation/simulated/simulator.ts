@@ -60,7 +60,12 @@ export class Simulator {
 
   /** Runs a schedule twice, and compares everything that the nodes sent. */
   async checkDeterminism(space: ScheduleSpace, index: number, deadlineMs: number): Promise<void> {
-    const runs = await Promise.all([0, 1].map(() => this.run('trace', { space, index }, deadlineMs)));
+    const runOnce = (): Promise<SimulatedRun> => this.run('trace', { space, index }, deadlineMs);
+    // A scenario often fails with its first seed, and then it never needs a second thread.
+    const alone = 'steps' in space ? await runOnce() : undefined;
+    // Each run of an endless loop costs seconds, and the failure is confirmed anyway.
+    if (alone?.record.nodeErrors.some(({ kind }) => kind === 'node-hung') === true) return;
+    const runs = await Promise.all([alone ?? runOnce(), runOnce()]);
     const [first = [], second = []] = runs.map(sentMessages);
     // Runs that were cut short can only be compared as far as both got.
     const choose = runs.some(({ halt }) => halt === 'overdue') ? Math.min : Math.max;
