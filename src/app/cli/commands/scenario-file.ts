@@ -27,25 +27,38 @@ export async function loadScenarioFile(file: string, stdin: AsyncIterable<Uint8A
   return { ...defined({ program, invariants }), scenario };
 }
 
-/** Writes the scenario of a violation, and returns a note for the summary. The default name depends on the content. */
+export interface FailingScenario {
+  readonly scenario: unknown;
+  /** The steps in words. */
+  readonly steps: readonly string[];
+  readonly violation: string;
+}
+
+/** The scenario of a result of `test_implementation`, if it was violated in simulation. */
+export function failingScenarioOf({ verdict, replay, steps, findings }: ToolResult): FailingScenario | undefined {
+  const { scenario } = (replay as { readonly simulation?: { readonly scenario?: object } }).simulation ?? {};
+  if (verdict !== 'violated' || scenario === undefined) return undefined;
+  const [finding] = findings as readonly { readonly text: string }[];
+  return { scenario, steps: steps as readonly string[], violation: finding?.text ?? '' };
+}
+
+/** Writes the scenario, and returns a note for the summary. The default name depends on the content. */
 export async function saveScenario(
-  result: ToolResult,
+  failing: FailingScenario | undefined,
   input: { readonly program?: unknown; readonly invariants?: unknown },
   requestedPath: string | undefined,
   terminal: Pick<Terminal, 'err'>,
 ): Promise<string[]> {
-  const { scenario } = (result.replay as { readonly simulation?: { readonly scenario?: object } }).simulation ?? {};
-  if (result.verdict !== 'violated' || scenario === undefined) {
+  if (failing === undefined) {
     return requestedPath === undefined ? [] : [`${requestedPath} was not written: no simulated schedule failed.`];
   }
   const content = {
     ...defined({ program: input.program, invariants: input.invariants }),
-    ...scenario,
+    ...(failing.scenario as object),
   };
   const path = requestedPath ?? `quorate-scenario-${fingerprint(content).slice(0, ID_LENGTH)}.yaml`;
-  const [finding] = result.findings as readonly { readonly text: string }[];
   const { formatScenario } = await import('../render/scenario-yaml.ts');
-  const text = formatScenario(content, finding?.text ?? '', result.steps as readonly string[]);
+  const text = formatScenario(content, failing.violation, failing.steps);
   try {
     await writeText(path, text, terminal);
   } catch (error) {

@@ -111,8 +111,7 @@ async function saveViolation({ violation }: SweepReport, { jobs }: Sweep, termin
   if (violation?.scenario === undefined) return [];
   const { scenario, steps = [], summary } = violation;
   const input = jobs.find(({ varied }) => varied === violation.arguments)?.input ?? {};
-  const result = { verdict: 'violated', scenario, steps, findings: [{ text: summary }] };
-  return saveScenario(result, input, undefined, terminal);
+  return saveScenario({ scenario, steps, violation: summary }, input, undefined, terminal);
 }
 
 /** The steps already describe the scenario in words. */

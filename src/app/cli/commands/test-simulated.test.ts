@@ -8,7 +8,6 @@ import { builtProgram } from '../../../../scripts/build/testdata/built-program.t
 import { nodeSource } from '../../../../tools/test-implementation/simulated/testdata/simulate.ts';
 
 const program = join(await builtProgram(), 'quorate.mjs');
-const REGISTER = readFileSync(new URL('../../../../docs/examples/register/register.mjs', import.meta.url), 'utf8');
 const ECHO = ['--workload', 'echo', '--nodes', '1', '--seconds', '1', '--json'];
 
 let folder = '';
@@ -30,9 +29,12 @@ function writeNode(source: string): string {
 }
 
 test('a failure is the same on one thread and on three, and its saved scenario fails again', () => {
-  const search = [writeNode(REGISTER), '--schedules', '5000'];
+  const source = nodeSource(
+    "const handle = ({ echo }) => ({ echo: echo.endsWith(' 12') && id === 'n1' ? '' : echo });",
+  );
+  const search = [writeNode(source), '--workload', 'echo', '--nodes', '2', '--schedules', '5000'];
   const [one, three] = ['1', '3'].map((threads) => quorateTest(...search, '--threads', threads));
-  expect(one?.status).toBe(1);
+  expect(one?.stdout).toMatch(/after\s+\d\d+\s+simulated\s+schedules/);
   expect(three?.stdout.replace('threads=3', 'threads=1')).toBe(one?.stdout);
   const saved = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
   expect(saved).toHaveLength(1);

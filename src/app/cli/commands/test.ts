@@ -15,7 +15,7 @@ import { renderTestRunJunit } from '../render/test-run-junit.ts';
 import { type FileFlags, type OutputFile, outputFiles, writeOutputFiles, writeText } from './output-files.ts';
 import { restoreResult } from './restore-result.ts';
 import { runCall } from './run-call.ts';
-import { loadScenarioFile, saveScenario } from './scenario-file.ts';
+import { failingScenarioOf, loadScenarioFile, saveScenario } from './scenario-file.ts';
 
 const FIELDS = {
   mode: 'mode',
@@ -167,7 +167,7 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
         flags.save !== undefined ||
         (flags.json !== true && (flags.scenario === undefined || flags.shrink !== undefined));
       const full = await restoreResult(result, executor, (name) => /^(?:scenario|steps|replay)\b/.test(name));
-      const saveNotes = isSaved ? await saveScenario(full, input, flags.save, terminal) : [];
+      const saveNotes = isSaved ? await saveScenario(failingScenarioOf(full), input, flags.save, terminal) : [];
       const annotated = withNotes({ ...full, summary: String(result.summary) }, [...notes, ...saveNotes]);
       const report = renderTestRunJunit(annotated, `quorate test ${programArgs.join(' ')}`.trim(), seconds);
       if (flags.junit !== undefined) await writeText(flags.junit, report, terminal);
