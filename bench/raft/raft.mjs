@@ -404,7 +404,7 @@ function acceptLeader(src, body) {
   return true;
 }
 
-/** Where the leader should resume after a mismatch at `index`. It skips all uncommitted entries of that term. */
+/** The index at which the leader resumes after a mismatch at `index`. It skips all uncommitted entries of that term. */
 function conflictIndex(index) {
   if (index > lastIndex()) return lastIndex() + 1;
   let first = index;

@@ -3,7 +3,7 @@ import { type Failure, FailureError } from '../../kernel/failure.ts';
 import { NotSimulatable } from '../../kernel/sandbox.ts';
 import type { PreparedProgram } from './languages.ts';
 
-/** What all threads of a pool load. */
+/** The program and settings that every thread of a pool loads. */
 export interface SimulatorSetup extends PreparedProgram {
   /** URL of the module that the thread runs; it calls `startSimulatorThread`. */
   readonly script: string;

@@ -10,7 +10,7 @@ import type { Simulator } from './simulator.ts';
 export interface SearchLimits {
   readonly schedules: number;
   /** The search ends after this many schedules if none of them has performed all of its steps. */
-  readonly patience: number;
+  readonly incompleteMax: number;
   readonly deadlineMs: number;
   readonly nowMs: () => number;
   readonly signal: AbortSignal;
@@ -25,7 +25,7 @@ export async function searchSchedules(
   space: ScheduleSpace,
   limits: SearchLimits,
 ): Promise<Batch> {
-  const { schedules, patience, deadlineMs, nowMs, signal, onProgress } = limits;
+  const { schedules, incompleteMax, deadlineMs, nowMs, signal, onProgress } = limits;
   const batches: Promise<Batch>[] = [];
   let next = 0;
   let done = 0;
@@ -49,7 +49,7 @@ export async function searchSchedules(
     return merge(await Promise.all(batches));
   };
   if ('steps' in space) await searchUntil(1);
-  const first = await searchUntil(Math.min(patience, schedules));
+  const first = await searchUntil(Math.min(incompleteMax, schedules));
   return (first.tally.complete ?? 0) === 0 ? first : searchUntil(schedules);
 }
 

@@ -17,7 +17,7 @@ import type { Simulator } from './simulator.ts';
 const SECONDS_DEFAULT = 7;
 const SCENARIO_SEEDS_DEFAULT = 100;
 /** A scenario that cannot happen with this many seeds is probably wrong, and its author is waiting. */
-const SCENARIO_PATIENCE = 25;
+const INCOMPLETE_SEEDS_MAX = 25;
 const DETERMINISM_CHECK_MS = 4_000;
 const SHRINK_MIN_MS = 20_000;
 /** Before the caller's deadline: the time that the search leaves for shrinking, and that both leave for the report. */
@@ -98,7 +98,7 @@ function searchOnce(
   const isDefaultScenario = scenario !== undefined && seconds === undefined && schedules === undefined;
   return searchSchedules(simulator, space, {
     schedules: count,
-    patience: isDefaultScenario ? SCENARIO_PATIENCE : count,
+    incompleteMax: isDefaultScenario ? INCOMPLETE_SEEDS_MAX : count,
     deadlineMs: startMs + budgetMs,
     nowMs: () => programs.nowMs(),
     signal,

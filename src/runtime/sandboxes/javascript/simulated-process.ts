@@ -13,7 +13,7 @@ import { ModuleNotFound, type ModuleRegistry } from './loader/registry.ts';
 import { installHooks, removeHooks } from './thread-hooks.ts';
 import { type QueuedTimer, TimerQueue } from './timer-queue.ts';
 
-/** What all processes of a sandbox have in common. */
+/** The compiled program and the settings that all processes of a sandbox share. */
 export interface Program {
   readonly argv: readonly string[];
   readonly directory: string;

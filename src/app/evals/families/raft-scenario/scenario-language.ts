@@ -4,7 +4,7 @@ import { stepSchema } from '../../../../../tools/test-implementation/simulated/s
 import { ACTION_FIELDS, ACTIONS } from '../../../../engines/harness/simulation/scenario.ts';
 import { LIMITS } from '../../scenarios/check-scenario.ts';
 
-/** What a caller of the tool would learn from its results. */
+/** The information that a caller of the tool gets from its results. */
 const DETAILS = [
   'The nodes have just started when the first step runs, and there is no leader yet.',
   'Clients reach every node at once, whatever the faults. A request waits for its response for about 20 ms by default, and stays open afterwards, so a later response counts.',
