@@ -3,7 +3,8 @@
  * rendered from this one value.
  *
  * Only the functions in this file can construct a `Verdict`. `holdsIfExercised` is the only way to `holds`: it takes
- * counts of what was exercised and the checker's requirements, and returns `unknown` if the check was vacuous.
+ * counts of what was exercised, the checker's requirements and the input that was not used. It returns `unknown` if
+ * the check was vacuous, or if unused input could have changed the result.
  */
 
 export const VERDICT_STATUSES = ['holds', 'violated', 'unknown'] as const;
@@ -34,6 +35,24 @@ export interface Requirement {
   readonly remedy: string;
 }
 
+/**
+ * Input that a check received and did not use as given: an unread line, a damaged or unknown field, a hook that never
+ * ran, a rule that matched nothing, an empty log. It withholds `holds` unless the reader can say why it is harmless.
+ */
+export type UnusedInput = {
+  /** A capitalized clause without a trailing period, e.g. "Line 4 of topics.txt was not read". */
+  readonly what: string;
+} & (
+  | {
+      /** An imperative clause without a trailing period, e.g. "pass the output without line wrapping". */
+      readonly remedy: string;
+    }
+  | {
+      /** A clause that says why the input cannot change the verdict, e.g. "it repeats line 3". */
+      readonly harmlessBecause: string;
+    }
+);
+
 interface Evidence {
   /** One to three sentences. For `holds`, they state the property that holds. */
   readonly summary: string;
@@ -59,22 +78,32 @@ export type WithVerdict<Report> = Omit<Report, keyof Evidence | 'verdict'> & Ver
 /** The report of a tool that gives a verdict for some calls only. */
 export type WithOptionalVerdict<Report> = WithVerdict<Report> | (Report & { readonly verdict?: undefined });
 
-const SOMETHING_EXERCISED = {
-  missing: 'Nothing was exercised',
-  remedy: 'supply input that gives the check something to examine',
-};
+const NOTHING_EXERCISED = 'Nothing was exercised: supply input that gives the check something to examine.';
+
+interface PassedCheck extends Evidence {
+  readonly requires: readonly [Requirement, ...Requirement[]];
+  /** Every part of the input that was not used as given. It is empty only if the check can drop or replace nothing. */
+  readonly unused: readonly UnusedInput[];
+}
 
 /**
- * The verdict of a check that finished without finding a violation: `holds` if every requirement is met, otherwise
- * `unknown` with one sentence for each unmet requirement, in the order given.
+ * The verdict of a check that finished without finding a violation: `holds` if every requirement is met and all unused
+ * input is harmless. Otherwise it is `unknown`, with one sentence for each reason. Unused input comes first, because it
+ * is often why a requirement is not met.
  */
-export function holdsIfExercised(
-  evidence: Evidence & { readonly requires: readonly [Requirement, ...Requirement[]] },
-): Verdict {
-  const unmet: Omit<Requirement, 'isMet'>[] = evidence.requires.filter(({ isMet }) => !isMet);
-  if (unmet.length === 0 && !isAnythingExercised(evidence.exercised)) unmet.push(SOMETHING_EXERCISED);
-  if (unmet.length === 0) return construct('holds', evidence);
-  return unknown({ ...evidence, summary: unmet.map(({ missing, remedy }) => `${missing}: ${remedy}.`).join(' ') });
+export function holdsIfExercised(check: PassedCheck): Verdict {
+  const reasons = [
+    ...check.unused.filter((input) => 'remedy' in input).map(describeUnused),
+    ...check.requires.filter(({ isMet }) => !isMet).map(({ missing, remedy }) => `${missing}: ${remedy}.`),
+  ];
+  if (reasons.length === 0 && !isAnythingExercised(check.exercised)) reasons.push(NOTHING_EXERCISED);
+  const verdict = reasons.length === 0 ? construct('holds', check) : unknown({ ...check, summary: reasons.join(' ') });
+  return withNotes(verdict, check.unused.filter((input) => 'harmlessBecause' in input).map(describeUnused));
+}
+
+/** One sentence, for the summary of any result. */
+export function describeUnused(input: UnusedInput): string {
+  return `${input.what}: ${'remedy' in input ? input.remedy : input.harmlessBecause}.`;
 }
 
 export function violated(evidence: Evidence): Verdict {

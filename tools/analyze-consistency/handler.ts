@@ -191,7 +191,7 @@ function verdictOf({ required, missing }: Findings, summary: string): Verdict {
     missing: 'The list of required models is empty',
     remedy: 'name the models to check, e.g. ["linearizable"], or omit required',
   };
-  const verdict = holdsIfExercised({ ...evidence, requires: [requirement] });
+  const verdict = holdsIfExercised({ ...evidence, requires: [requirement], unused: [] });
   return verdict.verdict === 'holds' ? verdict : withNotes(verdict, [summary]);
 }
 

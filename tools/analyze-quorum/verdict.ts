@@ -69,7 +69,11 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings, isUn
       ...unmet,
     ]);
   }
-  const verdict = holdsIfExercised({ ...evidence, requires: [requireDecided(properties), ...requirements] });
+  const verdict = holdsIfExercised({
+    ...evidence,
+    requires: [requireDecided(properties), ...requirements],
+    unused: [],
+  });
   return withNotes(verdict, [verdict.verdict === 'holds' ? scopeSentence(properties, request, findings) : summary]);
 }
 

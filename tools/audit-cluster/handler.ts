@@ -83,6 +83,7 @@ function verdictOf(checks: readonly Check[], { cluster, unmodeledSettings }: Aud
         checks.some(({ name }) => name.startsWith('survives_')) ? decisiveSettings(unmodeledSettings) : [],
       ),
     ],
+    unused: [],
   });
 }
 

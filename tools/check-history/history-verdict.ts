@@ -21,7 +21,7 @@ export function withVerdict(draft: DraftReport, { counts, requires }: Exercise):
   const completed = requireCompletion(draft.operations);
   // Later requirements presuppose earlier ones, so only the first unmet one is reported.
   const decisive = [completed, ...requires].find(({ isMet }) => !isMet) ?? completed;
-  const report = { ...holdsIfExercised({ ...evidence, requires: [decisive] }), ...fields };
+  const report = { ...holdsIfExercised({ ...evidence, requires: [decisive], unused: [] }), ...fields };
   if (report.verdict === 'holds') return report;
   return {
     ...withoutFindings(report),

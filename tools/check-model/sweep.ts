@@ -154,5 +154,5 @@ function worstVerdict(base: ModelCheckReport, rows: readonly SweepRow[]): Verdic
     missing: `${undecided?.configuration} is undecided`,
     remedy: 'see its reason in sweep, and check it on its own',
   };
-  return holdsIfExercised({ ...evidence, requires: [requirement] });
+  return holdsIfExercised({ ...evidence, requires: [requirement], unused: [] });
 }

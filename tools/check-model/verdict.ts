@@ -46,6 +46,7 @@ export function verdictOf(check: Check, budget: Budget): Verdict {
       ...requestedStatesReached(check),
       ...networkFaultsPossible(check),
     ],
+    unused: [],
   });
 }
 

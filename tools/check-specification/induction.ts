@@ -115,7 +115,7 @@ function verdictWithoutFailure(name: string, outcome: InductionOutcome, seed: nu
     missing: `No action is enabled in the ${plural(states, 'checked state')} of ${name}`,
     remedy: 'check the guards of the actions',
   };
-  return holdsIfExercised({ ...basis, summary, requires: [initial, step, statelessRequirement(outcome)] });
+  return holdsIfExercised({ ...basis, summary, requires: [initial, step, statelessRequirement(outcome)], unused: [] });
 }
 
 function isProven(outcome: InductionOutcome): boolean {

@@ -114,7 +114,12 @@ function verdictWithoutFinding(simulation: Simulation, stop: Stop | undefined): 
   const subject = second === undefined ? `${truncate(only?.name ?? '')} holds` : several;
   const summary = `${only === undefined ? `${name} has no ${absent}` : subject} in ${sample}. Other behaviors were not checked.`;
   const [first, ...others] = requirementsOf(simulation);
-  const verdict = holdsIfExercised({ ...basis, summary, requires: first.isMet ? [first, ...others] : [first] });
+  const verdict = holdsIfExercised({
+    ...basis,
+    summary,
+    requires: first.isMet ? [first, ...others] : [first],
+    unused: [],
+  });
   const isSampled = verdict.verdict === 'unknown' && first.isMet;
   return withNotes(verdict, isSampled ? [`No safety violation was found in ${sample}.`] : []);
 }

@@ -41,6 +41,7 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome, r
     ...evidence,
     summary,
     requires: [...requirements, hasPropertyRequirement(outcome, request)],
+    unused: [],
   });
 }
 

@@ -134,6 +134,7 @@ function verdictOf({ model }: TraceValidator, runs: readonly Run[], failed: Run 
     ...evidence,
     summary: `${subject} of ${name}: ${size}.${properties}`,
     requires: [{ isMet: lines > 0, missing: 'No line was matched', remedy: 'pass a log in trace' }],
+    unused: [],
   });
 }
 

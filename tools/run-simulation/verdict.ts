@@ -39,6 +39,7 @@ export function simulationVerdict(findings: Findings, summary: string, gaps: Pro
       writeAcknowledged(findings, exercised.acknowledged_writes),
       ...faultsTookEffect(findings),
     ],
+    unused: [],
   });
   // Keep the metrics in the summary: they are useful on their own, e.g. for a cluster without a quorum.
   if (verdict.verdict === 'unknown') return withNotes(verdict, [summary]);

@@ -30,6 +30,7 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
     ...evidence,
     summary: holdsSummary(checkedRun),
     requires: requirementsOf(checkedRun),
+    unused: [],
   });
   if (verdict.verdict !== 'holds') return verdict;
   if (checkedRun.history === 'holds') return withNotes(verdict, coverageNotes(checkedRun));
@@ -64,6 +65,7 @@ export function verdictOfRuns(worst: Verdict, { verdicts, isInterrupted }: Runs)
     ...evidence,
     summary: `${summary} Other schedules may still fail.`,
     requires: [{ isMet: !isInterrupted, missing: `The test was interrupted in run ${runs}`, remedy: 'run it again' }],
+    unused: [],
   });
 }
 

@@ -101,7 +101,7 @@ const showVotes = defineTool({
     progress(1, 2, 'halfway');
     const summary = `A majority of ${nodes} nodes is ${Math.floor(nodes / 2) + 1}; any two majorities share a node, so a read sees the latest write.`;
     const evidence = { summary, basis: 'proof', exercised: { nodes } } as const;
-    const holds = holdsIfExercised({ ...evidence, requires: [{ isMet: true, missing: '', remedy: '' }] });
+    const holds = holdsIfExercised({ ...evidence, requires: [{ isMet: true, missing: '', remedy: '' }], unused: [] });
     return {
       ...common,
       ...{ holds, violated: violated(evidence), unknown: unknown(evidence) }[verdict],

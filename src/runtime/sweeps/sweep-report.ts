@@ -115,6 +115,7 @@ function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict
     ...evidence,
     summary: `${progress} ${claim}`,
     requires: requirementsOf(jobs.length, done),
+    unused: [],
   });
   if (verdict.verdict === 'holds') return verdict;
   const undecided = firstWith('unknown', done);

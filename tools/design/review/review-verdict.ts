@@ -55,6 +55,7 @@ export function reviewVerdict(review: ReviewFindings): Verdict {
         remedy: 'add solution.claims, e.g. [{"kind":"survives_failures","failures":1}], or solution.configuration',
       },
     ],
+    unused: [],
   });
   const scope = 'The verdict covers these claims, not properties that the solution leaves unstated.';
   return withNotes(verdict, verdict.verdict === 'holds' ? [scope] : claimsChecked > 0 ? [summary] : []);

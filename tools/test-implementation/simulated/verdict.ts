@@ -36,7 +36,12 @@ const UNDECIDED_SHARE_MAX = 0.1;
 export function simulationVerdict(outcome: SimulationOutcome): Verdict {
   const evidence = { basis: 'sampled', exercised: exercisedBy(outcome) } as const;
   if (outcome.run.findings.length > 0) return violated({ ...evidence, summary: violationSummary(outcome) });
-  const verdict = holdsIfExercised({ ...evidence, summary: holdsSummary(outcome), requires: requirementsOf(outcome) });
+  const verdict = holdsIfExercised({
+    ...evidence,
+    summary: holdsSummary(outcome),
+    requires: requirementsOf(outcome),
+    unused: [],
+  });
   return verdict.verdict === 'holds' ? withNotes(verdict, coverageNotes(outcome)) : verdict;
 }
 
