@@ -5,8 +5,8 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { renderFailure } from '../src/kernel/failure.ts';
-import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../tools/index.ts';
 import type { TimeoutReport } from '../tools/tune-timeouts/schema.ts';
 import { type Check, expectThat } from './check.ts';

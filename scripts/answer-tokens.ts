@@ -10,10 +10,10 @@ import { createOfflineArm } from '../src/app/evals/arms/offline-arm.ts';
 import type { EvalCase } from '../src/app/evals/cases/eval-case.ts';
 import { readCases } from '../src/app/evals/cases/read-cases.ts';
 import { describeTools } from '../src/app/mcp/tool-requests.ts';
+import { createTextFiles } from '../src/runtime/files/text-files.ts';
 import { withoutPrograms } from '../src/runtime/registry/tool-groups.ts';
-import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
-import { createTextFiles } from '../src/runtime/runs/text-files.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../tools/index.ts';
 
 const FORMATS = ['brief', 'concise', 'detailed'] as const;

@@ -7,8 +7,8 @@ import { defineTool, READ_ONLY } from '../src/runtime/registry/define-tool.ts';
 import type { ObjectSchema } from '../src/runtime/registry/json-schema.ts';
 import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
 import { createRegistry } from '../src/runtime/registry/tool-registry.ts';
-import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { generateAgent } from './codegen/agent.ts';
 import { failureCodesIn } from './codegen/failure-codes.ts';
 import { commonFields, fieldTable, withoutCommon } from './codegen/field-tables.ts';
@@ -101,7 +101,7 @@ describe('the tool reference', () => {
     'tools/count-letters/tool.ts': `import { a } from '../../src/a.ts';\nimport type { B } from './b.ts';`,
     'src/a.ts': `fail('quorum/syntax', {})`,
     'src/runtime/registry/call-tool.ts': '',
-    'src/runtime/runs/call-failures.ts': `code: 'call/cancelled'`,
+    'src/runtime/threads/call-failures.ts': `code: 'call/cancelled'`,
   });
 
   test('lists parameters, result fields and errors, and shows the brief result of the first example', async () => {

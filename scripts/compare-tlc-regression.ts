@@ -10,9 +10,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { embeddedConfiguration } from '../src/engines/tla/configuration/embedded-configuration.ts';
-import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
-import { createTextFiles } from '../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../src/runtime/files/text-files.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import type { SpecificationResult } from '../tools/check-specification/schema.ts';
 import { registry } from '../tools/index.ts';
 import { type Expectation, readExpectations } from './tlc-regression/junit-expectations.ts';

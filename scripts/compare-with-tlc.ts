@@ -8,9 +8,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
-import { createTextFiles } from '../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../src/runtime/files/text-files.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import type { SpecificationResult } from '../tools/check-specification/schema.ts';
 import { registry } from '../tools/index.ts';
 

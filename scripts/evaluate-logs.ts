@@ -26,8 +26,8 @@ import {
 } from '../src/engines/logs/testdata/mutations.ts';
 import { readRuns } from '../src/engines/logs/testdata/runs.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
+import { createTextFiles } from '../src/runtime/files/text-files.ts';
 import { toBriefResult } from '../src/runtime/registry/brief-result.ts';
-import { createTextFiles } from '../src/runtime/runs/text-files.ts';
 import { chooseKeyLines } from '../tools/interpret-logs/key-line-rows.ts';
 import { type LogReport, logRequestSchema } from '../tools/interpret-logs/schema.ts';
 import { interpretLogs } from '../tools/interpret-logs/tool.ts';

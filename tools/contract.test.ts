@@ -17,14 +17,14 @@ import { inputOutlineOf, inputSchemaOf, type JsonSchema, outputSchemaOf } from '
 import { RESULT_BYTES_MAX } from '../src/runtime/registry/limit-result-size.ts';
 import { inputSchemaViolations, outputSchemaViolations } from '../src/runtime/registry/schema-rules.ts';
 import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
-import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
 import {
   responseFormatField,
   seedField,
   TIME_LIMIT_MS_MAX,
   timeLimitField,
 } from '../src/runtime/schemas/common-fields.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from './index.ts';
 
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { runQuorate } from '../src/app/cli/commands/testdata/run-quorate.ts';
 import type { ToolResult } from '../src/runtime/registry/define-tool.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
 import { toolCaller } from './testdata/tool-caller.ts';
 
 type Case = readonly [base: object, added: object, note: string];

@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
 import { RESULT_BYTES_MAX } from '../src/runtime/registry/limit-result-size.ts';
-import { createInProcessExecutor } from '../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../src/runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from './index.ts';
 
 const SHORT_TIME_LIMIT = { time_limit_ms: 300 };

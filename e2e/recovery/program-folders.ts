@@ -1,7 +1,7 @@
 /** The folders to search for server programs: first the system folders (Debian), then `/opt/NAME/bin` (conda-forge). */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { findExecutable } from '../../src/runtime/runs/find-program.ts';
+import { findExecutable } from '../../src/runtime/files/find-program.ts';
 
 const ENVIRONMENTS = '/opt';
 

@@ -2,10 +2,10 @@
 
 import { fileURLToPath } from 'node:url';
 import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
-import { confinedTo } from '../../src/runtime/runs/find-program.ts';
-import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
-import { createPrograms } from '../../src/runtime/runs/programs.ts';
+import { confinedTo } from '../../src/runtime/files/find-program.ts';
+import { createPrograms } from '../../src/runtime/processes/programs.ts';
+import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../../tools/index.ts';
 import { type Fact, factChanges, factsOf } from './facts.ts';
 

@@ -11,8 +11,8 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
 import { inputSchemaOf, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
-import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../../tools/index.ts';
 import { builtProgram } from './testdata/built-program.ts';
 

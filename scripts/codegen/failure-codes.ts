@@ -10,10 +10,10 @@ import type { ReadSource } from './generated-file.ts';
 const REGISTRY = 'src/kernel/failure.ts';
 
 /** Modules that every call passes through. */
-const EVERY_CALL = ['src/runtime/registry/call-tool.ts', 'src/runtime/runs/call-failures.ts'];
+const EVERY_CALL = ['src/runtime/registry/call-tool.ts', 'src/runtime/threads/call-failures.ts'];
 
 /** Modules that a tool receives through its context instead of importing them. */
-const INJECTED: Readonly<Record<string, readonly string[]>> = { read_run: ['src/runtime/runs/run-store.ts'] };
+const INJECTED: Readonly<Record<string, readonly string[]>> = { read_run: ['src/runtime/store/run-store.ts'] };
 
 const CODES = Object.keys(FAILURE_CODES) as FailureCode[];
 

@@ -67,8 +67,8 @@ function modules(): GeneratedModule[] {
       make: async (paths) => (await import('./python-bootstrap.ts')).generatePythonBootstrap(paths, read),
     },
     {
-      path: 'src/runtime/disks/supervisor-sources.generated.ts',
-      sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/disks/power-loss', suffix)),
+      path: 'src/runtime/processes/disks/supervisor-sources.generated.ts',
+      sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/processes/disks/power-loss', suffix)),
       make: async (paths) => (await import('./supervisor-sources.ts')).generateSupervisorSources(paths, read),
     },
   ];

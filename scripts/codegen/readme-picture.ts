@@ -1,6 +1,6 @@
 /** Generates the picture in the README: the diagram that `check_model` returns for a Raft that forgets its vote. */
 import { invariant } from '../../src/kernel/invariant.ts';
-import type { ToolExecutor } from '../../src/runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../src/runtime/threads/tool-executor.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
 const INPUT = { protocol: 'raft', variant: 'forgets-vote', bounds: { max_term: 1 }, faults: { crashes: 1 } };

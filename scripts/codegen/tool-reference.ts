@@ -8,7 +8,7 @@ import type { ToolExample } from '../../src/runtime/registry/define-tool.ts';
 import { inputSchemaOf, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
 import { type SchemaRow, schemaRows } from '../../src/runtime/registry/schema-rows.ts';
 import type { AnyTool, ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
-import type { ToolExecutor } from '../../src/runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../src/runtime/threads/tool-executor.ts';
 import { commonFailureCodes, ownFailureCodes } from './failure-codes.ts';
 import { commonFields, fieldTable, withoutCommon } from './field-tables.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';

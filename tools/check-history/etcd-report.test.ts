@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { caseCount } from '../../scripts/testdata/test-size.ts';
 import { historyFiles } from '../../src/app/cli/input/history-files.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
-import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../src/runtime/files/text-files.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { HistoryReport } from './schema.ts';
 

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
+import { createMemoryCheckpointStore } from '../../src/runtime/store/checkpoint-store.ts';
 import { handleCheckModel } from './handler.ts';
 import { type ModelCheckReport, modelCheckRequestSchema } from './schema.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { CheckpointStore } from '../../src/kernel/call-services.ts';
-import { createFileCheckpointStore, createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
+import { createFileCheckpointStore, createMemoryCheckpointStore } from '../../src/runtime/store/checkpoint-store.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { ModelCheckReport } from './schema.ts';
 

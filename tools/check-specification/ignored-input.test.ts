@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../src/runtime/files/text-files.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SpecificationResult } from './schema.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { LOCK } from '../../src/engines/tla/testdata/specifications.ts';
 import { type Budget, createBudget, stepBudget } from '../../src/kernel/budget.ts';
 import type { Threads } from '../../src/kernel/call-services.ts';
-import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../src/runtime/files/text-files.ts';
 import { callHandler, definitions } from './testdata/call-handler.ts';
 import { serveWorker } from './workers-thread.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { ByteReader, ByteWriter } from '../../src/engines/model-checker/explore/checkpoint-codec.ts';
 import { createBudget } from '../../src/kernel/budget.ts';
-import { createMemoryCheckpointStore } from '../../src/runtime/runs/checkpoint-store.ts';
-import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../src/runtime/files/text-files.ts';
+import { createMemoryCheckpointStore } from '../../src/runtime/store/checkpoint-store.ts';
 import { handleCheckSpecification } from './handler.ts';
 import { type SpecificationReport, specificationRequestSchema } from './schema.ts';
 

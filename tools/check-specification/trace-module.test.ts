@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../src/runtime/files/text-files.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { SpecificationResult } from './schema.ts';
 

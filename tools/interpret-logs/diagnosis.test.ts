@@ -1,7 +1,7 @@
 /** Tests the brief answer for whole log folders: what it asserts, what it quotes and what it advises. */
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../src/runtime/files/text-files.ts';
 import { briefDiagnosis } from './brief-diagnosis.ts';
 import { handleInterpretLogs } from './handler.ts';
 import { logRequestSchema } from './schema.ts';

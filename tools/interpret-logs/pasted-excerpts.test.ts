@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { LOG_FORMATS } from '../../src/catalog/products/log-formats.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { createTextFiles } from '../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../src/runtime/files/text-files.ts';
 import { handleInterpretLogs } from './handler.ts';
 import { logRequestSchema } from './schema.ts';
 

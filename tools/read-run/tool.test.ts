@@ -3,8 +3,8 @@ import { defined } from '../../src/kernel/defined.ts';
 import type { Result } from '../../src/kernel/failure.ts';
 import type { ToolResult } from '../../src/runtime/registry/define-tool.ts';
 import { createRegistry } from '../../src/runtime/registry/tool-registry.ts';
-import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { readRun } from './tool.ts';
 
 const runs = createMemoryRunStore();

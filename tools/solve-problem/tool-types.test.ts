@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
 import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
-import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import { proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../index.ts';
 
 const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });

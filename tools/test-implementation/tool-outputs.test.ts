@@ -5,9 +5,9 @@ import { renderTestRunJunit } from '../../src/app/cli/render/test-run-junit.ts';
 import { createSharedStore } from '../../src/engines/harness/testdata/shared-store.ts';
 import { type NodeProgram, SimulatedPrograms } from '../../src/engines/harness/testdata/simulated-programs.ts';
 import { NODE_WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
-import { createInProcessExecutor } from '../../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
-import { type ResponseFormat, withDefaultFormat } from '../../src/runtime/runs/response-format.ts';
+import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
+import { type ResponseFormat, withDefaultFormat } from '../../src/runtime/threads/response-format.ts';
 import { registry } from '../index.ts';
 import { runSimulated } from './testdata/run-simulated.ts';
 

@@ -5,9 +5,9 @@
 import type { Failure, Result } from '../../src/kernel/failure.ts';
 import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
 import type { ToolResult } from '../../src/runtime/registry/define-tool.ts';
-import { createInProcessExecutor, type InProcessExecutorOptions } from '../../src/runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../src/runtime/runs/memory-run-store.ts';
-import type { CallOptions } from '../../src/runtime/runs/tool-executor.ts';
+import { createInProcessExecutor, type InProcessExecutorOptions } from '../../src/runtime/threads/in-process-executor.ts';
+import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
+import type { CallOptions } from '../../src/runtime/threads/tool-executor.ts';
 import { registry } from '../index.ts';
 
 export interface ToolCaller<Report> {

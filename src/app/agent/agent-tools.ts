@@ -7,7 +7,7 @@ import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
-import type { CallOptions, ToolExecutor } from '../../runtime/runs/tool-executor.ts';
+import type { CallOptions, ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { ToolSpecification } from './backend.ts';
 
 export interface AgentTool extends ToolSpecification {

@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
 import { registry } from '../../../tools/index.ts';
-import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
 import { registryTools } from './agent-tools.ts';
 import { type AskOptions, type AskResult, ask } from './ask.ts';
 import type { ModelRequest } from './backend.ts';

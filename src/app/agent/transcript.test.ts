@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../runtime/store/memory-run-store.ts';
 import { ask } from './ask.ts';
 import type { Entry } from './conversation.ts';
 import { createScriptedBackend } from './scripted-backend.ts';

@@ -17,13 +17,13 @@ if (isMainThread) {
   startSimulatorThread(findTool);
 } else if ('isToolThread' in workerData) {
   const [{ serveToolThread }, { findTool }] = await Promise.all([
-    import('../../runtime/runs/serve-tool-thread.ts'),
+    import('../../runtime/threads/serve-tool-thread.ts'),
     import('./find-tool.ts'),
   ]);
   await serveToolThread(findTool);
 } else {
   const [{ startToolWorker }, { findTool }] = await Promise.all([
-    import('../../runtime/runs/tool-worker.ts'),
+    import('../../runtime/threads/tool-worker.ts'),
     import('./find-tool.ts'),
   ]);
   startToolWorker(findTool);

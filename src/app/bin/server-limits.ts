@@ -9,7 +9,7 @@ import {
   THREAD_HEAP_MAX_MB,
   WAITING_CALLS_MAX,
   WAITING_CALLS_PER_CLIENT_MAX,
-} from '../../runtime/runs/worker-pool.ts';
+} from '../../runtime/threads/worker-pool.ts';
 import { HTTP_LIMITS, type HttpLimits } from '../mcp/http/http-limits.ts';
 
 type PoolLimit = 'workersMax' | 'waitingMax' | 'waitingPerClientMax' | 'threadHeapMaxMb';

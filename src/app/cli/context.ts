@@ -2,9 +2,9 @@
 import type { Command } from 'commander';
 import type { RunReader, RunWriter } from '../../runtime/registry/define-tool.ts';
 import type { FindTool, ToolListing } from '../../runtime/registry/tool-registry.ts';
-import type { ToolExecutor } from '../../runtime/runs/tool-executor.ts';
-import type { WorkerStart } from '../../runtime/runs/worker-data.ts';
 import type { JobRunner } from '../../runtime/sweeps/job-runner.ts';
+import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
+import type { WorkerStart } from '../../runtime/threads/worker-data.ts';
 import type { Installation } from '../setup/start-command.ts';
 import type { ServeOptions } from './commands/serve-options.ts';
 import type { ExitCode } from './exit-code.ts';

@@ -1,5 +1,5 @@
 /** A progress bar on standard error, shown only on a terminal and only for long-running work. */
-import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
+import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
 import { padEnd, widthOf, withoutControls } from './render/wrap.ts';
 import type { Output, Terminal } from './terminal.ts';
 

@@ -9,7 +9,7 @@ import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { fail } from '../../kernel/failure.ts';
-import { withWriteErrors } from '../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../runtime/files/write-failure.ts';
 import type { Arm, ArmAnswer } from './arms/arm.ts';
 import type { AnswerFields } from './cases/case-schema.ts';
 import type { EvalCase } from './cases/eval-case.ts';

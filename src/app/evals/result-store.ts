@@ -6,7 +6,7 @@ import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs'
 import * as z from 'zod';
 import { fail } from '../../kernel/failure.ts';
 import { isNewer, newerFormatFailure } from '../../kernel/newer-format.ts';
-import { withWriteErrors } from '../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../runtime/files/write-failure.ts';
 
 /** Written into every line; lines without it have format 1. */
 const FORMAT = 1;

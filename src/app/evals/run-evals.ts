@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
-import type { ToolExecutor } from '../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { Arm, ArmAnswer } from './arms/arm.ts';
 import type { EvalCase } from './cases/eval-case.ts';
 import { writeCaseFile } from './cases/write-case-file.ts';

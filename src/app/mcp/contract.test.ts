@@ -7,7 +7,7 @@ import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
 import { registry } from '../../../tools/index.ts';
 import { bibliography } from '../../catalog/knowledge/bibliography.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
-import { bundle } from '../../runtime/runs/testdata/bundle.ts';
+import { bundle } from '../../runtime/threads/testdata/bundle.ts';
 import { PROMPTS } from './prompts.generated.ts';
 import { type ChildServer, connectToChild, startChild } from './testdata/child-server.ts';
 import { type ContractServer, describeContract, describeLongCalls } from './testdata/contract-suite.ts';

@@ -4,8 +4,8 @@ import { InMemoryTransport } from '@modelcontextprotocol/server';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { registry } from '../../../tools/index.ts';
-import { createInProcessExecutor } from '../../runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
 import { sessionSuffix } from './mcp-apps.ts';
 import { createServerFactory } from './server.ts';
 

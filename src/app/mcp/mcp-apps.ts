@@ -14,7 +14,7 @@ import {
 } from '@modelcontextprotocol/server';
 import { PAGE_KEY } from '../../render/viewer/viewer-script.ts';
 import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
-import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
+import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
 import { SESSION_HEADER } from './http/cancellations.ts';
 
 const EXTENSION = 'io.modelcontextprotocol/ui';

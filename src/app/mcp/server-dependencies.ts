@@ -3,7 +3,7 @@ import type { Logger } from 'pino';
 import type { BibliographyEntry, GlossaryEntry } from '../../catalog/knowledge/entries.ts';
 import type { RunReader } from '../../runtime/registry/define-tool.ts';
 import type { ToolListing } from '../../runtime/registry/tool-registry.ts';
-import type { ToolExecutor } from '../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { PromptDefinition } from './prompt.ts';
 
 /** Claude Code truncates longer instructions. */

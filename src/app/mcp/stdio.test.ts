@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { bundle } from '../../runtime/runs/testdata/bundle.ts';
+import { bundle } from '../../runtime/threads/testdata/bundle.ts';
 import { LINE_BYTES_MAX } from './line-guard.ts';
 import { type ChildServer, startChild } from './testdata/child-server.ts';
 

@@ -7,7 +7,7 @@
  * lines are dropped.
  */
 import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio';
-import { CALL_TIME_MAX_MS } from '../../runtime/runs/worker-pool.ts';
+import { CALL_TIME_MAX_MS } from '../../runtime/threads/worker-pool.ts';
 import { createLineGuard, type DroppedLine, LINE_BYTES_MAX, NEWLINE } from './line-guard.ts';
 import { trackPendingRequests } from './pending-requests.ts';
 import { createServerFactory } from './server.ts';

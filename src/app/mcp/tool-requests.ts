@@ -20,7 +20,7 @@ import { describeTool } from '../../runtime/registry/define-tool.ts';
 import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
 import { NOT_STORED_PREFIX } from '../../runtime/registry/save-run.ts';
 import type { ListedTool, ToolListing } from '../../runtime/registry/tool-registry.ts';
-import type { CallOptions } from '../../runtime/runs/tool-executor.ts';
+import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
 import { pageReceiver, showsPages, withViews } from './mcp-apps.ts';
 import type { ServerDependencies, ServerLogger } from './server-dependencies.ts';
 

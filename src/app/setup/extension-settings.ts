@@ -4,8 +4,8 @@
  */
 import { isAbsolute, join, resolve } from 'node:path';
 import type { Failure } from '../../kernel/failure.ts';
-import { isDirectory } from '../../runtime/runs/find-program.ts';
-import type { ToolExecutor } from '../../runtime/runs/tool-executor.ts';
+import { isDirectory } from '../../runtime/files/find-program.ts';
+import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 
 export interface ExtensionSettings {
   /** Folders that calls may read, in addition to the server's default. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import * as z from 'zod';
-import { createMemoryRunStore } from '../runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../store/memory-run-store.ts';
 import { defineTool, READ_ONLY } from './define-tool.ts';
 import { limitResultSize } from './limit-result-size.ts';
 

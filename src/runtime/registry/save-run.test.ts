@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { registry } from '../../../tools/index.ts';
-import { createInProcessExecutor } from '../runs/in-process-executor.ts';
-import { createFileRunStore } from '../runs/run-store.ts';
+import { createFileRunStore } from '../store/run-store.ts';
+import { createInProcessExecutor } from '../threads/in-process-executor.ts';
 
 let folder: string;
 beforeAll(async () => {

@@ -5,8 +5,8 @@ import * as z from 'zod';
 import { defined } from '../../kernel/defined.ts';
 import { type Failure, FailureError, type Result } from '../../kernel/failure.ts';
 import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
+import { INPUT_KINDS, type InputFile } from '../files/input-files.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
-import { INPUT_KINDS, type InputFile } from '../runs/input-files.ts';
 
 const countsSchema = z.record(z.string(), z.number());
 

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { bundle } from '../runs/testdata/bundle.ts';
+import { bundle } from '../threads/testdata/bundle.ts';
 import { createJobRunner } from './job-runner.ts';
 
 test('closes after a thread has exited while idle', async () => {
   const runDirectory = await mkdtemp(join(tmpdir(), 'quorate-jobs-'));
-  const script = pathToFileURL(await bundle(new URL('../runs/testdata/pool-worker.ts', import.meta.url))).href;
+  const script = pathToFileURL(await bundle(new URL('../threads/testdata/pool-worker.ts', import.meta.url))).href;
   const runner = createJobRunner({ script, runDirectory, fileRoots: [] }, 1);
   const exited = once(process, 'worker').then(([thread]) => once(thread, 'exit'));
   // A thread with high memory use exits soon after its job.

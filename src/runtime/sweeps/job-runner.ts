@@ -1,10 +1,10 @@
 /** Runs jobs on local threads: one job per thread, each limited to one core. */
 
-import type { InputFile } from '../runs/input-files.ts';
-import { runOnThread } from '../runs/thread-call.ts';
-import { startThreads, stopThreads } from '../runs/threads.ts';
-import type { CallOptions } from '../runs/tool-executor.ts';
-import type { WorkerStart } from '../runs/worker-data.ts';
+import type { InputFile } from '../files/input-files.ts';
+import { runOnThread } from '../threads/thread-call.ts';
+import { startThreads, stopThreads } from '../threads/threads.ts';
+import type { CallOptions } from '../threads/tool-executor.ts';
+import type { WorkerStart } from '../threads/worker-data.ts';
 import { type JobOutcome, outcomeOf } from './job-outcome.ts';
 import type { Arguments } from './plan-sweep.ts';
 

@@ -4,8 +4,8 @@
  */
 import { appendFile, readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { createDirectory } from '../runs/create-directory.ts';
-import { writeErrorReason } from '../runs/write-failure.ts';
+import { createDirectory } from '../files/create-directory.ts';
+import { writeErrorReason } from '../files/write-failure.ts';
 import { type JobOutcome, parseJsonOrUndefined, parseOutcome } from './job-outcome.ts';
 import type { Sweep } from './plan-sweep.ts';
 

@@ -9,7 +9,7 @@ import { defined } from '../../kernel/defined.ts';
 import { plural } from '../../kernel/format.ts';
 import { groupBy } from '../../kernel/group-by.ts';
 import { withNotes } from '../../kernel/verdict.ts';
-import { type InputSources, NOT_ALLOWED } from '../runs/input-files.ts';
+import { type InputSources, NOT_ALLOWED } from '../files/input-files.ts';
 import { crashedOutcome, failedOutcome, type JobOutcome, statusOf } from './job-outcome.ts';
 import type { JobRunner } from './job-runner.ts';
 import { createOutcomeFile, type OutcomeFile } from './outcome-file.ts';

@@ -1,7 +1,7 @@
 /** Checks whether an outcome still matches the local input files, and explains any mismatch. */
 import { canonicalJson } from '../../kernel/canonical-json.ts';
 import { type Failure, renderReceived } from '../../kernel/failure.ts';
-import { currentDigest, type InputFile, type InputSources, NOT_ALLOWED } from '../runs/input-files.ts';
+import { currentDigest, type InputFile, type InputSources, NOT_ALLOWED } from '../files/input-files.ts';
 import type { JobOutcome } from './job-outcome.ts';
 
 export interface Mismatch {

@@ -1,7 +1,7 @@
 /** Calls the handler of `check_specification` with a frozen clock, and without files. */
 import { stepBudget } from '../../../src/kernel/budget.ts';
-import { createMemoryCheckpointStore } from '../../../src/runtime/runs/checkpoint-store.ts';
-import { createTextFiles } from '../../../src/runtime/runs/text-files.ts';
+import { createMemoryCheckpointStore } from '../../../src/runtime/store/checkpoint-store.ts';
+import { createTextFiles } from '../../../src/runtime/files/text-files.ts';
 import type { SpecificationContext } from '../context.ts';
 import { handleCheckSpecification } from '../handler.ts';
 import { type SpecificationReport, specificationRequestSchema } from '../schema.ts';

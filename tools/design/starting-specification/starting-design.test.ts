@@ -1,9 +1,9 @@
 /** Each template is checked with `check_specification`, as a user would check it. */
 import { describe, expect, test } from 'vitest';
 import { stepBudget } from '../../../src/kernel/budget.ts';
-import { createMemoryCheckpointStore } from '../../../src/runtime/runs/checkpoint-store.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { StartingSpecification } from '../../../src/runtime/schemas/starting-specification.ts';
+import { createMemoryCheckpointStore } from '../../../src/runtime/store/checkpoint-store.ts';
 import { handleCheckSpecification } from '../../check-specification/handler.ts';
 import { type SpecificationReport, specificationRequestSchema } from '../../check-specification/schema.ts';
 import { solve } from '../solve.ts';

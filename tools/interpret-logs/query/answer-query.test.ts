@@ -8,8 +8,8 @@ import { caseCount } from '../../../scripts/testdata/test-size.ts';
 import type { CallCache, TextFiles } from '../../../src/kernel/call-services.ts';
 import { createPrng } from '../../../src/kernel/prng.ts';
 import { zipOf } from '../../../src/runtime/archives/testdata/write-archives.ts';
-import { CacheStore, createCallCache } from '../../../src/runtime/runs/call-cache.ts';
-import { createTextFiles } from '../../../src/runtime/runs/text-files.ts';
+import { createTextFiles } from '../../../src/runtime/files/text-files.ts';
+import { CacheStore, createCallCache } from '../../../src/runtime/store/call-cache.ts';
 import { createLogFolders } from '../testdata/log-folders.ts';
 
 const { root, write, call, remove } = createLogFolders();

@@ -1,7 +1,7 @@
 /** Every shipped recipe is a valid test file. */
 import { expect, test } from 'vitest';
-import { createPrograms } from '../../../src/runtime/runs/programs.ts';
-import { recipeNames } from '../../../src/runtime/runs/servers/test-files.ts';
+import { createPrograms } from '../../../src/runtime/processes/programs.ts';
+import { recipeNames } from '../../../src/runtime/processes/servers/test-files.ts';
 import { planOf } from '../plan.ts';
 import { testRequestSchema } from '../schema.ts';
 import { loadTestFile } from './load-test-file.ts';

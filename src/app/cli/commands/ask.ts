@@ -5,9 +5,9 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
-import { createDirectory } from '../../../runtime/runs/create-directory.ts';
-import { RESPONSE_FORMATS, withDefaultFormat } from '../../../runtime/runs/response-format.ts';
-import { writeErrorReason } from '../../../runtime/runs/write-failure.ts';
+import { createDirectory } from '../../../runtime/files/create-directory.ts';
+import { writeErrorReason } from '../../../runtime/files/write-failure.ts';
+import { RESPONSE_FORMATS, withDefaultFormat } from '../../../runtime/threads/response-format.ts';
 import { registryTools } from '../../agent/agent-tools.ts';
 import { ASK_LIMITS, type AskResult, ask } from '../../agent/ask.ts';
 import type { ModelBackend } from '../../agent/backend.ts';

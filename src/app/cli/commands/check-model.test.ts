@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { registry } from '../../../../tools/index.ts';
-import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts';
+import { createInProcessExecutor } from '../../../runtime/threads/in-process-executor.ts';
 import { runCommandLine } from '../command-line.ts';
 import { inProcessJobRunner } from './testdata/in-process-job-runner.ts';
 

@@ -1,8 +1,8 @@
 /** `quorate eval list` and `quorate eval generate`: list the questions, and generate new questions of any size. */
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import { createDirectory } from '../../../runtime/runs/create-directory.ts';
-import { failOnWrite } from '../../../runtime/runs/write-failure.ts';
+import { createDirectory } from '../../../runtime/files/create-directory.ts';
+import { failOnWrite } from '../../../runtime/files/write-failure.ts';
 import { readCases } from '../../evals/cases/read-cases.ts';
 import { writeCaseFile } from '../../evals/cases/write-case-file.ts';
 import { FAMILIES, generateCase } from '../../evals/families/catalog.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
-import { withWriteErrors } from '../../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
 import { AGENT_TEXT } from '../../agent/persona.generated.ts';
 import type { Arm } from '../../evals/arms/arm.ts';

@@ -8,12 +8,12 @@
 import { join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
+import { createDirectory } from '../../../runtime/files/create-directory.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { inputSchemaOf, type JsonSchema } from '../../../runtime/registry/json-schema.ts';
 import { RESULT_BYTES_MAX } from '../../../runtime/registry/limit-result-size.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
-import { createDirectory } from '../../../runtime/runs/create-directory.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
 import { writeText } from './output-files.ts';
 import { restoreResult } from './restore-result.ts';

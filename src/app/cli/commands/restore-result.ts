@@ -3,7 +3,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { FailureError } from '../../../kernel/failure.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { withoutNotice } from '../../../runtime/registry/limit-result-size.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 
 type Parts = ReadonlyMap<string, readonly unknown[]>;
 

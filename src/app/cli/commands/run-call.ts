@@ -8,7 +8,7 @@ import { renderOutcome } from '../../../runtime/registry/call-tool.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { isShortened } from '../../../runtime/registry/limit-result-size.ts';
 import type { AnyTool, ListedTool } from '../../../runtime/registry/tool-registry.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { type Input, isInput, shellCommand } from '../advice/shell-command.ts';
 import type { CommandContext } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';

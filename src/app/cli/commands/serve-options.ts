@@ -8,7 +8,7 @@ import { defined } from '../../../kernel/defined.ts';
 import { attempt, fail } from '../../../kernel/failure.ts';
 import { selectTools } from '../../../runtime/registry/tool-groups.ts';
 import type { ToolListing } from '../../../runtime/registry/tool-registry.ts';
-import { RESPONSE_FORMATS, type ResponseFormat } from '../../../runtime/runs/response-format.ts';
+import { RESPONSE_FORMATS, type ResponseFormat } from '../../../runtime/threads/response-format.ts';
 import { existingFolder } from '../../setup/existing-folder.ts';
 
 export interface ServeOptions {

@@ -4,9 +4,9 @@
 import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
+import { requireRecipe } from '../../../runtime/processes/servers/test-files.ts';
 import { TOOL_GROUPS } from '../../../runtime/registry/tool-groups.ts';
-import { RESPONSE_FORMATS } from '../../../runtime/runs/response-format.ts';
-import { requireRecipe } from '../../../runtime/runs/servers/test-files.ts';
+import { RESPONSE_FORMATS } from '../../../runtime/threads/response-format.ts';
 import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { type CommonFlags, commonOptions, type ServeOptions } from './serve-options.ts';

@@ -2,7 +2,7 @@
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import type { Terminal } from '../terminal.ts';
 import { describeUnwritten, writeText } from './output-files.ts';
 import { restoreResult } from './restore-result.ts';

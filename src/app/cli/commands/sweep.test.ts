@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { freePort } from '../../../runtime/runs/relay.ts';
+import { freePort } from '../../../runtime/processes/relay.ts';
 import { runQuorate } from './testdata/run-quorate.ts';
 
 /** Replaces `CLOSED` with a loopback address whose port this test has just opened and closed. */

@@ -4,10 +4,10 @@
 import { randomUUID } from 'node:crypto';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
+import { createDirectory } from '../../../runtime/files/create-directory.ts';
+import { findExecutable } from '../../../runtime/files/find-program.ts';
 import type { ToolListing } from '../../../runtime/registry/tool-registry.ts';
-import { createDirectory } from '../../../runtime/runs/create-directory.ts';
-import { findExecutable } from '../../../runtime/runs/find-program.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 
 export interface CheckResult {
   /** `absent`: something optional is missing, which is fine. */

@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { sep } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
-import { listFiles } from '../../../runtime/runs/folder-files.ts';
+import { listFiles } from '../../../runtime/files/folder-files.ts';
 import { STANDARD_INPUT } from './read-input.ts';
 import { shippedPath } from './shipped-path.ts';
 

@@ -4,7 +4,7 @@
 import { open } from 'node:fs/promises';
 import { TextDecoder } from 'node:util';
 import { FailureError, fail } from '../../../kernel/failure.ts';
-import { encodingOf } from '../../../runtime/runs/text-decoder.ts';
+import { encodingOf } from '../../../runtime/files/text-decoder.ts';
 import { shippedPath } from './shipped-path.ts';
 
 /** Size limit for a document or for one JSON Lines record. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { RecoveryReport } from '../../../../tools/plan-recovery/schema.ts';
-import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts';
 import { runQuorate } from '../commands/testdata/run-quorate.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-screens-'));

@@ -4,7 +4,7 @@ import { closestName } from '../../../kernel/closest-name.ts';
 import { fail } from '../../../kernel/failure.ts';
 import type { RunReader, RunWriter } from '../../../runtime/registry/define-tool.ts';
 import type { ToolListing } from '../../../runtime/registry/tool-registry.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { type AgentTool, registryTools } from '../../agent/agent-tools.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
 import { createAgentArm } from './agent-arm.ts';

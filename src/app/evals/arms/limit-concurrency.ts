@@ -2,7 +2,7 @@
  * Limits concurrency by queuing calls. The server would otherwise reject calls that wait too long, and the rejection
  * would count against the arm.
  */
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 
 export function limitConcurrency(executor: ToolExecutor, concurrency: number): ToolExecutor {
   const waiting: (() => void)[] = [];

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { renderFailure } from '../../../kernel/failure.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import type { DirectCall, Selector } from '../cases/case-schema.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
 import type { RecordedCall } from '../grading/grade-trajectory.ts';

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { withWriteErrors } from '../../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
 
 /** Writes a file that a question refers to. Files that start with `#!` are made executable. */
 export function writeCaseFile(path: string, text: string): void {

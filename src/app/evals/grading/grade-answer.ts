@@ -5,7 +5,7 @@
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { renderReceived } from '../../../kernel/failure.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import type { AnswerFields, Grading } from '../cases/case-schema.ts';
 import { checkRecovery } from '../recovery/check-recovery.ts';
 import { checkScenario, type Exposure } from '../scenarios/check-scenario.ts';

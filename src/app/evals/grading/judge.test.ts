@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
+import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts';
 import type { ModelBackend } from '../../agent/backend.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
 import { createJudge } from './judge.ts';

@@ -9,8 +9,8 @@ import * as z from 'zod';
 import type { TestReport } from '../../../../tools/test-implementation/schema.ts';
 import { stepSchema } from '../../../../tools/test-implementation/simulated/step-schema.ts';
 import type { Action, Step, StepField } from '../../../engines/harness/simulation/scenario.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
-import { withWriteErrors } from '../../../runtime/runs/write-failure.ts';
+import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { writeCaseFile } from '../cases/write-case-file.ts';
 import { RAFT_BUGS, raftNodeText } from './raft-node.ts';
 

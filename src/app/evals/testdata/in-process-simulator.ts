@@ -5,10 +5,10 @@ import { runJob } from '../../../../tools/test-implementation/simulated/jobs.ts'
 import type { Sandbox } from '../../../kernel/sandbox.ts';
 import { SIMULATED_TMPDIR } from '../../../kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../../kernel/simulator-pool.ts';
-import { createInProcessExecutor } from '../../../runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../../runtime/runs/memory-run-store.ts';
-import { NO_PROGRAMS } from '../../../runtime/runs/programs.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import { createInProcessExecutor } from '../../../runtime/threads/in-process-executor.ts';
+import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts';
+import { NO_PROGRAMS } from '../../../runtime/processes/programs.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { createDisk } from '../../../runtime/sandboxes/disk.ts';
 import { loadLanguage, prepareProgram } from '../../../runtime/sandboxes/languages.ts';
 

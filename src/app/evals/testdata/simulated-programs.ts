@@ -4,8 +4,8 @@
  */
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { StartedPrograms } from '../../../runtime/runs/programs.ts';
-import type { ToolExecutor } from '../../../runtime/runs/tool-executor.ts';
+import type { StartedPrograms } from '../../../runtime/processes/programs.ts';
+import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { type NodeProgram, SimulatedPrograms } from '../../../engines/harness/testdata/simulated-programs.ts';
 import { createSimulatingExecutor } from './in-process-simulator.ts';
 

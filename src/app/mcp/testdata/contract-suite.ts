@@ -1,7 +1,7 @@
 /**
  * The contract that every transport must satisfy, for both client generations. A transport's test calls
  * `describeContract` with the real tools, and `describeLongCalls` with slow or misbehaving tools
- * (`src/runtime/runs/testdata/pool-tools.ts`). `built-package.test.ts` runs the tool examples.
+ * (`src/runtime/threads/testdata/pool-tools.ts`). `built-package.test.ts` runs the tool examples.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { inputSchemaOf, type JsonSchema } from '../../../runtime/registry/json-schema.ts';
@@ -37,7 +37,7 @@ export function describeContract(name: string, subject: ContractSubject, server:
   });
 }
 
-/** For a server that serves the tools in `src/runtime/runs/testdata/pool-tools.ts`. */
+/** For a server that serves the tools in `src/runtime/threads/testdata/pool-tools.ts`. */
 export function describeLongCalls(name: string, server: ContractServer): void {
   describeGenerations(name, server, (client) => {
     checkProgress(client);

@@ -2,11 +2,11 @@
 import { isMainThread } from 'node:worker_threads';
 import { bibliography } from '../../../catalog/knowledge/bibliography.ts';
 import { GLOSSARY } from '../../../catalog/knowledge/knowledge.generated.ts';
-import { createFileRunStore } from '../../../runtime/runs/run-store.ts';
-import { runDirectory, stateDirectory } from '../../../runtime/runs/state-directory.ts';
-import { poolTools } from '../../../runtime/runs/testdata/pool-tools.ts';
-import { startToolWorker } from '../../../runtime/runs/tool-worker.ts';
-import { createPooledExecutor } from '../../../runtime/runs/worker-pool.ts';
+import { createFileRunStore } from '../../../runtime/store/run-store.ts';
+import { runDirectory, stateDirectory } from '../../../runtime/store/state-directory.ts';
+import { poolTools } from '../../../runtime/threads/testdata/pool-tools.ts';
+import { startToolWorker } from '../../../runtime/threads/tool-worker.ts';
+import { createPooledExecutor } from '../../../runtime/threads/worker-pool.ts';
 import { createLogger } from '../logger.ts';
 import { PROMPTS } from '../prompts.generated.ts';
 import { serveOverStdio } from '../stdio.ts';

@@ -8,8 +8,8 @@ import type { SimulatorPool, SimulatorRequest } from '../../../../src/kernel/sim
 import { createDisk } from '../../../../src/runtime/sandboxes/disk.ts';
 import { loadInvariantFile } from '../../../../src/runtime/sandboxes/javascript/invariants.ts';
 import { loadLanguage, prepareProgram } from '../../../../src/runtime/sandboxes/languages.ts';
-import { NO_PROGRAMS, type StartedPrograms } from '../../../../src/runtime/runs/programs.ts';
-import { createTextFiles } from '../../../../src/runtime/runs/text-files.ts';
+import { NO_PROGRAMS, type StartedPrograms } from '../../../../src/runtime/processes/programs.ts';
+import { createTextFiles } from '../../../../src/runtime/files/text-files.ts';
 import { toolCaller } from '../../../testdata/tool-caller.ts';
 import type { Failure } from '../../../../src/kernel/failure.ts';
 import type { TestReport } from '../../schema.ts';

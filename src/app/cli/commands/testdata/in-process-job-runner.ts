@@ -1,4 +1,4 @@
-import type { ToolExecutor } from '../../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../../runtime/threads/tool-executor.ts';
 import type { JobRunner } from '../../../../runtime/sweeps/job-runner.ts';
 import { outcomeOf } from '../../../../runtime/sweeps/job-outcome.ts';
 

@@ -4,9 +4,9 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { registry } from '../../../../../tools/index.ts';
-import { createInProcessExecutor } from '../../../../runtime/runs/in-process-executor.ts';
-import { createMemoryRunStore } from '../../../../runtime/runs/memory-run-store.ts';
-import { createTextFiles } from '../../../../runtime/runs/text-files.ts';
+import { createInProcessExecutor } from '../../../../runtime/threads/in-process-executor.ts';
+import { createMemoryRunStore } from '../../../../runtime/store/memory-run-store.ts';
+import { createTextFiles } from '../../../../runtime/files/text-files.ts';
 import { runCommandLine } from '../../command-line.ts';
 
 interface RunOptions {

@@ -1,7 +1,7 @@
 /** `answer-keys.test.ts` checks that each reference scenario passes, and `baselines.test.ts` that a generic one fails. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { ToolExecutor } from '../../../../runtime/runs/tool-executor.ts';
+import type { ToolExecutor } from '../../../../runtime/threads/tool-executor.ts';
 import { readCases } from '../../cases/read-cases.ts';
 import { type FieldGrade, gradeAnswer } from '../../grading/grade-answer.ts';
 import { RAFT_BUGS, raftNodeText } from '../../scenarios/raft-node.ts';

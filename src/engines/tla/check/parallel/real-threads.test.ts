@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads';
 import { afterAll, expect, test } from 'vitest';
 import { stepBudget } from '../../../../kernel/budget.ts';
 import type { ToolThread } from '../../../../kernel/call-services.ts';
-import { threadEntry } from '../../../../runtime/runs/thread-entry.ts';
+import { threadEntry } from '../../../../runtime/thread-entry.ts';
 import { SpecificationCheck } from '../check-specification.ts';
 import { CASES, LIMITS, resultOf, sequentialResult, specificationFor, THRESHOLDS } from './testdata/cases.ts';
 

@@ -1,8 +1,8 @@
 /** Runs the checker as `check_specification` does, so that these tests do not depend on its internals. */
 import { TIERING } from '../../compile/code.ts';
 import { stepBudget } from '../../../../kernel/budget.ts';
-import { createMemoryCheckpointStore } from '../../../../runtime/runs/checkpoint-store.ts';
-import { createTextFiles } from '../../../../runtime/runs/text-files.ts';
+import { createMemoryCheckpointStore } from '../../../../runtime/store/checkpoint-store.ts';
+import { createTextFiles } from '../../../../runtime/files/text-files.ts';
 import { handleCheckSpecification } from '../../../../../tools/check-specification/handler.ts';
 import { type SpecificationReport, specificationRequestSchema } from '../../../../../tools/check-specification/schema.ts';
 

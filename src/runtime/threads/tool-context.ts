@@ -1,0 +1,85 @@
+/**
+ * Builds the context of a call for any executor: seed, budget, progress, cancellation, and the run and checkpoint
+ * stores.
+ */
+import { type Budget, createBudget } from '../../kernel/budget.ts';
+import type { CallCache, CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
+import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
+import type { Programs } from '../../kernel/programs.ts';
+import { NO_PROGRAMS } from '../processes/programs.ts';
+import type { RunReader, RunWriter, ToolContext } from '../registry/define-tool.ts';
+import type { AnyTool } from '../registry/tool-registry.ts';
+import { type PartRunner, runPartsInline } from './parts.ts';
+import { runWithTimeout } from './run-with-timeout.ts';
+import { throttleProgress } from './throttle-progress.ts';
+import { createToolThreads, NO_THREADS, type ToolThreadOptions } from './tool-threads.ts';
+
+/** A backstop for tools that do not limit their own steps. */
+const STEPS_MAX = 1_000_000_000_000;
+const PROGRESS_INTERVAL_MS = 100;
+
+export interface CallEnvironment {
+  readonly runs: RunWriter & RunReader;
+  readonly checkpoints: CheckpointStore;
+  readonly files: TextFiles;
+  readonly cache?: CallCache | undefined;
+  /** By default, no programs may be started. */
+  readonly programs?: Programs | undefined;
+  /** A monotonic clock. */
+  readonly nowMs: () => number;
+  readonly progress: ToolContext['progress'] | undefined;
+  readonly showPage?: ToolContext['showPage'];
+  readonly signal: AbortSignal;
+  /** Whether the caller canceled or interrupted the call. Unlike the signal, it can change while the tool computes. */
+  readonly isCancelled: () => boolean;
+  /** Runs the parts of a call; by default sequentially on the current thread. */
+  readonly runParts?: PartRunner | undefined;
+  /** By default, a call cannot start threads. */
+  readonly threads?: ToolThreadOptions | undefined;
+  /** Overrides the time limit of the call. */
+  readonly timeLimitMs?: number | undefined;
+  /** Time elapsed before the call started. It is deducted from the time limit, up to half of the limit. */
+  readonly startUpMs?: number | undefined;
+  /** Time remaining after queueing; caps the call's time limit. */
+  readonly timeLeftMs?: number | undefined;
+}
+
+export function createToolContext(
+  tool: AnyTool,
+  input: { readonly seed?: number; readonly time_limit_ms?: number },
+  environment: CallEnvironment,
+): ToolContext {
+  const { runs, checkpoints, files, showPage, signal, programs = NO_PROGRAMS, runParts = runPartsInline } = environment;
+  const { nowMs, progress, isCancelled, timeLimitMs, timeLeftMs = Number.POSITIVE_INFINITY } = environment;
+  const limitMs = Math.min(timeLeftMs, timeLimitMs ?? input.time_limit_ms ?? TIME_LIMIT_MS_DEFAULT);
+  const startMs = nowMs();
+  const availableMs = limitMs - Math.min(environment.startUpMs ?? 0, limitMs / 2);
+  const budgetOf = (durationMs: number): Budget =>
+    createBudget({
+      steps: STEPS_MAX,
+      deadline: { nowMs, atMs: nowMs() + durationMs, limitMs },
+      isInterrupted: isCancelled,
+    });
+  const remainingMs = (): number => Math.max(1, Math.round(startMs + availableMs - nowMs()));
+  const budget = budgetOf(availableMs);
+  return {
+    seed: input.seed ?? 0,
+    budget,
+    progress: progress === undefined ? () => {} : throttleProgress(progress, nowMs, PROGRESS_INTERVAL_MS),
+    showPage,
+    signal,
+    runs,
+    checkpoints,
+    files,
+    cache: environment.cache,
+    runWithTimeout,
+    programs: { ...programs, openSimulator: (request) => programs.openSimulator({ signal, ...request }) },
+    elapsedMs: () => nowMs() - startMs,
+    inParts: (parts, onDone = () => {}, sharing = 'freely') =>
+      runParts({ tool, parts, onDone, sharing, budget, budgetOf, remainingMs, signal }),
+    threads:
+      environment.threads === undefined
+        ? NO_THREADS
+        : createToolThreads(environment.threads, tool.name, { limitMs, remainingMs, signal }),
+  };
+}

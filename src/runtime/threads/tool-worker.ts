@@ -1,0 +1,192 @@
+/**
+ * The worker side of the pool. It runs one call at a time, with stores opened in this thread.
+ *
+ * A busy thread cannot receive messages, so there are two cancellation mechanisms: a shared flag, which the budget
+ * polls together with the clock, and the abort signal, for tools that wait. If neither stops the tool, the pool
+ * terminates the thread.
+ */
+import { performance } from 'node:perf_hooks';
+import { workerData } from 'node:worker_threads';
+import { worker, workerEmit } from 'workerpool';
+import { createBudget } from '../../kernel/budget.ts';
+import type { Result } from '../../kernel/failure.ts';
+import { invariant } from '../../kernel/invariant.ts';
+import { confinedTo } from '../files/find-program.ts';
+import { createInputRecorder, type InputFile } from '../files/input-files.ts';
+import { createTextFiles } from '../files/text-files.ts';
+import { createPrograms } from '../processes/programs.ts';
+import { callTool } from '../registry/call-tool.ts';
+import type { ToolResult } from '../registry/define-tool.ts';
+import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';
+import { type CacheUse, collectGarbage, createCallCache, type SharedEntries } from '../store/call-cache.ts';
+import { createFileCheckpointStore } from '../store/checkpoint-store.ts';
+import { createFileRunStore } from '../store/run-store.ts';
+import { currentThreadPath } from '../thread-time.ts';
+import { createThreadedParts } from './parts.ts';
+import { createToolContext } from './tool-context.ts';
+import type { WorkerPart, WorkerStart } from './worker-data.ts';
+
+/** The request sent to a worker for each call. */
+export interface WorkerCall {
+  readonly toolName: string;
+  /** The arguments as JSON; absent if the call has none. */
+  readonly argsText: string | undefined;
+  /** Upper bound on the call's time limit. */
+  readonly timeLeftMs: number;
+  /** Wall-clock time from which the time limit counts; defaults to when the tool starts. */
+  readonly sinceEpochMs?: number | undefined;
+  readonly wantsProgress: boolean;
+  /** See `ToolContext.showPage`. */
+  readonly wantsPage: boolean;
+  /** Whether to report the files that the call read, in an `InputsEvent` before the result. */
+  readonly wantsInputs: boolean;
+  /** The tool's cache entries; absent if the pool has no cache. */
+  readonly cached?: SharedEntries | undefined;
+  /** One shared 32-bit integer; nonzero once the call is canceled or interrupted. */
+  readonly cancelled: Int32Array;
+}
+
+/** Events that a worker emits during a call: start, progress, the HTML page, the recorded inputs and cache use. */
+export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | InputsEvent | CacheEvent;
+
+interface CacheEvent {
+  readonly cacheUse: CacheUse;
+}
+
+interface InputsEvent {
+  readonly inputs: readonly InputFile[];
+}
+
+interface StartEvent {
+  /** See `currentThreadPath`. */
+  readonly thread: string | undefined;
+}
+
+interface PageEvent {
+  readonly page: string;
+}
+
+interface ProgressEvent {
+  readonly done: number;
+  readonly total: number;
+  readonly message: string;
+}
+
+/**
+ * A thread that holds more memory than this after a call exits when idle, and the next call gets a new thread. V8
+ * rarely returns memory to the system otherwise.
+ */
+const IDLE_BYTES_MAX = 96 * 1024 ** 2;
+const IDLE_MS = 1_000;
+
+/**
+ * Registers this thread as a worker that calls tools by name. Call it from the thread's entry point; it returns
+ * immediately.
+ */
+export function startToolWorker(findTool: FindTool): void {
+  const start = workerData as WorkerStart;
+  const { runDirectory, script, fileRoots, workingDirectory, programsFolder, threadsPerCall, timeLimitMs } = start;
+  const files = createTextFiles(fileRoots, workingDirectory);
+  const thread = currentThreadPath();
+  const runs = createFileRunStore({ directory: runDirectory, nowMs: Date.now });
+  const checkpoints = createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now });
+
+  let abort = new AbortController();
+  let listening = false;
+  let idleTimer: NodeJS.Timeout | undefined;
+
+  /** workerpool removes abort listeners only after calling them, so register at most one at a time. */
+  function listenForAbort(this: PooledMethod): void {
+    if (listening) return;
+    listening = true;
+    this.worker.addAbortListener(async () => {
+      listening = false;
+      abort.abort();
+    });
+  }
+
+  async function call(this: PooledMethod, request: WorkerCall): Promise<Result<ToolResult>> {
+    clearTimeout(idleTimer);
+    const { toolName, argsText, timeLeftMs, wantsProgress, wantsPage, cancelled } = request;
+    const args: unknown = argsText === undefined ? undefined : JSON.parse(argsText);
+    abort = new AbortController();
+    listenForAbort.call(this);
+    const hasTimeLimit = typeof args === 'object' && args !== null && 'time_limit_ms' in args;
+    const tool = await tryFindTool(findTool, toolName);
+    if (!tool.ok) return tool;
+    workerEmit({ thread } satisfies WorkerEvent);
+    const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
+    const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
+    const scope =
+      start.programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder, start.stores));
+    const programs = scope && createPrograms({ ...scope, simulator: { script, threadsMax: threadsPerCall } });
+    const recorder = request.wantsInputs
+      ? createInputRecorder({ files, programsDirectory: scope?.directory, isConfined: scope?.isConfined })
+      : undefined;
+    // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
+    let mayShareMemory = false;
+    const onStart = (): void => {
+      mayShareMemory = true;
+    };
+    let usesCache = (request.cached?.size ?? 0) > 0;
+    const onCacheUse = (cacheUse: CacheUse): void => {
+      usesCache = true;
+      workerEmit({ cacheUse } satisfies WorkerEvent);
+    };
+    const environment = {
+      cache: request.cached && createCallCache(request.cached, onCacheUse),
+      programs: programs && (recorder?.watch(programs) ?? programs),
+      runs,
+      checkpoints,
+      files: recorder?.files ?? files,
+      nowMs: () => performance.now(),
+      progress: wantsProgress ? report : undefined,
+      showPage,
+      signal: abort.signal,
+      isCancelled: () => Atomics.load(cancelled, 0) !== 0,
+      runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
+      threads: {
+        script,
+        fileRoots,
+        workingDirectory,
+        countMax: threadsPerCall,
+        ...start.toolThreads,
+        cancelled,
+        onStart,
+      },
+      timeLeftMs,
+      startUpMs: request.sinceEpochMs && Date.now() - request.sinceEpochMs,
+      timeLimitMs: hasTimeLimit ? undefined : timeLimitMs,
+    };
+    try {
+      return await callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
+    } finally {
+      programs?.close();
+      if (recorder !== undefined) workerEmit({ inputs: recorder.inputs() } satisfies WorkerEvent);
+      if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX) idleTimer = setTimeout(() => process.exit(), IDLE_MS);
+      else if (usesCache) idleTimer = setTimeout(collectGarbage, IDLE_MS);
+    }
+  }
+
+  worker({ call, part: (part: WorkerPart) => runPart(findTool, part) });
+}
+
+async function runPart(findTool: FindTool, { toolName, partText, limitMs, cancelled }: WorkerPart): Promise<unknown> {
+  const tool = await findTool(toolName);
+  invariant(tool.part !== undefined, `${toolName} defines a part function`);
+  const isInterrupted = (): boolean => Atomics.load(cancelled, 0) !== 0;
+  const deadline = { nowMs: () => performance.now(), atMs: performance.now() + limitMs, limitMs };
+  const budget = createBudget({ steps: Number.MAX_SAFE_INTEGER, deadline, isInterrupted });
+  return tool.part(JSON.parse(partText), { budget });
+}
+
+/** Memory used by this thread rather than by the whole process. */
+function threadMemoryBytes(): number {
+  const { heapTotal, external } = process.memoryUsage();
+  return heapTotal + external;
+}
+
+/** The `this` value that workerpool binds to a registered method. */
+interface PooledMethod {
+  readonly worker: { addAbortListener(listener: () => Promise<void>): void };
+}
