@@ -44,7 +44,7 @@ export const AREAS: readonly Area[] = [
     name: 'harness',
     share: 0.15,
     sources:
-      /^src\/engines\/harness\/(findings\/|causality|coverage)|^tools\/test-implementation\/(check-|explain-by-client|requirements|.*verdict)/,
+      /^src\/engines\/harness\/(checks\/|causality)|^tools\/test-implementation\/(check-|explain-by-client|requirements|.*verdict)/,
     tests: /^(src\/engines\/harness\/|tools\/test-implementation\/(?!tool))/,
     excludedTests: /\/seeded-bugs\.test\.ts$/,
   },

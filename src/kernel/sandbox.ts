@@ -1,5 +1,5 @@
 /**
- * The interface between the deterministic simulation (`src/engines/harness/simulation`) and the sandboxes that run a
+ * The interface between the deterministic simulation (`src/engines/harness/drivers/simulated`) and the sandboxes that run a
  * user's unchanged program (`src/runtime/sandboxes`). A node's behavior depends only on its seed, its disk, and the
  * times and lines of its steps.
  */

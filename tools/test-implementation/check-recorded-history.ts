@@ -1,6 +1,6 @@
 /** Runs the history checker on the recorded history, for workloads that have a consistency model. */
 
-import { findMinorityResponses } from '../../src/engines/harness/findings/minority-responses.ts';
+import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { TestRecord } from '../../src/engines/harness/test-record.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { blameOf } from '../../src/engines/harness/checks/finding.ts';
 import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
-import { blameOf } from '../../src/engines/harness/findings/finding.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { InjectedFault, TestRecord } from '../../src/engines/harness/test-record.ts';

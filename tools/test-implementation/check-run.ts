@@ -1,17 +1,17 @@
 /** Checks one test run: the history, the message causality and the behavior of the processes. */
 
-import { hasServers } from '../../src/engines/harness/coverage.ts';
-import { checkFinalReads } from '../../src/engines/harness/findings/final-reads.ts';
-import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/findings/finding.ts';
-import { findMinorityResponses } from '../../src/engines/harness/findings/minority-responses.ts';
+import { hasServers } from '../../src/engines/harness/checks/coverage.ts';
+import { checkFinalReads } from '../../src/engines/harness/checks/final-reads.ts';
+import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/checks/finding.ts';
+import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
 import {
   findMajorityOutage,
   findNodeErrors,
   findStall,
   findUnavailability,
-} from '../../src/engines/harness/findings/progress.ts';
-import { explainRegisterViolation } from '../../src/engines/harness/findings/register-violation.ts';
-import { findWrongResponses } from '../../src/engines/harness/findings/responses.ts';
+} from '../../src/engines/harness/checks/progress.ts';
+import { explainRegisterViolation } from '../../src/engines/harness/checks/register-violation.ts';
+import { findWrongResponses } from '../../src/engines/harness/checks/responses.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { HistoryContext } from '../check-history/history-case.ts';

@@ -3,8 +3,8 @@
  * reported as failed may take effect.
  */
 
+import { describeOperation, type Finding, type TestRun } from '../../src/engines/harness/checks/finding.ts';
 import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
-import { describeOperation, type Finding, type TestRun } from '../../src/engines/harness/findings/finding.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { HistoryReport } from '../check-history/schema.ts';
 

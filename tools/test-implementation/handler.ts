@@ -1,7 +1,7 @@
 /** Handles `test_implementation`: chooses between deterministic simulation and real processes. */
 
-import { runTest } from '../../src/engines/harness/runner.ts';
-import { SIMULATION_ONLY_FAULTS } from '../../src/engines/harness/simulation/fault-kinds.ts';
+import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
+import { SIMULATION_ONLY_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';

@@ -1,8 +1,8 @@
 /** Finds arguments of `test_implementation` that have no effect, so that the summary can warn about them. */
 
 import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
-import { placeholdersIn } from '../../src/engines/harness/servers/placeholders.ts';
-import { allTemplates } from '../../src/engines/harness/servers/server-plan.ts';
+import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeholders.ts';
+import { allTemplates } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';

@@ -1,5 +1,8 @@
 /** Builds the test plan from the arguments of `test_implementation`, and rejects conflicting arguments. */
 
+import { isDamage } from '../../src/engines/harness/drivers/servers/disk-faults.ts';
+import { minimalPlan, type ServerPlan } from '../../src/engines/harness/drivers/servers/server-plan.ts';
+import { isRealFault } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import {
   canInject,
   durationToFit,
@@ -7,10 +10,7 @@ import {
   type Link,
   type PlannedFault,
   resolveFaultName,
-} from '../../src/engines/harness/faults.ts';
-import { isDamage } from '../../src/engines/harness/servers/disk-faults.ts';
-import { minimalPlan, type ServerPlan } from '../../src/engines/harness/servers/server-plan.ts';
-import { isRealFault } from '../../src/engines/harness/simulation/fault-kinds.ts';
+} from '../../src/engines/harness/faults/schedule.ts';
 import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { NODE_WORKLOADS, SERVER_WORKLOADS, WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { fail } from '../../src/kernel/failure.ts';

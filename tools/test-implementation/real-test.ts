@@ -3,9 +3,9 @@
  * is the first violation or else the first run without a verdict.
  */
 
-import { withFasterClock } from '../../src/engines/harness/clock-speed.ts';
-import type { TestRun } from '../../src/engines/harness/findings/finding.ts';
-import { runTest } from '../../src/engines/harness/runner.ts';
+import type { TestRun } from '../../src/engines/harness/checks/finding.ts';
+import { withFasterClock } from '../../src/engines/harness/drivers/real-time/clock-speed.ts';
+import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';

@@ -1,8 +1,8 @@
 /** Builds the result from the overall verdict and the record of the worst run. */
 
-import { successesDuring, tookEffect } from '../../src/engines/harness/coverage.ts';
-import { describeFault } from '../../src/engines/harness/describe-fault.ts';
-import { blameOf, describeOperation, type Finding } from '../../src/engines/harness/findings/finding.ts';
+import { successesDuring, tookEffect } from '../../src/engines/harness/checks/coverage.ts';
+import { blameOf, describeOperation, type Finding } from '../../src/engines/harness/checks/finding.ts';
+import { describeFault } from '../../src/engines/harness/faults/describe-fault.ts';
 import { statisticsOf } from '../../src/engines/harness/statistics.ts';
 import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';

@@ -16,7 +16,8 @@ import {
   toleratesOneFailure,
   tookEffect,
   writeRequests,
-} from '../../src/engines/harness/coverage.ts';
+} from '../../src/engines/harness/checks/coverage.ts';
+import { namesOf, type TestRun } from '../../src/engines/harness/checks/finding.ts';
 import {
   canInject,
   durationToFit,
@@ -24,8 +25,7 @@ import {
   isNetworkFault,
   NODES_MIN,
   preferredFaultName,
-} from '../../src/engines/harness/faults.ts';
-import { namesOf, type TestRun } from '../../src/engines/harness/findings/finding.ts';
+} from '../../src/engines/harness/faults/schedule.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';

@@ -1,9 +1,9 @@
 /** Request and result schemas of `test_implementation`. */
 import * as z from 'zod';
-import { FAULT_KINDS, FAULT_NAMES, SERVER_FAULT_KINDS } from '../../src/engines/harness/faults.ts';
+import { NETWORK_MODES } from '../../src/engines/harness/drivers/servers/server-plan.ts';
+import { SIMULATION_ONLY_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import { FAULT_KINDS, FAULT_NAMES, SERVER_FAULT_KINDS } from '../../src/engines/harness/faults/schedule.ts';
 import type { Latency } from '../../src/engines/harness/network.ts';
-import { NETWORK_MODES } from '../../src/engines/harness/servers/server-plan.ts';
-import { SIMULATION_ONLY_FAULTS } from '../../src/engines/harness/simulation/fault-kinds.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
 import { WORKLOADS, type WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';
 import { DAMAGE_KINDS } from '../../src/kernel/disks.ts';

@@ -1,6 +1,6 @@
 /** The verdict as a function of what a run recorded. */
 import { describe, expect, test } from 'vitest';
-import type { Finding } from '../../src/engines/harness/findings/finding.ts';
+import type { Finding } from '../../src/engines/harness/checks/finding.ts';
 import {
   failures,
   fault,

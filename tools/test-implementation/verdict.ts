@@ -2,9 +2,9 @@
  * The verdict of `test_implementation`: for one run, and for all runs together.
  */
 
-import { successes, successesDuring, tookEffect, writeRequests } from '../../src/engines/harness/coverage.ts';
-import { describeFault } from '../../src/engines/harness/describe-fault.ts';
-import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/findings/finding.ts';
+import { successes, successesDuring, tookEffect, writeRequests } from '../../src/engines/harness/checks/coverage.ts';
+import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/checks/finding.ts';
+import { describeFault } from '../../src/engines/harness/faults/describe-fault.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { plural } from '../../src/kernel/format.ts';
 import {

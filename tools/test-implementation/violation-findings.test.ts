@@ -1,7 +1,7 @@
 /** The finding for a violated history names its cause and counts the further anomalies. */
 import { expect, test } from 'vitest';
+import type { Finding } from '../../src/engines/harness/checks/finding.ts';
 import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
-import type { Finding } from '../../src/engines/harness/findings/finding.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import { fault, operations, recordedRun } from '../../src/engines/harness/testdata/recorded-run.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';

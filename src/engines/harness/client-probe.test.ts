@@ -5,8 +5,8 @@ import { createPrng } from '../../kernel/prng.ts';
 import { createPrograms, type StartedPrograms } from '../../runtime/processes/programs.ts';
 import { findSystemProgram } from '../../runtime/processes/servers/namespaces.ts';
 import { HAS_NAMESPACES } from '../../runtime/processes/servers/testdata/has-namespaces.ts';
-import { ServerGroup } from './servers/server-group.ts';
-import { minimalPlan, type ServerPlan } from './servers/server-plan.ts';
+import { ServerGroup } from './drivers/servers/server-group.ts';
+import { minimalPlan, type ServerPlan } from './drivers/servers/server-plan.ts';
 
 const directory = fileURLToPath(new URL('testdata/', import.meta.url));
 let programs: StartedPrograms | undefined;

@@ -1,7 +1,8 @@
 /** The configuration of one test run. */
-import type { FaultKind, PlannedFault } from './faults.ts';
+
+import type { ServerPlan } from './drivers/servers/server-plan.ts';
+import type { FaultKind, PlannedFault } from './faults/schedule.ts';
 import type { Latency } from './network.ts';
-import type { ServerPlan } from './servers/server-plan.ts';
 import type { Topology } from './topology.ts';
 import type { WorkloadName } from './workloads/catalog.ts';
 import type { WorkloadOptions } from './workloads/workload.ts';

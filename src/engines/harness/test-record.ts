@@ -1,9 +1,9 @@
 /** The record of one test run: the history, the injected faults and the logs. */
 import type { ClientBug } from './client-probe.ts';
 import type { LogLine, NodeError } from './cluster.ts';
-import type { PlannedFault, Target } from './faults.ts';
+import type { NetworkChoice } from './drivers/servers/server-network.ts';
+import type { PlannedFault, Target } from './faults/schedule.ts';
 import type { ClientOperation, InvalidResponse } from './operation-log.ts';
-import type { NetworkChoice } from './servers/server-network.ts';
 
 export interface InjectedFault extends PlannedFault {
   /** Includes any extension, so that a replay lasts as long. */

@@ -212,7 +212,7 @@ function createSimulators(
   let isClosed = false;
   return {
     open: async (request) => {
-      const { openSimulator } = await import('../sandboxes/open-simulator.ts');
+      const { openSimulator } = await import('./open-simulator.ts');
       const pool = await openSimulator(request, scope, createScratchDirectory);
       pools.push(pool);
       if (isClosed || request.signal?.aborted === true) await pool.close();

@@ -6,8 +6,8 @@ import {
   PLACEHOLDER_NAMES,
   placeholdersIn,
   portsIn,
-} from '../../../src/engines/harness/servers/placeholders.ts';
-import { allTemplates, type ServerPlan } from '../../../src/engines/harness/servers/server-plan.ts';
+} from '../../../src/engines/harness/drivers/servers/placeholders.ts';
+import { allTemplates, type ServerPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 

@@ -1,5 +1,5 @@
 /** The requirements for `holds` that concern the data of servers, and notes on gaps: disk faults and final reads. */
-import { namesOf, type TestRun } from '../../../src/engines/harness/findings/finding.ts';
+import { namesOf, type TestRun } from '../../../src/engines/harness/checks/finding.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import type { Requirement } from '../../../src/kernel/verdict.ts';
 

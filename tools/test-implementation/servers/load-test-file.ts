@@ -1,7 +1,8 @@
 /** Loads a test file or a recipe, and merges it with the arguments of the call. */
-import { resolveFaultName } from '../../../src/engines/harness/faults.ts';
-import type { Command, FaultStep, ServerPlan } from '../../../src/engines/harness/servers/server-plan.ts';
-import { minimalPlan } from '../../../src/engines/harness/servers/server-plan.ts';
+
+import type { Command, FaultStep, ServerPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
+import { minimalPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
+import { resolveFaultName } from '../../../src/engines/harness/faults/schedule.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';

@@ -1,7 +1,7 @@
 /** The schema of `quorate.yaml`. `npm run codegen` publishes it as a JSON schema for editors. */
 import * as z from 'zod';
-import { FAULT_NAMES, SERVER_FAULT_KINDS } from '../../../src/engines/harness/faults.ts';
-import { TARGET_ROLES } from '../../../src/engines/harness/servers/server-plan.ts';
+import { TARGET_ROLES } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
+import { FAULT_NAMES, SERVER_FAULT_KINDS } from '../../../src/engines/harness/faults/schedule.ts';
 import { SECONDS_MAX, testRequestSchema } from '../schema.ts';
 
 const TEXT_LENGTH_MAX = 100_000;

@@ -1,7 +1,7 @@
 /** Checks a simulated run like a real one, and adds the violations that the simulation itself observed. */
-import type { Finding } from '../../../src/engines/harness/findings/finding.ts';
-import { isClearlyLinearizable } from '../../../src/engines/harness/quick-linearizability.ts';
-import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
+import type { Finding } from '../../../src/engines/harness/checks/finding.ts';
+import { isClearlyLinearizable } from '../../../src/engines/harness/checks/quick-linearizability.ts';
+import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import type { HistoryContext } from '../../check-history/history-case.ts';

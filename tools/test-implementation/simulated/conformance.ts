@@ -1,10 +1,10 @@
 /** Validates the steps that the nodes logged in one simulated run against a TLA+ specification. */
-import type { Finding } from '../../../src/engines/harness/findings/finding.ts';
+import type { Finding } from '../../../src/engines/harness/checks/finding.ts';
 import type {
   CheckConformance,
   Conformance,
   LoggedStep,
-} from '../../../src/engines/harness/simulation/logged-steps.ts';
+} from '../../../src/engines/harness/drivers/simulated/logged-steps.ts';
 import type { Specification } from '../../../src/engines/tla/names/specification.ts';
 import { parseStepLine, type TraceEvent } from '../../../src/engines/tla/trace/events.ts';
 import type { Line } from '../../../src/engines/tla/trace/trace-search.ts';

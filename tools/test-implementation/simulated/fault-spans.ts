@@ -1,8 +1,8 @@
 /** The period during which each fault step of a run was in effect. */
-import { faultKindOf } from '../../../src/engines/harness/simulation/fault-kinds.ts';
-import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
-import type { Step } from '../../../src/engines/harness/simulation/scenario.ts';
-import type { StepRecord } from '../../../src/engines/harness/simulation/step-runner.ts';
+import { faultKindOf } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
+import type { Step } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import type { StepRecord } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 
 export interface FaultSpan {
   readonly record: StepRecord;

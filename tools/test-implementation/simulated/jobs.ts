@@ -1,13 +1,18 @@
 /** The jobs of a simulated test, which run in simulator threads. Apart from its deadline, each is a pure function. */
-import type { Finding } from '../../../src/engines/harness/findings/finding.ts';
-import { type Probe, probe } from '../../../src/engines/harness/simulation/probe.ts';
-import type { Profile } from '../../../src/engines/harness/simulation/profile.ts';
-import { runSchedule, type SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
-import type { Schedule } from '../../../src/engines/harness/simulation/scenario.ts';
-import { shrinkSchedule } from '../../../src/engines/harness/simulation/shrink.ts';
-import { addTally, firstMissedStep, type Tally, tallyRun } from '../../../src/engines/harness/simulation/tally.ts';
-import { Trace } from '../../../src/engines/harness/simulation/trace.ts';
-import type { Subject } from '../../../src/engines/harness/simulation/world.ts';
+import type { Finding } from '../../../src/engines/harness/checks/finding.ts';
+import { type Probe, probe } from '../../../src/engines/harness/drivers/simulated/probe.ts';
+import type { Profile } from '../../../src/engines/harness/drivers/simulated/profile.ts';
+import { runSchedule, type SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
+import type { Schedule } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import { shrinkSchedule } from '../../../src/engines/harness/drivers/simulated/shrink.ts';
+import {
+  addTally,
+  firstMissedStep,
+  type Tally,
+  tallyRun,
+} from '../../../src/engines/harness/drivers/simulated/tally.ts';
+import { Trace } from '../../../src/engines/harness/drivers/simulated/trace.ts';
+import type { Subject } from '../../../src/engines/harness/drivers/simulated/world.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import type { SimulatorContext } from '../../../src/kernel/simulator-pool.ts';
 import type { CheckOptions } from '../check-run.ts';

@@ -1,6 +1,6 @@
 /** The outcome of a simulated test, from which its verdict and its report are derived. */
-import type { FaultSelection } from '../../../src/engines/harness/simulation/fault-kinds.ts';
-import type { Tally } from '../../../src/engines/harness/simulation/tally.ts';
+import type { FaultSelection } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import type { Tally } from '../../../src/engines/harness/drivers/simulated/tally.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
 import type { Simulator } from './simulator.ts';
 

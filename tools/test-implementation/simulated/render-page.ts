@@ -1,6 +1,10 @@
 /** The page of a simulated test: a space-time diagram of the reported run, which ends shortly after the violation. */
-import { faultKindOf } from '../../../src/engines/harness/simulation/fault-kinds.ts';
-import type { MessageFate, TracedMessage, TracedNodeEvent } from '../../../src/engines/harness/simulation/trace.ts';
+import { faultKindOf } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import type {
+  MessageFate,
+  TracedMessage,
+  TracedNodeEvent,
+} from '../../../src/engines/harness/drivers/simulated/trace.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import { faultName } from '../../../src/render/diagrams/fault-colors.ts';

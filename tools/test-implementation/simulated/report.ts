@@ -1,7 +1,7 @@
 /** Builds the result of a simulated test. */
-import { successesDuring } from '../../../src/engines/harness/coverage.ts';
-import { faultKindOf } from '../../../src/engines/harness/simulation/fault-kinds.ts';
-import { raftInvariantNames } from '../../../src/engines/harness/simulation/raft-invariants.ts';
+import { successesDuring } from '../../../src/engines/harness/checks/coverage.ts';
+import { faultKindOf } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import { raftInvariantNames } from '../../../src/engines/harness/drivers/simulated/raft-invariants.ts';
 import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';

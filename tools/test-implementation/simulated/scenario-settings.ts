@@ -1,5 +1,5 @@
 /** A scenario carries the arguments that its run depends on, so that a saved one reproduces the run by itself. */
-import type { Schedule } from '../../../src/engines/harness/simulation/scenario.ts';
+import type { Schedule } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../schema.ts';
 

@@ -1,11 +1,16 @@
 /** Numbers the schedules of a test, so that any thread can run any of them and the first failure is well defined. */
+
+import type { FaultSelection } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import {
+  runSchedule,
+  runSteps,
+  type SimulatedRun,
+} from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
+import type { Schedule, Step } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import { generateSchedule } from '../../../src/engines/harness/drivers/simulated/strategies/strategies.ts';
+import type { Trace } from '../../../src/engines/harness/drivers/simulated/trace.ts';
+import type { Subject } from '../../../src/engines/harness/drivers/simulated/world.ts';
 import type { Latency } from '../../../src/engines/harness/network.ts';
-import type { FaultSelection } from '../../../src/engines/harness/simulation/fault-kinds.ts';
-import { runSchedule, runSteps, type SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
-import type { Schedule, Step } from '../../../src/engines/harness/simulation/scenario.ts';
-import { generateSchedule } from '../../../src/engines/harness/simulation/strategies/strategies.ts';
-import type { Trace } from '../../../src/engines/harness/simulation/trace.ts';
-import type { Subject } from '../../../src/engines/harness/simulation/world.ts';
 import { SCHEDULES_MAX } from '../schema.ts';
 
 export type ScheduleSpace = {

@@ -2,7 +2,7 @@
  * Spreads the schedules of a test over the simulator's threads, in batches. The result is the failure with the lowest
  * index and the counts up to it, so it does not depend on the number of threads or on the batch sizes.
  */
-import { addTally, type Tally } from '../../../src/engines/harness/simulation/tally.ts';
+import { addTally, type Tally } from '../../../src/engines/harness/drivers/simulated/tally.ts';
 import type { Batch } from './jobs.ts';
 import type { ScheduleSpace } from './schedule-space.ts';
 import type { Simulator } from './simulator.ts';

@@ -1,8 +1,9 @@
 /** Runs a simulated test: searches the schedules, shrinks a failure, and repeats the reported run with tracing. */
-import { resolveFaultName } from '../../../src/engines/harness/faults.ts';
-import { isDamage } from '../../../src/engines/harness/servers/disk-faults.ts';
-import { defaultFaults, type FaultSelection } from '../../../src/engines/harness/simulation/fault-kinds.ts';
-import { addTally, type Tally } from '../../../src/engines/harness/simulation/tally.ts';
+
+import { isDamage } from '../../../src/engines/harness/drivers/servers/disk-faults.ts';
+import { defaultFaults, type FaultSelection } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import { addTally, type Tally } from '../../../src/engines/harness/drivers/simulated/tally.ts';
+import { resolveFaultName } from '../../../src/engines/harness/faults/schedule.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { NotSimulatable } from '../../../src/kernel/sandbox.ts';
 import type { TestContext } from '../real-test.ts';

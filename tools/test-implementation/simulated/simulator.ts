@@ -1,7 +1,7 @@
 /** A program that is ready to be simulated: its threads, and its profile for each cluster size. */
-import type { Probe } from '../../../src/engines/harness/simulation/probe.ts';
-import type { Profile } from '../../../src/engines/harness/simulation/profile.ts';
-import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
+import type { Probe } from '../../../src/engines/harness/drivers/simulated/probe.ts';
+import type { Profile } from '../../../src/engines/harness/drivers/simulated/profile.ts';
+import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { NotSimulatable } from '../../../src/kernel/sandbox.ts';

@@ -1,6 +1,6 @@
 /** Formats the trace of a run as lines, selected and paged by a query. */
-import type { SimulatedRun } from '../../../src/engines/harness/simulation/run-schedule.ts';
-import type { TracedMessage, TraceEvent } from '../../../src/engines/harness/simulation/trace.ts';
+import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
+import type { TracedMessage, TraceEvent } from '../../../src/engines/harness/drivers/simulated/trace.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
 import { oneLine } from '../../../src/render/diagrams/describe-event.ts';
 import type { TestReport } from '../schema.ts';

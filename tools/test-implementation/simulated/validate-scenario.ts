@@ -7,8 +7,8 @@ import {
   LEADER,
   type Step,
   type StepField,
-} from '../../../src/engines/harness/simulation/scenario.ts';
-import { bodyOf } from '../../../src/engines/harness/simulation/step-runner.ts';
+} from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import { bodyOf } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';

@@ -1,13 +1,14 @@
 /** The verdict of a simulated test, and the requirements for `holds`. */
-import { isNetworkFault, preferredFaultName } from '../../../src/engines/harness/faults.ts';
+
 import {
   fitsCluster,
   isRealFault,
   SIMULATED_FAULT_KINDS,
   type SimulatedFaultKind,
-} from '../../../src/engines/harness/simulation/fault-kinds.ts';
-import { raftInvariantNames } from '../../../src/engines/harness/simulation/raft-invariants.ts';
-import { firstMissedStep } from '../../../src/engines/harness/simulation/tally.ts';
+} from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import { raftInvariantNames } from '../../../src/engines/harness/drivers/simulated/raft-invariants.ts';
+import { firstMissedStep } from '../../../src/engines/harness/drivers/simulated/tally.ts';
+import { isNetworkFault, preferredFaultName } from '../../../src/engines/harness/faults/schedule.ts';
 import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';

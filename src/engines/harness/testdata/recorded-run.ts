@@ -1,9 +1,9 @@
 /** Builds the records of runs without running anything, for tests of the verdict. */
 import { createPrng } from '../../../kernel/prng.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import { chooseTarget, type FaultKind, isNetworkFault } from '../faults.ts';
-import type { TestRun } from '../findings/finding.ts';
-import { minimalPlan } from '../servers/server-plan.ts';
+import { chooseTarget, type FaultKind, isNetworkFault } from '../faults/schedule.ts';
+import type { TestRun } from '../checks/finding.ts';
+import { minimalPlan } from '../drivers/servers/server-plan.ts';
 import type { InjectedFault, TestRecord } from '../test-record.ts';
 import type { Expectations, TestPlan } from '../test-plan.ts';
 

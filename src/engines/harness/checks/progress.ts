@@ -1,0 +1,98 @@
+/** Finds nodes that stop working: they exit, print invalid messages, or stop responding. */
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { ClientOperation } from '../operation-log.ts';
+import { WORKLOADS } from '../workloads/catalog.ts';
+import { type Finding, namesOf, type TestRun } from './finding.ts';
+import { silentMajority } from './healthy-majority.ts';
+
+/** A single late response can be a coincidence. */
+const LATE_RESPONSES_MIN = 3;
+
+export function findNodeErrors(testRun: TestRun): Finding[] {
+  // In a quorum workload, a node legitimately waits for messages from its peers.
+  const mayWait = WORKLOADS[testRun.plan.workload].needsMajority;
+  const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');
+  return [...groupBy(testRun.record.nodeErrors, ({ kind }) => kind).values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    if (first.kind === 'answers-late' && (mayWait || others.length + 1 < LATE_RESPONSES_MIN)) return [];
+    // A client may exit when its connection drops, because it is restarted.
+    if (first.kind === 'client-ended' && hasSuccess) return [];
+    const { kind, atMs, node, text } = first;
+    const name = kind === 'client-ended' ? 'the client' : namesOf(testRun, [node]);
+    const message = kind.endsWith('-ended') ? `${name} exited unexpectedly: ${text}` : `${name}: ${text}`;
+    return [{ kind, atMs, text: message, nodes: [node], others: others.length }];
+  });
+}
+
+/** Votes may be split a few times before there is a leader. */
+const QUIET_MIN_MS = 10_000;
+/** The last request starts a little before the recovery timeout expires. */
+const RECOVERY_SHARE_MIN = 0.9;
+
+/** Reports a run in which no request succeeded at the end, although all faults had healed. */
+export function findStall({ plan, record }: TestRun): Finding[] {
+  const { operations, faults } = record;
+  const lastStart = Math.max(0, ...operations.map(({ startMs }) => startMs));
+  const healed = Math.max(record.startMs, ...faults.map(({ toMs }) => toMs));
+  const lastSuccess = Math.max(0, ...operations.map(({ endMs = 0, outcome }) => (outcome === 'ok' ? endMs : 0)));
+  const quietMs = lastStart - Math.max(healed, lastSuccess);
+  // The caller's deadline may have ended the wait for servers before their recovery timeout.
+  const recoveryMs = 'server' in plan.command ? RECOVERY_SHARE_MIN * plan.command.timeouts.recoveryMs : 0;
+  if (lastSuccess === 0 || quietMs < Math.max(QUIET_MIN_MS, recoveryMs)) return [];
+  // At a low rate, the few requests may all have gone to nodes that never respond, such as followers.
+  const recentRequests = operations.filter(({ startMs }) => startMs > Math.max(healed, lastSuccess));
+  if (countTargetNodes(recentRequests) < Math.min(plan.clients, plan.nodes.length)) return [];
+  const since = faults.length === 0 ? 'without any fault' : 'although all faults had healed';
+  const text = `the nodes stopped responding: no request succeeded for the last ${Math.round(quietMs / 1_000)} s, ${since}`;
+  return [{ kind: 'no-progress', atMs: Math.max(healed, lastSuccess), forMs: quietMs, text, nodes: [], others: 0 }];
+}
+
+/** Several election timeouts of a slow Raft, which waits 2 to 4 s, so that split votes do not explain the silence. */
+const OUTAGE_MIN_MS = 11_000;
+const OUTAGE_MIN_ELECTIONS = 5;
+const REQUESTS_PER_NODE_MIN = 5;
+
+/** Reports a fault during which a majority of connected, running nodes served no request. */
+export function findMajorityOutage(testRun: TestRun): Finding[] {
+  const { plan, record } = testRun;
+  const firstSuccessMs = record.operations.find(({ outcome }) => outcome === 'ok')?.endMs ?? record.startMs;
+  const outageMinMs = Math.max(OUTAGE_MIN_MS, OUTAGE_MIN_ELECTIONS * (firstSuccessMs - record.startMs));
+  const [first, ...others] = record.faults.flatMap((fault) => {
+    const nodes = silentMajority(fault, testRun);
+    const { fromMs, toMs } = fault;
+    const requests = record.operations.filter(({ startMs }) => fromMs <= startMs && startMs < toMs);
+    const wasAsked = (node: number): boolean =>
+      requests.filter((request) => request.node === node).length >= REQUESTS_PER_NODE_MIN;
+    return nodes?.every(wasAsked) === true && toMs - fromMs >= outageMinMs ? [{ nodes, fromMs, toMs }] : [];
+  });
+  if (first === undefined) return [];
+  const { nodes, fromMs: atMs, toMs } = first;
+  const text =
+    `${namesOf(testRun, nodes)} served no request for ${Math.round((toMs - atMs) / 1_000)} s, although they were ` +
+    `a running and connected majority of the ${plan.nodes.length} nodes (if that is by design, set expect_failover=false)`;
+  return [{ kind: 'no-progress', atMs, forMs: toMs - atMs, text, nodes, others: others.length }];
+}
+
+function countTargetNodes(operations: readonly ClientOperation[]): number {
+  return new Set(operations.map(({ node }) => node)).size;
+}
+
+/** A valid rejection, such as a failed compare-and-set, does not count as unavailability. */
+export function findUnavailability({ record }: Pick<TestRun, 'record'>, atLeast: number): Finding[] {
+  // An open operation without an error was still pending when the run ended.
+  const operations = record.operations.filter(({ outcome, error }) => outcome !== 'open' || error !== undefined);
+  const ok = operations.filter(({ outcome, isRejected }) => outcome === 'ok' || isRejected === true).length;
+  const firstFailure = operations.find(({ outcome, isRejected }) => outcome !== 'ok' && isRejected !== true);
+  if (firstFailure === undefined || ok >= atLeast * operations.length) return [];
+  const text = `only ${ok} of ${operations.length} requests succeeded; the first failure was ${/^[ae]/.test(firstFailure.f) ? 'an' : 'a'} ${firstFailure.f}: ${firstFailure.error ?? 'no response'}`;
+  return [
+    {
+      kind: 'unavailable',
+      atMs: firstFailure.startMs,
+      text,
+      operation: firstFailure,
+      nodes: [firstFailure.node],
+      others: 0,
+    },
+  ];
+}

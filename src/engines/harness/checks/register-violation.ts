@@ -1,0 +1,114 @@
+/**
+ * Restates a linearizability violation of the lin-kv workload as the anomaly that an engineer would look for: two
+ * compare-and-sets from one value, a lost write, or a stale read. The checker has already decided the verdict.
+ */
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import type { Value } from '../../histories/history.ts';
+import { sameValue } from '../../histories/values.ts';
+import type { ClientOperation } from '../operation-log.ts';
+import { asNumber } from '../workloads/client-values.ts';
+import { possibleSuccessors } from './coverage.ts';
+import type { Finding, TestRun } from './finding.ts';
+import { describeAcknowledgment, describeDelay, describeNextFault, describeWrite, responderOf } from './write-text.ts';
+
+type Explanation = Pick<Finding, 'text' | 'nodes'> & Partial<Pick<Finding, 'atMs'>>;
+
+/** `culprit` is the operation that no linearization explains. Undefined if the violation has none of these forms. */
+export function explainRegisterViolation(testRun: TestRun, culprit: ClientOperation): Explanation | undefined {
+  const observed = observedBy(culprit);
+  if (observed === undefined) return undefined;
+  const operations = testRun.record.operations.filter(({ key = null }) => sameValue(key, culprit.key ?? null));
+  const sources = operations.filter(
+    (operation) =>
+      operation.outcome !== 'failed' &&
+      writtenBy(operation) === observed &&
+      operation.startMs <= (culprit.endMs ?? Infinity),
+  );
+  if ((sources.length === 0) !== (observed === null)) return undefined;
+  // A value that was written twice may be replaced twice.
+  const rival =
+    sources.length > 1
+      ? undefined
+      : operations.find(
+          (other) =>
+            other !== culprit &&
+            other.f === 'cas' &&
+            observedBy(other) === observed &&
+            other.startMs <= (culprit.endMs ?? Infinity),
+        );
+  if (culprit.f === 'cas' && rival !== undefined) return explainDoubleReplace(testRun, rival, culprit);
+  const sourceEndMs = Math.max(
+    -Infinity,
+    ...sources.map(({ outcome, endMs = Infinity }) => (outcome === 'ok' ? endMs : Infinity)),
+  );
+  const missed = operations.findLast(
+    (write) =>
+      write.outcome === 'ok' &&
+      write.f !== 'read' &&
+      (write.endMs ?? Infinity) < culprit.startMs &&
+      (write.startMs > sourceEndMs || write === rival),
+  );
+  return missed && explainMissedWrite(testRun, missed, culprit, operations);
+}
+
+/** The value that a successful operation found in the register. */
+function observedBy({ f, input, output = null, outcome }: ClientOperation): Value | undefined {
+  if (outcome !== 'ok' || f === 'write') return undefined;
+  return asNumber(f === 'cas' ? ((input as readonly Value[])[0] ?? null) : output);
+}
+
+function writtenBy({ f, input }: ClientOperation): Value | undefined {
+  if (f === 'read') return undefined;
+  return asNumber(f === 'cas' ? ((input as readonly Value[])[1] ?? null) : input);
+}
+
+function explainDoubleReplace(testRun: TestRun, first: ClientOperation, second: ClientOperation): Explanation {
+  const describe = (cas: ClientOperation): string =>
+    `${responderOf(testRun, cas)} acknowledged the compare-and-set to ${canonicalJson(writtenBy(cas) ?? null)} by ${cas.process}`;
+  const clients = first.process === second.process ? 'one client twice' : 'two clients both';
+  const replaced = `${canonicalJson(observedBy(second) ?? null)} in key ${canonicalJson(second.key ?? null)}`;
+  return {
+    text: `${clients} replaced ${replaced}: ${describe(first)}, and ${describe(second)}`,
+    nodes: [...new Set([first.node, second.node])],
+  };
+}
+
+function explainMissedWrite(
+  testRun: TestRun,
+  write: ClientOperation,
+  culprit: ClientOperation,
+  operations: readonly ClientOperation[],
+): Explanation {
+  const value = writtenBy(write) ?? null;
+  const observed = observedBy(culprit) ?? null;
+  const { endMs: acknowledgedMs = 0 } = write;
+  const older = observed === null ? 'no value' : `the older value ${canonicalJson(observed)}`;
+  const evidence =
+    `${describeAcknowledgment(testRun, write)}, and ${describeDelay(culprit.startMs - acknowledgedMs)} later a ` +
+    `${culprit.f === 'cas' ? 'compare-and-set' : 'read'} on ${responderOf(testRun, culprit)} found ${older}`;
+  const nodes = [...new Set([culprit.node, write.node])];
+  const isSeenAgain = operations.some((later) => later.startMs > culprit.startMs && observedBy(later) === value);
+  if (isSeenAgain || !(culprit.f === 'cas' || hasWriterFailed(testRun, write, culprit))) {
+    return { text: `a stale read missed ${describeWrite(value, write.key)}: ${evidence}`, nodes };
+  }
+  const nextFault = describeNextFault(testRun, acknowledgedMs, 'the acknowledgment');
+  const hasFault = testRun.record.faults.some(({ fromMs, toMs }) => toMs > acknowledgedMs && fromMs < culprit.startMs);
+  const text = `${describeWrite(value, write.key)} was lost: ${evidence}${hasFault ? nextFault : ''}`;
+  return { text, nodes, atMs: acknowledgedMs };
+}
+
+/**
+ * Returns true if the server that acknowledged the write was stopped before the read, or was isolated and replaced. Until
+ * another server takes over, the reader may merely lag.
+ */
+function hasWriterFailed({ plan, record }: TestRun, write: ClientOperation, read: ClientOperation): boolean {
+  return record.faults.some((fault) => {
+    if (fault.toMs < write.startMs || fault.fromMs > (read.endMs ?? 0)) return false;
+    const { processes, targetNode } = fault.target;
+    if (processes.includes(write.node)) return true;
+    const successors = possibleSuccessors(fault, plan.nodes.length);
+    const isTakeover = ({ f, outcome, node, startMs, endMs = Infinity }: ClientOperation): boolean =>
+      f !== 'read' && outcome === 'ok' && node === read.node && startMs > fault.fromMs && endMs < read.startMs;
+    return targetNode === write.node && successors.includes(read.node) && record.operations.some(isTakeover);
+  });
+}

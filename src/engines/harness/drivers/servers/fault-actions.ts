@@ -1,0 +1,123 @@
+/** Injects one fault into real servers, and returns the function that ends it. */
+import type { Prng } from '../../../../kernel/prng.ts';
+import type { Programs } from '../../../../kernel/programs.ts';
+import { NodeNotReady } from '../../cluster.ts';
+import type { ChurnEnvironment } from '../../faults/leader-churn.ts';
+import { createInjection, type FaultKind, type Injection, type Target } from '../../faults/schedule.ts';
+import type { DiskEffect } from '../../test-record.ts';
+import { damageData, isDamage, losePower } from './disk-faults.ts';
+import type { ServerGroup } from './server-group.ts';
+import type { Command } from './server-plan.ts';
+
+export interface FaultEnvironment {
+  readonly group: ServerGroup;
+  readonly programs: Programs;
+  readonly rng: Prng;
+  readonly churn: ChurnEnvironment;
+  /** The time by which a step that begins now, such as a command, must have succeeded. */
+  readonly stepDeadlineMs: () => number;
+  /** Reports that the fault could not be injected or ended. No further fault is injected. */
+  readonly onFailure: (text: string) => void;
+}
+
+export interface ActiveFault {
+  /** The packets or connections that a network fault has affected so far. */
+  readonly affected?: () => number;
+  readonly disk?: DiskEffect;
+  readonly end: () => Promise<unknown>;
+}
+
+export async function startFault(kind: FaultKind, target: Target, environment: FaultEnvironment): Promise<ActiveFault> {
+  const { group, rng, churn } = environment;
+  const { processes } = target;
+  const injection = createInjection(kind, target, rng, churn);
+  if (injection !== undefined) return startNetworkFault(injection, environment);
+  if (isDamage(kind)) {
+    const disk = await damageData(kind, processes, environment);
+    return { disk, end: () => (kind === 'wipe' ? reinitialize(processes, environment) : restart(processes, group)) };
+  }
+  switch (kind) {
+    case 'power-loss':
+      return { disk: await losePower(processes, group, environment.programs), end: () => restart(processes, group) };
+    case 'command':
+      return startCommandFault(target, environment);
+    case 'pause':
+      for (const node of processes) group.pause(node);
+      return {
+        end: async () => {
+          for (const node of processes) group.resume(node);
+        },
+      };
+    default:
+      await Promise.all(processes.map((node) => group.killAndWait(node)));
+      return { end: () => restart(processes, group) };
+  }
+}
+
+/** An overlapping fault may have restarted some of the servers already. */
+function restart(nodes: readonly number[], group: ServerGroup): Promise<unknown> {
+  return Promise.all(nodes.filter((node) => !group.isRunning(node)).map((node) => group.startNode(node)));
+}
+
+async function reinitialize(nodes: readonly number[], { group, stepDeadlineMs, onFailure }: FaultEnvironment) {
+  const stopped = nodes.filter((node) => !group.isRunning(node));
+  try {
+    await Promise.all(stopped.map((node) => group.initNode(node, stepDeadlineMs())));
+    await restart(stopped, group);
+  } catch (error) {
+    if (!(error instanceof NodeNotReady)) throw error;
+    onFailure(`A wiped server could not be restarted, because ${error.message}`);
+  }
+}
+
+async function startNetworkFault(
+  { networkFault, change }: Injection,
+  { group, programs, churn }: FaultEnvironment,
+): Promise<ActiveFault> {
+  const heal = group.inject(networkFault);
+  let cancel = (): void => {};
+  const advance = (): void => {
+    if (change === undefined) return;
+    cancel = programs.after(change(), advance);
+    void group.applyNetworkFaults();
+  };
+  advance();
+  await group.applyNetworkFaults();
+  return {
+    affected: () => group.affectedBy(networkFault),
+    end: () => {
+      cancel();
+      churn.pauseClients(false);
+      heal();
+      return group.applyNetworkFaults();
+    },
+  };
+}
+
+/** The target may exit, as a removed member does. It is restarted after the `end` command. */
+async function startCommandFault(
+  { command: name = '', processes }: Target,
+  { group, stepDeadlineMs, onFailure }: FaultEnvironment,
+): Promise<ActiveFault> {
+  const { start, end } = group.plan.commandFaults[name] ?? {};
+  const runOnTargets = async (command: Command | undefined, step: string): Promise<boolean> => {
+    for (const node of processes) {
+      const attempts = { label: name, untilMs: stepDeadlineMs() };
+      const failure = command === undefined ? undefined : await group.commands.repeat(command, { node }, attempts);
+      if (failure === undefined) continue;
+      onFailure(`The ${step} command of the fault ${name} did not succeed (${failure})`);
+      return false;
+    }
+    return true;
+  };
+  const tolerated = processes.filter((node) => !group.mayExit.has(node));
+  for (const node of tolerated) group.mayExit.add(node);
+  const hasStarted = await runOnTargets(start, 'start');
+  return {
+    end: async () => {
+      if (hasStarted) await runOnTargets(end, 'end');
+      await restart(processes, group);
+      for (const node of tolerated) group.mayExit.delete(node);
+    },
+  };
+}

@@ -1,0 +1,197 @@
+/** Starts the commands of a server plan in the right namespace, and runs the short ones to completion. */
+import { attempt, type Failure, FailureError, fail } from '../../../../kernel/failure.ts';
+import type { ProgramListener, Programs, RunningProgram } from '../../../../kernel/programs.ts';
+import type { ClientRelay } from '../../../../kernel/relay.ts';
+import type { Journal } from '../../cluster.ts';
+import { CLIENT_PORT, expandCommand, expandText, type Scope, type ServerConfig } from './placeholders.ts';
+import type { ServerNetwork } from './server-network.ts';
+import type { Command, ServerPlan } from './server-plan.ts';
+
+export interface CommandEnvironment {
+  readonly programs: Programs;
+  readonly plan: ServerPlan;
+  readonly journal: Journal;
+  readonly signal: AbortSignal;
+}
+
+export interface Placement {
+  /** The server whose placeholders are used. */
+  readonly node: number;
+  /** Whether the command runs on that server, rather than beside the clients. */
+  readonly isOnServer?: boolean;
+  readonly wrapper?: readonly string[];
+  /** Replaces the server's host and client port. */
+  readonly via?: ClientRelay | undefined;
+}
+
+export interface Attempts {
+  /** Names the command in the log. */
+  readonly label: string;
+  readonly untilMs: number;
+  /** The timeout of one attempt; by default, all the remaining time. */
+  readonly attemptMs?: number;
+  /** Ends the attempts early. */
+  readonly isHopeless?: () => boolean;
+}
+
+const RETRY_INTERVAL_MS = 300;
+const POLL_INTERVAL_MS = 100;
+const CHECK_TIMEOUT_MS = 30_000;
+const QUOTED_LINES_MAX = 3;
+const QUOTED_LINE_LENGTH_MAX = 300;
+
+export class ServerCommands {
+  readonly servers: readonly ServerConfig[];
+  private readonly environment: CommandEnvironment;
+  private readonly network: ServerNetwork;
+
+  /** Creates the servers' folders and renders their files. */
+  constructor(environment: CommandEnvironment, network: ServerNetwork, names: readonly string[]) {
+    const { programs, plan } = environment;
+    this.environment = environment;
+    this.network = network;
+    this.servers = network.endpoints.map((endpoint, node) => {
+      const name = names[node] ?? '';
+      return { ...endpoint, name, folder: programs.folder(name), configFolder: programs.folder(`${name}-config`) };
+    });
+    for (const [node, { configFolder }] of this.servers.entries()) {
+      for (const [name, template] of Object.entries(plan.files))
+        programs.servers?.writeFile(configFolder, name, expandText(template, this.scopeOf({ node })));
+    }
+  }
+
+  start(command: Command, placement: Placement, listener: ProgramListener): RunningProgram {
+    const { programs, plan } = this.environment;
+    const { node, isOnServer = false, wrapper = [] } = placement;
+    const scope = this.scopeOf(placement);
+    const { folder = '', configFolder = '' } = this.servers[node] ?? {};
+    // Temporary files stay out of the data folder of a test file, which some servers require to be empty.
+    const temporaryFolder = plan.directory === undefined && isOnServer ? folder : configFolder;
+    const options = {
+      directory: plan.directory,
+      path: plan.path,
+      env: Object.fromEntries(Object.entries(plan.env).map(([name, value]) => [name, expandText(value, scope)])),
+      enter: this.network.enter(isOnServer ? node : undefined),
+      wrapper,
+      nonRootFolders: plan.isNonRoot && isOnServer ? [folder, configFolder] : undefined,
+    };
+    const started = attempt(() => programs.start(expandCommand(command, scope), listener, temporaryFolder, 1, options));
+    if (started.ok) return started.value;
+    throw new FailureError(plan.directory === undefined ? started.failure : asTestFileFailure(started.failure));
+  }
+
+  /** Resolves with undefined if the command exits with 0, and otherwise with the reason and its last lines. */
+  run(command: Command, placement: Placement, attempts: Attempts): Promise<string | undefined> {
+    const { journal, programs } = this.environment;
+    const untilMs = Math.min(attempts.untilMs, programs.nowMs() + (attempts.attemptMs ?? Infinity));
+    return runToCompletion((listener) => this.start(command, placement, listener), this.environment, {
+      ...attempts,
+      untilMs,
+      onLine: (text) => journal.appendLog(placement.node, `${attempts.label}: ${text}`),
+    });
+  }
+
+  /** Like `run`, but repeats the command until it exits with 0 or the time is up. */
+  async repeat(command: Command, placement: Placement, attempts: Attempts): Promise<string | undefined> {
+    const { programs, signal } = this.environment;
+    const isOver = (): boolean =>
+      programs.nowMs() >= attempts.untilMs || signal.aborted || attempts.isHopeless?.() === true;
+    let previous: string | undefined;
+    for (;;) {
+      const failure = await this.run(command, placement, attempts);
+      if (failure === undefined) return undefined;
+      // The attempt that the time limit cut short says less than the one before it.
+      if (isOver()) return previous ?? failure;
+      previous = failure;
+      await new Promise<void>((resolve) => {
+        programs.after(RETRY_INTERVAL_MS, resolve);
+      });
+      if (isOver()) return failure;
+    }
+  }
+
+  removeFolders(): void {
+    for (const { folder } of this.servers) this.environment.programs.servers?.removeFolder(folder);
+  }
+
+  private scopeOf({ node, via }: Placement): Scope {
+    const redirect = (server: ServerConfig, { host, port }: ClientRelay): ServerConfig => ({
+      ...server,
+      host,
+      ports: new Map([...server.ports, [CLIENT_PORT, { listen: port, advertised: port }]]),
+    });
+    const servers = this.servers.map((server, each) => (each === node && via ? redirect(server, via) : server));
+    return { servers, node, settings: this.environment.plan.settings };
+  }
+}
+
+/** The usual advice is about the argument `program`, which a test file does not have. */
+function asTestFileFailure(failure: Failure): Failure {
+  if (failure.path !== 'program') return failure;
+  const nextStep =
+    failure.code === 'program/not_started'
+      ? 'Install the program, add its folder to path in the test file, or give its path relative to that file. A script needs chmod +x and a shebang.'
+      : failure.nextStep;
+  return { ...failure, path: 'file', nextStep };
+}
+
+/** Fails with the installation hint of the first required program that is missing. */
+export async function checkRequiredPrograms(environment: CommandEnvironment): Promise<void> {
+  const { programs, plan, signal } = environment;
+  const options = { directory: plan.directory, path: plan.path };
+  for (const { program, check, install } of plan.requires) {
+    const command = check === undefined ? [] : expandCommand(check, { servers: [], node: 0, settings: plan.settings });
+    const missing = [program, command[0]].find(
+      (name) => name !== undefined && programs.servers?.isInstalled(name, options) !== true,
+    );
+    const untilMs = programs.nowMs() + CHECK_TIMEOUT_MS;
+    const start = (listener: ProgramListener): RunningProgram =>
+      programs.start(command, listener, undefined, 1, options);
+    const failure =
+      missing === undefined && check !== undefined ? await runToCompletion(start, environment, { untilMs }) : undefined;
+    if ((missing ?? failure) === undefined || signal.aborted) continue;
+    fail('program/not_started', {
+      message: missing === undefined ? `a required check failed: ${failure}` : 'a required program is not installed',
+      path: 'requires',
+      received: JSON.stringify(missing ?? command.join(' ')),
+      nextStep: `Install it: ${install}`,
+    });
+  }
+}
+
+function runToCompletion(
+  start: (listener: ProgramListener) => RunningProgram,
+  { programs, signal }: CommandEnvironment,
+  { untilMs, isHopeless, onLine }: Omit<Attempts, 'label'> & { readonly onLine?: (text: string) => void },
+): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    const lines: string[] = [];
+    const collect = (text: string): void => {
+      onLine?.(text);
+      if (text.trim() !== '' && lines.push(text) > QUOTED_LINES_MAX) lines.shift();
+    };
+    let cancel = (): void => {};
+    const finish = (reason: string): void => {
+      cancel();
+      resolve(reason === 'exit code 0' ? undefined : `${reason}${quoteLastLines(lines)}`);
+    };
+    const program = start({ line: collect, log: collect, ended: finish });
+    const poll = (): void => {
+      if (programs.nowMs() < untilMs && !signal.aborted && isHopeless?.() !== true) {
+        cancel = programs.after(POLL_INTERVAL_MS, poll);
+        return;
+      }
+      program.kill();
+      finish('it did not exit');
+    };
+    poll();
+  });
+}
+
+/** `; last output: "a", "b"`, or nothing if there was no output. */
+export function quoteLastLines(lines: readonly string[]): string {
+  const quoted = lines
+    .slice(-QUOTED_LINES_MAX)
+    .map((text) => JSON.stringify(text.trim().slice(0, QUOTED_LINE_LENGTH_MAX)));
+  return quoted.length === 0 ? '' : `; last output: ${quoted.join(', ')}`;
+}

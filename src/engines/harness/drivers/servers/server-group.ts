@@ -1,0 +1,312 @@
+/** Runs the servers of a store: starts them until they are ready, and pauses, kills and partitions them. */
+
+import { invariant } from '../../../../kernel/invariant.ts';
+import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
+import type { Relay } from '../../../../kernel/relay.ts';
+import { type ClientBug, probeClient } from '../../client-probe.ts';
+import { type Cluster, Journal, NodeNotReady, type NodeResponse } from '../../cluster.ts';
+import { allLinks } from '../../faults/schedule.ts';
+import type { Body } from '../../message.ts';
+import { type NetworkFault, type NetworkOptions, sampleLatencyMs } from '../../network.ts';
+import { CLIENT_PORT } from './placeholders.ts';
+import { ServerClients } from './server-clients.ts';
+import { type CommandEnvironment, checkRequiredPrograms, quoteLastLines, ServerCommands } from './server-commands.ts';
+import { type NetworkChoice, openServerNetwork, type ServerNetwork } from './server-network.ts';
+import type { Command, ServerPlan } from './server-plan.ts';
+
+export interface ServerGroupOptions extends Pick<NetworkOptions, 'latency' | 'rng'> {
+  readonly programs: Programs;
+  readonly command: ServerPlan;
+  readonly names: readonly string[];
+  readonly signal: AbortSignal;
+  /** Reports the current step of the startup. */
+  readonly onStep?: (message: string) => void;
+}
+
+interface ServerProcess {
+  readonly program: RunningProgram;
+  readonly ended: Promise<void>;
+}
+
+/** Response timeout for the probed client. Libraries that retry do so within this time. */
+const PROBE_TIMEOUT_MS = 1_500;
+const READY_ATTEMPT_MS = 10_000;
+const LEADER_TIMEOUT_MS = 5_000;
+/** The startup ends this long before the caller's deadline, so that its failure can be reported. */
+const REPORT_MS = 2_000;
+const OUTPUT_LINES_MAX = 10;
+
+export class ServerGroup implements Cluster {
+  readonly journal: Journal;
+  readonly messages = undefined;
+  readonly plan: ServerPlan;
+  readonly clients: ServerClients;
+  /** The servers whose exit is the expected effect of a fault. */
+  readonly mayExit = new Set<number>();
+  lastAcknowledged: number | undefined;
+  /** The words that precede every process of a server. */
+  wrapperOf: (node: number, folder: string) => readonly string[] = () => [];
+  /** The end of the time in which the servers must become ready. */
+  readyByMs = 0;
+  private readonly options: ServerGroupOptions;
+  private readonly environment: CommandEnvironment;
+  private readonly processes: (readonly ServerProcess[] | undefined)[];
+  /** The last lines that each server printed. */
+  private readonly output: string[][];
+  /** The active network faults, each with the amount of traffic that had been blocked before it. */
+  private readonly networkFaults = new Map<NetworkFault, number>();
+  private started: { readonly network: ServerNetwork; readonly commands: ServerCommands } | undefined;
+  private blocked = { links: '', applied: Promise.resolve() };
+  private probeRelay: Relay | undefined;
+  private isClosed = false;
+
+  constructor(options: ServerGroupOptions) {
+    const { programs, command: plan, names, signal } = options;
+    this.options = options;
+    this.plan = plan;
+    this.journal = new Journal(programs);
+    this.environment = { programs, plan, signal, journal: this.journal };
+    this.processes = names.map(() => undefined);
+    this.output = names.map(() => []);
+    this.clients = new ServerClients(this.journal, (node, listener, via) =>
+      this.commands.start(plan.client, { node, via }, listener),
+    );
+  }
+
+  async start(): Promise<void> {
+    const { programs, names, latency, rng, onStep } = this.options;
+    const { plan } = this;
+    await checkRequiredPrograms(this.environment);
+    const network = await openServerNetwork({
+      programs,
+      plan,
+      names,
+      latencyMs: latency.meanMs === 0 ? undefined : () => sampleLatencyMs(latency, rng),
+      nodeOf: (program) => this.processes.findIndex((each) => each?.some((process) => process.program === program)),
+    });
+    this.started = { network, commands: new ServerCommands(this.environment, network, names) };
+    const deadlineMs = (programs.deadlineMs ?? Infinity) - REPORT_MS;
+    this.readyByMs = Math.min(programs.nowMs() + plan.timeouts.readyMs, deadlineMs);
+    onStep?.('starting the servers');
+    await Promise.all(names.map((_, node) => this.initNode(node, this.readyByMs)));
+    await Promise.all(names.map((_, node) => this.startNode(node)));
+    if (plan.setup !== undefined) {
+      onStep?.('running setup');
+      const attempts = { label: 'setup', untilMs: this.readyByMs, isHopeless: () => this.hasExited() };
+      const failure = await this.commands.repeat(plan.setup, { node: 0 }, attempts);
+      if (failure !== undefined) this.failStartup(0, `setup did not succeed (${failure})`);
+    }
+    onStep?.('waiting until the servers are ready');
+    const unready = await this.awaitReady(this.readyByMs, () => this.hasExited());
+    if (unready !== undefined) this.failStartup(unready.node, `ready did not succeed (${unready.failure})`);
+    // Fail early if the client program does not exist.
+    this.clients.start('c1', 0);
+  }
+
+  /** Runs `init` on a server whose data folder is empty. Rejects with `NodeNotReady`. */
+  async initNode(node: number, untilMs = this.options.programs.nowMs() + this.plan.timeouts.readyMs): Promise<void> {
+    const { init } = this.plan;
+    if (init === undefined) return;
+    const failure = await this.commands.run(init, { node, isOnServer: true }, { label: 'init', untilMs });
+    if (failure !== undefined) this.failNotReady(node, `init failed (${failure})`);
+  }
+
+  /** Starts the processes of a server, without waiting until it is ready. */
+  startNode(node: number): Promise<void> {
+    const entries = Object.entries(this.plan.server);
+    const wrapper = this.wrapperOf(node, this.folderOf(node));
+    const processes = entries.map(([name, command]) =>
+      this.startProcess(node, command, wrapper, entries.length === 1 ? '' : `${name}: `),
+    );
+    this.processes[node] = processes;
+    return Promise.resolve();
+  }
+
+  private startProcess(node: number, command: Command, wrapper: readonly string[], label: string): ServerProcess {
+    const log = (text: string): void => {
+      const lines = this.output[node] ?? [];
+      // Indented lines, as in a stack trace or a usage text, would displace the error message.
+      if (/^\S/.test(text) && lines.push(label + text) > OUTPUT_LINES_MAX) lines.shift();
+      this.journal.appendLog(node, label + text);
+    };
+    let onEnd = (): void => {};
+    const ended = new Promise<void>((resolve) => {
+      onEnd = resolve;
+    });
+    const handleExit = (reason: string): void => {
+      onEnd();
+      if (this.isClosed || this.processes[node]?.some((each) => each.program === program) !== true) return;
+      this.kill(node);
+      const hint = reason === 'exit code 0' ? ', though a server has to stay in the foreground' : '';
+      if (!this.mayExit.has(node)) this.journal.recordError('node-ended', node, `${label}${reason}${hint}`);
+    };
+    const placement = { node, isOnServer: true, wrapper };
+    const program: RunningProgram = this.commands.start(command, placement, { line: log, log, ended: handleExit });
+    return { program, ended };
+  }
+
+  /** Repeats `ready` for every running server, and resolves with the first one for which it did not succeed. */
+  async awaitReady(
+    untilMs: number,
+    isHopeless: () => boolean = () => false,
+  ): Promise<{ readonly node: number; readonly failure: string } | undefined> {
+    const { ready } = this.plan;
+    if (ready === undefined) return undefined;
+    const results = await Promise.all(
+      this.options.names.map(async (_, node) => {
+        const hasEnded = (): boolean => isHopeless() || !this.isRunning(node);
+        // A damaged server may never become ready, so it gets a short wait and cannot fail.
+        const isOptional = this.mayExit.has(node);
+        const limitMs = isOptional ? Math.min(untilMs, this.options.programs.nowMs() + READY_ATTEMPT_MS) : untilMs;
+        const attempts = { label: 'ready', untilMs: limitMs, attemptMs: READY_ATTEMPT_MS, isHopeless: hasEnded };
+        const failure = this.isRunning(node) ? await this.commands.repeat(ready, { node }, attempts) : undefined;
+        return failure === undefined || isOptional ? [] : [{ node, failure }];
+      }),
+    );
+    return results.flat()[0];
+  }
+
+  /** Whether a server has exited without a fault. */
+  hasExited(): boolean {
+    return this.journal.nodeErrors.some(({ kind }) => kind === 'node-ended');
+  }
+
+  /** Throws `NodeNotReady`. A server that has exited is the likelier cause, and is reported instead of `reason`. */
+  failStartup(node: number, reason: string): never {
+    const { nodeErrors } = this.journal;
+    const exit = nodeErrors.find(({ kind }) => kind === 'node-ended');
+    // An exit before the cluster was ready points to its configuration, and is no violation.
+    nodeErrors.length = 0;
+    if (exit === undefined) return this.failNotReady(node, `the server did not become ready in time: ${reason}`);
+    const output = quoteLastLines(this.output[exit.node] ?? []);
+    return this.failNotReady(exit.node, `the server exited before it was ready (${exit.text}${output})`);
+  }
+
+  private failNotReady(node: number, text: string): never {
+    if (!this.options.signal.aborted) this.journal.recordError('not-ready', node, text);
+    throw new NodeNotReady(node, text);
+  }
+
+  /** The only one of `candidates` for which the `leader` command succeeds. */
+  async askForLeader(candidates: readonly number[]): Promise<number | undefined> {
+    const { leader } = this.plan;
+    if (leader === undefined) return undefined;
+    const attempts = { label: 'leader', untilMs: this.options.programs.nowMs() + LEADER_TIMEOUT_MS };
+    const running = candidates.filter((node) => this.isRunning(node));
+    const failures = await Promise.all(running.map((node) => this.commands.run(leader, { node }, attempts)));
+    const leaders = running.filter((_, index) => failures[index] === undefined);
+    return leaders.length === 1 ? leaders[0] : undefined;
+  }
+
+  get commands(): ServerCommands {
+    invariant(this.started !== undefined, 'the group has started');
+    return this.started.commands;
+  }
+
+  get networkChoice(): NetworkChoice | undefined {
+    return this.started?.network.choice;
+  }
+
+  folderOf(node: number): string {
+    return this.commands.servers[node]?.folder ?? '';
+  }
+
+  isRunning(node: number): boolean {
+    return this.processes[node] !== undefined;
+  }
+
+  pause(node: number): void {
+    for (const { program } of this.processes[node] ?? []) program.pause();
+  }
+
+  resume(node: number): void {
+    for (const { program } of this.processes[node] ?? []) program.resume();
+  }
+
+  kill(node: number): void {
+    void this.killAndWait(node);
+  }
+
+  /** Resolves when all processes of the server are gone. `stop` makes one of them exit. */
+  async killAndWait(node: number, stop = (program: RunningProgram): void => program.kill()): Promise<void> {
+    const processes = this.processes[node] ?? [];
+    this.started?.network.whileKilling(node, () => {
+      this.processes[node] = undefined;
+      for (const { program } of processes) stop(program);
+    });
+    await Promise.all(processes.map(({ ended }) => ended));
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.clients.close();
+    for (const { program } of this.processes.flatMap((each) => each ?? [])) program.kill();
+    this.probeRelay?.close();
+    this.started?.network.close();
+    this.started?.commands.removeFolders();
+  }
+
+  get peerTraffic(): number {
+    return this.started?.network.traffic() ?? 0;
+  }
+
+  inject(networkFault: NetworkFault): () => void {
+    this.networkFaults.set(networkFault, this.started?.network.blockedTraffic() ?? 0);
+    void this.applyNetworkFaults();
+    return () => {
+      this.networkFaults.delete(networkFault);
+      void this.applyNetworkFaults();
+    };
+  }
+
+  /** Blocks the links that the active faults affect now, and resolves once that is in effect. */
+  applyNetworkFaults(): Promise<void> {
+    const faults = [...this.networkFaults.keys()];
+    const links = allLinks(this.options.names.length).filter(([from, to]) =>
+      faults.some(({ affects }) => affects(from, to, false)),
+    );
+    if (links.join(' ') !== this.blocked.links && this.started !== undefined)
+      this.blocked = { links: links.join(' '), applied: this.started.network.block(links) };
+    return this.blocked.applied;
+  }
+
+  affectedBy(networkFault: NetworkFault): number {
+    return (this.started?.network.blockedTraffic() ?? 0) - (this.networkFaults.get(networkFault) ?? 0);
+  }
+
+  /** Traffic between servers is opaque, so the leader is assumed to be the last server to acknowledge a write. */
+  currentLeader(): number | undefined {
+    return this.lastAcknowledged;
+  }
+
+  request(client: string, node: number, body: Body, onResponse: (response: NodeResponse) => void): void {
+    this.clients.request(client, node, body, onResponse);
+  }
+
+  async detectClientBug(): Promise<ClientBug | undefined> {
+    const { programs } = this.options;
+    const { lastAcknowledged: node = -1 } = this;
+    const port = this.commands.servers[node]?.ports.get(CLIENT_PORT)?.listen;
+    const via =
+      port === undefined || !this.isRunning(node) ? undefined : await this.started?.network.relayTo(node, port);
+    if (via === undefined) return undefined;
+    const { relay } = via;
+    this.probeRelay = relay;
+    this.clients.start('watched', node, via);
+    return probeClient({
+      relay,
+      send: (client, body, timeoutMs = PROBE_TIMEOUT_MS) =>
+        new Promise((resolve) => {
+          const cancel = programs.after(timeoutMs, () => resolve(undefined));
+          this.request(client, node, body, (response) => {
+            cancel();
+            resolve(response.body);
+          });
+        }),
+      sleep: (forMs) =>
+        new Promise((resolve) => {
+          programs.after(forMs, resolve);
+        }),
+    });
+  }
+}

@@ -1,0 +1,100 @@
+/** The description of a cluster of real servers, from a test file, a recipe or the arguments `server` and `client`. */
+import type { FaultKind, Target } from '../../faults/schedule.ts';
+
+/** A command with placeholders: a string that is split like shell words, or a list of arguments. */
+export type Command = string | readonly string[];
+
+export const NETWORK_MODES = ['auto', 'namespaces', 'relays'] as const;
+export const TARGET_ROLES = ['leader', 'follower', 'minority', 'all'] as const;
+
+export interface ServerPlan {
+  /** The processes of one server, by name. */
+  readonly server: Readonly<Record<string, Command>>;
+  readonly client: Command;
+  /** Prepares the data folder of a server. */
+  readonly init?: Command | undefined;
+  /** Forms the cluster, once. */
+  readonly setup?: Command | undefined;
+  readonly ready?: Command | undefined;
+  readonly leader?: Command | undefined;
+  /** Templates by file name. */
+  readonly files: Readonly<Record<string, string>>;
+  readonly env: Readonly<Record<string, string>>;
+  readonly settings: Readonly<Record<string, string>>;
+  /** The port numbers to use in namespaces, by name. */
+  readonly ports: Readonly<Record<string, number>>;
+  readonly requires: readonly RequiredProgram[];
+  /** The working directory of the commands; absent without a test file. */
+  readonly directory?: string;
+  readonly path: readonly string[];
+  readonly isNonRoot: boolean;
+  readonly network: (typeof NETWORK_MODES)[number];
+  readonly timeouts: Timeouts;
+  /** The fault schedule of a test file. The faults of an inner list overlap. */
+  readonly schedule?: readonly (readonly FaultStep[])[] | undefined;
+  /** The user's own faults, by name. */
+  readonly commandFaults: Readonly<Record<string, CommandFault>>;
+}
+
+export interface RequiredProgram {
+  readonly program?: string | undefined;
+  readonly check?: Command | undefined;
+  readonly install: string;
+}
+
+export interface Timeouts {
+  /** From the start of the servers until they are ready. */
+  readonly readyMs: number;
+  /** From the start of a fault until another server takes over. */
+  readonly failoverMs: number;
+  /** From the end of a fault until the servers are ready again. */
+  readonly recoveryMs: number;
+  /** By default, the request timeout depends on the latency. */
+  readonly requestMs?: number | undefined;
+}
+
+export interface FaultStep {
+  readonly kind: FaultKind;
+  /** The name of a command fault. */
+  readonly command?: string | undefined;
+  readonly role?: (typeof TARGET_ROLES)[number] | undefined;
+  readonly durationMinMs?: number | undefined;
+  /** The target in an earlier run. */
+  readonly replayed?: Target | undefined;
+}
+
+export interface CommandFault {
+  readonly start: Command;
+  readonly end?: Command | undefined;
+}
+
+const TIMEOUTS_DEFAULT: Timeouts = { readyMs: 60_000, failoverMs: 30_000, recoveryMs: 30_000 };
+
+/** The plan that consists of nothing but a server command and a client command. */
+export function minimalPlan(server: Command, client: Command): ServerPlan {
+  return {
+    server: { server },
+    client,
+    files: {},
+    env: {},
+    settings: {},
+    ports: {},
+    requires: [],
+    path: [],
+    isNonRoot: false,
+    network: 'auto',
+    timeouts: TIMEOUTS_DEFAULT,
+    commandFaults: {},
+  };
+}
+
+/** The templates that determine how a server runs. */
+export function serverTemplates({ server, init = [], files, env }: ServerPlan): string[] {
+  return [...Object.values(server), init, ...Object.values(files), ...Object.values(env)].flat();
+}
+
+export function allTemplates(plan: ServerPlan): string[] {
+  const { client, setup = [], ready = [], leader = [], commandFaults } = plan;
+  const faults = Object.values(commandFaults).flatMap(({ start, end = [] }) => [start, end]);
+  return [...serverTemplates(plan), client, setup, ready, leader, ...faults].flat();
+}

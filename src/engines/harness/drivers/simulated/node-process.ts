@@ -1,0 +1,112 @@
+/** One simulated machine: its current process, its clock and its disk. */
+import type { Prng } from '../../../../kernel/prng.ts';
+import type { Sandbox, SandboxedNode } from '../../../../kernel/sandbox.ts';
+import type { SimulatedDisk } from '../../../../kernel/simulated-disk.ts';
+
+/** Receives the output of the current process. Output of a process that has crashed is discarded. */
+export interface ProcessListener {
+  readonly send: (line: string) => void;
+  readonly log: (line: string) => void;
+  /** Receives a line that the process logged in the step in which it crashed, after the crash. */
+  readonly lostLog: (line: string) => void;
+  readonly exited: (reason: string) => void;
+  readonly hung: (reason: string) => void;
+}
+
+export class NodeProcess {
+  readonly disk: SimulatedDisk;
+  isPaused = false;
+  /** Whether the current process has responded to `init`. */
+  isReady = false;
+  /** A process that has printed anything has read `init`, and so knows its id. */
+  hasPrinted = false;
+  starts = 0;
+  private process: SandboxedNode | undefined;
+  private timerUs = Infinity;
+  /** The node's clock is ahead of simulated time by the sum of its clock jumps. */
+  private offsetUs = 0;
+  private localUs = 0;
+  private isStepping = false;
+  private readonly index: number;
+  private readonly sandbox: Sandbox;
+  private readonly listener: ProcessListener;
+
+  constructor(index: number, sandbox: Sandbox, disk: SimulatedDisk, listener: ProcessListener) {
+    this.index = index;
+    this.sandbox = sandbox;
+    this.disk = disk;
+    this.listener = listener;
+  }
+
+  get isRunning(): boolean {
+    return this.process !== undefined;
+  }
+
+  /** The simulated time of the next timer that can fire. */
+  get wakeUs(): number {
+    return this.isPaused ? Infinity : this.timerUs;
+  }
+
+  start(seed: number): void {
+    const { listener } = this;
+    const ifCurrent = (callback: (text: string) => void) => (text: string) => {
+      if (this.process === process) callback(text);
+    };
+    const process = this.sandbox.start({
+      index: this.index,
+      seed,
+      files: this.disk.mount(),
+      send: ifCurrent(listener.send),
+      log: (line) => {
+        if (this.process === process) listener.log(line);
+        else if (this.isStepping) listener.lostLog(line);
+      },
+      exited: ifCurrent(listener.exited),
+      hung: ifCurrent(listener.hung),
+    });
+    this.process = process;
+    this.starts += 1;
+  }
+
+  step(nowUs: number, line?: string): void {
+    const { process } = this;
+    if (process === undefined) return;
+    // Two steps never see the same time, or ids made from a nanosecond clock would collide.
+    this.localUs = Math.max(this.localUs + 1, nowUs + this.offsetUs);
+    this.isStepping = true;
+    try {
+      const timerUs = process.step(this.localUs, line);
+      if (this.process === process) this.timerUs = Math.max(nowUs + 1, timerUs - this.offsetUs);
+    } finally {
+      this.isStepping = false;
+      if (this.process !== process) process.stop();
+    }
+  }
+
+  pause(): void {
+    this.isPaused = true;
+  }
+
+  /** Moves this node's clock ahead to its next timer, and fires it. Returns the length of the jump. */
+  jumpToTimer(nowUs: number): number {
+    const jumpUs = Math.max(0, this.timerUs - nowUs);
+    this.offsetUs += jumpUs;
+    this.step(nowUs);
+    return jumpUs;
+  }
+
+  /** During a step, the rest of the step has no effect. */
+  crash(powerLoss?: Prng): void {
+    this.disk.crash(powerLoss);
+    this.stop();
+  }
+
+  stop(): void {
+    if (!this.isStepping) this.process?.stop();
+    this.process = undefined;
+    this.timerUs = Infinity;
+    this.isPaused = false;
+    this.isReady = false;
+    this.hasPrinted = false;
+  }
+}

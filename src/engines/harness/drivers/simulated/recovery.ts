@@ -1,0 +1,142 @@
+/**
+ * The liveness checks. At the end of every simulated run all faults heal, and the cluster must serve requests again and return
+ * everything that it has acknowledged.
+ */
+import type { Finding } from '../../checks/finding.ts';
+import type { ClientOperation } from '../../operation-log.ts';
+import type { Request } from '../../workloads/workload.ts';
+import { isPending } from './simulated-clients.ts';
+import type { World } from './world.ts';
+
+export interface Recovery {
+  readonly finalReads: readonly ClientOperation[];
+  /** Present if the cluster never served a request again. */
+  readonly stall: Finding | undefined;
+}
+
+/** Generous, because simulated time is cheap and programs back off exponentially. */
+const RECOVERY_MIN_US = 60_000_000;
+const RECOVERY_WAIT_TIMEOUTS = 3;
+const INIT_TIMEOUT_US = 20_000_000;
+const FINAL_READ_TIMEOUT_US = 10_000_000;
+const CONVERGENCE_POLL_US = 50_000;
+/** The number of the first client that sends only final reads. */
+const FIRST_READER = 1_000;
+const RETRY_BACKOFF = 1.5;
+const RETRY_INTERVAL_MAX_US = 1_000_000;
+
+/** Starts the nodes that are down, and reports a node that does not respond to `init`. */
+export function awaitReady({ cluster }: World): void {
+  for (let node = 0; node < cluster.nodes.length; node++) cluster.start(node);
+  if (cluster.runUntil(() => cluster.nodes.every(({ isReady }) => isReady), INIT_TIMEOUT_US)) return;
+  const node = cluster.nodes.findIndex(({ isReady }) => !isReady);
+  const text = `did not respond to "init" within ${INIT_TIMEOUT_US / 1e6} s of simulated time`;
+  if (cluster.halt === undefined) cluster.fail('not-ready', node, text);
+}
+
+export function recover(world: World): Recovery {
+  const { cluster, clients } = world;
+  if (cluster.halt !== undefined) return { finalReads: [], stall: undefined };
+  cluster.network.heal();
+  for (let node = 0; node < cluster.nodes.length; node++) cluster.resume(node);
+  awaitReady(world);
+  cluster.network.release({});
+  cluster.advance(Math.max(0, clients.loadEndUs - cluster.nowUs));
+  const { source } = clients;
+  if (source.finalRead !== undefined)
+    return { finalReads: awaitConvergence(world, source.finalRead), stall: undefined };
+  const requests = source.closingRequests?.(clients.log.operations) ?? [source.next(0)];
+  return { finalReads: [], stall: requireProgress(world, requests, allNodes(world), 'after all faults had healed') };
+}
+
+/** Sends the requests to the given nodes in turn, and returns a finding if one of them never succeeds. */
+export function requireProgress(
+  world: World,
+  requests: readonly Request[],
+  nodes: readonly number[],
+  condition: string,
+): Finding | undefined {
+  const { cluster, clients, profile } = world;
+  const atMs = cluster.nowUs / 1_000;
+  const isStalled = requests.some((request) => retry(world, () => request, nodes) === undefined);
+  if (!isStalled || cluster.halt !== undefined || !profile.isResponsive) return undefined;
+  const operation = clients.log.operations.at(-1);
+  const text =
+    `the nodes stopped making progress: no ${operation?.f} succeeded for ` +
+    `${Math.round(limitUs(world) / 1e6)} s ${condition} (${operation?.error ?? 'no response'})`;
+  return { kind: 'no-progress', atMs, text, operation, nodes, others: 0 };
+}
+
+/**
+ * The running nodes that form a majority and are undisturbed: they reach each other and no other node. Under a partial
+ * partition or a message rule, even a correct protocol may make no progress.
+ */
+export function healthyMajority({ cluster }: World): number[] | undefined {
+  const { network, nodes } = cluster;
+  if (network.hasRules) return undefined;
+  const up = nodes.flatMap(({ isRunning, isPaused }, node) => (isRunning && !isPaused ? [node] : []));
+  const groups = up.map((node) => up.filter((other) => !network.isBlocked(node, other)));
+  const isSeparate = (group: readonly number[]): boolean =>
+    group.every((a) =>
+      up.every((b) => network.isBlocked(a, b) !== group.includes(b) && network.isBlocked(b, a) !== group.includes(b)),
+    );
+  return groups.find((group) => 2 * group.length > nodes.length && isSeparate(group));
+}
+
+function allNodes({ cluster }: World): number[] {
+  return cluster.names.map((_, node) => node);
+}
+
+/** Sends a request to one node after another, beginning with the leader, and returns the operation that succeeded. */
+export function retry(
+  world: World,
+  nextRequest: () => Request,
+  nodes: readonly number[] = allNodes(world),
+): ClientOperation | undefined {
+  const { cluster, clients, leaders, timing } = world;
+  const endUs = cluster.nowUs + limitUs(world);
+  let turn = Math.max(0, nodes.indexOf(leaders.leader ?? clients.lastAcknowledged ?? 0));
+  let success: ClientOperation | undefined;
+  const onSuccess = (operation: ClientOperation): void => {
+    success ??= operation;
+  };
+  for (let waitUs = timing.responseUs; cluster.nowUs < endUs && cluster.halt === undefined; waitUs *= RETRY_BACKOFF) {
+    const leader = leaders.leader;
+    clients.send(nodes[turn % nodes.length] ?? 0, nextRequest(), undefined, onSuccess);
+    const isOver = (): boolean => success !== undefined || leaders.leader !== leader;
+    cluster.runUntil(isOver, Math.round(Math.min(waitUs, RETRY_INTERVAL_MAX_US)));
+    if (success !== undefined) break;
+    const elected = leaders.leader === leader ? -1 : nodes.indexOf(leaders.leader ?? -1);
+    turn = elected < 0 ? turn + 1 : elected;
+  }
+  return success;
+}
+
+/** Repeats the final read on every node until the results are complete or the time limit expires. */
+function awaitConvergence(world: World, finalRead: (node: number) => Request): readonly ClientOperation[] {
+  const { cluster, clients, timing } = world;
+  const { isComplete, isPaged } = clients.source;
+  cluster.advance(timing.responseUs);
+  const endUs = cluster.nowUs + limitUs(world);
+  for (
+    let pollUs = CONVERGENCE_POLL_US;
+    cluster.halt === undefined;
+    pollUs = Math.min(2 * pollUs, RETRY_INTERVAL_MAX_US)
+  ) {
+    // Each node has its own reader, because a paged read continues where the same client left off.
+    const reads = cluster.names.map((_, node) =>
+      clients.send(node, finalRead(node), clients.idleClient(FIRST_READER + node)),
+    );
+    cluster.runUntil(() => !reads.some(isPending), FINAL_READ_TIMEOUT_US);
+    const isAnswered = reads.every(({ outcome }) => outcome === 'ok');
+    const outputs = reads.map(({ output = null }) => output);
+    const isDone = isAnswered && isComplete?.(outputs, clients.log.operations) !== false;
+    if (cluster.halt === undefined && (isDone || cluster.nowUs >= endUs)) return reads;
+    cluster.advance(isPaged && isAnswered ? pollUs / 10 : pollUs);
+  }
+  return [];
+}
+
+function limitUs({ timing }: World): number {
+  return Math.max(RECOVERY_MIN_US, RECOVERY_WAIT_TIMEOUTS * timing.waitTimeoutUs);
+}

@@ -1,0 +1,100 @@
+/** Runs one schedule: startup, the steps, and recovery. The caller checks the record. */
+import { invariant } from '../../../../kernel/invariant.ts';
+import type { Finding, TestRun } from '../../checks/finding.ts';
+import type { Election } from './leader-tracker.ts';
+import { type Conformance, recordLoggedSteps } from './logged-steps.ts';
+import { awaitReady, recover } from './recovery.ts';
+import type { Schedule, Setup, Step } from './scenario.ts';
+import type { Halt } from './simulated-cluster.ts';
+import { type StepRecord, StepRunner } from './step-runner.ts';
+import type { Trace } from './trace.ts';
+import type { HookCalls } from './user-invariants.ts';
+import { createWorld, type Subject, type World } from './world.ts';
+
+export interface SimulatedRun extends TestRun {
+  /** Running this schedule again gives the same run. */
+  readonly schedule: Schedule;
+  readonly steps: readonly StepRecord[];
+  /** Departures from the specification, and violations of invariants and of liveness. */
+  readonly violations: readonly Finding[];
+  readonly elections: readonly Election[];
+  readonly hookCalls: HookCalls;
+  /** Absent if the test has no specification. */
+  readonly conformance: Conformance | undefined;
+  readonly halt: Halt | undefined;
+  /** The time at which the steps ended and recovery began. */
+  readonly healedUs: number;
+  readonly endUs: number;
+  readonly trace: Trace | undefined;
+}
+
+/** Produces steps one at a time. It may inspect the world, but only its steps may change it. */
+export type StepSource = (world: World) => Iterable<Step>;
+
+/** Nodes start at different times, so that those that seed a generator from the clock differ. */
+const START_INTERVAL_MAX_US = 3_000;
+
+export function runSchedule(subject: Subject, schedule: Schedule, trace?: Trace): SimulatedRun {
+  return runSteps(subject, schedule, () => schedule.steps, trace);
+}
+
+export function runSteps(subject: Subject, setup: Setup, source: StepSource, trace?: Trace): SimulatedRun {
+  const profile = subject.profiles[setup.nodes];
+  invariant(profile !== undefined, 'every cluster size has a profile');
+  const world = createWorld(subject, setup, profile, trace);
+  const { cluster, clients, plan } = world;
+  const loggedSteps = subject.checkConformance === undefined ? [] : recordLoggedSteps(cluster);
+  try {
+    startNodes(world);
+    const runner = new StepRunner(world);
+    for (const step of source(world)) {
+      if (cluster.halt !== undefined) break;
+      runner.run(step);
+    }
+    runner.finish();
+    const healedUs = cluster.nowUs;
+    const { finalReads, stall } = recover(world);
+    const { operations, invalidResponses } = clients.log;
+    const { nodeErrors, log } = cluster.journal;
+    const { messages, peerMessages: peerTraffic } = cluster;
+    const conformance = subject.checkConformance?.(loggedSteps, cluster.names);
+    const stalls = [...runner.records, { stall }].map((each) => each.stall);
+    return {
+      plan,
+      record: {
+        operations,
+        invalidResponses,
+        nodeErrors,
+        log,
+        messages,
+        peerTraffic,
+        finalReads,
+        faults: [],
+        startMs: 0,
+      },
+      schedule: { ...setup, steps: runner.records.map(({ step }) => step) },
+      steps: runner.records,
+      violations: [conformance?.departure, ...world.violations.values(), ...stalls].filter(
+        (each) => each !== undefined,
+      ),
+      conformance,
+      elections: world.leaders.elections,
+      hookCalls: world.hookCalls,
+      halt: cluster.halt,
+      healedUs,
+      endUs: cluster.nowUs,
+      trace,
+    };
+  } finally {
+    cluster.close();
+  }
+}
+
+export function startNodes(world: World): void {
+  const { cluster, rng } = world;
+  for (let node = 0; node < cluster.nodes.length && cluster.halt === undefined; node++) {
+    cluster.start(node);
+    cluster.advance(1 + rng.nextInt(START_INTERVAL_MAX_US));
+  }
+  if (cluster.halt === undefined) awaitReady(world);
+}

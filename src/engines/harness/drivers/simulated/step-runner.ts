@@ -1,0 +1,309 @@
+/** The interpreter of scenario steps. A step that cannot happen is recorded as such, and the run continues. */
+import { formatList } from '../../../../kernel/format.ts';
+import type { Finding } from '../../checks/finding.ts';
+import type { Body } from '../../message.ts';
+import type { ClientOperation } from '../../operation-log.ts';
+import { elect, explainDefeat, forceTimeout } from './elections.ts';
+import type { Effect, MessageRule } from './faulty-network.ts';
+import { ImpossibleStep, NodeNames } from './node-names.ts';
+import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
+import { healthyMajority, requireProgress } from './recovery.ts';
+import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from './scenario.ts';
+import { isPending } from './simulated-clients.ts';
+import type { World } from './world.ts';
+
+export interface StepRecord {
+  readonly step: Step;
+  readonly startUs: number;
+  endUs: number;
+  /** The nodes that the step's references resolved to, or that it elected or crashed. */
+  readonly nodes: number[];
+  readonly operations: ClientOperation[];
+  /** Present for a step that acts on messages, possibly after it has ended. */
+  effect?: Effect;
+  /** The reason why the step could not happen. */
+  impossible?: string;
+  /** Present if the progress that the step expected did not come. */
+  stall?: Finding;
+}
+
+/** Values that a scenario leaves open start here, above those that people choose. */
+const FIRST_AUTOMATIC_VALUE = 1_001;
+const PROGRESS_KEY = 1_000;
+const LOAD_COUNT_DEFAULT = 20;
+const NO_LEADER_TYPE = 'no message type identifies a leader in this program; use timeout and wait_for_message instead';
+
+export class StepRunner {
+  readonly records: StepRecord[] = [];
+  private readonly names: NodeNames;
+  private readonly world: World;
+  /** The number of elections that earlier steps have waited for. */
+  private electionsSeen = 0;
+  private nextValue = FIRST_AUTOMATIC_VALUE;
+  /** The crashes that wait for a matching send. */
+  private readonly armed = new Set<StepRecord>();
+
+  private readonly actions: Readonly<Record<Action, (step: Step, record: StepRecord) => void>> = {
+    wait_for_leader: (step, record) => this.waitForLeader(step, record),
+    elect: (step, record) => this.forceElection(step, record),
+    timeout: (step, record) => this.forceElection(step, record),
+    write: (step, record) => this.operate(step, record),
+    read: (step, record) => this.operate(step, record),
+    cas: (step, record) => this.operate(step, record),
+    request: (step, record) => this.operate(step, record),
+    load: (step, record) => this.startLoad(step, record),
+    partition: (step, record) => this.partition(step, record),
+    heal: () => this.world.cluster.network.heal(),
+    hold: (step, record) => this.addRule(step.copy === true ? 'hold-copy' : 'hold', step, record),
+    drop: (step, record) => this.addRule('drop', step, record),
+    duplicate: (step, record) => this.addRule('duplicate', step, record),
+    delay: (step, record) => this.addRule('delay', step, record),
+    release: (step, record) => this.release(step, record),
+    wait_for_message: (step, record) => this.waitForMessage(step, record),
+    crash: (step, record) => this.crash(step, record),
+    restart: (step, record) => this.restart(step, record),
+    pause: (step, record) => this.runningProcess(this.resolve(step.node, record)).pause(),
+    resume: (step, record) => this.resume(step, record),
+    expect_progress: (_, record) => this.expectProgress(record),
+    advance: (step) => this.world.cluster.advance(microseconds(step, this.world.timing.electionUs)),
+  };
+
+  constructor(world: World) {
+    this.world = world;
+    this.names = new NodeNames(world);
+  }
+
+  run(step: Step): StepRecord {
+    const { cluster, trace } = this.world;
+    const record: StepRecord = { step, startUs: cluster.nowUs, endUs: cluster.nowUs, nodes: [], operations: [] };
+    this.records.push(record);
+    if (trace !== undefined) trace.step = this.records.length;
+    try {
+      this.actions[step.do](step, record);
+    } catch (error) {
+      if (!(error instanceof ImpossibleStep)) throw error;
+      record.impossible = error.message;
+    }
+    record.endUs = cluster.nowUs;
+    return record;
+  }
+
+  /** Ends the scenario: lets messages in flight meet the rules, and marks the rules that no message matched. */
+  finish(): void {
+    const { cluster, timing, trace } = this.world;
+    cluster.advance(timing.roundUs);
+    this.armed.clear();
+    if (trace !== undefined) trace.step = this.records.length + 1;
+    for (const record of this.records) {
+      if (record.effect?.affected === 0 && !this.isPrecaution(record.step)) record.impossible ??= 'no message matched';
+    }
+  }
+
+  /** A step that only keeps messages from arriving has done its job if none was sent, unless its type is misspelled. */
+  private isPrecaution({ do: action, count, type }: Step): boolean {
+    const isKnownType = type === undefined || this.world.profile.messageTypes.some((each) => each.type === type);
+    return action === 'partition' || (action === 'drop' && count === undefined && isKnownType);
+  }
+
+  private waitForLeader(step: Step, record: StepRecord): void {
+    const { cluster, leaders, profile, timing } = this.world;
+    if (profile.leaderTypes.length === 0) throw new ImpossibleStep(NO_LEADER_TYPE);
+    const candidates = step.nodes?.map((name) => this.resolve(name));
+    const isFound = (): boolean => {
+      if (candidates !== undefined) return candidates.includes(leaders.leader ?? -1);
+      return leaders.elections.length > this.electionsSeen && leaders.leader !== undefined;
+    };
+    const limitUs = microseconds(step, timing.waitTimeoutUs);
+    if (!cluster.runUntil(isFound, limitUs)) {
+      throw new ImpossibleStep(`no such leader was elected within ${Math.round(limitUs / 1_000)} ms`);
+    }
+    const leader = leaders.leader ?? 0;
+    record.nodes.push(leader);
+    this.electionsSeen = leaders.elections.length;
+    if (step.as !== undefined) this.names.bind(step.as, leader);
+    if (step.followers !== undefined) this.names.bindFollowers(step.followers, leader);
+  }
+
+  private forceElection(step: Step, record: StepRecord): void {
+    const { world } = this;
+    const node = this.resolve(step.node, record);
+    const name = world.cluster.names[node];
+    if (this.runningProcess(node).isPaused) throw new ImpossibleStep(`${name} was paused`);
+    if (step.do === 'timeout') {
+      if (!forceTimeout(world, node)) throw new ImpossibleStep(`no timer made ${name} send a message`);
+      return;
+    }
+    if (world.profile.leaderTypes.length === 0) throw new ImpossibleStep(NO_LEADER_TYPE);
+    if (!elect(world, node)) throw new ImpossibleStep(`${name} ${explainDefeat(world, node)}`);
+    this.electionsSeen = world.leaders.elections.length;
+    // By default, the followers hear from the new leader before the next step.
+    if (step.ms !== 0) world.cluster.advance(microseconds(step, world.timing.roundUs));
+  }
+
+  private operate(step: Step, record: StepRecord): void {
+    const { cluster, clients, timing } = this.world;
+    const node = this.resolve(step.node ?? LEADER, record);
+    for (let index = 0; index < (step.count ?? 1) && cluster.halt === undefined; index++) {
+      const value = typeof step.value === 'number' ? step.value + index : (step.value ?? this.nextValue++);
+      const request = clients.source.requestFor(bodyOf(step, value));
+      if (request === undefined) throw new ImpossibleStep('the workload has no such request');
+      const operation = clients.send(node, request);
+      record.operations.push(operation);
+      const limitUs = microseconds(step, step.outcome === 'ok' ? timing.waitTimeoutUs : timing.responseUs);
+      if (limitUs > 0) cluster.runUntil(() => !isPending(operation), limitUs);
+      const outcome = isPending(operation) ? 'pending' : operation.outcome === 'ok' ? 'ok' : 'error';
+      if (outcome !== (step.outcome ?? outcome)) {
+        throw new ImpossibleStep(`the outcome was ${operation.error ?? outcome} instead of ${step.outcome}`);
+      }
+    }
+  }
+
+  private startLoad(step: Step, record: StepRecord): void {
+    const { clients, timing } = this.world;
+    const node = step.node === undefined ? undefined : this.resolve(step.node, record);
+    clients.startLoad(step.count ?? LOAD_COUNT_DEFAULT, microseconds(step, timing.responseUs), node);
+  }
+
+  private partition(step: Step, record: StepRecord): void {
+    const { network } = this.world.cluster;
+    if (step.groups === undefined) {
+      const pattern = this.patternOf(step, record);
+      record.effect = network.block((from, to) => from === (pattern.from ?? from) && to === (pattern.to ?? to));
+      return;
+    }
+    const groups = step.groups.map((group) => group.map((name) => this.resolve(name, record)));
+    const isUnlisted = (node: number): boolean => !record.nodes.includes(node);
+    const areConnected = (a: number, b: number): boolean =>
+      (isUnlisted(a) && isUnlisted(b)) || groups.some((group) => group.includes(a) && group.includes(b));
+    network.unblock();
+    record.effect = network.block((from, to) => !areConnected(from, to));
+  }
+
+  private addRule(action: MessageRule['action'], step: Step, record: StepRecord): void {
+    const { count = Infinity, probability = 1 } = step;
+    const delayUs = microseconds(step, action === 'delay' ? this.world.timing.electionUs : 0);
+    const rule = { action, pattern: this.patternOf(step, record), count, probability, delayUs, affected: 0 };
+    record.effect = rule;
+    this.world.cluster.network.addRule(rule);
+  }
+
+  private release(step: Step, record: StepRecord): void {
+    const { cluster, timing } = this.world;
+    const { network } = cluster;
+    const pattern = this.patternOf(step, record);
+    // The message may still be on its way to the hold.
+    cluster.runUntil(() => network.heldPackets.some((packet) => matches(pattern, packet)), timing.roundUs);
+    record.effect = { affected: network.release(pattern, step.count) };
+  }
+
+  private waitForMessage(step: Step, record: StepRecord): void {
+    const { cluster, timing } = this.world;
+    const pattern = this.patternOf(step, record);
+    const effect = { affected: 0 };
+    const observer = (packet: Packet): void => {
+      if (matches(pattern, packet)) effect.affected += 1;
+    };
+    record.effect = effect;
+    cluster.packetObservers.push(observer);
+    const isSent = cluster.runUntil(
+      () => effect.affected >= (step.count ?? 1),
+      microseconds(step, timing.waitTimeoutUs),
+    );
+    cluster.packetObservers.splice(cluster.packetObservers.indexOf(observer), 1);
+    if (!isSent && effect.affected > 0) throw new ImpossibleStep(`only ${effect.affected} such messages were sent`);
+  }
+
+  private crash(step: Step, record: StepRecord): void {
+    const { cluster } = this.world;
+    const listed = step.nodes ?? (step.node === undefined ? undefined : [step.node]);
+    const nodes = listed?.map((name) => this.resolve(name)) ?? cluster.names.map((_, node) => node);
+    const crashNode = (node: number): void => {
+      record.nodes.push(node);
+      cluster.crash(node, step.power_loss === true);
+      if (step.ms !== undefined) cluster.after(microseconds(step, 0), () => cluster.start(node));
+    };
+    if (!isCrashAfterSend(step)) {
+      for (const node of nodes) crashNode(node);
+      if (step.ms === 0) cluster.advance(0);
+      return;
+    }
+    const pattern = this.patternOf(step);
+    const effect = { affected: 0 };
+    record.effect = effect;
+    this.armed.add(record);
+    cluster.packetObservers.push((packet) => {
+      if (!this.armed.has(record) || !nodes.includes(packet.from) || !matches(pattern, packet)) return;
+      this.armed.delete(record);
+      effect.affected = 1;
+      crashNode(packet.from);
+    });
+  }
+
+  private restart(step: Step, record: StepRecord): void {
+    const { cluster, timing } = this.world;
+    const nodes = this.nodeOrAll(step, record);
+    const isAnyDown = (): boolean => nodes.some((node) => !cluster.processAt(node).isRunning);
+    // A crash that waits for a send may not have happened yet.
+    if (!cluster.runUntil(isAnyDown, this.armed.size > 0 ? timing.waitTimeoutUs : 0))
+      throw new ImpossibleStep('no such node was down');
+    for (const node of nodes) cluster.start(node);
+    cluster.runUntil(() => nodes.every((node) => cluster.processAt(node).isReady), timing.responseUs);
+  }
+
+  private resume(step: Step, record: StepRecord): void {
+    for (const node of this.nodeOrAll(step, record)) this.world.cluster.resume(node);
+  }
+
+  private expectProgress(record: StepRecord): void {
+    const { world } = this;
+    const { cluster, clients } = world;
+    const majority = healthyMajority(world);
+    if (majority === undefined) throw new ImpossibleStep('no majority of the nodes was running and undisturbed');
+    const names = formatList(majority.map((node) => cluster.names[node] ?? ''));
+    // A key of its own keeps the write from hiding an earlier lost one.
+    const write = clients.source.requestFor({ type: 'write', key: PROGRESS_KEY, value: this.nextValue++ });
+    const stall = requireProgress(
+      world,
+      [write ?? clients.source.next(0)],
+      majority,
+      `while ${names} were running and connected`,
+    );
+    record.nodes.push(...majority);
+    if (stall !== undefined) record.stall = stall;
+  }
+
+  private patternOf({ from, to, type, where }: Step, record?: StepRecord): MessagePattern {
+    return {
+      from: from === undefined ? undefined : this.resolve(from, record),
+      to: to === undefined ? undefined : to === CLIENT ? TO_CLIENT : this.resolve(to, record),
+      type,
+      where,
+    };
+  }
+
+  private nodeOrAll({ node }: Step, record: StepRecord): number[] {
+    return node === undefined ? this.world.cluster.names.map((_, each) => each) : [this.resolve(node, record)];
+  }
+
+  private runningProcess(node: number): World['cluster']['nodes'][number] {
+    const { cluster } = this.world;
+    if (!cluster.processAt(node).isRunning) throw new ImpossibleStep(`${cluster.names[node]} was down`);
+    return cluster.processAt(node);
+  }
+
+  private resolve(name = LEADER, record?: StepRecord): number {
+    const node = this.names.resolve(name);
+    record?.nodes.push(node);
+    return node;
+  }
+}
+
+function microseconds({ ms }: Step, defaultUs: number): number {
+  return ms === undefined ? defaultUs : Math.round(ms * 1_000);
+}
+
+/** The request of a `write`, `read`, `cas` or `request` step. */
+export function bodyOf({ do: action, key = 0, expected, body }: Step, value: string | number): Body {
+  if (action === 'request') return { type: '', ...body };
+  return action === 'cas' ? { type: 'cas', key, from: expected, to: value } : { type: action, key, value };
+}

@@ -1,0 +1,85 @@
+/** Counts what simulated runs have exercised. All counts are integers, so the totals do not depend on the order. */
+import { WORKLOADS } from '../../workloads/catalog.ts';
+import { faultKindOf, type SimulatedFaultKind } from './fault-kinds.ts';
+import type { SimulatedRun } from './run-schedule.ts';
+import type { StepRecord } from './step-runner.ts';
+
+export type Counter =
+  | 'schedules'
+  /** Schedules that reached the event limit, or whose history or logged steps could not be decided. */
+  | 'undecided'
+  /** Schedules in which every step that is not optional happened. */
+  | 'complete'
+  /** Schedules whose history exercised the guarantee, and satisfied it. */
+  | 'held'
+  | 'simulatedMs'
+  | 'elections'
+  | 'peerMessages'
+  | 'ok'
+  | 'failed'
+  | 'open'
+  | 'acknowledgedWrites'
+  /** Requests that succeeded after the first fault and before recovery. */
+  | 'answersDuringFaults'
+  | 'onMessage'
+  | 'onState'
+  | 'onCrash'
+  /** Steps that the nodes logged, in schedules that matched the specification. */
+  | 'matchedSteps'
+  /** Schedules that matched the specification with this action. */
+  | `action ${string}`
+  /** Schedules in which this limit prevented a comparison with the specification. */
+  | `limit ${string}`
+  | SimulatedFaultKind;
+
+export type Tally = Partial<Record<Counter, number>>;
+
+export function addTally(total: Tally, added: Tally): void {
+  for (const [name, count] of Object.entries(added) as [Counter, number][]) total[name] = (total[name] ?? 0) + count;
+}
+
+export function tookEffect({ effect, impossible, step }: StepRecord): boolean {
+  if (effect !== undefined) return effect.affected > 0;
+  // The clock jumps even if the node then loses the election.
+  return impossible === undefined || step.do === 'elect';
+}
+
+export function firstMissedStep({ steps }: SimulatedRun): number {
+  return steps.findIndex(({ step, impossible }) => impossible !== undefined && step.optional !== true);
+}
+
+export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
+  const tally: Tally = {
+    ...run.hookCalls,
+    schedules: 1,
+    undecided: isUndecided ? 1 : 0,
+    complete: firstMissedStep(run) < 0 && !isUndecided ? 1 : 0,
+    simulatedMs: Math.round(run.endUs / 1_000),
+    elections: run.elections.length,
+    peerMessages: run.record.peerTraffic,
+  };
+  const count = (name: Counter): void => {
+    tally[name] = (tally[name] ?? 0) + 1;
+  };
+  const { steps = 0, actions = [], limit, departure } = run.conformance ?? {};
+  if (limit !== undefined) count(`limit ${limit}`);
+  else if (steps > 0 && departure === undefined) tally.matchedSteps = steps;
+  for (const action of actions) count(`action ${action}`);
+  let firstFaultUs = Infinity;
+  for (const record of run.steps) {
+    const kind = faultKindOf(record.step);
+    if (kind === undefined || !tookEffect(record)) continue;
+    count(kind);
+    if (kind !== 'clock-jump') firstFaultUs = Math.min(firstFaultUs, record.startUs);
+  }
+  for (const { isTakeover } of run.elections) if (isTakeover) count('succession');
+  const { isWrite } = WORKLOADS[run.plan.workload];
+  for (const operation of run.record.operations) {
+    count(operation.outcome);
+    if (operation.outcome !== 'ok') continue;
+    if (isWrite?.(operation) === true) count('acknowledgedWrites');
+    const isDuringFaults = operation.startMs * 1_000 >= firstFaultUs && (operation.endMs ?? 0) * 1_000 <= run.healedUs;
+    if (isDuringFaults) count('answersDuringFaults');
+  }
+  return tally;
+}
