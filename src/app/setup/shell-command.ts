@@ -1,14 +1,11 @@
 /** Quotes command arguments for the platform's shell. */
-const PLAIN = /^[\w@%+:,./=-]+$/;
+import { joinShellWords } from '../../kernel/shell-words.ts';
+
 /** In a Windows path, only the backslash is special. */
 const PLAIN_ON_WINDOWS = /^[\w@+:,./=\\-]+$/;
 
 export function shellCommand(words: readonly string[], platform: NodeJS.Platform): string {
-  return words.map(platform === 'win32' ? quoteWindows : quotePosix).join(' ');
-}
-
-function quotePosix(word: string): string {
-  return PLAIN.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  return platform === 'win32' ? words.map(quoteWindows).join(' ') : joinShellWords(words);
 }
 
 /** Programs on Windows parse their own arguments: a backslash is literal unless a quotation mark follows. */

@@ -1,7 +1,9 @@
 /** Resolves a command to an executable, and reports problems before anything is started. */
+
 import { accessSync, constants, realpathSync, type Stats, statSync } from 'node:fs';
 import { delimiter, join, relative, resolve, sep } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
+import { joinShellWords, shellQuote } from '../../kernel/shell-words.ts';
 
 export interface ProgramScope {
   /** Base for relative paths, and the working directory of the programs. */
@@ -155,7 +157,7 @@ function failNotExecutable(name: string): never {
     message: 'the file is not executable',
     path: 'program',
     received: received(name),
-    nextStep: `Run chmod +x and add a shebang such as #!/usr/bin/env python3, or specify the interpreter: python3 ${name.slice(0, REPORTED_NAME_LENGTH_MAX)}`,
+    nextStep: `Run chmod +x and add a shebang such as #!/usr/bin/env python3, or specify the interpreter: python3 ${shellQuote(name.slice(0, REPORTED_NAME_LENGTH_MAX))}`,
   });
 }
 
@@ -168,7 +170,7 @@ function failNotFound(name: string): never {
     expected: 'a file, or a command in PATH',
     nextStep:
       words.length > 1
-        ? `Pass each argument separately: ${JSON.stringify(words)}, or quorate test -- ${words.join(' ')}`
+        ? `Pass each argument separately: ${JSON.stringify(words)}, or quorate test -- ${joinShellWords(words)}`
         : 'Use a path relative to the current directory, e.g. quorate test ./node.py',
   });
 }

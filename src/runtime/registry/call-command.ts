@@ -3,6 +3,7 @@
  * with this command, and the reference prints it for each example. It is the inverse of the CLI's `key=value` parsing.
  */
 import { canonicalJson, fingerprint } from '../../kernel/canonical-json.ts';
+import { shellQuote } from '../../kernel/shell-words.ts';
 
 /** A longer command would be unreadable and would crowd out the result. */
 const COMMAND_LENGTH_MAX = 2_048;
@@ -40,9 +41,4 @@ export function assignments(path: string, value: unknown): string[] {
 
 function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-/** Adds single quotes if the string contains shell metacharacters. */
-export function shellQuote(text: string): string {
-  return /^[\w@%+:,./=-]*$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

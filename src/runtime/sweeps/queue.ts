@@ -3,10 +3,12 @@
  * BullMQ distributes the jobs and redelivers them if a worker dies. Outcomes are stored in one hash per sweep, keyed by
  * job index, so a job that ran twice counts once.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { shellQuote } from '../../kernel/shell-words.ts';
 import { failedOutcome, type JobOutcome, parseJsonOrUndefined, parseOutcome } from './job-outcome.ts';
 import type { Arguments, Sweep, SweepJob } from './plan-sweep.ts';
 import {
@@ -169,7 +171,7 @@ async function hasWorkers(queue: Queue): Promise<boolean> {
 
 /** Returns a check that reports once each time the last worker disappears. */
 function createWorkerCheck({ queue, url, version, startsPrograms, onNotice }: OpenQueue): () => Promise<void> {
-  const command = `quorate worker --queue ${withoutPassword(url)}${startsPrograms ? ' --run FOLDER' : ''}`;
+  const command = `quorate worker --queue ${shellQuote(withoutPassword(url))}${startsPrograms ? ' --run FOLDER' : ''}`;
   let hadWorkers = true;
   return async () => {
     const isServed = await hasWorkers(queue);

@@ -8,6 +8,7 @@ import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import type { Programs } from '../../../src/kernel/programs.ts';
 import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
+import { shellQuote } from '../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import type { TestRequest } from '../schema.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
@@ -96,7 +97,7 @@ function resolveSettings(
       path: `settings.${name}`,
       received: renderReceived(value),
       expected: choices === undefined ? 'words of letters, digits and _.+-' : `one of ${choices.join(', ')}`,
-      nextStep: `For example: --setting ${name}=${choices?.[0] ?? defaultValue}`,
+      nextStep: `For example: --setting ${shellQuote(`${name}=${choices?.[0] ?? defaultValue}`)}`,
     });
   });
   return Object.fromEntries(values);

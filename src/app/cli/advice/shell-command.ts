@@ -1,6 +1,8 @@
 /** Formats the input of a tool as the arguments of a command, quoted for bash and zsh. */
+
 import type { Command, Option } from 'commander';
-import { assignments, callCommand, shellQuote } from '../../../runtime/registry/call-command.ts';
+import { joinShellWords } from '../../../kernel/shell-words.ts';
+import { assignments, callCommand } from '../../../runtime/registry/call-command.ts';
 import { bindingOf, hasOption, optionFor, rootOf } from '../tool-binding.ts';
 
 export type Input = Readonly<Record<string, unknown>>;
@@ -15,7 +17,7 @@ export function shellCommand(running: Command, tool: string, input: Input): stri
   const operands = value === undefined ? (isRequired && command === running ? running.args : []) : [value].flat();
   const flags = shellArguments(command, rest);
   if (flags === undefined || (isRequired && operands.length === 0)) return callCommand(tool, input);
-  const words = operands.map((each) => shellQuote(textOf(each)));
+  const words = operands.map((each) => joinShellWords([textOf(each)]));
   const ordered = words.some((word) => word.startsWith('-')) ? [flags, '--', ...words] : [...words, flags];
   return ['quorate', command.name(), ...ordered].filter((word) => word !== '').join(' ');
 }
@@ -65,13 +67,13 @@ function flagsOf(option: Option, value: unknown): string[] | undefined {
   const flag = option.long ?? '';
   if (option.negate || option.isBoolean()) return value === !option.negate ? [flag] : undefined;
   const isRepeatable = Array.isArray(option.defaultValue);
-  const withValue = (text: string): string => (text === '' && option.optional ? flag : `${flag} ${shellQuote(text)}`);
+  const withValue = (text: string): string => (text === '' && option.optional ? flag : joinShellWords([flag, text]));
   if (typeof value !== 'object' || value === null) return [withValue(textOf(value))];
   const items = Array.isArray(value)
     ? value.map(textOf)
     : Object.entries(value).map(([key, child]) => `${key}=${textOf(child)}`);
   if (isRepeatable) return items.map(withValue);
-  if (option.flags.endsWith('<command>')) return [withValue(items.join(' '))];
+  if (option.flags.endsWith('<command>')) return [withValue(joinShellWords(items))];
   return option.optional || (Array.isArray(value) && items.length > 0) ? [withValue(items.join(','))] : undefined;
 }
 

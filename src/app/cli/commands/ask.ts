@@ -2,9 +2,11 @@
  * `quorate ask`: sends a question to a model that can call the tools. Progress goes to standard error, the answer to
  * standard output, and every step to a transcript, from which the conversation can be resumed.
  */
+
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { createDirectory } from '../../../runtime/files/create-directory.ts';
 import { writeErrorReason } from '../../../runtime/files/write-failure.ts';
 import { RESPONSE_FORMATS, withDefaultFormat } from '../../../runtime/threads/response-format.ts';
@@ -157,7 +159,7 @@ function transcriptWriter(path: string): TranscriptWriter {
     },
     closingLine: () =>
       reason === undefined
-        ? `To continue: quorate ask --resume ${path}`
+        ? `To continue: quorate ask --resume ${shellQuote(path)}`
         : `Warning: the transcript ${path} could not be written because ${reason}. Choose another file with --transcript.`,
   };
 }

@@ -2,11 +2,13 @@
  * `quorate eval export` and `quorate eval grade`: export questions for any agent, and grade its answers without a
  * model.
  */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { createDirectory } from '../../../runtime/files/create-directory.ts';
 import { failOnWrite, withWriteErrors } from '../../../runtime/files/write-failure.ts';
 import type { Arm } from '../../evals/arms/arm.ts';
@@ -117,7 +119,7 @@ function isLargeSize(files: readonly SubmissionFile[]): boolean {
     path: 'large',
     received: `${first.path}: ${first.large}, ${other.path}: ${other.large}`,
     expected: 'files with the same value of large',
-    nextStep: `quorate eval grade ${first.path}`,
+    nextStep: `quorate eval grade ${shellQuote(first.path)}`,
   });
 }
 

@@ -1,12 +1,13 @@
 /** `quorate example`: lists the examples, or copies one out of the package. */
+
 import { chmod, cp, mkdir, readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { closestName } from '../../../kernel/closest-name.ts';
 import { fail } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { packageFolder } from '../../../runtime/package-folder.ts';
 import { requireRecipe } from '../../../runtime/processes/servers/test-files.ts';
-import { shellQuote } from '../../../runtime/registry/call-command.ts';
 import type { CliContext } from '../context.ts';
 import { addCommand } from '../help.ts';
 import { EXAMPLE_CATALOG, type Example } from './example-catalog.ts';

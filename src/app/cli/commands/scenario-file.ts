@@ -1,7 +1,9 @@
 /** Scenario files: the `scenario` of `test_implementation` as YAML, together with its program, invariant file and specification. */
+
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { parseDocument } from '../input/parse-document.ts';
 import { nameOf, readText } from '../input/read-input.ts';
@@ -69,5 +71,5 @@ export async function saveScenario(
     if (requestedPath !== undefined) throw error;
     return [`${path} could not be written; choose a path with --save.`];
   }
-  return [`Run it again with: quorate test --scenario ${path}`];
+  return [`Run it again with: quorate test --scenario ${shellQuote(path)}`];
 }

@@ -1,9 +1,11 @@
 /**
  * `quorate serve`: runs the MCP server over stdio or HTTP. This file only parses the options; the server is injected.
  */
+
 import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { fail } from '../../../kernel/failure.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { requireRecipe } from '../../../runtime/processes/servers/test-files.ts';
 import { TOOL_GROUPS } from '../../../runtime/registry/tool-groups.ts';
 import { RESPONSE_FORMATS } from '../../../runtime/threads/response-format.ts';
@@ -187,6 +189,6 @@ function failOnTokenVariable(name: string): never {
     message: 'the environment variable that should hold the bearer token is not set',
     path: '--token-env',
     received: JSON.stringify(name.slice(0, 80)),
-    nextStep: `Set it before starting: export ${name.slice(0, 80)}=$(openssl rand -hex 32)`,
+    nextStep: `Set it before starting: export ${shellQuote(name.slice(0, 80))}=$(openssl rand -hex 32)`,
   });
 }

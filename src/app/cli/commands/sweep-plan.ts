@@ -1,9 +1,11 @@
 /**
  * Turns the arguments of `quorate sweep` into jobs, and names the arguments that have no effect.
  */
+
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { describeIgnored, type IgnoredArgument } from '../../../kernel/ignored-arguments.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { splitAtCommas } from '../../../kernel/split-at-commas.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import type { ListedTool } from '../../../runtime/registry/tool-registry.ts';
@@ -138,6 +140,6 @@ function failOnOverlap(name: string, other: string): never {
     path: '--each',
     received: JSON.stringify(name),
     expected: 'one source of values for each field',
-    nextStep: `Omit either --each ${name} or ${other}.`,
+    nextStep: `Omit either --each ${shellQuote(name)} or ${other}.`,
   });
 }

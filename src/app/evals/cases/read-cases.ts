@@ -2,12 +2,14 @@
  * Reads case files. Any error fails with the file, case and field, because a silently skipped case would change every
  * statistic.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import type * as z from 'zod';
 import { defined } from '../../../kernel/defined.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { joinShellWords } from '../../../kernel/shell-words.ts';
 import { generateCase } from '../families/catalog.ts';
 import { caseFileSchema, caseKinds, type GeneratedCase, type WrittenCase } from './case-schema.ts';
 import type { EvalCase } from './eval-case.ts';
@@ -145,7 +147,7 @@ function failOnlyLargeCases(names: readonly string[]): never {
     message: 'these cases are slow, and are included only with --large',
     received: names.join(' '),
     expected: '--large',
-    nextStep: `quorate eval ${names.join(' ')} --large`,
+    nextStep: `quorate eval ${joinShellWords(names)} --large`,
   });
 }
 

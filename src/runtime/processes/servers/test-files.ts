@@ -1,9 +1,11 @@
 /** Finds and reads test files and recipes, and decides which programs their commands may start. */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { closestName } from '../../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { ServerServices, TestFile } from '../../../kernel/server-services.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { isAllowed, isDirectory, isFile, type ProgramScope } from '../../files/find-program.ts';
 import { packageFolder } from '../../package-folder.ts';
 
@@ -66,7 +68,7 @@ function findRecipe(name: string, { isConfined, stores = [] }: ProgramScope): st
     path: 'store',
     received: renderReceived(name),
     expected: stores.length === 0 ? 'a test file in the allowed directory' : `one of ${stores.join(', ')}`,
-    nextStep: `The operator can allow it with quorate serve --run FOLDER --stores ${name}, or you can run quorate test --store ${name} yourself.`,
+    nextStep: `The operator can allow it with quorate serve --run FOLDER --stores ${shellQuote(name)}, or you can run quorate test --store ${shellQuote(name)} yourself.`,
   });
 }
 
