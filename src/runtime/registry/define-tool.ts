@@ -81,6 +81,11 @@ export interface ToolContext {
   readonly progress: (done: number, total: number, message: string) => void;
   readonly signal: AbortSignal;
   /**
+   * Makes Ctrl-C abort `signal` instead of terminating the process, for a phase that waits for other threads and can
+   * report a partial result. Absent outside the command line.
+   */
+  readonly abortOnInterrupt?: (() => void) | undefined;
+  /**
    * Displays an HTML page (from `src/render/diagrams`) to the user next to the result; the model never sees it. Absent
    * if the client cannot display pages, in which case the tool should skip rendering.
    */

@@ -32,6 +32,7 @@ export interface CallEnvironment {
   readonly signal: AbortSignal;
   /** Whether the caller canceled or interrupted the call. Unlike the signal, it can change while the tool computes. */
   readonly isCancelled: () => boolean;
+  readonly listenForInterrupt?: (() => AbortSignal) | undefined;
   /** Runs the parts of a call; by default sequentially on the current thread. */
   readonly runParts?: PartRunner | undefined;
   /** By default, a call cannot start threads. */
@@ -67,7 +68,7 @@ export function createToolContext(
     budget,
     progress: progress === undefined ? () => {} : throttleProgress(progress, nowMs, PROGRESS_INTERVAL_MS),
     showPage,
-    signal,
+    ...interruptible(environment),
     runs,
     checkpoints,
     files,
@@ -82,4 +83,19 @@ export function createToolContext(
         ? NO_THREADS
         : createToolThreads(environment.threads, tool.name, { limitMs, remainingMs, signal }),
   };
+}
+
+/** An interrupt aborts only the tool's signal. Simulators stay open, because the partial result needs them. */
+function interruptible({
+  signal,
+  listenForInterrupt,
+}: CallEnvironment): Pick<ToolContext, 'signal' | 'abortOnInterrupt'> {
+  if (listenForInterrupt === undefined) return { signal };
+  const interrupted = new AbortController();
+  const abortOnInterrupt = (): void => {
+    const interruption = listenForInterrupt();
+    if (interruption.aborted) interrupted.abort();
+    else interruption.addEventListener('abort', () => interrupted.abort(), { once: true });
+  };
+  return { signal: AbortSignal.any([signal, interrupted.signal]), abortOnInterrupt };
 }

@@ -9,6 +9,8 @@ export interface CallOptions {
   readonly signal?: AbortSignal;
   /** Exhausts the call's budget, so that it returns a partial result early. The server's pool ignores it. */
   readonly interruption?: AbortSignal | undefined;
+  /** Starts listening for Ctrl-C, if an in-process tool asks for it; see `ToolContext.abortOnInterrupt`. */
+  readonly listenForInterrupt?: (() => AbortSignal) | undefined;
   /** Receives progress: `done` of `total` units. */
   readonly progress?: (done: number, total: number, message: string) => void;
   /** Receives the HTML page for the user, if the tool renders one; see `ToolContext.showPage`. */

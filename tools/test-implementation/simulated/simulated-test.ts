@@ -29,7 +29,7 @@ const REPORT_RESERVE_MS = 3_000;
 export async function runSimulatedTest(
   simulator: Simulator,
   request: TestRequest,
-  context: TestContext,
+  context: TestContext & { readonly abortOnInterrupt?: (() => void) | undefined },
 ): Promise<TestReport> {
   const { deadlineMs = Infinity } = context.programs;
   const firstSpace = spaceOf(simulator, request, 0);
@@ -40,6 +40,7 @@ export async function runSimulatedTest(
       request.scenario === undefined ? 1 : 0,
       context.programs.nowMs() + DETERMINISM_CHECK_MS,
     );
+  context.abortOnInterrupt?.();
   const searches: (Batch & { readonly space: ScheduleSpace })[] = [];
   while (searches.length < request.runs && !context.signal.aborted) {
     const space = spaceOf(simulator, request, searches.length);
@@ -125,18 +126,21 @@ async function reproduce(
   simulator: Simulator,
   failure: Failure,
   request: TestRequest,
-  { programs, progress }: TestContext,
+  { programs, progress, signal }: TestContext,
 ): Promise<Pick<SimulationOutcome, 'run' | 'shrinking'>> {
   const { deadlineMs = Infinity } = programs;
   const { scenario, shrink, seconds = 0, schedules, consistency } = request;
   // Every run of an endless loop costs seconds.
-  const isShrunk = (scenario === undefined || shrink) && !failure.kinds.includes('node-hung');
+  const isShrunk = (scenario === undefined || shrink) && !failure.kinds.includes('node-hung') && !signal.aborted;
   const budgetMs = schedules === undefined ? Math.max(SHRINK_MIN_MS, 1_000 * seconds) : Infinity;
   if (isShrunk)
     progress(1_000 * request.runs, 1_000 * request.runs, `shrinking ${plural(failure.schedule.steps.length, 'step')}`);
   const shrinkDeadlineMs = Math.min(deadlineMs - REPORT_RESERVE_MS, programs.nowMs() + budgetMs);
   const shrunk = isShrunk
-    ? await simulator.run('shrink', { ...failure, sizes: simulator.sizes }, shrinkDeadlineMs)
+    ? await Promise.race([
+        simulator.run('shrink', { ...failure, sizes: simulator.sizes }, shrinkDeadlineMs),
+        whenAborted(signal),
+      ])
     : undefined;
   const { schedule } = shrunk ?? failure;
   const run: CheckedSimulation = checkSimulatedRun(await simulator.run('trace', { schedule }, Infinity), consistency);
@@ -144,4 +148,8 @@ async function reproduce(
     throw new NotSimulatable('it is not deterministic: a schedule that failed did not fail again');
   }
   return { run, shrinking: shrunk && { stepsBefore: failure.schedule.steps.length, isComplete: shrunk.isComplete } };
+}
+
+function whenAborted(signal: AbortSignal): Promise<undefined> {
+  return new Promise((resolve) => signal.addEventListener('abort', () => resolve(undefined), { once: true }));
 }

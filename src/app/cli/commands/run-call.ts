@@ -46,10 +46,10 @@ export async function runCall(
     isDetailed && isInput(request) ? { response_format: 'detailed', ...request } : request;
   const executor = createExecutor(folders, timeLimitMs);
   const bar = createProgressBar(terminal);
-  // Other tools have no state to save, so Ctrl-C simply terminates the process.
+  // Other tools have no state to save, so Ctrl-C terminates the process unless they ask to handle it.
   const interruption = isResumable(tool) ? listenForInterrupt() : undefined;
   const call = async (request: unknown): Promise<ToolResult> => {
-    const options = defined({ progress: bar.report, interruption });
+    const options = defined({ progress: bar.report, interruption, listenForInterrupt });
     const outcome = await executor.call(tool.name, withFormat(request), options);
     bar.clear();
     if (!outcome.ok) throw new FailureError(outcome.failure);

@@ -1,9 +1,11 @@
 /** Tests `quorate test` in simulation as it ships: the bundle, real threads, and real processes where `auto` uses them. */
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { text } from 'node:stream/consumers';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { builtProgram } from '../../../../scripts/build/testdata/built-program.ts';
 import { nodeSource } from '../../../../tools/test-implementation/simulated/testdata/simulate.ts';
 
@@ -45,6 +47,35 @@ test('a failure is the same on one thread and on three, and its saved scenario f
   expect(JSON.parse(quorateTest('--replay', 'result.json', '--json').stdout).findings).toEqual(
     JSON.parse(again.stdout).findings,
   );
+});
+
+test('the printed command for a saved scenario works in a shell', () => {
+  const node = writeNode(nodeSource("const handle = () => ({ echo: '' });"));
+  const { stdout } = quorateTest(node, '-w', 'echo', '-n', '1', '--schedules', '5', '--save', "a b;'c.yaml");
+  const [, words] = /quorate test (--scenario .*)/.exec(stdout) ?? [];
+  expect(spawnSync('sh', ['-c', `printf '%s\\n' ${words}`], { encoding: 'utf8' }).stdout).toBe(
+    "--scenario\na b;'c.yaml\n",
+  );
+});
+
+test('Ctrl-C of a search prints its partial result', async () => {
+  // The file is evaluated for each schedule, so the count shows that the search has begun.
+  const invariants = `import { appendFileSync, statSync, writeFileSync } from 'node:fs';
+    appendFileSync('runs', '.');
+    if (statSync('runs').size > 20) writeFileSync('searching', '');
+    export function onMessage() {}`;
+  writeFileSync(join(folder, 'invariants.mjs'), invariants);
+  const node = writeNode(nodeSource('const handle = ({ echo }) => ({ echo });'));
+  const args = [node, '-w', 'echo', '-n', '1', '--seconds', '600', '--invariants', 'invariants.mjs', '--json'];
+  const env = { ...process.env, QUORATE_STATE_DIR: join(folder, 'state') };
+  const child = spawn(process.execPath, [program, 'test', ...args], { cwd: folder, env });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const ended = Promise.all([text(child.stdout), once(child, 'close')]);
+  await expect.poll(() => existsSync(join(folder, 'searching'))).toBe(true);
+  child.kill('SIGINT');
+  const [out, [code]] = await ended;
+  expect(code).toBe(3);
+  expect(JSON.parse(out).summary).toMatch(/^The test was interrupted after [1-9][\d,]* schedules/);
 });
 
 test('auto simulates a program that works as a real process', () => {
