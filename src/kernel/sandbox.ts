@@ -50,9 +50,16 @@ export class NotSimulatable extends Error {
   override readonly name = 'NotSimulatable';
 }
 
-/** The exports of a user's invariant file. A hook reports a violation by throwing or by returning a string. */
+/** The exports of a user's invariant file. A hook reports a violation by throwing, or by returning a string or an error. */
 export interface InvariantHooks {
   readonly onMessage?: (message: unknown, cluster: unknown) => unknown;
   readonly onState?: (node: string, state: unknown, cluster: unknown) => unknown;
   readonly onCrash?: (node: string, cluster: unknown) => unknown;
+}
+
+export const HOOK_NAMES = ['onMessage', 'onState', 'onCrash'] as const satisfies readonly (keyof InvariantHooks)[];
+
+export interface InvariantFile extends InvariantHooks {
+  /** The exported functions that are not hooks, and that no hook refers to. */
+  readonly unusedExports?: readonly string[] | undefined;
 }

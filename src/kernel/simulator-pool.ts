@@ -1,5 +1,5 @@
 /** The threads that run deterministic simulations of one program, and the services available inside them. */
-import type { InvariantHooks, Sandbox } from './sandbox.ts';
+import type { InvariantFile, Sandbox } from './sandbox.ts';
 import type { SimulatedDisk } from './simulated-disk.ts';
 
 export interface SimulatorRequest {
@@ -46,7 +46,7 @@ export interface SimulatorContext {
    */
   readonly createDisk: (hidden: readonly string[]) => SimulatedDisk;
   /** Evaluates the invariant file again, so that its variables are reset. Absent if there is no such file. */
-  readonly loadInvariants?: (() => InvariantHooks) | undefined;
+  readonly loadInvariants?: (() => InvariantFile) | undefined;
   /**
    * Real time on the clock of `Programs.nowMs`, for ending a job at its deadline. In a repeated job, it stands still until
    * the hung step is reached.

@@ -2,7 +2,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { invariant } from '../../kernel/invariant.ts';
-import type { InvariantHooks, Sandbox } from '../../kernel/sandbox.ts';
+import type { InvariantFile, Sandbox } from '../../kernel/sandbox.ts';
 import type { SimulatorContext } from '../../kernel/simulator-pool.ts';
 import { currentThreadPath } from '../thread-time.ts';
 import { createDisk } from './disk.ts';
@@ -29,7 +29,7 @@ type FindTool = (name: string) => SimulatingTool | Promise<SimulatingTool>;
 interface Loaded {
   readonly simulate: Simulate;
   readonly sandbox: Sandbox;
-  readonly loadInvariants: (() => InvariantHooks) | undefined;
+  readonly loadInvariants: (() => InvariantFile) | undefined;
 }
 
 /** Differs from the number of every hook call in a job. */
@@ -69,7 +69,7 @@ async function load(start: SimulatorStart, findTool: FindTool): Promise<Loaded> 
 }
 
 /** Loading evaluates the file's top-level code, which may never end. */
-async function loadWatchedInvariants(path: string, activity: Int32Array): Promise<() => InvariantHooks> {
+async function loadWatchedInvariants(path: string, activity: Int32Array): Promise<() => InvariantFile> {
   const { loadInvariantFile } = await import('./javascript/invariants.ts');
   activity[HOOK_SLOT] = LOADING_CALL;
   try {

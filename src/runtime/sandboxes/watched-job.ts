@@ -1,6 +1,6 @@
 /** The thread's side of the watchdog: publishes the running step or hook, and skips the steps that are known to hang. */
 import { getHeapStatistics } from 'node:v8';
-import { type InvariantHooks, NotSimulatable, type Sandbox } from '../../kernel/sandbox.ts';
+import { type InvariantFile, NotSimulatable, type Sandbox } from '../../kernel/sandbox.ts';
 import { FINGERPRINT_SLOT, HOOK_SLOT, type HungStep, type JobRequest, STEP_SLOT } from './thread-messages.ts';
 
 /** Limits gradual growth, for which no single step is to blame. */
@@ -59,10 +59,11 @@ export class WatchedJob {
   }
 
   /** The file's top-level code is watched too. */
-  invariants(load: () => InvariantHooks): () => InvariantHooks {
+  invariants(load: () => InvariantFile): () => InvariantFile {
     return () => {
-      const { onMessage, onState, onCrash } = this.hook(load)();
+      const { onMessage, onState, onCrash, unusedExports } = this.hook(load)();
       return {
+        unusedExports,
         ...(onMessage && { onMessage: this.hook(onMessage) }),
         ...(onState && { onState: this.hook(onState) }),
         ...(onCrash && { onCrash: this.hook(onCrash) }),

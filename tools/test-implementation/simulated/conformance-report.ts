@@ -1,6 +1,8 @@
 /** The parts of a simulated test's result that concern its specification. */
+import { namesCounted } from '../../../src/engines/harness/drivers/simulated/tally.ts';
+import { EXAMPLE_LINE } from '../../../src/engines/tla/trace/events.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
-import type { Requirement } from '../../../src/kernel/verdict.ts';
+import type { Requirement, UnusedInput } from '../../../src/kernel/verdict.ts';
 import { truncate, warningNotes } from '../../check-specification/summary.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
 import type { SimulationOutcome } from './outcome.ts';
@@ -34,6 +36,22 @@ export function conformanceRequirements(
       remedy: 'write each step to standard error as one line, e.g. {"action": "Vote", "args": ["n1"]}',
     },
   ];
+}
+
+export function unusedLogInput({ tally, run }: SimulationOutcome): UnusedInput[] {
+  const fields = namesCounted(tally, 'field').map((field) => JSON.stringify(field));
+  const unread = namesCounted(tally, 'unread');
+  const [example] = run.conformance?.unreadLines ?? [];
+  const quoted = example === undefined ? '' : ` (e.g. ${truncate(example.text)})`;
+  const unknownFields = {
+    what: `The nodes logged steps with the unknown ${fields.length === 1 ? 'field' : 'fields'} ${truncate(formatList(fields))}`,
+    remedy: 'log only action, args, state and clock, with the values of variables in state',
+  };
+  const unreadLines = {
+    what: `Log lines that look like steps with ${truncate(formatList(unread, 'or'))} were not read${quoted}`,
+    remedy: `write each step as one JSON object on its own line, without a prefix, e.g. ${EXAMPLE_LINE}`,
+  };
+  return [...(fields.length > 0 ? [unknownFields] : []), ...(unread.length > 0 ? [unreadLines] : [])];
 }
 
 export function conformanceNotes({ simulator: { specification }, tally }: SimulationOutcome): string[] {

@@ -50,6 +50,38 @@ test('a node that logs no step has no verdict', async () => {
   expect(summary).toContain('The nodes logged no step of Counter');
 });
 
+test('an unknown field of a step is named, and leaves no verdict', async () => {
+  const { verdict, summary } = await simulate(BUGGY.replace('args, state: {', 'args, vars: {'), COUNTER);
+  expect(verdict).toBe('unknown');
+  expect(summary).toContain('the unknown field "vars"');
+});
+
+test.each([
+  ['INFO {"action":"Tick"}', 'unknown'],
+  ["{'action': 'Tick'}", 'unknown'],
+  ["{ action: 'Tick' }", 'unknown'],
+  ['{"acton":"Tick"}', 'unknown'],
+  ['{"event":"Tick","args":[]}', 'unknown'],
+  ['{"step":{"action":"Tick"}}', 'unknown'],
+  [JSON.stringify({ msg: '{"action":"Tick"}' }), 'unknown'],
+  ['n0: {"state":{"x":5}}', 'unknown'],
+  ['  {"state":{"x":5}}', 'violated'],
+  ['received {"type":"Tick","action":"retry","state":{"role":1}}', 'holds'],
+  ['{"role":"leader","state":"up"}', 'holds'],
+])('the line %s after a step gives %s', async (line, expected) => {
+  const source = nodeSource(
+    `function handle({ echo }) { console.error('{"action":"Tick"}'); console.error(${JSON.stringify(line)}); return { echo }; }`,
+  );
+  const { verdict, summary } = await simulate(source, {
+    workload: 'echo',
+    spec: "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nTick == x' = x + 1\nNext == Tick",
+    scenario: { nodes: 1, steps: [{ do: 'request', node: 'n0', body: { type: 'echo', echo: 'a' } }] },
+    schedules: 1,
+  });
+  expect(verdict, summary).toBe(expected);
+  expect(summary.includes(`were not read (e.g. ${line})`)).toBe(expected === 'unknown');
+});
+
 test('a bound on unlogged steps gives no violation', async () => {
   const steps = [{ do: 'request', node: 'n0', body: { type: 'echo', echo: 'a' } }];
   const input = {

@@ -15,12 +15,15 @@ import { locationOf } from '../../check-specification/report.ts';
 import { truncate } from '../../check-specification/summary.ts';
 import { conjunctText, reasonText, rejectWrongTypes } from '../../check-specification/trace-report.ts';
 import { type CompiledSpecification, compileSources, type SpecificationSources } from './specification-sources.ts';
+import { unreadSteps } from './unread-steps.ts';
 
 const LOG_NAME = 'the steps that the nodes logged';
 /** A limit in steps keeps the verdict independent of the machine. */
 const VALIDATION_STEPS_MAX = 5_000_000;
 /** A validator keeps every value that it has seen, so it is replaced at this size. */
 const VALIDATOR_BYTES_MAX = 48 * 1024 ** 2;
+/** Bounds the counters of a program whose field names vary. */
+const UNKNOWN_FIELDS_MAX = 8;
 /** The simulator logs these actions itself, because a node cannot log its own crash. */
 const FAULT_ACTIONS = { crash: 'Crash', restart: 'Restart' } as const;
 
@@ -49,7 +52,19 @@ function check(
   all: readonly LoggedStep[],
   names: readonly string[],
 ): Conformance {
-  const steps = stepsOf(specification, all, names);
+  const ignored = new Set<string>();
+  const parsed = all.map((step, index) =>
+    step.kind === 'line' ? parseStepLine(LOG_NAME, index + 1, step.text, ignored) : undefined,
+  );
+  const skipped = all.flatMap((step, index) => (step.kind === 'line' && parsed[index] === undefined ? step.text : []));
+  return {
+    ...validate(specification, stepsOf(specification, all, parsed, names), names),
+    unknownFields: [...ignored].slice(0, UNKNOWN_FIELDS_MAX),
+    unreadLines: unreadSteps(specification.validator, skipped),
+  };
+}
+
+function validate(specification: CompiledSpecification, steps: readonly Step[], names: readonly string[]): Conformance {
   const count = steps.filter(({ logged }) => logged.kind === 'line').length;
   if (count === 0) return { steps: 0, actions: [] };
   const { validator } = specification;
@@ -68,10 +83,12 @@ function check(
   return { steps: count, actions: [], departure: findingOf(validator.model.specification.name, outcome, steps, names) };
 }
 
-function stepsOf(specification: CompiledSpecification, all: readonly LoggedStep[], names: readonly string[]): Step[] {
-  const parsed = all.map((step, index) =>
-    step.kind === 'line' ? parseStepLine(LOG_NAME, index + 1, step.text) : undefined,
-  );
+function stepsOf(
+  specification: CompiledSpecification,
+  all: readonly LoggedStep[],
+  parsed: readonly (TraceEvent | undefined)[],
+  names: readonly string[],
+): Step[] {
   const isLoggedByNodes = (action: string): boolean => parsed.some((event) => event?.action === action);
   const eventOf = (step: LoggedStep, index: number): Omit<TraceEvent, 'line'> | undefined => {
     if (step.kind === 'line') return parsed[index] && { ...parsed[index], isOptional: step.isUncertain };

@@ -124,7 +124,7 @@ describe('a step that cannot happen', () => {
   test('is only noted if it is optional', async () => {
     const { verdict, summary } = await run(...staleElection, { do: 'elect', node: 'n2', optional: true });
     expect(verdict).toBe('holds');
-    expect(summary).toContain('Optional steps that did not happen: step 5');
+    expect(summary).toContain('The scenario continued without step 5');
   });
 
   test.each([
@@ -137,6 +137,34 @@ describe('a step that cannot happen', () => {
     const { verdict, summary } = await run({ do: 'elect', node: 'n0' }, step);
     expect(verdict).toBe('unknown');
     expect(summary).toContain(reason);
+  });
+});
+
+describe('a pattern that matches no message', () => {
+  const run = (step: object) =>
+    simulate(RELAY, { workload: 'echo', schedules: 2, scenario: { nodes: 3, steps: [step, echo('a'), WAIT] } });
+
+  // The last column is the verdict if the step is optional.
+  test.each([
+    [{ do: 'drop', where: { echos: 'a' } }, 'no message had the field "echos": did you mean echo?', 'unknown'],
+    [{ do: 'delay', type: 'note', where: { 'nested.eco': 'a' } }, 'did you mean nested.echo?', 'unknown'],
+    [{ do: 'crash', type: 'echo_ok', where: { id: 1 } }, 'no echo_ok message had the field "id"', 'unknown'],
+    [{ do: 'hold', where: { echo: 1 } }, 'no message had echo = 1: use "a"', 'unknown'],
+    [{ do: 'duplicate', type: 'notes' }, 'did you mean note?', 'unknown'],
+    [{ do: 'drop', type: 'echo_ok' }, 'rules apply only between nodes', 'unknown'],
+    [{ do: 'drop', type: 'note_ok' }, 'no node ever sent the type "note_ok"', 'holds'],
+    [{ do: 'drop', where: { echo: 'b' } }, 'no message had echo = "b"', 'holds'],
+    [{ do: 'hold', from: 'n0', to: 'n0' }, 'no message matched', 'holds'],
+  ])('%j', async (step, cause, ifOptional) => {
+    const summary = expect.stringContaining(cause);
+    expect(await run(step)).toMatchObject({ verdict: 'unknown', summary });
+    expect(await run({ ...step, optional: true })).toMatchObject({ verdict: ifOptional, summary });
+  });
+
+  test('a correct drop without an occasion is only noted', async () => {
+    const { verdict, summary } = await run({ do: 'drop', from: 'n1', type: 'note', where: { echo: 'a' } });
+    expect(verdict).toBe('holds');
+    expect(summary).toMatch(/Step 1 .* matched no message .*: no such message was sent while it applied/);
   });
 });
 

@@ -94,6 +94,21 @@ describe('unknown', () => {
       { schedules: 10, invariants: 'export function onState() {}' },
       'onState in the invariant file was never called',
     ],
+    [
+      'no node crashes for onCrash',
+      ECHO,
+      { schedules: 10, invariants: 'export function onCrash() {}' },
+      'onCrash in the invariant file was never called',
+    ],
+    [
+      'an exported function is neither a hook nor its helper',
+      ECHO,
+      {
+        schedules: 10,
+        invariants: 'export const a = () => b(), b = () => true, check = () => false, onMessage = () => a();',
+      },
+      'The invariant file exports check, which',
+    ],
   ])('if %s', async (_, source, input, reason) => {
     const { verdict, summary } = await simulate(source, { workload: 'echo', ...input });
     expect(summary).toContain(reason);
@@ -157,8 +172,24 @@ describe('invariants', () => {
   });
 
   test.each([
+    [`export function onMessage() { console.assert(true, 'a'); console.assert(false, 'b %d', 1); }`, 'b 1'],
+    [`import { assert } from 'node:console'; export const onMessage = () => assert(0);`, 'console.assert failed'],
+    [`export const onMessage = () => new TypeError('b');`, 'b'],
+  ])('a violation: %s', async (invariants, text) => {
+    expect(await violations(RAFT, { invariants })).toEqual([`${text} (violates the invariant file)`]);
+  });
+
+  test.each([
     ['export const onMessage = (message) => message.missing.field;', 'threw TypeError'],
     ['export async function onMessage() {}', 'is asynchronous'],
+    [`export async function onMessage() { throw new Error('a'); }`, 'is asynchronous'],
+    [`export function onMessage() { [1].forEach(async () => { await 0; throw new Error('a'); }); }`, 'is asynchronous'],
+    ['export function onMessage() { setTimeout(() => {}); }', 'cannot call setTimeout'],
+    ['export function onMessage() { process.nextTick(() => {}); }', 'cannot call nextTick'],
+    [`export const onMessage = () => ['a'];`, 'returned an array'],
+    ['export const onMessage = () => 0;', 'returned the number 0'],
+    ['export function* onMessage() {}', 'returned an object'],
+    ['export function onMessage() {} export function onStates() {}', 'did you mean onState?'],
   ])('a bug in the file is bad input: %s', async (invariants, message) => {
     const failure = await failureOfSimulating(RAFT, { ...input, invariants });
     expect(failure).toMatchObject({

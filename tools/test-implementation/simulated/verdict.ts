@@ -7,32 +7,37 @@ import {
   type SimulatedFaultKind,
 } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { raftInvariantNames } from '../../../src/engines/harness/drivers/simulated/raft-invariants.ts';
-import { firstMissedStep } from '../../../src/engines/harness/drivers/simulated/tally.ts';
+import { namesCounted, type Tally } from '../../../src/engines/harness/drivers/simulated/tally.ts';
 import { isNetworkFault, preferredFaultName } from '../../../src/engines/harness/faults/schedule.ts';
 import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
-import { closestName } from '../../../src/kernel/closest-name.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { formatThousands } from '../../../src/kernel/format-time.ts';
+import { HOOK_NAMES } from '../../../src/kernel/sandbox.ts';
 import {
   type Exercised,
   holdsIfExercised,
   type Requirement,
+  type UnusedInput,
   type Verdict,
   violated,
   withNotes,
 } from '../../../src/kernel/verdict.ts';
 import { errorCounts } from '../requirements.ts';
 import { asSentence, checkedProperty } from '../verdict.ts';
-import { conformanceNotes, conformanceRequirements, nameOf } from './conformance-report.ts';
-import { describeStep } from './describe-step.ts';
+import { conformanceNotes, conformanceRequirements, nameOf, unusedLogInput } from './conformance-report.ts';
 import type { SimulationOutcome } from './outcome.ts';
-import { describeActivity } from './trace-page.ts';
+import { unusedSteps } from './unused-steps.ts';
 
 const SUCCESSES_MIN = 10;
 /** With fewer, the search has hardly begun. */
 export const SCHEDULES_MIN = 5;
 /** A few undecided schedules are noted; more than this share leave the test without a verdict. */
 const UNDECIDED_SHARE_MAX = 0.1;
+const HOOK_REMEDIES = {
+  onMessage: 'check the node logs',
+  onState: 'make the nodes log their state as one-line JSON objects on standard error',
+  onCrash: 'add the fault kill or a crash step, or remove the hook',
+} as const;
 
 export function simulationVerdict(outcome: SimulationOutcome): Verdict {
   const evidence = { basis: 'sampled', exercised: exercisedBy(outcome) } as const;
@@ -41,7 +46,7 @@ export function simulationVerdict(outcome: SimulationOutcome): Verdict {
     ...evidence,
     summary: holdsSummary(outcome),
     requires: requirementsOf(outcome),
-    unused: [],
+    unused: unusedInput(outcome),
   });
   return verdict.verdict === 'holds' ? withNotes(verdict, coverageNotes(outcome)) : verdict;
 }
@@ -79,7 +84,7 @@ function violationSummary({ run, tally, faults, shrinking, repeats }: Simulation
 
 function holdsSummary(outcome: SimulationOutcome): string {
   const { tally, faults, run, simulator } = outcome;
-  const hasInvariantFile = (tally.onMessage ?? tally.onState ?? tally.onCrash) !== undefined;
+  const hasInvariantFile = HOOK_NAMES.some((hook) => tally[hook] !== undefined);
   const properties = [
     checkedProperty(run),
     ...(raftInvariantNames(simulator.profile).length > 0 ? ["Raft's invariants"] : []),
@@ -98,10 +103,31 @@ function holdsSummary(outcome: SimulationOutcome): string {
   );
 }
 
+function unusedInput(outcome: SimulationOutcome): UnusedInput[] {
+  const { tally, faults } = outcome;
+  if ((tally.schedules ?? 0) === 0) return [];
+  return [...(faults === undefined ? unusedSteps(outcome) : []), ...unusedHooks(tally), ...unusedLogInput(outcome)];
+}
+
+function unusedHooks(tally: Tally): UnusedInput[] {
+  const uncalled = HOOK_NAMES.filter((hook) => tally[hook] === 0).map((hook) => ({
+    what: `The hook ${hook} in the invariant file was never called`,
+    remedy: HOOK_REMEDIES[hook],
+  }));
+  const others = namesCounted(tally, 'export');
+  if (others.length === 0) return uncalled;
+  const what = `The invariant file exports ${formatList(others)}, which the simulator does not call`;
+  return [...uncalled, { what, remedy: `move each check into ${formatList(HOOK_NAMES, 'or')}, and export only these` }];
+}
+
 function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requirement[]] {
   const { tally, run, faults, isInterrupted } = outcome;
   const { schedules = 0, ok = 0, undecided = 0 } = tally;
   const moreTime = 'raise seconds or schedules';
+  if (isInterrupted) {
+    const progress = `${count(schedules, 'schedule')} with ${count(ok, 'successful request')} and no violation`;
+    return [{ isMet: false, missing: `The test was interrupted after ${progress}`, remedy: 'run it again' }];
+  }
   if (schedules === 0) return [{ isMet: false, missing: 'No schedule finished in time', remedy: moreTime }];
   if (ok === 0) {
     const missing = `Nothing was checked, because no request succeeded${errorCounts(run.record.operations)}`;
@@ -113,7 +139,6 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
       missing: 'A node failed in the run without faults that precedes the test, and no schedule repeated that',
       remedy: moreTime,
     },
-    { isMet: !isInterrupted, missing: 'The test was interrupted', remedy: 'run it again' },
     ...conformanceRequirements(outcome, UNDECIDED_SHARE_MAX),
     {
       isMet: undecided <= UNDECIDED_SHARE_MAX * schedules,
@@ -125,15 +150,7 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
       missing: `No history tested the guarantee (${run.historyReport?.summary.replace(/\.$/, '')})`,
       remedy: 'let a write succeed',
     },
-    ...(['onMessage', 'onState'] as const).map((hook) => ({
-      isMet: tally[hook] !== 0,
-      missing: `${hook} in the invariant file was never called`,
-      remedy:
-        hook === 'onState'
-          ? 'make the nodes log their state as one-line JSON objects on standard error'
-          : 'check the node logs',
-    })),
-    ...(faults === undefined ? [scenarioRequirement(outcome)] : searchRequirements(outcome)),
+    ...(faults === undefined ? [] : searchRequirements(outcome)),
   ];
 }
 
@@ -170,42 +187,9 @@ function searchRequirements(outcome: SimulationOutcome): Requirement[] {
   ];
 }
 
-function scenarioRequirement({ run, tally, simulator }: SimulationOutcome): Requirement {
-  const index = firstMissedStep(run);
-  const record = run.steps[index];
-  if ((tally.complete ?? 0) > 0 || record === undefined) return { isMet: true, missing: '', remedy: '' };
-  const { step, startUs, endUs, effect } = record;
-  const sent = (run.trace?.events ?? []).flatMap((event) =>
-    event.kind === 'message' && run.plan.nodes.includes(event.src) ? event.type : [],
-  );
-  const types = [...new Set([...simulator.profile.messageTypes.map(({ type }) => type), ...sent])];
-  const opening = `Step ${index + 1} (${describeStep(record, run)}) could not happen with any of ${count(tally.schedules, 'seed')}`;
-  if (step.type !== undefined && !types.includes(step.type)) {
-    const closest = closestName(step.type, types);
-    return {
-      isMet: false,
-      missing: `${opening}, because no node ever sent the type ${JSON.stringify(step.type)}`,
-      remedy:
-        closest === undefined
-          ? `use one of ${types.join(', ')}, or add steps that cause it`
-          : `did you mean ${closest}? The types are ${types.join(', ')}`,
-    };
-  }
-  // A rule stays in force after its own step.
-  const activity = describeActivity(run, startUs, effect === undefined || endUs > startUs ? endUs : run.healedUs);
-  return {
-    isMet: false,
-    missing: `${opening}. With seed ${run.schedule.seed}, ${record.impossible}; ${activity}`,
-    remedy: `correct the scenario (trace {"step":${index + 1}} shows the messages), or mark the step optional if correct code refuses it`,
-  };
-}
-
 function coverageNotes(outcome: SimulationOutcome): string[] {
-  const { tally, faults, run, simulator } = outcome;
+  const { tally, faults, simulator } = outcome;
   const unused = unusedFaults(outcome);
-  const skipped = run.steps.flatMap(({ impossible }, index) =>
-    impossible === undefined ? [] : `step ${index + 1} (${impossible})`,
-  );
   const { isDurable, syncsDisk } = simulator.profile;
   const isDefault = faults !== undefined && !simulator.plan.expects.everyFault;
   return [
@@ -218,9 +202,6 @@ function coverageNotes(outcome: SimulationOutcome): string[] {
       ? ['Power loss was not tested, because the program never syncs its files.']
       : []),
     ...((tally.undecided ?? 0) > 0 ? [`${count(tally.undecided, 'schedule')} had no verdict.`] : []),
-    ...(faults === undefined && skipped.length > 0
-      ? [`Optional steps that did not happen: ${skipped.join(', ')}.`]
-      : []),
   ];
 }
 

@@ -52,11 +52,20 @@ export function parseLog(name: string, text: string): ParsedLog {
   return { name, events, ignored };
 }
 
-/** Parses a line of a log that also has other output. Undefined unless the line has an action, or a state object. */
-export function parseStepLine(name: string, line: number, source: string): TraceEvent | undefined {
-  if (!/"(?:action|state)"\s*:/.test(source)) return undefined;
+/**
+ * Parses a line of a log that also has other output, and adds its unknown fields to `ignored`. Undefined unless the line
+ * is a JSON object with an action, or a state object.
+ */
+export function parseStepLine(
+  name: string,
+  line: number,
+  source: string,
+  ignored: Set<string>,
+): TraceEvent | undefined {
+  if (!/^\s*\{/.test(source) || !/"(?:action|state)"\s*:/.test(source)) return undefined;
   const fields = parseLine(name, line, source, false);
   if (!isObject(fields) || (fields.action === undefined && !isObject(fields.state))) return undefined;
+  for (const key of Object.keys(fields)) if (!FIELDS.has(key)) ignored.add(key);
   return eventOf(name, line, source, fields);
 }
 

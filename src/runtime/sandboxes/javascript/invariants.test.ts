@@ -22,7 +22,8 @@ describe('loadInvariantFile', () => {
   });
 
   it.each([
-    ['export function onMesage() {}', 'exports no hook'],
+    ['export function check() {}', 'exports no hook'],
+    ['export default { onMesage() {} };', 'did you mean onMessage?'],
     ['export const onState = 1;', 'onState is not a function'],
     ['export function onState( {', 'cannot be compiled'],
     ['await 1; export function onState() {}', 'top-level await'],

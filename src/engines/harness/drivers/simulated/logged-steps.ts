@@ -21,15 +21,23 @@ export interface Conformance {
   readonly limit?: string;
   /** The actions of the matching behavior. */
   readonly actions: readonly string[];
+  /** Top-level fields of steps that are not part of the log format. */
+  readonly unknownFields?: readonly string[];
+  /** For each action or variable, the first line that looks like a step with it but was not read. */
+  readonly unreadLines?: readonly { readonly name: string; readonly text: string }[];
 }
+
+const STEP_FIELD = /action|args|state/i;
 
 export type CheckConformance = (steps: readonly LoggedStep[], names: readonly string[]) => Conformance;
 
-/** Returns a list that grows during the run. Only lines that may be JSON objects are kept. */
+/** Returns a list that grows during the run. Only lines that may be steps, even malformed ones, are kept. */
 export function recordLoggedSteps(cluster: SimulatedCluster): readonly LoggedStep[] {
   const steps: LoggedStep[] = [];
   const lineOf = (node: number, text: string, isUncertain: boolean): LoggedStep[] =>
-    text.startsWith('{') ? [{ kind: 'line', node, atUs: cluster.nowUs, text, isUncertain }] : [];
+    text.startsWith('{') || STEP_FIELD.test(text)
+      ? [{ kind: 'line', node, atUs: cluster.nowUs, text, isUncertain }]
+      : [];
   cluster.logObservers.push((node, text) => steps.push(...lineOf(node, text, false)));
   cluster.lostLogObservers.push((node, text) => {
     const crash = steps.findLastIndex((step) => step.kind === 'crash' && step.node === node);

@@ -42,7 +42,7 @@ export function matches({ from, to, type, where }: MessagePattern, packet: Packe
   );
 }
 
-function valueAt(body: Body, path: string): unknown {
+export function valueAt(body: Body, path: string): unknown {
   let value: unknown = body;
   for (const key of path.split('.')) {
     if (typeof value !== 'object' || value === null) return undefined;

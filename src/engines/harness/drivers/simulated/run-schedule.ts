@@ -54,6 +54,7 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
     runner.finish();
     const healedUs = cluster.nowUs;
     const { finalReads, stall } = recover(world);
+    const hookCalls = world.invariants?.finish() ?? {};
     const { operations, invalidResponses } = clients.log;
     const { nodeErrors, log } = cluster.journal;
     const { messages, peerMessages: peerTraffic } = cluster;
@@ -79,7 +80,7 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
       ),
       conformance,
       elections: world.leaders.elections,
-      hookCalls: world.hookCalls,
+      hookCalls,
       halt: cluster.halt,
       healedUs,
       endUs: cluster.nowUs,

@@ -95,14 +95,8 @@ export class StepRunner {
     this.armed.clear();
     if (trace !== undefined) trace.step = this.records.length + 1;
     for (const record of this.records) {
-      if (record.effect?.affected === 0 && !this.isPrecaution(record.step)) record.impossible ??= 'no message matched';
+      if (record.effect?.affected === 0 && !isPrecaution(record.step)) record.impossible ??= 'no message matched';
     }
-  }
-
-  /** A step that only keeps messages from arriving has done its job if none was sent, unless its type is misspelled. */
-  private isPrecaution({ do: action, count, type }: Step): boolean {
-    const isKnownType = type === undefined || this.world.profile.messageTypes.some((each) => each.type === type);
-    return action === 'partition' || (action === 'drop' && count === undefined && isKnownType);
   }
 
   private waitForLeader(step: Step, record: StepRecord): void {
@@ -296,6 +290,11 @@ export class StepRunner {
     record?.nodes.push(node);
     return node;
   }
+}
+
+/** A step that only keeps messages from arriving can do its job without any, so the run still counts as complete. */
+function isPrecaution({ do: action, count }: Step): boolean {
+  return action === 'partition' || (action === 'drop' && count === undefined);
 }
 
 function microseconds({ ms }: Step, defaultUs: number): number {

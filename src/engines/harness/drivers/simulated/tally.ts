@@ -3,6 +3,7 @@ import { WORKLOADS } from '../../workloads/catalog.ts';
 import { faultKindOf, type SimulatedFaultKind } from './fault-kinds.ts';
 import type { SimulatedRun } from './run-schedule.ts';
 import type { StepRecord } from './step-runner.ts';
+import type { HookCalls } from './user-invariants.ts';
 
 export type Counter =
   | 'schedules'
@@ -21,21 +22,32 @@ export type Counter =
   | 'acknowledgedWrites'
   /** Requests that succeeded after the first fault and before recovery. */
   | 'answersDuringFaults'
-  | 'onMessage'
-  | 'onState'
-  | 'onCrash'
+  | keyof HookCalls
+  /** Schedules in which the step with this index affected a message. */
+  | `step ${number}`
   /** Steps that the nodes logged, in schedules that matched the specification. */
   | 'matchedSteps'
   /** Schedules that matched the specification with this action. */
   | `action ${string}`
   /** Schedules in which this limit prevented a comparison with the specification. */
   | `limit ${string}`
+  /** Schedules in which a logged step had this unknown field. */
+  | `field ${string}`
+  /** Schedules in which a line about this action or variable looked like a step, but was not read. */
+  | `unread ${string}`
   | SimulatedFaultKind;
 
 export type Tally = Partial<Record<Counter, number>>;
 
 export function addTally(total: Tally, added: Tally): void {
   for (const [name, count] of Object.entries(added) as [Counter, number][]) total[name] = (total[name] ?? 0) + count;
+}
+
+/** The names in the counters of one kind, in sorted order: `Vote` for `action Vote`. */
+export function namesCounted(tally: Tally, kind: 'export' | 'field' | 'unread'): string[] {
+  return Object.keys(tally)
+    .flatMap((counter) => (counter.startsWith(`${kind} `) ? counter.slice(kind.length + 1) : []))
+    .sort();
 }
 
 export function tookEffect({ effect, impossible, step }: StepRecord): boolean {
@@ -61,12 +73,15 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
   const count = (name: Counter): void => {
     tally[name] = (tally[name] ?? 0) + 1;
   };
-  const { steps = 0, actions = [], limit, departure } = run.conformance ?? {};
+  const { steps = 0, actions = [], limit, departure, unknownFields = [], unreadLines = [] } = run.conformance ?? {};
   if (limit !== undefined) count(`limit ${limit}`);
   else if (steps > 0 && departure === undefined) tally.matchedSteps = steps;
   for (const action of actions) count(`action ${action}`);
+  for (const field of unknownFields) count(`field ${field}`);
+  for (const { name } of unreadLines) count(`unread ${name}`);
   let firstFaultUs = Infinity;
-  for (const record of run.steps) {
+  for (const [index, record] of run.steps.entries()) {
+    if ((record.effect?.affected ?? 0) > 0) count(`step ${index}`);
     const kind = faultKindOf(record.step);
     if (kind === undefined || !tookEffect(record)) continue;
     count(kind);

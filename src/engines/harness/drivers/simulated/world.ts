@@ -13,7 +13,7 @@ import type { Setup } from './scenario.ts';
 import { SimulatedClients } from './simulated-clients.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 import type { Trace } from './trace.ts';
-import { type HookCalls, watchUserInvariants } from './user-invariants.ts';
+import { type UserInvariants, watchUserInvariants } from './user-invariants.ts';
 
 /** The program under test, and everything that is the same for all of its runs. */
 export interface Subject extends Pick<SimulatorContext, 'sandbox' | 'createDisk' | 'loadInvariants'> {
@@ -49,7 +49,7 @@ export interface World {
   readonly rng: Prng;
   /** The first violation of each invariant. */
   readonly violations: ReadonlyMap<string, Finding>;
-  readonly hookCalls: HookCalls;
+  readonly invariants: UserInvariants | undefined;
 }
 
 const ROUND_LATENCIES = 8;
@@ -102,8 +102,8 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
   const raftInvariants = watchRaftInvariants(profile, names, report);
   if (raftInvariants !== undefined) cluster.packetObservers.push(raftInvariants);
   const hooks = subject.loadInvariants?.();
-  const hookCalls = hooks === undefined ? {} : watchUserInvariants(hooks, cluster, report);
-  return { plan, profile, timing, cluster, clients, leaders, trace, rng: rng.fork('steps'), violations, hookCalls };
+  const invariants = hooks && watchUserInvariants(hooks, cluster, report);
+  return { plan, profile, timing, cluster, clients, leaders, trace, rng: rng.fork('steps'), violations, invariants };
 }
 
 function trackLeaders(cluster: SimulatedCluster, profile: Profile, trace: Trace | undefined): LeaderTracker {
