@@ -38,7 +38,7 @@ function compileInvariants(path: string): () => InvariantFile {
   return () => {
     const registry = new ModuleRegistry(compiler, {
       global: Object.create(prototype) as Exports,
-      builtin: (name) => guardBuiltin(name, require(`node:${name}`)) as Exports,
+      builtin: (name) => guardBuiltin(name, require(`node:${name}`)),
       refuse: (error) => {
         throw error;
       },
