@@ -16,3 +16,10 @@ export function invariant(condition: unknown, claim: string): asserts condition 
 export function unreachable(value: never): never {
   throw new InvariantError(`invariant violated: unhandled case ${JSON.stringify(value)}`);
 }
+
+/** The item at an index that must exist. */
+export function itemAt<Item>(items: readonly Item[], index: number): Item {
+  const item = items[index];
+  invariant(item !== undefined, 'the index is within the list');
+  return item;
+}

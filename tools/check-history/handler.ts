@@ -108,6 +108,12 @@ export function assessHistory(input: HistoryRequest, chunks: Iterable<string>, c
   return { report, plan, toDiagram: () => withFinalVerdict(assessed.toDiagram(), report) };
 }
 
+/** Checks a history that the caller recorded itself, and returns the report without rendered diagrams. */
+export function assessRecording(input: HistoryRequest, history: ParsedHistory, context: HistoryContext): Assessment {
+  const { report, plan, toDiagram } = assess(history, input, { ...context, isOwnRecording: true });
+  return { report, plan, toDiagram: () => withFinalVerdict(toDiagram(), report) };
+}
+
 /** Checks the history under each plausible interpretation of its replies and of the store's initial contents. */
 function assess(history: ParsedHistory, input: HistoryRequest, context: HistoryContext): Assessment {
   if (input.model === 'table' || (input.model === undefined && input.table !== undefined))

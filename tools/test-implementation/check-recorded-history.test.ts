@@ -9,7 +9,7 @@ const context = { budget: stepBudget(1e6), progress: () => undefined, files };
 test('a run ends early only under a prefix-closed consistency model', () => {
   const { plan } = recordedRun();
   expect(violationDetector(plan, 'sequential', context)).toBeUndefined();
-  expect(violationDetector({ ...plan, workload: 'broadcast' }, undefined, context)).toBeUndefined();
+  expect(violationDetector(recordedRun({ workload: 'broadcast' }).plan, undefined, context)).toBeUndefined();
   const isViolated = violationDetector(plan, undefined, context)!;
   const thenRead = (output: number) => [
     ...operations(1, 0, { input: 5 }),

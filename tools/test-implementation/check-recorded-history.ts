@@ -1,29 +1,16 @@
 /** Runs the history checker on the recorded history, for workloads that have a consistency model. */
 
 import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
+import { checkedHistory, checkedOperations } from '../../src/engines/harness/checks/recorded-history.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { TestRecord } from '../../src/engines/harness/test-record.ts';
-import { WORKLOADS, type WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';
+import type { Operation } from '../../src/engines/histories/history.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
-import { assessHistory } from '../check-history/handler.ts';
+import { itemAt } from '../../src/kernel/invariant.ts';
+import { assessRecording } from '../check-history/handler.ts';
 import type { Assessment, HistoryContext } from '../check-history/history-case.ts';
 import type { HistoryRequest } from '../check-history/schema.ts';
-
-type Guarantee = Pick<HistoryRequest, 'model' | 'consistency'>;
-
-/** The data model and default consistency model of each such workload. */
-export const GUARANTEES: Partial<Readonly<Record<WorkloadName, Guarantee>>> = {
-  'lin-kv': { model: 'kv', consistency: 'linearizable' },
-  kafka: { model: 'log', consistency: 'intact-log' },
-  log: { model: 'log', consistency: 'intact-log' },
-  'txn-list-append': { model: 'list-append', consistency: 'strict-serializable' },
-  'txn-rw-register': { model: 'rw-register', consistency: 'strict-serializable' },
-};
-
-/** Operations that are not part of a log's history. */
-const BOOKKEEPING: ReadonlySet<string> = new Set(['commit', 'list_committed']);
-export const NS_PER_MS = 1_000_000;
 
 /** The parts of a run that make up its history. */
 interface RecordedHistory {
@@ -31,47 +18,19 @@ interface RecordedHistory {
   readonly record: Pick<TestRecord, 'operations' | 'startMs'>;
 }
 
-/** The operations of the history, in line order. */
-export function recordedOperations({ record }: RecordedHistory): readonly ClientOperation[] {
-  return record.operations.filter(({ f }) => !BOOKKEEPING.has(f));
-}
-
-/** The history as JSON lines, one operation per line. */
-export function recordedHistory(testRun: RecordedHistory): string {
-  const { toHistory } = WORKLOADS[testRun.plan.workload];
-  const lines = recordedOperations(testRun).map((operation) =>
-    historyLine({ ...operation, ...toHistory?.(operation) }, testRun.record.startMs),
-  );
-  return lines.map((line) => JSON.stringify(line)).join('\n');
-}
-
-function historyLine(
-  { process, f, key, input, output, outcome, startMs, endMs }: ClientOperation,
-  zeroMs: number,
-): object {
-  const inNs = (ms: number): number => Math.round((ms - zeroMs) * NS_PER_MS);
-  return {
-    process,
-    f,
-    key,
-    input,
-    outcome,
-    start_ns: inNs(startMs),
-    ...(outcome === 'ok' && { output }),
-    ...(endMs !== undefined && { end_ns: inNs(endMs) }),
-  };
-}
-
 /** Returns undefined if the workload has no consistency model or no request succeeded. */
 export function checkRecordedHistory(
   testRun: RecordedHistory,
   consistency: HistoryRequest['consistency'],
   context: HistoryContext,
+  locate?: (operation: ClientOperation) => string | undefined,
 ): Assessment | undefined {
-  const guarantee = GUARANTEES[testRun.plan.workload];
-  if (guarantee === undefined || !testRun.record.operations.some(({ outcome }) => outcome === 'ok')) return undefined;
+  const { plan, record } = testRun;
+  const guarantee = plan.workload.check.history;
+  if (guarantee === undefined || !record.operations.some(({ outcome }) => outcome === 'ok')) return undefined;
   const request: HistoryRequest = {
-    ...guarantee,
+    model: guarantee.model,
+    consistency: consistency ?? guarantee.consistency,
     include: [],
     observe_failed_cas: false,
     skip_broken: false,
@@ -79,9 +38,13 @@ export function checkRecordedHistory(
     map: [],
     response_format: 'concise',
     time_limit_ms: 0,
-    ...(consistency !== undefined && { consistency }),
   };
-  return assessHistory(request, [recordedHistory(testRun)], { ...context, isOwnRecording: true });
+  const operations = checkedOperations(plan.workload, record.operations);
+  const history = {
+    ...checkedHistory(plan.workload, record.operations, record.startMs),
+    locate: ({ invokedLine }: Operation) => locate?.(itemAt(operations, invokedLine - 1)),
+  };
+  return assessRecording(request, history, context);
 }
 
 /**
@@ -99,7 +62,7 @@ export function violationDetector(
   requested: HistoryRequest['consistency'],
   context: HistoryContext,
 ): ((operations: readonly ClientOperation[]) => boolean) | undefined {
-  const consistency = requested ?? GUARANTEES[plan.workload]?.consistency;
+  const consistency = requested ?? plan.workload.check.history?.consistency;
   if (!PREFIX_CLOSED_MODELS.has(consistency)) return undefined;
   return (operations) => {
     if (findMinorityResponses(plan, operations).length > 0) return true;

@@ -4,12 +4,13 @@ import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { InjectedFault, TestRecord } from '../../src/engines/harness/test-record.ts';
+import { linKv } from '../../src/engines/harness/workloads/lin-kv.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { type CheckedRun, checkRun } from './check-run.ts';
 
 const plan: TestPlan = {
   command: ['store'],
-  workload: 'lin-kv',
+  workload: linKv,
   nodes: ['n1'],
   clients: 3,
   ratePerSecond: 1,

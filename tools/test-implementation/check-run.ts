@@ -1,22 +1,18 @@
 /** Checks one test run: the history, the message causality and the behavior of the processes. */
 
-import { hasServers } from '../../src/engines/harness/checks/coverage.ts';
-import { checkFinalReads } from '../../src/engines/harness/checks/final-reads.ts';
-import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/checks/finding.ts';
+import { blameOf, type Finding } from '../../src/engines/harness/checks/finding.ts';
 import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
-import {
-  findMajorityOutage,
-  findNodeErrors,
-  findStall,
-  findUnavailability,
-} from '../../src/engines/harness/checks/progress.ts';
-import { explainRegisterViolation } from '../../src/engines/harness/checks/register-violation.ts';
-import { findWrongResponses } from '../../src/engines/harness/checks/responses.ts';
+import { findNodeErrors, findUnavailability } from '../../src/engines/harness/checks/progress.ts';
+import { checkedOperations } from '../../src/engines/harness/checks/recorded-history.ts';
+import type { DriverChecks } from '../../src/engines/harness/drivers/driver.ts';
+import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
+import type { TestRun } from '../../src/engines/harness/test-plan.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { HistoryContext } from '../check-history/history-case.ts';
 import type { HistoryReport, HistoryRequest } from '../check-history/schema.ts';
-import { checkRecordedHistory, recordedOperations } from './check-recorded-history.ts';
+import { checkRecordedHistory } from './check-recorded-history.ts';
 import { explainByClient } from './explain-by-client.ts';
 
 export interface CheckedRun extends TestRun {
@@ -35,28 +31,30 @@ export interface CheckOptions {
   readonly availability: number;
   /** The caller has already shown that the history satisfies its consistency model. */
   readonly skipsHistory?: boolean;
+  /** By default, those of the real-time driver for the plan. */
+  readonly checks?: DriverChecks;
+  /** Names the place of an operation, instead of its line in the history. */
+  readonly locate?: (operation: ClientOperation) => string | undefined;
 }
 
 /** Root causes, which are reported first: a node that exits or addresses an unknown node causes other violations. */
 const ROOT_CAUSES: ReadonlySet<Finding['kind']> = new Set(['node-ended', 'node-hung', 'not-ready', 'unknown-receiver']);
 
 export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: HistoryContext): CheckedRun {
-  const { consistency, skipsHistory = false } = checkOptions;
+  const { consistency, skipsHistory = false, checks = realTimeDriverOf(testRun.plan).checks, locate } = checkOptions;
+  const { precedesHistory = () => false } = checks;
   const { report, toDiagram: render } =
-    (skipsHistory ? undefined : checkRecordedHistory(testRun, consistency, context)) ?? {};
-  const responseFindings = [...checkFinalReads(testRun), ...findWrongResponses(testRun)];
+    (skipsHistory ? undefined : checkRecordedHistory(testRun, consistency, context, locate)) ?? {};
+  const responseFindings = [...checks.responses(testRun), ...(testRun.plan.workload.check.violations?.(testRun) ?? [])];
   const nodeErrors = findNodeErrors(testRun);
-  // A lost write also violates the history, but its own finding says more.
-  const isServerLoss = ({ kind }: Finding): boolean => kind === 'lost' && hasServers(testRun.plan);
   const findings = [
     ...nodeErrors.filter(({ kind }) => ROOT_CAUSES.has(kind)),
-    ...responseFindings.filter(isServerLoss),
-    ...(clientBugFindings(testRun, report, checkOptions, context) ?? violationFindings(testRun, report)),
-    ...responseFindings.filter((finding) => !isServerLoss(finding)),
+    ...responseFindings.filter(precedesHistory),
+    ...(clientBugFindings(testRun, report, checkOptions, context) ?? violationFindings(testRun, report, checks)),
+    ...responseFindings.filter((finding) => !precedesHistory(finding)),
     ...findMinorityResponses(testRun.plan, testRun.record.operations),
     ...nodeErrors.filter(({ kind }) => !ROOT_CAUSES.has(kind)),
-    ...findStall(testRun),
-    ...findMajorityOutage(testRun),
+    ...checks.liveness(testRun),
     ...findUnavailability(testRun, checkOptions.availability),
   ];
   const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');
@@ -88,13 +86,14 @@ function clientBugFindings(
 }
 
 /** The finding for a violated history, with the operation that the checker's witness points to. */
-function violationFindings(testRun: TestRun, report: HistoryReport | undefined): Finding[] {
+function violationFindings(testRun: TestRun, report: HistoryReport | undefined, checks: DriverChecks): Finding[] {
   if (report?.verdict !== 'violated') return [];
   const { witness, anomalies, summary } = report;
   const line = witness?.culprit?.line ?? witness?.minimal_history[0]?.line;
-  const operation = line === undefined ? undefined : recordedOperations(testRun)[line - 1];
-  const isRegister = hasServers(testRun.plan) && report.model === 'kv' && report.consistency === 'linearizable';
-  const plain = isRegister && operation !== undefined ? explainRegisterViolation(testRun, operation) : undefined;
+  const operation =
+    line === undefined ? undefined : checkedOperations(testRun.plan.workload, testRun.record.operations)[line - 1];
+  const isRegister = report.model === 'kv' && report.consistency === 'linearizable';
+  const plain = isRegister && operation !== undefined ? checks.explainRegister?.(testRun, operation) : undefined;
   return [
     {
       kind: 'history-violated',

@@ -3,9 +3,10 @@
  * reported as failed may take effect.
  */
 
-import { describeOperation, type Finding, type TestRun } from '../../src/engines/harness/checks/finding.ts';
+import { describeOperation, type Finding } from '../../src/engines/harness/checks/finding.ts';
 import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
+import type { TestRun } from '../../src/engines/harness/test-plan.ts';
 import type { HistoryReport } from '../check-history/schema.ts';
 
 /** Operations that were pending within this time of a fault's start or end may have lost their connection. */

@@ -1,14 +1,18 @@
 /** Handles `test_implementation`: chooses between deterministic simulation and real processes. */
 
+import { NODES } from '../../src/engines/harness/drivers/nodes/driver.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
-import { SIMULATION_ONLY_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import { SIMULATED } from '../../src/engines/harness/drivers/simulated/driver.ts';
+import { whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
+import { preferredFaultName } from '../../src/engines/harness/faults/kinds.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { NotSimulatable } from '../../src/kernel/sandbox.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
-import { planOf, rejectServerArguments } from './plan.ts';
+import { rejectUnsupportedFaults, requestedFaults } from './driver-support.ts';
+import { planOf } from './plan.ts';
 import { checkRealRun, reportRealRun, runRealTest, type TestContext } from './real-test.ts';
 import type { TestReport, TestRequest } from './schema.ts';
 import { applyScenario } from './simulated/scenario-settings.ts';
@@ -27,7 +31,6 @@ const REAL_RUN_MS = 15_000;
 
 export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
   const request = applyScenario(input);
-  if (request.program !== undefined) rejectServerArguments(request);
   const forSimulation = argumentsForSimulation(request);
   const forRealTime = argumentsForRealTime(request);
   if (forSimulation.length > 0 && forRealTime.length > 0) {
@@ -69,14 +72,13 @@ function argumentsForSimulation(request: TestRequest): string[] {
   const fields = (['scenario', 'invariants', 'spec', 'schedules', 'trace'] as const).filter(
     (name) => request[name] !== undefined,
   );
-  // Real nodes cannot lose power, but real servers can.
-  const faults = SIMULATION_ONLY_FAULTS.filter(
-    (kind) => request.faults?.includes(kind) === true && (kind !== 'power-loss' || request.program !== undefined),
+  const faults = (request.program === undefined ? [] : requestedFaults(request)).filter(
+    (kind) => whyUnsupported(NODES.faults, kind) !== undefined && whyUnsupported(SIMULATED.faults, kind) === undefined,
   );
   return [
     ...(request.mode === 'simulated' ? ['mode simulated'] : []),
     ...fields,
-    ...faults.map((name) => `the fault ${name}`),
+    ...faults.map((kind) => `the fault ${preferredFaultName(kind)}`),
   ];
 }
 
@@ -94,7 +96,8 @@ async function simulate(input: TestRequest, context: TestContext, isAutomatic: b
   const specification = prepareSpecification(input, context.files);
   const request = specification === undefined ? input : fitCluster(input, specification);
   const { programs, progress } = context;
-  const realPlan = planOf({ ...request, faults: request.faults && [] }, 0);
+  rejectUnsupportedFaults(SIMULATED, requestedFaults(request), 'faults');
+  const realPlan = planOf({ ...request, faults: request.faults && [] }, SIMULATED, 0);
   const plan: TestPlan = { ...realPlan, faults: [], clients: request.clients ?? SIMULATED_CLIENTS_DEFAULT };
   if (request.scenario !== undefined) validateScenario(request.scenario.steps, plan);
   progress(0, 1_000 * request.runs, 'preparing the simulation');
@@ -156,7 +159,7 @@ async function supplementShortSearch(
 
 async function runSmokeTest(plan: TestPlan, request: TestRequest, context: TestContext): Promise<CheckedRun> {
   const short: TestPlan = { ...plan, faults: [], durationMs: SMOKE_TEST_MS, deadlineMs: 0, skipsFinalReads: true };
-  const record = await runTest(short, { ...context, progress: () => {} });
+  const record = await runTest(NODES, short, { ...context, progress: () => {} });
   return checkRealRun({ plan: short, record }, request, context);
 }
 

@@ -4,9 +4,9 @@ import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
 import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeholders.ts';
 import { allTemplates } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import type { WorkloadOption } from '../../src/engines/harness/workloads/workload.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
-import { GUARANTEES } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
 import { meanLatencyMs } from './plan.ts';
 import { SCENARIO_SETTINGS, type TestRequest } from './schema.ts';
@@ -19,11 +19,11 @@ export function ignoredArguments(request: TestRequest): IgnoredArgument[] {
   const { program, replay, scenario } = request;
   const { workload, nodes, mode, replay: realReplay } = applyScenario(request);
   const isReal = mode === 'real' || program === undefined || realReplay !== undefined;
-  const { hasTopology, needsMajority } = WORKLOADS[workload];
+  const { hasTopology, needsMajority, options } = WORKLOADS[workload];
   const unused = `the workload ${workload} has no such setting`;
   // A test file may set the workload.
   const hasFile = (request.file ?? request.store) !== undefined;
-  const hasKeys = workload === 'lock' || (workload !== 'log' && GUARANTEES[workload] !== undefined);
+  const lacks = (option: WorkloadOption): boolean => !hasFile && !options.includes(option);
   const hasNoFaults = (realReplay?.faults ?? request.faults)?.length === 0;
   return [
     ...when(replay !== undefined, ['faults', 'seed'], 'replay supplies the faults and the seed'),
@@ -40,8 +40,9 @@ export function ignoredArguments(request: TestRequest): IgnoredArgument[] {
     ...when(program !== undefined, ['network', 'timeouts'], 'the test has no servers'),
     ...when(!hasFile, ['settings'], 'there is no test file or recipe'),
     ...when(!hasTopology, ['topology'], unused),
-    ...when(!hasFile && !hasKeys, ['keys'], unused),
-    ...when(!hasFile && !workload.startsWith('txn-'), ['transaction_length_max', 'writes_per_key_max'], unused),
+    ...when(lacks('keys'), ['keys'], unused),
+    ...when(lacks('operationsPerTransactionMax'), ['transaction_length_max'], unused),
+    ...when(lacks('writesPerKeyMax'), ['writes_per_key_max'], unused),
     ...when(!needsMajority, ['majority_for'], unused),
     ...when(program === undefined, ['majority_for'], 'the messages between servers are not traced'),
     ...when(nodes > NODES_TRACKED_MAX, ['majority_for'], `messages are traced for at most ${NODES_TRACKED_MAX} nodes`),

@@ -1,47 +1,46 @@
 /** Builds the test plan from the arguments of `test_implementation`, and rejects conflicting arguments. */
 
-import { isDamage } from '../../src/engines/harness/drivers/servers/disk-faults.ts';
+import type { Driver } from '../../src/engines/harness/drivers/driver.ts';
 import { minimalPlan, type ServerPlan } from '../../src/engines/harness/drivers/servers/server-plan.ts';
-import { isRealFault } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
-import {
-  canInject,
-  durationToFit,
-  type FaultKind,
-  type Link,
-  type PlannedFault,
-  resolveFaultName,
-} from '../../src/engines/harness/faults/schedule.ts';
+import type { FaultKind } from '../../src/engines/harness/faults/kinds.ts';
+import { canInject, resolveFaultName } from '../../src/engines/harness/faults/kinds.ts';
+import { durationToFit, type PlannedFault } from '../../src/engines/harness/faults/schedule.ts';
+import type { Link } from '../../src/engines/harness/faults/target.ts';
 import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan.ts';
-import { NODE_WORKLOADS, SERVER_WORKLOADS, WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
-import { GUARANTEES } from './check-recorded-history.ts';
+import { rejectConsistency, rejectUnsupportedFaults, rejectUnsupportedWorkload } from './driver-support.ts';
 import { SECONDS_MAX, type TestRequest } from './schema.ts';
 import { checkPlaceholders } from './servers/check-placeholders.ts';
 import type { LoadedRequest } from './servers/load-test-file.ts';
 
 /** `spentMs` is the time since the call began. */
-export function planOf(request: LoadedRequest, spentMs: number): TestPlan {
+export function planOf(request: LoadedRequest, driver: Driver, spentMs: number): TestPlan {
   const { nodes, first_node: first, replay, seconds } = request;
-  const isProgram = request.program !== undefined;
-  const faults = request.faults?.map(resolveFaultName).filter((kind) => kind !== 'clock-jump');
+  const isProgram = driver.programs === 'nodes';
+  const workload = WORKLOADS[request.workload];
+  rejectConsistency(workload, request);
+  const command = commandOf(request);
+  rejectUnsupportedWorkload(driver, workload);
+  const faults = request.faults?.map(resolveFaultName);
+  const kinds = replay?.faults.map(({ kind }) => kind) ?? faults ?? defaultFaults(request, workload);
+  rejectUnsupportedFaults(driver, kinds, replay === undefined ? 'faults' : 'replay');
   const requested = replay === undefined ? (faults ?? []).filter((kind) => canInject(kind, nodes)) : [];
   // A test of servers lasts as long as its faults need in any case.
   const durationMinMs = Math.min(durationToFit(isProgram ? requested : [], true), SECONDS_MAX * 1_000);
   const addedMs = Math.max(0, durationMinMs - DURATION_DEFAULT_MS);
   return {
-    command: commandOf(request),
-    workload: request.workload,
+    command,
+    workload,
     nodes: Array.from({ length: nodes }, (_, index) => `n${index + first}`),
     clients: request.clients ?? (isProgram ? CLIENTS_DEFAULT : CLIENT_PROGRAMS_DEFAULT),
     ratePerSecond: request.rate,
     durationMs: seconds === undefined ? DURATION_DEFAULT_MS + addedMs : seconds * 1_000,
     durationMinMs,
     endsWithinMs: seconds === undefined ? ENDS_WITHIN_MS * request.clock_speed + addedMs - spentMs : undefined,
-    expects: expectationsOf(request),
-    faults:
-      replay === undefined
-        ? (faults ?? defaultFaults(request))
-        : replay.faults.map((fault) => replayedFault(fault, nodes)),
+    expects: expectationsOf(request, workload),
+    faults: replay === undefined ? kinds : replay.faults.map((fault) => replayedFault(fault, nodes)),
     latency: {
       meanMs: meanLatencyMs(request),
       distribution: request.latency_distribution,
@@ -70,9 +69,9 @@ export function meanLatencyMs({ latency_ms: latencyMs, program }: TestRequest): 
   return latencyMs ?? (program === undefined ? SERVER_LATENCY_MS : 0);
 }
 
-function expectationsOf(request: LoadedRequest): Expectations {
+function expectationsOf(request: LoadedRequest, workload: Workload): Expectations {
   const { program, file, servers, faults, replay } = request;
-  const hasMajorityWaiver = WORKLOADS[request.workload].needsMajority && request.majority_for === 'none';
+  const hasMajorityWaiver = workload.needsMajority === true && request.majority_for === 'none';
   const isSinglePrimary = program !== undefined && hasMajorityWaiver;
   // The faults of a recipe are defaults, and those of the user's own file are a request.
   const hasFileFaults = file !== undefined && servers?.schedule !== undefined;
@@ -85,27 +84,14 @@ function expectationsOf(request: LoadedRequest): Expectations {
 }
 
 /** Leader churn is best at exposing quorum bugs, but it needs to see the messages to identify the leader. */
-function defaultFaults({ program, workload, servers }: LoadedRequest): readonly FaultKind[] {
+function defaultFaults({ program, servers }: LoadedRequest, workload: Workload): readonly FaultKind[] {
   if (servers?.schedule !== undefined) return servers.schedule.flat().map(({ kind }) => kind);
-  const hasLeaders = program !== undefined && WORKLOADS[workload].needsMajority;
+  const hasLeaders = program !== undefined && workload.needsMajority;
   return hasLeaders ? ['succession', 'pause', 'cut'] : ['cut', 'pause'];
 }
 
-/** Faults on single messages. Servers exchange byte streams, so these do not apply to them. */
-const MESSAGE_FAULTS: ReadonlySet<string> = new Set(['loss', 'delay', 'duplicate']);
-
 function commandOf(request: LoadedRequest): TestPlan['command'] {
-  const { program, server, client, file, store, workload, consistency } = request;
-  const faults = request.replay?.faults.map(({ kind }) => kind) ?? request.faults ?? defaultFaults(request);
-  if (consistency !== undefined && GUARANTEES[workload] === undefined) {
-    return fail('input/conflict', {
-      message: `${workload} has no consistency model`,
-      path: 'consistency',
-      received: consistency,
-      expected: `one of the workloads ${Object.keys(GUARANTEES).join(', ')}`,
-      nextStep: 'Remove this argument.',
-    });
-  }
+  const { program, server, client, file, store } = request;
   const targets = [program, server, file, store].filter((each) => each !== undefined);
   if (targets.length !== 1 || (server === undefined) !== (client === undefined)) {
     const given = Object.entries({ program, server, client, file, store }).filter(([, value]) => value !== undefined);
@@ -117,41 +103,7 @@ function commandOf(request: LoadedRequest): TestPlan['command'] {
         'For example: {"program":["./node"]}, or test_implementation {"server":["./kv","{port}","{peers}"],"client":["./client","{address}"]}',
     });
   }
-  if (program !== undefined) return program;
-  if (!Object.hasOwn(SERVER_WORKLOADS, workload)) {
-    return fail('input/conflict', {
-      message: `the workload ${workload} needs Maelstrom nodes`,
-      path: 'workload',
-      received: workload,
-      expected: `for servers: ${Object.keys(SERVER_WORKLOADS).join(', ')}`,
-      nextStep: 'Choose one of these workloads.',
-    });
-  }
-  if (faults.some((kind) => MESSAGE_FAULTS.has(kind))) {
-    return fail('input/conflict', {
-      message: 'servers support no faults on individual messages',
-      path: 'faults',
-      received: faults.join(', '),
-      expected: 'partition, one-way, bridge, leader-churn, pause, kill, power-loss, truncate, corrupt or wipe',
-      nextStep: 'Remove this argument.',
-    });
-  }
-  return serverPlanOf(request);
-}
-
-/** Rejects the workloads and faults that Maelstrom nodes do not support. */
-export function rejectServerArguments({ workload, faults = [], replay }: TestRequest): void {
-  const replayed = replay?.faults.map(({ kind }) => kind).filter((kind) => !isRealFault(kind)) ?? [];
-  const [fault] = [...faults.filter(isDamage), ...replayed];
-  const isNodeWorkload = Object.hasOwn(NODE_WORKLOADS, workload);
-  if (isNodeWorkload && fault === undefined) return;
-  fail('input/conflict', {
-    message: `${isNodeWorkload ? `the fault ${fault}` : `the workload ${workload}`} applies only to servers`,
-    path: isNodeWorkload ? (replayed.length > 0 ? 'replay' : 'faults') : 'workload',
-    received: isNodeWorkload ? `${fault}` : workload,
-    ...(!isNodeWorkload && { expected: `for nodes: ${Object.keys(NODE_WORKLOADS).join(', ')}` }),
-    nextStep: 'Change this argument, or give a test file or server and client instead of program.',
-  });
+  return program ?? serverPlanOf(request);
 }
 
 function serverPlanOf(request: LoadedRequest): ServerPlan {

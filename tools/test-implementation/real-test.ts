@@ -3,10 +3,10 @@
  * is the first violation or else the first run without a verdict.
  */
 
-import type { TestRun } from '../../src/engines/harness/checks/finding.ts';
 import { withFasterClock } from '../../src/engines/harness/drivers/real-time/clock-speed.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
-import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
+import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
+import type { TestPlan, TestRun } from '../../src/engines/harness/test-plan.ts';
 import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
@@ -14,6 +14,7 @@ import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
 import type { HistoryContext } from '../check-history/history-case.ts';
 import { violationDetector } from './check-recorded-history.ts';
 import { type CheckedRun, checkRun } from './check-run.ts';
+import { driverOf } from './driver-support.ts';
 import { argumentNotes } from './ignored-arguments.ts';
 import { planOf } from './plan.ts';
 import { renderRun } from './render-run.ts';
@@ -33,9 +34,9 @@ export interface TestContext extends HistoryContext {
 export async function runRealTest(input: TestRequest, context: TestContext): Promise<TestReport> {
   const request = await loadTestFile(input, context);
   const programs = withFasterClock(context.programs, request.clock_speed);
-  const plan = planOf(request, programs.nowMs() - programs.calledMs);
+  const plan = planOf(request, driverOf(request), programs.nowMs() - programs.calledMs);
   const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
-    const record = await runTest(each, {
+    const record = await runTest(realTimeDriverOf(each), each, {
       ...context,
       programs,
       // An explicitly requested duration is never cut short.

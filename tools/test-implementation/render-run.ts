@@ -1,14 +1,14 @@
 /** Renders the HTML page and the timeline of a test from the finished report, so that they cannot disagree with it. */
 
+import { toHistory } from '../../src/engines/harness/checks/recorded-history.ts';
 import { faultName } from '../../src/render/diagrams/fault-colors.ts';
-import type { DiagramHistory, DiagramOperation } from '../../src/render/diagrams/history-data.ts';
+import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { DiagramLatencies } from '../../src/render/diagrams/latency-chart.ts';
 import {
   type DiagramTestRun,
   renderTestRunPage,
   renderTestRunTimeline,
 } from '../../src/render/diagrams/test-run-page.ts';
-import { NS_PER_MS } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
 import type { TestReport, TestRequest } from './schema.ts';
 
@@ -36,7 +36,7 @@ export function renderRun(
         ];
   });
   const testRun: DiagramTestRun = {
-    title: `Fault test: ${checkedRun.plan.workload}`,
+    title: `Fault test: ${checkedRun.plan.workload.name}`,
     verdict,
     summary,
     findings,
@@ -67,31 +67,10 @@ export function latenciesOf(
 
 /** The operations as they were recorded, without a witness. */
 function plainHistory({ record: { operations, startMs }, history }: CheckedRun): DiagramHistory {
-  const processes = [...new Set(operations.map(({ process }) => process))];
-  const processNumbers = new Map(processes.map((name, index) => [name, index]));
-  // Every invocation and completion has a unique timestamp.
-  const times = operations.flatMap((operation) => [operation.startMs, operation.endMs ?? []].flat());
-  const events = new Map(times.sort((a, b) => a - b).map((ms, index) => [ms, index]));
-  const inNs = (ms: number): number => Math.round((ms - startMs) * NS_PER_MS);
-  const rendered = operations.map(
-    ({ process, f, key = null, input, output = null, outcome, startMs: invokedMs, endMs }, id): DiagramOperation => ({
-      id,
-      process: processNumbers.get(process) ?? 0,
-      f,
-      key,
-      input,
-      output,
-      outcome,
-      invoked: events.get(invokedMs) ?? 0,
-      completed: events.get(endMs ?? Infinity) ?? Infinity,
-      invokedNs: inNs(invokedMs),
-      ...(endMs !== undefined && { completedNs: inNs(endMs) }),
-      invokedLine: id + 1,
-    }),
-  );
+  const recorded = toHistory(operations, startMs);
   return {
-    processes,
-    operations: rendered,
+    processes: recorded.processes,
+    operations: recorded.operations.map(({ key = null, ...operation }) => ({ ...operation, key })),
     finding: {
       verdict: history,
       sentence: '',

@@ -1,14 +1,14 @@
 /** Builds the result from the overall verdict and the record of the worst run. */
 
-import { successesDuring, tookEffect } from '../../src/engines/harness/checks/coverage.ts';
+import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
 import { blameOf, describeOperation, type Finding } from '../../src/engines/harness/checks/finding.ts';
-import { describeFault } from '../../src/engines/harness/faults/describe-fault.ts';
+import { checkedHistory, toJsonLines } from '../../src/engines/harness/checks/recorded-history.ts';
+import { describeFault } from '../../src/engines/harness/faults/kinds.ts';
 import { statisticsOf } from '../../src/engines/harness/statistics.ts';
 import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import { plural } from '../../src/kernel/format.ts';
+import { itemAt } from '../../src/kernel/invariant.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
-import { recordedHistory } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
 import type { TestReport, TestRequest } from './schema.ts';
 import { STARTUP_STEPS, serverFields } from './servers/server-notes.ts';
@@ -42,7 +42,7 @@ export function reportRuns(
     evidence: [
       {
         kind: 'history',
-        claim: `The clients ${WORKLOADS[plan.workload].activity}.`,
+        claim: `The clients ${plan.workload.activity}.`,
         method: `the program ran on ${plural(nodes.length, 'node')}, with ${plural(record.faults.length, 'fault')}`,
         result: `${statistics.ok} operations succeeded, ${statistics.failed} failed, ${statistics.unknown} were indeterminate`,
       },
@@ -68,7 +68,7 @@ export function reportRecord(
       text: finding.text,
       others: finding.others,
       at_ms: sinceStartMs(finding.atMs, record),
-      nodes: finding.nodes.map((node) => nodes[node] ?? ''),
+      nodes: finding.nodes.map((node) => itemAt(nodes, node)),
       ...(finding.operation !== undefined && { operation: describeOperation(finding.operation) }),
       ...faultAt(record.faults, finding.atMs),
       log_lines: logLines(checkedRun, finding),
@@ -88,7 +88,9 @@ export function reportRecord(
         },
       }),
     },
-    ...(request.include.includes('history') && { recorded: recordedHistory(checkedRun) }),
+    ...(request.include.includes('history') && {
+      recorded: toJsonLines(checkedHistory(plan.workload, record.operations, record.startMs)),
+    }),
     ...(request.include.includes('log') && { log: fullLog(checkedRun) }),
   };
 }
@@ -103,7 +105,7 @@ function assumptionsOf({ plan, record }: CheckedRun): string[] {
   const hasFault = (kind: InjectedFault['kind']): boolean => record.faults.some((fault) => fault.kind === kind);
   return [
     'the program uses real time, so the same faults may not reproduce the same run',
-    ...(WORKLOADS[plan.workload].needsMajority && !isTraced
+    ...(plan.workload.needsMajority && !isTraced
       ? ['only the responses were checked, not whether each request reached a majority']
       : []),
     ...(hasFault('power-loss')

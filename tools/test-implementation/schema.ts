@@ -1,12 +1,11 @@
 /** Request and result schemas of `test_implementation`. */
+
 import * as z from 'zod';
 import { NETWORK_MODES } from '../../src/engines/harness/drivers/servers/server-plan.ts';
-import { SIMULATION_ONLY_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
-import { FAULT_KINDS, FAULT_NAMES, SERVER_FAULT_KINDS } from '../../src/engines/harness/faults/schedule.ts';
+import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults/kinds.ts';
 import type { Latency } from '../../src/engines/harness/network.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
-import { WORKLOADS, type WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';
-import { DAMAGE_KINDS } from '../../src/kernel/disks.ts';
+import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
@@ -35,8 +34,6 @@ const STEPS_MAX = 2_000;
 export const SCHEDULES_MAX = 100_000_000;
 const THREADS_MAX = 256;
 
-const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
-
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const satisfies readonly Latency['distribution'][];
 
 const commandLine = z.array(z.string().max(WORD_LENGTH_MAX)).min(1).max(WORDS_MAX);
@@ -51,9 +48,7 @@ const nodeNumber = z
   .max(NODES_MAX - 1);
 
 const replayedFaultSchema = z.strictObject({
-  kind: z
-    .enum([...FAULT_KINDS, ...SERVER_FAULT_KINDS])
-    .describe('The fault kind; cut is a partition, succession is leader churn.'),
+  kind: z.enum(FAULT_KINDS).describe('The fault kind; cut is a partition, succession is leader churn.'),
   after_ms: milliseconds.describe('Time after the first success.'),
   for_ms: milliseconds.describe('Duration of the fault.'),
   aimed_at: nodeNumber.describe('Index of the target node: the leader, or the last node to acknowledge a write.'),
@@ -75,7 +70,7 @@ const timeoutsSchema = z.strictObject({
 });
 
 const seed = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
-const faultNames = z.array(z.enum([...FAULT_NAMES, ...SIMULATION_ONLY_FAULTS, ...DAMAGE_KINDS])).max(FAULTS_MAX);
+const faultNames = z.array(z.enum(FAULT_NAMES)).max(FAULTS_MAX);
 const schedules = z.int().min(1).max(SCHEDULES_MAX);
 
 /** The arguments that determine the cluster and its workload. */
@@ -103,7 +98,7 @@ const setup = z.strictObject({
       .describe('The network between servers; default auto, which uses namespaces if it can.'),
   ),
   timeouts: terse(timeoutsSchema.optional().describe('Limits on waiting for servers, e.g. {"failover":60}.')),
-  workload: terse(z.enum(WORKLOAD_NAMES).default('lin-kv').describe('Client operations and their guarantee.')),
+  workload: terse(z.enum(workloadNames()).default('lin-kv').describe('Client operations and their guarantee.')),
   consistency: terse(
     historyRequestSchema.shape.consistency.describe(
       'For transactions, e.g. "read-committed"; default strict-serializable.',

@@ -1,5 +1,7 @@
 /** Runs the server workloads against in-memory stores with seeded bugs, from the requests to the findings. */
+
 import { describe, expect, test } from 'vitest';
+import { readFinalState } from '../../src/engines/harness/drivers/servers/final-state.ts';
 import type { Body } from '../../src/engines/harness/message.ts';
 import { type ClientOperation, OperationLog } from '../../src/engines/harness/operation-log.ts';
 import {
@@ -9,9 +11,8 @@ import {
   SERVERS,
   type TestRunFields,
 } from '../../src/engines/harness/testdata/recorded-run.ts';
-import { SERVER_WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
-import { readFinalState } from '../../src/engines/harness/workloads/final-state.ts';
-import type { Request } from '../../src/engines/harness/workloads/workload.ts';
+import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import type { Request } from '../../src/engines/harness/workloads/request.ts';
 import type { MicroOperation, Value } from '../../src/engines/histories/history.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
@@ -31,11 +32,11 @@ const REQUESTS = 200;
 
 /** The store returns numbers as strings and null for an empty list, as the client contract allows. */
 async function runStore(
-  name: keyof typeof SERVER_WORKLOADS,
+  name: keyof typeof WORKLOADS,
   finalView: FinalView,
   timeLeftMs = Infinity,
 ): Promise<CheckedRun> {
-  const workload = SERVER_WORKLOADS[name];
+  const workload = WORKLOADS[name];
   const source = workload.create({ rng: createPrng(1), clients: 3, forServers: true });
   const lists = new Map<Value, readonly Value[]>();
   let nowMs = 0;

@@ -5,7 +5,9 @@
  * Real programs are nondeterministic, so a smaller schedule is discarded only after several attempts. A program that
  * has always failed on the first attempt gets only one attempt per schedule.
  */
-import type { Link, PlannedFault } from '../../src/engines/harness/faults/schedule.ts';
+
+import type { PlannedFault } from '../../src/engines/harness/faults/schedule.ts';
+import type { Link } from '../../src/engines/harness/faults/target.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { CheckedRun } from './check-run.ts';
 

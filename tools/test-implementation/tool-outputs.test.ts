@@ -4,7 +4,7 @@ import { exitCodeOf } from '../../src/app/cli/exit-code.ts';
 import { renderTestRunJunit } from '../../src/app/cli/render/test-run-junit.ts';
 import { createSharedStore } from '../../src/engines/harness/testdata/shared-store.ts';
 import { type NodeProgram, SimulatedPrograms } from '../../src/engines/harness/testdata/simulated-programs.ts';
-import { NODE_WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
 import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { type ResponseFormat, withDefaultFormat } from '../../src/runtime/threads/response-format.ts';
@@ -55,7 +55,7 @@ async function expectAgreement(verdict: keyof typeof EXPECTED, input: object, no
   return result;
 }
 
-describe.each(Object.keys(NODE_WORKLOADS))('all outputs agree on %s', (workload) => {
+describe.each(workloadNames(({ runsOn }) => runsOn.includes('nodes')))('all outputs agree on %s', (workload) => {
   const input = { workload, majority_for: 'none' };
 
   test('holds', async () => {

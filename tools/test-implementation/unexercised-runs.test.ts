@@ -3,19 +3,22 @@ import { describe, expect, test } from 'vitest';
 import { createRaft } from '../../src/engines/harness/testdata/raft.mjs';
 import { createSharedStore } from '../../src/engines/harness/testdata/shared-store.ts';
 import type { NodeProgram } from '../../src/engines/harness/testdata/simulated-programs.ts';
-import { NODE_WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
 import { runSimulated } from './testdata/run-simulated.ts';
 
 const RATE = 30;
 
 describe.each([1, 5])('%i correct nodes that exchange no messages', (nodes) => {
-  test.each(Object.keys(NODE_WORKLOADS))('hold on %s with the default faults', async (workload) => {
-    const input = { workload, nodes, rate: RATE, majority_for: 'none' };
-    const result = await runSimulated(input, { store: createSharedStore(workload) });
-    expect(result).toMatchObject({ verdict: 'holds', basis: 'observed' });
-    expect(result.exercised.faults).toBeGreaterThan(0);
-    expect(result.summary).toMatch(nodes === 1 ? /partition cannot run on 1 node/ : /hit no traffic/);
-  });
+  test.each(workloadNames(({ runsOn }) => runsOn.includes('nodes')))(
+    'hold on %s with the default faults',
+    async (workload) => {
+      const input = { workload, nodes, rate: RATE, majority_for: 'none' };
+      const result = await runSimulated(input, { store: createSharedStore(workload) });
+      expect(result).toMatchObject({ verdict: 'holds', basis: 'observed' });
+      expect(result.exercised.faults).toBeGreaterThan(0);
+      expect(result.summary).toMatch(nodes === 1 ? /partition cannot run on 1 node/ : /hit no traffic/);
+    },
+  );
 });
 
 const echo = (input: object, node = createSharedStore('echo')) =>

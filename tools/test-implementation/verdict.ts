@@ -2,10 +2,13 @@
  * The verdict of `test_implementation`: for one run, and for all runs together.
  */
 
-import { successes, successesDuring, tookEffect, writeRequests } from '../../src/engines/harness/checks/coverage.ts';
-import { blameOf, type Finding, type TestRun } from '../../src/engines/harness/checks/finding.ts';
-import { describeFault } from '../../src/engines/harness/faults/describe-fault.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
+import { writeRequests } from '../../src/engines/harness/checks/coverage.ts';
+import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
+import { blameOf, type Finding } from '../../src/engines/harness/checks/finding.ts';
+import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
+import { describeFault } from '../../src/engines/harness/faults/kinds.ts';
+import { successes } from '../../src/engines/harness/operation-log.ts';
+import type { TestRun } from '../../src/engines/harness/test-plan.ts';
 import { plural } from '../../src/kernel/format.ts';
 import {
   type Exercised,
@@ -15,9 +18,7 @@ import {
   violated,
   withNotes,
 } from '../../src/kernel/verdict.ts';
-import { GUARANTEES } from './check-recorded-history.ts';
 import type { CheckedRun } from './check-run.ts';
-import { coverageNotes, requirementsOf } from './requirements.ts';
 
 export function verdictOfRun(checkedRun: CheckedRun): Verdict {
   const evidence = { basis: 'observed', exercised: exercisedBy(checkedRun) } as const;
@@ -26,14 +27,15 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
     const construct = checkedRun.verdict === 'violated' ? violated : unknown;
     return construct({ ...evidence, summary: findingsSummary(first, checkedRun) });
   }
+  const driver = realTimeDriverOf(checkedRun.plan);
   const verdict = holdsIfExercised({
     ...evidence,
     summary: holdsSummary(checkedRun),
-    requires: requirementsOf(checkedRun),
+    requires: driver.requirements(checkedRun),
     unused: [],
   });
   if (verdict.verdict !== 'holds') return verdict;
-  if (checkedRun.history === 'holds') return withNotes(verdict, coverageNotes(checkedRun));
+  if (checkedRun.history === 'holds') return withNotes(verdict, driver.notes(checkedRun));
   return unknown({
     ...evidence,
     summary: `The history checker reached no verdict. ${checkedRun.historyReport?.summary}`,
@@ -91,8 +93,8 @@ function exercisedBy(testRun: TestRun): Exercised {
 /** Completes "no violation of …". */
 export function checkedProperty({ plan, historyReport }: CheckedRun): string {
   const checked = historyReport?.consistency;
-  const isDefault = checked === GUARANTEES[plan.workload]?.consistency;
-  return isDefault ? WORKLOADS[plan.workload].property : `the consistency model ${checked}`;
+  const isDefault = checked === plan.workload.check.history?.consistency;
+  return isDefault ? plan.workload.property : `the consistency model ${checked}`;
 }
 
 function holdsSummary(checkedRun: CheckedRun): string {

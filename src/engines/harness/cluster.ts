@@ -1,6 +1,5 @@
 /** The system under test: either nodes that speak the Maelstrom protocol or the servers of a store. */
 import type { Programs } from '../../kernel/programs.ts';
-import type { ClientBug } from './client-probe.ts';
 import type { Body } from './message.ts';
 import type { NetworkFault } from './network.ts';
 
@@ -26,8 +25,6 @@ export interface Cluster {
   affectedBy(networkFault: NetworkFault): number;
   /** The leader as inferred from the messages, or else the node that acknowledged the last write. */
   currentLeader(): number | undefined;
-  /** Probes how the client program handles a lost response. Absent for the built-in clients. */
-  detectClientBug?(): Promise<ClientBug | undefined>;
   /** Sends a client's request. A late response is still delivered. */
   request(client: string, node: number, body: Body, onResponse: (response: NodeResponse) => void): void;
 }

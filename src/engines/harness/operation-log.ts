@@ -1,8 +1,9 @@
 /** Records the clients' requests and responses as the operations of a history. */
+
 import type { Outcome, Value } from '../histories/history.ts';
 import type { NodeResponse } from './cluster.ts';
 import { type Body, isDefiniteError, KEY_ALREADY_EXISTS, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './message.ts';
-import type { Request } from './workloads/workload.ts';
+import type { Request } from './workloads/request.ts';
 
 export interface ClientOperation {
   /** `c3`, or `c3.2` after two indeterminate requests. */
@@ -97,4 +98,8 @@ function describeResponse(body: Body): string {
 function readResponse({ body, outputOf, outputWithoutKey }: Request, response: Body): Value | undefined {
   if (response.type === 'error') return response.code === KEY_DOES_NOT_EXIST ? outputWithoutKey : undefined;
   return response.type === `${body.type}_ok` ? outputOf(response) : undefined;
+}
+
+export function successes(operations: readonly ClientOperation[]): ClientOperation[] {
+  return operations.filter(({ outcome }) => outcome === 'ok');
 }

@@ -1,16 +1,18 @@
-/** The configuration of one test run. */
+/** The configuration of one test run, and the run that results from it. */
 
 import type { ServerPlan } from './drivers/servers/server-plan.ts';
-import type { FaultKind, PlannedFault } from './faults/schedule.ts';
+import type { FaultKind } from './faults/kinds.ts';
+import type { PlannedFault } from './faults/schedule.ts';
 import type { Latency } from './network.ts';
+import type { TestRecord } from './test-record.ts';
 import type { Topology } from './topology.ts';
-import type { WorkloadName } from './workloads/catalog.ts';
-import type { WorkloadOptions } from './workloads/workload.ts';
+import type { WorkloadOptions } from './workloads/request.ts';
+import type { Workload, WorkloadOption } from './workloads/workload.ts';
 
-export interface TestPlan extends Pick<WorkloadOptions, 'keys' | 'operationsPerTransactionMax' | 'writesPerKeyMax'> {
+export interface TestPlan extends Pick<WorkloadOptions, WorkloadOption> {
   /** The command of a Maelstrom node, or the commands of a store's servers and clients. */
   readonly command: readonly string[] | ServerPlan;
-  readonly workload: WorkloadName;
+  readonly workload: Workload;
   readonly nodes: readonly string[];
   readonly clients: number;
   readonly ratePerSecond: number;
@@ -45,3 +47,8 @@ export interface Expectations {
 
 /** The operations that need a majority: `writes` if leases allow local reads, `none` for a single primary. */
 export type MajorityFor = 'all' | 'writes' | 'none';
+
+export interface TestRun {
+  readonly plan: TestPlan;
+  readonly record: TestRecord;
+}

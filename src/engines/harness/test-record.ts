@@ -1,8 +1,10 @@
 /** The record of one test run: the history, the injected faults and the logs. */
+
 import type { ClientBug } from './client-probe.ts';
 import type { LogLine, NodeError } from './cluster.ts';
 import type { NetworkChoice } from './drivers/servers/server-network.ts';
-import type { PlannedFault, Target } from './faults/schedule.ts';
+import type { PlannedFault } from './faults/schedule.ts';
+import type { Target } from './faults/target.ts';
 import type { ClientOperation, InvalidResponse } from './operation-log.ts';
 
 export interface InjectedFault extends PlannedFault {

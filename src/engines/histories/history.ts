@@ -16,6 +16,8 @@ export interface History {
   readonly processes: readonly string[];
   /** Irregularities in the source that were repaired or skipped, each with its line. */
   readonly remarks: readonly Remark[];
+  /** Names the place of an operation, e.g. `step 3`, for a reader who does not see the lines. */
+  readonly locate?: (operation: Operation) => string | undefined;
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import type { Command, FaultStep, ServerPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
 import { minimalPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
-import { resolveFaultName } from '../../../src/engines/harness/faults/schedule.ts';
+import { FAULTS, resolveFaultName } from '../../../src/engines/harness/faults/kinds.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
@@ -150,26 +150,19 @@ function commandFaultsOf(faults: readonly FileFault[], fileName: string): Server
 
 function toStep(fault: FileFault, fileName: string): FaultStep {
   if (typeof fault === 'string') return { kind: resolveFaultName(fault) };
-  const options = { role: fault.target, durationMinMs: fault.seconds && fault.seconds * 1_000 };
+  const options = { target: fault.target, durationMinMs: fault.seconds && fault.seconds * 1_000 };
   if ('name' in fault) return { kind: 'command', command: fault.name, ...options };
   const kind = resolveFaultName(fault.kind);
-  const roles = ROLES_OF_NETWORK_FAULTS[kind];
-  if (fault.target === undefined || roles?.includes(fault.target) !== false) return { kind, ...options };
+  const { targets } = FAULTS[kind];
+  if (fault.target === undefined || targets?.includes(fault.target) !== false) return { kind, ...options };
   return fail('input/conflict', {
     message: `${fileName} gives the fault ${fault.kind} a target that it cannot have`,
     path: 'field faults',
     received: fault.target,
-    expected: `one of ${roles.join(', ')}`,
+    expected: `one of ${targets.join(', ')}`,
     nextStep: 'Remove the target.',
   });
 }
-
-const ROLES_OF_NETWORK_FAULTS: Partial<Record<FaultStep['kind'], readonly FaultStep['role'][]>> = {
-  cut: ['leader', 'follower', 'minority'],
-  'one-way': ['leader', 'follower'],
-  bridge: ['leader', 'follower'],
-  succession: ['leader'],
-};
 
 function toCommand(command: FileCommand): Command {
   return typeof command === 'string' ? command : command.map(String);

@@ -1,7 +1,10 @@
 /** The parts of a result that apply only to real servers: the network that was used, and the changes of leader. */
-import { hasTakeover, successes, writeRequests } from '../../../src/engines/harness/checks/coverage.ts';
-import { namesOf, type TestRun } from '../../../src/engines/harness/checks/finding.ts';
+
+import { hasTakeover, writeRequests } from '../../../src/engines/harness/checks/coverage.ts';
+import { namesOf } from '../../../src/engines/harness/checks/finding.ts';
 import { quoteLastLines } from '../../../src/engines/harness/drivers/servers/server-commands.ts';
+import { successes } from '../../../src/engines/harness/operation-log.ts';
+import type { TestRun } from '../../../src/engines/harness/test-plan.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { TestReport } from '../schema.ts';
 

@@ -1,7 +1,8 @@
 /** The schema of `quorate.yaml`. `npm run codegen` publishes it as a JSON schema for editors. */
+
 import * as z from 'zod';
-import { TARGET_ROLES } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
-import { FAULT_NAMES, SERVER_FAULT_KINDS } from '../../../src/engines/harness/faults/schedule.ts';
+import { FAULT_NAMES } from '../../../src/engines/harness/faults/kinds.ts';
+import { TARGET_NAMES } from '../../../src/engines/harness/faults/target.ts';
 import { SECONDS_MAX, testRequestSchema } from '../schema.ts';
 
 const TEXT_LENGTH_MAX = 100_000;
@@ -41,9 +42,9 @@ const name = z.string().regex(/^[A-Za-z][\w-]{0,63}$/, 'a name of letters, digit
 const fileName = z.string().regex(/^\w[\w.-]*(?:\/\w[\w.-]*)*$/, 'a relative file name, such as zoo.cfg');
 const command = z.union([text.regex(/\S/, 'a command'), z.array(scalar).min(1).max(ITEMS_MAX)]);
 
-const faultKind = z.enum([...FAULT_NAMES, ...SERVER_FAULT_KINDS.filter((kind) => kind !== 'command')]);
+const faultKind = z.enum(FAULT_NAMES);
 const faultOptions = {
-  target: z.enum(TARGET_ROLES).optional().describe('The affected servers; minority includes the leader.'),
+  target: z.enum(TARGET_NAMES).optional().describe('The affected servers; minority includes the leader.'),
   seconds: z.number().min(0).max(SECONDS_MAX).optional().describe('The minimum duration.'),
 };
 const fault = z.union([

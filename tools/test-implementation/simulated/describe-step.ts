@@ -47,7 +47,7 @@ export function describeStep({ step, nodes, operations }: StepRecord, { plan }: 
         ? `write key ${key} at ${node} ${count} times, from ${input}`
         : `write key ${key} = ${input} at ${node}`;
     case 'read':
-      return step.key === undefined && plan.workload !== 'lin-kv' ? `read at ${node}` : `read key ${key} at ${node}`;
+      return step.key === undefined && !plan.workload.isRegister ? `read at ${node}` : `read key ${key} at ${node}`;
     case 'cas':
       return `compare-and-set key ${key} ${input} at ${node}`;
     case 'request':

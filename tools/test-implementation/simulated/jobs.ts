@@ -1,4 +1,5 @@
 /** The jobs of a simulated test, which run in simulator threads. Apart from its deadline, each is a pure function. */
+
 import type { Finding } from '../../../src/engines/harness/checks/finding.ts';
 import { type Probe, probe } from '../../../src/engines/harness/drivers/simulated/probe.ts';
 import type { Profile } from '../../../src/engines/harness/drivers/simulated/profile.ts';
@@ -14,6 +15,8 @@ import {
 import { Trace } from '../../../src/engines/harness/drivers/simulated/trace.ts';
 import type { Subject } from '../../../src/engines/harness/drivers/simulated/world.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
+import type { WorkloadName } from '../../../src/engines/harness/workloads/catalog.ts';
+import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import type { SimulatorContext } from '../../../src/kernel/simulator-pool.ts';
 import type { CheckOptions } from '../check-run.ts';
 import { checkSimulatedRun } from './check-simulated-run.ts';
@@ -21,9 +24,12 @@ import { conformanceCheck } from './conformance.ts';
 import { runIndex, type ScheduleSpace } from './schedule-space.ts';
 import type { SpecificationSources } from './specification-sources.ts';
 
+/** A workload has functions, so only its name can pass between threads. */
+type PortablePlan = Omit<TestPlan, 'workload'> & { readonly workload: string };
+
 /** The fields that all jobs of a test share. */
 export interface JobBase {
-  readonly plan: TestPlan;
+  readonly plan: PortablePlan;
   readonly profiles: Readonly<Record<number, Profile>>;
   readonly consistency: CheckOptions['consistency'];
   readonly sources?: SpecificationSources | undefined;
@@ -35,7 +41,10 @@ interface JobTypes {
   search: [{ readonly space: ScheduleSpace; readonly from: number; readonly to: number }, Batch];
   shrink: [Failure & { readonly sizes: readonly number[] }, Shrunk];
   /** Runs a schedule, or the schedule at an index, with tracing. */
-  trace: [{ readonly schedule: Schedule } | { readonly space: ScheduleSpace; readonly index: number }, SimulatedRun];
+  trace: [
+    { readonly schedule: Schedule } | { readonly space: ScheduleSpace; readonly index: number },
+    Omit<SimulatedRun, 'plan'> & { readonly plan: PortablePlan },
+  ];
 }
 
 export type JobKind = keyof JobTypes;
@@ -64,7 +73,14 @@ export interface Shrunk {
 export function runJob(input: unknown, context: SimulatorContext): JobResult<JobKind> {
   const job = input as Job;
   const checkConformance = job.sources && conformanceCheck(job.sources);
-  const subject: Subject = { ...context, ...job, checkConformance, isOverdue: () => context.nowMs() > job.deadlineMs };
+  const plan = { ...job.plan, workload: WORKLOADS[job.plan.workload as WorkloadName] };
+  const subject: Subject = {
+    ...context,
+    ...job,
+    plan,
+    checkConformance,
+    isOverdue: () => context.nowMs() > job.deadlineMs,
+  };
   switch (job.kind) {
     case 'probe':
       return probe(subject, job.nodes, job.directory);
@@ -72,11 +88,18 @@ export function runJob(input: unknown, context: SimulatorContext): JobResult<Job
       return search(subject, job);
     case 'shrink':
       return shrink(subject, job);
-    case 'trace':
-      return 'schedule' in job
-        ? runSchedule(subject, job.schedule, new Trace())
-        : runIndex(subject, job.space, job.index, new Trace());
+    case 'trace': {
+      const run =
+        'schedule' in job
+          ? runSchedule(subject, job.schedule, new Trace())
+          : runIndex(subject, job.space, job.index, new Trace());
+      return { ...run, plan: toPortablePlan(run.plan) };
+    }
   }
+}
+
+export function toPortablePlan(plan: TestPlan): PortablePlan {
+  return { ...plan, workload: plan.workload.name };
 }
 
 function search(subject: Subject, { space, from, to, consistency }: JobBase & JobInput<'search'>): Batch {

@@ -64,7 +64,7 @@ export function renderSimulationPage(report: TestReport, run: CheckedSimulation,
     text: text.replace(/^\d+\. /, ''),
   }));
   return renderSpaceTimePage({
-    title: `Simulated fault test: ${plan.workload}`,
+    title: `Simulated fault test: ${plan.workload.name}`,
     verdict: report,
     trace: { names, events, endUs: Math.max(toUs, run.endUs), omitted: trace?.omitted ?? 0 },
     window: { fromUs: 0, toUs },

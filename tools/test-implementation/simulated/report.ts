@@ -1,8 +1,7 @@
 /** Builds the result of a simulated test. */
-import { successesDuring } from '../../../src/engines/harness/checks/coverage.ts';
+import { successesDuring } from '../../../src/engines/harness/checks/fault-effects.ts';
 import { faultKindOf } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { raftInvariantNames } from '../../../src/engines/harness/drivers/simulated/raft-invariants.ts';
-import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { withNotes } from '../../../src/kernel/verdict.ts';
 import { renderRun } from '../render-run.ts';
@@ -24,7 +23,7 @@ export function reportSimulation(outcome: SimulationOutcome, request: TestReques
   const hasNoEffect = request.shrink && first === undefined;
   const verdict = withNotes(simulationVerdict(outcome), hasNoEffect ? ['shrink had no effect: no run failed.'] : []);
   const hasScenario = first !== undefined || request.scenario !== undefined;
-  const scenario = scenarioOf(run.schedule, request);
+  const scenario = scenarioOf(run.schedule, request, run.plan.workload);
   const record = reportRecord(run, request);
   const faults = hasScenario ? faultsOf(run) : [];
   const totals = { ok: tally.ok ?? 0, failed: tally.failed ?? 0, unknown: tally.open ?? 0 };
@@ -48,7 +47,7 @@ export function reportSimulation(outcome: SimulationOutcome, request: TestReques
     evidence: [
       {
         kind: 'history',
-        claim: `The clients ${WORKLOADS[run.plan.workload].activity}.`,
+        claim: `The clients ${run.plan.workload.activity}.`,
         method: `the ${simulator.pool.language} program ran in deterministic simulation, for ${plural(tally.schedules ?? 0, 'schedule')}`,
         result: `${totals.ok} operations succeeded, ${totals.failed} failed, ${totals.unknown} were indeterminate`,
       },

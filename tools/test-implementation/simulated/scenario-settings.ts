@@ -1,5 +1,7 @@
 /** A scenario carries the arguments that its run depends on, so that a saved one reproduces the run by itself. */
+
 import type { Schedule } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import type { Workload } from '../../../src/engines/harness/workloads/workload.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../schema.ts';
 
@@ -12,7 +14,11 @@ export function applyScenario(request: TestRequest): TestRequest {
   return { ...replayed, ...defined(settings) };
 }
 
-export function scenarioOf({ seed, nodes, latency, keys, steps }: Schedule, request: TestRequest): Scenario {
+export function scenarioOf(
+  { seed, nodes, latency, keys, steps }: Schedule,
+  request: TestRequest,
+  workload: Workload,
+): Scenario {
   const defaults = testRequestSchema.parse({});
   const changed = SCENARIO_SETTINGS.filter((name) => request[name] !== defaults[name]).map((name) => [
     name,
@@ -25,7 +31,7 @@ export function scenarioOf({ seed, nodes, latency, keys, steps }: Schedule, requ
     seed,
     latency_ms: latency.meanMs,
     latency_distribution: latency.distribution,
-    ...(keys !== undefined && (hasLoad || request.workload !== 'lin-kv') && { keys }),
+    ...(keys !== undefined && (hasLoad || !workload.isRegister) && { keys }),
     steps,
   };
 }

@@ -1,11 +1,14 @@
 /** Runs a simulated test: searches the schedules, shrinks a failure, and repeats the reported run with tracing. */
 
-import { isDamage } from '../../../src/engines/harness/drivers/servers/disk-faults.ts';
-import { defaultFaults, type FaultSelection } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import {
+  defaultFaults,
+  type FaultSelection,
+  SIMULATED_FAULT_KINDS,
+} from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { addTally, type Tally } from '../../../src/engines/harness/drivers/simulated/tally.ts';
-import { resolveFaultName } from '../../../src/engines/harness/faults/schedule.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { NotSimulatable } from '../../../src/kernel/sandbox.ts';
+import { requestedFaults } from '../driver-support.ts';
 import type { TestContext } from '../real-test.ts';
 import { SCHEDULES_MAX, type TestReport, type TestRequest } from '../schema.ts';
 import { type CheckedSimulation, checkSimulatedRun } from './check-simulated-run.ts';
@@ -61,7 +64,7 @@ export async function runSimulatedTest(
   if (failure !== undefined)
     return reportSimulation({ ...common, ...(await reproduce(simulator, failure, request, context)) }, request);
   const index = request.scenario === undefined ? BASELINE_INDEX : (searches[0]?.furthest?.index ?? 0);
-  const run = await simulator.run('trace', { space: firstSpace, index }, deadlineMs);
+  const run = await simulator.trace({ space: firstSpace, index }, deadlineMs);
   return reportSimulation({ ...common, run: checkSimulatedRun(run, request.consistency) }, request);
 }
 
@@ -79,10 +82,10 @@ function spaceOf(simulator: Simulator, request: TestRequest, run: number): Sched
   return { firstSeed: (scenario.seed ?? firstSeedOf(seed)) + run * SCHEDULES_MAX, hasLatency, steps: scenario.steps };
 }
 
-function faultsOf({ plan, profile }: Simulator, { faults }: TestRequest): FaultSelection {
-  return faults === undefined
-    ? defaultFaults(plan, profile)
-    : { kinds: [...new Set(faults.map(resolveFaultName).filter((kind) => !isDamage(kind)))], duplicatesAll: true };
+function faultsOf({ plan, profile }: Simulator, request: TestRequest): FaultSelection {
+  if (request.faults === undefined) return defaultFaults(plan, profile);
+  const requested = requestedFaults(request);
+  return { kinds: SIMULATED_FAULT_KINDS.filter((kind) => requested.includes(kind)), duplicatesAll: true };
 }
 
 function searchOnce(
@@ -143,7 +146,7 @@ async function reproduce(
       ])
     : undefined;
   const { schedule } = shrunk ?? failure;
-  const run: CheckedSimulation = checkSimulatedRun(await simulator.run('trace', { schedule }, Infinity), consistency);
+  const run: CheckedSimulation = checkSimulatedRun(await simulator.trace({ schedule }, Infinity), consistency);
   if (!run.findings.some(({ kind }) => failure.kinds.includes(kind))) {
     throw new NotSimulatable('it is not deterministic: a schedule that failed did not fail again');
   }

@@ -1,13 +1,14 @@
 /** A program that is ready to be simulated: its threads, and its profile for each cluster size. */
+
 import type { Probe } from '../../../src/engines/harness/drivers/simulated/probe.ts';
 import type { Profile } from '../../../src/engines/harness/drivers/simulated/profile.ts';
 import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
-import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { NotSimulatable } from '../../../src/kernel/sandbox.ts';
 import type { SimulatorPool } from '../../../src/kernel/simulator-pool.ts';
 import type { TestRequest } from '../schema.ts';
 import type { JobInput, JobKind, JobResult } from './jobs.ts';
+import { toPortablePlan } from './jobs.ts';
 import type { ScheduleSpace } from './schedule-space.ts';
 import type { PreparedSpecification } from './specification-sources.ts';
 
@@ -44,8 +45,22 @@ export class Simulator {
   run<Kind extends JobKind>(kind: Kind, input: JobInput<Kind>, deadlineMs: number): Promise<JobResult<Kind>> {
     const { plan, profiles, request } = this;
     const sources = this.specification?.sources;
-    const job = { kind, ...input, plan, profiles, sources, consistency: request.consistency, deadlineMs };
+    const job = {
+      kind,
+      ...input,
+      plan: toPortablePlan(plan),
+      profiles,
+      sources,
+      consistency: request.consistency,
+      deadlineMs,
+    };
     return this.pool.run(job) as Promise<JobResult<Kind>>;
+  }
+
+  /** Runs one schedule with tracing. */
+  async trace(input: JobInput<'trace'>, deadlineMs: number): Promise<SimulatedRun> {
+    const run = await this.run('trace', input, deadlineMs);
+    return { ...run, plan: { ...run.plan, workload: this.plan.workload } };
   }
 
   /** A smaller cluster is searched only if it works without faults, since a program may assume its size. */
@@ -64,7 +79,7 @@ export class Simulator {
 
   /** Runs a schedule twice, and compares everything that the nodes sent. */
   async checkDeterminism(space: ScheduleSpace, index: number, deadlineMs: number): Promise<void> {
-    const runOnce = (): Promise<SimulatedRun> => this.run('trace', { space, index }, deadlineMs);
+    const runOnce = (): Promise<SimulatedRun> => this.trace({ space, index }, deadlineMs);
     // A scenario often fails with its first seed, and then it never needs a second thread.
     const alone = 'steps' in space ? await runOnce() : undefined;
     // Each run of an endless loop costs seconds, and the failure is confirmed anyway.
@@ -84,8 +99,8 @@ export class Simulator {
   }
 
   private smallerSizes(): number[] {
-    const { nodes, nodes_min: nodesMin, scenario, workload } = this.request;
-    const min = nodesMin ?? (WORKLOADS[workload].needsMajority ? NODES_MIN_DEFAULT : nodes);
+    const { nodes, nodes_min: nodesMin, scenario } = this.request;
+    const min = nodesMin ?? (this.plan.workload.needsMajority ? NODES_MIN_DEFAULT : nodes);
     const count = scenario === undefined ? Math.min(SMALLER_SIZES_MAX, Math.max(0, nodes - min)) : 0;
     return Array.from({ length: count }, (_, index) => min + index);
   }

@@ -10,7 +10,6 @@ import {
 } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
 import { bodyOf } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
-import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { fail } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
@@ -95,10 +94,10 @@ function validateNodes(step: Step, path: string, known: ReadonlySet<string>): vo
 
 function validateRequest(step: Step, path: string, plan: TestPlan): void {
   if (!['write', 'read', 'cas', 'request'].includes(step.do)) return;
-  const { create, example } = WORKLOADS[plan.workload];
+  const { create, example } = plan.workload;
   if (create({ ...plan, rng: createPrng(0) }).requestFor(bodyOf(step, 0)) !== undefined) return;
   fail('input/invalid', {
-    message: `the workload ${plan.workload} has no such request`,
+    message: `the workload ${plan.workload.name} has no such request`,
     path,
     received: JSON.stringify(step),
     nextStep: `For example: ${JSON.stringify({ do: 'request', node: plan.nodes[0], body: example })}`,

@@ -1,15 +1,18 @@
 /** The verdict of a simulated test, and the requirements for `holds`. */
 
+import { errorCounts } from '../../../src/engines/harness/checks/requirements.ts';
 import {
-  fitsCluster,
-  isRealFault,
   SIMULATED_FAULT_KINDS,
   type SimulatedFaultKind,
 } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { raftInvariantNames } from '../../../src/engines/harness/drivers/simulated/raft-invariants.ts';
 import { namesCounted, type Tally } from '../../../src/engines/harness/drivers/simulated/tally.ts';
-import { isNetworkFault, preferredFaultName } from '../../../src/engines/harness/faults/schedule.ts';
-import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
+import {
+  canInject,
+  faultNames,
+  isNetworkFault,
+  preferredFaultName,
+} from '../../../src/engines/harness/faults/kinds.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { formatThousands } from '../../../src/kernel/format-time.ts';
 import { HOOK_NAMES } from '../../../src/kernel/sandbox.ts';
@@ -22,7 +25,6 @@ import {
   violated,
   withNotes,
 } from '../../../src/kernel/verdict.ts';
-import { errorCounts } from '../requirements.ts';
 import { asSentence, checkedProperty } from '../verdict.ts';
 import { conformanceNotes, conformanceRequirements, nameOf, unusedLogInput } from './conformance-report.ts';
 import type { SimulationOutcome } from './outcome.ts';
@@ -64,7 +66,9 @@ function exercisedBy({ tally }: SimulationOutcome): Exercised {
     answers_during_faults: tally.answersDuringFaults ?? 0,
     ...(tally.matchedSteps !== undefined && { logged_steps: tally.matchedSteps }),
     faults: faults.reduce((sum, [, count]) => sum + count, 0),
-    ...Object.fromEntries(faults.map(([kind, count]) => [`${faultName(kind).replace('-', '_')}_faults`, count])),
+    ...Object.fromEntries(
+      faults.map(([kind, count]) => [`${preferredFaultName(kind).replace('-', '_')}_faults`, count]),
+    ),
   };
 }
 
@@ -158,7 +162,7 @@ function searchRequirements(outcome: SimulationOutcome): Requirement[] {
   const { tally, simulator } = outcome;
   const { workload, expects, nodes } = simulator.plan;
   const { schedules = 0, ok = 0, acknowledgedWrites = 0, answersDuringFaults = 0, peerMessages } = tally;
-  const unused = unusedFaults(outcome).filter((kind) => expects.traffic || peerMessages !== 0 || !isNetworkKind(kind));
+  const unused = unusedFaults(outcome).filter((kind) => expects.traffic || peerMessages !== 0 || !isNetworkFault(kind));
   const hasFaults = (exercisedBy(outcome).faults ?? 0) > 0;
   return [
     {
@@ -167,7 +171,7 @@ function searchRequirements(outcome: SimulationOutcome): Requirement[] {
       remedy: 'raise seconds or schedules',
     },
     {
-      isMet: WORKLOADS[workload].isWrite === undefined || acknowledgedWrites > 0,
+      isMet: workload.isWrite === undefined || acknowledgedWrites > 0,
       missing: 'No write was acknowledged',
       remedy: 'make sure that the clients can write',
     },
@@ -206,9 +210,7 @@ function coverageNotes(outcome: SimulationOutcome): string[] {
 }
 
 function unusedFaults({ faults, tally, simulator: { plan } }: SimulationOutcome): SimulatedFaultKind[] {
-  const planned = (faults?.kinds ?? []).filter(
-    (kind) => plan.expects.everyFault || fitsCluster(kind, plan.nodes.length),
-  );
+  const planned = (faults?.kinds ?? []).filter((kind) => plan.expects.everyFault || canInject(kind, plan.nodes.length));
   return planned.filter((kind) => tally[kind] === undefined);
 }
 
@@ -216,18 +218,6 @@ function causeOfUnused({ tally, simulator }: SimulationOutcome, unused: readonly
   if (tally.peerMessages === 0) return ', because the nodes sent each other no messages';
   const needsLeader = unused.includes('succession') && simulator.profile.leaderTypes.length === 0;
   return needsLeader ? ', because no message type identifies a leader' : '';
-}
-
-function isNetworkKind(kind: SimulatedFaultKind): boolean {
-  return isRealFault(kind) && isNetworkFault(kind);
-}
-
-function faultName(kind: SimulatedFaultKind): string {
-  return isRealFault(kind) ? preferredFaultName(kind) : kind;
-}
-
-function faultNames(kinds: readonly SimulatedFaultKind[]): string {
-  return `${kinds.length === 1 ? 'fault' : 'faults'} ${formatList(kinds.map(faultName))}`;
 }
 
 function count(value: number | undefined, noun: string): string {

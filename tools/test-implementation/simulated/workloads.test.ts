@@ -1,6 +1,6 @@
 /** Every workload holds for a correct node, and catches a node that keeps its state to itself. */
 import { describe, expect, test } from 'vitest';
-import { NODE_WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
+import { WORKLOADS, workloadNames } from '../../../src/engines/harness/workloads/catalog.ts';
 import { nodeSource, simulate } from './testdata/simulate.ts';
 
 const STATE_MACHINE = `
@@ -55,7 +55,7 @@ const inputOf = (workload: string) => ({
   rate: 20,
 });
 
-describe.each(Object.keys(NODE_WORKLOADS))('%s', (workload) => {
+describe.each(workloadNames(({ runsOn }) => runsOn.includes('nodes')))('%s', (workload) => {
   test('holds for nodes that share their state through lin-kv', async () => {
     const { verdict, summary, exercised } = await simulate(onService('lin-kv'), inputOf(workload));
     expect(verdict, summary).toBe('holds');
@@ -72,7 +72,7 @@ describe.each(Object.keys(NODE_WORKLOADS))('%s', (workload) => {
   });
 
   test('accepts its example request in a scenario', async () => {
-    const { example } = NODE_WORKLOADS[workload as keyof typeof NODE_WORKLOADS];
+    const { example } = WORKLOADS[workload];
     const steps = [{ do: 'request', node: 'n1', body: example, outcome: 'ok' }];
     const { verdict, summary } = await simulate(onService('lin-kv'), {
       ...inputOf(workload),

@@ -1,12 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { needsMoreTime as nodesNeedMoreTime } from '../drivers/nodes/requirements.ts';
+import { needsMoreTime as serversNeedMoreTime } from '../drivers/servers/requirements.ts';
 import { failures, fault, operations, recordedRun, SERVERS, type TestRunFields } from '../testdata/recorded-run.ts';
-import {
-  hasEnoughOperations,
-  needsMoreTime,
-  possibleSuccessors,
-  responsesNeeded,
-  successesDuring,
-} from './coverage.ts';
+import { hasEnoughOperations, responsesNeeded } from './coverage.ts';
+import { possibleSuccessors, successesDuring } from './fault-effects.ts';
 
 test.each([
   [0, 10],
@@ -78,6 +75,7 @@ describe('a fault that has reached its planned duration', () => {
     ['another server has only just taken over', { ...servers, operations: operations(5, 3_500, { node: 1 }) }],
   ])('continues if %s', (_, fields) => {
     const testRun = recordedRun(fields);
+    const needsMoreTime = fields.command === SERVERS ? serversNeedMoreTime : nodesNeedMoreTime;
     expect(needsMoreTime(testRun.record.faults.at(-1) ?? missed, testRun)).toBe(true);
   });
 
@@ -100,6 +98,7 @@ describe('a fault that has reached its planned duration', () => {
     ['another server took over', { ...servers, operations: operations(1, 3_499, { node: 1 }) }],
   ])('ends if %s', (_, fields) => {
     const testRun = recordedRun(fields);
+    const needsMoreTime = fields.command === SERVERS ? serversNeedMoreTime : nodesNeedMoreTime;
     expect(needsMoreTime(testRun.record.faults.at(-1) ?? missed, testRun)).toBe(false);
   });
 });

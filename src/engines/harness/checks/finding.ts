@@ -2,8 +2,8 @@
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { formatList } from '../../../kernel/format.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import type { TestPlan } from '../test-plan.ts';
 import type { TestRecord } from '../test-record.ts';
 
 export const FINDING_KINDS = [
@@ -78,13 +78,14 @@ export interface Finding {
   readonly others: number;
 }
 
-export interface TestRun {
-  readonly plan: TestPlan;
+/** The view of a run that a workload's check needs. */
+export interface RecordedRun {
+  readonly plan: { readonly nodes: readonly string[] };
   readonly record: TestRecord;
 }
 
-export function namesOf({ plan }: Pick<TestRun, 'plan'>, nodes: readonly number[]): string {
-  const names = nodes.map((node) => plan.nodes[node] ?? `node ${node}`);
+export function namesOf({ plan }: Pick<RecordedRun, 'plan'>, nodes: readonly number[]): string {
+  const names = nodes.map((node) => itemAt(plan.nodes, node));
   return names.length === 0 ? 'no node' : formatList(names);
 }
 
@@ -95,4 +96,27 @@ export function describeOperation({ f, key, input, process }: ClientOperation): 
   const keyText = key === undefined ? '' : ` ${canonicalJson(key)}`;
   const value = input === null ? '' : `${keyText === '' ? ' ' : '='}${canonicalJson(input)}`;
   return `${f}${keyText}${value.slice(0, VALUE_LENGTH_MAX)} by ${process}`;
+}
+
+/** One finding for the first operation, which counts the others. */
+export function mergeFindings(
+  [first, ...others]: readonly ClientOperation[],
+  kind: Finding['kind'],
+  text: (first: ClientOperation) => string,
+): Finding[] {
+  if (first === undefined) return [];
+  const { endMs = first.startMs, node } = first;
+  return [{ kind, atMs: endMs, text: text(first), operation: first, nodes: [node], others: others.length }];
+}
+
+/** One finding for the responses that are neither the expected type nor an error. */
+export function invalidResponseFindings(
+  { invalidResponses: [first, ...others] }: TestRecord,
+  kind: Finding['kind'],
+  describe: (f: string, response: string) => string,
+): Finding[] {
+  if (first === undefined) return [];
+  const { operation, text } = first;
+  const { f, startMs: atMs, node } = operation;
+  return [{ kind, atMs, text: describe(f, text), operation, nodes: [node], others: others.length }];
 }

@@ -1,18 +1,23 @@
 /** Tests each check on records just inside and just outside its reporting threshold. */
+
 import { describe, expect, test } from 'vitest';
 import type { Value } from '../../histories/history.ts';
+import { NODE_CHECKS } from '../drivers/nodes/checks.ts';
 import type { ClientOperation } from '../operation-log.ts';
+import type { TestRun } from '../test-plan.ts';
 import { failures, fault, operations, recordedRun, type TestRunFields } from '../testdata/recorded-run.ts';
-import { checkFinalReads } from './final-reads.ts';
-import { blameOf, describeOperation, type Finding, type TestRun } from './finding.ts';
+import { blameOf, describeOperation, type Finding } from './finding.ts';
 import { findMinorityResponses } from './minority-responses.ts';
 import { findNodeErrors, findStall, findUnavailability } from './progress.ts';
-import { findWrongResponses } from './responses.ts';
 
 type Case = [description: string, fields: TestRunFields, findings: string[]];
 
 const singleOperation = (fields: Partial<ClientOperation>): ClientOperation => operations(1, 0, fields)[0]!;
 const lineOf = ({ kind, text, others }: Finding): string => `${kind}: ${text}${others === 0 ? '' : ` (+${others})`}`;
+
+function checkResponses(testRun: TestRun): Finding[] {
+  return [...NODE_CHECKS.responses(testRun), ...(testRun.plan.workload.check.violations?.(testRun) ?? [])];
+}
 
 function expectCases(check: (testRun: TestRun) => Finding[], cases: Case[]): void {
   test.each(cases)('%s', (_, fields, findings) => {
@@ -37,7 +42,7 @@ describe('wrong responses', () => {
       singleOperation({ output: [['r', 1, last]] }),
     ],
   });
-  expectCases(findWrongResponses, [
+  expectCases(checkResponses, [
     ['correct echoes', echoes('a', 'a'), []],
     ['wrong echoes', echoes('a', 'b', 'c'), ['wrong-answer: an echo of "a" came back as "b" (+1)']],
     ['distinct ids', ids([0, 1], [0, '1'], [1, 2]), []],
@@ -88,7 +93,7 @@ describe('final reads', () => {
       singleOperation({ f: 'list_committed', node: 1, output: listed }),
     ],
   });
-  expectCases(checkFinalReads, [
+  expectCases(checkResponses, [
     ['every acknowledged element', set([1, 2], [3, 2, 1]), []],
     [
       'missing elements',

@@ -6,10 +6,11 @@
  */
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import { LEASE_MIN_MS } from '../workloads/lock.ts';
-import type { Finding, TestRun } from './finding.ts';
+import type { Finding, RecordedRun } from './finding.ts';
 import { describeDelay, responderOf } from './write-text.ts';
 
+/** A lock must stay held for this long after it was requested, unless it is released. */
+const LEASE_MIN_MS = 2_000;
 /** Half of the lease is a margin for stores that round it or count it from an earlier heartbeat. */
 const HELD_MS = LEASE_MIN_MS / 2;
 
@@ -22,7 +23,7 @@ interface Grant {
 
 type Conflict = readonly [earlier: Grant, later: Grant];
 
-export function checkLocks(testRun: TestRun): Finding[] {
+export function checkLocks(testRun: RecordedRun): Finding[] {
   const locks = [...groupBy(grantsOf(testRun.record.operations), ({ operation }) => operation.key).values()];
   const holder = ({ operation }: Grant): string => `${operation.process} from ${responderOf(testRun, operation)}`;
   const lockOf = ({ operation }: Grant): string => `lock ${JSON.stringify(operation.key)}`;

@@ -4,12 +4,11 @@
  */
 import type { ClientOperation } from '../operation-log.ts';
 import type { TestPlan } from '../test-plan.ts';
-import { WORKLOADS } from '../workloads/catalog.ts';
 import { type Finding, namesOf } from './finding.ts';
 
 export function findMinorityResponses(plan: TestPlan, operations: readonly ClientOperation[]): Finding[] {
   const { majorityFor } = plan;
-  if (majorityFor === 'none' || !WORKLOADS[plan.workload].needsMajority) return [];
+  if (majorityFor === 'none' || !plan.workload.needsMajority) return [];
   const majority = Math.floor(plan.nodes.length / 2) + 1;
   const unsafe = operations.filter(
     ({ outcome, reachedNodes }) => outcome === 'ok' && reachedNodes !== undefined && reachedNodes.length < majority,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { realTimeDriverOf } from '../drivers/real-time-drivers.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import {
   failures,
@@ -9,7 +10,7 @@ import {
   operations as writes,
 } from '../testdata/recorded-run.ts';
 import { blameOf } from './finding.ts';
-import { findMajorityOutage, findUnavailability } from './progress.ts';
+import { findUnavailability } from './progress.ts';
 
 const invocation = { process: 'c1', node: 0, f: 'read', key: 1, input: null, startMs: 0 };
 const succeeded: ClientOperation = { ...invocation, outcome: 'ok', output: 2, endMs: 1 };
@@ -60,5 +61,9 @@ test.each<[string, TestRunFields, string[]]>([
   ['ends with one success', { operations: [...outage.operations, ...writes(1, 9_000, { node: 1 })] }, []],
 ])('the silence of a majority %s', (_, fields, blames) => {
   const testRun = recordedRun({ ...outage, ...fields });
-  expect(findMajorityOutage(testRun).map((finding) => blameOf(finding, testRun.record))).toEqual(blames);
+  expect(
+    realTimeDriverOf(testRun.plan)
+      .checks.liveness(testRun)
+      .map((finding) => blameOf(finding, testRun.record)),
+  ).toEqual(blames);
 });

@@ -1,16 +1,16 @@
 /** Finds nodes that stop working: they exit, print invalid messages, or stop responding. */
+
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import { WORKLOADS } from '../workloads/catalog.ts';
-import { type Finding, namesOf, type TestRun } from './finding.ts';
-import { silentMajority } from './healthy-majority.ts';
+import type { TestRun } from '../test-plan.ts';
+import { type Finding, namesOf } from './finding.ts';
 
 /** A single late response can be a coincidence. */
 const LATE_RESPONSES_MIN = 3;
 
 export function findNodeErrors(testRun: TestRun): Finding[] {
   // In a quorum workload, a node legitimately waits for messages from its peers.
-  const mayWait = WORKLOADS[testRun.plan.workload].needsMajority;
+  const mayWait = testRun.plan.workload.needsMajority;
   const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');
   return [...groupBy(testRun.record.nodeErrors, ({ kind }) => kind).values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];
@@ -26,18 +26,14 @@ export function findNodeErrors(testRun: TestRun): Finding[] {
 
 /** Votes may be split a few times before there is a leader. */
 const QUIET_MIN_MS = 10_000;
-/** The last request starts a little before the recovery timeout expires. */
-const RECOVERY_SHARE_MIN = 0.9;
 
-/** Reports a run in which no request succeeded at the end, although all faults had healed. */
-export function findStall({ plan, record }: TestRun): Finding[] {
+/** Reports a run in which no request succeeded at the end, although all faults had healed, for at least `recoveryMs`. */
+export function findStall({ plan, record }: TestRun, recoveryMs = 0): Finding[] {
   const { operations, faults } = record;
   const lastStart = Math.max(0, ...operations.map(({ startMs }) => startMs));
   const healed = Math.max(record.startMs, ...faults.map(({ toMs }) => toMs));
   const lastSuccess = Math.max(0, ...operations.map(({ endMs = 0, outcome }) => (outcome === 'ok' ? endMs : 0)));
   const quietMs = lastStart - Math.max(healed, lastSuccess);
-  // The caller's deadline may have ended the wait for servers before their recovery timeout.
-  const recoveryMs = 'server' in plan.command ? RECOVERY_SHARE_MIN * plan.command.timeouts.recoveryMs : 0;
   if (lastSuccess === 0 || quietMs < Math.max(QUIET_MIN_MS, recoveryMs)) return [];
   // At a low rate, the few requests may all have gone to nodes that never respond, such as followers.
   const recentRequests = operations.filter(({ startMs }) => startMs > Math.max(healed, lastSuccess));
@@ -45,32 +41,6 @@ export function findStall({ plan, record }: TestRun): Finding[] {
   const since = faults.length === 0 ? 'without any fault' : 'although all faults had healed';
   const text = `the nodes stopped responding: no request succeeded for the last ${Math.round(quietMs / 1_000)} s, ${since}`;
   return [{ kind: 'no-progress', atMs: Math.max(healed, lastSuccess), forMs: quietMs, text, nodes: [], others: 0 }];
-}
-
-/** Several election timeouts of a slow Raft, which waits 2 to 4 s, so that split votes do not explain the silence. */
-const OUTAGE_MIN_MS = 11_000;
-const OUTAGE_MIN_ELECTIONS = 5;
-const REQUESTS_PER_NODE_MIN = 5;
-
-/** Reports a fault during which a majority of connected, running nodes served no request. */
-export function findMajorityOutage(testRun: TestRun): Finding[] {
-  const { plan, record } = testRun;
-  const firstSuccessMs = record.operations.find(({ outcome }) => outcome === 'ok')?.endMs ?? record.startMs;
-  const outageMinMs = Math.max(OUTAGE_MIN_MS, OUTAGE_MIN_ELECTIONS * (firstSuccessMs - record.startMs));
-  const [first, ...others] = record.faults.flatMap((fault) => {
-    const nodes = silentMajority(fault, testRun);
-    const { fromMs, toMs } = fault;
-    const requests = record.operations.filter(({ startMs }) => fromMs <= startMs && startMs < toMs);
-    const wasAsked = (node: number): boolean =>
-      requests.filter((request) => request.node === node).length >= REQUESTS_PER_NODE_MIN;
-    return nodes?.every(wasAsked) === true && toMs - fromMs >= outageMinMs ? [{ nodes, fromMs, toMs }] : [];
-  });
-  if (first === undefined) return [];
-  const { nodes, fromMs: atMs, toMs } = first;
-  const text =
-    `${namesOf(testRun, nodes)} served no request for ${Math.round((toMs - atMs) / 1_000)} s, although they were ` +
-    `a running and connected majority of the ${plan.nodes.length} nodes (if that is by design, set expect_failover=false)`;
-  return [{ kind: 'no-progress', atMs, forMs: toMs - atMs, text, nodes, others: others.length }];
 }
 
 function countTargetNodes(operations: readonly ClientOperation[]): number {

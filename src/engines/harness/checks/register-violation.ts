@@ -2,13 +2,15 @@
  * Restates a linearizability violation of the lin-kv workload as the anomaly that an engineer would look for: two
  * compare-and-sets from one value, a lost write, or a stale read. The checker has already decided the verdict.
  */
+
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../../histories/history.ts';
 import { sameValue } from '../../histories/values.ts';
 import type { ClientOperation } from '../operation-log.ts';
+import type { TestRun } from '../test-plan.ts';
 import { asNumber } from '../workloads/client-values.ts';
-import { possibleSuccessors } from './coverage.ts';
-import type { Finding, TestRun } from './finding.ts';
+import { possibleSuccessors } from './fault-effects.ts';
+import type { Finding } from './finding.ts';
 import { describeAcknowledgment, describeDelay, describeNextFault, describeWrite, responderOf } from './write-text.ts';
 
 type Explanation = Pick<Finding, 'text' | 'nodes'> & Partial<Pick<Finding, 'atMs'>>;

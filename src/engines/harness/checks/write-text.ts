@@ -1,26 +1,27 @@
 /** Phrases that findings about acknowledged writes share. */
+
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../../histories/history.ts';
-import { describeFault } from '../faults/describe-fault.ts';
+import { describeFault } from '../faults/kinds.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import { tookEffect } from './coverage.ts';
-import { namesOf, type TestRun } from './finding.ts';
+import { tookEffect } from './fault-effects.ts';
+import { namesOf, type RecordedRun } from './finding.ts';
 
 /** `the acknowledged write of 536 to key 3`. */
 export function describeWrite(value: Value, key: Value | undefined): string {
   return `the acknowledged write of ${canonicalJson(value)}${key === undefined ? '' : ` to key ${canonicalJson(key)}`}`;
 }
 
-export function describeAcknowledgment(testRun: TestRun, write: ClientOperation): string {
+export function describeAcknowledgment(testRun: RecordedRun, write: ClientOperation): string {
   return `${responderOf(testRun, write)} acknowledged it`;
 }
 
-export function responderOf(testRun: TestRun, { node, respondedBy = node }: ClientOperation): string {
+export function responderOf(testRun: RecordedRun, { node, respondedBy = node }: ClientOperation): string {
   return namesOf(testRun, [respondedBy]);
 }
 
 /** A sentence about the first fault after `atMs`. Empty if a fault was active then, because the summary names that one. */
-export function describeNextFault({ plan, record }: TestRun, atMs: number, event: string): string {
+export function describeNextFault({ plan, record }: RecordedRun, atMs: number, event: string): string {
   const fault = record.faults.filter(tookEffect).find(({ toMs }) => toMs > atMs);
   if (fault === undefined || fault.fromMs <= atMs) return '';
   const delay = describeDelay(fault.fromMs - atMs);

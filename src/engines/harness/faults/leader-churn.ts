@@ -16,6 +16,7 @@
  * (figure 8 of the Raft paper). After phases 0 and 5 the network heals briefly, and then phase 1 follows. If elections
  * are too slow for that, the fault stays in phase 0.
  */
+import { itemAt } from '../../../kernel/invariant.ts';
 import type { NetworkFault } from '../network.ts';
 
 /** The fault's view of the test run, and its control over the clients. */
@@ -114,7 +115,7 @@ export class LeaderChurn {
     const { nodes, environment } = this;
     const minority = Math.max(1, Math.floor((nodes.length - 1) / 2));
     if (phase <= 1) {
-      const leader = environment.currentLeader() ?? nodes[0] ?? 0;
+      const leader = environment.currentLeader() ?? itemAt(nodes, 0);
       this.next = undefined;
       const others = nodes.filter((node) => node !== leader);
       if (phase === 0) others.sort((a, b) => a - b);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
-import { durationOf, durationToFit, FAULT_KINDS, planFaults } from './schedule.ts';
+import { FAULT_KINDS } from './kinds.ts';
+import { durationOf, durationToFit, planFaults } from './schedule.ts';
 
 test.each([true, false])(
   'every kind is scheduled within the duration from durationToFit (requested: %s)',

@@ -1,8 +1,12 @@
 /** Builds the records of runs without running anything, for tests of the verdict. */
+import type { FaultKind } from '../faults/kinds.ts';
+import type { TestRun } from '../test-plan.ts';
+import { WORKLOADS } from '../workloads/catalog.ts';
+import type { WorkloadName } from '../workloads/catalog.ts';
+import { chooseTarget } from '../faults/kinds.ts';
+import { isNetworkFault } from '../faults/kinds.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import { chooseTarget, type FaultKind, isNetworkFault } from '../faults/schedule.ts';
-import type { TestRun } from '../checks/finding.ts';
 import { minimalPlan } from '../drivers/servers/server-plan.ts';
 import type { InjectedFault, TestRecord } from '../test-record.ts';
 import type { Expectations, TestPlan } from '../test-plan.ts';
@@ -46,7 +50,7 @@ export function fault(kind: FaultKind, fields: Partial<InjectedFault> = {}, node
 
 export interface TestRunFields extends Partial<TestRecord>, Partial<Expectations> {
   readonly command?: TestPlan['command'];
-  readonly workload?: TestPlan['workload'];
+  readonly workload?: WorkloadName;
   readonly nodes?: number;
   /** The planned kinds; by default those that ran. */
   readonly kinds?: readonly FaultKind[];
@@ -59,7 +63,7 @@ export function recordedRun(fields: TestRunFields = {}): TestRun {
   return {
     plan: {
       command,
-      workload,
+      workload: WORKLOADS[workload],
       nodes: Array.from({ length: nodes }, (_, node) => `n${node}`),
       clients: nodes,
       ratePerSecond: 100,

@@ -1,3 +1,4 @@
+/** The built-in workloads. Those that Maelstrom has too keep its names. */
 import { log, set } from './collections.ts';
 import { gCounter, pnCounter } from './counters.ts';
 import { echo, uniqueIds } from './echo-and-ids.ts';
@@ -8,8 +9,7 @@ import { broadcast, gSet } from './sets.ts';
 import { txnListAppend, txnRwRegister } from './transactions.ts';
 import type { Workload } from './workload.ts';
 
-/** The workloads for nodes, under Maelstrom's names. */
-export const NODE_WORKLOADS = {
+export const WORKLOADS = {
   'lin-kv': linKv,
   echo,
   'unique-ids': uniqueIds,
@@ -20,17 +20,13 @@ export const NODE_WORKLOADS = {
   kafka,
   'txn-list-append': txnListAppend,
   'txn-rw-register': txnRwRegister,
-} as const satisfies Readonly<Record<string, Workload>>;
-
-/** The workloads for the servers of a store. */
-export const SERVER_WORKLOADS = {
-  'lin-kv': linKv,
   set,
   log,
-  'txn-list-append': txnListAppend,
   lock,
 } as const satisfies Readonly<Record<string, Workload>>;
 
-export const WORKLOADS = { ...NODE_WORKLOADS, ...SERVER_WORKLOADS } as const;
-
 export type WorkloadName = keyof typeof WORKLOADS;
+
+export function workloadNames(isSelected: (workload: Workload) => boolean = () => true): WorkloadName[] {
+  return (Object.keys(WORKLOADS) as WorkloadName[]).filter((name) => isSelected(WORKLOADS[name]));
+}

@@ -1,7 +1,14 @@
 /** Workloads for servers that store unique numbers in one collection: a set and an append-only log. */
+
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../../histories/history.ts';
+import type { Finding, RecordedRun } from '../checks/finding.ts';
+import { namesOf } from '../checks/finding.ts';
+import type { ClientOperation } from '../operation-log.ts';
 import { asNumberList } from './client-values.ts';
-import { type OperationSummary, plainRequest, type Request, type Workload } from './workload.ts';
+import type { Request } from './request.ts';
+import { plainRequest } from './request.ts';
+import type { Workload } from './workload.ts';
 
 /** A read returns the whole collection, so frequent reads would make the history quadratic. */
 const REQUESTS_PER_READ = 50;
@@ -10,25 +17,27 @@ const REQUESTS_PER_FIRST_READ = 4;
 const PARTITION = '0';
 
 export const set: Workload = collection('add', {
+  name: 'set',
+  check: { violations: findUnwritten },
   activity: 'add elements to a set and read it',
   property: 'set integrity (no lost or unwritten elements)',
 });
 
-export const log: Workload = {
-  ...collection('append', {
-    activity: 'append to a log and read it',
-    property: 'log integrity (no loss, duplication or reordering)',
-  }),
-  toHistory: toLogCall,
-};
+export const log: Workload = collection('append', {
+  name: 'log',
+  check: { history: { model: 'log', consistency: 'intact-log', rewrite: toLogCall } },
+  activity: 'append to a log and read it',
+  property: 'log integrity (no loss, duplication or reordering)',
+});
 
-function collection(write: string, description: Pick<Workload, 'activity' | 'property'>): Workload {
+function collection(write: string, description: Pick<Workload, 'name' | 'check' | 'activity' | 'property'>): Workload {
   return {
     ...description,
+    runsOn: ['servers'],
+    options: [],
+    clientValues: { read: 'a list, such as [3,7]' },
     example: { type: write, value: 1 },
     isWrite: ({ f }) => f === write,
-    needsMajority: false,
-    hasTopology: false,
     lists: {
       added: ({ f, input }) => (f === write ? [{ key: undefined, value: input }] : []),
       observed: ({ f, output }) => (f === 'read' ? [{ key: undefined, values: output as readonly Value[] }] : []),
@@ -58,9 +67,29 @@ function collection(write: string, description: Pick<Workload, 'activity' | 'pro
   };
 }
 
+/** Finds elements of a set that no client added, or whose addition failed. */
+function findUnwritten(testRun: RecordedRun): Finding[] {
+  const { operations } = testRun.record;
+  const adds = new Map<Value, ClientOperation>(
+    operations.flatMap((add) => (add.f === 'add' ? [[add.input, add]] : [])),
+  );
+  for (const operation of operations) {
+    if (operation.f !== 'read' || operation.outcome !== 'ok') continue;
+    const [value, ...others] = (operation.output as readonly Value[]).filter(
+      (element) => (adds.get(element)?.outcome ?? 'failed') === 'failed',
+    );
+    if (value === undefined) continue;
+    const { node, endMs: atMs = 0 } = operation;
+    const reason = adds.has(value) ? 'although the client reported its addition as failed' : 'which no client added';
+    const text = `a read on ${namesOf(testRun, [node])} returned ${canonicalJson(value).slice(0, 80)}, ${reason}`;
+    return [{ kind: 'wrong-answer', atMs, text, operation, nodes: [node], others: others.length }];
+  }
+  return [];
+}
+
 /** The log checker expects sends and polls. The position of a value in a read is its offset. */
-function toLogCall({ f, output }: OperationSummary): { f: string; key?: Value; output: Value } {
-  if (f !== 'read') return { f: 'send', key: PARTITION, output: null };
-  const values = (output ?? []) as readonly Value[];
-  return { f: 'poll', output: { [PARTITION]: values.map((value, offset) => [offset, value]) } };
+function toLogCall(operation: ClientOperation): ClientOperation {
+  if (operation.f !== 'read') return { ...operation, f: 'send', key: PARTITION, output: null };
+  const values = (operation.output ?? []) as readonly Value[];
+  return { ...operation, f: 'poll', output: { [PARTITION]: values.map((value, offset) => [offset, value]) } };
 }

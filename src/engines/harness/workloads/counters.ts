@@ -1,12 +1,20 @@
 /** Replicated counters, which must converge to the sum of all additions: a grow-only counter and a PN-counter. */
-import { type OperationSummary, plainRequest, type Request, type Workload } from './workload.ts';
 
-export const gCounter: Workload = counter('add to a counter and read it', 0);
-export const pnCounter: Workload = counter('add to a counter, subtract from it and read it', -5);
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { Finding, RecordedRun } from '../checks/finding.ts';
+import { namesOf } from '../checks/finding.ts';
+import { successes } from '../operation-log.ts';
+import type { OperationSummary, Request } from './request.ts';
+import { plainRequest } from './request.ts';
+import type { Workload } from './workload.ts';
+
+export const gCounter: Workload = counter('g-counter', 'add to a counter and read it', 0);
+export const pnCounter: Workload = counter('pn-counter', 'add to a counter, subtract from it and read it', -5);
 
 const DELTA_MAX = 5;
 
-function counter(activity: string, deltaMin: number): Workload {
+function counter(name: string, activity: string, deltaMin: number): Workload {
   const read: Request = {
     f: 'read',
     input: null,
@@ -14,12 +22,14 @@ function counter(activity: string, deltaMin: number): Workload {
     outputOf: ({ value }) => (typeof value === 'number' ? value : undefined),
   };
   return {
+    name,
     activity,
+    runsOn: ['nodes'],
+    options: [],
+    check: { violations: findWrongSums },
     property: 'convergence to the sum of all additions',
     example: { type: 'add', delta: 1 },
     isWrite: ({ f }) => f === 'add',
-    needsMajority: false,
-    hasTopology: false,
     keepsReadersStale: true,
     create: ({ rng }) => ({
       next: () => (rng.nextInt(2) === 0 ? read : add(deltaMin + rng.nextInt(DELTA_MAX - deltaMin + 1))),
@@ -41,7 +51,7 @@ function add(delta: number): Request {
 }
 
 /** The valid final values. Each indeterminate addition may or may not have taken effect. */
-export function possibleSums(operations: readonly OperationSummary[]): ReadonlySet<number> {
+function possibleSums(operations: readonly OperationSummary[]): ReadonlySet<number> {
   let sums = new Set([0]);
   for (const { f, input, outcome } of operations) {
     if (f !== 'add' || typeof input !== 'number' || outcome === 'failed') continue;
@@ -49,4 +59,20 @@ export function possibleSums(operations: readonly OperationSummary[]): ReadonlyS
     sums = new Set(outcome === 'ok' ? after : [...sums, ...after]);
   }
   return sums;
+}
+
+function findWrongSums(testRun: RecordedRun): Finding[] {
+  const reads = successes(testRun.record.finalReads);
+  const sums = possibleSums(testRun.record.operations);
+  const min = Math.min(...sums);
+  const max = Math.max(...sums);
+  const expected = min === max ? `${min}` : `from ${min} to ${max}`;
+  const wrong = reads.filter(({ output }) => typeof output !== 'number' || !sums.has(output));
+  return [...groupBy(wrong, ({ output = null }) => canonicalJson(output))].flatMap(([observed, group]): Finding[] => {
+    const [operation] = group;
+    if (operation === undefined) return [];
+    const nodes = group.map(({ node }) => node);
+    const text = `${namesOf(testRun, nodes)} read ${observed}, but the sum of the additions is ${expected}`;
+    return [{ kind: 'wrong-sum', atMs: operation.startMs, text, operation, nodes, others: 0 }];
+  });
 }

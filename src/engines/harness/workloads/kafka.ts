@@ -4,18 +4,36 @@
  * Only one client commits for each log, so committed offsets are monotonic. A node may temporarily list an older
  * offset; a consumer that starts there reads some messages twice but loses none.
  */
+
+import { itemAt } from '../../../kernel/invariant.ts';
 import type { Value } from '../../histories/history.ts';
-import type { OperationSummary, Request, Workload } from './workload.ts';
+import type { Finding, RecordedRun } from '../checks/finding.ts';
+import { namesOf } from '../checks/finding.ts';
+import { successes } from '../operation-log.ts';
+import type { OperationSummary, Request } from './request.ts';
+import type { Workload } from './workload.ts';
 
 const LOGS = 4;
 
+/** Operations that are not part of a log's history. */
+const BOOKKEEPING: ReadonlySet<string> = new Set(['commit', 'list_committed']);
+
 export const kafka: Workload = {
+  name: 'kafka',
+  runsOn: ['nodes'],
+  options: ['keys'],
+  check: {
+    history: {
+      model: 'log',
+      consistency: 'intact-log',
+      rewrite: (operation) => (BOOKKEEPING.has(operation.f) ? undefined : operation),
+    },
+    violations: findLostCommits,
+  },
   activity: 'send messages to logs, poll them and commit offsets',
   property: 'log integrity (no loss, duplication or reordering)',
   example: { type: 'send', key: '0', msg: 1 },
   isWrite: ({ f }) => f === 'send',
-  needsMajority: false,
-  hasTopology: false,
   create: ({ rng, clients, keys = LOGS }) => {
     // Keys are numeric strings, as in Maelstrom, because some programs shard the logs by number.
     const logs = Array.from({ length: keys }, (_, log) => String(log));
@@ -33,7 +51,7 @@ export const kafka: Workload = {
       next: (client) => {
         const positions = next[client] ?? new Map<string, number>();
         const choice = rng.nextInt(10);
-        if (choice < 5) return send(logs[rng.nextInt(keys)] ?? '0', sent++);
+        if (choice < 5) return send(itemAt(logs, rng.nextInt(keys)), sent++);
         if (choice < 8) return poll(positions);
         const read = [...positions].flatMap(([log, offset], index) =>
           index % clients === client && offset > 0 ? [[log, offset - 1] as const] : [],
@@ -70,7 +88,7 @@ export const kafka: Workload = {
 };
 
 /** The highest offset of each log whose commit was acknowledged. */
-export function lastCommits(operations: readonly OperationSummary[]): ReadonlyMap<string, number> {
+function lastCommits(operations: readonly OperationSummary[]): ReadonlyMap<string, number> {
   const commits = new Map<string, number>();
   for (const { f, input, outcome } of operations) {
     if (f !== 'commit' || outcome !== 'ok') continue;
@@ -82,11 +100,11 @@ export function lastCommits(operations: readonly OperationSummary[]): ReadonlyMa
 }
 
 /** Finds a log whose listed offset is below its committed offset. */
-export function findLostCommit(commits: ReadonlyMap<string, number>, listed: Value): string | undefined {
+function findLostCommit(commits: ReadonlyMap<string, number>, listed: Value): string | undefined {
   return [...commits].find(([log, offset]) => !(((listed as Offsets)[log] ?? -1) >= offset))?.[0];
 }
 
-export type Offsets = Readonly<Record<string, number>>;
+type Offsets = Readonly<Record<string, number>>;
 
 function send(log: string, message: number): Request {
   return {
@@ -130,4 +148,21 @@ function readPolledMessages(logs: Value | undefined, positions: Map<string, numb
 
 function isRecord(value: Value | undefined): value is { readonly [name: string]: Value } {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function findLostCommits(testRun: RecordedRun): Finding[] {
+  const reads = successes(testRun.record.finalReads);
+  const commits = lastCommits(testRun.record.operations);
+  const wrong = reads.flatMap((operation) => {
+    const { f, output = null } = operation;
+    const log = f === 'list_committed' ? findLostCommit(commits, output) : undefined;
+    return log === undefined ? [] : [{ operation, log, listed: (output as Offsets)[log] ?? 'none' }];
+  });
+  const [first, ...others] = wrong;
+  if (first === undefined) return [];
+  const { operation, log, listed } = first;
+  const name = namesOf(testRun, [operation.node]);
+  const text = `offset ${commits.get(log)} of log ${log} was committed, but the final read on ${name} lists ${listed}`;
+  const nodes = wrong.map((each) => each.operation.node);
+  return [{ kind: 'commit-forgotten', atMs: operation.startMs, text, operation, nodes, others: others.length }];
 }

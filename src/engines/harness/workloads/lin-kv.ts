@@ -1,18 +1,25 @@
 /** Reads, writes and compare-and-sets on a few keys. Values are unique, so a read identifies the write that it saw. */
+
 import type { Value } from '../../histories/history.ts';
-import { type OperationSummary, plainRequest, type Request, type Workload } from './workload.ts';
+import type { OperationSummary, Request } from './request.ts';
+import { plainRequest } from './request.ts';
+import type { Workload } from './workload.ts';
 
 const KEYS = 5;
 /** Generated values start at 1. */
 const CLOSING_VALUE = 0;
 
 export const linKv: Workload = {
+  name: 'lin-kv',
+  runsOn: ['nodes', 'servers'],
+  options: ['keys'],
+  check: { history: { model: 'kv', consistency: 'linearizable' } },
+  isRegister: true,
   activity: 'read, write and compare-and-set keys',
   property: 'linearizability',
   example: { type: 'write', key: 1, value: 5 },
   isWrite: ({ f }) => f !== 'read',
   needsMajority: true,
-  hasTopology: false,
   create: ({ rng, keys = KEYS }) => {
     let written = 0;
     const lastSeen = new Map<Value, Value>();

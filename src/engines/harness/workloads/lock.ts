@@ -2,21 +2,25 @@
  * Locks with fencing tokens, for servers. A client tries to acquire one of a few locks, and releases it with its next
  * request. Each attempt has its own owner id, so reentrant locks behave like any other.
  */
+
 import type { Value } from '../../histories/history.ts';
-import { plainRequest, type Request, type Workload } from './workload.ts';
+import { checkLocks } from '../checks/locks.ts';
+import type { Request } from './request.ts';
+import { plainRequest } from './request.ts';
+import type { Workload } from './workload.ts';
 
 const KEYS = 3;
 
-/** A lock must stay held for this long after it was requested, unless it is released. */
-export const LEASE_MIN_MS = 2_000;
-
 export const lock: Workload = {
+  name: 'lock',
+  runsOn: ['servers'],
+  options: ['keys'],
+  check: { violations: checkLocks },
+  clientValues: { acquire: 'the fencing token, as an integer or, above 2^53, a string of digits' },
   activity: 'acquire and release locks',
   property: 'mutual exclusion with increasing fencing tokens',
   example: { type: 'acquire', key: 0, value: 1 },
   isWrite: ({ f }) => f === 'acquire',
-  needsMajority: false,
-  hasTopology: false,
   create: ({ rng, keys = KEYS }) => {
     let owners = 0;
     /** The pending releases of each client. A late response can give a client a second lock. */

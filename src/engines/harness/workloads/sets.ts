@@ -1,9 +1,17 @@
 /** Workloads whose elements must eventually reach every node: gossip broadcast and a grow-only set. */
+
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../../histories/history.ts';
+import type { Finding, RecordedRun } from '../checks/finding.ts';
+import { namesOf } from '../checks/finding.ts';
 import type { Body } from '../message.ts';
-import { plainRequest, type Request, type Workload } from './workload.ts';
+import { successes } from '../operation-log.ts';
+import type { Request } from './request.ts';
+import { plainRequest } from './request.ts';
+import type { Workload } from './workload.ts';
 
 export const broadcast: Workload = growingSet({
+  name: 'broadcast',
   activity: 'broadcast messages and read them',
   add: (message) => plainRequest('broadcast', message, { type: 'broadcast', message }),
   elementField: 'message',
@@ -12,25 +20,23 @@ export const broadcast: Workload = growingSet({
 });
 
 export const gSet: Workload = growingSet({
+  name: 'g-set',
   activity: 'add elements to a set and read it',
   add: (element) => plainRequest('add', element, { type: 'add', element }),
   elementField: 'element',
   elements: ({ value }) => value,
-  hasTopology: false,
 });
 
 /** `null` is read as an empty list, because Go serializes a nil slice that way. */
 const EMPTY: Value = [];
 
-interface GrowingSet {
-  readonly activity: string;
+interface GrowingSet extends Pick<Workload, 'name' | 'activity' | 'hasTopology'> {
   readonly add: (element: number) => Request;
   readonly elementField: string;
   readonly elements: (response: Body) => Value | undefined;
-  readonly hasTopology: boolean;
 }
 
-function growingSet({ activity, add, elementField, elements, hasTopology }: GrowingSet): Workload {
+function growingSet({ add, elementField, elements, ...description }: GrowingSet): Workload {
   const read: Request = {
     f: 'read',
     input: null,
@@ -41,12 +47,13 @@ function growingSet({ activity, add, elementField, elements, hasTopology }: Grow
     },
   };
   return {
-    activity,
+    ...description,
+    runsOn: ['nodes'],
+    options: [],
+    check: { violations: findLost },
     property: 'eventual delivery to every node',
     example: add(1).body,
     isWrite: ({ f }) => f !== 'read',
-    hasTopology,
-    needsMajority: false,
     create: ({ rng }) => {
       let added = 0;
       return {
@@ -65,4 +72,26 @@ function growingSet({ activity, add, elementField, elements, hasTopology }: Grow
       };
     },
   };
+}
+
+/** Reports the node that is missing the most elements. */
+function findLost(testRun: RecordedRun): Finding[] {
+  const reads = successes(testRun.record.finalReads);
+  const acknowledged = testRun.record.operations.filter(({ f, outcome }) => f !== 'read' && outcome === 'ok');
+  const incomplete = reads.flatMap(({ output, node }) => {
+    const observed = new Set(Array.isArray(output) ? output : []);
+    const lost = acknowledged.filter(({ input }) => !observed.has(input));
+    return lost.length === 0 ? [] : [{ node, lost }];
+  });
+  incomplete.sort((a, b) => b.lost.length - a.lost.length);
+  const [worst, ...others] = incomplete;
+  const [first] = worst?.lost ?? [];
+  if (worst === undefined || first === undefined) return [];
+  const { node, lost } = worst;
+  const count = `${lost.length} of ${acknowledged.length} acknowledged elements`;
+  const by = namesOf(testRun, [first.respondedBy ?? first.node]);
+  const text = `${namesOf(testRun, [node])} is missing ${count}, such as ${canonicalJson(first.input)}, which ${by} acknowledged`;
+  const nodes = [node, ...others.map((each) => each.node)];
+  // Use the time of the acknowledgment, when a fault may have prevented replication.
+  return [{ kind: 'lost', atMs: first.endMs ?? first.startMs, text, operation: first, nodes, others: others.length }];
 }

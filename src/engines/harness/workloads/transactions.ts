@@ -2,10 +2,15 @@
  * Transactions of a few reads and writes, or reads and appends. Each key is retired after a number of writes, which
  * keeps lists short and gives registers fresh initial values.
  */
+
+import { itemAt } from '../../../kernel/invariant.ts';
 import type { MicroOperation, Value } from '../../histories/history.ts';
 import { isList } from '../../histories/values.ts';
+import type { Finding, RecordedRun } from '../checks/finding.ts';
+import { successes } from '../operation-log.ts';
 import { asNumberList } from './client-values.ts';
-import type { OperationSummary, Request, Workload, WorkloadOptions } from './workload.ts';
+import type { OperationSummary, Request, WorkloadOptions } from './request.ts';
+import type { Workload } from './workload.ts';
 
 const KEYS = 10;
 const OPERATIONS_MAX = 4;
@@ -14,6 +19,8 @@ const KEYS_PER_FINAL_READ = 10;
 
 export const txnListAppend: Workload = {
   ...transactions('append'),
+  runsOn: ['nodes', 'servers'],
+  clientValues: { txn: 'the transaction with its reads filled in, such as [["r",1,[3,4]],["append",1,5]]' },
   lists: {
     added: ({ input }) => microOperationsOf(input).flatMap(([f, key, value]) => (f === 'r' ? [] : [{ key, value }])),
     observed: ({ output = [] }) =>
@@ -23,7 +30,12 @@ export const txnListAppend: Workload = {
 export const txnRwRegister: Workload = transactions('w');
 
 function transactions(write: 'append' | 'w'): Workload {
+  const model = write === 'append' ? 'list-append' : 'rw-register';
   return {
+    name: `txn-${model}`,
+    runsOn: ['nodes'],
+    options: ['keys', 'operationsPerTransactionMax', 'writesPerKeyMax'],
+    check: { history: { model, consistency: 'strict-serializable' }, violations: findEmptyReads },
     activity: write === 'append' ? 'read and append to lists in transactions' : 'read and write keys in transactions',
     property: 'strict serializability',
     example: {
@@ -34,8 +46,6 @@ function transactions(write: 'append' | 'w'): Workload {
       ],
     },
     isWrite: ({ input }) => microOperationsOf(input).some(([f]) => f === write),
-    needsMajority: false,
-    hasTopology: false,
     create: (options) => {
       const nextOperation = operations(write, options);
       const { rng, operationsPerTransactionMax: lengthMax = OPERATIONS_MAX } = options;
@@ -104,9 +114,26 @@ function operations(write: 'append' | 'w', options: WorkloadOptions): () => Valu
   let nextKey = keys;
   return () => {
     const slot = rng.nextInt(keys);
-    const { key, writes } = active[slot] ?? { key: 0, writes: 0 };
+    const { key, writes } = itemAt(active, slot);
     if (rng.nextInt(2) === 0) return ['r', key, null];
     active[slot] = writes + 1 < writesPerKeyMax ? { key, writes: writes + 1 } : { key: nextKey++, writes: 0 };
     return [write, key, writes + 1];
   };
+}
+
+/** With fewer operations, empty reads could be a coincidence. */
+const WRITES_MIN = 20;
+
+/** A store whose reads are always empty satisfies every weak consistency model, so it needs its own check. */
+function findEmptyReads({ record }: RecordedRun): Finding[] {
+  const completed = successes(record.operations);
+  const microOps = completed.flatMap(({ output }) => (Array.isArray(output) ? (output as readonly Value[]) : []));
+  const reads = microOps.filter((micro) => Array.isArray(micro) && micro[0] === 'r');
+  const writes = microOps.length - reads.length;
+  const isEmpty = (value: unknown): boolean => value === null || (Array.isArray(value) && value.length === 0);
+  if (writes < WRITES_MIN || reads.length < WRITES_MIN || !reads.every((micro) => isEmpty((micro as Value[])[2]))) {
+    return [];
+  }
+  const text = `all ${reads.length} reads returned nothing, although ${writes} writes were acknowledged`;
+  return [{ kind: 'reads-nothing', atMs: completed.at(-1)?.startMs ?? 0, text, nodes: [], others: 0 }];
 }

@@ -1,56 +1,8 @@
-/** The workload interface: the requests that clients generate and the guarantee that is checked. */
-
-import type { Prng } from '../../../kernel/prng.ts';
-import type { Outcome, Value } from '../../histories/history.ts';
+import type { Value } from '../../histories/history.ts';
+import type { Finding, RecordedRun } from '../checks/finding.ts';
 import type { Body } from '../message.ts';
-
-/** A request, both as a history operation and as a message body. */
-export interface Request {
-  readonly f: string;
-  readonly key?: Value;
-  readonly input: Value;
-  readonly body: Body;
-  /** Extracts the output from a response; undefined if a field is missing or has the wrong type. */
-  readonly outputOf: (response: Body) => Value | undefined;
-  /** The output for a key-does-not-exist error. If absent, that error is a rejection. */
-  readonly outputWithoutKey?: Value;
-}
-
-/**
- * Generates requests. It tracks earlier writes and reads, so that values are unique and compare-and-sets can succeed.
- */
-export interface RequestSource {
-  next(client: number): Request;
-  /** The request with this body, for scenarios; undefined if the workload has no such request. */
-  readonly requestFor: (body: Body) => Request | undefined;
-  /** Requests that show progress and read back the state after a simulated schedule, if there is no `finalRead`. */
-  readonly closingRequests?: (operations: readonly OperationSummary[]) => readonly Request[];
-  /** Requests that together read all data of a server. Absent if the workload leaves no data. */
-  readonly readAll?: (operations: readonly OperationSummary[]) => readonly Request[];
-  /** A read of the key that was just written; undefined if the operation wrote nothing. */
-  readonly readBack?: (write: AcknowledgedWrite) => Request | undefined;
-  /** The final read, which is sent to each node after the workload ends. */
-  readonly finalRead?: (node: number) => Request;
-  /** Each final read continues where the previous one ended, so no convergence delay is needed between them. */
-  readonly isPaged?: true;
-  /** Whether the final reads, one per node, are complete. They are repeated until they are. */
-  readonly isComplete?: (responses: readonly Value[], operations: readonly OperationSummary[]) => boolean;
-}
-
-/** An operation that was acknowledged. */
-export interface AcknowledgedWrite {
-  readonly f: string;
-  readonly key: Value | undefined;
-}
-
-/** The fields of a history operation that workloads need. */
-export interface OperationSummary {
-  readonly f: string;
-  readonly key?: Value | undefined;
-  readonly input: Value;
-  readonly output?: Value | undefined;
-  readonly outcome: Outcome;
-}
+import type { ClientOperation } from '../operation-log.ts';
+import type { OperationSummary, RequestSource, WorkloadOptions } from './request.ts';
 
 /** A value in a list or set. The key is undefined if the workload has only one. */
 export interface ListElement {
@@ -67,17 +19,31 @@ interface GrowingLists {
   ) => readonly { readonly key: Value | undefined; readonly values: readonly Value[] }[];
 }
 
-export interface WorkloadOptions {
-  readonly rng: Prng;
-  readonly clients: number;
-  /** The requests go to the client programs of servers, not to Maelstrom nodes. */
-  readonly forServers?: boolean;
-  readonly keys?: number | undefined;
-  readonly operationsPerTransactionMax?: number | undefined;
-  readonly writesPerKeyMax?: number | undefined;
+/** The options of a test that only some workloads have. */
+export type WorkloadOption = 'keys' | 'operationsPerTransactionMax' | 'writesPerKeyMax';
+
+/** A check by the history checker. */
+export interface HistoryCheck {
+  readonly model: 'kv' | 'log' | 'list-append' | 'rw-register';
+  /** The default consistency model. */
+  readonly consistency: 'linearizable' | 'intact-log' | 'strict-serializable';
+  /** Rewrites an operation into the checker's form; undefined if it is no part of the history. */
+  readonly rewrite?: (operation: ClientOperation) => ClientOperation | undefined;
 }
 
+type FindViolations = (run: RecordedRun) => Finding[];
+
+/** A workload checks its history against a model, with a function of its own, or both. */
+type WorkloadCheck =
+  | { readonly history: HistoryCheck; readonly violations?: FindViolations }
+  | { readonly history?: undefined; readonly violations: FindViolations };
+
 export interface Workload {
+  readonly name: string;
+  /** The kinds of program that can serve the requests. */
+  readonly runsOn: readonly ('nodes' | 'servers')[];
+  readonly options: readonly WorkloadOption[];
+  readonly check: WorkloadCheck;
   /** Completes "the clients …". */
   readonly activity: string;
   /** Completes "no violation of …". */
@@ -86,25 +52,19 @@ export interface Workload {
   readonly example: Body;
   /** Absent if the workload stores nothing. */
   readonly isWrite?: (operation: OperationSummary) => boolean;
-  /** Whether a request must reach a majority of the nodes before the response. */
-  readonly needsMajority: boolean;
-  /** Whether the nodes receive a topology message. */
-  readonly hasTopology: boolean;
+  /** A request must reach a majority of the nodes before the response. */
+  readonly needsMajority?: true;
+  /** The requests are `read`, `write` and `cas` on numbered keys, so that a search and the client probe can compose them. */
+  readonly isRegister?: true;
+  /** The nodes receive a topology message. */
+  readonly hasTopology?: true;
+  /** The `value` that the client program of a server must return, by request type. */
+  readonly clientValues?: Readonly<Record<string, string>>;
   /**
    * `seq-kv` keeps a node that only reads on its old state. The final reads are repeated until they are right, so a
    * reader that could catch up by chance would never be caught.
    */
   readonly keepsReadersStale?: true;
   readonly lists?: GrowingLists;
-  /** Rewrites an operation for the history checker, if the checker expects another form. */
-  readonly toHistory?: (operation: OperationSummary) => {
-    readonly f: string;
-    readonly key?: Value;
-    readonly output: Value;
-  };
   readonly create: (options: WorkloadOptions) => RequestSource;
-}
-
-export function plainRequest(f: string, input: Value, body: Body): Request {
-  return { f, input, body, outputOf: () => null };
 }

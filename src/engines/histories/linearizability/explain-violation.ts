@@ -36,10 +36,10 @@ export interface OperationLabels {
 }
 
 /** Labels operations with the process names and line numbers of the source. */
-export function sourceLabels({ processes }: Pick<History, 'processes'>): OperationLabels {
+export function sourceLabels({ processes, locate }: Pick<History, 'processes' | 'locate'>): OperationLabels {
   return {
     process: ({ process }) => `process ${processes[process] ?? process}`,
-    location: ({ completedLine, invokedLine }) => `line ${completedLine ?? invokedLine}`,
+    location: (operation) => locate?.(operation) ?? `line ${operation.completedLine ?? operation.invokedLine}`,
   };
 }
 

@@ -1,4 +1,5 @@
 /** Runs Maelstrom nodes: starts them, routes their messages and records their protocol errors. */
+import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import { type Cluster, Journal, NodeNotReady, type NodeResponse } from '../../cluster.ts';
 import { type Body, type Envelope, envelope, readMessage } from '../../message.ts';
@@ -104,7 +105,7 @@ export class NodeGroup implements Cluster {
     );
     this.running[node] = program;
     this.unready[node] = undefined;
-    const init: Body = { type: 'init', node_id: names[node] ?? '', node_ids: names };
+    const init: Body = { type: 'init', node_id: itemAt(names, node), node_ids: names };
     const response = new Promise<undefined>((resolve) => {
       this.request('c0', node, init, () => resolve(undefined));
     });
@@ -128,7 +129,7 @@ export class NodeGroup implements Cluster {
     this.network.causality?.requested(number, node);
     const { text } = envelope({
       src: client,
-      dest: this.options.names[node] ?? '',
+      dest: itemAt(this.options.names, node),
       body: { ...body, msg_id: number },
     });
     this.write(node, text);

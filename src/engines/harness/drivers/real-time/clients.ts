@@ -7,11 +7,12 @@
  * A response that arrives after the timeout is recorded with its actual time.
  */
 
+import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { Programs } from '../../../../kernel/programs.ts';
 import type { Cluster } from '../../cluster.ts';
 import { type ClientOperation, OperationLog } from '../../operation-log.ts';
-import type { Request, RequestSource } from '../../workloads/workload.ts';
+import type { Request, RequestSource } from '../../workloads/request.ts';
 
 export interface ClientsOptions {
   readonly cluster: Cluster;
@@ -118,7 +119,7 @@ export class Clients {
 
   private async sendNext(client: number, request: Request, dueMs?: number): Promise<void> {
     const { nodes } = this.options;
-    const node = this.nodeOf[client] ?? 0;
+    const node = itemAt(this.nodeOf, client);
     const operation = await this.send(client, node, request);
     const isPinned = Math.floor(client / nodes) % 2 === 0;
     if (operation.outcome !== 'ok' && !isPinned) this.nodeOf[client] = (node + 1) % nodes;

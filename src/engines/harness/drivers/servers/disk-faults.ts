@@ -1,10 +1,11 @@
 /** The faults on the data folders of servers: power loss, and damage to a minority. */
+
 import { DAMAGE_KINDS, type DamageKind, type Disks, parsePowerLossReport } from '../../../../kernel/disks.ts';
 import { plural } from '../../../../kernel/format.ts';
-import { invariant } from '../../../../kernel/invariant.ts';
+import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { Programs } from '../../../../kernel/programs.ts';
-import type { Target } from '../../faults/schedule.ts';
+import type { Target } from '../../faults/target.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { DiskEffect, InjectedFault } from '../../test-record.ts';
 import type { ServerGroup } from './server-group.ts';
@@ -75,7 +76,7 @@ export function limitToMinority(target: Target, earlier: readonly InjectedFault[
   const allowed = target.processes.filter((node) => minority.includes(node));
   const processes = allowed.length > 0 ? allowed : minority.slice(0, 1);
   if (processes.includes(target.targetNode)) return { ...target, processes };
-  return { ...target, processes, targetNode: processes[0] ?? 0, isFollower: true };
+  return { ...target, processes, targetNode: itemAt(processes, 0), isFollower: true };
 }
 
 function disksOf({ servers }: Programs): Disks {

@@ -1,15 +1,20 @@
 /** Injects one fault into real servers, and returns the function that ends it. */
+
+import type { DamageKind } from '../../../../kernel/disks.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { Programs } from '../../../../kernel/programs.ts';
 import { NodeNotReady } from '../../cluster.ts';
+import type { FaultTable } from '../../faults/fault-table.ts';
 import type { ChurnEnvironment } from '../../faults/leader-churn.ts';
-import { createInjection, type FaultKind, type Injection, type Target } from '../../faults/schedule.ts';
-import type { DiskEffect } from '../../test-record.ts';
-import { damageData, isDamage, losePower } from './disk-faults.ts';
+import type { CreateInjection, Injection } from '../../faults/network-faults.ts';
+import { blockLinks, churnLeaders } from '../../faults/network-faults.ts';
+import type { Target } from '../../faults/target.ts';
+import type { ActiveFault } from '../real-time/real-time-driver.ts';
+import { damageData, losePower } from './disk-faults.ts';
 import type { ServerGroup } from './server-group.ts';
 import type { Command } from './server-plan.ts';
 
-export interface FaultEnvironment {
+interface FaultEnvironment {
   readonly group: ServerGroup;
   readonly programs: Programs;
   readonly rng: Prng;
@@ -20,38 +25,54 @@ export interface FaultEnvironment {
   readonly onFailure: (text: string) => void;
 }
 
-export interface ActiveFault {
-  /** The packets or connections that a network fault has affected so far. */
-  readonly affected?: () => number;
-  readonly disk?: DiskEffect;
-  readonly end: () => Promise<unknown>;
+type StartFault = (target: Target, environment: FaultEnvironment) => Promise<ActiveFault>;
+
+const BYTE_STREAMS = { unsupported: 'servers exchange byte streams, not individual messages' };
+
+export const SERVER_FAULTS: FaultTable<StartFault> = {
+  cut: onNetwork(blockLinks),
+  'one-way': onNetwork(blockLinks),
+  bridge: onNetwork(blockLinks),
+  succession: onNetwork(churnLeaders),
+  loss: BYTE_STREAMS,
+  delay: BYTE_STREAMS,
+  duplicate: BYTE_STREAMS,
+  pause: async ({ processes }, { group }) => {
+    for (const node of processes) group.pause(node);
+    return {
+      end: async () => {
+        for (const node of processes) group.resume(node);
+      },
+    };
+  },
+  kill: async ({ processes }, { group }) => {
+    await Promise.all(processes.map((node) => group.killAndWait(node)));
+    return { end: () => restart(processes, group) };
+  },
+  'power-loss': async ({ processes }, { group, programs }) => ({
+    disk: await losePower(processes, group, programs),
+    end: () => restart(processes, group),
+  }),
+  'clock-jump': { unsupported: "servers use the machine's clock" },
+  truncate: onData('truncate', (nodes, { group }) => restart(nodes, group)),
+  corrupt: onData('corrupt', (nodes, { group }) => restart(nodes, group)),
+  wipe: onData('wipe', reinitialize),
+  command: startCommandFault,
+};
+
+function onNetwork(createInjection: CreateInjection): StartFault {
+  return (target, environment) =>
+    startNetworkFault(createInjection(target, environment.rng, environment.churn), environment);
 }
 
-export async function startFault(kind: FaultKind, target: Target, environment: FaultEnvironment): Promise<ActiveFault> {
-  const { group, rng, churn } = environment;
-  const { processes } = target;
-  const injection = createInjection(kind, target, rng, churn);
-  if (injection !== undefined) return startNetworkFault(injection, environment);
-  if (isDamage(kind)) {
-    const disk = await damageData(kind, processes, environment);
-    return { disk, end: () => (kind === 'wipe' ? reinitialize(processes, environment) : restart(processes, group)) };
-  }
-  switch (kind) {
-    case 'power-loss':
-      return { disk: await losePower(processes, group, environment.programs), end: () => restart(processes, group) };
-    case 'command':
-      return startCommandFault(target, environment);
-    case 'pause':
-      for (const node of processes) group.pause(node);
-      return {
-        end: async () => {
-          for (const node of processes) group.resume(node);
-        },
-      };
-    default:
-      await Promise.all(processes.map((node) => group.killAndWait(node)));
-      return { end: () => restart(processes, group) };
-  }
+function onData(
+  kind: DamageKind,
+  recover: (nodes: readonly number[], environment: FaultEnvironment) => Promise<unknown>,
+): StartFault {
+  return async ({ processes }, environment) => ({
+    disk: await damageData(kind, processes, environment),
+    end: () => recover(processes, environment),
+  });
 }
 
 /** An overlapping fault may have restarted some of the servers already. */

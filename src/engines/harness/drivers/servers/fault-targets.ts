@@ -1,13 +1,11 @@
 /** The fault schedule for real servers: the steps of a plan, and the servers that each step targets. */
+
+import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
-import {
-  canInject,
-  chooseTarget,
-  isNetworkFault,
-  type PlannedFault,
-  retarget,
-  type Target,
-} from '../../faults/schedule.ts';
+import { canInject, chooseTarget, isNetworkFault } from '../../faults/kinds.ts';
+import type { PlannedFault } from '../../faults/schedule.ts';
+import type { Target } from '../../faults/target.ts';
+import { retarget } from '../../faults/target.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import type { FaultStep, ServerPlan } from './server-plan.ts';
@@ -52,11 +50,11 @@ export interface Aim {
   readonly rng: Prng;
 }
 
-export function targetOf({ kind, role, command, replayed }: FaultStep, aim: Aim): Target {
+export function targetOf({ kind, target: name, command, replayed }: FaultStep, aim: Aim): Target {
   const { nodes, leader, healthy, rng } = aim;
   const all = Array.from({ length: nodes }, (_, node) => node);
-  const pick = (candidates: readonly number[]): number => candidates[rng.nextInt(Math.max(1, candidates.length))] ?? 0;
-  const isFollower = (role === 'follower' || replayed?.isFollower === true) && nodes > 1;
+  const pick = (candidates: readonly number[]): number => itemAt(candidates, rng.nextInt(candidates.length));
+  const isFollower = (name === 'follower' || replayed?.isFollower === true) && nodes > 1;
   const followers = [healthy, all]
     .map((each) => each.filter((node) => node !== leader))
     .find(({ length }) => length > 0);
@@ -64,13 +62,13 @@ export function targetOf({ kind, role, command, replayed }: FaultStep, aim: Aim)
   const at = isLeaderHit ? leader : pick(followers ?? all);
   if (replayed !== undefined) return retarget(replayed, at);
   const labels = { ...(isFollower && { isFollower }), ...(command !== undefined && { command }) };
-  if (role === undefined && command === undefined) return chooseTarget(kind, { ...aim, at });
+  if (name === undefined && command === undefined) return chooseTarget(kind, { ...aim, at });
   // An even count makes a partition isolate the largest minority, and an odd count the target alone.
   if (isNetworkFault(kind)) {
-    const before = kind === 'cut' ? Number(role !== 'minority') : aim.before;
+    const before = kind === 'cut' ? Number(name !== 'minority') : aim.before;
     return { ...chooseTarget(kind, { ...aim, at, before }), ...labels };
   }
-  const count = role === 'all' ? nodes : role === 'minority' ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
+  const count = name === 'all' ? nodes : name === 'minority' ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
   const processes = all.slice(0, count).map((offset) => (at + offset) % nodes);
   return { targetNode: at, links: [], processes, ...labels };
 }

@@ -5,45 +5,26 @@
  *
  * Each wait has a timeout in `ServerPlan.timeouts`. Every fault of the schedule runs at least once.
  */
-import type { Prng } from '../../../../kernel/prng.ts';
-import type { Programs } from '../../../../kernel/programs.ts';
-import {
-  hasAcknowledgedWrite,
-  hasTakeover,
-  needsMoreTime,
-  possibleSuccessors,
-  type RunSnapshot,
-  successes,
-  tookEffect,
-  writeRequests,
-} from '../../checks/coverage.ts';
-import { describeFault } from '../../faults/describe-fault.ts';
-import type { ChurnEnvironment } from '../../faults/leader-churn.ts';
-import { DURATION_MS, QUIET_AFTER_MS, QUIET_BEFORE_MS } from '../../faults/schedule.ts';
-import type { TestPlan } from '../../test-plan.ts';
-import type { InjectedFault, ServerRecord } from '../../test-record.ts';
-import { isDamage, limitToMinority } from './disk-faults.ts';
-import { type ActiveFault, startFault } from './fault-actions.ts';
+
+import { itemAt } from '../../../../kernel/invariant.ts';
+import { hasAcknowledgedWrite, hasTakeover, writeRequests } from '../../checks/coverage.ts';
+import { possibleSuccessors, tookEffect } from '../../checks/fault-effects.ts';
+import type { ClientBug } from '../../client-probe.ts';
+import { handlerOf } from '../../faults/fault-table.ts';
+import { describeFault, FAULTS } from '../../faults/kinds.ts';
+import { QUIET_AFTER_MS, QUIET_BEFORE_MS } from '../../faults/schedule.ts';
+import type { ClientOperation } from '../../operation-log.ts';
+import { successes } from '../../operation-log.ts';
+import type { InjectedFault } from '../../test-record.ts';
+import type { LiveRun } from '../real-time/live-run.ts';
+import type { ActiveFault, Nemesis, RecoveryLimits } from '../real-time/real-time-driver.ts';
+import { isDamage, limitToMinority, prepareDiskFaults } from './disk-faults.ts';
+import { SERVER_FAULTS } from './fault-actions.ts';
 import { scheduleOf, targetOf, unaffectedNodes } from './fault-targets.ts';
+import { readFinalState } from './final-state.ts';
+import { needsMoreTime } from './requirements.ts';
 import type { ServerGroup } from './server-group.ts';
 import type { FaultStep } from './server-plan.ts';
-
-/** The nemesis's view of the test run. */
-export interface NemesisEnvironment {
-  readonly plan: TestPlan;
-  readonly group: ServerGroup;
-  readonly programs: Programs;
-  readonly signal: AbortSignal;
-  readonly rng: Prng;
-  /** The run's list of faults, to which the nemesis appends. */
-  readonly faults: InjectedFault[];
-  readonly snapshot: () => RunSnapshot;
-  /** Checks the history so far, which takes about 100 ms. */
-  readonly checkForViolation: () => boolean;
-  /** Waits until `isReached`, the time limit or the cancellation, and reports `activity` as progress. */
-  readonly until: (isReached: () => boolean, limitMs: number, activity: string) => Promise<void>;
-  readonly churn: (untilMs: number) => ChurnEnvironment;
-}
 
 /** If reads succeed, or the clients only crash, a longer wait rarely changes anything. */
 const FIRST_WRITE_MAX_MS = 10_000;
@@ -60,8 +41,9 @@ const RESERVED_MS = 4_000;
 const RECOVERY_RESERVED_MS = 4_000;
 const RECOVERY_MIN_MS = 1_000;
 
-export class ServerNemesis {
-  private readonly environment: NemesisEnvironment;
+export class ServerNemesis implements Nemesis {
+  readonly run: LiveRun;
+  private readonly group: ServerGroup;
   private readonly nodes: readonly number[];
   /** The results of the `leader` command, without consecutive repetitions. */
   private readonly leaders: number[] = [];
@@ -70,46 +52,88 @@ export class ServerNemesis {
   /** A cluster that never fails over is given the failover timeout only once. */
   private hasFailoverTimedOut = false;
   private failure: string | undefined;
-  private isViolated = false;
+  private clientBug: Promise<ClientBug | undefined> | undefined;
   private startMs = 0;
 
-  constructor(environment: NemesisEnvironment) {
-    this.environment = environment;
-    this.nodes = environment.plan.nodes.map((_, node) => node);
+  constructor(run: LiveRun, group: ServerGroup) {
+    this.run = run;
+    this.group = group;
+    this.nodes = [...run.plan.nodes.keys()];
   }
 
-  get record(): ServerRecord {
-    const { group } = this.environment;
-    const stoppedByDamage = [...group.mayExit].filter((node) => !group.isRunning(node));
-    return { network: group.networkChoice, leaders: this.leaders, stoppedByDamage, failure: this.failure };
+  async start(): Promise<void> {
+    await prepareDiskFaults(this.run.plan, this.group, this.run.services.programs);
+    await this.group.start();
   }
 
   /** Waits for the first acknowledged write. Rejects with `NodeNotReady` if a server exits before any success. */
   async awaitService(): Promise<void> {
-    const { group, snapshot, until } = this.environment;
-    const hasSuccess = (): boolean => snapshot().record.operations.some(({ outcome }) => outcome === 'ok');
+    const { run, group } = this;
+    const hasSuccess = (): boolean => run.snapshot().record.operations.some(({ outcome }) => outcome === 'ok');
     const startMs = this.nowMs();
     const isHopeless = (): boolean =>
       group.hasExited() || (group.clients.areBroken && this.nowMs() - startMs > FIRST_WRITE_MAX_MS);
     // `setup` and `ready` may have used up the time.
     const limitMs = Math.max(group.readyByMs - startMs, Math.min(FIRST_WRITE_MAX_MS, this.timeLeftMs()));
-    await until(() => hasSuccess() || isHopeless(), limitMs, 'waiting for the first response');
+    await run.until(() => hasSuccess() || isHopeless(), limitMs, 'waiting for the first response');
     if (!hasSuccess() && group.hasExited()) group.failStartup(0, 'no request succeeded');
     if (!hasSuccess()) return;
-    await until(() => hasAcknowledgedWrite(snapshot()), FIRST_WRITE_MAX_MS, 'waiting for the first write');
+    await run.until(() => hasAcknowledgedWrite(run.snapshot()), FIRST_WRITE_MAX_MS, 'waiting for the first write');
   }
 
-  /** Injects the faults, and returns when the last one has healed. */
-  async injectFaults(): Promise<void> {
-    const { plan, group, snapshot, until } = this.environment;
+  /** The workload lasts until every fault has run, and at least for the duration of the plan. */
+  async runFaults(): Promise<void> {
+    const { run } = this;
+    const endMs = run.nowMs() + run.plan.durationMs;
+    await this.injectFaults();
+    // The probe runs in the quiet period after the last fault.
+    if (!run.services.signal.aborted && run.plan.workload.isRegister) this.clientBug = this.group.detectClientBug();
+    await run.until(() => run.isViolated, Math.min(endMs - run.nowMs(), this.timeLeftMs()));
+  }
+
+  recovery(): RecoveryLimits {
+    return {
+      limitMs: this.recoveryLimitMs(),
+      hasFailed: this.failure !== undefined,
+      isFutile: () => this.isOver() || !hasAcknowledgedWrite(this.run.snapshot()),
+    };
+  }
+
+  async readFinalState(): Promise<readonly ClientOperation[] | undefined> {
+    const { run } = this;
+    if (run.isViolated) return [];
+    const { operations } = run.clients.log;
+    return readFinalState({
+      workload: run.plan.workload,
+      requests: run.source.readAll?.(operations) ?? [],
+      operations,
+      nodes: run.runningNodes(),
+      send: (node, request) => run.sendFinal(node, request),
+      nowMs: () => run.nowMs(),
+      sleep: (forMs) => run.until(() => false, forMs, 'reading the final state'),
+      signal: run.services.signal,
+      timeLeftMs: this.timeLeftMs(),
+    });
+  }
+
+  async finish(): ReturnType<Nemesis['finish']> {
+    const { group, leaders, failure } = this;
+    const clientBug = await this.clientBug;
+    const stoppedByDamage = [...group.mayExit].filter((node) => !group.isRunning(node));
+    return { clientBug, servers: { network: group.networkChoice, leaders, stoppedByDamage, failure } };
+  }
+
+  private async injectFaults(): Promise<void> {
+    const { run, group } = this;
+    const { plan } = run;
     const { groups, isReplay } = scheduleOf(plan, group.plan);
     this.startMs = this.nowMs();
-    if (groups.length === 0 || !hasAcknowledgedWrite(snapshot())) return;
-    await until(() => this.silentNodes(0).length === 0, FOLLOWER_WAIT_MS, 'waiting for all servers');
+    if (groups.length === 0 || !hasAcknowledgedWrite(run.snapshot())) return;
+    await run.until(() => this.silentNodes(0).length === 0, FOLLOWER_WAIT_MS, 'waiting for all servers');
     this.isEveryNodeServing = this.silentNodes(0).length === 0;
-    await until(() => false, QUIET_BEFORE_MS, 'no fault');
+    await run.until(() => false, QUIET_BEFORE_MS, 'no fault');
     for (let index = 0; !this.isOver(); index++) {
-      const steps = groups[index % groups.length] ?? [];
+      const steps = itemAt(groups, index % groups.length);
       const neededMs = steps.reduce((sum, step) => sum + durationMinMs(step), 0);
       const isTimeUp = isReplay || this.nowMs() + neededMs > this.startMs + plan.durationMs;
       if ((index >= groups.length && isTimeUp) || (index > 0 && neededMs + RECOVERY_RESERVED_MS > this.timeLeftMs()))
@@ -121,12 +145,12 @@ export class ServerNemesis {
 
   /** Each fault starts when the previous one has had its effect. They end in reverse order. */
   private async runGroup(steps: readonly FaultStep[]): Promise<void> {
-    const { group, until } = this.environment;
+    const { run, group } = this;
     const active: { readonly fault: InjectedFault; readonly action: ActiveFault }[] = [];
     for (const step of steps) {
       if (this.isOver()) break;
       const earlier = active.map(({ fault }) => fault);
-      const started = await this.start(step, earlier);
+      const started = await this.startFault(step, earlier);
       active.push(started);
       await this.hold(started.fault, started.action, durationMinMs(step), earlier);
     }
@@ -141,28 +165,30 @@ export class ServerNemesis {
     const [first] = active;
     if (first === undefined || this.isOver()) return;
     await this.awaitRecovery(first.fault);
-    await until(() => false, QUIET_AFTER_MS, 'no fault');
-    this.isViolated = this.environment.checkForViolation();
+    await run.until(() => false, QUIET_AFTER_MS, 'no fault');
+    this.run.checkForViolation();
   }
 
-  private async start(
+  private async startFault(
     step: FaultStep,
     active: readonly InjectedFault[],
   ): Promise<{ fault: InjectedFault; action: ActiveFault }> {
-    const { group, programs, faults, churn } = this.environment;
+    const { run, group } = this;
+    const { faults } = run;
+    const { programs } = run.services;
     const { kind } = step;
     const healthy = unaffectedNodes(active, this.nodes.length);
     const leader = (await this.awaitLeader(healthy, active.length === 0)) ?? group.currentLeader();
-    const rng = this.environment.rng.fork(`fault ${faults.length}`);
+    const rng = this.run.rng.fork(`fault ${faults.length}`);
     const before = faults.filter((fault) => fault.kind === kind).length;
     const aimed = targetOf(step, { nodes: this.nodes.length, leader, healthy, before, rng });
     const target = isDamage(kind) ? limitToMinority(aimed, faults, this.nodes.length) : aimed;
     const acknowledgedBefore = group.lastAcknowledged;
-    const action = await startFault(kind, target, {
+    const action = await handlerOf(SERVER_FAULTS, kind)(target, {
       group,
       programs,
       rng,
-      churn: churn(this.nowMs() + durationMinMs(step)),
+      churn: run.churnEnvironment(this.nowMs() + durationMinMs(step)),
       stepDeadlineMs: () => this.nowMs() + this.recoveryLimitMs(),
       onFailure: (text) => {
         this.failure ??= text;
@@ -190,9 +216,10 @@ export class ServerNemesis {
     minMs: number,
     earlier: readonly InjectedFault[],
   ): Promise<void> {
-    const { plan, group, faults, snapshot, until, checkForViolation } = this.environment;
+    const { run, group } = this;
+    const { plan, faults } = run;
     const activity = describeFault(fault.kind, fault.target, plan.nodes);
-    await until(() => this.isOver(), minMs, activity);
+    await run.until(() => this.isOver(), minMs, activity);
     const healthy = unaffectedNodes([...earlier, fault], this.nodes.length);
     // A damaged server that refuses to run is lost to the majority too.
     const running = healthy.filter((node) => group.isRunning(node));
@@ -201,23 +228,24 @@ export class ServerNemesis {
     while (!this.isOver()) {
       fault.toMs = this.nowMs();
       fault.messagesAffected = action.affected?.() ?? 0;
-      const isWaiting = needsMoreTime(fault, snapshot()) || (await this.lacksNewLeader(fault, healthy));
+      const isWaiting = needsMoreTime(fault, run.snapshot()) || (await this.lacksNewLeader(fault, healthy));
       if (!isWaiting || this.nowMs() + RESERVED_MS + RECOVERY_RESERVED_MS > (plan.deadlineMs ?? Infinity)) return;
       const failoverMs = this.hasFailoverTimedOut ? 0 : group.plan.timeouts.failoverMs;
       if (this.nowMs() - fault.fromMs >= (tookEffect(fault) ? failoverMs : TRAFFIC_MAX_MS)) {
-        this.hasFailoverTimedOut ||= tookEffect(fault) && !faults.some((each) => hasTakeover(each, snapshot()));
+        this.hasFailoverTimedOut ||= tookEffect(fault) && !faults.some((each) => hasTakeover(each, run.snapshot()));
         return;
       }
-      await until(() => false, POLL_INTERVAL_MS, `${activity}, waiting for a failover`);
+      await run.until(() => false, POLL_INTERVAL_MS, `${activity}, waiting for a failover`);
       if (this.nowMs() - checkedMs < VIOLATION_CHECK_INTERVAL_MS) continue;
-      this.isViolated = checkForViolation();
+      run.checkForViolation();
       checkedMs = this.nowMs();
     }
   }
 
   /** A client may reach the old leader through any server, so a write alone does not prove a failover. */
   private async lacksNewLeader(fault: InjectedFault, healthy: readonly number[]): Promise<boolean> {
-    const { plan, group } = this.environment;
+    const { run, group } = this;
+    const { plan } = run;
     const isExpected = plan.expects.failover && possibleSuccessors(fault, this.nodes.length).length > 0;
     // Leader churn moves the partition, so its target says nothing about the next leader.
     if (!isExpected || !tookEffect(fault) || fault.kind === 'succession' || group.plan.leader === undefined)
@@ -227,16 +255,18 @@ export class ServerNemesis {
 
   /** Waits until `ready` succeeds, a new write is acknowledged, and the servers that served requests do so again. */
   private async awaitRecovery(fault: InjectedFault): Promise<void> {
-    const { plan, group, signal, snapshot, until } = this.environment;
+    const { run, group } = this;
+    const { plan } = run;
+    const { signal } = run.services;
     const healedMs = this.nowMs();
     const limitMs = this.recoveryLimitMs();
     const wait = (isReached: () => boolean, maxMs = Infinity): Promise<void> =>
-      until(
+      run.until(
         () => isReached() || group.hasExited(),
         Math.min(maxMs, healedMs + limitMs - this.nowMs()),
         'waiting for recovery',
       );
-    const hasWrite = (): boolean => successes(writeRequests(snapshot())).some(({ startMs }) => startMs > healedMs);
+    const hasWrite = (): boolean => successes(writeRequests(run.snapshot())).some(({ startMs }) => startMs > healedMs);
     await wait(hasWrite);
     const unready = hasWrite() ? await group.awaitReady(healedMs + limitMs, () => group.hasExited()) : undefined;
     // A damaged server need not serve again.
@@ -256,54 +286,53 @@ export class ServerNemesis {
 
   /** The running servers that have a client, and have not served a request that was sent after `sinceMs`. */
   private silentNodes(sinceMs: number): number[] {
-    const { plan, group, snapshot } = this.environment;
-    const recent = successes(snapshot().record.operations).filter(({ startMs }) => startMs > sinceMs);
+    const { run, group } = this;
+    const { plan } = run;
+    const recent = successes(run.snapshot().record.operations).filter(({ startMs }) => startMs > sinceMs);
     const serving = new Set(recent.map(({ node }) => node));
     return this.nodes.filter((node) => node < plan.clients && group.isRunning(node) && !serving.has(node));
   }
 
   /** After a recovery, two servers may both claim to lead for a moment. */
   private async awaitLeader(candidates: readonly number[], mayWait: boolean): Promise<number | undefined> {
-    const { group, until } = this.environment;
+    const { run, group } = this;
     const untilMs = this.nowMs() + (mayWait && group.plan.leader !== undefined ? LEADER_WAIT_MAX_MS : 0);
     for (;;) {
       const leader = await this.findLeader(candidates);
       if (leader !== undefined || this.nowMs() >= untilMs || this.isOver()) return leader;
-      await until(() => false, POLL_INTERVAL_MS, 'waiting for a leader');
+      await run.until(() => false, POLL_INTERVAL_MS, 'waiting for a leader');
     }
   }
 
   private async findLeader(candidates: readonly number[]): Promise<number | undefined> {
-    const leader = await this.environment.group.askForLeader(candidates);
+    const leader = await this.group.askForLeader(candidates);
     if (leader !== undefined && leader !== this.leaders.at(-1)) this.leaders.push(leader);
     return leader;
   }
 
-  /** Whether more requests cannot lead to a verdict of `holds`. */
-  isFutile(): boolean {
-    return this.isOver() || !hasAcknowledgedWrite(this.environment.snapshot());
-  }
-
   private isOver(): boolean {
-    const { signal, group } = this.environment;
-    return this.isViolated || this.failure !== undefined || signal.aborted || group.hasExited();
+    const { run, group } = this;
+    const { signal } = run.services;
+    return this.run.isViolated || this.failure !== undefined || signal.aborted || group.hasExited();
   }
 
-  recoveryLimitMs(): number {
-    return Math.min(this.environment.group.plan.timeouts.recoveryMs, Math.max(RECOVERY_MIN_MS, this.timeLeftMs()));
+  private recoveryLimitMs(): number {
+    return Math.min(this.group.plan.timeouts.recoveryMs, Math.max(RECOVERY_MIN_MS, this.timeLeftMs()));
   }
 
   /** A plan whose deadline is 0 only forbids extending faults. */
-  timeLeftMs(): number {
-    const { plan, programs } = this.environment;
+  private timeLeftMs(): number {
+    const { run } = this;
+    const { plan } = run;
+    const { programs } = run.services;
     return (plan.deadlineMs || programs.deadlineMs || Infinity) - RESERVED_MS - this.nowMs();
   }
 
   private nowMs(): number {
-    return this.environment.programs.nowMs();
+    return this.run.nowMs();
   }
 }
 
 function durationMinMs({ kind, durationMinMs: requestedMs }: FaultStep): number {
-  return requestedMs ?? DURATION_MS[kind];
+  return requestedMs ?? FAULTS[kind].durationMs;
 }

@@ -1,5 +1,7 @@
 /** Starts the commands of a server plan in the right namespace, and runs the short ones to completion. */
+
 import { attempt, type Failure, FailureError, fail } from '../../../../kernel/failure.ts';
+import { itemAt } from '../../../../kernel/invariant.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { ClientRelay } from '../../../../kernel/relay.ts';
 import type { Journal } from '../../cluster.ts';
@@ -51,7 +53,7 @@ export class ServerCommands {
     this.environment = environment;
     this.network = network;
     this.servers = network.endpoints.map((endpoint, node) => {
-      const name = names[node] ?? '';
+      const name = itemAt(names, node);
       return { ...endpoint, name, folder: programs.folder(name), configFolder: programs.folder(`${name}-config`) };
     });
     for (const [node, { configFolder }] of this.servers.entries()) {

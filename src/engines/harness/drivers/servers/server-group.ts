@@ -5,7 +5,7 @@ import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { Relay } from '../../../../kernel/relay.ts';
 import { type ClientBug, probeClient } from '../../client-probe.ts';
 import { type Cluster, Journal, NodeNotReady, type NodeResponse } from '../../cluster.ts';
-import { allLinks } from '../../faults/schedule.ts';
+import { allLinks } from '../../faults/target.ts';
 import type { Body } from '../../message.ts';
 import { type NetworkFault, type NetworkOptions, sampleLatencyMs } from '../../network.ts';
 import { CLIENT_PORT } from './placeholders.ts';
@@ -283,6 +283,7 @@ export class ServerGroup implements Cluster {
     this.clients.request(client, node, body, onResponse);
   }
 
+  /** Probes how the client program handles a lost response. */
   async detectClientBug(): Promise<ClientBug | undefined> {
     const { programs } = this.options;
     const { lastAcknowledged: node = -1 } = this;

@@ -2,10 +2,11 @@
  * The network between real servers: a network namespace per server where the machine allows it, and otherwise a TCP relay
  * in front of every port.
  */
+
 import { fail } from '../../../../kernel/failure.ts';
 import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { ClientRelay } from '../../../../kernel/relay.ts';
-import type { Link } from '../../faults/schedule.ts';
+import type { Link } from '../../faults/target.ts';
 import { CLIENT_PORT, type Endpoint, placeholdersIn, portsIn } from './placeholders.ts';
 import { allTemplates, type ServerPlan, serverTemplates } from './server-plan.ts';
 

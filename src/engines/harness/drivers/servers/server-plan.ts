@@ -1,11 +1,11 @@
 /** The description of a cluster of real servers, from a test file, a recipe or the arguments `server` and `client`. */
-import type { FaultKind, Target } from '../../faults/schedule.ts';
+import type { FaultKind } from '../../faults/kinds.ts';
+import type { Target, TargetName } from '../../faults/target.ts';
 
 /** A command with placeholders: a string that is split like shell words, or a list of arguments. */
 export type Command = string | readonly string[];
 
 export const NETWORK_MODES = ['auto', 'namespaces', 'relays'] as const;
-export const TARGET_ROLES = ['leader', 'follower', 'minority', 'all'] as const;
 
 export interface ServerPlan {
   /** The processes of one server, by name. */
@@ -57,7 +57,7 @@ export interface FaultStep {
   readonly kind: FaultKind;
   /** The name of a command fault. */
   readonly command?: string | undefined;
-  readonly role?: (typeof TARGET_ROLES)[number] | undefined;
+  readonly target?: TargetName | undefined;
   readonly durationMinMs?: number | undefined;
   /** The target in an earlier run. */
   readonly replayed?: Target | undefined;

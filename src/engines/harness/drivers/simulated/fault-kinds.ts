@@ -1,14 +1,44 @@
 /** The fault kinds of a simulated search, their defaults, and the kind that a scenario step counts as. */
-import { canInject, FAULT_KINDS, type NodeFaultKind } from '../../faults/schedule.ts';
-import type { TestPlan } from '../../test-plan.ts';
-import { WORKLOADS } from '../../workloads/catalog.ts';
-import type { Profile } from './profile.ts';
-import type { Step } from './scenario.ts';
 
-/** Real nodes cannot be subjected to these. */
-export const SIMULATION_ONLY_FAULTS = ['power-loss', 'clock-jump'] as const;
-export const SIMULATED_FAULT_KINDS = [...FAULT_KINDS, ...SIMULATION_ONLY_FAULTS] as const;
-export type SimulatedFaultKind = (typeof SIMULATED_FAULT_KINDS)[number];
+import type { FaultTable, SupportedKind } from '../../faults/fault-table.ts';
+import { handlerOf, supportedKinds } from '../../faults/fault-table.ts';
+import type { TestPlan } from '../../test-plan.ts';
+import type { Profile } from './profile.ts';
+import type { Action, Step } from './scenario.ts';
+
+interface SimulatedFault {
+  /** Whether the program claims to tolerate the fault, judging by its workload and by what it does without faults. */
+  readonly isDefault: (profile: Profile, plan: TestPlan) => boolean;
+}
+
+const ALWAYS = { isDefault: () => true };
+const NO_DAMAGE = { unsupported: 'simulated disks are not damaged' };
+
+/** The search has moves for each supported kind, in `strategies/strategies.ts`. */
+export const SIMULATED_FAULTS = {
+  cut: ALWAYS,
+  'one-way': ALWAYS,
+  bridge: ALWAYS,
+  succession: { isDefault: ({ leaderTypes }) => leaderTypes.length > 0 },
+  loss: ALWAYS,
+  delay: ALWAYS,
+  duplicate: { isDefault: ({ epochField }) => epochField !== undefined },
+  pause: ALWAYS,
+  kill: { isDefault: ({ isDurable }) => isDurable },
+  'power-loss': { isDefault: ({ isDurable, syncsDisk }) => isDurable && syncsDisk },
+  'clock-jump': {
+    // Leases depend on clocks, and `majorityFor` is how a program declares them.
+    isDefault: ({ leaderTypes }, { workload, majorityFor }) =>
+      leaderTypes.length > 0 && workload.needsMajority === true && majorityFor === 'all',
+  },
+  truncate: NO_DAMAGE,
+  corrupt: NO_DAMAGE,
+  wipe: NO_DAMAGE,
+  command: { unsupported: 'only a test file of servers can define a fault' },
+} as const satisfies FaultTable<SimulatedFault>;
+
+export type SimulatedFaultKind = SupportedKind<typeof SIMULATED_FAULTS>;
+export const SIMULATED_FAULT_KINDS = supportedKinds(SIMULATED_FAULTS);
 
 export interface FaultSelection {
   readonly kinds: readonly SimulatedFaultKind[];
@@ -16,54 +46,42 @@ export interface FaultSelection {
   readonly duplicatesAll: boolean;
 }
 
-export function isRealFault(kind: string): kind is NodeFaultKind {
-  return (FAULT_KINDS as readonly string[]).includes(kind);
-}
-
-export function fitsCluster(kind: SimulatedFaultKind, nodes: number): boolean {
-  return !isRealFault(kind) || canInject(kind, nodes);
-}
-
-/** The faults that the program claims to tolerate, judging by its workload and by what it does without faults. */
 export function defaultFaults(plan: TestPlan, profile: Profile): FaultSelection {
-  const hasLeader = profile.leaderTypes.length > 0;
-  // Leases depend on clocks, and `majorityFor` is how a program declares them.
-  const ignoresClocks = WORKLOADS[plan.workload].needsMajority && plan.majorityFor === 'all';
-  const conditional: [SimulatedFaultKind, boolean][] = [
-    ['succession', hasLeader],
-    ['duplicate', profile.epochField !== undefined],
-    ['kill', profile.isDurable],
-    ['power-loss', profile.isDurable && profile.syncsDisk],
-    ['clock-jump', hasLeader && ignoresClocks],
-  ];
-  const kinds: SimulatedFaultKind[] = ['cut', 'one-way', 'bridge', 'loss', 'delay', 'pause'];
-  return { kinds: [...kinds, ...conditional.flatMap(([kind, isOn]) => (isOn ? [kind] : []))], duplicatesAll: false };
+  const isDefault = (kind: SimulatedFaultKind): boolean =>
+    handlerOf<SimulatedFault>(SIMULATED_FAULTS, kind).isDefault(profile, plan);
+  return { kinds: SIMULATED_FAULT_KINDS.filter(isDefault), duplicatesAll: false };
 }
 
-export function faultKindOf({
-  do: action,
-  groups,
-  copy,
-  power_loss: isPowerLoss,
-}: Step): SimulatedFaultKind | undefined {
-  switch (action) {
-    case 'partition':
-      if (groups === undefined) return 'one-way';
-      return new Set(groups.flat()).size < groups.flat().length ? 'bridge' : 'cut';
-    case 'drop':
-      return 'loss';
-    case 'hold':
-    case 'delay':
-      return copy === true ? 'duplicate' : 'delay';
-    case 'duplicate':
-    case 'pause':
-      return action;
-    case 'crash':
-      return isPowerLoss === true ? 'power-loss' : 'kill';
-    case 'elect':
-    case 'timeout':
-      return 'clock-jump';
-    default:
-      return undefined;
-  }
+const NO_FAULT = (): undefined => undefined;
+
+const FAULT_OF_ACTION: Readonly<Record<Action, (step: Step) => SimulatedFaultKind | undefined>> = {
+  partition: ({ groups }) => {
+    if (groups === undefined) return 'one-way';
+    return new Set(groups.flat()).size < groups.flat().length ? 'bridge' : 'cut';
+  },
+  drop: () => 'loss',
+  hold: ({ copy }) => (copy === true ? 'duplicate' : 'delay'),
+  delay: () => 'delay',
+  duplicate: () => 'duplicate',
+  pause: () => 'pause',
+  crash: ({ power_loss: isPowerLoss }) => (isPowerLoss === true ? 'power-loss' : 'kill'),
+  elect: () => 'clock-jump',
+  timeout: () => 'clock-jump',
+  wait_for_leader: NO_FAULT,
+  wait_for_message: NO_FAULT,
+  write: NO_FAULT,
+  read: NO_FAULT,
+  cas: NO_FAULT,
+  request: NO_FAULT,
+  load: NO_FAULT,
+  heal: NO_FAULT,
+  release: NO_FAULT,
+  restart: NO_FAULT,
+  resume: NO_FAULT,
+  advance: NO_FAULT,
+  expect_progress: NO_FAULT,
+};
+
+export function faultKindOf(step: Step): SimulatedFaultKind | undefined {
+  return FAULT_OF_ACTION[step.do](step);
 }

@@ -1,4 +1,5 @@
 /** Resolves the node references in a scenario: real names, names that steps have bound, `leader` and `follower`. */
+import { itemAt } from '../../../../kernel/invariant.ts';
 import { FOLLOWER, LEADER } from './scenario.ts';
 import type { World } from './world.ts';
 
@@ -39,7 +40,7 @@ export class NodeNames {
       .map((_, node) => ({ node, rank: rng.nextFloat() + (this.named.has(node) ? 1 : 0) }))
       .filter(({ node }) => node !== leader)
       .sort((a, b) => a.rank - b.rank);
-    for (const [index, name] of names.entries()) this.bind(name, others[index]?.node ?? leader);
+    for (const [index, name] of names.entries()) this.bind(name, itemAt(others, index).node);
   }
 
   /** For a program without a recognizable leader, the node that last acknowledged a write stands in for it. */

@@ -1,7 +1,6 @@
 /** Determines a program's profile from a run without faults. The run is the same for every seed and every test. */
 import { NotSimulatable } from '../../../../kernel/sandbox.ts';
 import { type DiskUsage, SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
-import { WORKLOADS } from '../../workloads/catalog.ts';
 import type { Packet } from './packet.ts';
 import { type MessageType, type Profile, UNKNOWN_PROFILE } from './profile.ts';
 import { recognizeProtocol } from './recognize-protocol.ts';
@@ -83,7 +82,7 @@ function observe(world: World): Partial<Profile> {
   const idleFrom = packets.length;
   cluster.advance(Math.max(IDLE_MIN_US, 1_000 * electionMs));
   const traffic = { all: packets, steady: packets.slice(steadyFrom), idle: packets.slice(idleFrom) };
-  const protocol = recognizeProtocol(traffic, cluster.nodes.length, WORKLOADS[plan.workload].hasTopology);
+  const protocol = recognizeProtocol(traffic, cluster.nodes.length, plan.workload.hasTopology === true);
   return { ...protocol, isResponsive: true, electionMs, responseMs: Math.ceil(responseMs) };
 }
 

@@ -2,9 +2,11 @@
  * The liveness checks. At the end of every simulated run all faults heal, and the cluster must serve requests again and return
  * everything that it has acknowledged.
  */
+
+import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
 import type { ClientOperation } from '../../operation-log.ts';
-import type { Request } from '../../workloads/workload.ts';
+import type { Request } from '../../workloads/request.ts';
 import { isPending } from './simulated-clients.ts';
 import type { World } from './world.ts';
 
@@ -102,7 +104,7 @@ export function retry(
   };
   for (let waitUs = timing.responseUs; cluster.nowUs < endUs && cluster.halt === undefined; waitUs *= RETRY_BACKOFF) {
     const leader = leaders.leader;
-    clients.send(nodes[turn % nodes.length] ?? 0, nextRequest(), undefined, onSuccess);
+    clients.send(itemAt(nodes, turn % nodes.length), nextRequest(), undefined, onSuccess);
     const isOver = (): boolean => success !== undefined || leaders.leader !== leader;
     cluster.runUntil(isOver, Math.round(Math.min(waitUs, RETRY_INTERVAL_MAX_US)));
     if (success !== undefined) break;

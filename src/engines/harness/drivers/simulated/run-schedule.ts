@@ -1,6 +1,8 @@
 /** Runs one schedule: startup, the steps, and recovery. The caller checks the record. */
+
 import { invariant } from '../../../../kernel/invariant.ts';
-import type { Finding, TestRun } from '../../checks/finding.ts';
+import type { Finding } from '../../checks/finding.ts';
+import type { TestRun } from '../../test-plan.ts';
 import type { Election } from './leader-tracker.ts';
 import { type Conformance, recordLoggedSteps } from './logged-steps.ts';
 import { awaitReady, recover } from './recovery.ts';

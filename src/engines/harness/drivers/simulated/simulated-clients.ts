@@ -1,7 +1,8 @@
 /** The clients of a simulated run. Each has at most one request in flight; more clients are added when all are busy. */
+
 import type { Prng } from '../../../../kernel/prng.ts';
 import { type ClientOperation, OperationLog } from '../../operation-log.ts';
-import type { Request, RequestSource } from '../../workloads/workload.ts';
+import type { Request, RequestSource } from '../../workloads/request.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
 
 export interface SimulatedClientsOptions {

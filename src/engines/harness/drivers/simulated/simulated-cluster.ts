@@ -1,5 +1,7 @@
 /** The event loop of one simulated run: it steps the nodes, and routes their messages to nodes, services and clients. */
+
 import { EventQueue } from '../../../../kernel/event-queue.ts';
+import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { Sandbox } from '../../../../kernel/sandbox.ts';
 import type { SimulatedDisk } from '../../../../kernel/simulated-disk.ts';
@@ -122,7 +124,7 @@ export class SimulatedCluster implements NetworkHost {
     for (const observer of this.startObservers) observer(node);
     process.start(this.processRng.nextUint32());
     if (afterInit !== undefined) this.request('c0', node, afterInit, () => {});
-    const init = this.requestText('c0', node, { type: 'init', node_id: names[node] ?? '', node_ids: names }, () => {
+    const init = this.requestText('c0', node, { type: 'init', node_id: itemAt(names, node), node_ids: names }, () => {
       process.isReady = true;
       this.after(0, () => this.drainInbox(node));
     });
@@ -145,12 +147,12 @@ export class SimulatedCluster implements NetworkHost {
   request(client: string, node: number, body: Body, onResponse: (response: NodeResponse) => void): void {
     const text = this.requestText(client, node, body, onResponse);
     this.causality?.requested(this.lastRequest, node);
-    const traced = client === 'c0' ? undefined : this.traceMessage(client, this.names[node] ?? '', body.type, text);
+    const traced = client === 'c0' ? undefined : this.traceMessage(client, itemAt(this.names, node), body.type, text);
     this.input(node, text, undefined, traced, true);
   }
 
   processAt(node: number): NodeProcess {
-    return this.nodes[node] as NodeProcess;
+    return itemAt(this.nodes, node);
   }
 
   fail(kind: NodeError['kind'], node: number, text: string): void {
@@ -292,7 +294,7 @@ export class SimulatedCluster implements NetworkHost {
 
   private packetOf(from: number, to: number, { dest, body }: Pick<Envelope, 'dest' | 'body'>, text: string): Packet {
     const type = typeof body.type === 'string' ? body.type : '';
-    const traced = this.traceMessage(this.names[from] ?? '', dest, type, text);
+    const traced = this.traceMessage(itemAt(this.names, from), dest, type, text);
     return { from, to, dest, type, body, text, context: this.causality?.of(from), traced };
   }
 

@@ -1,5 +1,7 @@
 /** The interpreter of scenario steps. A step that cannot happen is recorded as such, and the run continues. */
+
 import { formatList } from '../../../../kernel/format.ts';
+import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
 import type { Body } from '../../message.ts';
 import type { ClientOperation } from '../../operation-log.ts';
@@ -111,7 +113,8 @@ export class StepRunner {
     if (!cluster.runUntil(isFound, limitUs)) {
       throw new ImpossibleStep(`no such leader was elected within ${Math.round(limitUs / 1_000)} ms`);
     }
-    const leader = leaders.leader ?? 0;
+    const { leader } = leaders;
+    invariant(leader !== undefined, 'the awaited leader exists');
     record.nodes.push(leader);
     this.electionsSeen = leaders.elections.length;
     if (step.as !== undefined) this.names.bind(step.as, leader);
@@ -253,7 +256,7 @@ export class StepRunner {
     const { cluster, clients } = world;
     const majority = healthyMajority(world);
     if (majority === undefined) throw new ImpossibleStep('no majority of the nodes was running and undisturbed');
-    const names = formatList(majority.map((node) => cluster.names[node] ?? ''));
+    const names = formatList(majority.map((node) => itemAt(cluster.names, node)));
     // A key of its own keeps the write from hiding an earlier lost one.
     const write = clients.source.requestFor({ type: 'write', key: PROGRESS_KEY, value: this.nextValue++ });
     const stall = requireProgress(

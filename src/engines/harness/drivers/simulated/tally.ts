@@ -1,5 +1,3 @@
-/** Counts what simulated runs have exercised. All counts are integers, so the totals do not depend on the order. */
-import { WORKLOADS } from '../../workloads/catalog.ts';
 import { faultKindOf, type SimulatedFaultKind } from './fault-kinds.ts';
 import type { SimulatedRun } from './run-schedule.ts';
 import type { StepRecord } from './step-runner.ts';
@@ -88,7 +86,7 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
     if (kind !== 'clock-jump') firstFaultUs = Math.min(firstFaultUs, record.startUs);
   }
   for (const { isTakeover } of run.elections) if (isTakeover) count('succession');
-  const { isWrite } = WORKLOADS[run.plan.workload];
+  const { isWrite } = run.plan.workload;
   for (const operation of run.record.operations) {
     count(operation.outcome);
     if (operation.outcome !== 'ok') continue;

@@ -4,7 +4,6 @@ import type { SimulatorContext } from '../../../../kernel/simulator-pool.ts';
 import type { Finding } from '../../checks/finding.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import { neighborsIn } from '../../topology.ts';
-import { WORKLOADS } from '../../workloads/catalog.ts';
 import { LeaderTracker } from './leader-tracker.ts';
 import type { CheckConformance } from './logged-steps.ts';
 import type { Profile } from './profile.ts';
@@ -61,7 +60,7 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
   const { seed, latency, keys } = setup;
   const names = subject.plan.nodes.slice(0, setup.nodes);
   const plan = { ...subject.plan, nodes: names, seed, latency, keys };
-  const workload = WORKLOADS[plan.workload];
+  const { workload } = plan;
   const rng = createPrng(seed);
   const timing = timingOf(profile, latency.meanMs);
   const cluster = new SimulatedCluster({
@@ -71,7 +70,7 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
     trace,
     sandbox: subject.sandbox,
     createDisk: () => subject.createDisk(profile.hiddenPaths),
-    tracksCausality: workload.needsMajority && plan.majorityFor !== 'none',
+    tracksCausality: workload.needsMajority === true && plan.majorityFor !== 'none',
     keepsReadersStale: workload.keepsReadersStale,
     afterInit: workload.hasTopology
       ? { type: 'topology', topology: neighborsIn(plan.topology ?? 'grid', names) }

@@ -1,4 +1,5 @@
 /** Generates fault steps that suit the cluster's current state. Every step that might not happen is optional. */
+import { itemAt } from '../../../../../kernel/invariant.ts';
 import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
 import { CLIENT, type Step } from '../scenario.ts';
 import type { World } from '../world.ts';
@@ -29,7 +30,7 @@ export class Nemesis {
   }
 
   name(node: number): string {
-    return this.world.cluster.names[node] ?? '';
+    return itemAt(this.world.cluster.names, node);
   }
 
   anyNode(): number {

@@ -46,7 +46,7 @@ export class Requests {
   }
 
   *readAll(node: number): Steps {
-    if (this.world.plan.workload !== 'lin-kv') return yield* this.read(node);
+    if (!this.world.plan.workload.isRegister) return yield* this.read(node);
     const keys = Math.min(KEYS_READ_MAX, this.world.plan.keys ?? 1);
     for (let key = 0; key < keys; key++) yield { do: 'read', node: this.nemesis.name(node), key };
   }
@@ -59,7 +59,7 @@ export class Requests {
   private *operation(step: Step, node: number): Steps {
     const { world, nemesis, dice } = this;
     const target = { node: nemesis.name(node) };
-    if (world.plan.workload === 'lin-kv') {
+    if (world.plan.workload.isRegister) {
       // The next step often begins while the request is in progress.
       const ms = dice.chance(0.25) ? dice.pick([0, this.latencies(1.5), this.latencies(2.5)]) : undefined;
       yield { ...step, ...target, ...(ms !== undefined && { ms }) };

@@ -2,10 +2,11 @@
  * The strategies that generate schedules. Each seed enables its own subset of the faults, with its own weights, because
  * a fault that is always present suppresses the bugs that need its absence (Groce et al., "Swarm Testing", ISSTA 2012).
  */
+
 import { createPrng } from '../../../../../kernel/prng.ts';
+import { canInject } from '../../../faults/kinds.ts';
 import type { TestPlan } from '../../../test-plan.ts';
-import { WORKLOADS } from '../../../workloads/catalog.ts';
-import { type FaultSelection, fitsCluster, type SimulatedFaultKind } from '../fault-kinds.ts';
+import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
 import type { StepSource } from '../run-schedule.ts';
 import type { Setup } from '../scenario.ts';
 import { isPending } from '../simulated-clients.ts';
@@ -41,8 +42,8 @@ export function generateSchedule(space: SearchSpace, seed: number): { setup: Set
   const nodes = dice.weighted(sizes.map((size, index) => [size, index === 0 ? 3 : size % 2 === 0 ? 0.3 : 1.2])) ?? 1;
   const distribution = dice.pick(['constant', 'constant', 'uniform', 'exponential'] as const) ?? 'constant';
   const latency = hasLatency ? plan.latency : { meanMs: dice.pick([1, 1, 1, 5]) ?? 1, distribution };
-  const keys = plan.keys ?? (plan.workload === 'lin-kv' ? dice.between(1, 3) : dice.pick([undefined, 1, 2]));
-  const faults = { ...space.faults, kinds: space.faults.kinds.filter((kind) => fitsCluster(kind, nodes)) };
+  const keys = plan.keys ?? (plan.workload.isRegister ? dice.between(1, 3) : dice.pick([undefined, 1, 2]));
+  const faults = { ...space.faults, kinds: space.faults.kinds.filter((kind) => canInject(kind, nodes)) };
   const source: StepSource = (world) => {
     const nemesis = new Nemesis(world, dice, faults);
     nemesis.watchTypes();
@@ -140,10 +141,6 @@ function* leaderChurn(tools: Tools): Steps {
 }
 
 function faultMoves({ world, dice, nemesis, requests }: Tools): Move[] {
-  const ifAllowed = (kinds: readonly SimulatedFaultKind[], steps: () => Steps, weight: number): Move => [
-    steps,
-    kinds.some((kind) => nemesis.allows(kind)) ? weight : 0,
-  ];
   function* takeOver(): Steps {
     yield* nemesis.isolate(nemesis.minorityWith(nemesis.leader()));
     yield* nemesis.changeLeader();
@@ -162,20 +159,31 @@ function faultMoves({ world, dice, nemesis, requests }: Tools): Move[] {
   function* duplicate(): Steps {
     yield* world.cluster.network.heldPackets.length > 0 && dice.chance(0.6) ? nemesis.release() : nemesis.duplicate();
   }
-  return [
-    [heal, 3],
-    ifAllowed(['cut'], () => nemesis.partition(), 3),
-    ifAllowed(['succession'], takeOver, 2),
-    ifAllowed(['bridge'], () => nemesis.bridge(), 1),
-    ifAllowed(['one-way'], () => nemesis.oneWay(), 1),
-    ifAllowed(['loss'], () => nemesis.drop(), 1.5),
-    ifAllowed(['delay'], hold, 5),
-    ifAllowed(['delay'], () => nemesis.delay(), 1),
-    ifAllowed(['duplicate'], duplicate, 4),
-    ifAllowed(['pause'], () => nemesis.pause(), 1),
-    ifAllowed(['kill', 'power-loss'], () => nemesis.crash(), 3),
-    ifAllowed(['kill', 'power-loss'], crashDuringWrite, 3),
-  ];
+  const moves: Readonly<Record<SimulatedFaultKind, readonly Move[]>> = {
+    cut: [[() => nemesis.partition(), 3]],
+    succession: [[takeOver, 2]],
+    bridge: [[() => nemesis.bridge(), 1]],
+    'one-way': [[() => nemesis.oneWay(), 1]],
+    loss: [[() => nemesis.drop(), 1.5]],
+    delay: [
+      [hold, 5],
+      [() => nemesis.delay(), 1],
+    ],
+    duplicate: [[duplicate, 4]],
+    pause: [[() => nemesis.pause(), 1]],
+    kill: [
+      [() => nemesis.crash(), 3],
+      [crashDuringWrite, 3],
+    ],
+    // A power loss is a form of the crashes above, and a clock jump is how a strategy changes the leader.
+    'power-loss': [],
+    'clock-jump': [],
+  };
+  const isAllowed = (kind: SimulatedFaultKind): boolean =>
+    nemesis.allows(kind) || (kind === 'kill' && nemesis.allows('power-loss'));
+  const movesOf = (kind: SimulatedFaultKind): Move[] =>
+    moves[kind].map(([steps, weight]) => [steps, isAllowed(kind) ? weight : 0]);
+  return [[heal, 3], ...(Object.keys(moves) as SimulatedFaultKind[]).flatMap(movesOf)];
 }
 
 /** Disables some or most of the moves, and scales the weights of the others. */
@@ -209,7 +217,7 @@ function* wait({ world, dice, nemesis }: Tools): Steps {
 /** Some bugs need a log of a certain length before the first fault. */
 function* start({ world, dice, nemesis, requests }: Tools): Steps {
   if (world.profile.leaderTypes.length > 0) yield* nemesis.changeLeader();
-  else if (world.plan.workload === 'lin-kv') yield { do: 'advance' };
+  else if (world.plan.workload.isRegister) yield { do: 'advance' };
   if (dice.chance(0.35)) yield* requests.burst(nemesis.leader(), 12);
 }
 
@@ -220,10 +228,10 @@ function* start({ world, dice, nemesis, requests }: Tools): Steps {
 function* inspect(tools: Tools): Steps {
   const { world, dice, nemesis } = tools;
   const { profile, plan, cluster, timing } = world;
-  const toleratesMinority = WORKLOADS[plan.workload].needsMajority && plan.expects.failover && plan.nodes.length > 2;
+  const toleratesMinority = plan.workload.needsMajority && plan.expects.failover && plan.nodes.length > 2;
   if (toleratesMinority && nemesis.allows('cut') && dice.chance(0.15)) return yield* loseMinority(tools);
   const hasCrashed = cluster.nodes.some(({ starts }) => starts > 1);
-  if (plan.workload !== 'lin-kv' || profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump')) {
+  if (!plan.workload.isRegister || profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump')) {
     if (hasCrashed && dice.chance(0.5)) yield* nemesis.crashNode(undefined);
     return;
   }

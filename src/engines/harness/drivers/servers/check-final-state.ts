@@ -1,25 +1,22 @@
 /** Checks the data that the servers of a store returned after the workload against the acknowledged writes. */
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
-import type { Value } from '../../histories/history.ts';
-import type { ClientOperation } from '../operation-log.ts';
-import { WORKLOADS } from '../workloads/catalog.ts';
-import { idOfElement, missingEverywhere, type ServerState, serverStates } from '../workloads/final-state.ts';
-import { type Finding, namesOf, type TestRun } from './finding.ts';
-import { describeAcknowledgment, describeNextFault, describeWrite } from './write-text.ts';
+
+import type { Finding } from '../../checks/finding.ts';
+import { namesOf } from '../../checks/finding.ts';
+import { describeAcknowledgment, describeNextFault, describeWrite } from '../../checks/write-text.ts';
+import type { TestRun } from '../../test-plan.ts';
+import type { ServerState } from './final-state.ts';
+import { idOfElement, missingEverywhere, serverStates } from './final-state.ts';
 
 export function checkFinalState(testRun: TestRun): Finding[] {
   const { plan, record } = testRun;
-  const states = serverStates(WORKLOADS[plan.workload], record.operations, record.finalReads);
+  const states = serverStates(plan.workload, record.operations, record.finalReads);
   const responding = states.filter(({ failure }) => failure === undefined);
-  return [
-    ...(responding.length === 0 ? findUnreadable(testRun, states) : findMissing(testRun, responding)),
-    ...(plan.workload === 'set' ? findUnwritten(testRun) : []),
-  ];
+  return responding.length === 0 ? findUnreadable(testRun, states) : findMissing(testRun, responding);
 }
 
 /** Reports a store that no longer returns its data. If no read ever succeeded, the client may be at fault instead. */
 function findUnreadable(testRun: TestRun, states: readonly ServerState[]): Finding[] {
-  const { isWrite = () => false } = WORKLOADS[testRun.plan.workload];
+  const { isWrite = () => false } = testRun.plan.workload;
   const successes = testRun.record.operations.filter(({ outcome }) => outcome === 'ok');
   const lastRead = successes.findLast((operation) => !isWrite(operation));
   const writes = successes.filter(isWrite).length;
@@ -54,24 +51,4 @@ function findMissing(testRun: TestRun, states: readonly ServerState[]): Finding[
   const forMs = Math.max(...testRun.record.finalReads.map(({ startMs }) => startMs)) - atMs;
   const kind = lost.length > 0 ? 'lost' : 'diverged';
   return [{ kind, atMs, forMs, text, operation: write, nodes, others: others.length }];
-}
-
-/** Finds elements of a set that no client added, or whose addition failed. */
-function findUnwritten(testRun: TestRun): Finding[] {
-  const { operations } = testRun.record;
-  const adds = new Map<Value, ClientOperation>(
-    operations.flatMap((add) => (add.f === 'add' ? [[add.input, add]] : [])),
-  );
-  for (const operation of operations) {
-    if (operation.f !== 'read' || operation.outcome !== 'ok') continue;
-    const [value, ...others] = (operation.output as readonly Value[]).filter(
-      (element) => (adds.get(element)?.outcome ?? 'failed') === 'failed',
-    );
-    if (value === undefined) continue;
-    const { node, endMs: atMs = 0 } = operation;
-    const reason = adds.has(value) ? 'although the client reported its addition as failed' : 'which no client added';
-    const text = `a read on ${namesOf(testRun, [node])} returned ${canonicalJson(value).slice(0, 80)}, ${reason}`;
-    return [{ kind: 'wrong-answer', atMs, text, operation, nodes: [node], others: others.length }];
-  }
-  return [];
 }

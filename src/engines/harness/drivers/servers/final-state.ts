@@ -4,11 +4,13 @@
  * The reads are repeated while a replica may still be catching up. A server may refuse them, as the followers of many
  * stores do, as long as another one responds.
  */
-import { canonicalJson } from '../../../kernel/canonical-json.ts';
-import { groupBy } from '../../../kernel/group-by.ts';
-import type { Value } from '../../histories/history.ts';
-import type { ClientOperation } from '../operation-log.ts';
-import type { ListElement, Request, Workload } from './workload.ts';
+
+import { canonicalJson } from '../../../../kernel/canonical-json.ts';
+import { groupBy } from '../../../../kernel/group-by.ts';
+import type { Value } from '../../../histories/history.ts';
+import type { ClientOperation } from '../../operation-log.ts';
+import type { Request } from '../../workloads/request.ts';
+import type { ListElement, Workload } from '../../workloads/workload.ts';
 
 interface FinalStateOptions {
   readonly workload: Workload;

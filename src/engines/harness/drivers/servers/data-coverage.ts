@@ -1,7 +1,9 @@
 /** The requirements for `holds` that concern the data of servers, and notes on gaps: disk faults and final reads. */
-import { namesOf, type TestRun } from '../../../src/engines/harness/checks/finding.ts';
-import { groupBy } from '../../../src/kernel/group-by.ts';
-import type { Requirement } from '../../../src/kernel/verdict.ts';
+
+import { groupBy } from '../../../../kernel/group-by.ts';
+import type { Requirement } from '../../../../kernel/verdict.ts';
+import { namesOf } from '../../checks/finding.ts';
+import type { TestRun } from '../../test-plan.ts';
 
 export function dataRequirements(testRun: TestRun): Requirement[] {
   const { faults, finalReads, servers, hasUnfinishedReads = false } = testRun.record;
