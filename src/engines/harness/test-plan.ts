@@ -4,6 +4,7 @@ import type { ServerPlan } from './drivers/servers/server-plan.ts';
 import type { FaultKind } from './faults/kinds.ts';
 import type { PlannedFault } from './faults/schedule.ts';
 import type { Latency } from './network.ts';
+import type { Role } from './roles.ts';
 import type { TestRecord } from './test-record.ts';
 import type { Topology } from './topology.ts';
 import type { WorkloadOptions } from './workloads/request.ts';
@@ -14,6 +15,8 @@ export interface TestPlan extends Pick<WorkloadOptions, WorkloadOption> {
   readonly command: readonly string[] | ServerPlan;
   readonly workload: Workload;
   readonly nodes: readonly string[];
+  /** Absent if all nodes run the same command. */
+  readonly roles?: readonly Role[] | undefined;
   readonly clients: number;
   readonly ratePerSecond: number;
   /** The duration of the workload after the first success. */

@@ -4,7 +4,7 @@ import type { Finding } from '../../../src/engines/harness/checks/finding.ts';
 import { type Probe, probe } from '../../../src/engines/harness/drivers/simulated/probe.ts';
 import type { Profile } from '../../../src/engines/harness/drivers/simulated/profile.ts';
 import { runSchedule, type SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
-import type { Schedule } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import type { Schedule } from '../../../src/engines/harness/scenario.ts';
 import { shrinkSchedule } from '../../../src/engines/harness/drivers/simulated/shrink.ts';
 import {
   addTally,

@@ -1,6 +1,6 @@
 /** A scenario carries the arguments that its run depends on, so that a saved one reproduces the run by itself. */
 
-import type { Schedule } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import type { Schedule } from '../../../src/engines/harness/scenario.ts';
 import type { Workload } from '../../../src/engines/harness/workloads/workload.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../schema.ts';

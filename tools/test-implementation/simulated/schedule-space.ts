@@ -6,7 +6,7 @@ import {
   runSteps,
   type SimulatedRun,
 } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
-import type { Schedule, Step } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import type { Schedule, Step } from '../../../src/engines/harness/scenario.ts';
 import { generateSchedule } from '../../../src/engines/harness/drivers/simulated/strategies/strategies.ts';
 import type { Trace } from '../../../src/engines/harness/drivers/simulated/trace.ts';
 import type { Subject } from '../../../src/engines/harness/drivers/simulated/world.ts';

@@ -1,6 +1,6 @@
 /** The schemas of a scenario step and of a trace query. */
 import * as z from 'zod';
-import { ACTIONS } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import { ACTIONS } from '../../../src/engines/harness/scenario.ts';
 
 const NAME_LENGTH_MAX = 200;
 const NODES_MAX = 100;

@@ -3,7 +3,7 @@
  * messages of the reported run, to tell a wrong pattern from a correct one that had no occasion.
  */
 import { valueAt } from '../../../src/engines/harness/drivers/simulated/packet.ts';
-import type { Scalar, Step } from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+import type { Scalar, Step } from '../../../src/engines/harness/scenario.ts';
 import type { StepRecord } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import { firstMissedStep } from '../../../src/engines/harness/drivers/simulated/tally.ts';
 import type { Body } from '../../../src/engines/harness/message.ts';

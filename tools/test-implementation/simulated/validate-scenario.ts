@@ -7,7 +7,7 @@ import {
   LEADER,
   type Step,
   type StepField,
-} from '../../../src/engines/harness/drivers/simulated/scenario.ts';
+} from '../../../src/engines/harness/scenario.ts';
 import { bodyOf } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';

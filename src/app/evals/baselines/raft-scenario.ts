@@ -1,5 +1,5 @@
 /** The usual fault test, written without reading the node: isolate the leader, heal, and cut the power to all nodes. */
-import type { Step } from '../../../engines/harness/drivers/simulated/scenario.ts';
+import type { Step } from '../../../engines/harness/scenario.ts';
 import type { Baseline } from './baseline.ts';
 
 const STEPS: readonly Step[] = [

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import type { TestReport } from '../../../../tools/test-implementation/schema.ts';
 import { stepSchema } from '../../../../tools/test-implementation/simulated/step-schema.ts';
-import type { Action, Step, StepField } from '../../../engines/harness/drivers/simulated/scenario.ts';
+import type { Action, Step, StepField } from '../../../engines/harness/scenario.ts';
 import { withWriteErrors } from '../../../runtime/files/write-failure.ts';
 import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { writeCaseFile } from '../cases/write-case-file.ts';

@@ -74,6 +74,25 @@ const RECORDS = {
     isClean: true,
     describe: processes('killed and restarted'),
   },
+  /** A graceful shutdown and a restart. */
+  stop: {
+    ...ON_PROCESSES,
+    names: ['stop'],
+    aim: leaderProcess,
+    isClean: true,
+    describe: processes('stopped and restarted'),
+  },
+  /** A node that has not run yet joins the cluster, and stays. */
+  start: {
+    names: ['start'],
+    affects: 'process',
+    durationMs: 1_000,
+    nodesMin: 2,
+    aim: leaderProcess,
+    describe: processes('started'),
+  },
+  /** A graceful shutdown, and a restart on another command with the same disk. */
+  upgrade: { ...ON_PROCESSES, names: ['upgrade'], aim: leaderProcess, isClean: true, describe: processes('upgraded') },
   'power-loss': {
     ...ON_PROCESSES,
     names: ['power-loss'],

@@ -1,5 +1,5 @@
 /** For each seeded bug, a scenario that exposes it. The reads at the end of every run reveal the lost writes. */
-import type { Step } from '../../../../engines/harness/drivers/simulated/scenario.ts';
+import type { Step } from '../../../../engines/harness/scenario.ts';
 import type { RaftBug } from '../../scenarios/raft-node.ts';
 
 /** Returns before the new leader's first messages arrive. */

@@ -1,7 +1,7 @@
 /** Describes the scenario language for a model without tools, from the step schema that the tool itself publishes. */
 import * as z from 'zod';
 import { stepSchema } from '../../../../../tools/test-implementation/simulated/step-schema.ts';
-import { ACTION_FIELDS, ACTIONS } from '../../../../engines/harness/drivers/simulated/scenario.ts';
+import { ACTION_FIELDS, ACTIONS } from '../../../../engines/harness/scenario.ts';
 import { LIMITS } from '../../scenarios/check-scenario.ts';
 
 /** The information that a caller of the tool gets from its results. */

@@ -24,6 +24,7 @@ interface FaultEnvironment {
 
 type StartFault = (target: Target, environment: FaultEnvironment) => ActiveFault;
 
+const NEEDS_ROLES = { unsupported: 'the driver has no roles' };
 const NO_DATA_FOLDER = { unsupported: 'nodes have no data folder of their own' };
 
 export const NODE_FAULTS: FaultTable<StartFault> = {
@@ -46,6 +47,9 @@ export const NODE_FAULTS: FaultTable<StartFault> = {
     for (const node of processes) cluster.kill(node);
     return { end: () => Promise.all(processes.map((node) => cluster.startNode(node).catch(ignoreNotReady))) };
   },
+  stop: NEEDS_ROLES,
+  start: NEEDS_ROLES,
+  upgrade: NEEDS_ROLES,
   'power-loss': { unsupported: 'the writes of real nodes are not intercepted' },
   'clock-jump': { unsupported: "real nodes use the machine's clock" },
   truncate: NO_DATA_FOLDER,

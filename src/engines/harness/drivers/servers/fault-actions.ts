@@ -27,6 +27,7 @@ interface FaultEnvironment {
 
 type StartFault = (target: Target, environment: FaultEnvironment) => Promise<ActiveFault>;
 
+const NEEDS_ROLES = { unsupported: 'the driver has no roles' };
 const BYTE_STREAMS = { unsupported: 'servers exchange byte streams, not individual messages' };
 
 export const SERVER_FAULTS: FaultTable<StartFault> = {
@@ -49,6 +50,9 @@ export const SERVER_FAULTS: FaultTable<StartFault> = {
     await Promise.all(processes.map((node) => group.killAndWait(node)));
     return { end: () => restart(processes, group) };
   },
+  stop: NEEDS_ROLES,
+  start: NEEDS_ROLES,
+  upgrade: NEEDS_ROLES,
   'power-loss': async ({ processes }, { group, programs }) => ({
     disk: await losePower(processes, group, programs),
     end: () => restart(processes, group),

@@ -4,7 +4,7 @@ import type { FaultTable, SupportedKind } from '../../faults/fault-table.ts';
 import { handlerOf, supportedKinds } from '../../faults/fault-table.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { Profile } from './profile.ts';
-import type { Action, Step } from './scenario.ts';
+import type { Action, Step } from '../../scenario.ts';
 
 interface SimulatedFault {
   /** Whether the program claims to tolerate the fault, judging by its workload and by what it does without faults. */
@@ -12,6 +12,7 @@ interface SimulatedFault {
 }
 
 const ALWAYS = { isDefault: () => true };
+const NEEDS_ROLES = { unsupported: 'the driver has no roles' };
 const NO_DAMAGE = { unsupported: 'simulated disks are not damaged' };
 
 /** The search has moves for each supported kind, in `strategies/strategies.ts`. */
@@ -25,6 +26,9 @@ export const SIMULATED_FAULTS = {
   duplicate: { isDefault: ({ epochField }) => epochField !== undefined },
   pause: ALWAYS,
   kill: { isDefault: ({ isDurable }) => isDurable },
+  stop: NEEDS_ROLES,
+  start: NEEDS_ROLES,
+  upgrade: NEEDS_ROLES,
   'power-loss': { isDefault: ({ isDurable, syncsDisk }) => isDurable && syncsDisk },
   'clock-jump': {
     // Leases depend on clocks, and `majorityFor` is how a program declares them.

@@ -1,6 +1,6 @@
 /** Resolves the node references in a scenario: real names, names that steps have bound, `leader` and `follower`. */
 import { itemAt } from '../../../../kernel/invariant.ts';
-import { FOLLOWER, LEADER } from './scenario.ts';
+import { FOLLOWER, LEADER } from '../../scenario.ts';
 import type { World } from './world.ts';
 
 /** A step cannot happen in this run. The message is a clause that says why. */

@@ -1,7 +1,7 @@
 /** A message that a simulated node has sent, and the patterns by which scenario steps select messages. */
 import type { CausalContext } from '../../causality.ts';
 import type { Body } from '../../message.ts';
-import type { Scalar } from './scenario.ts';
+import type { Scalar } from '../../scenario.ts';
 import type { TracedMessage } from './trace.ts';
 
 /** Receivers that are not nodes. */

@@ -6,7 +6,7 @@ import type { TestRun } from '../../test-plan.ts';
 import type { Election } from './leader-tracker.ts';
 import { type Conformance, recordLoggedSteps } from './logged-steps.ts';
 import { awaitReady, recover } from './recovery.ts';
-import type { Schedule, Setup, Step } from './scenario.ts';
+import type { Schedule, Setup, Step } from '../../scenario.ts';
 import type { Halt } from './simulated-cluster.ts';
 import { type StepRecord, StepRunner } from './step-runner.ts';
 import type { Trace } from './trace.ts';

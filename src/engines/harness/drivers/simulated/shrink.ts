@@ -6,7 +6,7 @@
  * effort is counted in runs, not in time, so the result does not depend on the machine.
  */
 import type { SimulatedRun } from './run-schedule.ts';
-import type { Schedule, Step } from './scenario.ts';
+import type { Schedule, Step } from '../../scenario.ts';
 import { tookEffect } from './tally.ts';
 
 export interface ShrinkOptions {

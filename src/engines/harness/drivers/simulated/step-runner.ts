@@ -10,7 +10,7 @@ import type { Effect, MessageRule } from './faulty-network.ts';
 import { ImpossibleStep, NodeNames } from './node-names.ts';
 import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
 import { healthyMajority, requireProgress } from './recovery.ts';
-import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from './scenario.ts';
+import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from '../../scenario.ts';
 import { isPending } from './simulated-clients.ts';
 import type { World } from './world.ts';
 

@@ -8,7 +8,7 @@ import { LeaderTracker } from './leader-tracker.ts';
 import type { CheckConformance } from './logged-steps.ts';
 import type { Profile } from './profile.ts';
 import { type ReportViolation, watchRaftInvariants } from './raft-invariants.ts';
-import type { Setup } from './scenario.ts';
+import type { Setup } from '../../scenario.ts';
 import { SimulatedClients } from './simulated-clients.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 import type { Trace } from './trace.ts';

@@ -1,5 +1,5 @@
 /** Generates the client steps of a schedule. For lin-kv they are explicit, so that a shrunk scenario reads as a story. */
-import type { Step } from '../scenario.ts';
+import type { Step } from '../../../scenario.ts';
 import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 import type { Nemesis, Steps } from './nemesis.ts';

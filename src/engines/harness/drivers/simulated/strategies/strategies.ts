@@ -8,7 +8,7 @@ import { canInject } from '../../../faults/kinds.ts';
 import type { TestPlan } from '../../../test-plan.ts';
 import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
 import type { StepSource } from '../run-schedule.ts';
-import type { Setup } from '../scenario.ts';
+import type { Setup } from '../../../scenario.ts';
 import { isPending } from '../simulated-clients.ts';
 import type { World } from '../world.ts';
 import { Dice } from './dice.ts';

@@ -2,8 +2,8 @@
  * The scenario language. People write scenarios, the search generates them, and the shrinker reduces them, so one
  * interpreter runs all three. Field names are those of the scenario file.
  */
-import type { Value } from '../../../histories/history.ts';
-import type { Latency } from '../../network.ts';
+import type { Value } from '../histories/history.ts';
+import type { Latency } from './network.ts';
 
 export type Scalar = string | number | boolean | null;
 
