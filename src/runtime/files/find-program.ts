@@ -1,9 +1,10 @@
 /** Resolves a command to an executable, and reports problems before anything is started. */
 
 import { accessSync, constants, realpathSync, type Stats, statSync } from 'node:fs';
-import { delimiter, join, relative, resolve, sep } from 'node:path';
+import { delimiter, join, resolve, sep } from 'node:path';
 import { fail } from '../../kernel/failure.ts';
 import { joinShellWords, shellQuote } from '../../kernel/shell-words.ts';
+import { isInside } from './is-inside.ts';
 
 export interface ProgramScope {
   /** Base for relative paths, and the working directory of the programs. */
@@ -28,12 +29,12 @@ export interface SimulatorSettings {
   readonly stepCpuMaxMs?: number;
 }
 
-/** The server times out a call after 50 s. */
+/** The server times out a call after 50 s, including its time in the queue. */
 const SERVER_TIME_LIMIT_MS = 45_000;
 
 /** A scope that allows only programs inside `directory`, and the recipes in `stores`. */
-export function confinedTo(directory: string, stores?: readonly string[]): ProgramScope {
-  return { directory, stores, isConfined: true, path: '', timeLimitMs: SERVER_TIME_LIMIT_MS };
+export function confinedTo(directory: string, stores?: readonly string[], queuedMs = 0): ProgramScope {
+  return { directory, stores, isConfined: true, path: '', timeLimitMs: SERVER_TIME_LIMIT_MS - queuedMs };
 }
 
 /** Returns the command with its executable resolved to a full path. */
@@ -87,7 +88,7 @@ function findCommand(name: string, scope: ProgramScope): string | undefined {
 
 /** `path` must exist. */
 export function isAllowed(path: string, scope: Pick<ProgramScope, 'directory' | 'isConfined'>): boolean {
-  return !scope.isConfined || isInside(realpathSync(path), realpathSync(scope.directory));
+  return !scope.isConfined || isInside(realpathSync(scope.directory), realpathSync(path));
 }
 
 /** Returns the path of the first executable with this name in `folders`. */
@@ -120,10 +121,6 @@ function isExecutable(path: string): boolean {
   } catch {
     return false;
   }
-}
-
-function isInside(path: string, folder: string): boolean {
-  return !relative(folder, path).startsWith('..');
 }
 
 const REPORTED_NAME_LENGTH_MAX = 200;

@@ -2,8 +2,10 @@
  * Finds the source files of a program under test. Its imports cannot be observed in every language and mode, so all
  * source files of its project count.
  */
+
 import { type Dirent, existsSync, readdirSync } from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
+import { isInside } from './is-inside.ts';
 
 const SOURCE_NAME = /\.(?:[cm]?[jt]sx?|py|go)$/;
 /** These files pin the dependencies, which are not read. */
@@ -23,8 +25,9 @@ export function isSourceName(path: string): boolean {
  * `base`, and undefined if `start` is outside it.
  */
 export function findProjectRoot(start: string, base: string): string | undefined {
-  const route = relative(base, resolve(base, start)) || '.';
-  if (route.split(sep)[0] === '..') return undefined;
+  const path = resolve(base, start);
+  if (!isInside(base, path)) return undefined;
+  const route = relative(base, path) || '.';
   for (let folder = route; ; folder = dirname(folder)) {
     if (PROJECT_MARKERS.some((marker) => existsSync(join(base, folder, marker)))) return folder;
     if (folder === dirname(folder)) return route;

@@ -4,8 +4,9 @@
  * Symlinks are resolved first, and a path outside those directories gets the same error whether or not it exists. Files
  * are streamed in chunks, so their size is unlimited. Gzip files and archives are held in memory, so their size is limited.
  */
+
 import { closeSync, constants, fstatSync, openSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, parse, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, parse, relative, resolve } from 'node:path';
 import type { Archive, TextFile, TextFiles, UnpackOptions } from '../../kernel/call-services.ts';
 import { fail } from '../../kernel/failure.ts';
 import { FOLDER_FILES_MAX } from '../../kernel/limits.ts';
@@ -13,6 +14,7 @@ import { type ArchiveFormat, archiveFormatOf, SNIFF_BYTES } from '../archives/ar
 import { blockReader, type StoredArchive } from '../archives/block-store.ts';
 import { failOnFile, formatPath, trySyscall } from './file-failures.ts';
 import { listFiles } from './folder-files.ts';
+import { isInside } from './is-inside.ts';
 import { type ByteSource, textOf } from './text-chunks.ts';
 
 /** With no roots, nothing may be read. Relative paths are resolved against `base`. */
@@ -95,8 +97,7 @@ function isUnder(path: string, roots: ReadonlySet<string>): boolean {
   for (let folder = path; folder !== dirname(folder); folder = dirname(folder)) if (roots.has(folder)) return true;
   return [...roots].some((root) => {
     const real = trySyscall(() => realpathSync(root));
-    const relativePath = relative(typeof real === 'string' ? real : root, path);
-    return relativePath !== '..' && !relativePath.startsWith(`..${sep}`) && !isAbsolute(relativePath);
+    return isInside(typeof real === 'string' ? real : root, path);
   });
 }
 

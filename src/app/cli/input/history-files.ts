@@ -3,9 +3,11 @@
  * history; the text dump, log and results next to it are duplicates or not histories. The folder of an etcd robustness
  * report is one history.
  */
+
 import { statSync } from 'node:fs';
-import { basename, dirname, extname, relative } from 'node:path';
+import { basename, dirname, extname } from 'node:path';
 import { isEtcdClientFile, reportFolderOf } from '../../../engines/histories/readers/etcd-paths.ts';
+import { isInside } from '../../../runtime/files/is-inside.ts';
 import { expandFiles } from './expand-files.ts';
 import { STANDARD_INPUT } from './read-input.ts';
 
@@ -50,7 +52,7 @@ export function historyFiles(sources: readonly string[]): HistoryFiles {
 
 /** A report also has the data folders and logs of its servers. */
 function outside(folders: ReadonlySet<string>, files: readonly string[]): readonly string[] {
-  return files.filter((file) => [...folders].every((folder) => relative(folder, file).startsWith('..')));
+  return files.filter((file) => [...folders].every((folder) => !isInside(folder, file)));
 }
 
 function isHistoryName(path: string): boolean {

@@ -1,7 +1,8 @@
 /** The description of a Go program's source and build settings. */
+
 import { realpathSync } from 'node:fs';
-import { isAbsolute, relative, sep } from 'node:path';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { isInside } from '../../files/is-inside.ts';
 import type { Launch } from '../language.ts';
 import type { GoInvocation } from './toolchain.ts';
 
@@ -14,11 +15,6 @@ export interface Target extends GoInvocation {
   /** The user's executable, if the command names one. No source may be newer than it. */
   readonly binary?: string;
   readonly assumptions: readonly string[];
-}
-
-export function isInside(directory: string, path: string): boolean {
-  const route = relative(directory, path);
-  return route.split(sep)[0] !== '..' && !isAbsolute(route);
 }
 
 export function checkConfinement(launch: Launch, source: string): void {

@@ -1,7 +1,9 @@
 /** Simulates programs for Node.js, in JavaScript or TypeScript. */
+
 import { realpathSync } from 'node:fs';
-import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { resolve } from 'node:path';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { isInside } from '../../files/is-inside.ts';
 import type { Build, Language, Launch } from '../language.ts';
 import { parseCommand } from './command.ts';
 import { isTypeScript, Resolver } from './loader/resolve.ts';
@@ -39,9 +41,4 @@ function prepare({ command, directory, environment, isConfined }: Launch): JavaS
     directory,
     environment,
   };
-}
-
-function isInside(directory: string, path: string): boolean {
-  const route = relative(directory, path);
-  return route.split(sep)[0] !== '..' && !isAbsolute(route);
 }

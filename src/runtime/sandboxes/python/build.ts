@@ -1,9 +1,11 @@
 /** Finds the interpreter and the entry point of a Python command, and checks that they can be simulated. */
+
 import { execFile } from 'node:child_process';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, resolve, sep } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { isInside } from '../../files/is-inside.ts';
 import type { Build, Launch } from '../language.ts';
 import type { PythonCommand } from './command.ts';
 
@@ -63,7 +65,7 @@ function entryOf({ launcher, target, isModule, args }: PythonCommand, { director
   const script = resolve(directory, target);
   if (!statSync(script, { throwIfNoEntry: false })?.isFile()) throw new NotSimulatable(`${target} is not a file`);
   const realScript = realpathSync(script);
-  if (isConfined && !realScript.startsWith(realpathSync(directory) + sep))
+  if (isConfined && !isInside(realpathSync(directory), realScript))
     throw new NotSimulatable(`${target} is outside the allowed folder`);
   if (launcher[1] === 'run' && /^# \/\/\/ script$/m.test(readFileSync(script, 'utf8')))
     throw new NotSimulatable('inline script metadata for uv is not supported; use the python of a virtual environment');
