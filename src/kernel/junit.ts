@@ -1,4 +1,6 @@
 /** Renders test results as JUnit XML for CI servers. */
+import { escapeXml } from './escape-xml.ts';
+
 export interface JunitTest {
   readonly name: string;
   readonly seconds: number;
@@ -19,16 +21,16 @@ export function renderJunit(suites: readonly JunitSuite[]): string {
 function renderSuite({ name, tests }: JunitSuite): string {
   const count = (kind: string): number => tests.filter(({ problem }) => problem?.kind === kind).length;
   const counts = `tests="${tests.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
-  return `<testsuite name="${escapeXml(name)}" ${counts}>\n${tests.map((test) => renderTest(name, test)).join('\n')}\n</testsuite>`;
+  return `<testsuite name="${attribute(name)}" ${counts}>\n${tests.map((test) => renderTest(name, test)).join('\n')}\n</testsuite>`;
 }
 
 function renderTest(suite: string, { name, seconds, problem }: JunitTest): string {
-  const start = `<testcase classname="${escapeXml(suite)}" name="${escapeXml(name)}" time="${seconds.toFixed(3)}"`;
+  const start = `<testcase classname="${attribute(suite)}" name="${attribute(name)}" time="${seconds.toFixed(3)}"`;
   if (problem === undefined) return `${start}/>`;
-  return `${start}><${problem.kind} message="${escapeXml(problem.message)}"/></testcase>`;
+  return `${start}><${problem.kind} message="${attribute(problem.message)}"/></testcase>`;
 }
 
-/** XML 1.0 allows no control characters, not even escaped. */
-function escapeXml(text: string): string {
-  return text.replace(/\p{Cc}/gu, ' ').replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+/** Line breaks and other control characters become spaces. */
+function attribute(text: string): string {
+  return escapeXml(text.replaceAll(/\p{Cc}/gu, ' '));
 }

@@ -1,7 +1,9 @@
 /** Stacks charts vertically, as an HTML page or as one SVG. Charts are SVG strings from the renderers in this folder. */
+
+import { escapeXml } from '../../kernel/escape-xml.ts';
 import { WIDTH_PX } from './chart/chart-frame.ts';
 import { renderHtmlPage } from './page/html-page.ts';
-import { element, escapeXml, hoverText, px } from './xml.ts';
+import { element, hoverText, px } from './xml.ts';
 
 /** Charts by name, or as a list. */
 type Charts = Readonly<Record<string, string>> | readonly { readonly svg: string }[];

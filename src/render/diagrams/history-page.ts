@@ -4,6 +4,7 @@
  * JavaScript.
  */
 
+import { escapeXml } from '../../kernel/escape-xml.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramHistory } from './history-data.ts';
 import {
@@ -20,7 +21,6 @@ import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { PAGE_EVENTS_MAX } from './page/scene.ts';
 import { VERDICT_STYLE, verdictBanner } from './page/verdict-banner.ts';
-import { escapeXml } from './xml.ts';
 
 export interface HistoryPage {
   readonly title: string;

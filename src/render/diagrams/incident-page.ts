@@ -3,13 +3,13 @@
  * narrative, and recovery steps. All content is also readable without JavaScript.
  */
 
+import { escapeXml } from '../../kernel/escape-xml.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramIncident } from './incident-data.ts';
 import { incidentLanes, withFullRange, withKeyEventsOnly } from './incident-timeline.ts';
 import { renderHtmlPage, section, table } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
-import { escapeXml } from './xml.ts';
 
 export interface IncidentPage {
   readonly title: string;

@@ -4,6 +4,7 @@
  * without JavaScript.
  */
 
+import { escapeXml } from '../../kernel/escape-xml.ts';
 import { formatThousands, formatTime } from '../../kernel/format-time.ts';
 import { describeFault, nameOf } from './describe-event.ts';
 import { panelsHtml } from './lanes/panels.ts';
@@ -17,7 +18,6 @@ import { logPanels } from './space-time/log-panels.ts';
 import { type TimeWindow, type VisibleTrace, visibleTrace } from './space-time/window.ts';
 import { spaceTimeLanes } from './space-time.ts';
 import type { DiagramFault, DiagramState, DiagramTrace } from './trace-data.ts';
-import { escapeXml } from './xml.ts';
 
 export interface SpaceTimePage {
   readonly title: string;

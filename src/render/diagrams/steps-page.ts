@@ -2,12 +2,13 @@
  * A page for a counterexample: the diagram, and the state after the step selected by keyboard or click. Without
  * JavaScript, all states are listed in order.
  */
+
+import { escapeXml } from '../../kernel/escape-xml.ts';
 import { oneLine } from './describe-event.ts';
 import { renderHtmlPage } from './page/html-page.ts';
 import { FIGURE_STYLE, lanesFigure } from './page/lanes-figure.ts';
 import { LANES_SCRIPT } from './page/page-script.generated.ts';
 import { type DiagramSteps, STEPS_MAX, stepLanes } from './step-lanes.ts';
-import { escapeXml } from './xml.ts';
 
 const TEXT_LENGTH_MAX = 2000;
 

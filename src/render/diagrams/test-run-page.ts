@@ -2,6 +2,8 @@
  * The page and diagram of a fault-injection test run. Both lead with the run's verdict, which also depends on the
  * messages and processes: a history can be correct even though the run failed or exercised too little.
  */
+
+import { escapeXml } from '../../kernel/escape-xml.ts';
 import type { VerdictStatus } from '../../kernel/verdict.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramHistory } from './history-data.ts';
@@ -11,7 +13,6 @@ import { renderHistoryTimeline } from './history-timeline.ts';
 import { type DiagramLatencies, latencySection } from './latency-chart.ts';
 import { section, table } from './page/html-page.ts';
 import { type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
-import { escapeXml } from './xml.ts';
 
 export interface DiagramTestRun extends VerdictBanner {
   readonly title: string;

@@ -1,4 +1,5 @@
 /** Builds SVG strings: elements with escaped attributes and text, and coordinates rounded to a tenth of a pixel. */
+import { escapeXml } from '../../kernel/escape-xml.ts';
 
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
@@ -27,11 +28,6 @@ export function hoverText(text: string): string {
   return `<title>${escapeXml(text)}</title>`;
 }
 
-/** Escapes text for content and for attributes in double quotes; characters that XML 1.0 forbids become U+FFFD. */
-export function escapeXml(text: string): string {
-  return text.replaceAll(FORBIDDEN, '\ufffd').replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
-}
-
 /** A coordinate, with at most one decimal. */
 export function px(value: number): string {
   const rounded = Math.round(value * 10) / 10;
@@ -42,6 +38,3 @@ export function px(value: number): string {
 export function textWidthPx(text: string, fontPx: number): number {
   return text.length * fontPx * 0.58;
 }
-
-/** Characters that XML 1.0 forbids, including lone surrogates. */
-const FORBIDDEN = /[^\t\n\r\u{20}-\u{d7ff}\u{e000}-\u{fffd}\u{10000}-\u{10ffff}]/gu;

@@ -2,6 +2,7 @@
  * Renders all results as one self-contained page: summaries by arm and topic, the cost per correct answer, then each
  * question with every arm's steps and answer. Questions on which the arms differ come first.
  */
+import { escapeXml } from '../../../kernel/escape-xml.ts';
 import { renderBarChart } from '../../../render/diagrams/bar-chart.ts';
 import type { EvalCase } from '../cases/eval-case.ts';
 import type { EvalResult } from '../result-store.ts';
@@ -54,10 +55,8 @@ type Cell = string | { readonly text: string; readonly style: string };
 
 function table(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
   const renderCell = (cell: Cell): string =>
-    typeof cell === 'string'
-      ? `<td>${escapeHtml(cell)}</td>`
-      : `<td class="${cell.style}">${escapeHtml(cell.text)}</td>`;
-  const first = `<tr>${head.map((cell) => `<th>${escapeHtml(cell)}</th>`).join('')}</tr>`;
+    typeof cell === 'string' ? `<td>${escapeXml(cell)}</td>` : `<td class="${cell.style}">${escapeXml(cell.text)}</td>`;
+  const first = `<tr>${head.map((cell) => `<th>${escapeXml(cell)}</th>`).join('')}</tr>`;
   return `<table>${first}${rows.map((row) => `<tr>${row.map(renderCell).join('')}</tr>`).join('\n')}</table>`;
 }
 
@@ -142,17 +141,17 @@ function percent(share: number): string {
 
 function renderCase({ id, question, source, answer }: EvalCase, results: readonly EvalResult[]): string {
   const marks = results.map(
-    ({ outcome, arm }) => `<span class="${outcome}">${escapeHtml(`${arm} ${formatOutcome(outcome)}`)}</span>`,
+    ({ outcome, arm }) => `<span class="${outcome}">${escapeXml(`${arm} ${formatOutcome(outcome)}`)}</span>`,
   );
   const fields = Object.keys(answer);
   const rows = results.map((result): Cell[] => [
     { text: `${result.arm} #${result.repeat}`, style: result.outcome },
     ...fields.map((field) => answerCell(result, field)),
   ]);
-  return `<details><summary><b>${escapeHtml(id)}</b> ${marks.join(' · ')}</summary>
-<pre>${escapeHtml(question)}</pre>
+  return `<details><summary><b>${escapeXml(id)}</b> ${marks.join(' · ')}</summary>
+<pre>${escapeXml(question)}</pre>
 ${table(['', ...fields], [['expected', ...fields.map((field) => JSON.stringify(answer[field]))], ...rows])}
-<p>Source: ${escapeHtml(source)}</p>
+<p>Source: ${escapeXml(source)}</p>
 ${results.map(renderSteps).join('\n')}</details>`;
 }
 
@@ -184,13 +183,9 @@ function renderSteps({
   const text = [...notes, ...lines].join('\n\n');
   return text === ''
     ? ''
-    : `<details><summary>${escapeHtml(`${arm} #${repeat}`)}: steps</summary><pre>${escapeHtml(text)}</pre></details>`;
+    : `<details><summary>${escapeXml(`${arm} #${repeat}`)}: steps</summary><pre>${escapeXml(text)}</pre></details>`;
 }
 
 function formatOutcome(outcome: string): string {
   return outcome.replace('_', ' ');
-}
-
-function escapeHtml(text: string): string {
-  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

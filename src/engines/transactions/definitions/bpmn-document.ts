@@ -2,6 +2,7 @@
  * Serializes a process as BPMN 2.0, including the diagram that modeling tools need to display it. Each activity gets a
  * column. From the top, the rows are the rollback path, the steps and their compensations.
  */
+import { escapeXml } from '../../../kernel/escape-xml.ts';
 
 export interface Node {
   readonly id: string;
@@ -145,9 +146,7 @@ function textElement(tag: string, attributes: Attributes, text: string): string 
   return xml(tag, attributes, escaped(text)).replaceAll(/>\n {2}|\n(?=<)/g, (match) => match.trim());
 }
 
-/** Characters that XML 1.0 does not allow are left out. */
+/** A parser would turn literal tabs and line breaks in an attribute into spaces. */
 function escaped(text: string): string {
-  return text
-    .replaceAll(/[^\t\n\r\u{20}-\u{d7ff}\u{e000}-\u{fffd}\u{10000}-\u{10ffff}]/gu, '')
-    .replaceAll(/[&<>"\t\n\r]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return escapeXml(text).replaceAll(/[\t\n\r]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -2,7 +2,7 @@
  * Renders a standalone HTML page. It loads no external resources, and its Content Security Policy allows only its own
  * scripts, by digest. Text arguments are escaped here; markup arguments must be trusted.
  */
-import { escapeXml } from '../xml.ts';
+import { escapeXml } from '../../../kernel/escape-xml.ts';
 import { PAGE_STYLE } from './page-style.ts';
 
 export interface HtmlPage {

@@ -2,10 +2,11 @@
  * The markup of an interactive lane diagram: the toolbar, the data that the page script renders, and a static diagram
  * of the most relevant part for readers without JavaScript.
  */
+
+import { escapeXml } from '../../../kernel/escape-xml.ts';
 import type { LaneDiagram } from '../lanes/lane-diagram.ts';
 import { renderLanes } from '../lanes/render-lanes.ts';
 import { LANES_STYLE } from '../lanes/style-sheet.ts';
-import { escapeXml } from '../xml.ts';
 import { packScene, type Scene, withoutCaptions } from './scene.ts';
 
 const ZOOM_BUTTONS =

@@ -1,9 +1,10 @@
 /**
  * The verdict at the top of a page, in the same words and colors on every page.
  */
+
+import { escapeXml } from '../../../kernel/escape-xml.ts';
 import type { VerdictStatus } from '../../../kernel/verdict.ts';
 import { oneLine } from '../describe-event.ts';
-import { escapeXml } from '../xml.ts';
 
 export interface VerdictBanner {
   readonly verdict: VerdictStatus;
