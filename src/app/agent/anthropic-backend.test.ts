@@ -134,6 +134,24 @@ describe('a request', () => {
       output_config: { effort: 'low' },
     });
   });
+
+  test.each([
+    [{ max_tokens: 8_000, capabilities: {} }, 8_000],
+    [{ max_tokens: null, capabilities: null }, 32_000],
+    [{ max_tokens: 0, capabilities: { thinking: { supported: true } } }, 32_000],
+    [{ max_tokens: 'many', capabilities: { thinking: { types: { enabled: { supported: true } } } } }, 32_000],
+    [{ capabilities: { thinking: { types: { adaptive: null } } } }, 32_000],
+    [{ capabilities: ['thinking'] }, 32_000],
+  ])('uses defaults for what the model description %j lacks', async (info, maxTokens) => {
+    const { bodies, turn } = await exchange([streamed(START, ...TEXT, ...end('end_turn'))], info);
+    expect([turn?.stopReason, bodies[0]?.max_tokens, bodies[0]?.thinking]).toEqual(['end_turn', maxTokens, undefined]);
+  });
+
+  test('succeeds through a gateway that omits token counts', async () => {
+    const start = { type: 'message_start', message: { model: 'claude-test', role: 'assistant', content: [] } };
+    const { turn } = await exchange([streamed(start, ...TEXT, ...end('end_turn'))]);
+    expect(turn).toMatchObject({ stopReason: 'end_turn', usage: { input: 0, output: 20 } });
+  });
 });
 
 describe('a turn', () => {

@@ -5,8 +5,10 @@
  * context as the model. Retries are implemented here because the SDK does not retry an interrupted stream and does not
  * report why it is waiting.
  */
+
 import { setTimeout } from 'node:timers/promises';
-import type { MessageCreateParamsNonStreaming, ModelInfo } from '@anthropic-ai/sdk/resources';
+import type { MessageCreateParamsNonStreaming } from '@anthropic-ai/sdk/resources';
+import * as z from 'zod';
 import { defined } from '../../kernel/defined.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
 import { type ApiError, delayOf, failureOf, isDroppedConnection, reasonOf, shouldRetry } from './api-error.ts';
@@ -67,7 +69,7 @@ export async function createAnthropicBackend(options: AnthropicOptions): Promise
     isDroppedConnection(error) ||
     [AnthropicError, SyntaxError, BatchRequestError].some((kind) => error instanceof kind);
   const takeTurn = batchLedger === undefined ? streamedTurns(client) : createBatchedTurns(client, batchLedger, sleep);
-  let info: Promise<ModelInfo | undefined> | undefined;
+  let info: Promise<ModelInfo> | undefined;
   return {
     name: model,
     ...defined({ assumedPrice }),
@@ -79,24 +81,41 @@ export async function createAnthropicBackend(options: AnthropicOptions): Promise
   };
 }
 
-/** The API's description of the model. Many gateways do not serve it; then the defaults apply. */
-async function modelInfo(client: MessagesClient, model: string, signal: AbortSignal): Promise<ModelInfo | undefined> {
+interface ModelInfo {
+  readonly outputTokensMax: number;
+  readonly hasAdaptiveThinking: boolean;
+}
+
+const OUTPUT_LIMIT = z.object({ max_tokens: z.int().positive() });
+const ADAPTIVE_THINKING = z.object({
+  capabilities: z.object({
+    thinking: z.object({ types: z.object({ adaptive: z.object({ supported: z.literal(true) }) }) }),
+  }),
+});
+
+/** Reads the API's description of the model. A gateway may serve none or a part of it, so each field has a default. */
+async function modelInfo(client: MessagesClient, model: string, signal: AbortSignal): Promise<ModelInfo> {
+  let description: unknown;
   try {
-    return await client.models.retrieve(model, {}, { signal, timeout: 10_000 });
+    description = await client.models.retrieve(model, {}, { signal, timeout: 10_000 });
   } catch {
-    return undefined;
+    // The request for the turn reports any error that matters.
   }
+  return {
+    outputTokensMax: OUTPUT_LIMIT.safeParse(description).data?.max_tokens ?? OUTPUT_TOKENS_MAX,
+    hasAdaptiveThinking: ADAPTIVE_THINKING.safeParse(description).success,
+  };
 }
 
 function paramsOf(
   { system, tools, messages }: ModelRequest,
   { model, effort }: AnthropicOptions,
-  info: ModelInfo | undefined,
+  info: ModelInfo,
 ): MessageCreateParamsNonStreaming {
   const cached = { cache_control: { type: 'ephemeral' } } as const;
   const params = {
     model,
-    max_tokens: Math.min(OUTPUT_TOKENS_MAX, info?.max_tokens ?? OUTPUT_TOKENS_MAX),
+    max_tokens: Math.min(OUTPUT_TOKENS_MAX, info.outputTokensMax),
     system: [{ type: 'text', text: system, ...cached }],
     tools: tools.map(({ name, description, inputSchema }, index) => ({
       name,
@@ -109,9 +128,7 @@ function paramsOf(
     ...cached,
     ...(effort === undefined ? {} : { output_config: { effort } }),
     // By default, newer models emit no text between tool calls.
-    ...(info?.capabilities?.thinking.types.adaptive.supported === true
-      ? { thinking: { type: 'adaptive', display: 'summarized' } }
-      : {}),
+    ...(info.hasAdaptiveThinking ? { thinking: { type: 'adaptive', display: 'summarized' } } : {}),
   };
   return params as unknown as MessageCreateParamsNonStreaming;
 }

@@ -96,12 +96,12 @@ function parseInput(json: string): object {
   return { not_a_json_object: json };
 }
 
-/** The counts are cumulative for the turn; an absent count keeps its previous value. */
-function mergeUsage(before: TokenUsage, usage: Partial<MessageDeltaUsage>): TokenUsage {
+/** The counts are cumulative for the turn; an absent count keeps its previous value. A gateway may omit them all. */
+function mergeUsage(before: TokenUsage, usage: Partial<MessageDeltaUsage> | undefined): TokenUsage {
   return {
-    input: usage.input_tokens ?? before.input,
-    output: usage.output_tokens ?? before.output,
-    cacheRead: usage.cache_read_input_tokens ?? before.cacheRead,
-    cacheWrite: usage.cache_creation_input_tokens ?? before.cacheWrite,
+    input: usage?.input_tokens ?? before.input,
+    output: usage?.output_tokens ?? before.output,
+    cacheRead: usage?.cache_read_input_tokens ?? before.cacheRead,
+    cacheWrite: usage?.cache_creation_input_tokens ?? before.cacheWrite,
   };
 }
