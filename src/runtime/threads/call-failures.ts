@@ -40,6 +40,14 @@ export function longWaitCall(toolName: string, waitMs: number, callTimeMaxMs: nu
   });
 }
 
+export function lateStartCall(toolName: string, queuedMs: number): FailedCall {
+  return failed({
+    code: 'call/queue_full',
+    message: `${toolName} was not started: too little time is left after ${Math.round(queuedMs / 1000)} s in the queue`,
+    nextStep: 'Retry the call, and send fewer concurrent calls.',
+  });
+}
+
 export function crashedCall(toolName: string, reason: string): FailedCall {
   return failed({
     code: 'internal/invariant',

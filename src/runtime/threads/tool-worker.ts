@@ -5,13 +5,14 @@
  * polls together with the clock, and the abort signal, for tools that wait. If neither stops the tool, the pool
  * terminates the thread.
  */
+
 import { performance } from 'node:perf_hooks';
 import { workerData } from 'node:worker_threads';
 import { worker, workerEmit } from 'workerpool';
 import { createBudget } from '../../kernel/budget.ts';
 import type { Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
-import { confinedTo } from '../files/find-program.ts';
+import { confinedTo, type ProgramScope } from '../files/find-program.ts';
 import { createInputRecorder, type InputFile } from '../files/input-files.ts';
 import { createTextFiles } from '../files/text-files.ts';
 import { createPrograms } from '../processes/programs.ts';
@@ -23,6 +24,7 @@ import { createFileCheckpointStore } from '../store/checkpoint-store.ts';
 import { createFileRunStore } from '../store/run-store.ts';
 import { currentThreadPath } from '../thread-time.ts';
 import { createThreadedParts } from './parts.ts';
+import { runUntilDeadline } from './program-deadline.ts';
 import { createToolContext } from './tool-context.ts';
 import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
@@ -33,6 +35,8 @@ export interface WorkerCall {
   readonly argsText: string | undefined;
   /** Upper bound on the call's time limit. */
   readonly timeLeftMs: number;
+  /** Time that the call spent in the queue, which is deducted from the deadline of its programs. */
+  readonly queuedMs?: number;
   /** Wall-clock time from which the time limit counts; defaults to when the tool starts. */
   readonly sinceEpochMs?: number | undefined;
   readonly wantsProgress: boolean;
@@ -85,8 +89,9 @@ const IDLE_MS = 1_000;
  */
 export function startToolWorker(findTool: FindTool): void {
   const start = workerData as WorkerStart;
-  const { runDirectory, script, fileRoots, workingDirectory, programsFolder, threadsPerCall, timeLimitMs } = start;
+  const { runDirectory, script, fileRoots, workingDirectory, threadsPerCall, timeLimitMs } = start;
   const files = createTextFiles(fileRoots, workingDirectory);
+  const threadOptions = { script, fileRoots, workingDirectory, countMax: threadsPerCall, ...start.toolThreads };
   const thread = currentThreadPath();
   const runs = createFileRunStore({ directory: runDirectory, nowMs: Date.now });
   const checkpoints = createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now });
@@ -107,7 +112,7 @@ export function startToolWorker(findTool: FindTool): void {
 
   async function call(this: PooledMethod, request: WorkerCall): Promise<Result<ToolResult>> {
     clearTimeout(idleTimer);
-    const { toolName, argsText, timeLeftMs, wantsProgress, wantsPage, cancelled } = request;
+    const { toolName, argsText, timeLeftMs, queuedMs = 0, wantsProgress, wantsPage, cancelled } = request;
     const args: unknown = argsText === undefined ? undefined : JSON.parse(argsText);
     abort = new AbortController();
     listenForAbort.call(this);
@@ -117,8 +122,7 @@ export function startToolWorker(findTool: FindTool): void {
     workerEmit({ thread } satisfies WorkerEvent);
     const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
     const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
-    const scope =
-      start.programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder, start.stores));
+    const scope = programScopeOf(start, queuedMs);
     const programs = scope && createPrograms({ ...scope, simulator: { script, threadsMax: threadsPerCall } });
     const recorder = request.wantsInputs
       ? createInputRecorder({ files, programsDirectory: scope?.directory, isConfined: scope?.isConfined })
@@ -145,21 +149,15 @@ export function startToolWorker(findTool: FindTool): void {
       signal: abort.signal,
       isCancelled: () => Atomics.load(cancelled, 0) !== 0,
       runParts: createThreadedParts({ script, runDirectory, fileRoots }, threadsPerCall, cancelled),
-      threads: {
-        script,
-        fileRoots,
-        workingDirectory,
-        countMax: threadsPerCall,
-        ...start.toolThreads,
-        cancelled,
-        onStart,
-      },
+      threads: { ...threadOptions, cancelled, onStart },
       timeLeftMs,
       startUpMs: request.sinceEpochMs && Date.now() - request.sinceEpochMs,
       timeLimitMs: hasTimeLimit ? undefined : timeLimitMs,
     };
+    const deadline = { tool: tool.value, queuedMs, leftMs: scope?.timeLimitMs, interrupt: () => abort.abort() };
+    const run = () => callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
     try {
-      return await callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
+      return await runUntilDeadline(deadline, run);
     } finally {
       programs?.close();
       if (recorder !== undefined) workerEmit({ inputs: recorder.inputs() } satisfies WorkerEvent);
@@ -169,6 +167,13 @@ export function startToolWorker(findTool: FindTool): void {
   }
 
   worker({ call, part: (part: WorkerPart) => runPart(findTool, part) });
+}
+
+function programScopeOf(
+  { programScope, programsFolder, stores }: WorkerStart,
+  queuedMs: number,
+): ProgramScope | undefined {
+  return programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder, stores, queuedMs));
 }
 
 async function runPart(findTool: FindTool, { toolName, partText, limitMs, cancelled }: WorkerPart): Promise<unknown> {

@@ -287,6 +287,20 @@ test('rejects calls that would miss their deadline, immediately once the lane ha
   expect(settled).toEqual(['third: call/queue_full', 'fourth: call/queue_full', 'runs: ok', 'second: ok', 'short: ok']);
 });
 
+test.each([
+  [0, { value: { summary: '45000 ms' } }],
+  [25_000, { value: { summary: '20000 ms' } }],
+  [40_000, { failure: { code: 'call/queue_full', message: expect.stringContaining('40 s in the queue') } }],
+])("%i ms in the queue count against the deadline of a call's programs", async (queuedMs, expected) => {
+  const pool = startPool({ programsFolder: directory, stallTimeoutMs: 60_000 });
+  const controller = new AbortController();
+  await startCall(pool, 'wait_for_abort', {}, { signal: controller.signal });
+  const queued = pool.call('report_deadline', {});
+  vi.advanceTimersByTime(queuedMs);
+  controller.abort();
+  expect(await queued).toMatchObject(expected);
+});
+
 test('a moving queue rejects no call, regardless of time limits', async () => {
   const pool = startPool({ callTimeMaxMs: 20_000, stallTimeoutMs: 10_000 });
   const calls = Array.from({ length: 60 }, () => pool.call('compute_slowly', { million_steps: 1 }));

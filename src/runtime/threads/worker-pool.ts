@@ -196,7 +196,7 @@ async function runInLane(
       ticket,
       earlyExit,
       quickMs,
-      () => ({ ...request, timeLeftMs: Math.floor(remainingMs() / OVERRUN) }),
+      () => ({ ...request, timeLeftMs: Math.floor(remainingMs() / OVERRUN), queuedMs: callTimeMaxMs - remainingMs() }),
       pool,
     );
   } finally {

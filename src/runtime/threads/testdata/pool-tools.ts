@@ -184,4 +184,16 @@ export const keepText = defineTool({
   },
 });
 
-export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls]);
+const reportDeadline = defineTool({
+  ...common,
+  name: 'report_deadline',
+  title: 'Report the deadline',
+  description: 'Returns the milliseconds that its programs may take.',
+  startsPrograms: true,
+  input: z.strictObject({}),
+  output: z.object({ summary: z.string().describe('Summary.') }),
+  examples: [],
+  run: (_input, { programs }) => ({ summary: `${Math.round((programs.deadlineMs ?? 0) - programs.calledMs)} ms` }),
+});
+
+export const poolTools = createRegistry([computeSlowly, ignoreEverything, waitForAbort, misbehave, sumInParts, keepText, countCalls, reportDeadline]);
