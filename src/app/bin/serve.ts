@@ -1,12 +1,14 @@
 /**
  * Starts the MCP server in this process, over standard input and output or over HTTP.
  */
+
 import { homedir } from 'node:os';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { bibliography } from '../../catalog/knowledge/bibliography.ts';
 import { GLOSSARY } from '../../catalog/knowledge/knowledge.generated.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
 import { rootsOfDirectory } from '../../runtime/files/text-files.ts';
+import { removeSecrets } from '../../runtime/processes/program-environment.ts';
 import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';
@@ -33,6 +35,7 @@ export async function serveInProcess(
   program: string,
 ): Promise<void> {
   const state = stateDirectory(process.env);
+  removeSecrets([http?.bearerToken]);
   const overrides = parseServerLimits(limits, http !== undefined);
   const settings = http === undefined ? extensionSettings(process.env, process.cwd(), homedir()) : undefined;
   const programsFolder = runFlag ?? settings?.runFolder;

@@ -3,12 +3,12 @@
  * clients. The expected verdict of each example comes from an in-process call to the source.
  */
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
 import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
 import { IS_FULL_SIZE } from '../../../scripts/testdata/test-size.ts';
@@ -21,8 +21,8 @@ import { createMemoryRunStore } from '../../runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
 import { RESPONSE_FORMATS, type ResponseFormat } from '../../runtime/threads/response-format.ts';
 import { startCommand } from '../setup/start-command.ts';
-import { currentClient, legacyClient, until } from './http/testdata/test-clients.ts';
-import { connectToChild, startChild } from './testdata/child-server.ts';
+import { currentClient, legacyClient, post, toolCall, until } from './http/testdata/test-clients.ts';
+import { type ChildServer, connectToChild, startChild } from './testdata/child-server.ts';
 import { type Capabilities, type ContractClient, GENERATIONS, type Generation } from './testdata/contract-client.ts';
 import { expectFailure, expectSuccess } from './testdata/contract-suite.ts';
 
@@ -142,6 +142,33 @@ describe('a server with --run', () => {
   });
 });
 
+test('no program inherits the token of --token-env, whether it is simulated or real', async () => {
+  const token = '0123456789abcdef0123456789abcdef';
+  const folder = mkdtempSync(join(state, 'programs-'));
+  // The result quotes the last output of a node that exits.
+  const source = `const { CUSTOM, HEADER, VISIBLE } = process.env;
+    console.error('seen:' + [CUSTOM, HEADER, VISIBLE]);
+    process.exit(1);`;
+  writeFileSync(join(folder, 'node.mjs'), `#!/usr/bin/env node\n${source}`, { mode: 0o755 });
+  const server = startChild(
+    [join(await builtProgram(), 'quorate.mjs'), 'serve', '--run', folder, '--http', '0', '--token-env', 'CUSTOM'],
+    { QUORATE_STATE_DIR: state, CUSTOM: token, HEADER: `Bearer ${token}`, VISIBLE: 'visible' },
+  );
+  onTestFinished(() => void server.child.kill('SIGKILL'));
+  const url = await urlOf(server);
+  for (const mode of ['simulated', 'real']) {
+    const call = toolCall('test_implementation', { program: ['./node.mjs'], nodes: 1, mode });
+    const { text } = await post(url, call, { authorization: `Bearer ${token}` });
+    expect(text).toContain('seen:,,visible');
+  }
+});
+
+async function urlOf(server: ChildServer): Promise<string> {
+  const url = (): string | undefined => /"url":"([^"]+)"/.exec(server.stderr())?.[1];
+  await until(() => url() !== undefined || server.child.exitCode !== null);
+  return url() ?? '';
+}
+
 async function checkResult(call: Call, format: ResponseFormat, result: Record<string, unknown>): Promise<void> {
   expectValid(call.tool, format, result);
   expect(result).toMatchObject(await expectedOf(call));
@@ -193,9 +220,11 @@ function useClient(
     const env = { QUORATE_STATE_DIR: state, QUORATE_TOKEN: '' };
     const server = startChild(transport === 'HTTP' ? [...args, '--http', '0'] : args, env);
     if (transport === 'HTTP') {
-      const url = (): string | undefined => /"url":"([^"]+)"/.exec(server.stderr())?.[1];
-      await until(() => url() !== undefined || server.child.exitCode !== null);
-      client = await (generation === '2025-11-25' ? legacyClient : currentClient)(url() ?? '', {}, capabilities);
+      client = await (generation === '2025-11-25' ? legacyClient : currentClient)(
+        await urlOf(server),
+        {},
+        capabilities,
+      );
     } else client = await connectToChild(server, generation, capabilities);
     return async () => {
       await client.close();

@@ -1,6 +1,7 @@
 /**
  * Connects to the Redis or Valkey server of a queue, and keeps its password out of every message.
  */
+import { unescape as percentDecode } from 'node:querystring';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { fail, renderReceived } from '../../kernel/failure.ts';
@@ -51,6 +52,17 @@ export function withoutPassword(url: string): string {
   // With a ? before the last @, either side of the @ could be a part of a password.
   if (rest.slice(0, at + 1).includes('?')) return `${scheme}…`;
   return scheme + rest.slice(at + 1).replace(/[?#].*/s, '');
+}
+
+/** The password of an address, as written and decoded, and the address itself. Empty if it has no password. */
+export function secretsOf(url: string): string[] {
+  const address = /^\w+:\/\//.test(url) ? url : `redis://${url}`;
+  if (!URL.canParse(address)) return [];
+  const { password, searchParams } = new URL(address);
+  const passwords = [password, percentDecode(password), ...searchParams.getAll('password')].filter(
+    (each) => each !== '',
+  );
+  return passwords.length === 0 ? [] : [url, ...passwords];
 }
 
 /** Resolves to undefined as soon as `signal` aborts: a command to a server that is down never settles. */

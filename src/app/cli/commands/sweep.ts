@@ -6,6 +6,7 @@ import type { Command } from 'commander';
 import { defined } from '../../../kernel/defined.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { createTextFiles, rootsOfDirectory } from '../../../runtime/files/text-files.ts';
+import { removeSecrets } from '../../../runtime/processes/program-environment.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { Sweep } from '../../../runtime/sweeps/plan-sweep.ts';
 import type { SweepReport } from '../../../runtime/sweeps/sweep-report.ts';
@@ -178,10 +179,11 @@ export function addWorkerCommand(program: Command, cli: CliContext): void {
       const fileRoots = files.map((folder) => existingFolder(folder));
       const directory = run === undefined ? undefined : existingFolder(run, '--run');
       const programScope = directory === undefined ? undefined : { directory, isConfined: true, path: '' };
-      const [{ runQueueWorker }, { withoutPassword }] = await Promise.all([
+      const [{ runQueueWorker }, { secretsOf, withoutPassword }] = await Promise.all([
         import('../../../runtime/sweeps/queue-worker.ts'),
         import('../../../runtime/sweeps/queue-connection.ts'),
       ]);
+      removeSecrets(secretsOf(url));
       const runner = await createJobRunner(threadsOf(threads), { fileRoots, programScope });
       const bar = createProgressBar(terminal);
       const onNotice = noticeWriter(terminal, bar);

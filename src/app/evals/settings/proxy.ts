@@ -2,10 +2,12 @@
  * Runs a proxy in front of servers with scripted failures. Each scenario gets a fresh proxy process, so no state is
  * shared.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { programEnvironment } from '../../../runtime/processes/program-environment.ts';
 import { isListening, startHttpServers } from './http-servers.ts';
 import type { Program, SettingsError } from './program.ts';
 import type { ObservedCall, Scenario } from './requirement.ts';
@@ -88,7 +90,7 @@ function addressesIn(folder: string, count: number): Addresses {
 }
 
 function start({ command }: ProxyKind, args: readonly string[], folder: string): ChildProcess {
-  return spawn(command, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  return spawn(command, args, { cwd: folder, env: programEnvironment(process.env), stdio: ['ignore', 'pipe', 'pipe'] });
 }
 
 interface ExitResult {
