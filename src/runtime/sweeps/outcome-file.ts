@@ -7,10 +7,16 @@ import { dirname, join } from 'node:path';
 import { createDirectory } from '../files/create-directory.ts';
 import { writeErrorReason } from '../files/write-failure.ts';
 import { type JobOutcome, parseJsonOrUndefined, parseOutcome } from './job-outcome.ts';
-import type { Sweep } from './plan-sweep.ts';
+import { FIRST_VERSION, type Sweep } from './plan-sweep.ts';
+
+export interface StoredOutcome {
+  readonly outcome: JobOutcome;
+  /** The version of quorate that computed it. */
+  readonly version: string;
+}
 
 export interface OutcomeFile {
-  readonly read: () => Promise<Map<number, JobOutcome>>;
+  readonly read: () => Promise<Map<number, StoredOutcome>>;
   readonly append: (index: number, outcome: JobOutcome) => Promise<void>;
   /** Deletes the file once the sweep is complete. */
   readonly remove: () => Promise<void>;
@@ -33,19 +39,19 @@ export function createOutcomeFile(stateDirectory: string, sweep: Sweep, warn: (t
   return {
     read: async () => {
       const text = await readFile(path, 'utf8').catch(() => '');
-      const outcomes = new Map<number, JobOutcome>();
+      const outcomes = new Map<number, StoredOutcome>();
       for (const line of text.split('\n')) {
-        const { index, outcome }: { index?: unknown; outcome?: unknown } = Object(parseJsonOrUndefined(line));
+        const { index, outcome, version }: Record<string, unknown> = Object(parseJsonOrUndefined(line));
         const parsed = parseOutcome(outcome);
         if (typeof index === 'number' && sweep.jobs[index] !== undefined && parsed !== undefined)
-          outcomes.set(index, parsed);
+          outcomes.set(index, { outcome: parsed, version: typeof version === 'string' ? version : FIRST_VERSION });
       }
       return outcomes;
     },
     append: (index, outcome) =>
       createDirectory(dirname(path))
         // The leading newline terminates any previously truncated line.
-        .then(() => appendFile(path, `\n${JSON.stringify({ index, outcome })}`))
+        .then(() => appendFile(path, `\n${JSON.stringify({ index, outcome, version: sweep.version })}`))
         .catch(onError),
     remove: () => rm(path, { force: true }).catch(onError),
   };

@@ -41,14 +41,17 @@ export interface SweepJob {
 
 export interface Sweep {
   readonly tool: string;
-  /** Identifies the request: equal requests have equal fingerprints. */
+  /** Identifies the request: equal requests have equal fingerprints, in every version of quorate. */
   readonly fingerprint: string;
+  /** The version of quorate that runs the jobs. */
+  readonly version: string;
   readonly jobs: readonly SweepJob[];
 }
 
 const SWEEP_JOBS_MAX = 100_000;
+/** This version hashed its number into the fingerprint, and stored outcomes without it. */
+export const FIRST_VERSION = '0.1.0';
 
-/** The quorate `version` is part of the fingerprint, because another version may compute different results. */
 export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: string): Sweep {
   const jobsPerConfiguration = seeds === undefined ? 1 : Math.ceil(seeds.count / seeds.perJob);
   const count = axes.reduce((product, { values }) => product * values.length, jobsPerConfiguration);
@@ -61,7 +64,8 @@ export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: 
   const jobs = combinations.flatMap((combination) => seedRanges.map((range) => ({ ...combination, ...range })));
   return {
     tool,
-    fingerprint: fingerprint({ version, tool, common, jobs }),
+    version,
+    fingerprint: fingerprint({ version: FIRST_VERSION, tool, common, jobs }),
     jobs: jobs.map((varied, index) => ({
       index,
       configuration: Math.floor(index / jobsPerConfiguration),

@@ -183,6 +183,46 @@ describe('outcomes that an earlier version stored without evidence', () => {
   });
 });
 
+describe('outcomes of another version', () => {
+  const simulation = plan({
+    tool: 'run_simulation',
+    common: { protocol: 'raft', nodes: 3, duration_ms: 1000, settle_ms: 500 },
+    seeds: { first: 1, count: 8, perJob: 2 },
+  });
+
+  /** Runs all jobs but the last as version 1.0.0, and edits the stored text. */
+  async function storeOutcomes(folder: string, sweep: Sweep, edit = (text: string) => text): Promise<void> {
+    await sweepIn(folder, { ...sweep, version: '1.0.0' }, (ran) => ran === sweep.jobs.length - 1);
+    writeFiles(folder, { [outcomeFileOf(sweep)]: edit(readFileSync(join(folder, outcomeFileOf(sweep)), 'utf8')) });
+  }
+
+  test.each([
+    ['name their version', undefined],
+    ['name no version', (text: string) => text.replaceAll(',"version":"1.0.0"', '')],
+  ])('that %s are kept with their evidence if one job of their configuration reproduces', async (_, edit) => {
+    const folder = createProject();
+    await storeOutcomes(folder, simulation, edit);
+    const { report, ran } = await sweepIn(folder, simulation);
+    const { summary, ...fresh } = (await sweepIn(folder, simulation)).report;
+    expect([ran, report]).toMatchObject([2, fresh]);
+    expect(report.summary.replace(summary, '')).toContain('2 jobs come from another version');
+  });
+
+  test('are rerun, with a notice and a note, if that job does not reproduce', async () => {
+    const folder = createProject();
+    await storeOutcomes(folder, simulation, (text) => text.replaceAll('"hash":"', '"hash":"0'));
+    const { report, ran, notices } = await sweepIn(folder, simulation);
+    expect([ran, notices]).toEqual([4, [expect.stringMatching(/^Rerunning 3 jobs .* quorate 1\.0\.0/)]]);
+    expect(report.summary).toContain('quorate 1.0.0');
+  });
+
+  test('are rerun if each is the only job of its configuration', async () => {
+    const folder = createProject(counterFiles(9));
+    await storeOutcomes(folder, COUNTER);
+    expect(await sweepIn(folder, COUNTER)).toMatchObject({ ran: 3, notices: [expect.stringContaining('1.0.0')] });
+  });
+});
+
 test('a state directory that cannot be written causes one warning', async () => {
   const folder = createProject(counterFiles(9));
   symlinkSync('Counter.tla', join(folder, '.state'));

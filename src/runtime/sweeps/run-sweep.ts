@@ -12,7 +12,7 @@ import { withNotes } from '../../kernel/verdict.ts';
 import { type InputSources, NOT_ALLOWED } from '../files/input-files.ts';
 import { crashedOutcome, failedOutcome, type JobOutcome, statusOf } from './job-outcome.ts';
 import type { JobRunner } from './job-runner.ts';
-import { createOutcomeFile, type OutcomeFile } from './outcome-file.ts';
+import { createOutcomeFile, type OutcomeFile, type StoredOutcome } from './outcome-file.ts';
 import type { Sweep, SweepJob } from './plan-sweep.ts';
 import type { OnOutcome, SweepQueue } from './queue.ts';
 import {
@@ -64,10 +64,7 @@ export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<Swe
   const { stateDirectory, onNotice, workers, signal } = options;
   const file = createOutcomeFile(stateDirectory, sweep, onNotice);
   const run: SweepRun = { ...options, sweep, file, isQueued: !('threads' in workers), outcomes: new Map(), notes: [] };
-  const stored = await file.read();
-  const isLegacy = ([, { inputs, failure }]: [number, JobOutcome]): boolean => !inputs && !failure;
-  reuseStored(run, new Map([...stored].filter((entry) => !isLegacy(entry))));
-  await reuseLegacy(run, new Map([...stored].filter(isLegacy)));
+  await reuseStored(run, await file.read());
   await runVerified(run, sweep.jobs);
   const report = reportOnSweep(sweep, run.outcomes);
   if (report.done === report.jobs) {
@@ -79,48 +76,66 @@ export async function runSweep(sweep: Sweep, options: SweepOptions): Promise<Swe
   return withNotes(report, run.notes);
 }
 
-function reuseStored(run: SweepRun, stored: ReadonlyMap<number, JobOutcome>): void {
-  const mismatches = findMismatches(stored, run.sources);
+async function reuseStored(run: SweepRun, stored: ReadonlyMap<number, StoredOutcome>): Promise<void> {
+  const mismatches = findMismatches(new Map([...stored].map(([index, { outcome }]) => [index, outcome])), run.sources);
+  const unconfirmed = new Map<number, StoredOutcome>();
   const reasons: string[] = [];
-  for (const [index, outcome] of stored) {
+  for (const [index, { outcome, version }] of stored) {
     const mismatch = outcome.failure === undefined ? mismatches.get(index) : undefined;
-    const reason = mismatch === undefined ? reasonToDiscard(outcome) : describeMismatch(mismatch, run.isQueued);
-    if (reason === undefined) run.outcomes.set(index, outcome);
-    else reasons.push(reason);
+    const reason = mismatch?.input === undefined ? reasonToDiscard(outcome) : describeMismatch(mismatch, run.isQueued);
+    if (reason !== undefined) reasons.push(reason);
+    else if (version === run.sweep.version && outcome.inputs !== undefined) run.outcomes.set(index, outcome);
+    else unconfirmed.set(index, { outcome, version });
   }
   discardStored(run, reasons);
+  await reuseIfReproduced(run, unconfirmed);
 }
 
 /**
- * Outcomes of earlier versions have neither input files nor evidence, and their `holds` may have been vacuous. One job
- * of each configuration is rerun. If it reproduces its stored outcome, the other seeds of that configuration are kept.
+ * Another version may compute different results, and the earliest outcomes have neither input files nor evidence. One
+ * job of each configuration is rerun. If it reproduces its stored outcome, the other seeds of that configuration are kept.
  */
-async function reuseLegacy(run: SweepRun, legacy: ReadonlyMap<number, JobOutcome>): Promise<void> {
-  const jobs = run.sweep.jobs.filter(({ index }) => legacy.has(index));
-  const groups = [...groupBy(jobs, ({ configuration }) => configuration).values()];
-  const samples = groups.flatMap((group) => (group.length > 1 ? group.slice(0, 1) : []));
-  await runVerified(run, samples);
+async function reuseIfReproduced(run: SweepRun, stored: ReadonlyMap<number, StoredOutcome>): Promise<void> {
+  const jobs = run.sweep.jobs.flatMap((job) => {
+    const entry = stored.get(job.index);
+    return entry === undefined ? [] : [{ job, ...entry }];
+  });
+  // An outcome can confirm only those that were stored in the same way.
+  const keyOf = ({ job, version, outcome }: (typeof jobs)[number]): string =>
+    `${job.configuration} ${version} ${outcome.inputs === undefined}`;
+  const groups = [...groupBy(jobs, keyOf).values()];
+  await runVerified(
+    run,
+    groups.flatMap(([sample, ...others]) => (sample && others.length > 0 ? [sample.job] : [])),
+  );
   if (run.signal.aborted) return;
   const reasons: string[] = [];
-  let kept = 0;
+  const kept: JobOutcome[] = [];
   for (const group of groups) {
-    const sample = group[0]?.index ?? 0;
-    const rerun = run.outcomes.get(sample);
-    const isConfirmed = reproduces(rerun, legacy.get(sample));
-    for (const { index } of group) {
-      const outcome = legacy.get(index);
-      if (!isConfirmed) reasons.push('an earlier version did not record input files or evidence');
-      else if (index !== sample && outcome !== undefined) {
-        run.outcomes.set(index, { ...outcome, inputs: [] });
-        kept += 1;
-      }
+    const [sample, ...others] = group;
+    if (!reproduces(sample && run.outcomes.get(sample.job.index), sample?.outcome)) {
+      reasons.push(...group.map(describeOrigin));
+      continue;
+    }
+    for (const { job, outcome } of others) {
+      run.outcomes.set(job.index, { ...outcome, inputs: outcome.inputs ?? [] });
+      kept.push(outcome);
     }
   }
   discardStored(run, reasons);
-  if (kept === 0) return;
+  if (kept.length === 0) return;
+  const origin = kept.some(({ inputs }) => inputs === undefined)
+    ? 'an earlier version and count in totals but not in exercised'
+    : 'another version of quorate';
   run.notes.push(
-    `The outcomes of ${plural(kept, 'job')} come from an earlier version and count in totals but not in exercised; one job of the same configuration was rerun and gave its stored result.`,
+    `The outcomes of ${plural(kept.length, 'job')} come from ${origin}; one job of the same configuration was rerun and gave its stored result.`,
   );
+}
+
+function describeOrigin({ outcome, version }: StoredOutcome): string {
+  return outcome.inputs === undefined
+    ? 'an earlier version did not record input files or evidence'
+    : `they come from quorate ${version}, which may compute different results`;
 }
 
 /** `reasons` has one entry for each stored outcome that is not reused. */

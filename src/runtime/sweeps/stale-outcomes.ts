@@ -53,11 +53,15 @@ export function reasonToDiscard({ failure, exercised, inputs = [] }: JobOutcome)
   return startedProgram ? 'the modules and libraries that a program under test loads cannot be verified' : undefined;
 }
 
-/** Whether rerunning a job gave the outcome that an earlier version stored for it, without reading any file. */
+/**
+ * Whether rerunning a job gave the outcome that another version stored for it. An outcome without a record of its input
+ * files is confirmed only by a job that reads none.
+ */
 export function reproduces(rerun: JobOutcome | undefined, stored: JobOutcome | undefined): boolean {
   const comparisonKey = ({ verdict, counts, hash, summary }: JobOutcome): string =>
     canonicalJson({ verdict, counts, result: hash ?? summary });
-  return rerun?.inputs?.length === 0 && stored !== undefined && comparisonKey(rerun) === comparisonKey(stored);
+  if (rerun?.inputs === undefined || stored === undefined) return false;
+  return (stored.inputs !== undefined || rerun.inputs.length === 0) && comparisonKey(rerun) === comparisonKey(stored);
 }
 
 /** The failure of a job whose outcome was still stale after it was rerun. */

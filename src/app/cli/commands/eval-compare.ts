@@ -29,7 +29,9 @@ export function addCompareCommand(command: Command, { terminal }: CliContext): v
 
 function resultsOf(name: string): EvalResult[] {
   const [, path = name, arm] = name.match(/^(.*?)(?:#([^#/]*))?$/) ?? [];
-  const results = readResults(path);
+  // After an upgrade, a file can hold the results of two versions for one question. The later one counts.
+  const latest = new Map(readResults(path).map((each) => [JSON.stringify([each.arm, each.case, each.repeat]), each]));
+  const results = [...latest.values()];
   const arms = armsOf(results);
   const chosen = arm === undefined ? results : results.filter((result) => result.arm === arm);
   if (chosen.length > 0 && (arm !== undefined || arms.length === 1)) return chosen;
