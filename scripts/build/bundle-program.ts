@@ -2,16 +2,19 @@
  * Bundles and minifies the CLI. Hosts start a server for every session, so `quorate.mjs` contains only the code needed
  * at startup.
  */
+
 import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
+import { bundlePageScript } from '../codegen/page-script.ts';
 import { keepZod } from './keep-zod.ts';
 import { lazyModules } from './lazy-modules.ts';
 import { LIBRARY_ENTRIES, libraryFiles } from './library-files.ts';
 import { lightValidator } from './light-validator.ts';
 import { precomputedSchemas } from './precomputed-schemas.ts';
 import { precomputedTools } from './precomputed-tools.ts';
+import { NOTICES_FILE, thirdPartyNotices } from './third-party-notices.ts';
 
 /** Bundled CommonJS packages load Node's built-in modules with `require`, which an ES module must create itself. */
 const BANNER = "import{createRequire as makeRequire}from'node:module';const require=makeRequire(import.meta.url);";
@@ -31,9 +34,12 @@ export const BUNDLING = {
   logLevel: 'warning',
 } as const satisfies BuildOptions;
 
-/** Writes the executable `quorate.mjs`, the library and the chunks that they share. Returns the size of the code in bytes. */
+/**
+ * Writes the executable `quorate.mjs`, the library, the chunks that they share and the third-party notices. Returns the
+ * size of the code in bytes.
+ */
 export async function bundleProgram(root: string, registry: ToolRegistry, folder: string): Promise<number> {
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     ...BUNDLING,
     absWorkingDir: root,
     entryPoints: {
@@ -49,8 +55,12 @@ export async function bundleProgram(root: string, registry: ToolRegistry, folder
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     plugins: [keepZod, lazyModules, lightValidator, precomputedSchemas(registry), precomputedTools(registry)],
     write: false,
+    metafile: true,
   });
+  // The page script is in the bundle as a string, so its inputs are only in its own metafile.
+  const notices = thirdPartyNotices(root, [metafile, (await bundlePageScript(root)).metafile]);
   mkdirSync(join(folder, 'lib'), { recursive: true });
+  writeFileSync(join(folder, NOTICES_FILE), notices);
   const program = join(folder, 'quorate.mjs');
   for (const { path, contents } of outputFiles) writeFileSync(path === program ? `${path}.tmp` : path, contents);
   for (const [name, text] of Object.entries(libraryFiles(root, registry)))

@@ -4,13 +4,17 @@
  *   quorate.mjs   the program, which `npx quorate` and the Claude Code plugin run
  *   lib/          lazily loaded modules, and the library's entry points and declarations
  *   mcpb/         the bundle for Claude Desktop, ready to be packed
+ *
+ * Both `dist` and `mcpb` also get the third-party notices.
  */
+
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import { registry } from '../../tools/index.ts';
 import { bundleProgram } from './bundle-program.ts';
 import { mcpbManifest } from './mcpb-manifest.ts';
+import { NOTICES_FILE } from './third-party-notices.ts';
 
 /** Returns a line that describes the result. */
 export async function writeDist(root: string, dist: string): Promise<string> {
@@ -20,6 +24,7 @@ export async function writeDist(root: string, dist: string): Promise<string> {
   for (const path of ['quorate.mjs', 'lib']) cpSync(join(dist, path), join(server, path), { recursive: true, filter });
   writeFileSync(join(dist, 'mcpb/manifest.json'), `${JSON.stringify(mcpbManifest(packageJson, registry), null, 2)}\n`);
   cpSync(join(root, 'LICENSE'), join(dist, 'mcpb/LICENSE'));
+  cpSync(join(dist, NOTICES_FILE), join(dist, 'mcpb', NOTICES_FILE));
   cpSync(join(root, '.claude-plugin/icon.png'), join(dist, 'mcpb/icon.png'));
   return `dist/quorate.mjs: ${Math.round(bytes / 1024)} KiB with its modules, quorate ${packageJson.version}`;
 }

@@ -4,10 +4,19 @@
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { build } from 'esbuild';
+import { build, type Metafile } from 'esbuild';
 
 export async function generatePageScript(root: string): Promise<string> {
-  const { outputFiles } = await build({
+  const { text } = await bundlePageScript(root);
+  const digest = createHash('sha256').update(text).digest('base64');
+  return `import type { PageScript } from './html-page.ts';
+export const LANES_SCRIPT: PageScript = ${JSON.stringify({ digest, text })};
+`;
+}
+
+export async function bundlePageScript(root: string): Promise<{ readonly text: string; readonly metafile: Metafile }> {
+  const { outputFiles, metafile } = await build({
+    absWorkingDir: root,
     entryPoints: [join(root, 'src/render/diagrams/browser/main.ts')],
     bundle: true,
     minify: true,
@@ -15,12 +24,9 @@ export async function generatePageScript(root: string): Promise<string> {
     target: 'es2022',
     charset: 'utf8',
     write: false,
+    metafile: true,
     legalComments: 'none',
     logLevel: 'warning',
   });
-  const text = outputFiles[0]?.text.trimEnd() ?? '';
-  const digest = createHash('sha256').update(text).digest('base64');
-  return `import type { PageScript } from './html-page.ts';
-export const LANES_SCRIPT: PageScript = ${JSON.stringify({ digest, text })};
-`;
+  return { text: outputFiles[0]?.text.trimEnd() ?? '', metafile };
 }
