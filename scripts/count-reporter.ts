@@ -1,4 +1,7 @@
-/** Prints the pass and fail counts as the last line of a test run, for CI. */
+/**
+ * Ends a test run with the tests that passed only on a retry, which may hide a race, and then with the pass and fail
+ * counts. `.ci/run` collects the retried tests by their prefix.
+ */
 import type { Reporter, TestModule } from 'vitest/node';
 
 export class CountReporter implements Reporter {
@@ -8,6 +11,11 @@ export class CountReporter implements Reporter {
     const suites = modules.flatMap((module) => [module, ...module.children.allSuites()]);
     const failedSuites = suites.filter((suite) => suite.errors().length > 0).length;
     const failed = count('failed') + failedSuites + unhandledErrors.length;
+    for (const test of tests) {
+      const { flaky = false, retryCount = 0 } = test.diagnostic() ?? {};
+      const name = `${test.module.relativeModuleId} > ${test.fullName}`;
+      if (flaky) process.stdout.write(`\npassed only on a retry: ${name} (attempt ${retryCount + 1})`);
+    }
     const skipped = count('skipped') === 0 ? '' : `\n${count('skipped')} skipped`;
     process.stdout.write(`${skipped}\n${count('passed')} passed, ${failed} failed\n`);
   }
