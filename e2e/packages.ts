@@ -2,11 +2,14 @@
  * Checks the distribution formats: npm installs from Git and from the tarball, the Claude Desktop bundle packs, and
  * `server.json` satisfies the MCP registry's schema.
  */
-import { mkdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { Ajv } from 'ajv';
 import { z } from 'zod';
+import { NOTICES_FILE } from '../scripts/build/third-party-notices.ts';
 import { type Check, type CheckContext, expectThat } from './check.ts';
+import { followReadme } from './readme.ts';
 import { type ProgramOptions, runToSuccess } from './run-program.ts';
 
 const INSTALL_TIMEOUT_MS = 300_000;
@@ -23,7 +26,7 @@ export function packageChecks({ root, scratch, env }: CheckContext): readonly Ch
       run: async () => {
         const clone = join(scratch, 'repository');
         await runToSuccess('git', ['clone', '--quiet', root, clone], { cwd: scratch, env });
-        return installAndSolve(`git+file://${clone}`, { cwd: join(scratch, 'from-git'), env });
+        return installAndRun(`git+file://${clone}`, { cwd: join(scratch, 'from-git'), env });
       },
     },
     {
@@ -31,7 +34,7 @@ export function packageChecks({ root, scratch, env }: CheckContext): readonly Ch
       run: async () => {
         await runToSuccess('npm', ['pack', '--ignore-scripts', '--pack-destination', scratch], { cwd: root, env });
         const { version } = npmPackage.parse(readJson('package.json'));
-        return installAndSolve(join(scratch, `quorate-${version}.tgz`), { cwd: join(scratch, 'from-tarball'), env });
+        return installAndRun(join(scratch, `quorate-${version}.tgz`), { cwd: join(scratch, 'from-tarball'), env });
       },
     },
     {
@@ -39,6 +42,7 @@ export function packageChecks({ root, scratch, env }: CheckContext): readonly Ch
       run: async () => {
         const mcpb = join(root, 'e2e/clients/node_modules/.bin/mcpb');
         const packed = join(scratch, 'quorate.mcpb');
+        expectNotices(join(root, 'dist/mcpb'));
         await runToSuccess(mcpb, ['validate', join(root, 'dist/mcpb/manifest.json')], { cwd: scratch, env });
         await runToSuccess(mcpb, ['pack', join(root, 'dist/mcpb'), packed], { cwd: scratch, env });
         return `${Math.round(statSync(packed).size / 1024)} KiB`;
@@ -60,12 +64,15 @@ export function packageChecks({ root, scratch, env }: CheckContext): readonly Ch
   ];
 }
 
-async function installAndSolve(source: string, options: ProgramOptions): Promise<string> {
+async function installAndRun(source: string, options: ProgramOptions): Promise<string> {
   mkdirSync(options.cwd);
-  const startedMs = performance.now();
   await runToSuccess('npm', ['install', source], { ...options, timeoutMs: INSTALL_TIMEOUT_MS });
-  const solve = ['quorate', 'solve', 'consensus', '--nodes', '5', '--failures', '2'];
-  const { stdout } = await runToSuccess('npx', solve, options);
-  expectThat(stdout.includes('Raft on 5 nodes'), stdout);
-  return `${Math.round((performance.now() - startedMs) / 1000)} s to the first result`;
+  const installed = join(options.cwd, 'node_modules/quorate');
+  expectNotices(join(installed, 'dist'));
+  const PATH = [join(options.cwd, 'node_modules/.bin'), options.env.PATH].join(delimiter);
+  return followReadme(join(installed, 'README.md'), { ...options, env: { ...options.env, PATH } });
+}
+
+function expectNotices(folder: string): void {
+  expectThat(existsSync(join(folder, NOTICES_FILE)), `${folder} has no ${NOTICES_FILE}`);
 }

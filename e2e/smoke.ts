@@ -2,6 +2,7 @@
  * The checks of `npm run smoke` for one Node version. All versions share one clone: the first version installs it, and
  * each later version rebuilds it.
  */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
@@ -9,6 +10,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Check, expectThat } from './check.ts';
+import { followReadme } from './readme.ts';
 import { type ProgramOptions, runToSuccess } from './run-program.ts';
 
 const INSTALL_TIMEOUT_MS = 600_000;
@@ -84,7 +86,8 @@ async function install(major: string, repository: string, options: ProgramOption
   const clone = ['clone', '--quiet', '-c', 'core.autocrlf=true', repository, options.cwd];
   await runToSuccess('git', clone, { ...options, cwd: repository });
   const version = await expectNodeVersion(major, options);
-  const [command] = /\bnpm ci && npm link[ \w-]*/.exec(readFileSync(join(options.cwd, 'README.md'), 'utf8')) ?? [];
+  const readme = join(options.cwd, 'README.md');
+  const [command] = /\bnpm ci && npm link(?: [\w-]+)*/.exec(readFileSync(readme, 'utf8')) ?? [];
   expectThat(command !== undefined, 'README.md has no "npm ci && npm link"');
   const { stderr } = await runToSuccess('sh', ['-c', command], { ...options, timeoutMs: INSTALL_TIMEOUT_MS });
   // Apart from an unsupported engine, the warnings of npm depend on its version and the registry.
@@ -93,7 +96,10 @@ async function install(major: string, repository: string, options: ProgramOption
     lines.every((line) => line.startsWith('npm ') && !line.includes('EBADENGINE')),
     `${command}\nprinted to standard error:\n${stderr}`,
   );
-  return `${version}, ${command}, ${lines.length} lines of npm warnings`;
+  const outcome = await followReadme(readme, options);
+  const { stdout: changes } = await runToSuccess('git', ['status', '--porcelain'], options);
+  expectThat(changes === '', `the README's commands changed the clone:\n${changes}`);
+  return `${version}, ${command}, ${lines.length} lines of npm warnings; ${outcome}`;
 }
 
 async function rebuild(major: string, options: ProgramOptions): Promise<string> {

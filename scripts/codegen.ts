@@ -2,6 +2,7 @@
  * `npm run codegen`: regenerates all generated files. With `-- --check`, it lists the committed files that are stale
  * without rewriting them, and exits with 1 if there are any.
  */
+
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import packageJson from '../package.json' with { type: 'json' };
@@ -13,6 +14,7 @@ import { generateLimitsTable, generateSystemsTable } from './codegen/doc-tables.
 import { generateExplorations } from './codegen/explorations.ts';
 import { generateFirstAnswers } from './codegen/first-answers.ts';
 import type { GeneratedFile } from './codegen/generated-file.ts';
+import { generateManifestVersions } from './codegen/manifest-versions.ts';
 import { generateModelReference } from './codegen/model-reference.ts';
 import { sourceReader } from './codegen/read-source.ts';
 import { generateReadmePicture } from './codegen/readme-picture.ts';
@@ -36,6 +38,7 @@ function emit({ path, content }: GeneratedFile): void {
 
 // The clock is frozen, so that the output does not depend on the speed of the machine.
 const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(), nowMs: () => 0 });
+for (const manifest of generateManifestVersions(packageJson.version, read)) emit(manifest);
 emit(generateLimitsTable(read));
 emit(generateSystemsTable(read));
 emit(generateExplorations());

@@ -1,10 +1,12 @@
 /** Checks that the package, plugin and registry manifests agree. The hosts' own validators run in `npm run e2e`. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { registry } from '../../tools/index.ts';
 import { parseFrontMatter } from '../codegen/front-matter.ts';
 import { mcpbManifest } from './mcpb-manifest.ts';
+import { NOTICES_FILE } from './third-party-notices.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const read = (path: string): string => readFileSync(ROOT + path, 'utf8');
@@ -22,6 +24,13 @@ test('all manifests have the same name, version and license', () => {
   expect(marketplace.plugins).toMatchObject([{ name, version, description: plugin.description }]);
   expect(server).toMatchObject({ name: packageJson.mcpName, version, packages: [{ identifier: name, version }] });
   expect(mcpbManifest(packageJson, registry)).toMatchObject({ name, version, license });
+  expect(readJson('package-lock.json')).toMatchObject({ name, version, packages: { '': { version } } });
+  expect(readJson('.claude-plugin/first-answers.json').initialize.serverInfo).toMatchObject({ name, version });
+});
+
+test('the newest version in the changelog is the version of the manifests, and has a date', () => {
+  const [newest] = read('CHANGELOG.md').match(/^## (?!Unreleased$).*/m) ?? [];
+  expect(newest?.replace(/\d{4}-\d\d-\d\d$/, 'DATE')).toBe(`## ${packageJson.version} — DATE`);
 });
 
 test('the registry entry satisfies the limits of its schema', () => {
@@ -33,7 +42,7 @@ test('the registry entry satisfies the limits of its schema', () => {
 });
 
 test('every file that a manifest references exists or is a build output', () => {
-  const buildOutputs = ['dist/quorate.mjs', 'dist/lib'];
+  const buildOutputs = ['dist/quorate.mjs', 'dist/lib', `dist/${NOTICES_FILE}`];
   const referenced = [
     ...packageJson.files,
     ...Object.values<string>(packageJson.bin),
