@@ -33,6 +33,12 @@ test('uses the offline arm by default, and results can be stored and compared', 
   expect(readFileSync(join(folder, 'a.html'), 'utf8')).toContain('quorum-two-nodes');
   const comparison = await evaluate('compare', results, `${results}#offline`);
   expect(comparison.out).toContain('2 questions were answered in both: 2 correctly in');
+
+  // Another version stores the same questions under other keys, and the later results count.
+  const current = readFileSync(results, 'utf8');
+  const older = current.replaceAll('"key":"', '"key":"old').replaceAll('"outcome":"passed"', '"outcome":"failed"');
+  writeFileSync(results, older + current);
+  expect((await evaluate('compare', results, `${results}#offline`)).out).toBe(comparison.out);
 });
 
 test('skips model questions without a budget, and fails without a key', async () => {
