@@ -36,7 +36,8 @@ export function checksOf(request: AuditRequest, audit: Audit): Check[] {
   const isCertain = !cluster.isIncomplete && unseen.length === 0;
   const isLoadKnown = isCertain && loaded.length === 0;
   const ofQuorum = isLoadKnown && unseenQuorums.length > 0 ? `add ${listNames(unseenQuorums)}` : undefined;
-  const remedy = cluster.isIncomplete ? 'resolve the following' : (ofQuorum ?? ofUnseen);
+  const ofInput = audit.gaps.length > 0 ? 'resolve the following' : 'the input is incomplete';
+  const remedy = cluster.isIncomplete ? ofInput : (ofQuorum ?? ofUnseen);
   const statusOf = (impacts: readonly Impact[]): VerdictStatus => {
     const isBad = ({ outcome, groups }: Impact): boolean =>
       isOutage(outcome) || (isStrict && groups.may_lose_writes.length > 0);

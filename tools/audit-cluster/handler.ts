@@ -4,14 +4,22 @@ import type { ReplicaGroup } from '../../src/engines/audit/cluster.ts';
 import type { DomainKind, Impact } from '../../src/engines/audit/impact.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatList } from '../../src/kernel/format.ts';
-import { holdsIfExercised, type Verdict, violated, type WithVerdict, withNotes } from '../../src/kernel/verdict.ts';
+import {
+  describeUnused,
+  holdsIfExercised,
+  type Verdict,
+  violated,
+  type WithVerdict,
+  withNotes,
+} from '../../src/kernel/verdict.ts';
 import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
+import { confirmationSteps, harmlessInput, scopeOf } from './account.ts';
 import { type Audit, audit, mayBreakQuorum } from './audit.ts';
 import { type Check, checksOf, requireModeled } from './checks.ts';
 import { readInput } from './read-input.ts';
 import { describeRestart } from './restart.ts';
 import type { AuditReport, AuditRequest } from './schema.ts';
-import { describeAudit } from './summary.ts';
+import { describeAudit, GAPS_QUOTED_MAX } from './summary.ts';
 import { nameGroup } from './wording.ts';
 
 const LISTED_MAX = 10;
@@ -27,7 +35,7 @@ export function handleAuditCluster(
   const limit = request.response_format === 'detailed' ? undefined : LISTED_MAX;
   const hasBatches = (restart?.batches.length ?? 0) > 1;
   return {
-    ...withNotes(verdictOf(checks, result), describeAudit(result, kinds)),
+    ...verdictOf(checks, result, kinds),
     checks: Object.fromEntries(checks.map(({ name, status }) => [name, status])),
     now: countRisks(result),
     at_risk: groupsAtRisk(result, limit),
@@ -41,8 +49,8 @@ export function handleAuditCluster(
     })),
     losses: kinds.flatMap((kind) => losses[kind].map((loss) => ({ kind, name: loss.name, ...impactRow(loss) }))),
     ...defined({ restart: restart && describeRestart(cluster, restart) }),
-    incomplete: result.gaps,
-    unread: result.unread.slice(0, limit),
+    incomplete: [...result.damage.map(describeUnused), ...result.gaps],
+    unread: result.unread.slice(0, limit).map(({ location }) => location),
     evidence: [],
     assumptions: result.assumptions,
     references: [],
@@ -51,6 +59,7 @@ export function handleAuditCluster(
         ? ['For recovery commands, call plan_recovery with the product and the failed nodes.']
         : []),
       ...(hasBatches ? ['Before each restart batch, wait until all replicas are in sync, and audit again.'] : []),
+      ...confirmationSteps(result),
     ],
   };
 }
@@ -62,15 +71,26 @@ function reportedKinds({ losses, cluster }: Audit, { survive = [] }: AuditReques
   return [...(showsZones ? (['zone'] as const) : []), ...(showsHosts ? (['host'] as const) : []), 'node'];
 }
 
-function verdictOf(checks: readonly Check[], { cluster, unmodeledSettings }: Audit): Verdict {
+function verdictOf(checks: readonly Check[], result: Audit, kinds: readonly DomainKind[]): Verdict {
+  const { cluster, unmodeledSettings, gaps } = result;
+  const damage = result.damage.slice(0, GAPS_QUOTED_MAX);
+  const harmless = harmlessInput(result);
   const subjects = (status: Check['status']): string =>
     formatList(checks.filter((check) => check.status === status).map(({ subject }) => subject));
   const exercised = { nodes: cluster.nodes.length, replica_groups: cluster.groups.length };
   if (checks.some(({ status }) => status === 'violated'))
-    return violated({ summary: `Not met: ${subjects('violated')}.`, basis: 'observed', exercised });
+    return withNotes(violated({ summary: `Not met: ${subjects('violated')}.`, basis: 'observed', exercised }), [
+      ...describeAudit(result, kinds, [...damage.map(describeUnused), ...gaps]),
+      ...harmless.map(describeUnused),
+    ]);
   const remedies = new Set(checks.filter(({ status }) => status === 'unknown').map(({ remedy }) => remedy));
-  return holdsIfExercised({
-    summary: checks.length === 1 ? 'Available now; no other requirement was stated.' : `Holds: ${subjects('holds')}.`,
+  const description = describeAudit(result, kinds, gaps);
+  const claim =
+    checks.length === 1
+      ? `Available now${scopeOf(result)}; no other requirement was stated.`
+      : `Holds${scopeOf(result)}: ${subjects('holds')}.`;
+  const verdict = holdsIfExercised({
+    ...withNotes({ summary: claim }, description),
     basis: 'observed',
     exercised,
     requires: [
@@ -83,8 +103,9 @@ function verdictOf(checks: readonly Check[], { cluster, unmodeledSettings }: Aud
         checks.some(({ name }) => name.startsWith('survives_')) ? decisiveSettings(unmodeledSettings) : [],
       ),
     ],
-    unused: [],
+    unused: [...damage, ...harmless],
   });
+  return verdict.verdict === 'holds' ? verdict : withNotes(verdict, description);
 }
 
 function countRisks(result: Audit): AuditReport['now'] {

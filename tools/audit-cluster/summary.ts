@@ -12,17 +12,20 @@ const EFFECT_PHRASES: Readonly<Record<Effect, string>> = {
   may_lose_writes: 'stops nothing, but can lose the latest writes to',
 };
 
-const GAPS_QUOTED_MAX = 2;
+export const GAPS_QUOTED_MAX = 2;
 
-export function describeAudit(audit: Audit, kinds: readonly DomainKind[]): string[] {
-  const { gaps, unread, coveredPart } = audit;
+/** `gaps` are the sentences about incomplete input that the verdict has not already stated. */
+export function describeAudit(audit: Audit, kinds: readonly DomainKind[], gaps: readonly string[]): string[] {
+  const { coveredPart } = audit;
   const { ifDown } = audit.onCoveredPart;
   const isStopped = isOutage(audit.now.outcome);
   const hasPlaceholder = audit.cluster.nodes.some(({ isPlaceholder }) => isPlaceholder === true);
   const inPart = coveredPart === undefined ? '' : ` in ${coveredPart}`;
   const noEffect = isStopped ? `stops nothing more${inPart}` : inPart === '' ? 'is safe' : `stops nothing${inPart}`;
   const scope =
-    ifDown?.outcome === 'safe' && inPart === '' && audit.headlines.length + audit.caveats.length > 0
+    ifDown?.outcome === 'safe' &&
+    inPart === '' &&
+    audit.headlines.length + audit.caveats.length + audit.unproven.length > 0
       ? ', as far as this output shows'
       : '';
   const limits =
@@ -41,7 +44,6 @@ export function describeAudit(audit: Audit, kinds: readonly DomainKind[]): strin
     isStopped ? '' : describeRestart(audit),
     ...(isDecided ? limits : []),
     ...audit.caveats,
-    unread.length === 0 ? '' : `Not read: ${listNames(unread)}.`,
     unmodeledSentence(audit.unmodeledSettings),
   ];
 }

@@ -14,7 +14,7 @@ test.each<[object, string, string]>([
   [{ text: health('red', 3) }, 'violated', 'a primary shard is not active'],
   [{ text: health('green', 3, { discovered_master: false }) }, 'violated', 'master quorum'],
   [{ text: health('green', 3), survive: ['node'] }, 'unknown', 'add _cat/shards'],
-  [{ text: health('green', 3).slice(0, -9) }, 'unknown', 'one complete output'],
+  [{ text: health('green', 3).slice(0, -9) }, 'unknown', 'cut off or malformed'],
 ])('_cluster/health: %j', async (input, verdict, phrase) => {
   expect(await resultOf(input)).toMatchObject({ verdict, summary: expect.stringContaining(phrase) });
 });
@@ -37,7 +37,7 @@ const endpoints = (size: string, learnerColumn = ''): string =>
   [1, 2, 3]
     .map(
       (n) =>
-        `http://e${n}:2379, ${String(n).repeat(16)}, 3.3.9, ${n === 2 ? size : '9 MB'}, ${n === 1}, ${learnerColumn}7, 90`,
+        `http://e${n}:2379, ${String(n).repeat(16)}, 3.3.9, ${n === 2 ? size : '9 MB'}, ${n === 1}, ${learnerColumn}7, 90${learnerColumn && ', 90, '}`,
     )
     .join('\n');
 const ALARMED = [1, 2, 3].map((n) => `e${n}:2379 is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE`);

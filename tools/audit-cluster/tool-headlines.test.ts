@@ -8,7 +8,7 @@ const { resultOf } = toolCaller<AuditReport>('audit_cluster');
 const osdTree = (...osds: readonly string[]): string =>
   [
     'ID CLASS WEIGHT TYPE NAME STATUS REWEIGHT PRI-AFF',
-    '-1 3.0 root default',
+    `-1 ${osds.length}.0 root default`,
     ...osds.map((state, id) => `-${id + 2} 1.0 host h${id}\n ${id} hdd 1.0 osd.${id} ${state} 1.0`),
   ].join('\n');
 

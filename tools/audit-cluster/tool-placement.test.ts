@@ -45,7 +45,7 @@ describe('ceph osd tree', () => {
   const tree = (...hosts: readonly (readonly string[])[]): string =>
     [
       'ID  CLASS  WEIGHT   TYPE NAME       STATUS  REWEIGHT  PRI-AFF',
-      '-1         6.00000  root default',
+      `-1         ${2 * hosts.length}.00000  root default`,
       ...hosts.flatMap((states, host) => [
         `-${host + 2}         2.00000      host h${host}`,
         ...states.map(

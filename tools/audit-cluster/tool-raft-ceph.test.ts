@@ -97,7 +97,7 @@ test('the restart plan of a swarm omits workers, whose tasks are unknown', async
 });
 
 const autopilotState = (port: number, ...health: readonly boolean[]): string =>
-  `Healthy: false\nFailure Tolerance: 0\nLeader: id0\nVoters:\n   id0\n   id1\n   id2\nServers:\n${health
+  `Healthy: ${!health.includes(false)}\nFailure Tolerance: 0\nLeader: id0\nVoters:\n   id0\n   id1\n   id2\nServers:\n${health
     .map(
       (isHealthy, at) =>
         `   id${at}\n      Name: n${at}\n      Address: 10.0.0.${at}:${port}\n      Status: ${at === 0 ? 'leader' : 'voter'}\n      Healthy: ${isHealthy}\n`,

@@ -153,7 +153,7 @@ describe('etcd', () => {
     ],
     [
       'a lagging member',
-      statuses((at) => `3.5.1, 2 MB, ${at === 0}, false, 4, ${at === 2 ? 9 : 90_000}, 9, `),
+      statuses((at) => `3.5.1, 2 MB, ${at === 0}, false, 4, ${at === 2 ? '9, 9' : '90000, 90000'}, `),
       ['stops_reads', 'stops_reads', 'safe'],
     ],
     [

@@ -1,17 +1,19 @@
 /** Builds a cluster from the status output of the products, their configuration files and the topology. */
 
 import type { Cluster, ReplicaGroup } from '../../engines/audit/cluster.ts';
+import type { Damage, Listing } from '../../engines/audit/status/account.ts';
 import { locateNodes, namesOf } from '../../engines/audit/status/locate-nodes.ts';
-import { locationOf, matchingLines, readLines, type Source, unreadRanges } from '../../engines/audit/status/source.ts';
-import type { Findings, ProductSettings, StatusFormat } from '../../engines/audit/status/status-format.ts';
+import { locationOf, matchingLines, type Source } from '../../engines/audit/status/source.ts';
+import type { Findings, StatusFormat } from '../../engines/audit/status/status-format.ts';
 import {
   type NamedLocation,
   readPairs,
   readTopology,
   TOPOLOGY_SIGNATURE,
 } from '../../engines/audit/status/topology.ts';
+import { type UnreadRange, unreadRanges } from '../../engines/audit/status/unread-lines.ts';
 import type { SettingValues } from '../../engines/protocols/settings.ts';
-import { fail, renderReceived } from '../../kernel/failure.ts';
+import { fail } from '../../kernel/failure.ts';
 import { formatList } from '../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
 import { status as cassandra } from './cassandra/status.ts';
@@ -30,7 +32,8 @@ import type { ProductFacet } from './product.ts';
 import { status as rabbitmq } from './rabbitmq/status.ts';
 import { status as redisCluster } from './redis-cluster/status.ts';
 import { status as repmgr } from './repmgr/status.ts';
-import { isModeled, readProductSettings, splitSettings, translateSettings } from './settings.ts';
+import { isModeled } from './settings.ts';
+import { settingsFor, unreadSettings } from './status-settings.ts';
 
 /** Patroni follows etcd, because it checks whether its DCS was read. */
 export const STATUS_FORMATS: readonly StatusFormat[] = [
@@ -61,8 +64,12 @@ export interface ClusterStatus
   readonly products: readonly string[];
   /** The part of the data that the output covers, if the cluster may hold more and the output is otherwise valid. */
   readonly coveredPart: string | undefined;
-  /** Lines that no reader understood, as `name:3-7`. */
-  readonly unread: readonly string[];
+  /** Lines that no reader understood. */
+  readonly unread: readonly UnreadRange[];
+  /** The input that was not used as given and could change the verdict. */
+  readonly damage: readonly Damage[];
+  /** The lists for which no reader saw proof of completeness. */
+  readonly unproven: readonly Listing[];
   /** The given settings that none of the products models. */
   readonly unmodeledSettings: readonly string[];
 }
@@ -87,7 +94,8 @@ export function readClusterStatus(
     ...findings.nodes.flatMap(namesOf),
     ...topology.pods.flatMap(({ name, host }) => [name, host]),
   ]);
-  const pairs = sources.flatMap((source) => readPairs(source, (name) => known.has(name)));
+  const ofLocations = [...topology.unused];
+  const pairs = sources.flatMap((source) => readPairs(source, (name) => known.has(name), ofLocations));
   const located = locateNodes(findings, { ...topology, locations: [...locations, ...topology.locations, ...pairs] });
   requireNodeLimit(located.length);
   // Products that share machines often share node names too.
@@ -95,20 +103,28 @@ export function readClusterStatus(
     const prefix = found.find(({ nodesEnd }) => index < nodesEnd)?.product.id;
     return found.length > 1 && prefix !== undefined ? { ...node, name: `${prefix}/${node.name}` } : node;
   });
-  const isElided = reportElisions(sources, findings);
-  const groups = found.flatMap(({ format, groups: ofProduct, hasMembershipGap }) =>
-    format.listsGroups !== true && (isElided || hasMembershipGap) ? ofProduct.map(withObservedConditions) : ofProduct,
+  const unread = unreadRanges(sources);
+  const elided = elisions(sources);
+  const mayLackRows = elided.length > 0 || unread.some(({ kind }) => kind === 'row');
+  const groups = found.flatMap(({ format, groups: ofProduct, account }) =>
+    format.listsGroups !== true && (mayLackRows || account.unused.length > 0)
+      ? ofProduct.map(withObservedConditions)
+      : ofProduct,
+  );
+  const damage = distinctDamage(
+    [...elided, ...found.flatMap(({ account, ofSettings }) => [...account.unused, ...ofSettings]), ...ofLocations],
+    unread,
   );
   const fullyCovered = found.filter(({ hasScope }) => !hasScope).map(({ product }) => product.title);
   const { scopes, unseenQuorums, warnings, headlines, caveats, assumptions } = findings;
   const gaps = [...findings.gaps, ...scopes.flatMap(({ gap }) => gap ?? [])];
   const unique = (sentences: readonly string[]): string[] => [...new Set(sentences)];
   return {
-    cluster: { nodes, groups, isIncomplete: gaps.length > 0 },
+    cluster: { nodes, groups, isIncomplete: gaps.length + damage.length > 0 },
     products: found.map(({ product }) => product.title),
     gaps: unique(gaps).slice(0, GAPS_MAX),
     coveredPart:
-      findings.gaps.length === 0 && scopes.length > 0
+      findings.gaps.length + damage.length === 0 && scopes.length > 0
         ? formatList([...scopes.map(({ covered }) => covered), ...fullyCovered])
         : undefined,
     unseenQuorums,
@@ -116,7 +132,9 @@ export function readClusterStatus(
     headlines: unique(headlines),
     caveats: unique(caveats),
     assumptions: unique(assumptions),
-    unread: sources.flatMap(unreadRanges),
+    unread,
+    damage,
+    unproven: found.flatMap(({ account }) => account.unproven),
     unmodeledSettings: Object.entries(settings).flatMap(([name, value]) =>
       found.some(({ product }) => isUsed(product, { [name]: value })) ? [] : [name],
     ),
@@ -128,7 +146,6 @@ function emptyFindings(): Findings {
     nodes: [],
     groups: [],
     gaps: [],
-    membershipGaps: [],
     unseenQuorums: [],
     scopes: [],
     warnings: [],
@@ -140,20 +157,39 @@ function emptyFindings(): Findings {
 
 /** Appends to `findings`, and describes the additions. Returns undefined if the sources name no node of the product. */
 function readProduct(format: StatusFormat, sources: readonly Source[], settings: SettingValues, findings: Findings) {
-  const { nodes, groups, scopes, membershipGaps } = findings;
+  const { nodes, groups, scopes } = findings;
   const product = resolveProduct(format.product, 'replication');
-  const before = { nodes: nodes.length, groups: groups.length, scopes: scopes.length, gaps: membershipGaps.length };
-  format.read(sources, findings, () => settingsFor(product, sources, settings));
+  const before = { nodes: nodes.length, groups: groups.length, scopes: scopes.length };
+  let ofSettings: readonly Damage[] = [];
+  const account = format.read(sources, findings, () => {
+    const values = settingsFor(product, sources, settings);
+    ofSettings = unreadSettings(product, sources);
+    return values;
+  });
   requireNodeLimit(nodes.length);
-  if (nodes.length === before.nodes) return undefined;
+  if (account === undefined || nodes.length === before.nodes) return undefined;
   return {
     format,
     product,
+    account,
+    ofSettings,
     nodesEnd: nodes.length,
     groups: groups.slice(before.groups),
     hasScope: scopes.length > before.scopes,
-    hasMembershipGap: membershipGaps.length > before.gaps,
   };
+}
+
+/** Adds the first unread lines that could hold status, unless a reader has already named that place. */
+function distinctDamage(reported: readonly Damage[], unread: readonly UnreadRange[]): Damage[] {
+  const distinct = [...new Map(reported.map((each) => [each.what, each])).values()];
+  const { location } = unread.find(({ kind }) => kind !== 'text') ?? {};
+  const start = location?.replace(/-\d+$/, '');
+  if (location !== undefined && !distinct.some(({ what }) => `${what} `.includes(` ${start} `)))
+    distinct.push({
+      what: `The input at ${location} was not understood, and could change the verdict`,
+      remedy: 'capture it again without wrapping or clipping lines, or remove it if it is not status output',
+    });
+  return distinct.slice(0, GAPS_MAX);
 }
 
 /** Members that the output omits can vote and hold data, so a count of the others does not prove an outage. */
@@ -165,11 +201,11 @@ const ELLIPSIS = /^\s*[[(<]?(?:\.{3,20}|…|(?:\.{3} ?)?snip(?: ?\.{3})?)[\])>]?
 /** A filter on kubectl get can only leave a location unknown. */
 const FILTERED_COMMAND = /^(?!.*\bkubectl\b.*\bget\b).*\|\s*(?:[ef]?grep|head|tail)\s+[^\s|]/;
 
-/** Most formats have no end marker, so a removed row shows only in the text around it. Returns true if it does. */
-function reportElisions(sources: readonly Source[], { gaps }: Findings): boolean {
+/** Most formats have no end marker, so a removed row shows only in the text around it. */
+function elisions(sources: readonly Source[]): Damage[] {
   const [line] = [ELLIPSIS, FILTERED_COMMAND].flatMap((pattern) => matchingLines(sources, pattern));
-  if (line !== undefined) gaps.push(`The output is shortened or filtered at ${locationOf(line)}; pass all of it.`);
-  return line !== undefined;
+  if (line === undefined) return [];
+  return [{ what: `The output is shortened or filtered at ${locationOf(line)}`, remedy: 'pass all of it' }];
 }
 
 function isUsed(product: ProductFacet<'replication'>, setting: SettingValues): boolean {
@@ -183,42 +219,5 @@ function requireNodeLimit(count: number): void {
     received: String(count),
     expected: `at most ${SYSTEM_NODES_MAX} nodes`,
     nextStep: 'Audit one cluster at a time.',
-  });
-}
-
-const ASSIGNMENT = /^\s*([a-z][\w.-]{5,80})(?:\s*[:=]\s*|\s+)['"]?([\w-]+)['"]?\s*(?:#.*)?$/i;
-/** Short names, such as `acks` and `replicas`, are too likely to mean something else in a file. */
-const QUALIFIED_NAME = /[._-]/;
-
-/** Arguments override `name=value`, `name: value` and `name value` lines in the sources. */
-function settingsFor(
-  product: ProductFacet<'replication'>,
-  sources: readonly Source[],
-  given: SettingValues,
-): ProductSettings {
-  const inFiles = new Map<string, { readonly value: string; readonly location: string }>();
-  readLines(sources, ASSIGNMENT, ([, name = '', value = ''], line) => {
-    if (!QUALIFIED_NAME.test(name) || !isModeled(product, name)) return undefined;
-    for (const [setting, text] of Object.entries(translateSettings(product, { [name]: value }))) {
-      const earlier = inFiles.get(setting);
-      if (earlier !== undefined && earlier.value !== text)
-        failOnConflict(setting, [earlier.location, locationOf(line)], [earlier.value, text]);
-      inFiles.set(setting, { value: text, location: locationOf(line) });
-    }
-    return true;
-  });
-  const explicit = {
-    ...Object.fromEntries([...inFiles].map(([name, { value }]) => [name, value])),
-    ...translateSettings(product, splitSettings(product, product.normalizeSettings?.(given) ?? given).modeled),
-  };
-  return { values: readProductSettings(product, explicit), given: new Set(Object.keys(explicit)) };
-}
-
-function failOnConflict(setting: string, locations: readonly string[], values: readonly string[]): never {
-  return fail('input/conflict', {
-    message: `${locations.join(' and ')} set ${setting} to different values`,
-    received: renderReceived(values),
-    expected: 'one value',
-    nextStep: 'Pass only the configuration that is in effect.',
   });
 }

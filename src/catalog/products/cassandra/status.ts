@@ -2,15 +2,18 @@
  * Reads `nodetool status` of Cassandra and ScyllaDB. The output does not map token ranges to nodes, so the conditions
  * cover every placement that the racks allow.
  */
+
 import type { Condition, Effect, NodeState, ReplicaGroup } from '../../../engines/audit/cluster.ts';
-import { matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
 import {
-  excerpt,
-  type Findings,
-  latestByKey,
-  reportMalformed,
-  type StatusFormat,
-} from '../../../engines/audit/status/status-format.ts';
+  cutNames,
+  type Damage,
+  damageAt,
+  LISTED_NODES,
+  malformedLines,
+  missingRows,
+} from '../../../engines/audit/status/account.ts';
+import { type Line, matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
+import { excerpt, type Findings, latestByKey, type StatusFormat } from '../../../engines/audit/status/status-format.ts';
 import type { SettingValues } from '../../../engines/protocols/settings.ts';
 import { plural } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -26,6 +29,7 @@ interface SeenRow {
   readonly center: string;
   /** The share of the token ring of which the node has a replica; NaN if it is not shown. */
   readonly ownership: number;
+  readonly line: Line;
 }
 
 interface Center {
@@ -44,10 +48,11 @@ export const status: StatusFormat = {
   commands: 'nodetool status',
   signature: /^\s*Status=Up\/Down/m,
   read: (sources, findings, settings) => {
-    const rows = readRows(sources, findings);
-    if (rows.length === 0) return;
+    const unused: Damage[] = [];
+    const rows = readRows(sources, findings, unused);
+    if (rows.length === 0) return undefined;
     readLines(sources, LEGEND, () => true);
-    reportMalformed(sources, /^\s*[UD][NLJM]\s/, findings);
+    unused.push(...malformedLines(sources, /^\s*(?:[UD?][NLJM]\s|Datacenter:)/));
     const { values, given } = settings();
     const byCenter = groupBy(rows, ({ center }) => center);
     const factors = datacenterFactors(values);
@@ -72,7 +77,7 @@ export const status: StatusFormat = {
       ),
     );
     const isFactorGiven = given.has('replication_factor') || factors.size > 0;
-    if (shown === undefined) reportOwnership(rows, isFactorGiven, findings);
+    if (shown === undefined) reportOwnership(rows, isFactorGiven, findings, unused);
     const factor = isFactorGiven
       ? 'the given replication factor'
       : shown === undefined
@@ -86,21 +91,27 @@ export const status: StatusFormat = {
     findings.caveats.push(
       'Other ranges may stay available, and other nodes may see other states. Logins can also depend on system_auth, whose replication factor is often left at 1.',
     );
-    findings.assumptions.push('Zones are racks. The output is the view of one node, and lists every node.');
+    findings.assumptions.push('Zones are racks. The output is the view of one node.');
+    // Ownership also adds up without a whole data center, or without a node that owns 100%.
+    return { unused, unproven: [LISTED_NODES] };
   },
 };
 
-function readRows(sources: readonly Source[], findings: Findings): SeenRow[] {
+function readRows(sources: readonly Source[], findings: Findings, unused: Damage[]): SeenRow[] {
   let center = '';
+  let withoutRows: Line | undefined;
   // Without "(effective)", the column ignores replication.
   const isEffective = matchingLines(sources, /Owns \(effective\)/).length > 0;
-  const rows = readLines(sources, LINE, ([line, name, code = '', address = '', rack = '']): SeenRow[] => {
+  const rows = readLines(sources, LINE, ([text, name, code = '', address = '', rack = ''], line): SeenRow[] => {
     center = name ?? center;
-    const ownership = isEffective ? Number(/\s(\d+[.,]\d+)%/.exec(line)?.[1]?.replace(',', '.')) / 100 : Number.NaN;
+    if (name !== undefined) unused.push(...damageAt(withoutRows));
+    withoutRows = name === undefined ? undefined : line;
+    const ownership = isEffective ? Number(/\s(\d+[.,]\d+)%/.exec(text)?.[1]?.replace(',', '.')) / 100 : Number.NaN;
     return name === undefined
-      ? [{ address: excerpt(address), code, rack: excerpt(rack), center: excerpt(center), ownership }]
+      ? [{ address: excerpt(address), code, rack: excerpt(rack), center: excerpt(center), ownership, line }]
       : [];
   }).flat();
+  unused.push(...damageAt(withoutRows), ...cutNames(rows.map(({ rack, line }) => ({ name: rack, line }))));
   return [
     ...latestByKey(
       rows,
@@ -120,12 +131,12 @@ function shownFactors(byCenter: ReadonlyMap<string, readonly SeenRow[]>): Readon
 }
 
 /** Explains effective ownership that gives no replication factor per data center. */
-function reportOwnership(rows: readonly SeenRow[], isFactorGiven: boolean, { gaps }: Findings): void {
+function reportOwnership(rows: readonly SeenRow[], isFactorGiven: boolean, { gaps }: Findings, unused: Damage[]): void {
   const total = totalOwnership(rows);
   if (!(total > ROUNDING_ERROR_MAX)) return;
   if (!hasWholeOwnership(rows))
-    gaps.push(
-      `Owns adds up to ${Math.round(100 * total)}%, not a multiple of 100%, so nodes are missing; pass the whole output.`,
+    unused.push(
+      missingRows(`Owns adds up to ${Math.round(100 * total)}%, not a multiple of 100%, so the output lacks nodes`),
     );
   else if (!isFactorGiven)
     gaps.push(

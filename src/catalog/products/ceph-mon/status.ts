@@ -2,8 +2,10 @@
  * Reads `ceph status`: the monitor quorum and the states of the placement groups (PGs). The output
  * does not map PGs to OSDs, so one unobserved node stands for all OSDs, and no loss of an OSD is called safe.
  */
+
 import type { ReplicaGroup } from '../../../engines/audit/cluster.ts';
-import { matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
+import { type Damage, damageAt, LISTED_NODES, missingRows } from '../../../engines/audit/status/account.ts';
+import { type Line, matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
 import { excerpt, type Findings, type StatusFormat } from '../../../engines/audit/status/status-format.ts';
 import { plural } from '../../../kernel/format.ts';
 import type { Member } from '../replication.ts';
@@ -13,6 +15,7 @@ interface Monitors {
   readonly count: number;
   readonly inQuorum: readonly string[];
   readonly outOfQuorum: readonly string[];
+  readonly line: Line;
 }
 
 interface PgState {
@@ -43,22 +46,38 @@ export const status: StatusFormat = {
   read: (sources, findings) => {
     const captures = readMonitors(sources);
     const [monitors] = captures;
-    if (monitors === undefined) return;
+    if (monitors === undefined) return undefined;
     if (captures.length > 1) findings.gaps.push('The input has several outputs of ceph status; pass one.');
-    addMonitors(monitors, findings);
+    const unused: Damage[] = [];
+    addMonitors(monitors, findings, unused);
     findings.nodes.push({ name: 'osd.*', role: 'OSDs', state: 'unknown', isPlaceholder: true });
     const isBlocked = matchingLines(sources, WRITES_BLOCKED).length > 0;
     if (isBlocked) findings.groups.push(groupNamed('full or paused pools', 0, [stopped(['stops_writes'])]));
+    if (matchingLines(sources, /\bpauserd\b/).length > 0)
+      findings.groups.push(groupNamed('paused pools', 0, [stopped(['stops_reads'])]));
     const [failure] = matchingLines(sources, NOT_MODELED);
     if (failure !== undefined)
       findings.gaps.push(`Ceph reports "${excerpt(failure.text.trim())}"; see ceph health detail.`);
-    addPlacementGroups(sources, findings);
+    addPlacementGroups(sources, findings, unused);
     findings.headlines.push(...quoteHealthChecks(sources));
     readLines(sources, OTHER_LINE, () => true);
+    for (const { line } of captures) readOtherSections(line);
     findings.scopes.push({ covered: 'the monitor quorum' });
     findings.caveats.push('Losses and restarts cover only the monitors; for OSDs, run ceph osd ok-to-stop.');
+    // The output names no OSD.
+    return { unused, unproven: [LISTED_NODES] };
   },
 };
+
+/** The indented lines below the monitors describe other services, I/O and progress. The counts show a missing PG state. */
+function readOtherSections({ source: { lines, isRead }, index: start, text }: Line): void {
+  const headingIndent = Math.max(1, text.search(/\S/) - 2);
+  for (let index = start + 1; index < lines.length; index++) {
+    const indent = (lines[index] as string).search(/\S/);
+    if (indent >= headingIndent) isRead[index] = 1;
+    else if (indent !== -1) return;
+  }
+}
 
 /** The lines between `health:` and `services:` name problems, such as slow requests, that the PG states do not show. */
 function quoteHealthChecks(sources: readonly Source[]): string[] {
@@ -79,45 +98,48 @@ const QUOTED_CHECKS_MAX = 3;
 function readMonitors(sources: readonly Source[]): Monitors[] {
   const namesIn = (list = ''): string[] => list.split(/[,\s]+/).filter((name) => name !== '');
   return [
-    ...readLines(sources, MONITORS, ([, count, quorum, out]) => ({
+    ...readLines(sources, MONITORS, ([, count, quorum, out], line) => ({
       count: Number(count),
       inQuorum: namesIn(quorum),
       outOfQuorum: namesIn(out),
+      line,
     })),
-    ...readLines(sources, MONMAP, ([, count, addresses = ''], { source, index, text }) => {
+    ...readLines(sources, MONMAP, ([, count, addresses = ''], line) => {
+      const { source, index, text } = line;
       const inQuorum = namesIn(ELECTION.exec(`${text} ${source.lines[index + 1]}`)?.[1]);
       const all = namesIn(addresses).map((entry) => entry.replace(/=.*/, ''));
       const outOfQuorum = all.filter((name) => !inQuorum.includes(name));
       // ceph status answers only with a quorum, so a list without one is cut off.
-      return inQuorum.length > outOfQuorum.length ? { count: Number(count), inQuorum, outOfQuorum } : undefined;
+      return inQuorum.length > outOfQuorum.length ? { count: Number(count), inQuorum, outOfQuorum, line } : undefined;
     }),
   ];
 }
 
-function addMonitors({ count, inQuorum, outOfQuorum }: Monitors, findings: Findings): void {
+function addMonitors({ count, inQuorum, outOfQuorum }: Monitors, findings: Findings, unused: Damage[]): void {
   const members = [...inQuorum, ...outOfQuorum].map((id, position): Member => {
     const name = `mon.${excerpt(id)}`;
     const state = position < inQuorum.length ? 'up' : 'down';
     const index = findings.nodes.push({ name, role: 'monitor', state, aliases: [id] }) - 1;
     return { ...plainMember(index, name), state };
   });
-  if (members.length !== count)
-    findings.gaps.push(`The output names ${members.length} of ${count} monitors; capture it again.`);
+  if (members.length !== count) unused.push(missingRows(`The output names ${members.length} of ${count} monitors`));
   findings.groups.push(majorityGroup('', 'monitor quorum', members));
 }
 
-function addPlacementGroups(sources: readonly Source[], findings: Findings): void {
+function addPlacementGroups(sources: readonly Source[], findings: Findings, unused: Damage[]): void {
   const stateOf = ([, count, name = '']: RegExpExecArray): PgState => ({ count: Number(count), name });
   const [, total, inline = ''] = readLines(sources, PG_TOTAL, (match) => match)[0] ?? [];
   const states = [...readLines(sources, PG_STATE, stateOf), ...[...inline.matchAll(/(\d+) ([a-z_+]+)/g)].map(stateOf)];
-  const known = states.filter(({ name }) => name !== 'unknown');
+  const cut = states.find(({ name }) => isCutState(name));
+  unused.push(...damageAt(cut && `the PG state ${excerpt(cut.name)}`));
+  const known = states.filter(({ name }) => name !== 'unknown' && !isCutState(name));
   const unknown = states.find(({ name }) => name === 'unknown');
   if (unknown !== undefined)
     findings.gaps.push(
       `The manager has no report on ${plural(unknown.count, 'PG')} (state unknown): check that their OSDs are up and can reach the active manager, and that the CRUSH rule maps them to OSDs.`,
     );
   if (states.reduce((sum, { count }) => sum + count, 0) !== Number(total))
-    findings.gaps.push('The output does not give the state of every PG; capture all of it.');
+    unused.push(missingRows('The output does not give the state of every PG'));
   findings.groups.push(...known.map(groupOfState));
   const [osds] = readLines(sources, OSDS, ([, all, up, active = all]) => ({
     all: Number(all),
@@ -140,6 +162,14 @@ function addPlacementGroups(sources: readonly Source[], findings: Findings): voi
     findings.headlines.push(
       `PGs are undersized with ${plural(osds.up, 'OSD')} up and none down. If this persists, the pool's size probably exceeds the number of failure domains (hosts, by default): compare ceph osd pool ls detail with ceph osd tree, then add hosts or lower size.`,
     );
+}
+
+/** The flags that decide whether a PG serves I/O or lacks a copy. */
+const DECISIVE_FLAGS = ['active', 'stale', 'laggy', 'wait', 'undersized', 'degraded'];
+
+function isCutState(name: string): boolean {
+  const last = name.slice(name.lastIndexOf('+') + 1);
+  return DECISIVE_FLAGS.some((flag) => flag !== last && flag.startsWith(last));
 }
 
 /** Only an active PG serves I/O, unless it waits for a read lease (laggy, wait). A stale PG keeps the last state that its OSDs reported before they went down. */

@@ -1,13 +1,9 @@
 /** Reads `ceph osd tree`. The output shows no pool, so the conditions cover every placement of one pool. */
 
 import type { Condition, Effect } from '../../../engines/audit/cluster.ts';
-import { readLines } from '../../../engines/audit/status/source.ts';
-import {
-  excerpt,
-  latestByKey,
-  reportMalformed,
-  type StatusFormat,
-} from '../../../engines/audit/status/status-format.ts';
+import { LISTED_NODES, malformedLines, missingRows } from '../../../engines/audit/status/account.ts';
+import { readLines, type Source } from '../../../engines/audit/status/source.ts';
+import { excerpt, latestByKey, type StatusFormat } from '../../../engines/audit/status/status-format.ts';
 import { formatList, plural } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { groupOf, plainMember, STOPS } from '../voting.ts';
@@ -15,7 +11,7 @@ import { poolOf } from './ceph-osd.ts';
 
 const HEADER = /^\s*ID\s+(?:CLASS\s+)?WEIGHT\s+TYPE NAME\b/m;
 const ROW =
-  /^\s*(?:-\d+\s+[\d.]+\s+([a-z]+) (\S+)|\d+\s+(?:\w+\s+)?([\d.]+)\s+(osd\.\d+)\s+(up|down|destroyed)\s+([\d.]+)\s+[\d.]+)\s*$/;
+  /^\s*(?:-\d+\s+([\d.]+)\s+([a-z]+) (\S+)|\d+\s+(?:\w+\s+)?([\d.]+)\s+(osd\.\d+)\s+(up|down|destroyed)\s+([\d.]+)\s+[\d.]+)\s*$/;
 const ZONE_TYPES = ['rack', 'zone', 'room', 'datacenter'];
 
 export const status: StatusFormat = {
@@ -23,14 +19,8 @@ export const status: StatusFormat = {
   commands: 'ceph osd tree',
   signature: HEADER,
   read: (sources, findings, settings) => {
-    if (readLines(sources, HEADER, () => true).length === 0) return;
-    let buckets: Readonly<Record<string, string | undefined>> = {};
-    const rows = readLines(sources, ROW, ([, type, bucket = '', weight, name = '', state, reweight]) => {
-      if (type !== undefined) buckets = { ...(type === 'root' ? {} : buckets), [type]: excerpt(bucket) };
-      return type === undefined
-        ? [{ name, isUp: state === 'up', isIn: Number(weight) * Number(reweight) > 0, buckets }]
-        : [];
-    }).flat();
+    if (readLines(sources, HEADER, () => true).length === 0) return undefined;
+    const { rows, missing } = readTree(sources);
     const osds = [
       ...latestByKey(
         rows,
@@ -39,8 +29,12 @@ export const status: StatusFormat = {
         findings,
       ).values(),
     ];
-    if (osds.length === 0) return;
-    reportMalformed(sources, /^\s*\d+\s.*\sosd\.\d/, findings);
+    if (osds.length === 0) return undefined;
+    // The weights also add up without further roots and without OSDs that have no weight.
+    const account = {
+      unused: [...malformedLines(sources, /^\s*\d+\s.*\sosd\.\d/), ...missing],
+      unproven: [LISTED_NODES],
+    };
     const { values } = settings();
     const type = String(values.failure_domain);
     const members = osds.map(({ name, isUp, isIn, buckets: place }) => {
@@ -65,7 +59,7 @@ export const status: StatusFormat = {
       findings.gaps.push(
         `ceph status shows active PGs, which size ${size} and failure_domain ${type} would not allow; pass the pool's size, min_size and failure_domain as settings.`,
       );
-      return;
+      return account;
     }
     const group = groupOf('', 'worst-placed PG', active, [
       condition(STOPS, minSize),
@@ -81,8 +75,44 @@ export const status: StatusFormat = {
         'Some OSDs are out, and the tree does not show whether their data has moved; check ceph status for degraded PGs.',
       );
     findings.caveats.push('Confirm with ceph osd ok-to-stop.');
+    return account;
   },
 };
+
+interface Bucket {
+  readonly name: string;
+  readonly weight: number;
+  /** The total weight of the OSDs that are listed below the bucket. */
+  listed: number;
+}
+
+/** A root and a host each weigh as much as their OSDs, so a larger weight shows that rows are missing. */
+function readTree(sources: readonly Source[]) {
+  let buckets: Readonly<Record<string, string | undefined>> = {};
+  const all: Bucket[] = [];
+  let root: Bucket | undefined;
+  let host: Bucket | undefined;
+  let lightest = Number.POSITIVE_INFINITY;
+  const rows = readLines(sources, ROW, ([, total, type, bucket = '', weight, name = '', state, reweight]) => {
+    if (type === undefined) {
+      for (const parent of [root, host]) if (parent !== undefined) parent.listed += Number(weight);
+      if (Number(weight) > 0) lightest = Math.min(lightest, Number(weight));
+      return [{ name, isUp: state === 'up', isIn: Number(weight) * Number(reweight) > 0, buckets }];
+    }
+    buckets = { ...(type === 'root' ? {} : buckets), [type]: excerpt(bucket) };
+    const opened = { name: `${type} ${excerpt(bucket)}`, weight: Number(total), listed: 0 };
+    if (type === 'root' || type === 'host') all.push(opened);
+    if (type === 'root') root = opened;
+    host = type === 'host' ? opened : undefined;
+    return [];
+  }).flat();
+  // Weights are rounded, in old releases to four digits. Test clusters have OSDs that weigh less than that error.
+  const short = all.find(({ weight, listed }) => weight - listed > Math.min(lightest / 2, weight / 1000 + 0.01));
+  const evidence =
+    short &&
+    `The output lists OSDs with a weight of ${Number(short.listed.toFixed(5))} in ${short.name}, which weighs ${short.weight}`;
+  return { rows, missing: evidence === undefined ? [] : [missingRows(evidence)] };
+}
 
 interface Osd {
   readonly name: string;

@@ -1,19 +1,15 @@
 /** Reads `docker node ls`. MANAGER STATUS is a manager's state in the Raft group; STATUS only says if it can run tasks. */
 
 import type { NodeState } from '../../../engines/audit/cluster.ts';
+import { damageAt, isUnterminated, LISTED_NODES, malformedLines } from '../../../engines/audit/status/account.ts';
 import { readLines } from '../../../engines/audit/status/source.ts';
-import {
-  excerpt,
-  latestByKey,
-  reportMalformed,
-  type StatusFormat,
-} from '../../../engines/audit/status/status-format.ts';
+import { excerpt, latestByKey, type StatusFormat } from '../../../engines/audit/status/status-format.ts';
 import type { Member } from '../replication.ts';
 import { majorityGroup, plainMember } from '../voting.ts';
 
 const HEADER = /^\s*ID\s+HOSTNAME\s+STATUS\s+AVAILABILITY\s+MANAGER STATUS\b/m;
 const ROW =
-  /^\s*([a-z0-9]{25})(?: \*)?\s+(\S+)\s+(Ready|Down|Unknown|Disconnected)\s+(?:Active|Pause|Drain)(?:\s+(Leader|Reachable|Unreachable))?(?:\s+v?\d\S*)?\s*$/;
+  /^\s*([a-z0-9]{25})(?: \*)?\s+(\S+)\s+(Ready|Down|Unknown|Disconnected)\s+(?:Active|Pause|Drain)(?:\s+(Leader|Reachable|Unreachable))?(\s+v?\d\S*)?\s*$/;
 const ROW_START = /^\s*[a-z0-9]{25}(?:\s|$)/;
 const WORKER_STATES: Readonly<Record<string, NodeState>> = { Ready: 'up', Down: 'down' };
 
@@ -22,15 +18,24 @@ export const status: StatusFormat = {
   commands: 'docker node ls',
   signature: HEADER,
   read: (sources, findings) => {
-    const rows = readLines(sources, ROW, ([, id = '', host = '', state = '', manager]) => ({
+    const rows = readLines(sources, ROW, ([, id = '', host = '', state = '', manager, version], line) => ({
       id,
       host,
       state,
       manager,
+      version,
+      line,
     }));
-    if (rows.length === 0) return;
-    readLines(sources, HEADER, () => true);
-    reportMalformed(sources, ROW_START, findings);
+    if (rows.length === 0) return undefined;
+    const hasVersions =
+      readLines(sources, HEADER, (_, { text }) => text.includes('ENGINE VERSION')).includes(true) ||
+      rows.some(({ version }) => version !== undefined);
+    // A worker has an empty MANAGER STATUS, so only the next column shows that its row is whole.
+    const cut = rows.find(
+      ({ state, manager, version, line }) =>
+        (manager ?? version) === undefined && (hasVersions || (state !== 'Ready' && isUnterminated(line))),
+    );
+    const unused = [...damageAt(cut?.line), ...malformedLines(sources, ROW_START)];
     const nodes = [
       ...latestByKey(
         rows,
@@ -58,5 +63,6 @@ export const status: StatusFormat = {
     );
     if (managers.length > 0)
       findings.groups.push({ ...majorityGroup('', 'manager quorum', managers), controls: 'scheduling and changes' });
+    return { unused, unproven: [LISTED_NODES] };
   },
 };

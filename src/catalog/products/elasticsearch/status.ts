@@ -1,28 +1,30 @@
 /** Reads `_cat/shards` and `_cat/nodes`, as text with or without a header, or as JSON. */
+import { type Damage, damageAt, malformedLines, truncatedDocument } from '../../../engines/audit/status/account.ts';
 import { listAt, textAt } from '../../../engines/audit/status/relaxed-json.ts';
-import {
-  locationOf,
-  matchingLines,
-  readDocuments,
-  readLines,
-  type Source,
-} from '../../../engines/audit/status/source.ts';
+import { matchingLines, readDocuments, readLines, type Source } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   latestByKey,
-  reportBroken,
-  reportMalformed,
   type StatusFormat,
   UNNAMED_NODES,
   unseenQuorumAdvice,
 } from '../../../engines/audit/status/status-format.ts';
 import type { SettingValues } from '../../../engines/protocols/settings.ts';
 import { defined } from '../../../kernel/defined.ts';
+import { plural } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Member } from '../replication.ts';
 import { plainMember } from '../voting.ts';
-import { HEALTH_SIGNATURE, healthCaptures, readHealth } from './cluster-health.ts';
+import {
+  addColors,
+  addMissingMaster,
+  HEALTH_SIGNATURE,
+  type Health,
+  healthCaptures,
+  type IndexHealth,
+  readIndices,
+} from './cluster-health.ts';
 import { masterGroup, masterQuorumRemarks, shardConditions } from './replication.ts';
 
 interface Copy {
@@ -61,31 +63,77 @@ export const status: StatusFormat = {
   signature: new RegExp(`${COPY.source}|${HEALTH_SIGNATURE.source}`, 'm'),
   listsGroups: true,
   read: (sources, findings, settings) => {
-    const copies = readCopies(sources, findings);
-    const hasHealth = copies.length === 0 && readHealth(sources, findings);
+    const unused: Damage[] = [];
+    const copies = readCopies(sources, unused);
+    const captures = healthCaptures(sources);
+    const health = captures.at(-1);
+    const indices = readIndices(sources, findings, unused);
+    const hasHealth = captures.length + indices.length > 0;
     const listed = latestByKey(
-      readNodes(sources),
+      readNodes(sources, unused),
       ({ name }) => name,
       ({ roles }) => roles,
       findings,
     );
-    if (copies.length + listed.size === 0 && !hasHealth) return;
-    reportMalformed(sources, /^\s*\S+\s+\d+\s+[pr](?:\s|$)/, findings);
+    if (copies.length + listed.size === 0 && !hasHealth) return undefined;
+    unused.push(
+      ...malformedLines(sources, /^\s*\S+\s+\d+\s+[pr](?:\s|$)/),
+      ...captures.flatMap(({ damage }) => damage),
+      ...missingNodes(copies, [...listed.values()], health),
+    );
+    if (copies.length === 0) addColors(captures, indices, findings);
+    if (health?.hasMaster === false) addMissingMaster(findings);
     findings.headlines.push(...explainUnassigned(copies));
     const isPlaced = copies.some(({ node }) => node !== undefined);
-    const isComplete = copies.length > 0 && reportCoverage(sources, copies, isPlaced, findings);
+    const isComplete = copies.length > 0 && reportCoverage(sources, copies, { health, indices }, findings);
     const members = addNodes(copies, listed, isPlaced && isComplete, findings);
     if (members.size === 0) findings.nodes.push(UNNAMED_NODES);
     const { values } = settings();
-    addShards(copies, members, values, findings);
+    const shards = groupBy(copies, ({ index, shard }) => `${excerpt(index)}[${shard}]`);
+    unused.push(...missingCopies(shards));
+    addShards(shards, members, values, findings);
     if (!isPlaced) reportUnplaced(copies.length > 0 || hasHealth, listed.size > 0, findings);
     if (listed.size > 0) {
       findings.groups.push(masterGroup([...members.values()], values));
       findings.caveats.push(...masterQuorumRemarks([...members.values()], values));
       findings.assumptions.push('The voting configuration consists of the master-eligible nodes that are up.');
     } else if (isPlaced) reportUnseenMasters(members.size, isComplete, findings);
+    const confirmWith = '_cluster/health';
+    if (copies.length > 0 && !isComplete)
+      return { unused, unproven: [{ groups: plural(shards.size, 'listed shard'), confirmWith }] };
+    if (health === undefined) {
+      const groups = indices.length === 1 ? '1 listed index' : `${indices.length} listed indices`;
+      return { unused, unproven: [indices.length === 0 ? { confirmWith } : { groups, confirmWith }] };
+    }
+    return {
+      unused,
+      unproven: members.size === 0 || listed.size === health.nodes ? [] : [{ confirmWith: '_cat/nodes' }],
+    };
   },
 };
+
+/** Compares `_cat/nodes` with the nodes that other rows name or count. */
+function missingNodes(copies: readonly Copy[], listed: readonly ListedNode[], health: Health | undefined): Damage[] {
+  const holders = new Map(copies.flatMap(({ node, ip }) => (node === undefined ? [] : [[node, ip] as const])));
+  const { node: last, ip: lastIp } = copies.at(-1) ?? {};
+  const isCut =
+    last !== undefined &&
+    copies.findIndex(({ node }) => node === last) === copies.length - 1 &&
+    [...holders, ...listed.map(({ name, ip }) => [name, ip] as const)].some(
+      ([name, ip]) => name !== last && name.startsWith(last) && ip === lastIp,
+    );
+  if (isCut) return damageAt('the last node name');
+  if (listed.length === 0) return [];
+  const names = new Set(listed.map(({ name }) => name));
+  const remedy = 'capture all commands at the same time, and pass all of their output';
+  const signs = [
+    [...holders.keys()].some((name) => !names.has(name)) && 'A node with shards is missing from _cat/nodes',
+    Number(health?.nodes) > names.size &&
+      `The cluster health counts ${health?.nodes} nodes, but ${names.size} are listed`,
+    listed.every(({ isMaster }) => !isMaster) && 'No node in _cat/nodes is the elected master',
+  ];
+  return signs.filter((sign) => sign !== false).map((what) => ({ what, remedy }));
+}
 
 function reportUnseenMasters(
   nodeCount: number,
@@ -102,13 +150,11 @@ function reportUnseenMasters(
 
 /** A shard whose nodes the output does not name has only its current state. */
 function addShards(
-  copies: readonly Copy[],
+  shards: ReadonlyMap<string, readonly Copy[]>,
   members: ReadonlyMap<string, Member>,
   settings: SettingValues,
   findings: Findings,
 ): void {
-  const shards = groupBy(copies, ({ index, shard }) => `${excerpt(index)}[${shard}]`);
-  reportMissing(shards, findings);
   const copyCounts = new Map<string | undefined, number>();
   for (const all of shards.values())
     copyCounts.set(all[0]?.index, Math.max(all.length, copyCounts.get(all[0]?.index) ?? 0));
@@ -144,17 +190,21 @@ function reportUnplaced(hasState: boolean, hasNodes: boolean, { scopes, caveats 
 function reportCoverage(
   sources: readonly Source[],
   copies: readonly Copy[],
-  isPlaced: boolean,
+  { health, indices: colors }: { readonly health: Health | undefined; readonly indices: readonly IndexHealth[] },
   findings: Findings,
 ): boolean {
   const indices = new Set(copies.map(({ index }) => index));
   const covered =
     indices.size === 1 ? `index ${excerpt(copies[0]?.index ?? '')}` : `the ${indices.size} listed indices`;
-  const { activeShards = Number.NaN, color } = healthCaptures(sources).at(-1) ?? {};
+  const { activeShards = Number.NaN, color } = health ?? {};
   const active = copies.filter(({ isActive }) => isActive).length;
-  const hidesRed = color === 'red' && copies.every(({ isPrimary, isActive }) => isActive || !isPrimary);
+  const shows = (shown: string): boolean => color === shown || colors.some((index) => index.color === shown);
+  const hidesRed = shows('red') && copies.every(({ isPrimary, isActive }) => isActive || !isPrimary);
+  const excerpts = new Set([...indices].map(excerpt));
   const signs = [
     hidesRed && 'The cluster health is red, but every listed primary is active',
+    shows('yellow') && active === copies.length && 'The cluster health is yellow, but every listed copy is active',
+    colors.some(({ name }) => !excerpts.has(name)) && '_cat/indices has an index without listed shards',
     activeShards > active && `The cluster health counts ${activeShards} active shards, but ${active} are listed`,
     activeShards !== active && matchingLines(sources, /_cat\/shards\/[\w.]/).length > 0 && 'The request names an index',
   ];
@@ -162,10 +212,8 @@ function reportCoverage(
   const gap = sign === undefined ? undefined : `${sign}; pass _cat/shards for all indices.`;
   if (gap === undefined && activeShards === active) return true;
   // A scope permits claims about losses within it, which need the node of each copy.
-  if (isPlaced) findings.scopes.push({ covered, ...defined({ gap }) });
+  if (copies.some(({ node }) => node !== undefined)) findings.scopes.push({ covered, ...defined({ gap }) });
   else if (gap !== undefined) findings.gaps.push(gap);
-  if (gap === undefined)
-    findings.headlines.push(`This covers only ${covered}; add _cluster/health to confirm that none is cut off.`);
   return false;
 }
 
@@ -177,7 +225,7 @@ function explainUnassigned(copies: readonly Copy[]): string[] {
   return [`${kind}. GET _cluster/allocation/explain gives the reason.`];
 }
 
-function readCopies(sources: readonly Source[], findings: Findings): Copy[] {
+function readCopies(sources: readonly Source[], unused: Damage[]): Copy[] {
   const copyOf = (index = '', shard = '', prirep = '', state = '', node?: string, ip?: string): Copy => {
     const isActive = state === 'STARTED' || state === 'RELOCATING';
     const name = state === 'UNASSIGNED' || node === undefined ? undefined : excerpt(node.replace(/ ->.*/, ''));
@@ -199,16 +247,16 @@ function readCopies(sources: readonly Source[], findings: Findings): Copy[] {
         LOCATION.exec(rest) ?? [];
       return copyOf(index, shard, prirep, state, node || undefined, ip);
     }),
-    ...readDocuments(sources, ({ value, isComplete, lastLine }, source) => {
-      const items = listAt(value).filter((item) => textAt(item, 'prirep') !== undefined);
-      if (items.length > 0 && !isComplete) reportBroken(locationOf({ source, index: lastLine }), findings);
+    ...readDocuments(sources, (document, source) => {
+      const items = listAt(document.value).filter((item) => textAt(item, 'prirep') !== undefined);
+      if (items.length > 0) unused.push(...truncatedDocument(document, source));
       return items.map((item) =>
         copyOf(...['index', 'shard', 'prirep', 'state', 'node', 'ip'].map((key) => textAt(item, key))),
       );
     }),
   ];
   const cut = copies.some(({ node }) => node !== undefined) ? copies.find(lacksNode) : undefined;
-  reportBroken(cut && `shard ${excerpt(cut.index)}[${cut.shard}]`, findings);
+  unused.push(...damageAt(cut && `shard ${excerpt(cut.index)}[${cut.shard}]`));
   return copies;
 }
 
@@ -216,7 +264,7 @@ function lacksNode({ isActive, node }: Copy): boolean {
   return isActive && node === undefined;
 }
 
-function readNodes(sources: readonly Source[]): ListedNode[] {
+function readNodes(sources: readonly Source[], unused: Damage[]): ListedNode[] {
   return [
     ...readLines(sources, NODE, ([, ip, roles = '', master, name = '']) => ({
       name: excerpt(name),
@@ -224,16 +272,18 @@ function readNodes(sources: readonly Source[]): ListedNode[] {
       roles,
       isMaster: master === '*',
     })),
-    ...readDocuments(sources, ({ value }) =>
-      listAt(value).flatMap((item) => {
+    ...readDocuments(sources, (document, source) => {
+      const nodes = listAt(document.value).flatMap((item) => {
         const [name, ip, roles, master, manager] = ['name', 'ip', 'node.role', 'master', 'cluster_manager'].map((key) =>
           textAt(item, key),
         );
         return name === undefined || roles === undefined
           ? []
           : [{ name: excerpt(name), ip, roles, isMaster: (master ?? manager) === '*' }];
-      }),
-    ),
+      });
+      if (nodes.length > 0) unused.push(...truncatedDocument(document, source));
+      return nodes;
+    }),
   ];
 }
 
@@ -241,7 +291,7 @@ function addNodes(
   copies: readonly Copy[],
   listed: ReadonlyMap<string, ListedNode>,
   isPlacementComplete: boolean,
-  { nodes, gaps }: Findings,
+  { nodes }: Findings,
 ): ReadonlyMap<string, Member> {
   const addresses = new Map([...listed.values()].map(({ name, ip }) => [name, ip]));
   const holders = new Set<string>();
@@ -250,16 +300,6 @@ function addNodes(
     holders.add(node);
     addresses.set(node, addresses.get(node) ?? ip);
   }
-  const last = copies.at(-1);
-  const isCut = ([name, ip]: readonly [string, string | undefined]): boolean =>
-    last?.node !== undefined &&
-    name !== last.node &&
-    name.startsWith(last.node) &&
-    ip === last.ip &&
-    copies.findIndex(({ node }) => node === last.node) === copies.length - 1;
-  if ([...addresses].some(isCut)) gaps.push('The last node name is cut off; capture the whole output.');
-  else if (listed.size > 0 && addresses.size > listed.size)
-    gaps.push('A node with shards is missing from _cat/nodes; capture both at the same time.');
   return new Map(
     [...addresses.keys()].sort().map((name) => {
       const { roles = 'd', isMaster = false } = listed.get(name) ?? {};
@@ -275,15 +315,17 @@ function addNodes(
   );
 }
 
-/** Every shard has one primary, all shards of an index have as many copies, and shard numbers have no holes. */
-function reportMissing(shards: ReadonlyMap<string, readonly Copy[]>, { gaps }: Findings): void {
+/** Every shard has one primary and one copy per node, all shards of an index have as many, and numbers have no holes. */
+function missingCopies(shards: ReadonlyMap<string, readonly Copy[]>): Damage[] {
   for (const [index, ofIndex] of groupBy(shards.values(), ([first]) => first?.index ?? '')) {
     const isRegular = (copies: readonly Copy[]): boolean =>
       copies.filter(({ isPrimary }) => isPrimary).length === 1 &&
+      copies.every(({ node }, at) => node === undefined || copies.findIndex((copy) => copy.node === node) === at) &&
       copies.length === ofIndex[0]?.length &&
       (copies[0]?.shard ?? 0) < ofIndex.length;
     if (ofIndex.every(isRegular)) continue;
-    gaps.push(`Shard copies of ${excerpt(index)} are missing or repeated; pass one unfiltered capture of _cat/shards.`);
-    return;
+    const what = `Shard copies of ${excerpt(index)} are missing or repeated`;
+    return [{ what, remedy: 'pass one unfiltered and unclipped capture of _cat/shards' }];
   }
+  return [];
 }

@@ -1,48 +1,19 @@
 /** Reads `etcdctl member list`, `endpoint status` and `endpoint health`, as plain lines, tables or JSON. */
-import type { NodeState } from '../../../engines/audit/cluster.ts';
-import { type JsonDocument, listAt, textAt, valueAt } from '../../../engines/audit/status/relaxed-json.ts';
-import {
-  type Line,
-  locationOf,
-  matchingLines,
-  readDocuments,
-  readLines,
-  type Source,
-} from '../../../engines/audit/status/source.ts';
+
+import type { NodeState, ReplicaGroup } from '../../../engines/audit/cluster.ts';
+import { type Damage, malformedLines } from '../../../engines/audit/status/account.ts';
+import { matchingLines, readLines } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   hostOf,
   latestByKey,
-  reportBroken,
-  reportMalformed,
   type StatusFormat,
 } from '../../../engines/audit/status/status-format.ts';
-import { boxCells, openBoxAt } from '../../../engines/audit/status/tables.ts';
 import { plural } from '../../../kernel/format.ts';
 import type { Member } from '../replication.ts';
-import { majorityGroup, majorityOf, plainMember, STOPS, stopped, voters } from '../voting.ts';
-
-interface EtcdMember {
-  readonly id: string;
-  readonly name: string;
-  /** Peer URLs first. */
-  readonly urls: readonly string[];
-  readonly isLearner: boolean;
-  readonly isStarted: boolean;
-}
-
-interface EndpointStatus {
-  readonly id: string;
-  readonly endpoint: string;
-  readonly isLeader: boolean;
-  readonly isLearner: boolean;
-  readonly term: number;
-  readonly index: number;
-  readonly errors: string;
-  /** The database size, if the output has no ERRORS column and so cannot show an alarm. */
-  readonly uncheckedBytes?: number | undefined;
-}
+import { atLeast, majorityGroup, majorityOf, plainMember, STOPS, stopped, voters } from '../voting.ts';
+import { ENDPOINT, type EndpointStatus, type EtcdMember, MEMBER, readMembers, readStatuses } from './status-rows.ts';
 
 interface Observations {
   readonly statuses: ReadonlyMap<string, EndpointStatus>;
@@ -53,20 +24,21 @@ interface Observations {
 
 /** A follower that is further behind needs a snapshot (`--snapshot-catchup-entries`). */
 const LAG_ENTRIES_MAX = 5_000;
+/** A member rejects proposals while more committed entries wait to be applied (`maxGapBetweenApplyAndCommitIndex`). */
+const APPLY_GAP_MAX = 5_000;
 /** The default quota of 2 GiB, as etcdctl rounds it. */
 const DEFAULT_QUOTA_BYTES = 2.1e9;
 /** `endpoint health` calls a running member unhealthy while an alarm is active. */
 const HEALTH_ALARM = /Active Alarm\(s\): ([A-Z]+)/;
 const NO_LEADER = 'etcdserver: no leader';
-const MEMBER = /^[\s|]*[0-9a-f]{10,16}\s*[,|]\s*(?:un)?started\b/;
-const MEMBER_V2 = /^\s*([0-9a-f]{10,16})(\[unstarted\])?: (?:name=(\S*) )?peerURLs=(\S+)(?: clientURLs=(\S*))?/;
-const ENDPOINT = /^[\s|]*\S+:\d+\s*[,|]\s*[0-9a-f]{10,16}\s*[,|]/;
 const HEALTH =
   /Failed to get the status of endpoint (\S+)|^\s*(?:member ([0-9a-f]+)|(\S+:\d+)) is (healthy|unhealthy|unreachable)|^\s*\|\s*(\S+:\d+)\s*\|\s*(true|false)\s*\|/;
 const PROPOSAL =
   /:\d+ is (?:healthy: successfully committed|unhealthy: failed to commit) proposal|^\s*member [0-9a-f]{10,16} is (?:un)?(?:healthy|reachable)/;
 /** A table wraps its ERRORS cell onto further rows, and `etcdctl alarm list` prints one alarm per line. */
 const ERROR_LINE = /^\s*\|(?:\s*\|){6}|\balarm:[A-Z]+/;
+const ROW_START = /^[\s|]*(?:[0-9a-f]{14,16}|(?:https?:\/\/)?[\w.-]+:\d+)\s*[,|]|^\s*\|\s*https?:/;
+const KNOWN_ERROR = /alarm:(?:NOSPACE|CORRUPT)|etcdserver: no leader/;
 const HEADER = /^\s*\|\s*(?:ID\s*\|\s*STATUS|ENDPOINT\s*\|\s*(?:ID|HEALTH))\s*\|/;
 
 export const status: StatusFormat = {
@@ -74,19 +46,20 @@ export const status: StatusFormat = {
   commands: 'etcdctl member list and endpoint status',
   signature: new RegExp(`${MEMBER.source}|${ENDPOINT.source}`, 'm'),
   read: (sources, findings) => {
+    const unused: Damage[] = [];
     const listed = latestByKey(
-      readMembers(sources, findings),
+      readMembers(sources, unused),
       ({ id }) => id,
       ({ isLearner }) => isLearner,
       findings,
     );
     const statuses = latestByKey(
-      readStatuses(sources, findings),
+      readStatuses(sources, unused),
       ({ id }) => id,
       ({ isLeader, term }) => [isLeader, term],
       findings,
     );
-    if (listed.size + statuses.size === 0 && matchingLines(sources, PROPOSAL).length === 0) return;
+    if (listed.size + statuses.size === 0 && matchingLines(sources, PROPOSAL).length === 0) return undefined;
     const alarms = matchingLines(sources, HEALTH_ALARM).map(({ text }) => `alarm:${HEALTH_ALARM.exec(text)?.[1]}`);
     const health = new Map(
       readLines(
@@ -100,110 +73,24 @@ export const status: StatusFormat = {
       ),
     );
     readLines(sources, HEADER, () => true);
-    reportMalformed(
-      sources,
-      /^[\s|]*(?:[0-9a-f]{14,16}|(?:https?:\/\/)?[\w.-]+:\d+)\s*[,|]|^\s*\|\s*https?:/,
-      findings,
-    );
+    unused.push(...malformedLines(sources, ROW_START));
     const errors = [...statuses.values()].map((each) => each.errors);
     errors.push(...alarms, ...readLines(sources, ERROR_LINE, (_, { text }) => text));
     addCluster([...listed.values()], { statuses, health, errors }, findings);
     if (readLines(sources, /^\s*Error:\s+unhealthy cluster/, () => true).length > 0)
       findings.caveats.push('etcdctl prints "unhealthy cluster" if any endpoint is unhealthy, even with a quorum.');
     reportHiddenAlarm([...statuses.values()], errors, findings);
+    const failing = [...statuses.values()].find((each) => each.errors !== '');
+    if (failing !== undefined && !KNOWN_ERROR.test(errors.join(' ')))
+      findings.gaps.push(
+        `${excerpt(failing.endpoint)} reports "${excerpt(failing.errors)}"; resolve that and capture again.`,
+      );
+    if (listed.size === 0) return { unused, unproven: [{ confirmWith: 'etcdctl member list' }] };
+    // A plain row can lose its errors unnoticed, and two plain lists can lack the same members.
+    const isProven = statuses.size > 0 && [...statuses.values()].every(({ isEnclosed }) => isEnclosed);
+    return { unused, unproven: isProven ? [] : [{ confirmWith: 'etcdctl endpoint status --cluster -w table' }] };
   },
 };
-
-/** The cells of a plain or boxed row. Reports a box without its bottom border, or with a truncated next row. */
-function cellsOf(line: Line, findings: Findings): string[] {
-  if (!line.text.includes('|')) return line.text.trim().split(/,\s+|,$/);
-  const next = line.source.lines.slice(line.index + 1, line.index + 3).find((text) => text.trim() !== '') ?? '';
-  if (!next.trimStart().startsWith('|')) reportBroken(openBoxAt(line), findings);
-  else if (!next.trimEnd().endsWith('|')) reportBroken(locationOf({ ...line, index: line.index + 1 }), findings);
-  return boxCells(line.text);
-}
-
-function readMembers(sources: readonly Source[], findings: Findings): EtcdMember[] {
-  const urlsOf = (...lists: readonly (string | undefined)[]): string[] =>
-    lists.flatMap((list = '') => list.split(',')).filter((url) => url !== '');
-  return [
-    ...readLines(sources, MEMBER, (_, line): EtcdMember | undefined => {
-      const [id = '', state, name = '', peers, clients, learner = 'false'] = cellsOf(line, findings);
-      if (clients === undefined || !['true', 'false'].includes(learner)) return undefined;
-      return { id, name, urls: urlsOf(peers, clients), isLearner: learner === 'true', isStarted: state === 'started' };
-    }),
-    ...readLines(sources, MEMBER_V2, ([, id = '', unstarted, name = '', peers, clients]) => ({
-      id,
-      name,
-      urls: urlsOf(peers, clients),
-      isLearner: false,
-      // A member publishes its name when it first joins; etcd 2.0 shows only the empty name.
-      isStarted: unstarted === undefined && name !== '',
-    })),
-    ...readDocuments(sources, (document, source) => {
-      const members = listAt(document.value, 'members').filter((member) => valueAt(member, 'peerURLs') !== undefined);
-      if (members.length > 0) reportCut(document, source, findings);
-      return members.map((member) => ({
-        id: hexOf(textAt(member, 'ID')),
-        name: textAt(member, 'name') ?? '',
-        urls: [...listAt(member, 'peerURLs'), ...listAt(member, 'clientURLs')].flatMap((url) => textAt(url) ?? []),
-        isLearner: textAt(member, 'isLearner') === 'true',
-        isStarted: textAt(member, 'name') !== undefined,
-      }));
-    }),
-  ];
-}
-
-function readStatuses(sources: readonly Source[], findings: Findings): EndpointStatus[] {
-  return [
-    // Releases differ in the columns before IS LEADER, and 3.3 has no IS LEARNER.
-    ...readLines(sources, ENDPOINT, (_, line): EndpointStatus | undefined => {
-      const cells = cellsOf(line, findings);
-      const flags = cells.filter((cell) => cell === 'true' || cell === 'false');
-      const [term, index] = cells.slice(cells.indexOf(flags[0] ?? '')).filter((cell) => /^\d+$/.test(cell));
-      if (flags.length === 0 || index === undefined) return undefined;
-      const [endpoint = '', id = ''] = cells;
-      const [isLeader, isLearner] = [flags[0] === 'true', flags[1] === 'true'];
-      const uncheckedBytes = flags.length === 1 ? Number(/([\d.]+) GB\b/.exec(line.text)?.[1]) * 1e9 : undefined;
-      return {
-        id,
-        endpoint,
-        isLeader,
-        isLearner,
-        term: Number(term),
-        index: Number(index),
-        errors: line.text,
-        uncheckedBytes,
-      };
-    }),
-    ...readDocuments(sources, (document, source) => {
-      const items = listAt(document.value).filter((item) => textAt(item, 'Status', 'raftIndex') !== undefined);
-      if (items.length > 0) reportCut(document, source, findings);
-      return items.map((item): EndpointStatus => {
-        const fields = valueAt(item, 'Status');
-        const id = hexOf(textAt(fields, 'header', 'member_id'));
-        return {
-          id,
-          endpoint: textAt(item, 'Endpoint') ?? '',
-          isLeader: hexOf(textAt(fields, 'leader')) === id,
-          isLearner: textAt(fields, 'isLearner') === 'true',
-          term: Number(textAt(fields, 'raftTerm')),
-          index: Number(textAt(fields, 'raftIndex')),
-          errors: JSON.stringify(listAt(fields, 'errors')),
-        };
-      });
-    }),
-  ];
-}
-
-function reportCut({ isComplete, lastLine }: JsonDocument, source: Source, findings: Findings): void {
-  if (!isComplete) reportBroken(locationOf({ source, index: lastLine }), findings);
-}
-
-/** JSON has decimal ids, unless `--hex` was given. */
-function hexOf(id = ''): string {
-  return /^\d{1,20}$/.test(id) ? BigInt(id).toString(16) : id;
-}
 
 function withoutScheme(url: string): string {
   return url.replace(/^\w+:\/\//, '');
@@ -214,7 +101,7 @@ function addCluster(listed: readonly EtcdMember[], observations: Observations, f
   const all = [...listed, ...unlistedMembers(listed, observations)];
   const leaders = statuses.filter(({ isLeader }) => isLeader);
   const leader = leaders.length === 1 ? leaders[0] : undefined;
-  const members = all.map((member) => addNode(member, stateOf(member, observations, leader), leader, findings));
+  const members = all.map((member) => addNode(member, observations, leader, findings));
   const hasUnknown = members.some(({ state }) => state === 'unknown');
   findings.headlines.push(...explainErrors(observations));
   // Terms and indices of different clusters are not comparable, so no quorum is computed.
@@ -239,10 +126,7 @@ function addCluster(listed: readonly EtcdMember[], observations: Observations, f
     );
     return;
   }
-  if (listed.length === 0)
-    findings.headlines.push(
-      `The ${plural(all.length, 'endpoint')} are assumed to be all members; add etcdctl member list to confirm.`,
-    );
+  if (listed.length === 0) findings.assumptions.push('The listed endpoints are all members of the cluster.');
   if (all.some(({ id }, at) => members[at]?.state === 'unknown' && !observations.statuses.has(id)))
     findings.warnings.push('Some members have no status; add etcdctl endpoint status --cluster.');
   const unstarted = listed.filter(({ isStarted, isLearner }) => !isStarted && !isLearner).length;
@@ -268,13 +152,41 @@ function addCluster(listed: readonly EtcdMember[], observations: Observations, f
   if (alarm !== undefined)
     findings.warnings.push(`The ${alarm} alarm is active, so etcd rejects writes until it is resolved and disarmed.`);
   if (isLeaderless) findings.warnings.push('No member is the leader.');
-  const group = majorityGroup('', 'etcd cluster', members);
+  const group = withApplyLag(
+    members,
+    all.map(({ id }) => observations.statuses.get(id)),
+    findings,
+  );
   const stops =
     isLeaderless || alarm === 'CORRUPT' ? [stopped(STOPS)] : alarm === undefined ? [] : [stopped(['stops_writes'])];
   findings.groups.push({ ...group, conditions: [...group.conditions, ...stops] });
   findings.assumptions.push(
-    `An etcd member is behind if it lacks more than ${LAG_ENTRIES_MAX} entries or is in an older term.`,
+    `An etcd member is behind if it lacks more than ${LAG_ENTRIES_MAX} entries, has not applied as many, or is in an older term.`,
   );
+}
+
+/** A member with an apply lag still votes and stores entries, but serves no client. */
+function withApplyLag(
+  members: readonly Member[],
+  statuses: readonly (EndpointStatus | undefined)[],
+  { headlines }: Findings,
+): ReplicaGroup {
+  const group = majorityGroup('', 'etcd cluster', members);
+  const stalled = members.filter(({ state }, at) => state === 'up' && hasApplyLag(statuses[at]));
+  const [first] = stalled;
+  if (first === undefined) return group;
+  const { applied, index } = statuses[members.indexOf(first)] as EndpointStatus;
+  headlines.push(`${first.name} has applied ${applied} of ${index} entries, so it rejects writes until it catches up.`);
+  const serving = voters(members).filter((member) => !stalled.includes(member));
+  return {
+    ...group,
+    missingReplicas: group.missingReplicas + stalled.length,
+    conditions: [...group.conditions, atLeast(STOPS, 1, serving)],
+  };
+}
+
+function hasApplyLag(own: EndpointStatus | undefined): boolean {
+  return own !== undefined && own.index - own.applied > APPLY_GAP_MAX;
 }
 
 function reportHiddenAlarm(statuses: readonly EndpointStatus[], errors: readonly string[], { gaps }: Findings): void {
@@ -340,15 +252,19 @@ function stateOf(
 
 function addNode(
   member: EtcdMember,
-  state: NodeState,
+  observations: Observations,
   leader: EndpointStatus | undefined,
   { nodes }: Findings,
 ): Member {
-  const { id, urls, isLearner } = member;
+  const { id, urls } = member;
+  const own = observations.statuses.get(id);
+  const isLearner = member.isLearner || own?.isLearner === true;
+  const state = stateOf(member, observations, leader);
+  const shown = state === 'up' && hasApplyLag(own) ? 'behind' : state;
   const name = excerpt(member.name || id);
   const isLeader = leader?.id === id;
   const role = isLeader ? 'leader' : isLearner ? 'learner' : 'voter';
   const aliases = [id, ...urls.flatMap((url) => [withoutScheme(url), hostOf(url) ?? ''])];
-  const index = nodes.push({ name, role, state, isLeader, aliases, address: hostOf(urls[0] ?? '') }) - 1;
+  const index = nodes.push({ name, role, state: shown, isLeader, aliases, address: hostOf(urls[0] ?? '') }) - 1;
   return { ...plainMember(index, name), state, isLeader, votes: Number(!isLearner) };
 }

@@ -1,5 +1,7 @@
 /** Reads `autopilot state` of Vault and Consul: the Raft peers, with their health as the leader sees it. */
+
 import type { NodeState } from '../../../engines/audit/cluster.ts';
+import { type Damage, missingRows } from '../../../engines/audit/status/account.ts';
 import { matchingLines, type Source } from '../../../engines/audit/status/source.ts';
 import { type Findings, latestByKey } from '../../../engines/audit/status/status-format.ts';
 
@@ -18,6 +20,7 @@ interface Server {
 }
 
 interface Report {
+  readonly isHealthy: boolean;
   readonly leader: string;
   readonly voters: readonly string[];
   readonly servers: readonly Server[];
@@ -26,19 +29,29 @@ interface Report {
 const AUTOPILOT_START = /^\s*Healthy:\s+(?:true|false)\s*$/;
 const TOP_LEVEL =
   /^\s*(?:(?:Optimistic )?Failure Tolerance|Leader|Voters|Servers|Read Replicas|Redundancy Zones|Upgrade)/;
+const STATUS = /^(?:leader|voter|non-voter|staging|none)$/;
 const FIELD = /^\s*([A-Z][\w ]*):\s*(\S*)/;
 
-export function readAutopilot(sources: readonly Source[], product: string, findings: Findings): Peer[] {
+export function readAutopilot(
+  sources: readonly Source[],
+  product: string,
+  findings: Findings,
+  unused: Damage[],
+): Peer[] {
   const peers = matchingLines(sources, AUTOPILOT_START).flatMap(({ source, index }) => {
     if (source.isRead[index] === 1) return [];
     const lines = reportAt(source.lines, index);
-    const { leader, voters, servers } = parseReport(lines);
+    const { isHealthy, leader, voters, servers } = parseReport(lines);
     if (productOf(servers) !== product) return [];
     source.isRead.fill(1, index, index + lines.length);
     const described = servers.filter(({ fields }) => fields.has('Address') && fields.has('Status'));
     const omitted = voters.filter((id) => !described.some((server) => server.id === id));
-    if (omitted.length > 0 || described.some(({ fields }) => healthOf(fields) === undefined))
-      findings.gaps.push('The autopilot state does not give the health of every voter; pass all of it.');
+    const isCut = ({ fields }: Server): boolean =>
+      healthOf(fields) === undefined || !STATUS.test(fields.get('Status') ?? '');
+    if (omitted.length > 0 || servers.some(isCut))
+      unused.push(missingRows('The autopilot state does not give the health of every server'));
+    else if (!isHealthy && described.every(({ fields }) => healthOf(fields) === 'up'))
+      unused.push(missingRows('The autopilot state is unhealthy, but lists only healthy servers'));
     return [
       ...described.map(peerOf),
       ...omitted.map((id): Peer => ({ name: id, address: id, isLeader: id === leader, isVoter: true })),
@@ -81,7 +94,7 @@ function parseReport(lines: readonly string[]): Report {
     else if (section === 'Servers' && id !== undefined) servers.push({ id, fields: new Map() });
     else if (section === 'Voters' && id !== undefined) voters.push(id);
   }
-  return { leader, voters, servers };
+  return { isHealthy: lines[0]?.includes('true') === true, leader, voters, servers };
 }
 
 /** Only Consul prints the version directly after the address. */

@@ -1,13 +1,9 @@
 /** Reads `consul members` and `nomad server members`: the gossip state of each server, not the Raft peer set. */
+
 import type { NodeState } from '../../../engines/audit/cluster.ts';
+import { type Damage, malformedLines } from '../../../engines/audit/status/account.ts';
 import { readLines, type Source } from '../../../engines/audit/status/source.ts';
-import {
-  excerpt,
-  type Findings,
-  hostOf,
-  latestByKey,
-  reportMalformed,
-} from '../../../engines/audit/status/status-format.ts';
+import { excerpt, type Findings, hostOf, latestByKey } from '../../../engines/audit/status/status-format.ts';
 import { type Row, readTables } from '../../../engines/audit/status/tables.ts';
 import { hasMajority, majorityGroup, plainMember, voters } from '../voting.ts';
 
@@ -30,7 +26,7 @@ export interface GossipServer {
   readonly isFiltered: boolean;
 }
 
-export function readConsulServers(sources: readonly Source[], findings: Findings): GossipServer[] {
+export function readConsulServers(sources: readonly Source[], findings: Findings, unused: Damage[]): GossipServer[] {
   const listed = readTables(sources, MEMBERS_HEADER, ({ status = '', type = '' }) =>
     /^(?:alive|leaving|left|failed) (?:server|client)$/.test(`${status} ${type}`),
   ).flatMap((table) => table.rows);
@@ -40,11 +36,11 @@ export function readConsulServers(sources: readonly Source[], findings: Findings
     ([, node, address, status, type, dc]): Row => ({ node, address, status, type, dc }),
   );
   const rows = [...listed, ...filtered];
-  if (rows.length > 0) reportMalformed(sources, /:830[12]\b/, findings);
+  if (rows.length > 0) unused.push(...malformedLines(sources, /:830[12]\b/));
   return serversOf(rows, listed.length === 0, 'data centers', findings);
 }
 
-export function readNomadServers(sources: readonly Source[], findings: Findings): GossipServer[] {
+export function readNomadServers(sources: readonly Source[], findings: Findings, unused: Damage[]): GossipServer[] {
   const rows = readLines(
     sources,
     NOMAD_LINE,
@@ -52,7 +48,7 @@ export function readNomadServers(sources: readonly Source[], findings: Findings)
   );
   if (rows.length === 0) return [];
   const hasHeader = readLines(sources, NOMAD_HEADER, () => true).length > 0;
-  reportMalformed(sources, /\s4648\b/, findings);
+  unused.push(...malformedLines(sources, /\s4648\b/));
   if (hasHeader && rows.every(({ leader }) => leader === 'false'))
     findings.headlines.push(
       'No server is shown as the leader. If most are alive, check the RPC port and the Raft peer set, which may still list old servers.',

@@ -4,14 +4,19 @@
  */
 
 import type { NodeState } from '../../../engines/audit/cluster.ts';
+import {
+  type Damage,
+  damageAt,
+  LISTED_NODES,
+  malformedLines,
+  missingRows,
+} from '../../../engines/audit/status/account.ts';
 import { matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   hostOf,
   latestByKey,
-  reportBroken,
-  reportMalformed,
   type StatusFormat,
 } from '../../../engines/audit/status/status-format.ts';
 import { type Row, readTables } from '../../../engines/audit/status/tables.ts';
@@ -34,6 +39,7 @@ const CAVEATS: Readonly<Record<string, readonly string[]>> = {
 };
 /** The column Trails Leader By of Consul. */
 const LAG = /\s(\S+:\d+)\s+follower\s.*\s(\d+) commits?\s*$/;
+const LAG_END = /\s(?:\d+ commits?|-)(?:\s|$)/;
 /** The default of Consul's max_trailing_logs, above which autopilot considers a server unhealthy. */
 const TRAILING_LOGS_MAX = 250;
 const LOOPBACK = /^(?:127\.|localhost:)/;
@@ -62,18 +68,32 @@ function peerStatus(
     product,
     signature: header,
     read: (sources, findings) => {
-      const listed = readPeers(sources, header, product, findings);
-      const gossip = readGossip?.(sources, findings) ?? [];
-      const monitored = readAutopilot(sources, product, findings);
-      if (listed.length + gossip.length + monitored.length === 0) return;
+      const unused: Damage[] = [];
+      const listed = readPeers(sources, header, product, findings, unused);
+      const gossip = readGossip?.(sources, findings, unused) ?? [];
+      const monitored = readAutopilot(sources, product, findings, unused);
+      if (listed.length + gossip.length + monitored.length === 0) return undefined;
+      // Only the autopilot state has a second list, of the voters, and the health of all servers together.
+      const account = {
+        unused,
+        unproven: monitored.length > 0 && listed.length <= monitored.length ? [] : [LISTED_NODES],
+      };
       findings.caveats.push(...(CAVEATS[product] ?? []));
       const peers = listed.length > 0 ? listed : monitored;
       if (![...peers, ...gossip].some(({ isLeader }) => isLeader)) reportNoLeader(sources, findings);
-      if (peers.length === 0) return addGossipServers(product, gossip, findings);
+      if (peers.length === 0) {
+        addGossipServers(product, gossip, findings);
+        return account;
+      }
       if (
         monitored.some(({ address, state }) => state !== undefined && !peers.some((peer) => peer.address === address))
       )
         findings.gaps.push('A server of the autopilot state is not a peer; pass complete output of one cluster.');
+      const stranger = gossip.find(
+        ({ host, state }) => state === 'up' && !peers.some(({ address }) => hostOf(address) === host),
+      );
+      if (stranger !== undefined && peers.some((peer) => gossipState(gossip, peer) !== undefined))
+        unused.push(missingRows(`The list of peers lacks ${stranger.name}, which is an alive server`));
       const stateOf = (peer: Peer): NodeState =>
         monitored.find(({ address }) => address === peer.address)?.state ??
         peer.state ??
@@ -81,24 +101,38 @@ function peerStatus(
         (peer.isLeader ? 'up' : 'unknown');
       const members = addPeers(peers, stateOf, findings);
       findings.headlines.push(...explainPeers(peers, members, product));
-      if (monitored.length > 0) return;
+      if (monitored.length > 0) return account;
       if (members.some(({ state }) => state === 'unknown'))
         findings.caveats.push(`list-peers also lists dead servers as followers; ${remedy}.`);
       else if (gossip.length > 0)
         findings.caveats.push('Servers that are alive in gossip are assumed to be caught up.');
+      return account;
     },
   };
 }
 
-function readPeers(sources: readonly Source[], header: RegExp, product: string, findings: Findings): Peer[] {
+function readPeers(
+  sources: readonly Source[],
+  header: RegExp,
+  product: string,
+  findings: Findings,
+  unused: Damage[],
+): Peer[] {
   const lagging = matchingLines(sources, LAG).flatMap(({ text }) => {
     const [, address, commits] = LAG.exec(text) ?? [];
     return Number(commits) > TRAILING_LOGS_MAX ? [address] : [];
   });
+  const showsLag = matchingLines(sources, header).some(({ text }) => /RaftProtocol\s+\S/.test(text));
   const tables = readTables(sources, header, (row) => isPeer(row, product));
   if (tables.length === 0) return [];
-  for (const { brokenAt } of tables) reportBroken(brokenAt, findings);
-  reportMalformed(sources, /\S:\d+\s+(?:lea|fol)/, findings);
+  const withoutLag = tables
+    .flatMap(({ lines }) => lines)
+    .find(({ text }) => showsLag && /\sfollower\s/.test(text) && !LAG_END.test(text));
+  unused.push(
+    ...tables.flatMap(({ damage }) => damage),
+    ...malformedLines(sources, /\S:\d+\s+(?:lea|fol)/),
+    ...damageAt(withoutLag),
+  );
   const rows = latestByKey(
     tables.flatMap((table) => table.rows),
     // Redacted addresses can be identical.

@@ -2,13 +2,14 @@
  * Reads `kafka-topics --describe`, with racks from `kafka-broker-api-versions` or `kafka-cluster list-endpoints`, and
  * controllers from `kafka-metadata-quorum describe`.
  */
+
 import type { NodeState } from '../../../engines/audit/cluster.ts';
+import { type Damage, malformedLines, missingRows } from '../../../engines/audit/status/account.ts';
 import { readLines, type Source } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   type ProductSettings,
-  reportMalformed,
   type StatusFormat,
   unseenQuorumAdvice,
 } from '../../../engines/audit/status/status-format.ts';
@@ -25,10 +26,10 @@ interface Broker {
   readonly rack: string | undefined;
 }
 
-const BROKER = /^\s*(\S+):\d+ \(id: (\d+) rack: ([^\s)]+)/;
+const BROKER = /^\s*(\S+):\d+ \(id: (\d+) rack: ([^\s)]+)[\s)]/;
 const API_VERSION = /^\s*(?:\w+\(\d+\): (?:\d|UNSUPPORTED)|\)\s*$)/;
 const VOTERS = /^\s*(?:CurrentVoters:\s*\[(.*)\]|controller\.quorum\.voters\s*=(.+))/;
-const QUORUM_FIELD = /^\s*(?:ClusterId|LeaderId|LeaderEpoch|HighWatermark|MaxFollowerLag\w*|CurrentObservers):/;
+const QUORUM_FIELD = /^\s*(ClusterId|LeaderId|LeaderEpoch|HighWatermark|MaxFollowerLag\w*|CurrentObservers):\s*(\S*)/;
 /** A healthy controller fetches twice a second. */
 const FETCH_AGE_MS_MAX = 10_000;
 const CONTROLLER_LAG_MAX = 1_000;
@@ -39,12 +40,22 @@ export const status: StatusFormat = {
   signature: /^\s*Topic:\s*\S+\s+(?:TopicId:\s*\S+\s+)?Partition(?:Count)?:|^\s*partition \d+, leader /m,
   listsGroups: true,
   read: (sources, findings, settings) => {
-    const listing = readTopics(sources, findings);
+    const unused: Damage[] = [];
+    const listing = readTopics(sources, findings, unused);
     const { topics, partitions } = listing;
-    const controllers = readControllers(sources);
-    if (partitions.size + topics.size === 0 && [...controllers.values()].every((state) => state === 'unknown')) return;
-    reportMalformed(sources, /^\s*(?:Topic:|partition \d+, )/, findings);
-    reportCoverage(sources, listing, findings);
+    const { controllers, isListed, gaps } = readControllers(sources, unused);
+    if (partitions.size + topics.size === 0 && [...controllers.values()].every((state) => state === 'unknown'))
+      return undefined;
+    findings.gaps.push(...gaps);
+    unused.push(...malformedLines(sources, /^\s*(?:Topic:|partition \d+, )/));
+    const coverage = reportCoverage(sources, listing, findings);
+    const account = {
+      unused: [...unused, ...coverage.unused],
+      unproven: [
+        ...coverage.unproven,
+        ...(isListed ? [] : [{ confirmWith: 'kafka-metadata-quorum describe (--status and --replication)' }]),
+      ],
+    };
     findings.headlines.push(...explainOffline(partitions));
     const indexOf = addNodes(partitions, readBrokers(sources), controllers, findings);
     const capped = addPartitions(partitions, topics, indexOf, settings(), findings);
@@ -56,13 +67,14 @@ export const status: StatusFormat = {
       findings.caveats.push(
         `Controllers and ZooKeeper are not covered: if they share these nodes, ${unseenQuorumAdvice(indexOf.size)}, or add kafka-metadata-quorum describe --replication.`,
       );
-      return;
+      return account;
     }
     const members = [...controllers].map(([id, state]) => ({
       ...plainMember(indexOf.get(id) ?? 0, String(id)),
       state: state === 'down' ? ('behind' as const) : state,
     }));
     findings.groups.push({ ...controllerGroup(members), controls: 'leader elections and metadata changes' });
+    return account;
   },
 };
 
@@ -104,29 +116,46 @@ function readBrokers(sources: readonly Source[]): readonly Broker[] {
   return [...brokers, ...endpoints];
 }
 
-/** The voters by id. A list of voters without the replication table says nothing about their state. */
-function readControllers(sources: readonly Source[]): ReadonlyMap<number, NodeState> {
+interface Quorum {
+  /** The voters by id. A list of voters without the replication table says nothing about their state. */
+  readonly controllers: ReadonlyMap<number, NodeState>;
+  /** True if the input has a list of the voters, and the table has a row for each. */
+  readonly isListed: boolean;
+  readonly gaps: readonly string[];
+}
+
+function readControllers(sources: readonly Source[], unused: Damage[]): Quorum {
   const listed = readLines(sources, VOTERS, ([, current, configured]) => {
     const ids =
       configured?.matchAll(/(\d+)@/g) ??
       (current ?? '').matchAll(current?.includes('"id"') === true ? /"id":\s*(\d+)/g : /(\d+)/g);
     return [...ids].map(([, id]) => [Number(id), 'unknown'] as const);
   });
-  readLines(sources, QUORUM_FIELD, () => true);
-  const rows = readTables(sources, /^\s*NodeId\s.*\sStatus\s*$/, ({ nodeid = '' }) => /^\d+$/.test(nodeid)).flatMap(
-    (table) => table.rows,
+  const fields = new Map(readLines(sources, QUORUM_FIELD, ([, name, value]) => [name, Number(value)] as const));
+  const tables = readTables(sources, /^\s*NodeId\s.*\sStatus\s*$/, ({ nodeid = '', lag = '0', status: role = '' }) =>
+    /^\d+ -?\d+ (?:Leader|Follower|Observer)$/.test(`${nodeid} ${lag} ${role}`),
   );
+  const rows = tables.flatMap((table) => table.rows);
+  unused.push(...tables.flatMap(({ damage }) => damage));
   const newestMs = Math.max(...rows.map((row) => Number(row.lastfetchtimestamp) || 0));
   const observed = rows
     .filter((row) => row.status !== 'Observer')
-    .map(({ nodeid, lag, lastfetchtimestamp: fetched = '', status: role = '' }): [number, NodeState] => {
+    .map(({ nodeid, lag, lastfetchtimestamp: fetched = '' }): [number, NodeState] => {
       const isSilent = /^-?\d+$/.test(fetched)
         ? newestMs - Number(fetched) > FETCH_AGE_MS_MAX
         : Number.parseInt(fetched, 10) > FETCH_AGE_MS_MAX;
-      if (!['Leader', 'Follower'].includes(role)) return [Number(nodeid), 'unknown'];
       return [Number(nodeid), isSilent ? 'down' : Number(lag) > CONTROLLER_LAG_MAX ? 'behind' : 'up'];
     });
-  return new Map([...listed.flat(), ...observed]);
+  const controllers = new Map([...listed.flat(), ...observed]);
+  const hasAllRows = [...controllers.values()].every((state) => state !== 'unknown');
+  if (rows.length > 0 && !(hasAllRows && rows.some((row) => row.status === 'Leader')))
+    unused.push(missingRows('The table of the controller quorum lacks its leader or a voter'));
+  const isUnhealthy = Number(fields.get('LeaderId')) < 0 || Number(fields.get('MaxFollowerLag')) > CONTROLLER_LAG_MAX;
+  const gaps =
+    rows.length === 0 && isUnhealthy
+      ? ['The controller quorum has a lagging follower or no leader; add kafka-metadata-quorum describe --replication.']
+      : [];
+  return { controllers, isListed: listed.length > 0 && hasAllRows, gaps };
 }
 
 /** Returns the index of each node id. */

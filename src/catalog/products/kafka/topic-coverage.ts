@@ -1,4 +1,6 @@
 /** Decides whether Kafka output covers the whole cluster. Output that is cut between two topics is well-formed. */
+import { type Account, type Damage, missingRows } from '../../../engines/audit/status/account.ts';
+import { isClientMessage, isDecoration } from '../../../engines/audit/status/noise.ts';
 import { matchingLines, type Source } from '../../../engines/audit/status/source.ts';
 import { excerpt, type Findings } from '../../../engines/audit/status/status-format.ts';
 import { plural } from '../../../kernel/format.ts';
@@ -7,20 +9,20 @@ import type { PartitionsByTopic, Topic, TopicListing } from './topic-listing.ts'
 export const OFFSETS_TOPIC = '__consumer_offsets';
 const FILTER_OPTION = /--(?:topic|topic-id|exclude-internal)\b/;
 const TOPIC_NAME = /^\s*([\w.-]{1,249})\s*$/;
+const COMMAND_DISTANCE_MAX = 20;
 
-export function reportCoverage(sources: readonly Source[], listing: TopicListing, findings: Findings): void {
+export function reportCoverage(sources: readonly Source[], listing: TopicListing, findings: Findings): Account {
   const { topics, partitions } = listing;
-  reportMissing(topics, partitions, findings);
+  const unused = missingPartitions(topics, partitions);
   const names = new Set([...topics.keys(), ...partitions.keys()]);
   if (names.size === 0) {
     findings.scopes.push({
       gap: 'The output shows no partitions; add kafka-topics --describe.',
       covered: 'the controller quorum',
     });
-    return;
+    return { unused, unproven: [] };
   }
-  const last = excerpt([...names].at(-1) ?? '');
-  const covered = names.size === 1 ? `topic ${last}` : `the ${names.size} listed topics`;
+  const covered = names.size === 1 ? `topic ${excerpt([...names].join())}` : `the ${names.size} listed topics`;
   const listed = readTopicList(sources, names);
   const isListComplete = [...names].every((name) => listed.has(name));
   const gap =
@@ -28,11 +30,11 @@ export function reportCoverage(sources: readonly Source[], listing: TopicListing
     missingTopics(names, listed) ??
     (isListComplete ? undefined : signOfFilter(sources, names));
   if (gap !== undefined) findings.scopes.push({ gap, covered });
-  if (gap !== undefined || isListComplete) return;
-  findings.scopes.push({ covered });
-  findings.headlines.push(
-    `This covers only ${covered} (the last is ${last}); add kafka-topics --list to confirm that none is cut off.`,
-  );
+  else if (!isListComplete) findings.scopes.push({ covered });
+  const count = [...partitions.values()].reduce((sum, { length }) => sum + length, 0);
+  const groups = plural(count, 'listed partition');
+  if (!isListComplete) return { unused, unproven: [{ groups, confirmWith: 'kafka-topics --list' }] };
+  return { unused, unproven: [...topics.values()].some(({ mayBeClipped }) => mayBeClipped) ? [{ groups }] : [] };
 }
 
 function missingConfigs(topics: ReadonlyMap<string, Topic>): string | undefined {
@@ -57,41 +59,46 @@ function signOfFilter(sources: readonly Source[], names: ReadonlySet<string>): s
   return isFiltered ? `The output seems to be filtered by topic. ${remedy}` : undefined;
 }
 
-/** Bare names could be anything, so they count only as a whole file or directly below the command. */
+/** Reads the blocks of bare names that follow the command or include a described topic. */
 function readTopicList(sources: readonly Source[], described: ReadonlySet<string>): ReadonlySet<string> {
-  const isNameOrBlank = (text: string): boolean => text.trim() === '' || TOPIC_NAME.test(text);
-  const starts = [
-    ...sources
-      .filter(({ lines }) => lines.every(isNameOrBlank) && lines.some((text) => described.has(text.trim())))
-      .map((source) => ({ source, index: -1 })),
-    ...matchingLines(sources, /kafka-topics.*--list\b/).filter(({ text }) => !FILTER_OPTION.test(text)),
-  ];
   const names = new Set<string>();
-  for (const { source, index: start } of starts) {
-    source.isRead.fill(1, Math.max(0, start), start + 1);
-    for (let index = start + 1; index < source.lines.length; index++) {
-      const text = source.lines[index] as string;
-      if (!isNameOrBlank(text)) break;
-      source.isRead[index] = 1;
-      if (text.trim() !== '') names.add(text.trim());
-    }
+  for (const start of matchingLines(sources, TOPIC_NAME)) {
+    const { source, index } = start;
+    if (source.isRead[index] === 1 || isDecoration(start.text)) continue;
+    const isName = (text: string | undefined): boolean => TOPIC_NAME.test(text ?? '') && !isDecoration(text ?? '');
+    if (isName(source.lines[index - 1])) continue;
+    let end = index + 1;
+    while (isName(source.lines[end])) end++;
+    const block = source.lines.slice(index, end).map((text) => text.trim());
+    const above = source.lines.slice(Math.max(0, index - COMMAND_DISTANCE_MAX), index);
+    const command = above.findLast((text) => !/^\s*(?:```.*)?$/.test(text) && !isClientMessage(text)) ?? '';
+    const followsCommand = /kafka-topics.*--list\b/.test(command);
+    // A single name next to a row may be a title, or the rest of a wrapped line.
+    const isApart = block.length > 1 || (source.isRead[index - 1] !== 1 && source.isRead[end] !== 1);
+    if (!followsCommand && !(isApart && block.some((name) => described.has(name)))) continue;
+    source.isRead.fill(1, index, end);
+    if (!(followsCommand && FILTER_OPTION.test(command))) for (const name of block) names.add(name);
   }
   return names;
 }
 
-function reportMissing(topics: ReadonlyMap<string, Topic>, partitions: PartitionsByTopic, { gaps }: Findings): void {
-  const counts = new Map([...partitions].map(([topic, { length }]) => [topic, length]));
-  const short = [...topics.values()].filter(({ name, partitions: all }) => (counts.get(name) ?? 0) < all);
-  const [first] = short;
+function missingPartitions(topics: ReadonlyMap<string, Topic>, partitions: PartitionsByTopic): Damage[] {
+  const countOf = (topic: string): number => partitions.get(topic)?.length ?? 0;
+  const missing: Damage[] = [];
+  const [first, ...others] = [...topics.values()].filter(({ name, partitions: all }) => countOf(name) < all);
   if (first !== undefined) {
-    const others = short.length > 1 ? `, and ${plural(short.length - 1, 'other topic')} lack some too` : '';
-    gaps.push(
-      `The output has ${counts.get(first.name) ?? 0} of the ${first.partitions} partitions of ${first.name}${others}; capture all of it.`,
+    const more = others.length > 0 ? `, and ${plural(others.length, 'other topic')} lack some too` : '';
+    missing.push(
+      missingRows(
+        `The output has ${countOf(first.name)} of the ${first.partitions} partitions of ${first.name}${more}`,
+      ),
     );
   }
-  const headless = [...counts.keys()].find((name) => !topics.has(name));
+  const headless = [...partitions.keys()].find((name) => !topics.has(name));
   if (headless !== undefined)
-    gaps.push(
-      `The line with the partition count and configs of ${headless} is missing; run kafka-topics --describe without filters.`,
-    );
+    missing.push({
+      what: `The line with the partition count and configs of ${headless} is missing`,
+      remedy: 'run kafka-topics --describe without filters',
+    });
+  return missing;
 }

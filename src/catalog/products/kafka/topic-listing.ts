@@ -1,5 +1,6 @@
 /** Parses the topics and partitions in the output of `kafka-topics --describe` or `kcat -L`. */
-import { readLines, type Source } from '../../../engines/audit/status/source.ts';
+import { type Damage, damageAt } from '../../../engines/audit/status/account.ts';
+import { type Line, readLines, type Source } from '../../../engines/audit/status/source.ts';
 import { type Findings, latestByKey } from '../../../engines/audit/status/status-format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 
@@ -10,6 +11,8 @@ export interface Topic {
   readonly hasConfigs: boolean;
   readonly minIsr: number | undefined;
   readonly isUnclean: boolean;
+  /** True if the line lacks min.insync.replicas and is as wide as any, so that clipping may have removed it. */
+  readonly mayBeClipped: boolean;
 }
 
 interface Partition {
@@ -38,15 +41,15 @@ const KCAT_LINE =
   /^\s*(?:topic "([\w.-]{1,249})" with (?=\d)|partition (\d+), leader (-?\d+), replicas: (\d+(?:,\d+)*), isrs: ?(\d+(?:,\d+)*)?)(?:(\d+) partitions)?/;
 const KCAT_PREAMBLE = /^\s*(?:Metadata for |\d+ (?:brokers|topics):|broker \d+ at )/;
 
-export function readTopics(sources: readonly Source[], findings: Findings): TopicListing {
+export function readTopics(sources: readonly Source[], findings: Findings, unused: Damage[]): TopicListing {
   const described = readPartitions(sources);
-  const headers = readLines(sources, TOPIC, topicOf);
+  const headers = sources.flatMap((source) => readHeaders(source, unused));
   const kcat = described.length + headers.length === 0 ? readKcat(sources) : undefined;
   return {
     topics: latestByKey(
       kcat?.topics ?? headers,
       ({ name }) => name,
-      (topic) => topic,
+      ({ partitions, minIsr, isUnclean }) => [partitions, minIsr, isUnclean],
       findings,
     ),
     partitions: byTopic(kcat?.partitions ?? described, findings),
@@ -55,11 +58,20 @@ export function readTopics(sources: readonly Source[], findings: Findings): Topi
 
 function readPartitions(sources: readonly Source[]): Partition[] {
   let topic = '';
-  return readLines(sources, PARTITION, (match) => {
+  return readLines(sources, PARTITION, (match, line) => {
     // Consecutive partitions share one string, whose hash the lookups by topic then reuse.
     if (match[1] !== topic) topic = match[1] as string;
-    return partitionOf(topic, match);
+    const partition = partitionOf(topic, match);
+    return partition !== undefined && partition.isr.length < partition.replicas.length && isIsrCut(line)
+      ? undefined
+      : partition;
   });
+}
+
+/** A cut ISR looks like one that has shrunk, unless the list continues below or the row lacks the next column. */
+function isIsrCut({ source: { lines }, index, text }: Line): boolean {
+  const continues = /^,?\d+(?:,\d+)*(?:\s|$)/.test(lines[index + 1] ?? '');
+  return /Isr:[\s\d,]*$/.test(text) && (continues || /\sElr:/.test(lines[index - 1] ?? ''));
 }
 
 function readKcat(sources: readonly Source[]): { readonly topics: Topic[]; readonly partitions: Partition[] } {
@@ -68,7 +80,8 @@ function readKcat(sources: readonly Source[]): { readonly topics: Topic[]; reado
     const [, name, , , , , count] = match;
     const topic = topics.at(-1)?.name;
     if (name === undefined) return topic === undefined ? undefined : partitionOf(topic, match);
-    topics.push({ name, partitions: Number(count), hasConfigs: false, minIsr: undefined, isUnclean: false });
+    const settings = { hasConfigs: false, minIsr: undefined, isUnclean: false, mayBeClipped: false };
+    topics.push({ name, partitions: Number(count), ...settings });
     return [];
   }).flat();
   if (topics.length > 0) readLines(sources, KCAT_PREAMBLE, () => true);
@@ -118,13 +131,37 @@ function byTopic(partitions: readonly Partition[], findings: Findings): Partitio
   return topics;
 }
 
-function topicOf([, name = '', count, configs = '']: RegExpExecArray): Topic {
-  const minIsr = /\bmin\.insync\.replicas=(\d+)/.exec(configs)?.[1];
-  return {
+/** Only lists have values with commas, and only the lists of throttled replicas can be empty. */
+const CONFIG = /^(?:[\w.-]+=\S+|[\w.]+\.throttled\.replicas=|compact|delete|\d+:\d+)$/;
+
+function readHeaders(source: Source, unused: Damage[]): Topic[] {
+  const headers = readLines([source], TOPIC, ([, name = '', count, rest = ''], line) => {
+    const configs = /\sConfigs:\s*(\S*)/.exec(rest)?.[1];
+    const minIsr = /(?:^|,)min\.insync\.replicas=(\d+)(?:,|$)/.exec(configs ?? '')?.[1];
+    return { name, count, configs, minIsr, line };
+  });
+  const width = headers.reduce((widest, { line }) => Math.max(widest, line.text.length), 0);
+  const atMargin = [
+    ...new Set(headers.flatMap(({ configs = '', line }) => (line.text.length === width ? configs : []))),
+  ];
+  // Lines with different names end in the same column if they were clipped there.
+  const isClipped = (configs: string): boolean =>
+    atMargin.some((other) => other !== configs && other.startsWith(configs));
+  const damaged = headers.find(({ configs, minIsr, line }) => {
+    if (configs === undefined) return true;
+    if (minIsr !== undefined) return false;
+    const isIntact = configs === '' || configs.split(',').every((entry) => CONFIG.test(entry));
+    return (
+      !isIntact || /(?:^|,)min\.insync\.replicas=/.test(configs) || (line.text.length === width && isClipped(configs))
+    );
+  });
+  unused.push(...damageAt(damaged?.line));
+  return headers.map(({ name, count, configs = '', minIsr, line }) => ({
     name,
     partitions: Number(count),
     hasConfigs: true,
     minIsr: minIsr === undefined ? undefined : Number(minIsr),
     isUnclean: configs.includes('unclean.leader.election.enable=true'),
-  };
+    mayBeClipped: minIsr === undefined && line.text.length === width,
+  }));
 }

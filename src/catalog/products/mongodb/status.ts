@@ -1,14 +1,14 @@
 /** Reads `rs.status()` and `rs.conf()`, from either shell or as extended JSON. Each replica set is one group. */
+
 import type { NodeState } from '../../../engines/audit/cluster.ts';
+import { type Damage, damageAt, missingRows, truncatedDocument } from '../../../engines/audit/status/account.ts';
 import { type JsonValue, listAt, textAt, valueAt } from '../../../engines/audit/status/relaxed-json.ts';
-import { locationOf, readDocuments } from '../../../engines/audit/status/source.ts';
+import { readDocuments } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   hostOf,
   latestByKey,
-  reportBroken,
-  reportMembershipGap,
   type StatusFormat,
 } from '../../../engines/audit/status/status-format.ts';
 import type { SettingValues } from '../../../engines/protocols/settings.ts';
@@ -35,19 +35,27 @@ export const status: StatusFormat = {
   commands: 'rs.status() and rs.conf()',
   signature: /^\s*["']?(?:stateStr|myState|arbiterOnly|majorityVoteCount)["']?\s*:/m,
   read: (sources, findings, settings) => {
-    const entries = readDocuments(sources, ({ value, isComplete, lastLine }, source) => {
-      const found = entriesOf(valueAt(value, 'config') ?? value);
-      if (found.length > 0 && !isComplete) reportBroken(locationOf({ source, index: lastLine }), findings);
+    const unused: Damage[] = [];
+    const entries = readDocuments(sources, (document, source) => {
+      const fields = valueAt(document.value, 'config') ?? document.value;
+      const found = entriesOf(fields);
+      if (found.length === 0) return [];
+      const hasBadMember = document.isComplete && found.length < listAt(fields, 'members').length;
+      unused.push(...truncatedDocument(document, source));
+      if (hasBadMember) unused.push(...damageAt({ source, index: document.firstLine }));
       return found;
     });
-    if (entries.length === 0) return;
+    if (entries.length === 0) return undefined;
     const { values } = settings();
     const setOf = ({ set, name }: Entry): string =>
       set ?? entries.find((other) => other.name === name && other.set !== undefined)?.set ?? '';
-    for (const [set, members] of groupBy(entries, setOf)) addReplicaSet(excerpt(set), members, values, findings);
+    const sets = groupBy(entries, setOf);
+    for (const [set, members] of sets) addReplicaSet(excerpt(set), members, values, findings, unused);
     findings.assumptions.push(
       `A secondary is behind if it lags by more than ${LAG_SECONDS_MAX} s, and reads go to the primary.`,
     );
+    const isProven = [...sets.values()].every((members) => members.some(({ isStatus }) => !isStatus));
+    return { unused, unproven: isProven ? [] : [{ confirmWith: 'rs.conf()' }] };
   },
 };
 
@@ -62,7 +70,13 @@ function entriesOf(document: JsonValue): Entry[] {
   });
 }
 
-function addReplicaSet(set: string, entries: readonly Entry[], settings: SettingValues, findings: Findings): void {
+function addReplicaSet(
+  set: string,
+  entries: readonly Entry[],
+  settings: SettingValues,
+  findings: Findings,
+  unused: Damage[],
+): void {
   const latest = (isStatus: boolean, keys: readonly string[]): Map<string, Entry> =>
     latestByKey(
       entries.filter((entry) => entry.isStatus === isStatus),
@@ -82,12 +96,13 @@ function addReplicaSet(set: string, entries: readonly Entry[], settings: Setting
   const counts = { votingMembersCount: voting, majorityVoteCount: majorityOf(voting) };
   const isMiscounted = Object.entries(counts).some(([key, count]) => Number(textAt(document, key) ?? count) !== count);
   if (isMiscounted || (configs.size > 0 && configs.size < names.length))
-    reportMembershipGap(
-      'The votes of the members are not known or do not add up; pass rs.status() and rs.conf() from the same time.',
-      findings,
-    );
+    unused.push({
+      what: 'The votes of the members are not known or do not add up',
+      remedy: 'pass rs.status() and rs.conf() from the same time',
+    });
   else if (configs.size === 0)
     findings.caveats.push('Every member is assumed to vote and to be electable; add rs.conf() to confirm.');
+  unused.push(...damagedMembers(statuses, newestMs));
   if (statuses.size === 0) findings.warnings.push('The members have no state; add rs.status().');
   if (dataHolders(voters(members)).length === 0) {
     findings.gaps.push('No voting member with data was read; capture the whole output.');
@@ -98,7 +113,8 @@ function addReplicaSet(set: string, entries: readonly Entry[], settings: Setting
       'Several members are PRIMARY. One may be about to step down; otherwise compare rs.conf() on each.',
     );
   const isLeaderless =
-    members.every(({ isLeader, state }) => isLeader !== true && state !== 'unknown') && findings.gaps.length === 0;
+    members.every(({ isLeader, state }) => isLeader !== true && state !== 'unknown') &&
+    findings.gaps.length + unused.length === 0;
   if (isLeaderless) findings.warnings.push('No member is PRIMARY.');
   const { groups, remarks = [], formula } = replication.rules(members, settings);
   findings.headlines.push(...headlinesOf(members, isLeaderless, settings));
@@ -110,6 +126,17 @@ function addReplicaSet(set: string, entries: readonly Entry[], settings: Setting
       name: set,
       conditions: [...group.conditions, ...(isLeaderless ? [stopped(STOPS)] : [])],
     });
+}
+
+/** A secondary without its optime would count as in sync, and a sync source must be a member. */
+function damagedMembers(statuses: ReadonlyMap<string, Entry>, newestMs: number): Damage[] {
+  return [...statuses.values()].flatMap(({ name, fields }) => {
+    const source = excerpt(textAt(fields, 'syncSourceHost') ?? textAt(fields, 'syncingTo') ?? '');
+    if (source !== '' && !statuses.has(source))
+      return [missingRows(`The output lacks ${source}, which is the sync source of ${name}`)];
+    const lacksOptime = newestMs > 0 && textAt(fields, 'stateStr') === 'SECONDARY' && Number.isNaN(optimeMs(fields));
+    return damageAt(lacksOptime ? `the optimeDate of ${name}` : undefined);
+  });
 }
 
 function headlinesOf(members: readonly Member[], isLeaderless: boolean, { w }: SettingValues): string[] {
@@ -141,7 +168,8 @@ function addNode(
   const isLeader = stateName === 'PRIMARY';
   const isDelayed = Number(textAt(config, 'secondaryDelaySecs') ?? textAt(config, 'slaveDelay')) > 0;
   const isLagging = isDelayed || newestMs - optimeMs(seen) > LAG_SECONDS_MAX * 1000;
-  const state = seen === undefined ? 'unknown' : stateOf(stateName, isLagging);
+  const state =
+    seen === undefined ? 'unknown' : textAt(seen, 'health') === '0' ? 'down' : stateOf(stateName, isLagging);
   const role = isLeader ? 'primary' : isArbiter ? 'arbiter' : 'secondary';
   const index = nodes.push({ name, role, state, isLeader, address: hostOf(name) }) - 1;
   return {

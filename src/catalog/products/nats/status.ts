@@ -1,15 +1,16 @@
 /** Reads the meta group of `nats server report jetstream`, and the streams of `nats stream report`. */
+
 import type { NodeState, ReplicaGroup } from '../../../engines/audit/cluster.ts';
-import { readLines, type Source } from '../../../engines/audit/status/source.ts';
+import { readLines } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   latestByKey,
-  reportBroken,
   type StatusFormat,
   unseenQuorumAdvice,
 } from '../../../engines/audit/status/status-format.ts';
 import { type Row, readTables, type Table } from '../../../engines/audit/status/tables.ts';
+import { plural } from '../../../kernel/format.ts';
 import type { Member } from '../replication.ts';
 import { inSync, majorityGroup, majorityOf, plainMember, STOPS, stopped } from '../voting.ts';
 
@@ -27,7 +28,11 @@ interface RaftGroup {
 
 const META_HEADER = /\bName *[│|] (?:ID *[│|] )?Leader *[│|] Current *[│|] Online\b/;
 const STREAM_HEADER = /\bStream *[│|] Storage\b.{0,300}[│|] Replicas\b/;
-const TITLE = /^\s*[│|] *(?:RAFT Meta Group Information|Stream Report)\b|^Obtaining Stream stats/;
+/** The first table of the server report shows only the usage of each server. */
+const USAGE_HEADER = /\bServer *[│|] (?:Cluster|Domain|Streams) *[│|]/;
+/** The number of entries by which a current peer may trail the leader. */
+const LAG_MAX = 1_000;
+const TITLE = /^\s*[│|] *(?:RAFT Meta Group Information|Stream Report|JetStream Summary)\b|^Obtaining Stream stats/;
 const META_COMMAND = 'nats server report jetstream';
 
 export const status: StatusFormat = {
@@ -38,10 +43,11 @@ export const status: StatusFormat = {
   read: (sources, findings) => {
     const metaTables = readTables(sources, META_HEADER, () => false);
     const metaRows = metaTables.flatMap(({ rows }) => rows.map(metaPeer));
-    const streams = readStreams(sources, findings);
-    if (metaRows.length + streams.length === 0) return;
+    const streamTables = readTables(sources, STREAM_HEADER, () => false);
+    const streams = readStreams(streamTables, findings);
+    if (metaRows.length + streams.length === 0) return undefined;
     readLines(sources, TITLE, () => true);
-    reportTruncation(metaTables, findings);
+    readTables(sources, USAGE_HEADER, () => false);
     const meta = [
       ...latestByKey(
         metaRows,
@@ -52,24 +58,28 @@ export const status: StatusFormat = {
     ];
     const indexOf = addServers(meta, streams, findings);
     // A majority of a truncated member list means nothing.
-    if (meta.length > 0 && metaTables.every(({ brokenAt }) => brokenAt === undefined)) {
+    if (meta.length > 0 && metaTables.every(({ damage }) => damage.length === 0)) {
       const group = groupOf({ name: '', peers: meta }, 'meta quorum', indexOf, findings);
       findings.groups.push({ ...group, controls: 'changes to streams and consumers' });
     }
     for (const stream of streams) findings.groups.push(groupOf(stream, 'stream', indexOf, findings));
     describeCoverage(meta.length > 0, streams.length > 0, findings);
+    return {
+      unused: [...metaTables, ...streamTables].flatMap(({ damage }) => damage),
+      // The report covers one account, and the command can filter it.
+      unproven: streams.length > 0 ? [{ groups: plural(streams.length, 'listed stream') }] : [],
+    };
   },
 };
 
-function metaPeer({ name, connection_name: connection, leader, current, online }: Row): Peer {
-  const state = online !== 'true' ? 'down' : current === 'true' ? 'up' : 'behind';
+function metaPeer({ name, connection_name: connection, leader, current, online, lag = '' }: Row): Peer {
+  const isCurrent = current === 'true' && Number(lag.replaceAll(',', '')) <= LAG_MAX;
+  const state = online !== 'true' ? 'down' : isCurrent ? 'up' : 'behind';
   return { name: excerpt(name ?? connection ?? ''), isLeader: leader === 'yes', state };
 }
 
 /** The report appends `*` to the leader, and `!` to a replica that is offline or not current. */
-function readStreams(sources: readonly Source[], findings: Findings): RaftGroup[] {
-  const tables = readTables(sources, STREAM_HEADER, () => false);
-  reportTruncation(tables, findings);
+function readStreams(tables: readonly Table[], findings: Findings): RaftGroup[] {
   const streams = tables
     .flatMap(({ rows }) => rows)
     .map(({ stream = '', replicas = '' }) => ({
@@ -97,10 +107,6 @@ function readStreams(sources: readonly Source[], findings: Findings): RaftGroup[
     findings,
   );
   return [...byName.values()];
-}
-
-function reportTruncation(tables: readonly Table[], findings: Findings): void {
-  for (const { brokenAt } of tables) reportBroken(brokenAt, findings);
 }
 
 /** Adds each server once, and returns its node index by any of its names. */

@@ -1,5 +1,7 @@
 /** Reads `patronictl list` as a table, TSV or JSON. The settings come from `patronictl show-config`. */
+
 import type { NodeState } from '../../../engines/audit/cluster.ts';
+import { damageAt, LISTED_NODES, malformedLines } from '../../../engines/audit/status/account.ts';
 import { readLines } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
@@ -7,7 +9,6 @@ import {
   hostOf,
   latestByKey,
   type ProductSettings,
-  reportBroken,
   type StatusFormat,
 } from '../../../engines/audit/status/status-format.ts';
 import { type Row, readTables, type Table } from '../../../engines/audit/status/tables.ts';
@@ -27,11 +28,17 @@ interface PatroniMember {
   readonly timeline: number;
   /** NaN if Patroni does not know it, or if the table has no such column. */
   readonly lagMb: number;
+  /** The lag of replayed WAL, which can exceed that of received WAL. */
+  readonly replayLagMb: number;
   readonly hasLagColumn: boolean;
+  /** True if the table has the LSN columns of 4.1, so that a standby that replicates would be "streaming". */
+  readonly showsStreaming: boolean;
   tags: string;
 }
 
 const HEADER = /\bMember\b.*\bRole\b.*\bState\b/;
+/** A tag without a value, or a failover tag with part of one. */
+const CUT_TAGS = /^[\w-]+$|\b(?:nofailover|failover_priority)\W*$|\bnofailover\W+(?!true|false)\w/i;
 const BYTES_PER_MB = 1_048_576;
 
 export const status: StatusFormat = {
@@ -40,19 +47,24 @@ export const status: StatusFormat = {
   signature: /^[\s|]*(?:Cluster[\s|]+)?(?:Group[\s|]+)?Member[\s|]+Host[\s|]+Role[\s|]/m,
   read: (sources, findings, readSettings) => {
     const tables = readTables(sources, HEADER, ({ member = '', state }) => member !== '' && state !== undefined);
-    if (tables.length === 0) return;
-    for (const { brokenAt } of tables) reportBroken(brokenAt, findings);
+    if (tables.length === 0) return undefined;
     const isPaused = readLines(sources, /^\s*(?:Maintenance mode: on|pause: true)/, () => true).length > 0;
     const keyOf = ({ cluster, name }: PatroniMember): string => `${name}${cluster === '' ? '' : ` of ${cluster}`}`;
     const members = latestByKey(tables.flatMap(membersOf), keyOf, ({ role, state }) => [role, state], findings);
+    const cutTags = [...members.values()].find(({ tags }) => CUT_TAGS.test(tags.trim()));
+    const unused = [
+      ...tables.flatMap(({ damage }) => damage),
+      ...damageAt(cutTags && `the tags of ${cutTags.name}`),
+      ...malformedLines(sources, /^\s*(?:Maint(?!enance mode: off)|pause:(?! false))/),
+    ];
     const settings = readSettings();
     for (const cluster of groupBy(members.values(), (member) => member.cluster).values())
-      addCluster(cluster, isPaused, settings, findings);
+      addCluster(cluster, { isPaused, isIntact: unused.length === 0 }, settings, findings);
     if (isPaused) findings.headlines.push('Patroni is paused (maintenance mode), so it does not fail over.');
-    findings.caveats.push(
-      'The list omits members whose Patroni has stopped, and does not show an unreachable REST API, which prevents a switchover.',
-    );
-    const standbys = [...members.values()].filter((member) => !isLeading(member)).map(({ state }) => state);
+    findings.caveats.push('The list does not show an unreachable REST API, which prevents a switchover.');
+    const standbys = [...members.values()]
+      .filter((member) => !isLeading(member) && !member.showsStreaming)
+      .map(({ state }) => state);
     if (standbys.includes('running') && !standbys.includes('streaming'))
       findings.caveats.push(
         'Since Patroni 3.0.4, a standby that is "running" instead of "streaming" is not replicating.',
@@ -66,6 +78,8 @@ export const status: StatusFormat = {
       findings.headlines.push(
         `Patroni's DCS (etcd, Consul, ZooKeeper or Kubernetes) is not covered; without its quorum, ${withoutDcs}.`,
       );
+    // The list omits members whose Patroni has stopped, so not even a closed table proves that it is complete.
+    return { unused, unproven: [LISTED_NODES] };
   },
 };
 
@@ -88,7 +102,9 @@ function membersOf({ rows, title }: Table): PatroniMember[] {
       state,
       timeline,
       lagMb: lagOf(row),
+      replayLagMb: Number(row.replay_lag ?? row.lag_2),
       hasLagColumn: lagCells(row).length > 0,
+      showsStreaming: 'receive_lsn' in row,
       tags,
     });
   }
@@ -119,7 +135,7 @@ function isStandbyLeader({ role }: PatroniMember): boolean {
 
 function addCluster(
   all: readonly PatroniMember[],
-  isPaused: boolean,
+  { isPaused, isIntact }: { readonly isPaused: boolean; readonly isIntact: boolean },
   settings: ProductSettings,
   findings: Findings,
 ): void {
@@ -133,6 +149,8 @@ function addCluster(
       'Several members are leaders; if this is one capture of one cluster, check pg_is_in_recovery() on each for a split brain.',
     );
   const lagMbMax = Number(values.maximum_lag_on_failover) / BYTES_PER_MB;
+  // Such a standby can be promoted, but serves stale reads until it has replayed its WAL.
+  const unreplayed = all.filter((member) => member.replayLagMb > lagMbMax && stateOf(member, all, lagMbMax) === 'up');
   const members = all.map((member): Member => {
     const { name, role, tags, host } = member;
     const state = stateOf(member, all, lagMbMax);
@@ -141,7 +159,7 @@ function addCluster(
       findings.nodes.push({
         name,
         role: role || 'replica',
-        state,
+        state: unreplayed.includes(member) ? 'behind' : state,
         isLeader,
         restartsLast: isLeader,
         address: hostOf(host),
@@ -157,18 +175,14 @@ function addCluster(
     };
   });
   const isLeaderless =
-    findings.gaps.length === 0 && members.every(({ isLeader, state }) => isLeader !== true || state === 'down');
-  if (isLeaderless) {
-    findings.warnings.push('No running member holds the leader key.');
-    const canRead = members.some(({ state }) => state !== 'down');
-    findings.headlines.push(
-      `There is no ${isStandbyCluster ? 'standby leader' : 'primary'}${canRead ? '; only clients that connect to a running standby can still read' : ', and PostgreSQL runs on no listed member; check the Patroni and PostgreSQL logs'}.`,
-    );
-  }
+    isIntact &&
+    findings.gaps.length === 0 &&
+    members.every(({ isLeader, state }) => isLeader !== true || state === 'down');
+  if (isLeaderless) reportLeaderless(members, isStandbyCluster, findings);
   if (isStandbyCluster)
     findings.headlines.push(STANDBY_CLUSTER, ...(values.synchronous_mode === 'off' ? [] : [STANDBY_SYNCHRONOUS_MODE]));
   // Incomplete or contradictory input may compare a standby with the leader of another cluster.
-  if (leader !== undefined && !isLeaderless && findings.gaps.length === 0)
+  if (leader !== undefined && !isLeaderless && isIntact && findings.gaps.length === 0)
     findings.headlines.push(...explainStandbys(all, leader, lagMbMax));
   if (!isLeaderless && mode !== 'off' && !members.some(({ isSynchronous }) => isSynchronous === true) && all.length > 1)
     findings.headlines.push(
@@ -185,8 +199,17 @@ function addCluster(
     );
   for (const group of replication.rules(members, { ...values, synchronous_mode: mode, dcs: 'external' }).groups) {
     const conditions = [...group.conditions, ...(isLeaderless ? [stopped(STOPS)] : [])];
-    findings.groups.push({ ...group, name: all[0]?.cluster ?? '', conditions });
+    const missingReplicas = group.missingReplicas + unreplayed.length;
+    findings.groups.push({ ...group, name: all[0]?.cluster ?? '', missingReplicas, conditions });
   }
+}
+
+function reportLeaderless(members: readonly Member[], isStandbyCluster: boolean, findings: Findings): void {
+  findings.warnings.push('No running member holds the leader key.');
+  const canRead = members.some(({ state }) => state !== 'down');
+  findings.headlines.push(
+    `There is no ${isStandbyCluster ? 'standby leader' : 'primary'}${canRead ? '; only clients that connect to a running standby can still read' : ', and PostgreSQL runs on no listed member; check the Patroni and PostgreSQL logs'}.`,
+  );
 }
 
 /** Reconciles synchronous_mode with the roles, and reports what is assumed or contradictory. */
@@ -235,9 +258,10 @@ function stateOf(member: PatroniMember, all: readonly PatroniMember[], lagMbMax:
   if (!['running', 'streaming', 'in archive recovery'].includes(state)) return 'unknown';
   if (isLeading(member)) return 'up';
   // Releases that report "streaming" use "running" for a standby that does not replicate.
-  const isDetached =
-    state === 'in archive recovery' ||
-    (state !== 'streaming' && all.some((other) => other.state === 'streaming' && !isLeading(other)));
+  const expectsStreaming =
+    (member.showsStreaming && all.some(isLeading)) ||
+    all.some((other) => other.state === 'streaming' && !isLeading(other));
+  const isDetached = state === 'in archive recovery' || (state !== 'streaming' && expectsStreaming);
   const isOnOtherTimeline = Math.abs(timeline - (all.find(isLeading)?.timeline ?? timeline)) > 0;
   if (isDetached || isOnOtherTimeline) return 'behind';
   if (!member.hasLagColumn) return 'unknown';

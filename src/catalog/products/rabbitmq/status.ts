@@ -2,17 +2,14 @@
  * Reads `rabbitmq-queues quorum_status`, which shows the members of one queue, and `rabbitmqctl cluster_status`, which
  * shows the nodes but no queue.
  */
+
 import type { NodeState } from '../../../engines/audit/cluster.ts';
-import type { Source } from '../../../engines/audit/status/source.ts';
-import { readLines } from '../../../engines/audit/status/source.ts';
-import {
-  excerpt,
-  type Findings,
-  reportBroken,
-  type StatusFormat,
-} from '../../../engines/audit/status/status-format.ts';
-import { type Row, readTables } from '../../../engines/audit/status/tables.ts';
-import { formatList } from '../../../kernel/format.ts';
+import { type Damage, damageAt, missingRows } from '../../../engines/audit/status/account.ts';
+import { isClientMessage, isDecoration } from '../../../engines/audit/status/noise.ts';
+import { type Line, readLines, type Source } from '../../../engines/audit/status/source.ts';
+import { excerpt, type Findings, type StatusFormat } from '../../../engines/audit/status/status-format.ts';
+import { type Row, readTables, type Table } from '../../../engines/audit/status/tables.ts';
+import { formatList, plural } from '../../../kernel/format.ts';
 import type { Member } from '../replication.ts';
 import { groupOf, majorityGroup, plainMember, STOPS, stopped } from '../voting.ts';
 import { nodeMajority, pausesMinority, replication } from './replication.ts';
@@ -22,8 +19,13 @@ interface ClusterView {
   readonly running: Set<string>;
   /** Alarms and partitions, which stop traffic although the nodes run. */
   readonly problems: Set<string>;
+  /** True once the list of partitions has ended. */
   isComplete: boolean;
+  /** The first line that is cut or repeats a node. */
+  damaged?: Line;
   isTerm: boolean;
+  /** The open brackets of the Erlang term. */
+  depth: number;
 }
 
 const QUEUE_HEADER = /Node Name\s*\W?\s*Raft State/;
@@ -36,6 +38,8 @@ const SECTION =
 const TERM_SECTION = /\{(nodes|running_nodes|cluster_name|partitions|alarms),/;
 const PARTITION = 'a network partition, in which nodes that appear down may still serve clients';
 const LAG_MAX = 1_000;
+/** The columns in which a follower can trail the leader; releases differ in which they print. */
+const POSITIONS = ['log_index', 'last_log_index', 'last_written', 'commit_index', 'last_applied'];
 
 export const status: StatusFormat = {
   product: 'rabbitmq',
@@ -44,7 +48,7 @@ export const status: StatusFormat = {
   read: (sources, findings, settings) => {
     const tables = readTables(sources, QUEUE_HEADER, () => true);
     const views = sources.flatMap(readClusterViews);
-    if (tables.length + views.length === 0) return;
+    if (tables.length + views.length === 0) return undefined;
     const indices = new Map<string, number>();
     const indexOf = (name: string, state: NodeState): number => {
       if (!indices.has(name))
@@ -63,8 +67,7 @@ export const status: StatusFormat = {
     const answering = tables.flatMap(({ rows }) => rows.filter(isAnswering));
     const isRunning = (name: string): boolean => answering.some((row) => row.node_name === name);
     const titles = readLines(sources, QUEUE_TITLE, ([, name]) => name);
-    for (const [at, { rows, brokenAt }] of tables.entries()) {
-      reportBroken(brokenAt, findings);
+    for (const [at, { rows }] of tables.entries()) {
       const name = excerpt((titles.length === tables.length ? titles[at] : undefined) ?? String(at + 1));
       addQueue(name, rows, (node) => indexOf(node, isRunning(node) ? 'up' : 'down'), findings);
     }
@@ -90,8 +93,30 @@ export const status: StatusFormat = {
           : 'cluster_status shows no queues: unless settings say otherwise, quorum queues with all their members are assumed, and a classic queue stops with its node. Add rabbitmq-queues quorum_status.',
       );
     }
+    const unused = [...tables.flatMap(damagedQueue), ...views.flatMap(damagedView)];
+    const stranger = tables
+      .flatMap(({ rows }) => rows)
+      .find(({ node_name: name }) => name && view?.all.has(name) === false);
+    if (stranger !== undefined)
+      unused.push(
+        missingRows(`The output of cluster_status lacks the queue member ${excerpt(stranger.node_name ?? '')}`),
+      );
+    return { unused, unproven: tables.length > 0 ? [{ groups: plural(tables.length, 'listed quorum queue') }] : [] };
   },
 };
+
+function damagedQueue({ rows, lines, damage }: Table): readonly Damage[] {
+  const isCut = (row: Row): boolean => isAnswering(row) && POSITIONS.some((column) => /\D|^$/.test(row[column] ?? '0'));
+  return damage.length > 0 ? damage : damageAt(lines[rows.findIndex(isCut)]);
+}
+
+function damagedView({ all, running, isComplete, damaged }: ClusterView): Damage[] {
+  if (damaged !== undefined) return damageAt(damaged);
+  if (!isComplete) return [missingRows('The output of cluster_status ends before its alarms and partitions')];
+  return [...running].every((name) => all.has(name))
+    ? []
+    : [missingRows('The output of cluster_status has a running node that is not among its members')];
+}
 
 function isAnswering({ raft_state: state = '' }: Row): boolean {
   return /^(?:leader|follower|candidate|pre_vote|await_condition|receive_snapshot|recover(?:ed)?)$/.test(state);
@@ -99,13 +124,15 @@ function isAnswering({ raft_state: state = '' }: Row): boolean {
 
 function addQueue(name: string, rows: readonly Row[], indexOf: (node: string) => number, { groups }: Findings): void {
   const leader = rows.find((row) => row.raft_state === 'leader');
-  const positionOf = (row: Row | undefined): number => Number(row?.last_log_index ?? row?.log_index);
+  const trails = (row: Row): boolean =>
+    Number(row.term) < Number(leader?.term) ||
+    POSITIONS.some((column) => Number(leader?.[column]) - Number(row[column]) > LAG_MAX);
   // A long error message continues in rows without a name.
   const members = rows
     .filter((row) => row.node_name)
     .map((row): Member => {
       const { node_name: node = '', raft_state: role, membership = '' } = row;
-      const isInSync = row === leader || (role === 'follower' && !(positionOf(leader) - positionOf(row) > LAG_MAX));
+      const isInSync = row === leader || (role === 'follower' && !trails(row));
       const votes = Number(!/non.?voter|promotable/.test(membership));
       return {
         ...plainMember(indexOf(node), node),
@@ -118,37 +145,57 @@ function addQueue(name: string, rows: readonly Row[], indexOf: (node: string) =>
   groups.push(leader === undefined ? groupOf(name, 'quorum queue', members, [stopped(STOPS)]) : group);
 }
 
-function readClusterViews({ lines, isRead }: Source): ClusterView[] {
+function readClusterViews(source: Source): ClusterView[] {
+  const { lines, isRead } = source;
   const views: ClusterView[] = [];
   let section: string | undefined;
   for (let index = 0; index < lines.length; index++) {
     if (isRead[index] === 1 && views.length === 0) continue;
     const text = (lines[index] as string).trim();
     if (CLUSTER_TITLE.test(text))
-      views.push({ all: new Set(), running: new Set(), problems: new Set(), isComplete: false, isTerm: false });
+      views.push({
+        all: new Set(),
+        running: new Set(),
+        problems: new Set(),
+        isComplete: false,
+        isTerm: false,
+        depth: 0,
+      });
     const heading = CLUSTER_TITLE.test(text) ? 'Basics' : SECTION.test(text) ? text : TERM_SECTION.exec(text)?.[1];
     const view = views.at(-1);
     section =
-      isRead[index] === 1 || /^(?:[$#] |```)/.test(text) || QUEUE_TITLE.test(text) ? undefined : (heading ?? section);
+      isRead[index] === 1 || (/[\w`]/.test(text) && isDecoration(text)) || QUEUE_TITLE.test(text)
+        ? undefined
+        : (heading ?? section);
     if (view === undefined || section === undefined) continue;
-    addLine(view, section, heading === text ? '' : text);
+    if (heading !== text && text !== '' && !isClientMessage(text) && !addLine(view, section, text))
+      view.damaged ??= { source, index, text };
     isRead[index] = 1;
+    // Nothing of the output follows the end of the Erlang term.
+    if (view.isTerm && view.isComplete) section = undefined;
   }
   return views;
 }
 
-function addLine(view: ClusterView, section: string, text: string): void {
+/** Returns false if the line is cut or wrapped. */
+function addLine(view: ClusterView, section: string, text: string): boolean {
   const names = text.match(NODE_NAME) ?? [];
   view.isTerm ||= section === 'running_nodes';
-  if (/^(?:Disk Nodes|RAM Nodes|nodes)$/.test(section)) for (const name of names) view.all.add(name);
-  if (/^running.nodes$/i.test(section)) for (const name of names) view.running.add(name);
-  if (/partitions$/i.test(section)) view.isComplete = true;
+  const members = /^running.nodes$/i.test(section) ? view.running : /nodes$/i.test(section) ? view.all : undefined;
+  const isRepeated = names.some((name) => members?.has(name) === true);
+  for (const name of names) members?.add(name);
   if (/partitions$/i.test(section) && names.length > 0) view.problems.add(PARTITION);
-  if (/^alarms$/i.test(section) && /memory|disk|descriptor/i.test(text))
+  if (section === 'Alarms' ? text !== '(none)' : section === 'alarms' && /memory|disk|descriptor/.test(text))
     view.problems.add('a resource alarm, which blocks publishers');
   if (section === 'Maintenance status' && /status: under maintenance/.test(text))
     view.problems.add('a node under maintenance');
-  if (section === 'Listeners') view.isComplete = true;
+  if (section === 'Network Partitions') view.isComplete ||= text === '(none)' || names.length > 0;
+  if (/^[a-z]/.test(section)) {
+    view.depth += text.split(/[[{]/).length - text.split(/[\]}]/).length;
+    view.isComplete = view.depth === 0;
+  }
+  if (section === 'Maintenance status') return /status: (?:(?:not )?under maintenance|unknown)/.test(text);
+  return !isRepeated && !(section.endsWith(' Nodes') && names.length === 0 && text !== '(none)');
 }
 
 function reportClusterProblems(views: readonly ClusterView[], { gaps, headlines }: Findings): void {
@@ -160,6 +207,4 @@ function reportClusterProblems(views: readonly ClusterView[], { gaps, headlines 
     );
   if (new Set(views.map(({ running }) => [...running].sort().join())).size > 1)
     gaps.push('The outputs of cluster_status list different running nodes, as in a partition; the first was used.');
-  if (views.some(({ isComplete }) => !isComplete))
-    gaps.push('The output of cluster_status ends before its alarms and partitions; capture all of it.');
 }

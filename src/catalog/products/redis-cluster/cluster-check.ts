@@ -1,4 +1,5 @@
 /** Reads `redis-cli --cluster check` and `redis-trib check`, which omit the nodes that failed or refused a connection. */
+import { type Damage, missingRows } from '../../../engines/audit/status/account.ts';
 import { matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
 import { excerpt, type Findings } from '../../../engines/audit/status/status-format.ts';
 import { STOPS, stopped } from '../voting.ts';
@@ -9,9 +10,9 @@ const SLOTS_LINE = /^\s*slots:([\d[\], -]*)\(\d+ slots\) (?:master|slave|replica
 /** `--cluster create` prints the same lines, and a warning about hosts that the audit covers itself. */
 const PROBLEM = /^\s*\[(?:ERR|WARNING)\] (?!Some \w+ (?:are|of) )(.*)/;
 const OTHER_LINE =
-  /^\s*(?:slots:|replicates \w|\d+ additional replica|\[OK\] |(?:>>)? ?(?:Performing Cluster|Check )|\S+ \(\w+\.\.\.\) -> |[\d.]+ keys per slot)/;
+  /^\s*(?:slots:|replicates \w|\d+ additional replica|\[OK\] |>* ?(?:Performing Cluster|Check )|\S+ \(\w+\.\.\.\) -> |[\d.]+ keys per slot)/;
 
-export function readClusterCheck(sources: readonly Source[], findings: Findings): RedisNode[] {
+export function readClusterCheck(sources: readonly Source[], findings: Findings, unused: Damage[]): RedisNode[] {
   const nodes = readLines(
     sources,
     NODE,
@@ -38,8 +39,7 @@ export function readClusterCheck(sources: readonly Source[], findings: Findings)
   if (problems.length > 0)
     findings.gaps.push(`The check reports "${problems[0]}"; add CLUSTER NODES, which also lists failed nodes.`);
   else if (matchingLines(sources, /All 16384 slots covered/).length === 0)
-    findings.gaps.push('The check ends before the slot coverage; capture all of it.');
-  else findings.caveats.push('The check omits failed and unreachable nodes; CLUSTER NODES lists them.');
+    unused.push(missingRows('The output of the check ends before the slot coverage'));
   readLines(sources, OTHER_LINE, () => true);
   return nodes;
 }

@@ -1,4 +1,5 @@
 /** Reads `redis-cli cluster info`, which shows one node's view of the slots, but not the nodes that hold them. */
+import { type Account, LISTED_NODES } from '../../../engines/audit/status/account.ts';
 import { readLines, type Source } from '../../../engines/audit/status/source.ts';
 import { type Findings, latestByKey, UNNAMED_NODES } from '../../../engines/audit/status/status-format.ts';
 import { STOPS, stopped } from '../voting.ts';
@@ -7,15 +8,22 @@ export const SLOTS = 16_384;
 
 const FIELD = /^\s*((?:total_)?cluster_[\w-]+):(\w+)\s*$/;
 
-export function readClusterInfo(sources: readonly Source[], findings: Findings): void {
-  const fields = latestByKey(
+/** The fields by name. */
+export type ClusterInfo = ReadonlyMap<string, { readonly value: string | undefined }>;
+
+export function readClusterInfo(sources: readonly Source[], findings: Findings): ClusterInfo {
+  return latestByKey(
     readLines(sources, FIELD, ([, name = '', value]) => ({ name, value })),
     ({ name }) => name,
     ({ value }) => value,
     findings,
   );
+}
+
+/** For input without a list of nodes. */
+export function addClusterInfo(fields: ClusterInfo, findings: Findings): Account | undefined {
   const state = fields.get('cluster_state')?.value;
-  if (state === undefined) return;
+  if (state === undefined) return undefined;
   const count = (name: string): number => Number(fields.get(`cluster_${name}`)?.value);
   findings.nodes.push(UNNAMED_NODES);
   const conditions = state === 'fail' ? [stopped(STOPS)] : [];
@@ -31,4 +39,5 @@ export function readClusterInfo(sources: readonly Source[], findings: Findings):
       `This node cannot reach the masters of ${unreachable} slots. If they run, check the cluster bus port; if all addresses changed, run CLUSTER MEET with the new ones.`,
     );
   findings.gaps.push('CLUSTER INFO is the view of one node, and names no others; add CLUSTER NODES.');
+  return { unused: [], unproven: [LISTED_NODES] };
 }

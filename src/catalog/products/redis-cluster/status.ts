@@ -1,18 +1,17 @@
 /** Reads `redis-cli cluster nodes`, and nodes.conf, which has the same lines. */
+import { type Account, type Damage, malformedLines, missingRows } from '../../../engines/audit/status/account.ts';
 import { readLines } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   hostOf,
   latestByKey,
-  reportMalformed,
-  reportMembershipGap,
   type StatusFormat,
 } from '../../../engines/audit/status/status-format.ts';
 import type { Member } from '../replication.ts';
 import { majorityOf, plainMember, STOPS, stopped } from '../voting.ts';
 import { readClusterCheck } from './cluster-check.ts';
-import { readClusterInfo, SLOTS } from './cluster-info.ts';
+import { addClusterInfo, type ClusterInfo, readClusterInfo, SLOTS } from './cluster-info.ts';
 import { type RedisNode, slotRanges } from './redis-node.ts';
 import { coverageRemark, redisGroups } from './replication.ts';
 
@@ -35,10 +34,13 @@ export const status: StatusFormat = {
   commands: 'redis-cli cluster nodes, --cluster check, or cluster info',
   signature: new RegExp(`${NODE.source}|Performing Cluster Check`, 'm'),
   read: (sources, findings, settings) => {
-    const seen = readLines(sources, NODE, nodeOf).filter(({ flags }) => !flags.includes('handshake'));
-    if (seen.length === 0) seen.push(...readClusterCheck(sources, findings));
-    if (seen.length === 0) return readClusterInfo(sources, findings);
-    reportMalformed(sources, /^[0-9a-f]{40}\b/, findings);
+    const unused: Damage[] = [];
+    const rows = readLines(sources, NODE, nodeOf);
+    const seen = rows.filter(({ flags }) => !flags.includes('handshake'));
+    if (seen.length === 0) seen.push(...readClusterCheck(sources, findings, unused));
+    const info = readClusterInfo(sources, findings);
+    if (seen.length === 0) return addClusterInfo(info, findings);
+    unused.push(...malformedLines(sources, /^\s*[0-9a-f]{40}\b/));
     const byId = latestByKey(
       seen,
       ({ id }) => id,
@@ -46,10 +48,11 @@ export const status: StatusFormat = {
       findings,
     );
     const listed = [...byId.values()].sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
-    const hasUnownedSlots = reportMissing(listed, findings);
+    const hasUnownedSlots = reportSlots(listed, findings);
+    const account = accountOf(rows.length > 0 ? rows : listed, info, unused);
     // Masters that the output lacks also vote, so unowned slots leave the majority unknown.
     const all = hasUnownedSlots ? listed : withUnreachableMajority(listed);
-    if (readLines(sources, /^\s*cluster_state:fail/, () => true).length > 0)
+    if ((info.get('cluster_state')?.value ?? 'ok') !== 'ok')
       findings.gaps.push(
         'CLUSTER INFO reports cluster_state:fail, so that node rejects requests; compare CLUSTER NODES of several nodes.',
       );
@@ -72,7 +75,7 @@ export const status: StatusFormat = {
       },
       values,
     );
-    if (quorum === undefined || masters.length === 0) return;
+    if (quorum === undefined || masters.length === 0) return account;
     // A failed master that still owns slots has not been replaced.
     const current = groups.map((group, at) =>
       masters[at]?.state === 'down' ? { ...group, conditions: [...group.conditions, stopped(STOPS)] } : group,
@@ -81,18 +84,38 @@ export const status: StatusFormat = {
     const needsCoverage = values['cluster-require-full-coverage'] === true;
     const shared = needsCoverage ? { sharedOutage: 'slot coverage', keepsReads } : {};
     findings.groups.push(...(hasUnownedSlots ? [] : [quorum]), ...current.map((group) => ({ ...group, ...shared })));
-    const suspect = all.find(({ state }) => state === 'unknown');
-    if (suspect !== undefined)
-      findings.headlines.push(
-        `${suspect.name} is suspected or disconnected, but no failure is confirmed; compare the output of another node.`,
-      );
+    findings.headlines.push(...explainSuspect(all));
     if (!hasUnownedSlots) findings.headlines.push(...explainFailedMasters(all, needsCoverage && !keepsReads));
     if (!hasUnownedSlots && masters.length < 3 && all.length > masters.length) findings.headlines.push(TOO_FEW_MASTERS);
     if (all.some(({ master, state }) => master !== '-' && state === 'up'))
       findings.caveats.push('Replicas are assumed to be in sync; confirm with master_link_status in INFO replication.');
     findings.assumptions.push(coverageRemark(values));
+    return account;
   },
 };
+
+/** Covered slots prove only that every master is listed; the count in CLUSTER INFO also covers the replicas. */
+function accountOf(nodes: readonly RedisNode[], info: ClusterInfo, damage: readonly Damage[]): Account {
+  const ids = new Set(nodes.map(({ id }) => id));
+  const known = Number(info.get('cluster_known_nodes')?.value);
+  const lacksRows =
+    nodes.some(({ master }) => master !== '-' && !ids.has(master)) ||
+    !nodes.some(({ flags }) => flags.includes('myself'));
+  const unused = [...damage];
+  if (lacksRows) unused.push(missingRows('The output lacks the node marked "myself", or the master of a replica'));
+  if (known > ids.size)
+    unused.push(missingRows(`The output lists ${ids.size} of the ${known} nodes that CLUSTER INFO counts`));
+  return { unused, unproven: known === ids.size ? [] : [{ confirmWith: 'redis-cli cluster info' }] };
+}
+
+function explainSuspect(nodes: readonly RedisNode[]): string[] {
+  const suspect = nodes.find(({ state }) => state === 'unknown');
+  return suspect === undefined
+    ? []
+    : [
+        `${suspect.name} is suspected or disconnected, but no failure is confirmed; compare the output of another node.`,
+      ];
+}
 
 function lacksMajority(nodes: readonly RedisNode[], isLost: (node: RedisNode) => boolean): boolean {
   const masters = nodes.filter(({ ranges }) => ranges.length > 0);
@@ -131,8 +154,7 @@ function nodeOf([, id = '', address = '', flagText = '', master = '', link, slot
 }
 
 /** Returns true if some slots have no master. */
-function reportMissing(nodes: readonly RedisNode[], findings: Findings): boolean {
-  const { gaps } = findings;
+function reportSlots(nodes: readonly RedisNode[], { gaps }: Findings): boolean {
   const owners = new Uint8Array(SLOTS);
   let isShared = false;
   for (const [first, last] of nodes.flatMap(({ ranges }) => ranges)) {
@@ -140,16 +162,10 @@ function reportMissing(nodes: readonly RedisNode[], findings: Findings): boolean
     owners.fill(1, first, last + 1);
   }
   const unowned = owners.filter((owner) => owner === 0).length;
-  const isOrphan = ({ master }: RedisNode): boolean => master !== '-' && !nodes.some(({ id }) => id === master);
   if (isShared) gaps.push('Some slots have two masters; pass the output of one node of one cluster.');
   if (unowned > 0)
     gaps.push(
       `${unowned} of the ${SLOTS} slots have no master: the output is truncated, or their keys are unavailable (CLUSTER INFO tells which).`,
-    );
-  if (nodes.some(isOrphan) || !nodes.some(({ flags }) => flags.includes('myself')))
-    reportMembershipGap(
-      'Lines are missing: the node marked "myself", or the master of a replica; capture the whole output.',
-      findings,
     );
   return unowned > 0;
 }

@@ -1,12 +1,20 @@
 /** Reads `repmgr cluster show`, which lists the nodes that one node has registered and tries to connect to each. */
+
 import type { NodeState } from '../../../engines/audit/cluster.ts';
-import { matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
+import {
+  cutNames,
+  type Damage,
+  damageAt,
+  LISTED_NODES,
+  malformedLines,
+  missingRows,
+} from '../../../engines/audit/status/account.ts';
+import { type Line, matchingLines, readLines, type Source } from '../../../engines/audit/status/source.ts';
 import {
   excerpt,
   type Findings,
   latestByKey,
   type ProductSettings,
-  reportMalformed,
   type StatusFormat,
 } from '../../../engines/audit/status/status-format.ts';
 import type { Member } from '../replication.ts';
@@ -22,9 +30,12 @@ interface RepmgrNode {
   readonly priority: string;
   readonly timeline: number;
   readonly host: string | undefined;
+  readonly line: Line;
 }
 
 const HEADER = /^[ \t]*ID *\| Name *\| Role *\| Status *\| Upstream *\| Location\b/m;
+/** The last column of the full or the compact table. */
+const HEADER_END = /\| (?:Connection string|Prio\.|TLI)\s*$/;
 const ROW_START = /^\s*\d+ *\|[^|]*\| (?:primary|standby|witness)\b/;
 
 export const status: StatusFormat = {
@@ -33,26 +44,41 @@ export const status: StatusFormat = {
   signature: HEADER,
   read: (sources, findings, readSettings) => {
     const rows = readRows(sources);
-    if (rows.length === 0) return;
-    readLines(sources, HEADER, () => true);
-    reportMalformed(sources, ROW_START, findings);
+    if (rows.length === 0) return undefined;
+    const unused = [
+      ...damageAt(readLines(sources, HEADER, (_, line) => line).find(({ text }) => !HEADER_END.test(text))),
+      ...malformedLines(sources, ROW_START),
+      ...cutNames(rows.map(({ host, line }) => ({ name: host, line }))),
+      ...unlistedNodes(sources, rows),
+    ];
     const byName = latestByKey(
       rows,
       ({ name }) => name,
       (row) => [row.role, row.status],
       findings,
     );
-    addCluster([...byName.values()], readSettings(), findings);
+    addCluster([...byName.values()], readSettings(), findings, unused.length === 0);
+    return { unused, unproven: [LISTED_NODES] };
   },
 };
+
+/** The column Upstream and the warnings below the table name nodes, each of which must have a row. */
+function unlistedNodes(sources: readonly Source[], rows: readonly RepmgrNode[]): Damage[] {
+  const named = [
+    ...rows.map(({ upstream }) => upstream.replace(/^[!?] ?/, '')),
+    ...readLines(sources, /^\s*- .*?\bnode "([^"]+)"/, ([, name = '']) => excerpt(name)),
+  ];
+  const absent = named.find((name) => name !== '' && !rows.some((row) => row.name === name));
+  return absent === undefined ? [] : [missingRows(`The output names the node ${absent}, but has no row for it`)];
+}
 
 function readRows(sources: readonly Source[]): RepmgrNode[] {
   const [header] = matchingLines(sources, HEADER);
   if (header === undefined) return [];
   const cellsOf = (text: string): string[] => text.split('|').map((cell) => cell.trim());
   const columns = cellsOf(header.text);
-  return readLines(sources, ROW_START, (_, { text }) => {
-    const cells = cellsOf(text);
+  return readLines(sources, ROW_START, (_, line) => {
+    const cells = cellsOf(line.text);
     if (cells.length !== columns.length) return undefined;
     const cell = (column: string): string => excerpt(cells[columns.indexOf(column)] ?? '');
     return {
@@ -65,6 +91,7 @@ function readRows(sources: readonly Source[]): RepmgrNode[] {
       priority: cell('Priority') || cell('Prio.'),
       timeline: Number(cell('Timeline') || cell('TLI') || Number.NaN),
       host: /\bhost=([\w.-]+)/.exec(cell('Connection string'))?.[1],
+      line,
     };
   });
 }
@@ -81,7 +108,12 @@ function stateOf(node: RepmgrNode): NodeState {
   return /^(?:\* )?running$/.test(node.status) && !node.upstream.startsWith('!') ? 'up' : 'unknown';
 }
 
-function addCluster(nodes: readonly RepmgrNode[], { values, given }: ProductSettings, findings: Findings): void {
+function addCluster(
+  nodes: readonly RepmgrNode[],
+  { values, given }: ProductSettings,
+  findings: Findings,
+  isIntact: boolean,
+): void {
   const primaries = nodes.filter(runsAsPrimary);
   const [primary] = primaries;
   const members = nodes.map((node): Member => {
@@ -93,7 +125,7 @@ function addCluster(nodes: readonly RepmgrNode[], { values, given }: ProductSett
   });
   const gap = findGap(nodes, primaries, values.failover === 'automatic');
   if (gap !== undefined) findings.gaps.push(gap);
-  const isLeaderless = primary === undefined && findings.gaps.length === 0;
+  const isLeaderless = primary === undefined && isIntact && findings.gaps.length === 0;
   if (isLeaderless) findings.headlines.push('No node that repmgr could reach runs as primary.');
   if (primary !== undefined) findings.headlines.push(...explainStandbys(nodes, primary));
   if (!given.has('failover'))

@@ -1,9 +1,12 @@
 /** A file or pasted text as lines. Readers mark the lines that they understand, and the rest is reported as unread. */
+import { removeLinePrefixes } from './line-prefixes.ts';
 import { type JsonDocument, jsonDocuments } from './relaxed-json.ts';
 
 export interface Source {
   readonly name: string;
   readonly lines: readonly string[];
+  /** The original index of each line, if the interleaved lines of several hosts were regrouped. */
+  readonly origins: readonly number[] | undefined;
   readonly isRead: Uint8Array;
   /** The JSON and mongosh documents in the text. */
   readonly documents: readonly JsonDocument[];
@@ -32,14 +35,14 @@ const REPAIRS: readonly (readonly [triggers: string, pattern: RegExp, replacemen
   ['>', /^> ?/gm, ''],
 ];
 
-/** Undoes byte order marks, UTF-16 read as UTF-8, color codes, typographic quotes and spaces, and Markdown quoting. */
+/** Undoes byte order marks, UTF-16 read as UTF-8, color codes, typographic characters, quoting and line prefixes. */
 export function createSource(name: string, input: string): Source {
   let text = input;
   for (const [triggers, pattern, replacement] of REPAIRS) {
     if (triggers.split('').some((character) => input.includes(character))) text = text.replace(pattern, replacement);
   }
-  const lines = text.split('\n');
-  return { name, lines, isRead: new Uint8Array(lines.length), documents: jsonDocuments(lines) };
+  const { lines, origins } = removeLinePrefixes(text.split('\n'));
+  return { name, lines, origins, isRead: new Uint8Array(lines.length), documents: jsonDocuments(lines) };
 }
 
 /** Parses the unread lines that match, and marks those for which `parse` returns a value. */
@@ -88,24 +91,10 @@ export function readDocuments<Item>(
 }
 
 export function locationOf({ source, index }: Pick<Line, 'source' | 'index'>): string {
-  return `${source.name}:${index + 1}`;
+  return `${source.name}:${lineNumberOf(source, index)}`;
 }
 
-/** Matches blank lines, table borders, code fences, comments and shell prompts, none of which holds data. */
-const DECORATION =
-  /^[\s\-+=|:,;─-╿]*$|^\s*(?:```|[#$%] ?|\+[-+ ]|\S*@\S+[^$#]{0,80}[$#](?: |$)|[\w [\]:.-]{0,60}> ?(?:rs\.|$)|GET )/;
-
-/** The unread parts of a source, as `name:3-7`. */
-export function unreadRanges({ name, lines, isRead }: Source): string[] {
-  if (lines.every((text) => text.trim() === '')) return [`${name} (empty)`];
-  const ranges: [first: number, last: number][] = [];
-  let isOpen = false;
-  for (let index = isRead.indexOf(0); index !== -1; index = isRead.indexOf(0, index + 1)) {
-    if (isRead[index - 1] === 1) isOpen = false;
-    if (DECORATION.test((lines[index] as string).slice(0, LINE_LENGTH_MAX))) continue;
-    if (isOpen) (ranges.at(-1) as [number, number])[1] = index + 1;
-    else ranges.push([index + 1, index + 1]);
-    isOpen = true;
-  }
-  return ranges.map(([first, last]) => `${name}:${first}${last === first ? '' : `-${last}`}`);
+/** From 1, as in the original input. */
+export function lineNumberOf({ origins }: Source, index: number): number {
+  return (origins?.[index] ?? index) + 1;
 }

@@ -1,7 +1,8 @@
 /** The interface between the audit and the readers of each product's status output. */
 import type { SettingValues } from '../../protocols/settings.ts';
 import type { ClusterNode, ReplicaGroup } from '../cluster.ts';
-import { locationOf, matchingLines, type Source } from './source.ts';
+import type { Account } from './account.ts';
+import type { Source } from './source.ts';
 
 export interface SeenNode extends ClusterNode {
   /** Host name or IP address, without a port. */
@@ -22,10 +23,8 @@ interface Scope {
 export interface Findings {
   readonly nodes: SeenNode[];
   readonly groups: ReplicaGroup[];
-  /** Why the input is incomplete or contradictory, each as a sentence that names the remedy. */
+  /** Why intact input is contradictory or does not show enough, each as a sentence that names the remedy. */
   readonly gaps: string[];
-  /** The gaps that may hide members of a group. */
-  readonly membershipGaps: string[];
   /** The commands that show a quorum which the input omits, and to which the listed nodes may belong. */
   readonly unseenQuorums: string[];
   /** Parts of the data that valid output covers, if the cluster may hold more. */
@@ -55,8 +54,15 @@ export interface StatusFormat {
   readonly signature: RegExp;
   /** True if the output lists groups instead of the members of one cluster, so that truncation spares most groups. */
   readonly listsGroups?: true;
-  /** Adds nothing if the sources have no such output. `settings` reads configuration lines, so call it last. */
-  readonly read: (sources: readonly Source[], findings: Findings, settings: () => ProductSettings) => void;
+  /**
+   * Adds nothing and returns undefined if the sources have no such output. `settings` reads configuration lines, so call
+   * it last.
+   */
+  readonly read: (
+    sources: readonly Source[],
+    findings: Findings,
+    settings: () => ProductSettings,
+  ) => Account | undefined;
 }
 
 /** Keeps the last observation of each key. Observations that disagree come from different times or clusters. */
@@ -79,22 +85,6 @@ export function latestByKey<Item>(
       `${excerpt(conflict)} appears twice with different states; the last was used. Pass one capture of one cluster.`,
     );
   return latest;
-}
-
-/** Records a gap if an unread line looks like the product's output. */
-export function reportMalformed(sources: readonly Source[], pattern: RegExp, findings: Findings): void {
-  const [first] = matchingLines(sources, pattern);
-  if (first !== undefined) reportBroken(locationOf(first), findings);
-}
-
-export function reportBroken(location: string | undefined, findings: Findings): void {
-  if (location !== undefined)
-    reportMembershipGap(`The output is cut off or malformed at ${location}; capture it again.`, findings);
-}
-
-export function reportMembershipGap(gap: string, { gaps, membershipGaps }: Findings): void {
-  gaps.push(gap);
-  membershipGaps.push(gap);
 }
 
 /** Returns advice for a quorum that the output omits. A quorum of one or two members tolerates no failure. */

@@ -1,22 +1,28 @@
 /** Reads tables by their column names, so that added and reordered columns do not matter. */
+import { type Damage, damageAt, truncatedDocument } from './account.ts';
+import { isClientMessage } from './noise.ts';
 import { listAt, textAt } from './relaxed-json.ts';
-import { type Line, locationOf, matchingLines, readDocuments, type Source } from './source.ts';
+import { type Line, matchingLines, readDocuments, type Source } from './source.ts';
 
 /** Cells by column name in snake_case. A repeated name gets the suffix `_2`. */
 export type Row = Readonly<Record<string, string | undefined>>;
 
 export interface Table {
   readonly rows: readonly Row[];
+  /** The line of each row; empty for JSON. */
+  readonly lines: readonly Line[];
   /** The line above the header, or the titled border below it. */
   readonly title: string;
-  /** The place where the table is cut off or malformed. */
-  readonly brokenAt: string | undefined;
+  /** The first place where the table is cut off or malformed. */
+  readonly damage: readonly Damage[];
 }
 
 const BAR = /[|│┃]/;
 const UNDERLINE = /^[-\s]+$/;
 const BORDER = /^\s*[+|─-╿][-+=|:\s─-╿]*$/;
-const BOTTOM_BORDER = /^\s*[╰└]/;
+const BOTTOM_BORDER = /^\s*[╰└┗╚]/;
+/** In ASCII, the bottom border looks like a row separator. */
+const CLOSED_BORDER = /^\s*(?:[╰└┗╚].*[╯┘┛╝]|\+[-+=]*\+)\s*$/;
 /** Some releases of patronictl print the cluster name in the border below the header. */
 const TITLED_BORDER = /^\s*\+ \w.*\+\s*$/;
 /** People annotate the rows that they paste. */
@@ -27,21 +33,20 @@ const ANNOTATION = /\s(?:#\s|<-).*/;
  * ends at the first line that `isRow` rejects.
  */
 export function readTables(sources: readonly Source[], header: RegExp, isRow: (row: Row) => boolean): Table[] {
-  const tables = readDocuments(sources, ({ value, isComplete, lastLine }, source): Table[] => {
-    const items = listAt(value).filter((item) => typeof item === 'object');
+  const tables = readDocuments(sources, (document, source): Table[] => {
+    const items = listAt(document.value).filter((item) => typeof item === 'object');
     if (!header.test(Object.keys(items[0] ?? {}).join(' '))) return [];
     const rows = items.map((item) =>
       Object.fromEntries(
         Object.entries(item).map(([key, cell]) => [columnName(key), textAt(item, key) ?? JSON.stringify(cell)]),
       ),
     );
-    return [
-      {
-        rows: rows.filter(isRow),
-        title: '',
-        brokenAt: isComplete ? undefined : locationOf({ source, index: lastLine }),
-      },
-    ];
+    const valid = rows.filter(isRow);
+    const damage =
+      valid.length < rows.length
+        ? damageAt({ source, index: document.firstLine })
+        : truncatedDocument(document, source);
+    return [{ rows: valid, lines: [], title: '', damage }];
   });
   for (const line of matchingLines(sources, header)) {
     const table = tableAt(line, header, isRow);
@@ -60,13 +65,15 @@ function tableAt(
   const split = splitterFor(headerText);
   const names = uniqueNames(split(headerText).map(columnName));
   const rows: Row[] = [];
-  let brokenAt: string | undefined;
+  const rowLines: Line[] = [];
+  let brokenAt = isBoxed && isOpenRow(headerText) ? start : undefined;
   let last = start;
   let title = lines.slice(Math.max(0, start - 2), start).findLast((text) => text.trim() !== '') ?? '';
   for (let index = start + 1; index < lines.length && isRead[index] === 0; index++) {
     const text = lines[index] as string;
     if (BOTTOM_BORDER.test(text)) break;
     if (/^[\s,;]*$/.test(text) || BORDER.test(text) || (index === start + 1 && UNDERLINE.test(text))) continue;
+    if (isClientMessage(text)) continue;
     if (isBoxed && index === start + 1 && TITLED_BORDER.test(text)) {
       title = text;
       continue;
@@ -74,21 +81,27 @@ function tableAt(
     if (header.test(text) || (isBoxed && !BAR.test(text.trimStart().charAt(0)))) break;
     const cells = split(isBoxed ? text : text.replace(ANNOTATION, ''));
     const row = Object.fromEntries(names.map((name, at) => [name, cells[at]]));
-    if (isBoxed && cells.length !== names.length) brokenAt ??= locationOf({ source, index });
-    else if (isBoxed || isRow(row)) rows.push(row);
-    else break;
+    if (isBoxed && cells.length !== names.length) brokenAt ??= index;
+    else if (isBoxed || isRow(row)) {
+      rows.push(row);
+      rowLines.push({ source, index, text });
+    } else break;
     last = index;
   }
   if (rows.length > 0) isRead.fill(1, start, last + 1);
-  if (isBoxed) brokenAt ??= openBoxAt({ source, index: last });
-  return { rows, brokenAt, title };
+  if (isBoxed && !isBoxClosed({ source, index: last })) brokenAt ??= last;
+  return { rows, lines: rowLines, title, damage: brokenAt === undefined ? [] : damageAt({ source, index: brokenAt }) };
 }
 
-/** For the last row of a boxed table: its location if the bottom border is missing. */
-export function openBoxAt(lastRow: Pick<Line, 'source' | 'index'>): string | undefined {
-  const { source, index } = lastRow;
-  const next = source.lines.slice(index + 1, index + 3).find((text) => text.trim() !== '') ?? '';
-  return BORDER.test(next) ? undefined : locationOf(lastRow);
+/** True for a boxed row that does not end with a bar. */
+export function isOpenRow(text: string): boolean {
+  return !BAR.test(text.replace(ANNOTATION, '').trimEnd().slice(-1));
+}
+
+/** True if the bottom border follows the last row of a boxed table. */
+export function isBoxClosed({ source, index }: Pick<Line, 'source' | 'index'>): boolean {
+  const next = source.lines.slice(index + 1, index + 4).find((text) => text.trim() !== '' && !isClientMessage(text));
+  return CLOSED_BORDER.test(next ?? '');
 }
 
 /** The cells between the first and the last bar. */

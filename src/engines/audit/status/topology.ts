@@ -1,7 +1,9 @@
 /** Reads where things run: `kubectl get pods -o wide`, `kubectl get nodes`, and tables of nodes, hosts and zones. */
+import { cutNames, type Damage, damageAt, truncatedDocument } from './account.ts';
+import { isDecoration } from './noise.ts';
 import { listAt, textAt, valueAt } from './relaxed-json.ts';
 import { readDocuments, type Source } from './source.ts';
-import { type Row, readTables } from './tables.ts';
+import { type Row, readTables, type Table } from './tables.ts';
 
 export interface Pod {
   readonly name: string;
@@ -49,12 +51,20 @@ const LOCATION_HEADER = new RegExp(
 /** `kubectl get pods -o custom-columns=NAME:…,NODE:…`. */
 const CUSTOM_POD_HEADER = /^(?:NAME|POD)\s+(?:[A-Z_-]+\s+){0,4}NODE\s*$/;
 
-export function readTopology(sources: readonly Source[]): Topology {
-  const objects = readDocuments(sources, ({ value }) =>
-    listAt(value, 'items').filter((item) => ['Pod', 'Node'].includes(textAt(item, 'kind') ?? '')),
-  );
-  const rowsOf = (header: RegExp, isRow: (row: Row) => boolean): Row[] =>
-    readTables(sources, header, isRow).flatMap(({ rows }) => rows);
+export function readTopology(sources: readonly Source[]): Topology & { readonly unused: readonly Damage[] } {
+  const unused: Damage[] = [];
+  const objects = readDocuments(sources, (document, source) => {
+    const items = listAt(document.value, 'items').filter((item) =>
+      ['Pod', 'Node'].includes(textAt(item, 'kind') ?? ''),
+    );
+    if (items.length > 0) unused.push(...truncatedDocument(document, source));
+    return items;
+  });
+  const rowsOf = (header: RegExp, isRow: (row: Row) => boolean): readonly Row[] =>
+    readTables(sources, header, isRow).flatMap((table) => {
+      unused.push(...damagedLocations(table));
+      return table.rows;
+    });
   const podRows = rowsOf(/\bNAME\s+READY\s+STATUS\b/, ({ ready = '' }) => /^\d+\/\d+$/.test(ready));
   const scheduled = rowsOf(CUSTOM_POD_HEADER, ({ node }) => node !== undefined && node !== '');
   const hostRows = rowsOf(/\bNAME\s+STATUS\s+ROLES\b/, ({ status = '' }) => /^(?:(?:Not)?Ready|Unknown)/.test(status));
@@ -66,6 +76,7 @@ export function readTopology(sources: readonly Source[]): Topology {
   );
   const isNamed = (row: Row): boolean => NAME_COLUMNS.some((column) => column in row);
   return {
+    unused,
     pods: [
       ...[...podRows, ...scheduled].map(podOfRow),
       ...objects.filter((item) => textAt(item, 'kind') === 'Pod').map(podOfObject),
@@ -85,16 +96,31 @@ export function readTopology(sources: readonly Source[]): Topology {
   };
 }
 
+/** A missing row or an empty cell only leaves a location unknown, but a cut name would be a location of its own. */
+function damagedLocations({ rows, lines }: Table): Damage[] {
+  // kubectl pads each column, and prints <none> in the empty cells of a pod.
+  const cut = lines.find((_, at) => rows[at]?.node && 'nominated_node' in rows[at] && !rows[at].nominated_node);
+  const ends = lines.map((line, at) => ({ name: Object.values(rows[at] ?? {}).at(-1), line }));
+  const isLocation = [...ZONE_COLUMNS, ...HOST_COLUMNS, 'node', 'labels'].includes(
+    Object.keys(rows[0] ?? {}).at(-1) ?? '',
+  );
+  return [...damageAt(cut), ...(isLocation ? cutNames(ends) : [])];
+}
+
+const PAIR = /^\s*"?(\w[\w.:@-]{0,200}?)"?(?:\s*[,;=]\s*|:?\s+)"?([\w./-]{1,200})"?\s*$/;
+
 /** Reads a file that consists only of `name,zone` pairs, provided that it names a known node or host. */
-export function readPairs(source: Source, isKnown: (name: string) => boolean): NamedLocation[] {
+export function readPairs(source: Source, isKnown: (name: string) => boolean, unused: Damage[]): NamedLocation[] {
   if (source.isRead.includes(1)) return [];
-  const matches = source.lines
-    .filter((text) => !/^\s*(?:#|$)/.test(text))
-    .map((text) => /^\s*"?(\w[\w.:@-]{0,200}?)"?(?:\s*[,;=]\s*|:?\s+)"?([\w./-]{1,200})"?\s*$/.exec(text));
-  const pairs = matches.flatMap((match) => (match === null ? [] : [{ name: match[1] ?? '', zone: match[2] }]));
-  if (pairs.length < matches.length || !pairs.some(({ name }) => isKnown(name))) return [];
+  const lines = source.lines.flatMap((text, index) => (isDecoration(text) ? [] : [{ source, index, text }]));
+  const pairs = lines.flatMap((line) => {
+    const [, name, zone] = PAIR.exec(line.text) ?? [];
+    return name === undefined ? [] : [{ name, zone, line }];
+  });
+  if (pairs.length < lines.length || !pairs.some(({ name }) => isKnown(name))) return [];
   source.isRead.fill(1);
-  return pairs;
+  unused.push(...cutNames(pairs.map(({ zone, line }) => ({ name: zone, line }))));
+  return pairs.map(({ name, zone }) => ({ name, zone }));
 }
 
 function cellOf(row: Row, columns: readonly string[]): string | undefined {

@@ -1,0 +1,29 @@
+/** Phrases for the account of the input: the lists that may be partial, and the unread text that is harmless. */
+import { formatList, plural } from '../../src/kernel/format.ts';
+import type { UnusedInput } from '../../src/kernel/verdict.ts';
+import type { Audit } from './audit.ts';
+import { listNames } from './wording.ts';
+
+/** ` for the 3 listed nodes and the 6 listed partitions`, or nothing if every list is proven complete. */
+export function scopeOf({ unproven, cluster }: Audit): string {
+  const nodes = cluster.nodes.filter(({ isPlaceholder }) => isPlaceholder !== true).length;
+  const lists = [
+    ...(nodes > 0 && unproven.length > 0 ? [plural(nodes, 'listed node')] : []),
+    ...unproven.flatMap(({ groups }) => groups ?? []),
+  ];
+  return lists.length === 0 ? '' : ` for ${formatList(lists.map((list) => `the ${list}`))}`;
+}
+
+export function confirmationSteps({ unproven, cluster }: Audit): string[] {
+  const commands = [...new Set(unproven.flatMap(({ confirmWith }) => confirmWith ?? []))];
+  return commands.length === 0 || cluster.isIncomplete
+    ? []
+    : [`To confirm that no row is missing, add the output of ${formatList(commands)}.`];
+}
+
+export function harmlessInput({ unread }: Audit): UnusedInput[] {
+  const locations = unread.filter(({ kind }) => kind === 'text').map(({ location }) => location);
+  return locations.length === 0
+    ? []
+    : [{ what: `The text at ${listNames(locations)} was not read`, harmlessBecause: 'it is not status output' }];
+}
