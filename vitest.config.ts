@@ -60,6 +60,7 @@ const LONG = [
   'src/runtime/sandboxes/javascript/fidelity.test.ts',
   'src/runtime/sandboxes/python/python.test.ts',
   'src/runtime/sweeps/queue.test.ts',
+  'tools/audit-cluster/damaged-input.test.ts',
   'tools/boundary-values.test.ts',
   'tools/check-model/replay.test.ts',
   'tools/check-specification/simulation.test.ts',

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { caseCount } from '../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
+import { FailureError } from '../../src/kernel/failure.ts';
 import { handleAuditCluster } from './handler.ts';
 import { auditRequestSchema } from './schema.ts';
 import { SAMPLES, type Sample } from './testdata/status-samples.ts';
@@ -19,7 +20,7 @@ function audit(texts: readonly string[], { request }: Sample): Report | undefine
     const input = auditRequestSchema.parse({ paths: Object.keys(texts), ...request });
     return handleAuditCluster(input, { files, budget: stepBudget(10_000) });
   } catch (error) {
-    if (/^input\//.test((error as { failure?: { code: string } }).failure?.code ?? '')) return undefined;
+    if (error instanceof FailureError && error.failure.code.startsWith('input/')) return undefined;
     throw error;
   }
 }
@@ -129,8 +130,8 @@ describe.each(SAMPLES)('$name', (sample) => {
 
   test('the interleaved output of two hosts gives the verdict of one', () => {
     const fromBoth = (texts: readonly string[]) => texts.map((each) => mapLines(each, (line) => `a1: ${line}\nb1: ${line}`));
-    // The reader of ceph status takes one capture.
-    expect(audit(fromBoth(healthy), sample)?.verdict).toBe(sample.name === 'ceph status' ? 'unknown' : 'holds');
+    // These readers take one capture.
+    expect(audit(fromBoth(healthy), sample)?.verdict).toBe(/ceph status|Elasticsearch/.test(sample.name) ? 'unknown' : 'holds');
     expect(claimOf(audit(fromBoth(violating), sample))).toBe('none');
   });
 

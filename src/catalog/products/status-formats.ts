@@ -158,10 +158,10 @@ function emptyFindings(): Findings {
 /** Appends to `findings`, and describes the additions. Returns undefined if the sources name no node of the product. */
 function readProduct(format: StatusFormat, sources: readonly Source[], settings: SettingValues, findings: Findings) {
   const { nodes, groups, scopes } = findings;
-  const product = resolveProduct(format.product, 'replication');
   const before = { nodes: nodes.length, groups: groups.length, scopes: scopes.length };
   let ofSettings: readonly Damage[] = [];
   const account = format.read(sources, findings, () => {
+    const product = productOf(format);
     const values = settingsFor(product, sources, settings);
     ofSettings = unreadSettings(product, sources);
     return values;
@@ -170,13 +170,22 @@ function readProduct(format: StatusFormat, sources: readonly Source[], settings:
   if (account === undefined || nodes.length === before.nodes) return undefined;
   return {
     format,
-    product,
+    product: productOf(format),
     account,
     ofSettings,
     nodesEnd: nodes.length,
     groups: groups.slice(before.groups),
     hasScope: scopes.length > before.scopes,
   };
+}
+
+const products = new Map<StatusFormat, ProductFacet<'replication'>>();
+
+/** Memoized, because resolving a name costs more than reading a small input. */
+function productOf(format: StatusFormat): ProductFacet<'replication'> {
+  const product = products.get(format) ?? resolveProduct(format.product, 'replication');
+  products.set(format, product);
+  return product;
 }
 
 /** Adds the first unread lines that could hold status, unless a reader has already named that place. */

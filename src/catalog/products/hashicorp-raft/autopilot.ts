@@ -1,9 +1,9 @@
 /** Reads `autopilot state` of Vault and Consul: the Raft peers, with their health as the leader sees it. */
-
-import type { NodeState } from '../../../engines/audit/cluster.ts';
 import { type Damage, missingRows } from '../../../engines/audit/status/account.ts';
-import { matchingLines, type Source } from '../../../engines/audit/status/source.ts';
+import { isClientMessage } from '../../../engines/audit/status/noise.ts';
+import { type Source, matchingLines } from '../../../engines/audit/status/source.ts';
 import { type Findings, latestByKey } from '../../../engines/audit/status/status-format.ts';
+import type { NodeState } from '../../../engines/audit/cluster.ts';
 
 export interface Peer {
   readonly name: string;
@@ -41,7 +41,7 @@ export function readAutopilot(
   const peers = matchingLines(sources, AUTOPILOT_START).flatMap(({ source, index }) => {
     if (source.isRead[index] === 1) return [];
     const lines = reportAt(source.lines, index);
-    const { isHealthy, leader, voters, servers } = parseReport(lines);
+    const { isHealthy, leader, voters, servers } = parseReport(lines.filter((text) => !isClientMessage(text)));
     if (productOf(servers) !== product) return [];
     source.isRead.fill(1, index, index + lines.length);
     const described = servers.filter(({ fields }) => fields.has('Address') && fields.has('Status'));
@@ -74,7 +74,7 @@ function reportAt(lines: readonly string[], start: number): readonly string[] {
   for (; end < lines.length; end++) {
     const text = lines[end] as string;
     const depth = text.search(/\S/);
-    if (depth !== -1 && depth <= indent && !TOP_LEVEL.test(text)) break;
+    if (depth !== -1 && depth <= indent && !TOP_LEVEL.test(text) && !isClientMessage(text)) break;
   }
   return lines.slice(start, end);
 }

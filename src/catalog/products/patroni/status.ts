@@ -55,7 +55,7 @@ export const status: StatusFormat = {
     const unused = [
       ...tables.flatMap(({ damage }) => damage),
       ...damageAt(cutTags && `the tags of ${cutTags.name}`),
-      ...malformedLines(sources, /^\s*(?:Maint(?!enance mode: off)|pause:(?! false))/),
+      ...malformedLines(sources, /^\s*(?:M(?:a(?:in?)?)?$|Maint(?!enance mode: off)|pause:(?! false))/),
     ];
     const settings = readSettings();
     for (const cluster of groupBy(members.values(), (member) => member.cluster).values())

@@ -4,6 +4,7 @@
  *
  * `JSON.parse` cannot do this, and it would round etcd's 64-bit member ids. All scalars are returned as strings.
  */
+import { isClientMessage } from './noise.ts';
 
 export type JsonValue = string | readonly JsonValue[] | JsonObject;
 export interface JsonObject {
@@ -28,7 +29,7 @@ export function jsonDocuments(lines: readonly string[]): JsonDocument[] {
   const documents: JsonDocument[] = [];
   for (let firstLine = 0; firstLine < lines.length; firstLine++) {
     const start = START.exec(lines[firstLine] as string);
-    if (start === null) continue;
+    if (start === null || isClientMessage(lines[firstLine] as string)) continue;
     const parser = new Parser(lines, firstLine);
     const value = start.groups?.key === undefined ? parser.value(0) : parser.object(0);
     const { lastLine, isBroken } = parser;
@@ -109,8 +110,9 @@ class Parser {
 
   #peek(): string | undefined {
     while (this.#next === undefined && this.line < this.#lines.length) {
-      TOKEN.lastIndex = this.#column;
-      this.#next = TOKEN.exec(this.#lines[this.line] as string)?.[1];
+      const text = this.#lines[this.line] as string;
+      TOKEN.lastIndex = this.#column === 0 && isClientMessage(text) ? text.length : this.#column;
+      this.#next = TOKEN.exec(text)?.[1];
       this.#column = TOKEN.lastIndex;
       if (this.#next === undefined) this.line++;
     }
