@@ -1,6 +1,6 @@
 /** Properties of the audit on cut, wrapped, clipped, prefixed and noisy forms of every sample. */
 import { describe, expect, test } from 'vitest';
-import { caseCount } from '../../scripts/testdata/test-size.ts';
+import { IS_FULL_SIZE } from '../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { FailureError } from '../../src/kernel/failure.ts';
@@ -33,9 +33,9 @@ function claimOf(report: Report | undefined): 'none' | 'qualified' | 'unqualifie
 const mapLines = (text: string, change: (line: string, index: number) => string): string =>
   `${text.replace(/\n$/, '').split('\n').map(change).join('\n')}\n`;
 
-/** Every value from `first` to `last` with FULL_TESTS, and otherwise every third. */
-function range(first: number, last: number): number[] {
-  const step = 3 / caseCount(3);
+/** Every value from `first` to `last` with FULL_TESTS, and otherwise one per `stride`. */
+function range(first: number, last: number, stride: number): number[] {
+  const step = IS_FULL_SIZE ? 1 : stride;
   return Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, at) => first + at * step);
 }
 
@@ -73,33 +73,35 @@ const NOISE: Readonly<Record<string, (text: string) => string>> = {
 };
 
 describe.each(SAMPLES)('$name', (sample) => {
-  const { healthy, violating, isEnclosed, wellFormed } = sample;
+  const { healthy, violating, isEnclosed, wellFormed, verdict = 'violated' } = sample;
   const healthyLines = new Set(healthy.flatMap((text) => text.split('\n')).map((line) => line.replaceAll(' ', '')));
   /** The file and the line that show the violation: the last that the healthy sample lacks. */
   const isNew = (line: string): boolean => /\w/.test(line) && !healthyLines.has(line.replaceAll(' ', ''));
   const file = violating.findLastIndex((text) => text.split('\n').some(isNew));
   const text = violating[file] ?? '';
   const badLine = text.split('\n').findLast(isNew) ?? '';
-  const widths = range(WIDTH_MIN, Math.max(...text.split('\n').map(({ length }) => length)) - 1);
+  const widths = range(WIDTH_MIN, Math.max(...text.split('\n').map(({ length }) => length)) - 1, 5);
   const claimWith = (damaged: string): string => claimOf(audit(violating.with(file, damaged), sample));
   /** A part of the bad line is visible damage, unless it is blank or could be a whole line. */
   const isVisible = (part: string): boolean =>
     part.trim() !== '' && part !== badLine && wellFormed?.test(part) !== true;
 
   test('holds if healthy, in separate files or as one text, and not otherwise', () => {
-    const verdicts = (texts: readonly string[]) => [texts, [texts.join('')]].map((each) => audit(each, sample)?.verdict);
+    const verdicts = (texts: readonly string[]) =>
+      [texts, [texts.join('')]].map((each) => audit(each, sample)?.verdict);
     expect(verdicts(healthy)).toEqual(['holds', 'holds']);
-    expect(verdicts(violating)).toEqual(Array(2).fill(sample.name.match(/partition|RabbitMQ, alarm/) ? 'unknown' : 'violated'));
+    expect(verdicts(violating)).toEqual([verdict, verdict]);
   });
 
   test('no prefix holds without qualification, and none holds if the cut is visible', () => {
     const badStart = text.lastIndexOf(badLine);
     const lineEnds = [...text.matchAll(/\n/g)].flatMap(({ index }) => [index, index + 1]);
     const inBadLine = Array.from(badLine, (_, at) => badStart + at);
-    const wrong = [...new Set([...lineEnds, ...inBadLine, ...range(0, text.length - 1)])].flatMap((length) => {
+    const wrong = [...new Set([...lineEnds, ...inBadLine, ...range(0, text.length - 1, 29)])].flatMap((length) => {
       const prefix = text.slice(0, length);
       const claim = claimWith(prefix);
-      const isInside = length < badStart + badLine.length && isVisible(text.slice(badStart, Math.max(badStart, length)));
+      const isInside =
+        length < badStart + badLine.length && isVisible(text.slice(badStart, Math.max(badStart, length)));
       const isRevealed = isInside || (isEnclosed === true && prefix.trim() !== '');
       return claim === 'unqualified' || (claim === 'qualified' && isRevealed) ? [`${claim}: ${prefix.slice(-60)}`] : [];
     });
@@ -129,14 +131,22 @@ describe.each(SAMPLES)('$name', (sample) => {
   });
 
   test('the interleaved output of two hosts gives the verdict of one', () => {
-    const fromBoth = (texts: readonly string[]) => texts.map((each) => mapLines(each, (line) => `a1: ${line}\nb1: ${line}`));
+    const fromBoth = (texts: readonly string[]) =>
+      texts.map((each) => mapLines(each, (line) => `a1: ${line}\nb1: ${line}`));
     // These readers take one capture.
-    expect(audit(fromBoth(healthy), sample)?.verdict).toBe(/ceph status|Elasticsearch/.test(sample.name) ? 'unknown' : 'holds');
+    expect(audit(fromBoth(healthy), sample)?.verdict).toBe(
+      /ceph status|Elasticsearch/.test(sample.name) ? 'unknown' : 'holds',
+    );
     expect(claimOf(audit(fromBoth(violating), sample))).toBe('none');
   });
 
   test('noise does not change the checks, the losses or the scope', () => {
-    const essence = (report: Report | undefined) => [report?.incomplete, report?.checks, report?.losses, claimOf(report)];
+    const essence = (report: Report | undefined) => [
+      report?.incomplete,
+      report?.checks,
+      report?.losses,
+      claimOf(report),
+    ];
     for (const texts of [healthy, violating]) {
       const original = essence(audit(texts, sample));
       for (const [name, surround] of Object.entries(NOISE)) {

@@ -188,12 +188,13 @@ function productOf(format: StatusFormat): ProductFacet<'replication'> {
   return product;
 }
 
-/** Adds the first unread lines that could hold status, unless a reader has already named that place. */
+/** Adds the first unread lines that could hold status, unless a reader has already named that place or the line above. */
 function distinctDamage(reported: readonly Damage[], unread: readonly UnreadRange[]): Damage[] {
   const distinct = [...new Map(reported.map((each) => [each.what, each])).values()];
   const { location } = unread.find(({ kind }) => kind !== 'text') ?? {};
-  const start = location?.replace(/-\d+$/, '');
-  if (location !== undefined && !distinct.some(({ what }) => `${what} `.includes(` ${start} `)))
+  const [, name, first] = /^(.*):(\d+)/.exec(location ?? '') ?? [];
+  const isNamed = (line: number): boolean => distinct.some(({ what }) => `${what} `.includes(` ${name}:${line} `));
+  if (location !== undefined && !isNamed(Number(first)) && !isNamed(Number(first) - 1))
     distinct.push({
       what: `The input at ${location} was not understood, and could change the verdict`,
       remedy: 'capture it again without wrapping or clipping lines, or remove it if it is not status output',

@@ -8,7 +8,7 @@ import { fail, renderReceived } from '../../kernel/failure.ts';
 import type { ProductFacet } from './product.ts';
 import { isModeled, readProductSettings, splitSettings, translateSettings } from './settings.ts';
 
-const ASSIGNMENT = /^\s*([a-z][\w.-]{5,80})(?:\s*[:=]\s*|\s+)['"]?([\w-]+)['"]?\s*(?:#.*)?$/i;
+const ASSIGNMENT = /^\s*"?([a-z][\w.-]{5,80})"?(?:\s*[:=]\s*|\s+)['"]?([\w-]+(?:,[\w-]+)*)['"]?,?\s*(?:#.*)?$/i;
 /** Short names, such as `acks` and `replicas`, are too likely to mean something else in a file. */
 const QUALIFIED_NAME = /[._-]/;
 

@@ -10,6 +10,8 @@ export interface Sample {
   readonly healthy: readonly string[];
   readonly violating: readonly string[];
   readonly request: object;
+  /** The verdict on `violating`; default `violated`. */
+  readonly verdict?: 'unknown';
   /** True if counts or end markers reveal every cut of the file with the violation. */
   readonly isEnclosed?: true;
   /** Matches a cut line that the product could have printed as it is. */
@@ -259,8 +261,8 @@ export const SAMPLES: readonly Sample[] = [
   sample('Cassandra, last rack', ZONE_LOSS, (isBad) => [ring(1, 'UN east-a', 'UN east-b', `UN east-${isBad ? 'a' : 'c'}`)]),
   sample('RabbitMQ, log lag', NODE_LOSS, (isBad) => [queue(isBad ? '10;10;10;10;2' : '9000;9000;9000;9000;2')], { isEnclosed: true }),
   sample('RabbitMQ, apply lag', REPLICATED, (isBad) => [queue(`9000;9000;${isBad ? 10 : 9000};9000;2`)], { isEnclosed: true }),
-  sample('RabbitMQ, partition', {}, (isBad) => [rabbitNodes('(none)', isBad ? 'Node rabbit@n1 cannot communicate with rabbit@n3' : '(none)')], { isEnclosed: true }),
-  sample('RabbitMQ, alarm', {}, (isBad) => [rabbitNodes(isBad ? 'Free disk space alarm on node rabbit@n3' : '(none)', '(none)')], { isEnclosed: true }),
+  sample('RabbitMQ, partition', {}, (isBad) => [rabbitNodes('(none)', isBad ? 'Node rabbit@n1 cannot communicate with rabbit@n3' : '(none)')], { isEnclosed: true, verdict: 'unknown' }),
+  sample('RabbitMQ, alarm', {}, (isBad) => [rabbitNodes(isBad ? 'Free disk space alarm on node rabbit@n3' : '(none)', '(none)')], { isEnclosed: true, verdict: 'unknown' }),
   sample('Docker Swarm', NODE_LOSS, (isBad) => [
     aligned(
       'ID;HOSTNAME;STATUS;AVAILABILITY;MANAGER STATUS;ENGINE VERSION',

@@ -31,14 +31,14 @@ export const status: StatusFormat = {
       readLines(sources, HEADER, (_, { text }) => text.includes('ENGINE VERSION')).includes(true) ||
       rows.some(({ version }) => version !== undefined);
     // A worker has an empty MANAGER STATUS, so only the next column shows that its row is whole.
-    const cut = rows.find(
+    const cut = rows.filter(
       ({ state, manager, version, line }) =>
         (manager ?? version) === undefined && (hasVersions || (state !== 'Ready' && isUnterminated(line))),
     );
-    const unused = [...damageAt(cut?.line), ...malformedLines(sources, ROW_START)];
+    const unused = [...damageAt(cut[0]?.line), ...malformedLines(sources, ROW_START)];
     const nodes = [
       ...latestByKey(
-        rows,
+        rows.filter((row) => !cut.includes(row)),
         ({ id }) => id,
         ({ state, manager }) => [state, manager],
         findings,

@@ -1,9 +1,10 @@
 /** Reads `autopilot state` of Vault and Consul: the Raft peers, with their health as the leader sees it. */
+
+import type { NodeState } from '../../../engines/audit/cluster.ts';
 import { type Damage, missingRows } from '../../../engines/audit/status/account.ts';
 import { isClientMessage } from '../../../engines/audit/status/noise.ts';
-import { type Source, matchingLines } from '../../../engines/audit/status/source.ts';
+import { matchingLines, type Source } from '../../../engines/audit/status/source.ts';
 import { type Findings, latestByKey } from '../../../engines/audit/status/status-format.ts';
-import type { NodeState } from '../../../engines/audit/cluster.ts';
 
 export interface Peer {
   readonly name: string;

@@ -225,7 +225,8 @@ function addPartitions(
   const defaultMinIsr = Number(values['min.insync.replicas']);
   const affected = { capped: new Set<string>(), single: new Set<string>(), unreplicated: new Set<string>() };
   for (const [topic, ofTopic] of partitions) {
-    const minIsr = topics.get(topic)?.minIsr ?? defaultMinIsr;
+    // An unknown value proves only the outages that occur with any value.
+    const minIsr = topics.get(topic)?.isDamaged === true ? 1 : (topics.get(topic)?.minIsr ?? defaultMinIsr);
     let factor = Number.POSITIVE_INFINITY;
     for (const { number, leader, replicas, isr } of ofTopic) {
       // Broker ids become node indices in place, which saves an array per partition.
@@ -252,7 +253,7 @@ function addPartitions(
   if (
     acks === 'all' &&
     !given.has('min.insync.replicas') &&
-    all.some(({ minIsr, hasConfigs }) => hasConfigs && minIsr === undefined)
+    all.some(({ minIsr, hasConfigs, isDamaged }) => hasConfigs && isDamaged !== true && minIsr === undefined)
   )
     findings.headlines.push(
       'min.insync.replicas is assumed to be 1 where Configs lacks it; a higher broker default stops writes sooner.',

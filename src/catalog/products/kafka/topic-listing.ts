@@ -13,6 +13,8 @@ export interface Topic {
   readonly isUnclean: boolean;
   /** True if the line lacks min.insync.replicas and is as wide as any, so that clipping may have removed it. */
   readonly mayBeClipped: boolean;
+  /** True if the configs are visibly cut, so that min.insync.replicas is unknown. */
+  readonly isDamaged?: boolean;
 }
 
 interface Partition {
@@ -147,7 +149,7 @@ function readHeaders(source: Source, unused: Damage[]): Topic[] {
   // Lines with different names end in the same column if they were clipped there.
   const isClipped = (configs: string): boolean =>
     atMargin.some((other) => other !== configs && other.startsWith(configs));
-  const damaged = headers.find(({ configs, minIsr, line }) => {
+  const damaged = headers.filter(({ configs, minIsr, line }) => {
     if (configs === undefined) return true;
     if (minIsr !== undefined) return false;
     const isIntact = configs === '' || configs.split(',').every((entry) => CONFIG.test(entry));
@@ -155,13 +157,15 @@ function readHeaders(source: Source, unused: Damage[]): Topic[] {
       !isIntact || /(?:^|,)min\.insync\.replicas=/.test(configs) || (line.text.length === width && isClipped(configs))
     );
   });
-  unused.push(...damageAt(damaged?.line));
+  unused.push(...damageAt(damaged[0]?.line));
+  const damagedNames = new Set(damaged.map(({ name }) => name));
   return headers.map(({ name, count, configs = '', minIsr, line }) => ({
     name,
     partitions: Number(count),
     hasConfigs: true,
     minIsr: minIsr === undefined ? undefined : Number(minIsr),
     isUnclean: configs.includes('unclean.leader.election.enable=true'),
+    isDamaged: damagedNames.has(name),
     mayBeClipped: minIsr === undefined && line.text.length === width,
   }));
 }

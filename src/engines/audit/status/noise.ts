@@ -25,7 +25,7 @@ const CLIENT_MESSAGE = anyOf(
   // The progress meter of curl, and the output of time and date.
   /^\s*(?:Dload +Upload |(?:real|user|sys)\s+\d+m|\w{3} \w{3} [ \d]\d \d\d:)|--:--:--/,
   // Titles such as "=== etcd ===", "==> nodes.txt <==" and "::group::".
-  /^\s*(?:[=*>]{2}|-{3}|::\w+::)/,
+  /^\s*(?:[=*>]{2}|-{3}|::\w+::|\.{3}done\.)/,
 );
 
 /** True for blank lines, borders, code fences, comments, prompts and commands. */

@@ -68,7 +68,8 @@ function tableAt(
   const rowLines: Line[] = [];
   let brokenAt = isBoxed && isOpenRow(headerText) ? start : undefined;
   let last = start;
-  let title = lines.slice(Math.max(0, start - 2), start).findLast((text) => text.trim() !== '' && !isClientMessage(text)) ?? '';
+  let title =
+    lines.slice(Math.max(0, start - 2), start).findLast((text) => text.trim() !== '' && !isClientMessage(text)) ?? '';
   for (let index = start + 1; index < lines.length && isRead[index] === 0; index++) {
     const text = lines[index] as string;
     if (BOTTOM_BORDER.test(text)) break;

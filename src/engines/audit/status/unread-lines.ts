@@ -27,19 +27,17 @@ const SAMPLE_ROWS = 200;
 
 export function unreadRanges(sources: readonly Source[]): UnreadRange[] {
   let words: ReadonlySet<string> | undefined;
-  const resemblesRow = (text: string): boolean => {
+  const knownWords = (): ReadonlySet<string> => {
     words ??= wordsOfRows(sources);
-    const known = words;
-    const own = wordsOf(text);
-    return own.length > 1 && 2 * own.filter((word) => known.has(word)).length > own.length;
+    return words;
   };
-  return sources.flatMap((source) => rangesOf(source, resemblesRow));
+  return sources.flatMap((source) => rangesOf(source, knownWords));
 }
 
-function rangesOf(source: Source, resemblesRow: (text: string) => boolean): UnreadRange[] {
+function rangesOf(source: Source, knownWords: () => ReadonlySet<string>): UnreadRange[] {
   const { name, lines, isRead } = source;
   if (lines.every((text) => text.trim() === '')) return [{ location: `${name} (empty)`, kind: 'text' }];
-  const kindOf = createClassifier(source, resemblesRow);
+  const kindOf = createClassifier(source, knownWords);
   const ranges: { readonly first: number; last: number; readonly kind: UnreadKind }[] = [];
   let isOpen = false;
   for (let index = isRead.indexOf(0); index !== -1; index = isRead.indexOf(0, index + 1)) {
@@ -58,7 +56,7 @@ function rangesOf(source: Source, resemblesRow: (text: string) => boolean): Unre
 
 function createClassifier(
   { lines, isRead, documents }: Source,
-  resemblesRow: (text: string) => boolean,
+  knownWords: () => ReadonlySet<string>,
 ): (index: number) => UnreadKind {
   const isUsed = isRead.includes(1);
   const width = lines.reduce(
@@ -71,14 +69,14 @@ function createClassifier(
     const text = (lines[index] as string).slice(0, SAMPLE_LENGTH);
     if (isClientMessage(text)) return 'text';
     if (ERROR.test(text) || inDocument[index] === 1) return 'data';
-    if (resemblesRow(text)) return 'row';
+    if (resemblesRow(text, knownWords())) return 'row';
     const above = isRead[index - 1] === 1 ? (lines[index - 1] as string) : '';
     const isField = FIELD.test(text);
     if (!isDecoration(above)) {
       // A line is wrapped only where its next word does not fit.
       const mayContinue = above.length + text.trim().search(/\s|$/) >= width && !SETTING.test(above);
       if (isSentence(text)) return mayContinue && !/^\s*[A-Z]/.test(text) ? 'row' : 'text';
-      return isField && !mayContinue ? 'text' : 'row';
+      return (isField || isTitle(text, knownWords())) && !mayContinue ? 'text' : 'row';
     }
     if (isField || isSentence(text)) return 'text';
     const isTabular = text.split(COLUMN_SEPARATOR).filter((cell) => /\w\w|\d/.test(cell)).length >= 3;
@@ -86,7 +84,18 @@ function createClassifier(
   };
 }
 
+function resemblesRow(text: string, known: ReadonlySet<string>): boolean {
+  const own = wordsOf(text);
+  return own.length > 1 && 2 * own.filter((word) => known.has(word)).length > own.length;
+}
+
+/** True for one capitalized word, unless a row could have been cut within it. */
+function isTitle(text: string, known: ReadonlySet<string>): boolean {
+  return /^[A-Z][a-z]+$/.test(text) && ![...known].some((word) => word.startsWith(text));
+}
+
 function isSentence(text: string): boolean {
+  if (/^[A-Z][a-z]+ [a-z]+$/.test(text)) return true;
   const words = text.trim().split(/\s+/);
   const plain = words.filter((word) => /^[("']?[A-Za-z][a-z']*[)"',.:;!?]*$/.test(word));
   if (plain.length === words.length && /^\s*[A-Z].*[.:!?]\s*$/.test(text)) return true;
