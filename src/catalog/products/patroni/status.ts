@@ -54,6 +54,7 @@ export const status: StatusFormat = {
     const cutTags = [...members.values()].find(({ tags }) => CUT_TAGS.test(tags.trim()));
     const unused = [
       ...tables.flatMap(({ damage }) => damage),
+      ...damageAt(tables.flatMap(({ rows, lines }) => lines.filter((_, at) => lacksReplayLag(rows[at] ?? {})))[0]),
       ...damageAt(cutTags && `the tags of ${cutTags.name}`),
       ...malformedLines(sources, /^\s*(?:M(?:a(?:in?)?)?$|Maint(?!enance mode: off)|pause:(?! false))/),
     ];
@@ -109,6 +110,11 @@ function membersOf({ rows, title }: Table): PatroniMember[] {
     });
   }
   return members;
+}
+
+/** A table that is clipped exactly at a bar looks whole, but 4.1 prints the two lags together. */
+function lacksReplayLag(row: Row): boolean {
+  return 'receive_lsn' in row && !('replay_lag' in row || 'lag_2' in row);
 }
 
 function lagCells(row: Row): string[] {
