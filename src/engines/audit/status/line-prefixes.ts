@@ -4,7 +4,7 @@
  * one separator, which keeps the columns aligned.
  */
 
-export interface NumberedLines {
+interface NumberedLines {
   readonly lines: string[];
   /** The original index of each line, if interleaved lines were regrouped. */
   origins?: number[];
