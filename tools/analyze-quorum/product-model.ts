@@ -15,7 +15,9 @@ import { affectsAvailability, type ReplicaGroup } from '../../src/engines/audit/
 import { isMet } from '../../src/engines/audit/conditions.ts';
 import { quorumExpression, withSamplePlacement } from '../../src/engines/audit/quorum-expression.ts';
 import { integer, type SettingValues } from '../../src/engines/protocols/settings.ts';
+import { type Intersection, intersections } from '../../src/engines/quorum/intersections/intersection.ts';
 import { createQuorumSystem, type QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
+import { stepBudget } from '../../src/kernel/budget.ts';
 import { attempt, fail, renderReceived } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../src/kernel/limits.ts';
@@ -28,6 +30,7 @@ type Product = ProductFacet<'replication'>;
 
 export const DEFAULT_NODE_COUNT = 3;
 const FACTOR = 'replication_factor';
+const STEPS_PER_SITE = 2_000_000;
 
 /** Applies if the request has a replication factor and no product. */
 const MAJORITY_GROUPS: Product = {
@@ -82,10 +85,11 @@ export function modelOfProduct(request: QuorumRequest): QuorumModel {
   const [main] = rules.groups;
   const isPlaced = main?.conditions.some(({ placement }) => placement !== undefined) === true;
   const sized = rules.quorumGroup ?? (isPlaced ? withSamplePlacement(main) : undefined);
+  const sites = rules.siteGroups?.map((group) => systemOf([withSamplePlacement(group)]));
   return {
     ...MODEL_DEFAULTS,
     system: systemOf(rules.groups),
-    oneGroup: sized && systemOf([sized]),
+    oneGroup: sites === undefined ? sized && systemOf([sized]) : withLeastOverlap(sites),
     isPlaced,
     product: {
       rules,
@@ -110,6 +114,17 @@ export function modelOfProduct(request: QuorumRequest): QuorumModel {
     ],
     references: [],
   };
+}
+
+/** Ranks by the overlap of reads with writes, then of two writes. An undecided overlap comes before any that holds. */
+function withLeastOverlap(systems: readonly QuorumSystem[]): QuorumSystem | undefined {
+  const overlapOf = ({ holds, smallest }: Intersection): number =>
+    holds === undefined ? 0.5 : (smallest ?? Number(holds));
+  const ranked = systems.map((system) => {
+    const { readWrite, writeWrite } = intersections(system, { byzantineFaults: 0, budget: stepBudget(STEPS_PER_SITE) });
+    return { system, readWrite: overlapOf(readWrite), writeWrite: overlapOf(writeWrite) };
+  });
+  return ranked.sort((a, b) => a.readWrite - b.readWrite || a.writeWrite - b.writeWrite)[0]?.system;
 }
 
 function rulesByState(

@@ -93,7 +93,7 @@ function sizesSentence(findings: QuorumFindings): string {
           ? 'intersection undecided'
           : model.isLed === true
             ? 'a leader serves both'
-            : 'read and write quorums always intersect';
+            : `read and write quorums always intersect${model.product?.rules.siteGroups === undefined ? '' : ' for the clients of each site'}`;
   const during = model.membership === undefined ? '' : 'During the change, ';
   return `${during}${start}; ${intersectionClause}.`;
 }
@@ -154,8 +154,9 @@ function availabilitySentence({ availability, model, now }: QuorumFindings): str
   const writes = formatAvailability(roundSignificant(write), unavailability.write);
   const sides = reads === writes ? writes : `${reads} for reads, ${bound}${writes} for writes`;
   const scope = model.isPlaced !== true ? '' : ' for all replica groups at once, if every possible placement is in use';
+  const clients = model.product?.rules.siteGroups === undefined ? '' : ' for the clients at all sites';
   const kind = reads === writes ? 'downtime' : 'write downtime';
-  return `${now === undefined ? 'Available' : 'In the long run, after this outage: available'} ${bound}${sides} (${exact ? '' : 'up to '}${formatDuration(downtime.write)} of ${kind} per year)${scope}.`;
+  return `${now === undefined ? 'Available' : 'In the long run, after this outage: available'} ${bound}${sides} (${exact ? '' : 'up to '}${formatDuration(downtime.write)} of ${kind} per year)${clients}${scope}.`;
 }
 
 function formatDuration(seconds: number): string {

@@ -54,6 +54,11 @@ export interface ProductRules {
   readonly groups: readonly ReplicaGroup[];
   /** The group that the quorum sizes describe, if the product's users mean an election and not the data replicas. */
   readonly quorumGroup?: ReplicaGroup;
+  /**
+   * The quorums that the clients of each site use, if they depend on the site. `groups` must cover all of these sites.
+   * Sizes and intersection describe the site whose quorums overlap least.
+   */
+  readonly siteGroups?: readonly ReplicaGroup[];
   /** The votes that an election needs, if some voters are not among the members. */
   readonly quorumSize?: number;
   /**

@@ -4,10 +4,10 @@
  */
 
 import type { Condition, Effect } from '../../../engines/audit/cluster.ts';
+import { isMet } from '../../../engines/audit/conditions.ts';
 import { choice, integer, type SettingValue, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { plural } from '../../../kernel/format.ts';
-import { invariant } from '../../../kernel/invariant.ts';
+import { formatList, plural } from '../../../kernel/format.ts';
 import {
   acknowledgedCopies,
   describePlacement,
@@ -154,35 +154,16 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
   const { write, read } = settings;
   rejectAnyForReads(read);
   const centers = dataCenters(members, settings);
-  const local = clientCenter(centers, settings);
+  const clients = clientCenters(centers);
   const isZoneAware = settings.class !== 'SimpleStrategy';
-  const condition = (effect: Effect, level: SettingValue | undefined, scope: readonly DataCenter[]): Condition => {
-    // A consistency level counts the configured replicas, even if there are fewer nodes.
-    const needed = responsesFor(
-      level,
-      total(scope, ({ factor }) => factor),
-    );
-    const holders = scope.flatMap((center) => (center.factor === 0 ? [] : center.members));
-    return placedCondition(
-      { effects: [effect], needed },
-      isZoneAware ? membersBySite(holders) : [holders],
-      replicasIn(scope),
-    );
-  };
-  const conditionsOf = (effect: Effect, level: SettingValue | undefined): Condition[] =>
-    level === 'EACH_QUORUM'
-      ? centers.filter(({ factor }) => factor > 0).map((center) => condition(effect, 'QUORUM', [center]))
-      : [condition(effect, level, String(level).startsWith('LOCAL_') ? [local] : centers)];
   const conditions = [
-    ...conditionsOf('stops_reads', read),
-    // With ANY, a hint on the coordinator is enough.
-    ...(write === 'ANY' ? [atLeast(['stops_writes'], 1, members)] : conditionsOf('stops_writes', write)),
-    condition('loses_data', 'ONE', centers),
+    ...requestConditions(centers, clients, settings),
+    levelCondition('loses_data', 'ONE', centers, isZoneAware),
     ...writeLossConditions(write, centers, isZoneAware),
   ];
   const replicas = replicasIn(centers);
   const isPartitioned = replicas < members.length;
-  const isLocal = [read, write].some((level) => String(level).startsWith('LOCAL_')) && centers.length > 1;
+  const isLocal = [read, write].some(isLocalLevel) && centers.length > 1;
   const isFactorAssumed = settings.replication_factor === 0 && settings.datacenters === '';
   const levels = `writes ${String(write)}, reads ${String(read)}`;
   const largest = Math.max(...centers.map(({ factor }) => factor));
@@ -193,14 +174,14 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     isWorstCase: isPartitioned,
     layout: `${plural(replicas, 'replica')} per token range, ${levels}`,
     outageNote: outageNote(members),
-    ...(isLocal && localScope(local, settings)),
+    ...(isLocal && localScope(centers, clients, settings)),
     scope: [
       isFactorAssumed ? `replication_factor was not given; ${largest} is assumed.` : '',
       centers.length > 1
         ? `Each site is a data center with up to ${plural(largest, 'replica')}; for racks, set sites to "racks" in settings.`
         : describePlacement({ kind: 'token range', members, replicas, isZoneAware }),
       isLocal
-        ? `LOCAL levels count replicas only in the client's data center, so a read in another one can be stale.`
+        ? `LOCAL levels count replicas only in the client's data center${[read, write].every(isLocalLevel) ? ', so a read in another one can be stale' : ''}.`
         : '',
     ]
       .filter((sentence) => sentence !== '')
@@ -223,6 +204,51 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
   };
 }
 
+/** The conditions under which the clients of every data center in `clients` can read and write. */
+function requestConditions(
+  centers: readonly DataCenter[],
+  clients: readonly DataCenter[],
+  { read, write, class: strategy }: SettingValues,
+): Condition[] {
+  const conditionsOf = (effect: Effect, level: SettingValue | undefined): Condition[] => {
+    const separate = level === 'EACH_QUORUM' ? centers.filter(({ factor }) => factor > 0) : clients;
+    const scopes = level === 'EACH_QUORUM' || isLocalLevel(level) ? separate.map((center) => [center]) : [centers];
+    return scopes.map((scope) => levelCondition(effect, level, scope, strategy !== 'SimpleStrategy'));
+  };
+  return [
+    ...conditionsOf('stops_reads', read),
+    // With ANY, a hint on the coordinator is enough.
+    ...(write === 'ANY' ? [atLeast(['stops_writes'], 1, membersOf(centers))] : conditionsOf('stops_writes', write)),
+  ];
+}
+
+function levelCondition(
+  effect: Effect,
+  level: SettingValue | undefined,
+  scope: readonly DataCenter[],
+  isZoneAware: boolean,
+): Condition {
+  // A consistency level counts the configured replicas, even if there are fewer nodes.
+  const needed = responsesFor(
+    level,
+    total(scope, ({ factor }) => factor),
+  );
+  const holders = scope.flatMap((center) => (center.factor === 0 ? [] : center.members));
+  return placedCondition(
+    { effects: [effect], needed },
+    isZoneAware ? membersBySite(holders) : [holders],
+    replicasIn(scope),
+  );
+}
+
+function isLocalLevel(level: SettingValue | undefined): boolean {
+  return String(level).startsWith('LOCAL_');
+}
+
+function membersOf(centers: readonly DataCenter[]): Member[] {
+  return centers.flatMap(({ members }) => members).sort((a, b) => a.index - b.index);
+}
+
 /** Clients of any data center may write, and a LOCAL level waits for no other one. */
 function writeLossConditions(
   level: SettingValue | undefined,
@@ -230,7 +256,7 @@ function writeLossConditions(
   isZoneAware: boolean,
 ): Condition[] {
   const holding = centers.filter(({ factor }) => factor > 0);
-  const scopes = String(level).startsWith('LOCAL_') ? holding.map((center) => [center]) : [holding];
+  const scopes = isLocalLevel(level) ? holding.map((center) => [center]) : [holding];
   return scopes.map((scope) => {
     const acks =
       level === 'EACH_QUORUM'
@@ -267,23 +293,28 @@ function outageNote(members: readonly Member[]): string | undefined {
     : `${logins} Without a majority of all nodes, ScyllaDB allows no schema or topology change.`;
 }
 
-/** Clients of a data center that is down must use another one. Otherwise the answer is for the one with the least margin. */
-function clientCenter(centers: readonly DataCenter[], { read, write }: SettingValues): DataCenter {
-  const downIn = ({ members }: DataCenter): number => members.length - running(members).length;
-  const levels = [read, write].filter((level) => String(level).startsWith('LOCAL_'));
-  const marginOf = (center: DataCenter): number =>
-    replicasIn([center]) - downIn(center) - Math.max(0, ...levels.map((level) => responsesFor(level, center.factor)));
-  const usable = centers.filter(({ members, factor }) => factor > 0 && running(members).length > 0);
-  const [worst = centers[0]] = usable.toSorted((a, b) => marginOf(a) - marginOf(b) || downIn(b) - downIn(a));
-  invariant(worst !== undefined, 'a cluster has a data center');
-  return worst;
+/** Every data center with replicas has clients, unless it is down: its clients must then use another one. */
+function clientCenters(centers: readonly DataCenter[]): readonly DataCenter[] {
+  const holding = centers.filter(({ factor }) => factor > 0);
+  const usable = holding.filter(({ members }) => running(members).length > 0);
+  return usable.length > 0 ? usable : holding.length > 0 ? holding : centers;
 }
 
-function localScope({ members }: DataCenter, { read, write }: SettingValues): Partial<ProductRules> {
-  const isFullyLocal = [read, write].every((level) => String(level).startsWith('LOCAL_'));
+function localScope(
+  centers: readonly DataCenter[],
+  clients: readonly DataCenter[],
+  settings: SettingValues,
+): Partial<ProductRules> {
+  const members = membersOf(centers);
+  const siteGroups = clients.map((center) =>
+    groupOf(center.members[0]?.site ?? '', 'token range', members, requestConditions(centers, [center], settings)),
+  );
+  const lost = Uint8Array.from(members, ({ state }) => Number(state === 'down'));
+  const stopped = siteGroups.filter(({ conditions }) => conditions.some((condition) => !isMet(condition, lost)));
   return {
-    extent: `for clients at ${members[0]?.site}`,
-    siteLoss: isFullyLocal
+    siteGroups,
+    extent: `for clients at ${formatList((stopped.length > 0 ? stopped : siteGroups).map(({ name }) => name))}`,
+    siteLoss: [settings.read, settings.write].every(isLocalLevel)
       ? 'Losing a data center stops only its own clients, until they switch to another one.'
       : undefined,
   };

@@ -1,0 +1,111 @@
+/** Compares Cassandra's per-site quorums with an enumeration of every replica set, quorum and outage. */
+import { expect, test } from 'vitest';
+import { toolCaller } from '../testdata/tool-caller.ts';
+import type { QuorumReport } from './schema.ts';
+
+const { resultOf } = toolCaller<QuorumReport>('analyze_quorum');
+
+/** Sets of nodes are bitmasks. */
+const sizeOf = (set: number): number => set.toString(2).replaceAll('0', '').length;
+const subsetsOf = (set: number): number[] => [...Array(set + 1).keys()].filter((each) => (each & ~set) === 0);
+const majorityOf = (set: number): number => Math.floor(sizeOf(set) / 2) + 1;
+
+interface Cluster {
+  readonly sizes: readonly number[];
+  readonly factors: readonly number[];
+}
+
+function sitesOf({ sizes }: Cluster): number[] {
+  return sizes.map((size, at) => (2 ** size - 1) << sizes.slice(0, at).reduce((sum, each) => sum + each, 0));
+}
+
+/** Every choice of one token range's replicas, as one set per site. */
+function placementsOf(cluster: Cluster): number[][] {
+  return sitesOf(cluster).reduce<number[][]>(
+    (all, site, at) =>
+      subsetsOf(site)
+        .filter((set) => sizeOf(set) === cluster.factors[at])
+        .flatMap((set) => all.map((others) => [...others, set])),
+    [[]],
+  );
+}
+
+function isQuorum(level: string, nodes: number, replicas: readonly number[], client: number): boolean {
+  const hasMajority = (set: number): boolean => sizeOf(nodes & set) >= majorityOf(set);
+  if (level === 'EACH_QUORUM') return replicas.every(hasMajority);
+  const scope = level.startsWith('LOCAL_') ? replicas[client]! : replicas.reduce((a, b) => a | b);
+  if (level === 'ALL') return (nodes & scope) === scope;
+  return level.endsWith('QUORUM') ? hasMajority(scope) : (nodes & scope) !== 0;
+}
+
+function holdsAtEverySite(cluster: Cluster, down: number, holds: (replicas: number[], client: number) => boolean) {
+  const clients = sitesOf(cluster).flatMap((site, at) => ((site & ~down) === 0 ? [] : [at]));
+  return placementsOf(cluster).every((replicas) => clients.every((client) => holds(replicas, client)));
+}
+
+function intersect(cluster: Cluster, left: string, right: string): boolean {
+  return holdsAtEverySite(cluster, 0, (replicas, client) =>
+    subsetsOf(replicas.reduce((a, b) => a | b)).every(
+      (nodes) => !(isQuorum(left, nodes, replicas, client) && isQuorum(right, ~nodes, replicas, client)),
+    ),
+  );
+}
+
+function isAvailable(cluster: Cluster, level: string, down: number): boolean {
+  return holdsAtEverySite(cluster, down, (replicas, client) => isQuorum(level, ~down, replicas, client));
+}
+
+function requestOf({ sizes, factors }: Cluster, write: string, read: string) {
+  const datacenters = factors.map((factor, at) => `s${at}:${factor}`).join();
+  const sites = Object.fromEntries(sizes.map((size, at) => [`s${at}`, size]));
+  return { system: 'cassandra', sites, settings: { write, read, datacenters } };
+}
+
+const maskOf = (names: readonly string[]): number => names.reduce((set, name) => set | (1 << (+name.slice(1) - 1)), 0);
+
+const CLUSTERS: readonly Cluster[] = [
+  ...[
+    [3, 1],
+    [1, 3],
+    [2, 2, 1],
+    [1, 1],
+    [3, 3],
+    [2, 3],
+  ].map((sizes) => ({ sizes, factors: sizes })),
+  { sizes: [4, 1], factors: [3, 1] },
+];
+const LOCAL = ['LOCAL_ONE', 'LOCAL_QUORUM'];
+const PAIRS = [...LOCAL, 'QUORUM', 'EACH_QUORUM', 'ALL']
+  .flatMap((write) => [...LOCAL, 'QUORUM', 'ALL'].map((read) => [write, read] as const))
+  .filter((levels) => levels.some((level) => LOCAL.includes(level)));
+
+test.each(CLUSTERS)('intersection and restart batches cover every site of %j', async (cluster) => {
+  for (const [write, read] of PAIRS) {
+    const { verdict, intersection, restart } = await resultOf(requestOf(cluster, write, read));
+    const isSafe = (batch: string[]) => [read, write].every((level) => isAvailable(cluster, level, maskOf(batch)));
+    const unsafe = restart?.batches.filter((batch) => batch.length > 1 && !isSafe(batch));
+    expect([verdict, intersection.write_write.holds, unsafe], `${write} ${read}`).toEqual([
+      intersect(cluster, write, read) ? 'holds' : 'violated',
+      intersect(cluster, write, write),
+      [],
+    ]);
+  }
+});
+
+test('reads and writes are available only if they are at every site that is up', async () => {
+  const cluster = { sizes: [3, 2], factors: [3, 1] };
+  const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  for (const lost of subsetsOf(31).slice(1, -1)) {
+    const down = names.filter((_, at) => (lost >> at) & 1);
+    const { now } = await resultOf({ ...requestOf(cluster, 'LOCAL_QUORUM', 'LOCAL_ONE'), down });
+    const [reads, writes] = LOCAL.map((level) => isAvailable(cluster, level, lost));
+    expect(now, down.join()).toMatchObject({ reads, writes });
+  }
+});
+
+test('a site with one node does not hide the stale reads of the default levels', async () => {
+  expect(await resultOf({ system: 'cassandra', sites: { a: 3, b: 1 } })).toMatchObject({
+    verdict: 'violated',
+    intersection: { read_write: { holds: false } },
+  });
+});
