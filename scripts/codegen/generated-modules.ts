@@ -1,5 +1,5 @@
 /**
- * Generates the git-ignored `*.generated.ts` modules from Markdown, YAML, Python, C and the browser script.
+ * Generates the git-ignored `*.generated.ts` modules from Markdown, YAML, Python, C and TypeScript sources.
  * `scripts/with-codegen.ts` calls this before a script runs, and `run-folder.ts` before the tests.
  *
  * The first line of each module contains a hash of its sources, so that it is regenerated only when they change.
@@ -60,6 +60,11 @@ function modules(): GeneratedModule[] {
       // The output of esbuild depends on its version.
       sources: [...filesIn('src/render/diagrams', '.ts'), ...filesIn('src/kernel', '.ts'), 'package-lock.json'],
       make: async () => (await import('./page-script.ts')).generatePageScript(ROOT),
+    },
+    {
+      path: 'src/engines/tla/compile/closures.generated.ts',
+      sources: filesIn('src/engines/tla/compile', '.ts').filter((path) => !path.endsWith('.test.ts')),
+      make: async (paths) => (await import('./tla-closures.ts')).generateTlaClosures(paths, read),
     },
     {
       path: 'src/runtime/sandboxes/python/bootstrap.generated.ts',

@@ -5,13 +5,21 @@
  *
  * Only the literal text of templates, numbers and Booleans become source code. All other operands are passed by
  * reference, and strings are not accepted, so the text of a specification never becomes code.
+ *
+ * A process that may not generate code uses closures that the build compiled from the templates in this folder, and
+ * has no second tier.
  */
+import { invariant } from '../../../kernel/invariant.ts';
+import { CLOSURE_FACTORIES } from './closures.generated.ts';
 
 type Operand = number | boolean | object;
 type Code = () => unknown;
 
-/** Calls after which a closure is optimized. Tests lower it; at 0, even code that has never run is inlined. */
-export const TIERING: { hotCalls: number } = { hotCalls: 400 };
+/**
+ * Calls after which a closure is optimized. Tests change it: at 0, even code that has never run is inlined, and at
+ * infinity no code is generated.
+ */
+export const TIERING: { hotCalls: number } = { hotCalls: canGenerateCode() ? 400 : Number.POSITIVE_INFINITY };
 /** V8 optimizes large functions slowly, and again whenever a new branch is taken. */
 const INLINED_TEMPLATES_MAX = 160;
 /** An operand that is not inlined is optimized together with its caller if it was called at least this often. */
@@ -89,9 +97,10 @@ const FACTORIES = new Map<TemplateStringsArray, Factory>();
 
 function closureOf(template: Template): Code {
   const { strings, operands, isExpression } = template;
+  if (TIERING.hotCalls === Number.POSITIVE_INFINITY) return precompiledClosureOf(template);
   let factory = FACTORIES.get(strings);
   if (factory === undefined) {
-    const names = operands.map((_, index) => `$${index}`);
+    const names = namesOf(operands);
     const text = String.raw(strings, ...names);
     const dispatch = 'const $hot = $template.optimized ?? $template.count(); if ($hot !== undefined) return $hot();';
     factory = factoryOf(['$template', ...names], `${dispatch} ${isExpression ? `return (${text});` : text}`);
@@ -100,6 +109,26 @@ function closureOf(template: Template): Code {
   const closure = factory(template, ...operands);
   closure.template = template;
   return closure;
+}
+
+function precompiledClosureOf({ strings, operands }: Template): Code {
+  const factory = CLOSURE_FACTORIES.get(String.raw(strings, ...namesOf(operands)));
+  invariant(factory !== undefined, 'the build compiles every template');
+  return factory(...operands);
+}
+
+function namesOf(operands: readonly Operand[]): string[] {
+  return operands.map((_, index) => `$${index}`);
+}
+
+/** False under `node --disallow-code-generation-from-strings`. */
+function canGenerateCode(): boolean {
+  try {
+    // oxlint-disable-next-line typescript/no-implied-eval
+    return typeof new Function('') === 'function';
+  } catch {
+    return false;
+  }
 }
 
 let factories = 0;

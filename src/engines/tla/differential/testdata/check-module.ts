@@ -10,8 +10,9 @@ export function moduleOf(...definitions: readonly string[]): string {
   return ['---- MODULE M ----', 'EXTENDS Integers, Sequences, FiniteSets, TLC', ...definitions, '===='].join('\n');
 }
 
-/** These specifications are too small to get hot, so two in three are checked with a lower threshold. */
-const HOT_CALLS = [0, 3, TIERING.hotCalls];
+/** These specifications are too small to get hot, so half are checked with a lower threshold, and a quarter without generated code. */
+const DEFAULT_HOT_CALLS = TIERING.hotCalls;
+const HOT_CALLS = [0, 3, DEFAULT_HOT_CALLS, Number.POSITIVE_INFINITY];
 
 /** `options` are arguments of the tool. Deadlock checking is off unless they turn it on. */
 export function checkModule(
@@ -26,5 +27,7 @@ export function checkModule(
     elapsedMs: () => 0,
     files: createTextFiles([]),
     checkpoints: createMemoryCheckpointStore(),
+  }).finally(() => {
+    TIERING.hotCalls = DEFAULT_HOT_CALLS;
   });
 }
