@@ -43,13 +43,14 @@ export function handlePlanRecovery({ topology, ...given }: RecoveryRequest): Rec
     unresolvedReport(request, { reason: 'unconfirmed', candidates: [...new Set(candidates)], advice: warning });
   if (!planned.ok) {
     // A topology that contradicts a guess is not the caller's error.
-    const isWrongGuess = (basis === 'keywords' || basis === 'symptom') && planned.failure.path === 'topology.affected';
+    const isWrongGuess = basis !== 'name' && basis !== 'topology' && planned.failure.path === 'topology.affected';
     if (!isWrongGuess) return fail(planned.failure.code, planned.failure);
     return unconfirmed([reading.scenario, ...OUTAGES], basis === 'symptom' ? (advice ?? CORRUPT_NODE) : advice);
   }
   const report = planned.value;
   const scenario = report.scenario as Scenario;
   if (basis === 'keywords' && report.steps.some(isDestructive)) return unconfirmed([scenario]);
+  if (basis === 'statement' && !checksFirst(report.steps)) return unconfirmed([scenario]);
   // The condition of a scenario that rebuilds from a peer would contradict the outline for a cluster without one.
   const lacksPeer = lacksSingleNodeRunbook(planRequest) || rebuildsEveryNode(planRequest);
   const isAssumed = basis !== 'name' && !lacksPeer;
@@ -80,6 +81,12 @@ function withSingleNodeRepair(advice: string | undefined, request: PlanRequest):
 
 function isDestructive({ loses, purpose }: RecoveryReport['steps'][number]): boolean {
   return loses !== undefined || purpose === 'rebuild';
+}
+
+/** True if no step is destructive before a step has checked the state of the cluster. */
+function checksFirst(steps: RecoveryReport['steps']): boolean {
+  const first = steps.find((step) => isDestructive(step) || ['precondition', 'compare'].includes(step.purpose));
+  return first === undefined || !isDestructive(first);
 }
 
 function otherScenariosNote(scenario: Scenario): string {

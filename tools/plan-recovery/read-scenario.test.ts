@@ -119,7 +119,44 @@ test("Nomad's Raft protocol is checked before peers.json is written in the forma
   expect(steps.map(({ command }) => command).join('\n')).toMatch(/protocol_version = 3.*non_voter/s);
 });
 
-const DESCRIPTIONS = ['lost majority', 'power outage', 'a node died', 'two masters', 'diverged', 'no space', 'red'];
+const DESCRIPTIONS = [
+  ...['power outage', 'nodes died', 'two masters', 'diverged', 'no space', 'red', 'the cluster is down'],
+  ...['no node died', 'a node is not dead', 'if a node died', 'one node died, maybe more', 'the disk is not full'],
+];
+
+test.each<[string, string, object?]>([
+  ['one member is dead and must be replaced', 'member-lost'],
+  ['We need to replace a failed etcd node.', 'member-lost'],
+  ['one of the servers crashed', 'member-lost'],
+  ['node 2 is gone for good', 'member-lost'],
+  ['2 of 5 nodes are down', 'member-lost'],
+  ['2 of 3 nodes dead', 'quorum-lost'],
+  ['one of two members died', 'quorum-lost'],
+  ['we lost the majority', 'quorum-lost'],
+  ['two nodes died', 'quorum-lost', { nodes: THREE }],
+  ['one node died', 'quorum-lost', { nodes: ['a', 'b'] }],
+  ['all nodes are down after a power outage', 'all-down'],
+  ['the disk is full', 'disk-full'],
+  ['the leader and a follower died', 'other'],
+  ['one node died after a power outage', 'other'],
+  ['one zone is down', 'other'],
+  ['4 of 3 nodes died', 'other'],
+  ['one node is down and the disk is full', 'other'],
+  ['a replica has diverged', 'other'],
+])('the statement "%s" selects %s', async (scenario, expected, topology) => {
+  const result = await resultOf({ system: 'etcd', scenario, topology });
+  expect([result.scenario, result.steps.length > 0]).toEqual([expected, expected !== 'other']);
+});
+
+test('a statement selects an irreversible step only after a check', async () => {
+  for (const { id: system } of productsWith('recovery')) {
+    for (const scenario of ['a node died', 'lost majority', 'all nodes are down', 'the disk is full']) {
+      const purposes = (await resultOf({ system, scenario })).steps.map(({ purpose }) => purpose).join();
+      const [unchecked] = purposes.split(/precondition|compare/);
+      expect(unchecked, `${system}: ${scenario}`).not.toMatch(/lossy-recovery|discard|prune|rebuild/);
+    }
+  }
+});
 
 test('a vague description never selects a runbook with an irreversible step', async () => {
   for (const { id: system } of productsWith('recovery')) {

@@ -6,6 +6,7 @@ import { findSymptom } from '../../src/catalog/products/recovery-symptoms.ts';
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import type { Topology } from '../../src/engines/recovery/cluster.ts';
 import { inferScenarios } from '../../src/engines/recovery/infer-scenario.ts';
+import { parseStatement } from '../../src/engines/recovery/parse-statement.ts';
 import { namedScenario, OUTAGES, REBUILDS, type Scenario } from '../../src/engines/recovery/scenarios.ts';
 import { slugify } from '../../src/kernel/slugify.ts';
 
@@ -21,7 +22,7 @@ interface Request {
 interface ResolvedScenario {
   readonly scenario: Scenario;
   /** Keywords alone are a guess, and must not select a runbook that can lose data. */
-  readonly basis: 'name' | 'topology' | 'symptom' | 'keywords';
+  readonly basis: 'name' | 'topology' | 'symptom' | 'statement' | 'keywords';
   readonly advice?: string | undefined;
 }
 
@@ -64,8 +65,32 @@ export function readScenario(request: Request): ResolvedScenario | UnresolvedSce
       ? { reason: 'unconfirmed', candidates: ['leader-corrupted', 'member-lost'], advice: CORRUPT_NODE }
       : { scenario: symptom.scenario, basis: 'symptom', advice };
   }
-  const candidates = symptom?.scenario === undefined ? keywordCandidates(request) : [symptom.scenario];
-  return chooseCandidate(request, candidates, advice);
+  if (symptom?.scenario !== undefined) return chooseCandidate(request, [symptom.scenario], advice);
+  const candidates = keywordCandidates(request);
+  const chosen = chooseCandidate(request, candidates, advice);
+  const isGuess = chosen.scenario === undefined ? chosen.reason === 'unconfirmed' : chosen.basis === 'keywords';
+  const stated = isGuess && !isSingleNode(request) ? statedScenario(request, candidates) : undefined;
+  return stated === undefined ? chosen : { scenario: stated, basis: 'statement' };
+}
+
+/**
+ * Returns the only scenario that a plain statement can mean. An outage needs a count that agrees with the topology. A
+ * rebuild is excluded, because no check can tell which running node to discard.
+ */
+function statedScenario(request: Request, candidates: readonly Scenario[]): Scenario | undefined {
+  const statement = parseStatement(normalizedDescription(request));
+  const [first, ...others] = candidates;
+  if (statement === undefined || first === undefined) return undefined;
+  if (!candidates.every((each) => OUTAGES.includes(each)))
+    return others.length === 0 && !REBUILDS.includes(first) ? first : undefined;
+  const { lost, total = request.topology?.nodes.length } = statement;
+  const affected = new Set(request.topology?.affected).size;
+  if (lost === undefined || (affected > 0 && affected !== lost)) return undefined;
+  const outage =
+    typeof lost === 'number'
+      ? (outageOf(request.system, lost, total) ?? (lost === 1 ? 'member-lost' : undefined))
+      : ({ majority: 'quorum-lost', all: 'all-down' } as const)[lost];
+  return candidates.find((each) => each === outage);
 }
 
 function chooseCandidate(
@@ -77,7 +102,7 @@ function chooseCandidate(
     return { reason: 'read-only', candidates };
   const [first, ...others] = candidates;
   const namesNoCause = first !== undefined && OUTAGES.includes(first);
-  const counted = countedOutage(request);
+  const counted = outageOf(request.system, new Set(request.topology?.affected).size, request.topology?.nodes.length);
   if (namesNoCause && counted !== undefined && candidates.includes(counted))
     return { scenario: counted, basis: 'topology', advice };
   // A single node has the same procedure for every outage and every rebuild.
@@ -90,27 +115,31 @@ function chooseCandidate(
     : { scenario: first, basis: 'keywords', advice };
 }
 
-function keywordCandidates({ system, scenario, topology }: Request): readonly Scenario[] {
-  const names = (topology?.nodes ?? []).map((node) => slugify(typeof node === 'string' ? node : node.name));
-  // "n3 died" is about a node, and "etcd is down" has no other subject. A node "a" could be the article.
-  const withNodes = names
-    .filter((name) => name !== 'a')
-    .reduce((text, name) => text.replace(`-${name}-`, '-node-'), `-${slugify(scenario)}-`);
-  const candidates = inferScenarios(withNodes.replace(`-${slugify(system)}-`, '-').replaceAll('-', ' '));
-  const isPartlyUp = topology !== undefined && topology.affected.length > 0 && topology.affected.length < names.length;
+function keywordCandidates(request: Request): readonly Scenario[] {
+  const { nodes = [], affected = [] } = request.topology ?? {};
+  const candidates = inferScenarios(normalizedDescription(request));
+  const isPartlyUp = affected.length > 0 && affected.length < nodes.length;
   const hasUnknownExtent = candidates.includes('member-lost');
   return isPartlyUp && hasUnknownExtent ? candidates.filter((each) => each !== 'all-down') : candidates;
+}
+
+/** "n3 died" is about a node, and "etcd is down" has no other subject. A node "a" could be the article. */
+function normalizedDescription({ system, scenario, topology }: Request): string {
+  return (topology?.nodes ?? [])
+    .map((node) => slugify(typeof node === 'string' ? node : node.name))
+    .filter((name) => name !== 'a')
+    .reduce((text, name) => text.replace(`-${name}-`, '-node-'), `-${slugify(scenario)}-`)
+    .replace(`-${slugify(system)}-`, '-')
+    .replaceAll('-', ' ');
 }
 
 function isLeaderAffected({ topology }: Request): boolean {
   return topology?.affected.some((name) => name === topology.leader) === true;
 }
 
-/** Returns the outage that the number of affected nodes implies, if the nodes of the product vote. */
-function countedOutage({ system, topology }: Request): Scenario | undefined {
-  const lost = new Set(topology?.affected).size;
-  if (topology === undefined || lost === 0) return undefined;
-  const { length: all } = topology.nodes;
+/** Returns the outage that losing `lost` of `all` nodes implies. Unless all are lost, the nodes of the product must vote. */
+function outageOf(system: string, lost: number, all: number | undefined): Scenario | undefined {
+  if (all === undefined || lost === 0 || lost > all) return undefined;
   if (lost === all) return 'all-down';
   if (findProduct(system, 'recovery')?.hasVotingNodes !== true) return undefined;
   return 2 * (all - lost) > all ? 'member-lost' : 'quorum-lost';
