@@ -58,6 +58,15 @@ describe('given Paxos states', () => {
     expect(result.assumptions).toContain('The cluster starts in the given states, with no message in flight.');
   });
 
+  test('without writers are a query, whose answer comes first', async () => {
+    const query = { ...CHOSEN_8, duration_ms: 1, settle_ms: 0, workload: { clients: 0 } };
+    const answerFirst = expect.stringMatching(/^8 is chosen/);
+    expect(await resultOf(query)).toMatchObject({ verdict: 'holds', exercised: { given_states: 3 }, summary: answerFirst });
+    // A fault asks about behavior, which no client exercised.
+    const faults = [{ kind: 'crash', at_ms: 0, nodes: ['n1'] }];
+    expect(await resultOf({ ...query, faults })).toMatchObject({ verdict: 'unknown', summary: answerFirst });
+  });
+
   test('lead a buggy proposer to a second value, and are included in the replay token', async () => {
     const original = await resultOf({ ...CHOSEN_8, variant: 'paxos-any-reported-value' });
     expect([original.verdict, original.counterexample?.property]).toEqual(['violated', 'at most one value chosen']);

@@ -15,23 +15,25 @@ import {
   withNotes,
 } from '../../src/kernel/verdict.ts';
 import type { Findings, ProductGaps } from './findings.ts';
+import { summarizeGivenStates } from './given-states.ts';
 import { countFinished, isIncomplete } from './invariants.ts';
+
+const QUERY_SCOPE = 'No run from these states violated a property. No client writes, so the verdict covers only the given states.';
 
 export function simulationVerdict(findings: Findings, summary: string, gaps: ProductGaps): Verdict {
   const { prepared, runs, invariants } = findings;
   const { request } = prepared;
-  const exercised = {
-    runs: countFinished(runs),
-    acknowledged_writes: sumOf(runs, ({ acknowledgedWrites }) => acknowledgedWrites),
-    fault_kinds: new Set(runs.flatMap(({ effectiveFaults }) => effectiveFaults)).size,
-  };
+  const exercised = exercisedBy(runs);
   const evidence = { summary, basis: 'sampled', exercised } as const;
+  // The analysis of given states does not depend on the runs, so it comes before the reason for `unknown`.
+  const withReason = (reason: string): string => (request.given === undefined ? `${reason} ${summary}` : `${summary} ${reason}`);
   if (gaps.mayNotFailOver === true) return unknown(evidence);
   if (runs.some(({ violations }) => violations.length > 0)) return violated(evidence);
   if (gaps.unmodeled.length > 0 || isIncomplete(request, runs)) return unknown(evidence);
+  if (isQuery(prepared)) return queryVerdict(findings, gaps);
   const undecided = invariants.find(({ verdict, kind }) => verdict === 'unknown' && kind !== 'sometimes');
   if (undecided !== undefined && exercised.acknowledged_writes > 0)
-    return unknown({ ...evidence, summary: `${undecided.name} is ${undecided.first}. ${summary}` });
+    return unknown({ ...evidence, summary: withReason(`${undecided.name} is ${undecided.first}.`) });
   const verdict = holdsIfExercised({
     ...evidence,
     requires: [
@@ -42,9 +44,40 @@ export function simulationVerdict(findings: Findings, summary: string, gaps: Pro
     unused: [],
   });
   // Keep the metrics in the summary: they are useful on their own, e.g. for a cluster without a quorum.
-  if (verdict.verdict === 'unknown') return withNotes(verdict, [summary]);
+  if (verdict.verdict === 'unknown') return unknown({ ...evidence, summary: withReason(verdict.summary) });
   const hadNoRandomFault = request.scenario === 'swarm' && exercised.fault_kinds === 0;
   return withNotes(verdict, hadNoRandomFault ? ['No random fault took effect: raise runs or duration_ms.'] : []);
+}
+
+/** Given states without writers, faults or a seeded bug ask only about those states. */
+function isQuery(prepared: Findings['prepared']): boolean {
+  const { given, variant } = prepared.request;
+  return given !== undefined && variant === undefined && !hasWriters(prepared) && requestedFaults(prepared).length === 0;
+}
+
+/** The analysis of the states is exact, and the runs found no violation that starts from them. */
+function queryVerdict({ prepared, runs }: Findings, { conditions = [], notes }: ProductGaps): Verdict {
+  const states = prepared.request.given?.length ?? 0;
+  return holdsIfExercised({
+    summary: [summarizeGivenStates(prepared), QUERY_SCOPE, ...conditions, ...notes].join(' '),
+    basis: 'sampled',
+    exercised: { given_states: states, ...exercisedBy(runs) },
+    requires: [{ isMet: states > 0, missing: 'No state was given', remedy: 'list one per node in given_states' }],
+    unused: [],
+  });
+}
+
+function exercisedBy(runs: readonly RunSummary[]) {
+  return {
+    runs: countFinished(runs),
+    acknowledged_writes: sumOf(runs, ({ acknowledgedWrites }) => acknowledgedWrites),
+    fault_kinds: new Set(runs.flatMap(({ effectiveFaults }) => effectiveFaults)).size,
+  };
+}
+
+function hasWriters({ request }: Findings['prepared']): boolean {
+  const { clients, readFraction, operationsMax } = request.workload;
+  return clients > 0 && readFraction < 1 && operationsMax !== 0;
 }
 
 /** Called only if no property was violated, so a seeded bug has not manifested. */
@@ -58,12 +91,10 @@ function bugManifested({ prepared }: Findings): Requirement {
 }
 
 function writeAcknowledged({ prepared }: Findings, writes: number): Requirement {
-  const { clients, readFraction, operationsMax } = prepared.request.workload;
-  const hasWriters = clients > 0 && readFraction < 1 && operationsMax !== 0;
   return {
     isMet: writes > 0,
     missing: 'No write was acknowledged, so safety was not tested',
-    remedy: hasWriters
+    remedy: hasWriters(prepared)
       ? 'leave a quorum reachable for part of the run, or raise duration_ms'
       : 'add clients that write to the workload',
   };
