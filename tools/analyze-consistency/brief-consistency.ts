@@ -2,10 +2,9 @@
  * The brief result: the guaranteed models and the counterexamples for the required ones. Timing is included only if the
  * caller gave delays, or required no model.
  */
-import { defined } from '../../src/kernel/defined.ts';
 import { roundSignificantDeep } from '../../src/kernel/rounding.ts';
 import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
-import { MINOR_ASSUMPTIONS, OPTIONAL_STEPS } from './summary.ts';
+import { GENERIC_NOTES, MINOR_ASSUMPTIONS, OPTIONAL_STEPS } from './summary.ts';
 
 type Violation = ConsistencyReport['violates'][number];
 type Staleness = NonNullable<ConsistencyReport['staleness']>;
@@ -20,16 +19,18 @@ export function briefConsistency(
 ) {
   const { guarantees, guarantees_without_faults: withoutFaults, staleness, latency_ms: times, cheapest } = report;
   const includesTiming = latency !== undefined || required.length === 0;
-  const unneeded: readonly string[] = [...Object.values(MINOR_ASSUMPTIONS), ...Object.values(OPTIONAL_STEPS)];
+  const generic = (report.generic_fields ?? []).filter((name) => name === 'cheapest' || (name === 'staleness' && includesTiming));
+  const unneeded: readonly string[] = [...Object.values(MINOR_ASSUMPTIONS), ...Object.values(OPTIONAL_STEPS), ...(includesTiming ? [] : [GENERIC_NOTES.timing])];
   const isNeeded = (text: string): boolean => !unneeded.includes(text);
   return {
     guarantees,
     guarantees_without_faults: withoutFaults.length === guarantees.length ? undefined : withoutFaults,
-    violates: report.violates.flatMap((row) => briefViolation(row, required, report.summary)),
+    violates: report.violates.flatMap((row) => briefViolation(row, required)),
     pacelc: report.pacelc,
     staleness: staleness && includesTiming ? briefStaleness(staleness) : undefined,
     latency_ms: times && latency !== undefined ? briefLatency(times) : undefined,
     cheapest,
+    generic_fields: generic.length === 0 ? undefined : generic,
     assumptions: report.assumptions.filter(isNeeded),
     next_steps: report.next_steps.filter(isNeeded),
     references: [],
@@ -40,19 +41,10 @@ export function briefConsistency(
 function briefViolation(
   { models, because, needs_fault, history }: Violation,
   required: NonNullable<ConsistencyRequest['required']>,
-  summary: string,
 ): Partial<Violation>[] {
   const requested = models.filter((model) => required.includes(model));
   if (required.length > 0 && requested.length === 0) return [];
-  const isInSummary = summary.includes(because);
-  return [
-    defined({
-      models: requested.length > 0 ? requested : models,
-      because: isInSummary ? undefined : because,
-      needs_fault,
-      history,
-    }),
-  ];
+  return [{ models: requested.length > 0 ? requested : models, because, needs_fault, history }];
 }
 
 function briefStaleness({ p_consistent_at_0, t_visibility_ms, k }: Staleness) {

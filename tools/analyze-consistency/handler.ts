@@ -22,6 +22,7 @@ import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
 import {
   assumptionsOf,
   evidenceOf,
+  GENERIC_NOTES,
   nextSteps,
   referencesOf,
   sessionBoundaryOf,
@@ -44,11 +45,18 @@ export function handleAnalyzeConsistency(
   // An undecided request may not describe the product, so the result attributes no guarantee or remedy to it.
   const product = isUndecided ? undefined : productOf(input);
   const cheapest = required.length === 0 || isUndecided ? [] : cheapestOf(product, config, required);
-  // The default delays were measured in other stores, and say nothing about a product's replication lag.
-  const needsDelays = (product !== undefined || isUndecided) && input.latency === undefined;
-  const timing = needsDelays && !input.charts ? undefined : timingOf(config, input, budget);
+  const timing = timingOf(config, input, budget);
   const findings: Findings = { config, analysis, required, missing, cheapest, product, timing };
-  const outcome = [summaryOf(findings), readPathNote(input, config)];
+  const isAboutProduct = product !== undefined || isUndecided;
+  // The default delays were measured in other stores, and say nothing about a product's replication lag.
+  const isTimingGeneric = isAboutProduct && timing?.isAssumed === true;
+  const genericCheapest = isAboutProduct && cheapest.length === 0 ? cheapestOfSameKind(config, required) : [];
+  const generic = [
+    ...(isTimingGeneric ? Object.keys(timing.fields) : []),
+    ...(genericCheapest.length === 0 ? [] : ['cheapest']),
+  ];
+  const rows = [...cheapest, ...genericCheapest].map(pricedRow);
+  const outcome = [summaryOf(isTimingGeneric ? { ...findings, timing: undefined } : findings), readPathNote(input, config)];
   const stated = [
     ...(isReadPathOpen(input, config) || isWaitAssumed(input, config) ? outcome.toReversed() : outcome),
     sessionBoundaryOf(config, product),
@@ -64,9 +72,14 @@ export function handleAnalyzeConsistency(
     violates: violationRows(analysis),
     pacelc: tradeOffOf(config),
     ...timing?.fields,
-    ...(cheapest.length === 0 ? {} : { cheapest: cheapest.map(pricedRow) }),
+    ...(rows.length === 0 ? {} : { cheapest: rows }),
+    ...(generic.length === 0 ? {} : { generic_fields: generic }),
     evidence: evidenceOf(findings),
-    assumptions: assumptionsOf(findings),
+    assumptions: [
+      ...(isTimingGeneric ? [GENERIC_NOTES.timing] : []),
+      ...(genericCheapest.length === 0 ? [] : [GENERIC_NOTES.cheapest]),
+      ...assumptionsOf(findings, isTimingGeneric),
+    ],
     references: referencesOf(findings),
     next_steps: nextSteps(findings),
   };
@@ -152,6 +165,12 @@ function cheapestOf(
 ): Findings['cheapest'] {
   if (product === undefined) return cheapestConfigs(replicas, required);
   return product.remedy?.toleratesFaults === true ? [product.remedy] : [];
+}
+
+/** A leaderless configuration is no alternative for a product with a leader, and vice versa. */
+function cheapestOfSameKind({ replicas, replication }: ReplicationConfig, required: Findings['required']): PricedConfig[] {
+  const configs = required.length === 0 ? [] : cheapestConfigs(replicas, required);
+  return configs.filter(({ config }) => (config.replication === 'leaderless') === (replication === 'leaderless'));
 }
 
 function withIgnoredArguments(

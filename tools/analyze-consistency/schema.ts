@@ -179,6 +179,10 @@ export const consistencyReportSchema = z.object({
     .array(configSchema)
     .optional()
     .describe('Cheapest configurations that guarantee the required models, best first.'),
+  generic_fields: z
+    .array(z.string())
+    .optional()
+    .describe('The fields that describe a generic store and not the named product, e.g. ["staleness"].'),
   charts: z
     .object({
       staleness_svg: z.string().describe('Share of fresh reads by time since the last write.'),

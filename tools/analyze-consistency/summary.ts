@@ -201,7 +201,7 @@ export function evidenceOf({ config, analysis, timing }: Findings): Evidence[] {
   return [...histories, ...(config.replication === 'leaderless' ? [intersection] : []), ...simulated];
 }
 
-export function assumptionsOf({ config, analysis, timing, cheapest, product }: Findings): string[] {
+export function assumptionsOf({ config, analysis, timing, cheapest, product }: Findings, isTimingGeneric: boolean): string[] {
   const implied = violatedThroughMonotonicReads(analysis);
   const { replication, reads, versions, sloppyQuorum, stickySessions } = config;
   const hasLeader = replication !== 'leaderless';
@@ -221,7 +221,7 @@ export function assumptionsOf({ config, analysis, timing, cheapest, product }: F
     [reads === 'lease', 'Clock drift stays within the bound that the lease assumes.'],
     [stickySessions, 'A session blocks or fails while no replica has all its earlier reads and writes.'],
     [
-      timing?.isAssumed === true && hasLeader,
+      timing?.isAssumed === true && hasLeader && !isTimingGeneric,
       'staleness uses default network delays, and is no estimate of replication lag; pass latency.lag_ms for one.',
     ],
     [timing !== undefined, MINOR_ASSUMPTIONS.repair],
@@ -238,6 +238,12 @@ export function assumptionsOf({ config, analysis, timing, cheapest, product }: F
 function blocksOnAnyFollower({ replication, productHazard }: ReplicationConfig): boolean {
   return replication === 'synchronous' && productHazard === undefined;
 }
+
+/** Labels for the fields that describe a generic store, in a result about a product. */
+export const GENERIC_NOTES = {
+  timing: 'Staleness and latency are generic: they use delays measured in another store. Pass latency for your own.',
+  cheapest: 'cheapest is generic: it is not a setting of the product.',
+} as const;
 
 /** Assumptions that do not affect the verdict. */
 export const MINOR_ASSUMPTIONS = {
