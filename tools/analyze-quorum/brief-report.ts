@@ -1,7 +1,7 @@
 /**
  * The brief form of a quorum report: only the requested values, without repetition.
  *
- * If reads and writes are identical, only writes are included. Quorums are listed only if the request customizes them,
+ * If reads and writes are identical, only writes are listed. Quorums are listed only if the request customizes them,
  * because among identical nodes any set of the right size is a quorum. The strategy is included only if the request
  * describes a workload.
  */
@@ -70,7 +70,7 @@ function briefQuorums(
 ): Brief<Pick<QuorumReport, 'read_quorums' | 'write_quorums'>> {
   const brief = (side: Quorums): Brief<Quorums> => briefSide(side, request);
   return {
-    read_quorums: reads.expression === writes.expression ? undefined : brief(reads),
+    read_quorums: reads.expression === writes.expression ? defined({ count: reads.count, smallest: reads.smallest }) : brief(reads),
     write_quorums: brief(writes),
   };
 }

@@ -145,8 +145,8 @@ function mostRelevant(lines: readonly KeyLine[], limit: number): readonly KeyLin
 
 const UNEXPLAINED_BONUS = 3;
 
-function briefLine({ source, line, excerpt, count, unexplained }: KeyLine): BriefResult<KeyLine> {
-  return { source, line, excerpt, ...defined({ count: count > 1 ? count : undefined, unexplained }) };
+function briefLine({ source, line, excerpt, count, means, unexplained }: KeyLine): BriefResult<KeyLine> {
+  return { source, line, excerpt, ...defined({ count: count > 1 ? count : undefined, means, unexplained }) };
 }
 
 function meanings(lines: readonly KeyLine[]): readonly BriefResult<KeyLine>[] {

@@ -5,6 +5,7 @@
  * Each tool selects its own fields (`ToolDefinition.brief`), and this module shortens the common fields. Derivations,
  * citation details and the reproduce command are omitted; `"response_format":"concise"` returns them.
  */
+import { defined } from '../../kernel/defined.ts';
 import type { ToolResult } from './define-tool.ts';
 import { includedDiagrams } from './result-page.ts';
 import type { AnyTool } from './tool-registry.ts';
@@ -26,17 +27,10 @@ export function toBriefResult(tool: AnyTool, input: Fields, result: ToolResult):
   // A violation is supported by its counterexample, so the counts are omitted.
   const counts = verdict === 'violated' ? undefined : exercised;
   // Tool-specific fields come first, and override trailing fields of the same name.
-  return omitEmptyFields({ summary, verdict, basis, exercised: counts, ...kept, ...trailing, ...kept }, trailing);
+  return defined({ summary, verdict, basis, exercised: counts, ...kept, ...trailing, ...kept });
 }
 
 /** The full citation is available at `quorate://references/{id}`. */
 function idsOf(references: unknown): unknown {
   return Array.isArray(references) ? references.map(({ id }: { id: string }) => ({ id })) : references;
-}
-
-/** Keeps empty tool-specific lists, which are meaningful ("no violations"), but drops empty trailing fields. */
-function omitEmptyFields(result: Fields, trailing: Fields): ToolResult {
-  const isEmpty = ([name, value]: [string, unknown]): boolean =>
-    value === undefined || (name in trailing && Array.isArray(value) && value.length === 0);
-  return Object.fromEntries(Object.entries(result).filter((entry) => !isEmpty(entry)));
 }
