@@ -12,30 +12,21 @@ import {
 } from '../../src/engines/protocols/settings.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
+import type { UnusedInput } from '../../src/kernel/verdict.ts';
 
 interface ProductChoice {
   readonly system?: string | undefined;
   readonly settings?: SettingValues | undefined;
 }
 
-/** Returns sentences for the summary. `outcomeOf` returns, as plain data, everything that depends on the settings. */
-export function ignoredSettingNotes(
-  { system, settings = {} }: ProductChoice,
-  outcomeOf: (settings: SettingValues) => unknown,
-  subject: string,
-): string[] {
-  if (Object.keys(settings).length === 0) return [];
-  if (system === undefined) return ['settings had no effect: no system is given.'];
-  const { settings: declared, unmodeledEffects = {} } = resolveProduct(system, 'replication');
-  const outcomeText = (values: SettingValues): string => JSON.stringify(attempt(() => outcomeOf(values)));
-  const actual = outcomeText(settings);
-  const unused = Object.keys(settings).flatMap((name) => {
-    const setting = findSetting(declared, name);
-    const isSame = (value: SettingValue): boolean => outcomeText({ ...settings, [name]: value }) === actual;
-    return setting !== undefined && valuesOf(setting).every(isSame)
-      ? [{ path: `settings.${name}`, effect: unmodeledEffects[setting.name] }]
-      : [];
-  });
+/** Returns, as plain data, everything that depends on the settings. */
+type OutcomeOf = (settings: SettingValues) => unknown;
+
+/** Returns sentences for the summary. */
+export function ignoredSettingNotes(choice: ProductChoice, outcomeOf: OutcomeOf, subject: string): string[] {
+  if (Object.keys(choice.settings ?? {}).length === 0) return [];
+  if (choice.system === undefined) return ['settings had no effect: no system is given.'];
+  const unused = ignoredSettings(choice, outcomeOf);
   const paths = unused.filter(({ effect }) => effect === undefined).map(({ path }) => path);
   return [
     ...unused.flatMap(({ path, effect }) =>
@@ -45,6 +36,30 @@ export function ignoredSettingNotes(
       ? []
       : [`${formatList(paths)} had no effect: with these arguments, no value changes ${subject}.`]),
   ];
+}
+
+/** The settings that change the product's availability from its default, but not the model's. */
+export function unusedAvailabilitySettings(choice: ProductChoice, outcomeOf: OutcomeOf): UnusedInput[] {
+  return ignoredSettings(choice, outcomeOf, true).map(({ path }) => ({
+    what: `${path} was not used, and can change the outcome of a failure`,
+    remedy: 'repeat the call without it, and apply its effect to the result',
+  }));
+}
+
+function ignoredSettings({ system, settings = {} }: ProductChoice, outcomeOf: OutcomeOf, mustMatter = false) {
+  if (system === undefined) return [];
+  const product = resolveProduct(system, 'replication');
+  const outcomeText = (values: SettingValues): string => JSON.stringify(attempt(() => outcomeOf(values)));
+  let actual: string | undefined;
+  return Object.keys(settings).flatMap((name) => {
+    const setting = findSetting(product.settings, name);
+    if (setting === undefined) return [];
+    const effect = product.unmodeledEffects?.[setting.name];
+    if (mustMatter && (effect === undefined || String(settings[name]) === String(setting.default))) return [];
+    actual ??= outcomeText(settings);
+    const isSame = (value: SettingValue): boolean => outcomeText({ ...settings, [name]: value }) === actual;
+    return valuesOf(setting).every(isSame) ? [{ path: `settings.${name}`, effect }] : [];
+  });
 }
 
 function valuesOf(setting: Setting): readonly SettingValue[] {

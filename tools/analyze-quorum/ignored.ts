@@ -2,6 +2,7 @@
 
 import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import { isModeled } from '../../src/catalog/products/settings.ts';
+import type { SettingValues } from '../../src/engines/protocols/settings.ts';
 import type { ConstructionName } from '../../src/engines/quorum/constructions/constructions.ts';
 import { nodesOf } from '../../src/engines/quorum/expressions/expression.ts';
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
@@ -47,19 +48,17 @@ export function withIgnoredArguments<Report extends { readonly summary: string }
   // The rules cap the values of an invalid configuration, which can hide the effect of another setting.
   const isInvalid = model.product?.rules.requires?.some(({ isMet }) => !isMet) === true;
   if (isChange || isInvalid) return annotated;
-  return withNotes(
-    annotated,
-    ignoredSettingNotes(
-      request,
-      (settings) => {
-        const { product, ...rest } = modelOf({ ...request, settings });
-        const { groups, guaranteedCopies, requires } = product?.rules ?? {};
-        const { outageNote, extent } = product?.rulesWith(statesOf(rest.system, request)) ?? {};
-        return [rest, groups, guaranteedCopies, requires?.map(({ isMet }) => isMet), outageNote, extent];
-      },
-      'the quorums',
-    ),
-  );
+  return withNotes(annotated, ignoredSettingNotes(request, quorumOutcomeOf(request), 'the quorums'));
+}
+
+/** Returns everything in the model of the request that depends on its settings. */
+export function quorumOutcomeOf(request: QuorumRequest): (settings: SettingValues) => unknown {
+  return (settings) => {
+    const { product, ...rest } = modelOf({ ...request, settings });
+    const { groups, guaranteedCopies, requires } = product?.rules ?? {};
+    const { outageNote, extent } = product?.rulesWith(statesOf(rest.system, request)) ?? {};
+    return [rest, groups, guaranteedCopies, requires?.map(({ isMet }) => isMet), outageNote, extent];
+  };
 }
 
 function ignoredNodeFields(request: QuorumRequest, model: QuorumModel): IgnoredArgument[] {

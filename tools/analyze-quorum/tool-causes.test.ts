@@ -42,7 +42,7 @@ test.each<[object, string, RegExp]>([
   ],
   [
     { system: 'redis-sentinel', node_count: 3, settings: { wait: 2 }, down: ['n3'] },
-    'holds',
+    'unknown',
     /WAIT blocks(?!.*no effect)/,
   ],
   [
@@ -80,4 +80,12 @@ test.each<[object, string, RegExp]>([
 test('every unmodeled effect belongs to a declared setting', () => {
   for (const { settings, unmodeledEffects = {} } of productsWith('replication'))
     expect(settings.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(unmodeledEffects)));
+});
+
+test.each([
+  [2, ['n3'], 'unknown'],
+  [0, ['n3'], 'holds'],
+  [2, undefined, 'holds'],
+])('with wait=%i, which the quorums do not model, and %j down, the verdict is %s', async (wait, down, verdict) => {
+  expect((await resultOf({ system: 'redis-sentinel', node_count: 3, settings: { wait }, down })).verdict).toBe(verdict);
 });

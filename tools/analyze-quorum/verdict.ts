@@ -23,6 +23,8 @@ import {
   survivesInTotal,
   survivesKind,
 } from './further-losses.ts';
+import { quorumOutcomeOf } from './ignored.ts';
+import { unusedAvailabilitySettings } from './ignored-settings.ts';
 import { obstacleOf, productChangeOf } from './product-change.ts';
 import { conditionally } from './product-rules.ts';
 import { domainKind, requiredKinds, requirePlacement } from './requirements.ts';
@@ -72,7 +74,7 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings, isUn
   const verdict = holdsIfExercised({
     ...evidence,
     requires: [requireDecided(properties), ...requirements],
-    unused: [],
+    unused: asksAboutOutage(request, findings) && change === undefined ? unusedAvailabilitySettings(request, quorumOutcomeOf(request)) : [],
   });
   return withNotes(verdict, [verdict.verdict === 'holds' ? scopeSentence(properties, request, findings) : summary]);
 }

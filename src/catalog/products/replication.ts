@@ -148,7 +148,10 @@ export interface Replication {
   /** Rewrites settings whose names are not fixed, such as a replication factor per data center. */
   readonly normalizeSettings?: (settings: SettingValues) => SettingValues;
   readonly alternatives?: readonly Alternative[];
-  /** By setting, a clause about an effect on availability that `rules` omits. It replaces the note "had no effect". */
+  /**
+   * By setting, a clause about an effect on availability that `rules` omits. It replaces the note "had no effect", and
+   * a value other than the default withholds `holds` for an outage.
+   */
   readonly unmodeledEffects?: Readonly<Record<string, string>>;
   /** Settings that a word in the product's name implies, as in `Vault with Consul`. */
   readonly impliedByName?: Readonly<Record<string, SettingValues>>;

@@ -65,7 +65,6 @@ export const replication: Replication = {
     [VOTERS]: (value) => ({ [VOTERS]: value.includes('@') ? value.split('@').length - 1 : value }),
     min_isr: sameAs('min.insync.replicas'),
   },
-  unmodeledEffects: { [VOTERS]: 'is only compared with the number of controller nodes' },
   olderDefaults: { before: 3, settings: { acks: '1' } },
   alternatives: [
     { settings: { 'process.roles': 'broker,controller' }, isAsLikely: true },
