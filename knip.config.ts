@@ -16,7 +16,7 @@ export default {
         'scripts/{answer-tokens,build,codegen,count-reporter,compare-tlc-regression,compare-with-tlc,evaluate-harness,evaluate-logs}.ts',
         'scripts/{mutate,smoke,smoke-portable}.ts',
         'scripts/mutate/{runner,test-hooks}.ts',
-        'e2e/released/record.ts',
+        'e2e/released/{record,record-fields}.ts',
         'src/render/diagrams/browser/main.ts',
         'bench/time-*.ts',
         'scripts/testdata/run-folder.ts',

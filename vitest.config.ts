@@ -6,6 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  * test:long` runs them. CI runs both.
  */
 const LONG = [
+  'e2e/released/fields.test.ts',
   'scripts/build/bundle-program.test.ts',
   'scripts/build/crlf-checkout.test.ts',
   'scripts/docs.test.ts',

@@ -38,8 +38,6 @@
 c8bd43fd:
   - change: 'analyze_consistency *"cassandra"*.violates[0].needs_fault: was false, is true'
     because: the release ignored Cassandra's blocking read repair, so it reported a violation that needs a fault as one that does not.
-  - change: 'analyze_consistency *"cassandra"*.staleness: was *, is gone'
-    because: the optional estimate used generic latencies that the caller had not given, and presented them as the product's. Passing latency returns it.
   - change: 'generate_retry_config *"envoy"*.warnings[0].rule: was "endless_call", is "no_attempt_timeout"'
     because: Envoy's default route timeout ends the call after 15 s, so it is not endless.
   - change: 'answers analyze_consistency.pacelc: was always there, and may be missing'
@@ -56,3 +54,22 @@ c8bd43fd:
     because: the tool now supplies the same default, so that it can detect when an explicit value has no effect.
   - change: 'commands quorate maelstrom test.--topology: left out, it was "grid", and is not set'
     because: the tool now supplies the same default, so that it can detect when an explicit value has no effect.
+  - change: 'fields analyze_consistency {"system":* .cheapest[].*: is gone'
+    because: the list had one configuration with a leader and one without, and only one of these kinds can apply to a product. The missing fields belong to the other kind.
+  - change: 'fields analyze_consistency {"system":"cassandra","settings":{"read":"SERIAL","write":"SERIAL"}*: is gone'
+    because: serial reads and writes are linearizable, so the released violations were wrong.
+  - change: 'fields * {"system":"cloudnative-pg"*: is gone'
+    because: the release answered for PostgreSQL without automatic failover, which does not describe this operator. The result now says that it is not modeled.
+  - change: 'fields plan_partitions *"system":"dynamodb"* .references[].*: is gone'
+    because: the list is empty, because the paper on consistent hashing does not describe the placement of DynamoDB.
+  - change: 'fields plan_partitions {"system":"kafka",* brief .placement: is gone'
+    because: the object was always empty in a call that only sizes a topic.
+  - change: 'fields plan_recovery *"two leaders accept writes"*: is gone'
+    because: the lists are empty, because a description never selects a runbook that discards the data of a running node. The summary names the scenario to set.
+  - change: 'fields plan_recovery {"system":"mysql-group-replication","scenario":"quorum-lost"} * .steps[].stop_if_verified: is gone'
+    because: that step waited for a majority that restarted servers cannot restore.
+  - change: 'fields solve_problem *"system":"redpanda"* .configuration.*_ms: is gone'
+    because: the values were the timeouts of the Raft paper, not those of Redpanda.
+  - change: 'fields generate_retry_config {"operation":"POST /orders"* .warnings[].*: is gone'
+    because: the list is empty, because the settings no longer retry errors that may follow the effect of an operation that is not idempotent.
+215af5a5: []

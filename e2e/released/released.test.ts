@@ -1,36 +1,17 @@
 /** The compatibility test: everything that worked in a release still works and returns the same results. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { type Fact, factChanges, factsOf } from './facts.ts';
 import { callChanges, type RecordedCall } from './recorded-calls.ts';
+import { compareWithAccepted, covers, RELEASES, read } from './releases.ts';
 import type { Direction, Shape } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 import { currentSurface, type Surface, surfaceChanges } from './surface.ts';
 
-const read = <Content>(name: string): Content => parse(readFileSync(new URL(name, import.meta.url), 'utf8'));
-
-/** Oldest first. */
-const RELEASES = ['20e7b5d', 'c8bd43fd'] as const;
-
-type Accepted = Record<(typeof RELEASES)[number], { readonly change: string; readonly because: string }[]>;
-
 test.each(RELEASES)('everything that release %s offered still works', async (release) => {
-  const accepted = read<Accepted>('accepted.yaml');
   const changes = surfaceChanges(read<Partial<Surface>>(`${release}/surface.yaml`), await currentSurface());
   for (const call of read<RecordedCall[]>(`${release}/answers.yaml`)) changes.push(...(await callChanges(call)));
-  // A change since a later release is also a change since this one.
-  const applicable = RELEASES.slice(RELEASES.indexOf(release)).flatMap((each) => accepted[each]);
-  const unaccepted = changes.filter((line) => !applicable.some(({ change }) => covers(change, line)));
-  const obsolete = accepted[release].filter(({ change }) => !changes.some((line) => covers(change, line)));
-  expect({ unaccepted, obsolete }).toEqual({ unaccepted: [], obsolete: [] });
+  expect(compareWithAccepted(release, changes, 'interface')).toEqual({ unaccepted: [], obsolete: [] });
 });
-
-/** `*` is a wildcard. */
-function covers(change: string, line: string): boolean {
-  const parts = change.split('*').map((part) => part.replace(/[.?+^$()[\]{}|\\/]/g, '\\$&'));
-  return new RegExp(`^${parts.join('.*')}$`).test(line);
-}
 
 test('an accepted change must match the whole line, and * matches any part of it', () => {
   expect(covers('answers a.*: is gone', 'answers a.rows[].b: is gone')).toBe(true);

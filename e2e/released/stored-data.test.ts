@@ -1,19 +1,25 @@
-/**
- * The built program opens every kind of file that release c8bd43fd wrote. See `c8bd43fd/testdata/README.md`.
- */
+/** Every kind of file that a release wrote or read still opens. See `COMMIT/testdata/README.md`. */
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
 import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
+import { loadScenarioFile } from '../../src/app/cli/commands/scenario-file.ts';
+import type { Programs } from '../../src/kernel/programs.ts';
+import { testRequestSchema } from '../../tools/test-implementation/schema.ts';
+import { loadTestFile } from '../../tools/test-implementation/servers/load-test-file.ts';
+import { testFileSchema } from '../../tools/test-implementation/servers/test-file-schema.ts';
 
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-released-'));
-  cpSync(new URL('c8bd43fd/testdata', import.meta.url), folder, { recursive: true });
+  for (const release of ['c8bd43fd', '215af5a5'])
+    cpSync(new URL(`${release}/testdata`, import.meta.url), folder, { recursive: true });
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -27,8 +33,8 @@ async function quorate(command: string): Promise<string> {
 
 const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
 
-test('a specification checkpoint resumes with its states, configuration and liveness graph', async () => {
-  const resume = 'call check_specification continue=f46e828aabdcdf6545bd677dd142dc64 --json';
+test.each(['f46e828aabdcdf6545bd677dd142dc64', 'bd3d789f2a6e12f9abbd17166ad968b0'])('the specification checkpoint %s resumes with its states, configuration and liveness graph', async (id) => {
+  const resume = `call check_specification continue=${id} --json`;
   // The checkpoint has 145 states. A search that restarted would stop before it reached that many.
   expect(JSON.parse(await quorate(`${resume} max_states=1`)).states.distinct).toBeGreaterThanOrEqual(145);
   expect(JSON.parse(await quorate(resume))).toMatchObject({
@@ -78,4 +84,29 @@ test('the answers to an eval export are graded against the same questions', asyn
   await quorate(`eval export today ${ids.join(' ')}`);
   const history = 'history-isolation-1/transactions.jsonl';
   expect(read(`today/${history}`)).toBe(read(`eval-export/${history}`));
+});
+
+test('a saved scenario reproduces its violation', async () => {
+  const result = JSON.parse(await quorate('test --scenario saved-scenario.yaml --json'));
+  const { program, ...scenario } = parse(read('saved-scenario.yaml'));
+  expect(result).toMatchObject({ verdict: 'violated', replay: { simulation: { scenario } } });
+  expect(result.reproduce).toContain(program[0]);
+});
+
+const filesIn = (name: string): string[] =>
+  readdirSync(new URL(`215af5a5/testdata/${name}`, import.meta.url)).map((file) => `${name}/${file}`);
+
+test.each(filesIn('scenarios'))('%s loads with every field', async (path) => {
+  const loaded = await loadScenarioFile(join(folder, path), Readable.from([]));
+  const { scenario, ...others } = testRequestSchema.parse(loaded);
+  expect({ ...others, ...scenario }).toMatchObject(parse(read(path)));
+});
+
+test.each(filesIn('test-files'))('%s loads with every field and placeholder', async (path) => {
+  const document = parse(read(path), { merge: true });
+  expect(testFileSchema.parse(document)).toMatchObject(document);
+  // The templates that a recipe includes are not recorded.
+  const servers = { readTestFile: async () => ({ name: path, directory: folder, document }), readTemplate: () => '' };
+  const programs = { servers } as unknown as Programs;
+  expect(await loadTestFile(testRequestSchema.parse({ file: path }), { programs })).toHaveProperty('servers');
 });

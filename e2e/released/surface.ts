@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Argument, Command, Option } from 'commander';
+import * as z from 'zod';
 import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
 import { createProgram, runCommandLine } from '../../src/app/cli/command-line.ts';
 import type { CliContext } from '../../src/app/cli/context.ts';
@@ -17,9 +18,10 @@ import { createResourceCatalog } from '../../src/app/mcp/resource-catalog.ts';
 import type { ServerDependencies } from '../../src/app/mcp/server-dependencies.ts';
 import { HOSTS } from '../../src/app/setup/host-table.ts';
 import { FAILURE_CODES, type FailureCode } from '../../src/kernel/failure.ts';
-import { inputSchemaOf, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
+import { inputSchemaOf, type JsonSchema, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
 import { TOOL_GROUPS } from '../../src/runtime/registry/tool-groups.ts';
 import { registry } from '../../tools/index.ts';
+import { testFileSchema } from '../../tools/test-implementation/servers/test-file-schema.ts';
 import { type Direction, type Shape, shapeOf } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 
@@ -32,6 +34,7 @@ const SECTIONS = {
   commands: 'input',
   choices: 'input',
   prompts: 'input',
+  files: 'input',
   resources: 'output',
   environment: 'output',
   names: 'output',
@@ -63,6 +66,7 @@ export async function currentSurface(): Promise<Surface> {
     commands: commandShapes(createProgram(SILENT, () => {})),
     choices: choiceShapes(),
     prompts: Object.fromEntries(PROMPTS.map(({ name, arguments: parameters }) => [name, namesOf(parameters)])),
+    files: { 'quorate.yaml': shapeOf(z.toJSONSchema(testFileSchema, { io: 'input' }) as JsonSchema, 'input') },
     resources: resourceShapes(),
     environment: Object.fromEntries(variablesRead().map((name) => [name, 'variable'])),
     names: productNames(),

@@ -1,0 +1,38 @@
+/** Sends the recorded calls to the MCP server of a built program. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Client } from '@modelcontextprotocol/sdk/client/index.js';
+import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
+import { type Call, pathsOf } from './fields.ts';
+
+/** The folders in which the calls may read files and start programs. */
+const FILES = fileURLToPath(new URL('../../examples', import.meta.url));
+const PROGRAMS = fileURLToPath(new URL('c8bd43fd/testdata', import.meta.url));
+
+/** Returns the paths of the result's fields, or none if the call fails. */
+export type PathsOfCall = (call: Call, format: string) => Promise<string[]>;
+
+export async function withServer<Result>(program: string, use: (pathsOfCall: PathsOfCall) => Promise<Result>): Promise<Result> {
+  const state = mkdtempSync(join(tmpdir(), 'quorate-fields-'));
+  const client = new Client({ name: 'fields', version: '1' });
+  let previousRunId: string | undefined;
+  try {
+    const args = [program, 'serve', '--files', FILES, '--run', PROGRAMS];
+    const env = { QUORATE_STATE_DIR: state };
+    await client.connect(new StdioClientTransport({ command: process.execPath, args, env, stderr: 'ignore' }));
+    return await use(async ({ call, with: input }, format) => {
+      const runId = input.run_id === 'previous' && { run_id: previousRunId };
+      const request = { name: call, arguments: { ...input, ...runId, response_format: format } };
+      // A release rejects a tool that it does not have with a protocol error.
+      const result = await client.callTool(request).catch(() => undefined);
+      const content = result?.isError === true ? undefined : result?.structuredContent;
+      previousRunId = (content as { run?: { id: string } } | undefined)?.run?.id ?? previousRunId;
+      return pathsOf(content);
+    });
+  } finally {
+    await client.close();
+    rmSync(state, { recursive: true });
+  }
+}

@@ -1,0 +1,41 @@
+/** The releases, their recorded files, and the deliberate changes in `accepted.yaml`. */
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+
+/** Oldest first. */
+export const RELEASES = ['20e7b5d', 'c8bd43fd', '215af5a5'] as const;
+export type Release = (typeof RELEASES)[number];
+
+interface AcceptedChange {
+  readonly change: string;
+  readonly because: string;
+}
+
+/** The lines that the replay of fields reports start with this. */
+export const FIELDS_PREFIX = 'fields ';
+
+export function read<Content>(name: string): Content {
+  return parse(readFileSync(new URL(name, import.meta.url), 'utf8'));
+}
+
+/** Returns the changes that are not accepted, and the entries for this release and test that match no change. */
+export function compareWithAccepted(
+  release: Release,
+  changes: readonly string[],
+  test: 'interface' | 'fields',
+): { readonly unaccepted: string[]; readonly obsolete: AcceptedChange[] } {
+  const accepted = read<Record<Release, AcceptedChange[]>>('accepted.yaml');
+  // A change since a later release is also a change since this one.
+  const applicable = RELEASES.slice(RELEASES.indexOf(release)).flatMap((each) => accepted[each]);
+  const own = accepted[release].filter(({ change }) => change.startsWith(FIELDS_PREFIX) === (test === 'fields'));
+  return {
+    unaccepted: changes.filter((line) => !applicable.some(({ change }) => covers(change, line))),
+    obsolete: own.filter(({ change }) => !changes.some((line) => covers(change, line))),
+  };
+}
+
+/** `*` is a wildcard. */
+export function covers(change: string, line: string): boolean {
+  const parts = change.split('*').map((part) => part.replace(/[.?+^$()[\]{}|\\/]/g, '\\$&'));
+  return new RegExp(`^${parts.join('.*')}$`).test(line);
+}
