@@ -14,7 +14,10 @@ const PROGRAMS = fileURLToPath(new URL('c8bd43fd/testdata', import.meta.url));
 /** Returns the paths of the result's fields, or none if the call fails. */
 export type PathsOfCall = (call: Call, format: string) => Promise<string[]>;
 
-export async function withServer<Result>(program: string, use: (pathsOfCall: PathsOfCall) => Promise<Result>): Promise<Result> {
+export async function withServer<Result>(
+  program: string,
+  use: (pathsOfCall: PathsOfCall) => Promise<Result>,
+): Promise<Result> {
   const state = mkdtempSync(join(tmpdir(), 'quorate-fields-'));
   const client = new Client({ name: 'fields', version: '1' });
   let previousRunId: string | undefined;

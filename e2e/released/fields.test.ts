@@ -3,8 +3,17 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
 import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
-import { type Call, decodePaths, encodePaths, FORMATS, missingPaths, pathsOf, readCalls, type ToolFields } from './fields.ts';
 import { type PathsOfCall, withServer } from './call-server.ts';
+import {
+  type Call,
+  decodePaths,
+  encodePaths,
+  FORMATS,
+  missingPaths,
+  pathsOf,
+  readCalls,
+  type ToolFields,
+} from './fields.ts';
 import { compareWithAccepted, FIELDS_PREFIX, RELEASES, read } from './releases.ts';
 
 /** The first release has no record of its fields. */
@@ -20,7 +29,11 @@ test('every call still returns the fields that the releases returned', async () 
   });
   const outcomes = RECORDS.map(({ release }, index) => ({
     release,
-    ...compareWithAccepted(release, changes.flatMap((each) => each[index]!), 'fields'),
+    ...compareWithAccepted(
+      release,
+      changes.flatMap((each) => each[index]!),
+      'fields',
+    ),
   }));
   expect(outcomes).toEqual(RECORDS.map(({ release }) => ({ release, unaccepted: [], obsolete: [] })));
 });

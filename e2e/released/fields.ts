@@ -25,7 +25,10 @@ export const FORMATS = ['brief', 'concise', 'detailed'] as const;
 
 export function readCalls(): Call[] {
   const lines = readFileSync(new URL('calls.jsonl', import.meta.url), 'utf8').match(/.+/g) ?? [];
-  return lines.map((line) => ({ id: createHash('sha256').update(line).digest('hex').slice(0, 8), ...JSON.parse(line) }));
+  return lines.map((line) => ({
+    id: createHash('sha256').update(line).digest('hex').slice(0, 8),
+    ...JSON.parse(line),
+  }));
 }
 
 /** Lists every field at any depth, such as `.steps[].verify`. A list has a field if any of its items does. */
@@ -41,7 +44,9 @@ export function pathsOf(value: unknown, path = ''): string[] {
 export function missingPaths(recorded: readonly string[], current: readonly string[]): string[] {
   const present = new Set(current);
   const missing = recorded.filter((path) => !present.has(path));
-  return missing.filter((path) => !missing.some((outer) => path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`)));
+  return missing.filter(
+    (path) => !missing.some((outer) => path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`)),
+  );
 }
 
 export function encodePaths(paths: readonly string[], all: readonly string[]): string {

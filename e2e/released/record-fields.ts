@@ -13,7 +13,8 @@ if (program === undefined) throw new Error('usage: npx tsx e2e/released/record-f
 
 const tools: Record<string, ToolFields> = {};
 await withServer(program, async (pathsOfCall) => {
-  for (const [tool, calls] of groupBy(readCalls(), ({ call }) => call)) tools[tool] = await recordTool(calls, pathsOfCall);
+  for (const [tool, calls] of groupBy(readCalls(), ({ call }) => call))
+    tools[tool] = await recordTool(calls, pathsOfCall);
 });
 writeFileSync(new URL(`${release}/fields.yaml`, import.meta.url), stringify(tools, { lineWidth: 0 }));
 
@@ -25,6 +26,9 @@ async function recordTool(calls: readonly Call[], pathsOfCall: PathsOfCall): Pro
     if (byFormat.some(({ length }) => length > 0)) recorded.set(call.id, byFormat);
   }
   const paths = [...new Set([...recorded.values()].flat(2))];
-  const entries = [...recorded].map(([id, byFormat]) => [id, byFormat.map((each) => encodePaths(each, paths)).join(' ')]);
+  const entries = [...recorded].map(([id, byFormat]) => [
+    id,
+    byFormat.map((each) => encodePaths(each, paths)).join(' '),
+  ]);
   return { paths, calls: Object.fromEntries(entries) };
 }

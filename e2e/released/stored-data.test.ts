@@ -33,20 +33,23 @@ async function quorate(command: string): Promise<string> {
 
 const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
 
-test.each(['f46e828aabdcdf6545bd677dd142dc64', 'bd3d789f2a6e12f9abbd17166ad968b0'])('the specification checkpoint %s resumes with its states, configuration and liveness graph', async (id) => {
-  const resume = `call check_specification continue=${id} --json`;
-  // The checkpoint has 145 states. A search that restarted would stop before it reached that many.
-  expect(JSON.parse(await quorate(`${resume} max_states=1`)).states.distinct).toBeGreaterThanOrEqual(145);
-  expect(JSON.parse(await quorate(resume))).toMatchObject({
-    verdict: 'holds',
-    // A 20 by 20 grid and one final state.
-    states: { distinct: 401, generated: 763, depth: 40 },
-    properties: [
-      { name: 'Bounded', status: 'holds' },
-      { name: 'Finishes', status: 'holds' },
-    ],
-  });
-});
+test.each(['f46e828aabdcdf6545bd677dd142dc64', 'bd3d789f2a6e12f9abbd17166ad968b0'])(
+  'the specification checkpoint %s resumes with its states, configuration and liveness graph',
+  async (id) => {
+    const resume = `call check_specification continue=${id} --json`;
+    // The checkpoint has 145 states. A search that restarted would stop before it reached that many.
+    expect(JSON.parse(await quorate(`${resume} max_states=1`)).states.distinct).toBeGreaterThanOrEqual(145);
+    expect(JSON.parse(await quorate(resume))).toMatchObject({
+      verdict: 'holds',
+      // A 20 by 20 grid and one final state.
+      states: { distinct: 401, generated: 763, depth: 40 },
+      properties: [
+        { name: 'Bounded', status: 'holds' },
+        { name: 'Finishes', status: 'holds' },
+      ],
+    });
+  },
+);
 
 test('a model checkpoint resumes', async () => {
   const result = JSON.parse(await quorate('call check_model continue=34cabd959553a78ab9b348fc057b044c --json'));

@@ -19,8 +19,14 @@ export function briefConsistency(
 ) {
   const { guarantees, guarantees_without_faults: withoutFaults, staleness, latency_ms: times, cheapest } = report;
   const includesTiming = latency !== undefined || required.length === 0;
-  const generic = (report.generic_fields ?? []).filter((name) => name === 'cheapest' || (name === 'staleness' && includesTiming));
-  const unneeded: readonly string[] = [...Object.values(MINOR_ASSUMPTIONS), ...Object.values(OPTIONAL_STEPS), ...(includesTiming ? [] : [GENERIC_NOTES.timing])];
+  const generic = (report.generic_fields ?? []).filter(
+    (name) => name === 'cheapest' || (name === 'staleness' && includesTiming),
+  );
+  const unneeded: readonly string[] = [
+    ...Object.values(MINOR_ASSUMPTIONS),
+    ...Object.values(OPTIONAL_STEPS),
+    ...(includesTiming ? [] : [GENERIC_NOTES.timing]),
+  ];
   const isNeeded = (text: string): boolean => !unneeded.includes(text);
   return {
     guarantees,

@@ -56,7 +56,10 @@ export function handleAnalyzeConsistency(
     ...(genericCheapest.length === 0 ? [] : ['cheapest']),
   ];
   const rows = [...cheapest, ...genericCheapest].map(pricedRow);
-  const outcome = [summaryOf(isTimingGeneric ? { ...findings, timing: undefined } : findings), readPathNote(input, config)];
+  const outcome = [
+    summaryOf(isTimingGeneric ? { ...findings, timing: undefined } : findings),
+    readPathNote(input, config),
+  ];
   const stated = [
     ...(isReadPathOpen(input, config) || isWaitAssumed(input, config) ? outcome.toReversed() : outcome),
     sessionBoundaryOf(config, product),
@@ -168,7 +171,10 @@ function cheapestOf(
 }
 
 /** A leaderless configuration is no alternative for a product with a leader, and vice versa. */
-function cheapestOfSameKind({ replicas, replication }: ReplicationConfig, required: Findings['required']): PricedConfig[] {
+function cheapestOfSameKind(
+  { replicas, replication }: ReplicationConfig,
+  required: Findings['required'],
+): PricedConfig[] {
   const configs = required.length === 0 ? [] : cheapestConfigs(replicas, required);
   return configs.filter(({ config }) => (config.replication === 'leaderless') === (replication === 'leaderless'));
 }

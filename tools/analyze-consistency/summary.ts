@@ -201,7 +201,10 @@ export function evidenceOf({ config, analysis, timing }: Findings): Evidence[] {
   return [...histories, ...(config.replication === 'leaderless' ? [intersection] : []), ...simulated];
 }
 
-export function assumptionsOf({ config, analysis, timing, cheapest, product }: Findings, isTimingGeneric: boolean): string[] {
+export function assumptionsOf(
+  { config, analysis, timing, cheapest, product }: Findings,
+  isTimingGeneric: boolean,
+): string[] {
   const implied = violatedThroughMonotonicReads(analysis);
   const { replication, reads, versions, sloppyQuorum, stickySessions } = config;
   const hasLeader = replication !== 'leaderless';

@@ -70,7 +70,8 @@ function briefQuorums(
 ): Brief<Pick<QuorumReport, 'read_quorums' | 'write_quorums'>> {
   const brief = (side: Quorums): Brief<Quorums> => briefSide(side, request);
   return {
-    read_quorums: reads.expression === writes.expression ? defined({ count: reads.count, smallest: reads.smallest }) : brief(reads),
+    read_quorums:
+      reads.expression === writes.expression ? defined({ count: reads.count, smallest: reads.smallest }) : brief(reads),
     write_quorums: brief(writes),
   };
 }

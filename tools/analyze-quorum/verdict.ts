@@ -74,7 +74,10 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings, isUn
   const verdict = holdsIfExercised({
     ...evidence,
     requires: [requireDecided(properties), ...requirements],
-    unused: asksAboutOutage(request, findings) && change === undefined ? unusedAvailabilitySettings(request, quorumOutcomeOf(request)) : [],
+    unused:
+      asksAboutOutage(request, findings) && change === undefined
+        ? unusedAvailabilitySettings(request, quorumOutcomeOf(request))
+        : [],
   });
   return withNotes(verdict, [verdict.verdict === 'holds' ? scopeSentence(properties, request, findings) : summary]);
 }

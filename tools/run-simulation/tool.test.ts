@@ -61,7 +61,11 @@ describe('given Paxos states', () => {
   test('without writers are a query, whose answer comes first', async () => {
     const query = { ...CHOSEN_8, duration_ms: 1, settle_ms: 0, workload: { clients: 0 } };
     const answerFirst = expect.stringMatching(/^8 is chosen/);
-    expect(await resultOf(query)).toMatchObject({ verdict: 'holds', exercised: { given_states: 3 }, summary: answerFirst });
+    expect(await resultOf(query)).toMatchObject({
+      verdict: 'holds',
+      exercised: { given_states: 3 },
+      summary: answerFirst,
+    });
     // A fault asks about behavior, which no client exercised.
     const faults = [{ kind: 'crash', at_ms: 0, nodes: ['n1'] }];
     expect(await resultOf({ ...query, faults })).toMatchObject({ verdict: 'unknown', summary: answerFirst });

@@ -18,7 +18,8 @@ import type { Findings, ProductGaps } from './findings.ts';
 import { summarizeGivenStates } from './given-states.ts';
 import { countFinished, isIncomplete } from './invariants.ts';
 
-const QUERY_SCOPE = 'No run from these states violated a property. No client writes, so the verdict covers only the given states.';
+const QUERY_SCOPE =
+  'No run from these states violated a property. No client writes, so the verdict covers only the given states.';
 
 export function simulationVerdict(findings: Findings, summary: string, gaps: ProductGaps): Verdict {
   const { prepared, runs, invariants } = findings;
@@ -26,7 +27,8 @@ export function simulationVerdict(findings: Findings, summary: string, gaps: Pro
   const exercised = exercisedBy(runs);
   const evidence = { summary, basis: 'sampled', exercised } as const;
   // The analysis of given states does not depend on the runs, so it comes before the reason for `unknown`.
-  const withReason = (reason: string): string => (request.given === undefined ? `${reason} ${summary}` : `${summary} ${reason}`);
+  const withReason = (reason: string): string =>
+    request.given === undefined ? `${reason} ${summary}` : `${summary} ${reason}`;
   if (gaps.mayNotFailOver === true) return unknown(evidence);
   if (runs.some(({ violations }) => violations.length > 0)) return violated(evidence);
   if (gaps.unmodeled.length > 0 || isIncomplete(request, runs)) return unknown(evidence);
@@ -52,7 +54,9 @@ export function simulationVerdict(findings: Findings, summary: string, gaps: Pro
 /** Given states without writers, faults or a seeded bug ask only about those states. */
 function isQuery(prepared: Findings['prepared']): boolean {
   const { given, variant } = prepared.request;
-  return given !== undefined && variant === undefined && !hasWriters(prepared) && requestedFaults(prepared).length === 0;
+  return (
+    given !== undefined && variant === undefined && !hasWriters(prepared) && requestedFaults(prepared).length === 0
+  );
 }
 
 /** The analysis of the states is exact, and the runs found no violation that starts from them. */

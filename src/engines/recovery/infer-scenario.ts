@@ -35,7 +35,10 @@ export const KEYWORDS: readonly (readonly [RegExp, ...Scenario[]])[] = [
   [/corrupt/, 'leader-corrupted', 'replica-diverged'],
   [/diverg|errant|inconsisten/, 'replica-diverged'],
   [/in-doubt|prepared-transaction|two-phase|\b(?:2pc|xa)\b/, 'transaction-blocked'],
-  [/\bred\b|unassigned|(?:(?<=\bshards?\b.*)|(?=.*\bshards?\b))(?:unavail|down|los[st]|offline|fail|missing)/, 'shards-unavailable'],
+  [
+    /\bred\b|unassigned|(?:(?<=\bshards?\b.*)|(?=.*\bshards?\b))(?:unavail|down|los[st]|offline|fail|missing)/,
+    'shards-unavailable',
+  ],
   [/under-?replicated|replication-(?:is-)?(?:lag|slow)|slow-replication/, 'node-slow'],
   [aboutNodes(/slow|\bstall|overload|\blag|latency|behind|out-of-sync/), 'node-slow'],
   [/elections|leader-changes/, 'leader-unstable'],

@@ -50,7 +50,15 @@ export function reviewVerdict(review: ReviewFindings): Verdict {
         remedy: 'add solution.claims, e.g. [{"kind":"survives_failures","failures":1}], or solution.configuration',
       },
     ],
-    unused: uncheckedCount === 0 ? [] : [{ what: unchecked, remedy: 'see not_checked and claims, and restate sentences in solution.claims or solution.configuration' }],
+    unused:
+      uncheckedCount === 0
+        ? []
+        : [
+            {
+              what: unchecked,
+              remedy: 'see not_checked and claims, and restate sentences in solution.claims or solution.configuration',
+            },
+          ],
   });
   const scope = 'The verdict covers these claims, not properties that the solution leaves unstated.';
   return withNotes(verdict, verdict.verdict === 'holds' ? [scope] : claimsChecked > 0 ? [summary] : []);
