@@ -58,8 +58,10 @@ c8bd43fd:
     because: the list had one configuration with a leader and one without, and only one of these kinds can apply to a product. The missing fields belong to the other kind.
   - change: 'fields analyze_consistency {"system":"cassandra","settings":{"read":"SERIAL","write":"SERIAL"}*: is gone'
     because: serial reads and writes are linearizable, so the released violations were wrong.
-  - change: 'fields * {"system":"cloudnative-pg"*: is gone'
+  - change: 'fields analyze_consistency {"system":"cloudnative-pg"*: is gone'
     because: the release answered for PostgreSQL without automatic failover, which does not describe this operator. The result now says that it is not modeled.
+  - change: 'fields run_simulation {"system":"cloudnative-pg"*: is gone'
+    because: as above.
   - change: 'fields plan_partitions *"system":"dynamodb"* .references[].*: is gone'
     because: the list is empty, because the paper on consistent hashing does not describe the placement of DynamoDB.
   - change: 'fields plan_partitions {"system":"kafka",* brief .placement: is gone'
@@ -72,4 +74,8 @@ c8bd43fd:
     because: the values were the timeouts of the Raft paper, not those of Redpanda.
   - change: 'fields generate_retry_config {"operation":"POST /orders"* .warnings[].*: is gone'
     because: the list is empty, because the settings no longer retry errors that may follow the effect of an operation that is not idempotent.
-215af5a5: []
+215af5a5:
+  - change: 'fields analyze_quorum {"system":"cassandra","sites":{"a":3,"b":1}} brief .*: is gone'
+    because: the released verdict was wrong. A brief result has exercised and checks only to qualify holds.
+  - change: 'fields plan_recovery {"system":"etcd","scenario":"* dead*"} * .outline: is gone'
+    because: the outline stood in for the steps, which a plain statement gets again.

@@ -11,21 +11,21 @@ import { type Call, pathsOf } from './fields.ts';
 const FILES = fileURLToPath(new URL('../../examples', import.meta.url));
 const PROGRAMS = fileURLToPath(new URL('c8bd43fd/testdata', import.meta.url));
 
-/** Returns the paths of the result's fields, or none if the call fails. */
-export type PathsOfCall = (call: Call, format: string) => Promise<string[]>;
+export interface CallServer {
+  /** Returns the paths of the result's fields, or none if the call fails. */
+  readonly pathsOfCall: (call: Call, format: string) => Promise<string[]>;
+  readonly close: () => Promise<void>;
+}
 
-export async function withServer<Result>(
-  program: string,
-  use: (pathsOfCall: PathsOfCall) => Promise<Result>,
-): Promise<Result> {
+export async function startServer(program: string): Promise<CallServer> {
   const state = mkdtempSync(join(tmpdir(), 'quorate-fields-'));
   const client = new Client({ name: 'fields', version: '1' });
+  const args = [program, 'serve', '--files', FILES, '--run', PROGRAMS];
+  const env = { QUORATE_STATE_DIR: state };
+  await client.connect(new StdioClientTransport({ command: process.execPath, args, env, stderr: 'ignore' }));
   let previousRunId: string | undefined;
-  try {
-    const args = [program, 'serve', '--files', FILES, '--run', PROGRAMS];
-    const env = { QUORATE_STATE_DIR: state };
-    await client.connect(new StdioClientTransport({ command: process.execPath, args, env, stderr: 'ignore' }));
-    return await use(async ({ call, with: input }, format) => {
+  return {
+    pathsOfCall: async ({ call, with: input }, format) => {
       const runId = input.run_id === 'previous' && { run_id: previousRunId };
       const request = { name: call, arguments: { ...input, ...runId, response_format: format } };
       // A release rejects a tool that it does not have with a protocol error.
@@ -33,9 +33,10 @@ export async function withServer<Result>(
       const content = result?.isError === true ? undefined : result?.structuredContent;
       previousRunId = (content as { run?: { id: string } } | undefined)?.run?.id ?? previousRunId;
       return pathsOf(content);
-    });
-  } finally {
-    await client.close();
-    rmSync(state, { recursive: true });
-  }
+    },
+    close: async () => {
+      await client.close();
+      rmSync(state, { recursive: true });
+    },
+  };
 }

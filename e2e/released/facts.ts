@@ -28,7 +28,11 @@ const TOLERANCE_OF_COUNTS = 1e-12;
 
 /** Returns undefined if the value contains only prose. */
 export function factsOf(value: unknown): Fact | undefined {
-  if (typeof value === 'number') return Number.isInteger(value) ? value : Number(value.toPrecision(DIGITS));
+  if (typeof value === 'number') {
+    // An integer is compared as a count, so rounding must not produce one.
+    const rounded = Number(value.toPrecision(DIGITS));
+    return Number.isInteger(value) || Number.isInteger(rounded) ? value : rounded;
+  }
   if (typeof value === 'string') return NAME.test(value) && !FINGERPRINT.test(value) ? value : undefined;
   if (typeof value !== 'object' || value === null) return value as boolean | null | undefined;
   if (Array.isArray(value)) {

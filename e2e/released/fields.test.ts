@@ -1,9 +1,10 @@
 /** Replays recorded calls in every response format, and fails if a field that a release returned is missing. */
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
 import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
-import { type PathsOfCall, withServer } from './call-server.ts';
+import { groupBy } from '../../src/kernel/group-by.ts';
+import { type CallServer, startServer } from './call-server.ts';
 import {
   type Call,
   decodePaths,
@@ -14,7 +15,7 @@ import {
   readCalls,
   type ToolFields,
 } from './fields.ts';
-import { compareWithAccepted, FIELDS_PREFIX, RELEASES, read } from './releases.ts';
+import { compareWithAccepted, RELEASES, read } from './releases.ts';
 
 /** The first release has no record of its fields. */
 const RECORDS = RELEASES.slice(1).map((release) => ({
@@ -22,19 +23,19 @@ const RECORDS = RELEASES.slice(1).map((release) => ({
   tools: read<Record<string, ToolFields>>(`${release}/fields.yaml`),
 }));
 
-test('every call still returns the fields that the releases returned', async () => {
+let server: CallServer;
+beforeAll(async () => {
+  server = await startServer(join(await builtProgram(), 'quorate.mjs'));
+});
+afterAll(() => server.close());
+
+test.each([...groupBy(readCalls(), ({ call }) => call)])('%s still returns its fields', async (tool, calls) => {
   const changes: Changes[] = [];
-  await withServer(join(await builtProgram(), 'quorate.mjs'), async (pathsOfCall) => {
-    for (const call of readCalls()) changes.push(await changesAfterRetries(call, pathsOfCall));
+  for (const call of calls) changes.push(await changesAfterRetries(call));
+  const outcomes = RECORDS.map(({ release }, index) => {
+    const lines = changes.flatMap((each) => each[index]!);
+    return { release, ...compareWithAccepted(release, lines, (change) => change.startsWith(`fields ${tool} `)) };
   });
-  const outcomes = RECORDS.map(({ release }, index) => ({
-    release,
-    ...compareWithAccepted(
-      release,
-      changes.flatMap((each) => each[index]!),
-      'fields',
-    ),
-  }));
   expect(outcomes).toEqual(RECORDS.map(({ release }) => ({ release, unaccepted: [], obsolete: [] })));
 });
 
@@ -42,20 +43,20 @@ test('every call still returns the fields that the releases returned', async () 
 type Changes = string[][];
 
 /** `test_implementation` runs processes on the real clock, so its calls are retried. */
-async function changesAfterRetries(call: Call, pathsOfCall: PathsOfCall): Promise<Changes> {
+async function changesAfterRetries(call: Call): Promise<Changes> {
   for (let retries = call.call === 'test_implementation' ? REAL_TIME.retry : 0; ; retries--) {
-    const changes = await changesOf(call, pathsOfCall);
+    const changes = await changesOf(call);
     const isAccepted = ({ release }: (typeof RECORDS)[number], index: number): boolean =>
-      compareWithAccepted(release, changes[index]!, 'fields').unaccepted.length === 0;
+      compareWithAccepted(release, changes[index]!, () => false).unaccepted.length === 0;
     if (retries === 0 || RECORDS.every(isAccepted)) return changes;
   }
 }
 
-async function changesOf(call: Call, pathsOfCall: PathsOfCall): Promise<Changes> {
+async function changesOf(call: Call): Promise<Changes> {
   const changes = RECORDS.map((): string[] => []);
   for (const [position, format] of FORMATS.entries()) {
-    const current = await pathsOfCall(call, format);
-    const subject = `${FIELDS_PREFIX}${call.call} ${JSON.stringify(call.with)} ${format}`;
+    const current = await server.pathsOfCall(call, format);
+    const subject = `fields ${call.call} ${JSON.stringify(call.with)} ${format}`;
     for (const [index, { tools }] of RECORDS.entries()) {
       const { paths = [], calls = {} } = tools[call.call] ?? {};
       const missing = missingPaths(decodePaths(calls[call.id]?.split(' ')[position] ?? '', paths), current);

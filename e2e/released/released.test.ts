@@ -10,7 +10,9 @@ import { currentSurface, type Surface, surfaceChanges } from './surface.ts';
 test.each(RELEASES)('everything that release %s offered still works', async (release) => {
   const changes = surfaceChanges(read<Partial<Surface>>(`${release}/surface.yaml`), await currentSurface());
   for (const call of read<RecordedCall[]>(`${release}/answers.yaml`)) changes.push(...(await callChanges(call)));
-  expect(compareWithAccepted(release, changes, 'interface')).toEqual({ unaccepted: [], obsolete: [] });
+  // `fields.test.ts` checks the other entries.
+  const outcome = compareWithAccepted(release, changes, (change) => !change.startsWith('fields '));
+  expect(outcome).toEqual({ unaccepted: [], obsolete: [] });
 });
 
 test('an accepted change must match the whole line, and * matches any part of it', () => {

@@ -11,23 +11,20 @@ interface AcceptedChange {
   readonly because: string;
 }
 
-/** The lines that the replay of fields reports start with this. */
-export const FIELDS_PREFIX = 'fields ';
-
 export function read<Content>(name: string): Content {
   return parse(readFileSync(new URL(name, import.meta.url), 'utf8'));
 }
 
-/** Returns the changes that are not accepted, and the entries for this release and test that match no change. */
+/** Returns the changes that are not accepted, and the entries of this release that match no change although `isChecked`. */
 export function compareWithAccepted(
   release: Release,
   changes: readonly string[],
-  test: 'interface' | 'fields',
+  isChecked: (change: string) => boolean,
 ): { readonly unaccepted: string[]; readonly obsolete: AcceptedChange[] } {
   const accepted = read<Record<Release, AcceptedChange[]>>('accepted.yaml');
   // A change since a later release is also a change since this one.
   const applicable = RELEASES.slice(RELEASES.indexOf(release)).flatMap((each) => accepted[each]);
-  const own = accepted[release].filter(({ change }) => change.startsWith(FIELDS_PREFIX) === (test === 'fields'));
+  const own = accepted[release].filter(({ change }) => isChecked(change));
   return {
     unaccepted: changes.filter((line) => !applicable.some(({ change }) => covers(change, line))),
     obsolete: own.filter(({ change }) => !changes.some((line) => covers(change, line))),

@@ -242,10 +242,15 @@ test.each<[string, object, string, 'always' | 'without faults' | 'never']>([
   expect(summary.includes('only in the absence of faults')).toBe(when === 'without faults');
 });
 
-test('the staleness of a leader-based product is estimated only from given delays', async () => {
+test("a product's timing is labeled as generic unless delays are given, and so is a cheapest that it lacks", async () => {
   const input = { system: 'postgresql', reads: 'any' };
-  expect((await analyze(input)).staleness).toBeUndefined();
-  expect((await analyze({ ...input, latency: { lag_ms: [200, 3000], trials: 1000 } })).staleness).toBeDefined();
+  const generic = await analyze(input);
+  expect(generic).toMatchObject({ staleness: {}, latency_ms: {}, generic_fields: ['staleness', 'latency_ms'] });
+  expect(generic.summary).not.toContain('%');
+  const measured = await analyze({ ...input, latency: { lag_ms: [200, 3000], trials: 1000 } });
+  expect([measured.staleness?.trials, measured.generic_fields]).toEqual([1000, undefined]);
+  const cassandra = await analyze({ system: 'cassandra', required: ['read-your-writes'], response_format: 'brief' });
+  expect(cassandra).toMatchObject({ cheapest: [{ replication: 'leaderless' }], generic_fields: ['cheapest'] });
 });
 
 test.each([

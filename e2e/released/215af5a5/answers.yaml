@@ -136,7 +136,7 @@
     failover_ms: { p50: 25000, p99: 30000, max: 30000, mean: 25000 }
     failover_windows: [ { min_ms: 20060, max_ms: 30120, parts: [ { min_ms: -10000, max_ms: 0 } ] } ]
     false_election_rate: 0
-    failure_detector: { kind: fixed, phi: 143.14, phi_8_after_ms: 10053 }
+    failure_detector: { kind: fixed, phi: 143.14, phi_8_after_ms: 10053.2 }
 - call: solve_problem
   with: { problem_type: consensus, nodes: 5, failure_tolerance: 2, response_format: brief }
   gives:

@@ -83,6 +83,7 @@ analyze_consistency:
     7a20b90f: LwAggAE PwAwgAEAgBAI PwAwgAEAgBAI
     4afa7b72: LwAggAE PwAwgAEAgBAI PwAwgAEAgBAI
     aab3bbb1: LwAggAE PwAwgAEAgBAI PwAwgAEAgBAI
+    ed707356: L74fgAE P74_gAEAgP8P P74_gAEAgP8P
     ff2f2078: 6QPQAJA5 -QPwf_7___9_ -QPwf_7___9_
 analyze_quorum:
   paths:
@@ -979,6 +980,7 @@ plan_recovery:
     f8319ac3: __8XAEA ___3_08 ___3_08
     381212d7: PwAAACA PwBhCCw PwBhCCw
     a5b3ce55: PwAAACA PwBhCCw PwBhCCw
+    69ecc790: PwAAACA PwBhCCw PwBhCCw
 plan_transaction:
   paths:
     - .summary
@@ -1493,14 +1495,10 @@ test_implementation:
     - .replay.simulation.scenario.steps[].do
     - .replay.simulation.scenario.steps[].count
     - .replay.simulation.scenario.steps[].ms
-    - .replay.simulation.scenario.steps[].node
-    - .replay.simulation.scenario.steps[].key
-    - .replay.simulation.scenario.steps[].value
   calls:
     1dc77cf2: ____ ______8B ______8B
     07c556f2: j___AAAC j___f_wD j___f_wD
     bcce502e: B_j_AAD8_wM ______z9__8f ______z9__8f
-    4a8dc488: B_j_AAD8AQ ______z9Afzn ______z9Afzn
 tune_timeouts:
   paths:
     - .summary

@@ -79,6 +79,7 @@ analyze_consistency:
     7a20b90f: _QEI _QEYQAAA8P8B _QEYQAAA8P8B
     4afa7b72: __8f __8fQAAA8P8B __8fQAAA8P8B
     aab3bbb1: 9QFoADIH _QH4______8B _QH4______8P
+    ed707356: __8f __________8B __________8P
 analyze_quorum:
   paths:
     - .summary
@@ -798,6 +799,7 @@ plan_recovery:
     f8319ac3: _z8Q ____Pw ____Pw
     381212d7: _x8Q _9__Pw _9__Pw
     a5b3ce55: _z8Q ____Pw ____Pw
+    69ecc790: _x8Q _9__Pw _9__Pw
 plan_transaction:
   paths:
     - .summary
