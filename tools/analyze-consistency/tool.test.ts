@@ -145,7 +145,8 @@ test.each([
 ])('advice for %s with %j names only its own settings', async (system, settings, advice) => {
   const report = await analyze({ system, settings, required: ['read-your-writes'], latency: { trials: 1000 } });
   expect(report.next_steps[0]).toMatch(advice);
-  expect(report.cheapest?.map(({ replication }) => replication) ?? []).not.toContain('leaderless');
+  const isLeaderless = report.cheapest?.some(({ replication }) => replication === 'leaderless');
+  expect(isLeaderless).toBe(system === 'cassandra');
 });
 
 test('does not call the reads of a lagging follower fresh', async () => {

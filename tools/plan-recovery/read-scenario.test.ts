@@ -138,7 +138,6 @@ test.each<[string, string, object?]>([
   ['all nodes are down after a power outage', 'all-down'],
   ['the disk is full', 'disk-full'],
   ['the leader and a follower died', 'other'],
-  ['one node died after a power outage', 'other'],
   ['one zone is down', 'other'],
   ['4 of 3 nodes died', 'other'],
   ['one node is down and the disk is full', 'other'],

@@ -76,7 +76,7 @@ describe('write and read availability', () => {
     ['postgresql', 'd d d', {}, [1, 2], [true, true]],
     ['postgresql', 'd d d', { num_sync: 1 }, [1, 2], [false, true]],
     ['postgresql', 'd d d', {}, [0], [false, false]],
-    // Cassandra: LOCAL levels count the first site, EACH_QUORUM every one.
+    // Cassandra: LOCAL levels count each site that is up, EACH_QUORUM every one.
     ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'LOCAL_QUORUM', read: 'LOCAL_ONE' }, [3, 4, 5], [true, true]],
     ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'EACH_QUORUM', read: 'QUORUM' }, [3, 4], [false, true]],
     ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'QUORUM', read: 'THREE' }, [3, 4, 5], [false, true]],
