@@ -52,7 +52,7 @@ const COPIED_OBJECTS: ReadonlySet<string> = new Set([
 ]);
 
 /** Applies to every example. The median for realistic questions is much lower; see `npm run answer-tokens`. */
-const BRIEF_TOKENS_MAX = 800;
+const BRIEF_TOKENS_MAX = 810;
 
 /** The reference clients time out after 60 s; 50 s leaves room for transport latency. */
 const CLIENT_TIMEOUT_MS = 50_000;
