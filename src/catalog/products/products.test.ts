@@ -76,8 +76,8 @@ describe('write and read availability', () => {
     ['postgresql', 'd d d', {}, [1, 2], [true, true]],
     ['postgresql', 'd d d', { num_sync: 1 }, [1, 2], [false, true]],
     ['postgresql', 'd d d', {}, [0], [false, false]],
-    // Cassandra: LOCAL levels count each site that is up, EACH_QUORUM every one.
-    ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'LOCAL_QUORUM', read: 'LOCAL_ONE' }, [3, 4, 5], [true, true]],
+    // Cassandra: LOCAL levels must be met at each site with clients, and EACH_QUORUM at every site.
+    ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'LOCAL_QUORUM', read: 'LOCAL_ONE' }, [3, 4], [false, true]],
     ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'EACH_QUORUM', read: 'QUORUM' }, [3, 4], [false, true]],
     ['cassandra', 'd@x d@x d@x d@y d@y d@y', { write: 'QUORUM', read: 'THREE' }, [3, 4, 5], [false, true]],
   ])('%s of "%s" with %j and %j down: %j', (name, members, settings, down, expected) => {
