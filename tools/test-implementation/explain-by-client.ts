@@ -7,6 +7,7 @@ import { describeOperation, type Finding } from '../../src/engines/harness/check
 import type { ClientBug } from '../../src/engines/harness/client-probe.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestRun } from '../../src/engines/harness/test-plan.ts';
+import { chunksToRemove } from '../../src/kernel/delta-debugging.ts';
 import type { HistoryReport } from '../check-history/schema.ts';
 
 /** Operations that were pending within this time of a fault's start or end may have lost their connection. */
@@ -62,12 +63,9 @@ function minimize(
   isEnough: (subset: readonly ClientOperation[]) => boolean,
 ): readonly ClientOperation[] {
   let needed = suspects;
-  for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = 0; from < needed.length; ) {
-      const fewer = [...needed.slice(0, from), ...needed.slice(from + size)];
-      if (isEnough(fewer)) needed = fewer;
-      else from += size;
-    }
+  for (const { start, end } of chunksToRemove(() => needed.length)) {
+    const fewer = needed.toSpliced(start, end - start);
+    if (isEnough(fewer)) needed = fewer;
   }
   return needed;
 }

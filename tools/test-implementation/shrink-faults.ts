@@ -9,6 +9,7 @@
 import type { PlannedFault } from '../../src/engines/harness/faults/schedule.ts';
 import type { Link } from '../../src/engines/harness/faults/target.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
+import { chunksToRemove } from '../../src/kernel/delta-debugging.ts';
 import type { CheckedRun } from './check-run.ts';
 
 const RUNS_MAX = 40;
@@ -63,17 +64,10 @@ async function minimizeLinks(
   if (fault.target === undefined || fault.kind === 'succession') return fault;
   const { target } = fault;
   let pairs = pairsOf(target.links);
-  for (
-    let size = Math.ceil(pairs.length / 2);
-    size >= 1 && pairs.length > 1;
-    size = size === 1 ? 0 : Math.ceil(size / 2)
-  ) {
-    for (let from = 0; from < pairs.length && pairs.length > 1; ) {
-      const fewer = [...pairs.slice(0, from), ...pairs.slice(from + size)];
-      const smaller = { ...fault, target: { ...target, links: fewer.flat() } };
-      if (fewer.length > 0 && (await stillFails(smaller))) pairs = fewer;
-      else from += size;
-    }
+  for (const { start, end } of chunksToRemove(() => pairs.length)) {
+    const fewer = pairs.toSpliced(start, end - start);
+    const smaller = { ...fault, target: { ...target, links: fewer.flat() } };
+    if (fewer.length > 0 && (await stillFails(smaller))) pairs = fewer;
   }
   return { ...fault, target: { ...target, links: pairs.flat() } };
 }

@@ -7,7 +7,9 @@
  * in itself and would prove nothing about the original history. Events after the culprit's completion are dropped up
  * front.
  */
+
 import { type Budget, subBudget } from '../../../kernel/budget.ts';
+import { chunksToRemove } from '../../../kernel/delta-debugging.ts';
 import type { Operation } from '../history.ts';
 import { type CheckFunction, prefixOf } from '../linearizability/culprit.ts';
 import { checkBySearch } from '../linearizability/explain-violation.ts';
@@ -65,19 +67,11 @@ export function minimize(
   const result = (isMinimal: boolean): MinimalHistory => {
     return { operations: remaining.flatMap((index) => start[index]?.operation ?? []), isMinimal };
   };
-  let size = Math.ceil(remaining.length / 2);
-  while (size >= 1) {
-    let hasShrunk = false;
-    for (let at = 0; at < remaining.length; at += size) {
-      const smaller = closure.without(remaining, remaining.slice(at, at + size));
-      if (smaller === undefined) continue;
-      if (!budget.spend()) return result(false);
-      if (check(smaller.map((index) => start[index] as ActionEntry)) !== 'violated') continue;
-      remaining = smaller;
-      hasShrunk = true;
-      at -= size;
-    }
-    if (!hasShrunk || size > 1) size = size === 1 ? 0 : Math.ceil(size / 2);
+  for (const chunk of chunksToRemove(() => remaining.length, { repeatsLastPass: true })) {
+    const smaller = closure.without(remaining, remaining.slice(chunk.start, chunk.end));
+    if (smaller === undefined) continue;
+    if (!budget.spend()) return result(false);
+    if (check(smaller.map((index) => start[index] as ActionEntry)) === 'violated') remaining = smaller;
   }
   return result(true);
 }

@@ -9,6 +9,7 @@
  */
 
 import type { Budget } from '../../../kernel/budget.ts';
+import { chunksToRemove } from '../../../kernel/delta-debugging.ts';
 import type { History, Operation, Value } from '../history.ts';
 import {
   checkTransactions,
@@ -35,17 +36,10 @@ export function minimizeTransactions(
     return checkTransactions(smaller, options, budget).verdict === 'violated';
   };
   let remaining = anomalyTransactions(history, result).find(isViolated) ?? history.operations;
-  let size = Math.ceil(remaining.length / 2);
-  while (size > 0 && budget.exhausted === undefined) {
-    const before = remaining.length;
-    for (let at = 0; at < remaining.length && budget.exhausted === undefined; ) {
-      const smaller = [...remaining.slice(0, at), ...remaining.slice(at + size)];
-      if (isViolated(smaller)) remaining = smaller;
-      else at += size;
-    }
-    // Repeat with chunk size 1 until no transaction can be removed.
-    if (size > 1) size = Math.ceil(size / 2);
-    else if (remaining.length === before) size = 0;
+  for (const { start, end } of chunksToRemove(() => remaining.length, { repeatsLastPass: true })) {
+    if (budget.exhausted !== undefined) break;
+    const smaller = remaining.toSpliced(start, end - start);
+    if (isViolated(smaller)) remaining = smaller;
   }
   return { operations: projectOnto(remaining, history.operations), isMinimal: budget.exhausted === undefined };
 }

@@ -6,6 +6,7 @@
  * of the same action whose changes are most similar, or skipped if the action is disabled. A replay only follows
  * generated successors, so every accepted path is a behavior of the specification. It need not be a shortest one.
  */
+import { chunksToRemove } from '../../../kernel/delta-debugging.ts';
 import type { StepViolation } from '../check/finding.ts';
 import { domainOf, isFunction } from '../values/functions.ts';
 import { LimitError } from '../values/meter.ts';
@@ -90,11 +91,9 @@ class Shortener {
   }
 
   removeRanges(): void {
-    for (let size = this.length >> 1; size >= 1; size >>= 1)
-      for (let from = 1; from < this.length; ) {
-        const first = from;
-        if (!this.tryWithout(first, (index) => index < first + size)) from += size;
-      }
+    // The first step is the initial state, which cannot be removed.
+    for (const { start, end } of chunksToRemove(() => this.length - 1, { round: Math.floor }))
+      this.tryWithout(start + 1, (index) => index <= end);
   }
 
   /** Steps such as Crash and Restart can only be removed together. */

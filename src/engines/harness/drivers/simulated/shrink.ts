@@ -5,6 +5,7 @@
  * candidate is therefore tried with the current seed first, and with more seeds once that makes no more progress. The
  * effort is counted in runs, not in time, so the result does not depend on the machine.
  */
+import { chunksToRemove } from '../../../../kernel/delta-debugging.ts';
 import type { SimulatedRun } from './run-schedule.ts';
 import type { Schedule, Step } from '../../scenario.ts';
 import { tookEffect } from './tally.ts';
@@ -69,11 +70,9 @@ class Shrinker {
 
   /** Removes halves, quarters and so on, from the end, where the steps after the violation are. */
   private removeSteps(): void {
-    const largest = this.seeds === 1 ? this.steps.length : 2;
-    for (let size = largest; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-      for (let end = this.steps.length; end > 0; end = Math.min(end - size, this.steps.length)) {
-        this.attempt({ steps: [...this.steps.slice(0, Math.max(0, end - size)), ...this.steps.slice(end)] });
-      }
+    const firstSize = this.seeds === 1 ? this.steps.length : 2;
+    for (const { start, end } of chunksToRemove(() => this.steps.length, { firstSize, isBackward: true })) {
+      this.attempt({ steps: this.steps.toSpliced(start, end - start) });
     }
   }
 
