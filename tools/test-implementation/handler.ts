@@ -8,7 +8,7 @@ import { preferredFaultName } from '../../src/engines/harness/faults/kinds.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
-import { NotSimulatable } from '../../src/kernel/sandbox.ts';
+import { BuildTimeout, NotSimulatable } from '../../src/kernel/sandbox.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
 import { rejectUnsupportedFaults, requestedFaults } from './driver-support.ts';
@@ -63,7 +63,10 @@ export async function handleTestImplementation(input: TestRequest, context: Test
       path: 'program',
       received: JSON.stringify(request.program),
       expected: 'a deterministic JavaScript, TypeScript, Go or Python node',
-      nextStep: `To test it with real processes, remove ${formatList(forSimulation)}.`,
+      nextStep:
+        error instanceof BuildTimeout
+          ? 'Repeat the call: the build continues from its cache.'
+          : `To test it with real processes, remove ${formatList(forSimulation)}.`,
     });
   }
 }

@@ -12,6 +12,8 @@ import { programEnvironment } from './program-environment.ts';
 
 /** Valid only when running from source; a bundle passes its own entry file in the scope. */
 const SOURCE_SCRIPT = '../../app/bin/quorate.ts';
+/** Applies only to a caller with a timeout. A first Go build can take minutes on a busy machine. */
+const BUILD_TIMEOUT_MS = 120_000;
 
 export async function openSimulator(
   request: SimulatorRequest,
@@ -23,7 +25,9 @@ export async function openSimulator(
   const invariants = request.invariants === undefined ? undefined : findInvariantFile(request.invariants, scope);
   const environment = programEnvironment(process.env, { temporaryFolder: SIMULATED_TMPDIR }) as Launch['environment'];
   const scratchDirectory = createScratchDirectory();
-  const prepared = await prepareProgram({ command, directory, environment, scratchDirectory, isConfined });
+  const buildTimeoutMs = scope.timeLimitMs === undefined ? undefined : BUILD_TIMEOUT_MS;
+  const launch = { command, directory, environment, scratchDirectory, isConfined, buildTimeoutMs };
+  const prepared = await prepareProgram(launch);
   const { script = new URL(SOURCE_SCRIPT, import.meta.url).href, stepCpuMaxMs = STEP_CPU_MAX_MS } = simulator;
   const { threadsMax = Number.POSITIVE_INFINITY } = simulator;
   const threads = Math.max(1, Math.min(request.threads ?? availableParallelism(), threadsMax));

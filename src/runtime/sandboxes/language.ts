@@ -12,6 +12,8 @@ export interface Launch {
   readonly scratchDirectory: string;
   /** Whether only programs inside `directory` may run. Sources outside it must not be built or run as the entry point. */
   readonly isConfined: boolean;
+  /** The time limit of each build command; absent if the caller waits indefinitely. */
+  readonly buildTimeoutMs?: number | undefined;
 }
 
 export interface Build {

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, realpathSync, renameSync, rmSync, utimesSync } from 'node:fs';
+import { mkdtempSync, readdirSync, realpathSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { BuildTimeout, NotSimulatable } from '../../../kernel/sandbox.ts';
 import { createDisk } from '../disk.ts';
 import type { Launch } from '../language.ts';
 import { type GoBuild, go } from './go.ts';
@@ -57,6 +57,13 @@ describe('without a Go toolchain', () => {
   it('asks for Go to be installed', async () => {
     const directory = writeModule(root, { 'main.go': MAIN });
     expect(await refusal(prepare(directory, [directory], WITHOUT_GO))).toContain('install Go 1.21 or later');
+  });
+
+  it('stops a go command that never ends at the time limit of the caller', async () => {
+    const directory = writeModule(root, {});
+    const command = join(directory, 'go');
+    writeFileSync(command, '#!/bin/sh\nexec tail -f /dev/null\n', { mode: 0o755 });
+    await expect(prepare(directory, [command, 'run', '.'], { buildTimeoutMs: 10 })).rejects.toThrow(BuildTimeout);
   });
 });
 

@@ -1,9 +1,8 @@
 /** Runs the user's `go` command. */
 import { execFile } from 'node:child_process';
-import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { BuildTimeout, NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
 
-const TIMEOUT_SECONDS = 120;
 const QUOTED_ERROR_LINES = 3;
 
 export interface GoInvocation {
@@ -26,6 +25,7 @@ export function runGo(
   args: readonly string[],
   failure: string,
 ): Promise<string> {
+  const { buildTimeoutMs: timeout = 0 } = launch;
   const options = {
     cwd: invocation.directory,
     env: {
@@ -34,16 +34,19 @@ export function runGo(
       PWD: invocation.directory,
       TMPDIR: launch.scratchDirectory,
     },
-    timeout: TIMEOUT_SECONDS * 1000,
+    timeout,
     maxBuffer: 64 * 2 ** 20,
   };
   return new Promise((resolve, reject) => {
     execFile(invocation.go, args, options, (error, stdout, stderr) => {
       if (error === null) return resolve(stdout);
+      if (error.killed) {
+        return reject(
+          new BuildTimeout(`go ${args[0]} took more than ${timeout / 1_000} s; a second attempt reuses its progress`),
+        );
+      }
       let clause = `${failure} (${firstErrors(stderr) || error.message.trim()})`;
       if (error.code === 'ENOENT') clause = 'the go command is not in PATH; install Go 1.21 or later';
-      if (error.killed)
-        clause = `go ${args[0]} took more than ${TIMEOUT_SECONDS} s; a second attempt reuses its progress`;
       reject(new NotSimulatable(clause));
     });
   });
