@@ -10,6 +10,7 @@ import { SERVER_LIMITS } from '../src/app/bin/server-limits.ts';
 import { FAILURE_CODES } from '../src/kernel/failure.ts';
 import { inputSchemaOf, outputSchemaOf } from '../src/runtime/registry/json-schema.ts';
 import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
+import { SKIP_GO } from '../src/runtime/sandboxes/go/testdata/toolchain.ts';
 import { registry } from '../tools/index.ts';
 import { builtProgram } from './build/testdata/built-program.ts';
 
@@ -32,7 +33,8 @@ const PAGES = ['README.md', ...readdirSync(`${ROOT}docs`).map((name) => `docs/${
   (path) => path.endsWith('.md') && path !== 'docs/tutorial.md' && examplesOf(read(path)).length > 0,
 );
 
-test.each(PAGES)('the transcripts in %s', async (path) => {
+test.for(PAGES)('the transcripts in %s', async (path, { skip }) => {
+  skip(SKIP_GO && read(path).includes('$ quorate example hashicorp-raft'), 'needs Go');
   const folder = mkdtempSync(join(scratch, 'page-'));
   cpSync(`${ROOT}examples`, join(folder, 'examples'), { recursive: true });
   expect(await followPage(read(path), folder, runInShell)).not.toEqual([]);

@@ -21,6 +21,11 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
   },
   { name: 'counter', description: 'a counter with a bug, in Go', command: 'quorate test . --workload g-counter' },
   {
+    name: 'hashicorp-raft',
+    description: 'the Go library hashicorp/raft behind an adapter, with a durable log',
+    command: 'quorate test . --nodes 3 --schedules 10',
+  },
+  {
     name: 'server',
     description: 'a TCP server with a bug, its client adapter and its test file',
     command: 'quorate test',
