@@ -108,8 +108,9 @@ func startNode(id string, members []string) *node {
 	config.LogLevel = "INFO"
 	// Fewer idle messages make the simulation faster.
 	config.CommitTimeout = 500 * time.Millisecond
-	// A short schedule reaches log compaction and InstallSnapshot only with small limits.
-	config.SnapshotInterval, config.SnapshotThreshold, config.TrailingLogs = 2*time.Second, 16, 8
+	// Frequent snapshots let a short schedule restart from one. TrailingLogs keeps its default, so the log is not
+	// compacted: with 8, a follower can reject entries that it has compacted forever, which quorate reports as a stall.
+	config.SnapshotInterval, config.SnapshotThreshold = 2*time.Second, 16
 
 	var cluster raft.Configuration
 	for _, member := range members {
