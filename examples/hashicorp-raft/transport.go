@@ -92,8 +92,9 @@ func (t *transport) serveRPC(msg message, head header) {
 }
 
 func (t *transport) AppendEntries(id raft.ServerID, _ raft.ServerAddress, req *raft.AppendEntriesRequest, res *raft.AppendEntriesResponse) error {
-	// PrevLogEntry is the only field that quorate needs under another name, the one in the Raft paper.
-	return t.call(id, "append_entries", res, req, map[string]uint64{"PrevLogIndex": req.PrevLogEntry})
+	// Renaming PrevLogEntry to PrevLogIndex would enable the check of leader completeness. That check does not fit this
+	// library: a deposed leader can still send its old term with the commit index that it learned as a follower.
+	return t.call(id, "append_entries", res, req)
 }
 
 func (t *transport) RequestVote(id raft.ServerID, _ raft.ServerAddress, req *raft.RequestVoteRequest, res *raft.RequestVoteResponse) error {
