@@ -55,6 +55,18 @@ describe('warnings', () => {
     expect(summary).not.toContain('Warning');
   });
 
+  it.each([
+    ['Maxx = 3', 'unknown'],
+    ['Max = 1', 'unknown'],
+    ['INIT Init NEXT Next', 'unknown'],
+    ['Max = 2', 'holds'],
+    ['Leftover = 3', 'holds'],
+    ['Unused = 2', 'holds'],
+  ])('the ignored setting %s gives %s', async (setting, verdict) => {
+    for (const mode of [{}, { simulate: true, count: 2, depth: 3 }])
+      expect((await check({ specification: MODULE, config: config(setting), ...mode })).verdict).toBe(verdict);
+  });
+
   it('checks the Spec of an extended module by default', async () => {
     const specification = '---- MODULE MC ----\nEXTENDS Flip\n====';
     const Flip = "---- MODULE Flip ----\nVARIABLE on\nSpec == on = FALSE /\\ [][~on /\\ on' = TRUE]_on\n====";

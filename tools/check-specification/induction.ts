@@ -16,7 +16,16 @@ import {
 import { BYTES_PER_MB, type CheckResult, type SpecificationContext } from './context.ts';
 import { actionFields, assumptionsOf, findingFields, neverFiredOf, withPrinted } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
-import { constraintText, findingText, quoteSource, sentence, stopText, truncate, warningNotes } from './summary.ts';
+import {
+  constraintText,
+  findingText,
+  ignoredSource,
+  quoteSource,
+  sentence,
+  stopText,
+  truncate,
+  warningNotes,
+} from './summary.ts';
 
 const SAMPLES_DEFAULT = 100_000;
 
@@ -115,7 +124,12 @@ function verdictWithoutFailure(name: string, outcome: InductionOutcome, seed: nu
     missing: `No action is enabled in the ${plural(states, 'checked state')} of ${name}`,
     remedy: 'check the guards of the actions',
   };
-  return holdsIfExercised({ ...basis, summary, requires: [initial, step, statelessRequirement(outcome)], unused: [] });
+  return holdsIfExercised({
+    ...basis,
+    summary,
+    requires: [initial, step, statelessRequirement(outcome)],
+    unused: ignoredSource(model.specification),
+  });
 }
 
 function isProven(outcome: InductionOutcome): boolean {

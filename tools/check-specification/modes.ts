@@ -54,6 +54,12 @@ export function ignoredInMode(request: SpecificationRequest): readonly IgnoredAr
     ),
     ...ignoredIf(mode === 'evaluate', [...searchOptions, ...checks, 'export', 'include'], 'nothing was checked'),
     ...ignoredIf(mode === 'trace', ['export'], 'trace validation exports no behavior'),
+    ...ignoredIf(
+      mode === 'trace',
+      ['check_deadlock', 'depth_first', 'full_space', 'include'],
+      'trace validation only follows the log',
+    ),
+    ...ignoredIf(request.max_unlogged_steps === 0, ['unlogged_actions'], 'max_unlogged_steps is 0'),
     ...ignoredIf(mode === 'trace', ['workers'], 'trace validation runs on one thread'),
   ];
 }

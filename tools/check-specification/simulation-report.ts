@@ -18,7 +18,7 @@ import type { CheckResult, ModelBehavior } from './context.ts';
 import { actionFields, assumptionsOf, findingFields, neverFiredOf, stepOf, withPrinted } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import type { Simulation } from './simulation.ts';
-import { constraintText, findingText, sentence, stopText, truncate, warningNotes } from './summary.ts';
+import { constraintText, findingText, ignoredSource, sentence, stopText, truncate, warningNotes } from './summary.ts';
 
 export function reportSimulation(simulation: Simulation, request: SpecificationRequest, budget: Budget): CheckResult {
   const { simulator, totals, found } = simulation;
@@ -118,7 +118,7 @@ function verdictWithoutFinding(simulation: Simulation, stop: Stop | undefined): 
     ...basis,
     summary,
     requires: first.isMet ? [first, ...others] : [first],
-    unused: [],
+    unused: ignoredSource(simulator.model.specification),
   });
   const isSampled = verdict.verdict === 'unknown' && first.isMet;
   return withNotes(verdict, isSampled ? [`No safety violation was found in ${sample}.`] : []);

@@ -10,6 +10,7 @@ import {
   type Exercised,
   holdsIfExercised,
   type Requirement,
+  type UnusedInput,
   unknown,
   type Verdict,
   violated,
@@ -41,7 +42,7 @@ export function verdictOf(specification: Specification, outcome: CheckOutcome, r
     ...evidence,
     summary,
     requires: [...requirements, hasPropertyRequirement(outcome, request)],
-    unused: [],
+    unused: ignoredSource(specification),
   });
 }
 
@@ -161,6 +162,17 @@ export function findingText({ kind, property, subject, text, at, trace, backTo, 
         ? `The specification cannot be evaluated ${location}: ${text}`
         : `${subject} cannot be evaluated: ${text}`;
   }
+}
+
+/** The ignored input that could change the verdict. Every summary goes on to quote the warnings, harmless or not. */
+export function ignoredSource({ warnings }: Specification): readonly UnusedInput[] {
+  return warnings
+    .flatMap(({ at, remedy }) =>
+      remedy === undefined
+        ? []
+        : [{ what: `Input at ${at.source.name}, line ${positionOf(at).line} was ignored`, remedy }],
+    )
+    .slice(0, WARNINGS_MAX);
 }
 
 /** The first few warnings, as sentences for the summary. */

@@ -4,14 +4,24 @@ import { failOnLine } from '../../src/engines/tla/trace/events.ts';
 import type { FalseConjunct, Reason } from '../../src/engines/tla/trace/explain-step.ts';
 import type { Line } from '../../src/engines/tla/trace/trace-search.ts';
 import { type Rejection, type RunOutcome, TraceValidator } from '../../src/engines/tla/trace/trace-validator.ts';
+import { UnusedLogInput } from '../../src/engines/tla/trace/unused-log-input.ts';
+import { unusedOnTrace } from '../../src/engines/tla/trace/unused-settings.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
-import { holdsIfExercised, unknown, type Verdict, violated, withNotes } from '../../src/kernel/verdict.ts';
+import {
+  describeUnused,
+  holdsIfExercised,
+  type UnusedInput,
+  unknown,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../src/kernel/verdict.ts';
 import { errorOf, locationOf } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
-import { sentence, truncate, warningNotes, warningText } from './summary.ts';
+import { ignoredSource, sentence, truncate, warningNotes, warningText } from './summary.ts';
 import { runsOf } from './trace-runs.ts';
 
 type Departure = NonNullable<SpecificationReport['departure']>;
@@ -20,6 +30,8 @@ interface Run {
   readonly name: string;
   readonly processes: number;
   readonly outcome: RunOutcome;
+  /** Whether its logs have unused input that could change the outcome. */
+  readonly isIncomplete: boolean;
 }
 
 /** The bound if only the unlogged actions are given. */
@@ -36,26 +48,32 @@ export function validateTraces(
   const unloggedStepsMax = request.max_unlogged_steps ?? (unloggedActions === undefined ? 0 : UNLOGGED_STEPS);
   const options = { unloggedActions, unloggedStepsMax, statesMax, bytesMax: request.max_memory_mb * 2 ** 20 };
   const validator = new TraceValidator(specification, options, budget);
-  const ignored = new Set<string>();
+  const unusedInLogs = new UnusedLogInput(specification, validator.actions);
   const runs = runsOf(request.trace ?? [], files).map(({ name, read }): Run => {
     const logs = read();
-    for (const log of logs) for (const field of log.ignored) ignored.add(field);
     const outcome = validator.validate(logs, budget);
     if ('blocked' in outcome) rejectWrongTypes(outcome);
-    return { name, processes: logs.length, outcome };
+    const isIncomplete = !unusedInLogs.addRun(logs);
+    return { name, processes: logs.length, outcome, isIncomplete };
   });
   const failed =
     runs.find(({ outcome }) => statusOf(outcome) === 'violated') ??
     runs.find(({ outcome }) => outcome.kind !== 'accepted');
   const taken = new Set(runs.flatMap(({ outcome }) => (outcome.kind === 'accepted' ? [...outcome.taken] : [])));
-  const verdict = verdictOf(validator, runs, failed, unloggedStepsMax);
-  const notes = [...ignoredInput(validator, request, [...ignored]), ...warningNotes(specification.warnings)];
+  const unused = [
+    ...unusedInLogs.entries,
+    ...unusedOnTrace(validator.model, specification.checked, budget, options.bytesMax),
+  ];
+  const verdict =
+    failed === undefined
+      ? verdictOfAcceptance(validator, runs, [...unused, ...ignoredSource(specification)])
+      : withNotes(verdictOfFailure(validator, runs, failed, unloggedStepsMax), unused.map(describeUnused));
   return {
-    ...withNotes(verdict, notes),
+    ...withNotes(verdict, warningNotes(specification.warnings)),
     ...(failed !== undefined && detailsOf(failed.outcome)),
-    runs: runs.map(({ name, outcome }) => ({
+    runs: runs.map(({ name, outcome, isIncomplete }) => ({
       name,
-      status: statusOf(outcome),
+      status: isIncomplete && outcome.kind === 'accepted' ? 'unknown' : statusOf(outcome),
       lines: outcome.lines,
       matched: outcome.matched,
     })),
@@ -100,25 +118,30 @@ function total(runs: readonly Run[], count: 'matched' | 'states'): number {
   return runs.reduce((sum, { outcome }) => sum + outcome[count], 0);
 }
 
-function verdictOf({ model }: TraceValidator, runs: readonly Run[], failed: Run | undefined, bound: number): Verdict {
-  const lines = total(runs, 'matched');
-  const evidence = {
+function evidenceOf(runs: readonly Run[]): Pick<Verdict, 'basis' | 'exercised'> {
+  return {
     basis: 'observed',
-    exercised: { runs: runs.length, lines, states: total(runs, 'states') },
-  } as const;
+    exercised: { runs: runs.length, lines: total(runs, 'matched'), states: total(runs, 'states') },
+  };
+}
+
+function verdictOfFailure({ model }: TraceValidator, runs: readonly Run[], failed: Run, bound: number): Verdict {
   const { name } = model.specification;
-  if (failed !== undefined) {
-    const accepted = runs.filter(({ outcome }) => outcome.kind === 'accepted').length;
-    const others = runs.length === 1 ? '' : ` Accepted runs: ${accepted} of ${runs.length}.`;
-    const summary = `${failureText(name, failed, bound)}${others}`;
-    // A random operator takes one value here, and the system may have taken another.
-    if (model.machine.isSampled && statusOf(failed.outcome) === 'violated')
-      return unknown({
-        ...evidence,
-        summary: `Undecided: ${name} uses a random operator, and only one of its values was tried. ${summary}`,
-      });
-    return (statusOf(failed.outcome) === 'violated' ? violated : unknown)({ ...evidence, summary });
-  }
+  const accepted = runs.filter(({ outcome }) => outcome.kind === 'accepted').length;
+  const others = runs.length === 1 ? '' : ` Accepted runs: ${accepted} of ${runs.length}.`;
+  const summary = `${failureText(name, failed, bound)}${others}`;
+  // A random operator takes one value here, and the system may have taken another.
+  if (model.machine.isSampled && statusOf(failed.outcome) === 'violated')
+    return unknown({
+      ...evidenceOf(runs),
+      summary: `Undecided: ${name} uses a random operator, and only one of its values was tried. ${summary}`,
+    });
+  return (statusOf(failed.outcome) === 'violated' ? violated : unknown)({ ...evidenceOf(runs), summary });
+}
+
+function verdictOfAcceptance({ model }: TraceValidator, runs: readonly Run[], unused: readonly UnusedInput[]): Verdict {
+  const { name } = model.specification;
+  const lines = total(runs, 'matched');
   const processes = runs[0]?.processes ?? 1;
   const single = processes === 1 ? 'The trace' : `An interleaving of the ${processes} logs`;
   const subject = runs.length === 1 ? `${single} is a behavior` : `All ${runs.length} runs are behaviors`;
@@ -131,10 +154,10 @@ function verdictOf({ model }: TraceValidator, runs: readonly Run[], failed: Run 
   const checked = [...new Set([...invariants, ...steps].map((each) => each.name))];
   const properties = checked.length === 0 ? '' : ` No step violates ${truncate(formatList(checked, 'or'))}.`;
   return holdsIfExercised({
-    ...evidence,
+    ...evidenceOf(runs),
     summary: `${subject} of ${name}: ${size}.${properties}`,
     requires: [{ isMet: lines > 0, missing: 'No line was matched', remedy: 'pass a log in trace' }],
-    unused: [],
+    unused,
   });
 }
 
@@ -230,28 +253,6 @@ function detailsOf(outcome: RunOutcome): Pick<SpecificationReport, 'departure' |
     case 'accepted':
       return {};
   }
-}
-
-function ignoredInput(validator: TraceValidator, request: SpecificationRequest, fields: readonly string[]): string[] {
-  const unused = {
-    constraints: request.constraints !== undefined,
-    symmetry: request.symmetry !== undefined,
-    check_deadlock: request.check_deadlock === true,
-    depth_first: request.depth_first === true,
-    full_space: request.full_space === true,
-    include: request.include.length > 0,
-    unlogged_actions: request.unlogged_actions !== undefined && request.max_unlogged_steps === 0,
-  };
-  const lists = {
-    'These fields of the log were not compared': fields.slice(0, 2 * LISTED_MAX),
-    'These properties are not checked on a trace': validator.uncheckedProperties(),
-    'These arguments have no effect on this trace': Object.entries(unused).flatMap(([name, isSet]) =>
-      isSet ? [name] : [],
-    ),
-  };
-  return Object.entries(lists).flatMap(([text, names]) =>
-    names.length === 0 ? [] : [`${text}: ${truncate(names.join(', '))}.`],
-  );
 }
 
 function nextSteps({ outcome, processes }: Run, bound: number): string[] {

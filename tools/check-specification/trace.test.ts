@@ -83,10 +83,63 @@ test.each([
   expect((await resultOf({ specification, trace })).verdict).toBe(verdict);
 });
 
-test('lists the actions that were not taken and the fields that were not compared', async () => {
-  const { never_fired: neverFired, summary } = await validate([{ action: 'Add', x: 8 }, { state: { 'inbox[2]': [] } }]);
+test('lists the actions that were not taken', async () => {
+  const { never_fired: neverFired } = await validate([{ action: 'Add' }, { state: { 'inbox[2]': [] } }]);
   expect(neverFired?.map(({ action }) => action)).toEqual(['Reset']);
-  expect(summary).toContain('not compared: x.');
+});
+
+describe('unused input', () => {
+  test.each([
+    ['vars', { action: 'Add', vars: { x: 8 } }],
+    ['x', { action: 'Add', x: 8 }],
+    ['up[1]', { action: 'Add', 'up[1]': true }],
+    ['data', { action: 'Add', data: { after: { x: 8 } } }],
+    ['State', { action: 'Add', State: { y: 8 } }],
+    ['params', { action: 'Add', params: [8] }],
+    ['d', { action: 'Add', d: 8 }],
+    ['event', { event: 'Reset', state: { x: 1 } }],
+    ['clok', { action: 'Add', clok: 1 }],
+  ])('the field %s withholds holds', async (field, line) => {
+    expect(await validate([{ action: 'Reset' }, line])).toMatchObject({
+      verdict: 'unknown',
+      summary: expect.stringContaining(`The field "${field}" (trace, line 2) was not compared`),
+      runs: [{ status: 'unknown' }],
+    });
+  });
+
+  test('logger metadata is named, and is harmless', async () => {
+    const metadata = { level: 'info', time: 17, msg: 'Add', node: 'a', tags: ['raft'], context: { host: 'h' }, d: 1 };
+    expect(await validate([{ action: 'Add', args: [1], ...metadata }])).toMatchObject({
+      verdict: 'holds',
+      summary: expect.stringContaining('The fields "level", "time", "msg"'),
+    });
+  });
+
+  test.each([
+    [{ action: 'Add' }, 'unknown'],
+    [{ action: 'Add', args: [3] }, 'violated'],
+  ])('an empty log beside %j is named, and the verdict is %s', async (line, verdict) => {
+    expect(await resultOf({ specification, trace: [logOf(line), '\n'] })).toMatchObject({
+      verdict,
+      summary: expect.stringContaining('The log trace[1] is empty'),
+    });
+  });
+
+  test('clocks of different kinds withhold holds', async () => {
+    const trace = [logOf({ action: 'Receive', clock: 1 }), logOf({ action: 'Add', clock: { b: 2 } })];
+    expect((await resultOf({ specification, trace })).verdict).toBe('unknown');
+  });
+
+  test.each([
+    [{ properties: ['[](x = 1 => [](x = 1))'] }, 'unknown', 'was not checked'],
+    [{ properties: ['x = 1 ~> x = 9'] }, 'holds', 'cannot decide liveness'],
+    [{ constraints: ['x < 1'] }, 'holds', 'x < 1 was not applied'],
+    [{ depth_first: true }, 'holds', 'depth_first had no effect'],
+    [{ constants: { Recieve: 1 } }, 'unknown', 'correct the name Recieve'],
+  ])('the setting %j gives %s', async (options, verdict, note) => {
+    const lines = [1, 2].map((d) => ({ action: 'Add', args: [d] }));
+    expect(await validate(lines, options)).toMatchObject({ verdict, summary: expect.stringContaining(note) });
+  });
 });
 
 test.each([

@@ -56,6 +56,10 @@ export class CallCache {
     this.results[bucket] = result;
   }
 
+  clear(): void {
+    this.results.fill(NO_VALUE);
+  }
+
   private keyAt(stack: Int32Array, from: number, index: number, reads: number): number {
     return index < reads
       ? (this.slots[this.reads[index] as number] as number)

@@ -9,7 +9,10 @@ import type { Evaluate, Machine } from './machine.ts';
 export function constant(machine: Machine, evaluate: Evaluate): Evaluate {
   let value = NO_VALUE;
   const cached = (): number => {
-    if (value === NO_VALUE) value = evaluate();
+    if (value === NO_VALUE) {
+      value = evaluate();
+      machine.store.pin();
+    }
     return value;
   };
   machine.constants.add(cached);

@@ -45,6 +45,7 @@ export function deserialize(machine: Machine, call: BuiltInCall): Evaluate {
 function readJson({ store, inputs }: Machine, name: string, hasLines: boolean): JsonFile {
   if (inputs === undefined) throw new ValueError(`${name} cannot be read: this check has no access to files`);
   store.meter.sideEffect('the specification keeps reading new files');
+  store.pin();
   const text = inputs.readFile(name);
   if (!hasLines) return { name, value: parse(store, text, name), lines: [] };
   const lines: number[] = [];

@@ -164,6 +164,9 @@ export function fieldValue(machine: Machine, { record, name }: ExpressionOf<'fie
   const { store } = machine;
   const evaluate = machine.compileValue(record, scope);
   const field: Field = { key: store.string(name), domain: 0, position: 0 };
+  store.onRelease(() => {
+    field.domain = 0;
+  });
   return js`${valueOfField}(${store}, ${evaluate}(), ${field})`;
 }
 

@@ -233,6 +233,8 @@ export class Machine {
   trackReads<Code>(compile: () => Code): { readonly code: Code; readonly reads: ReadonlySet<number> } {
     // Operators are expanded where they are used, so the code can be exponentially larger than the text.
     this.store.meter.spend(WORK_PER_STEP);
+    // Compiled code keeps the handles of its literals.
+    this.store.pin();
     this.code.bytes += BYTES_PER_EXPRESSION;
     this.expandedSize += 1;
     const outer = this.reads;

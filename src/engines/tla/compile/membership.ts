@@ -42,7 +42,7 @@ function cheap(isIn: IsMember, inline = (element: Evaluate): Test => js`${isIn}(
 
 export function memberTest(machine: Machine, set: Expression, scope: Scope): IsMember {
   const { code, reads } = machine.trackReads(() => compileMember(machine, set, scope));
-  return reads.size === 0 && isStructured(set) ? memoizeByElement(code) : code;
+  return reads.size === 0 && isStructured(set) ? memoizeByElement(machine, code) : code;
 }
 
 /** Whether membership can be tested from the expression's structure instead of by enumeration. */
@@ -63,9 +63,10 @@ export function subsetTest(machine: Machine, set: Expression, scope: Scope): IsM
 
 const CACHE_SIZE = 1 << 12;
 
-function memoizeByElement(isMemberOf: IsMember): IsMember {
+function memoizeByElement({ store }: Machine, isMemberOf: IsMember): IsMember {
   const values = new Int32Array(CACHE_SIZE);
   const results = new Uint8Array(CACHE_SIZE);
+  store.onRelease(() => results.fill(0));
   return cheap((value) => {
     const bucket = (value ^ (value >>> 12)) & (CACHE_SIZE - 1);
     if (values[bucket] !== value || results[bucket] === 0) {

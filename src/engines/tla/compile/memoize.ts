@@ -41,6 +41,7 @@ export function memoize<Result extends number | boolean>(
   if (reads.size === 0 || reads.size > SLOTS_MAX || [...reads].some((slot) => slot < 0)) return evaluate;
   const [first = 0, second = first, third = first, fourth = first] = reads;
   const cache = new ExpressionCache(store.meter);
+  store.onRelease(() => cache.clear());
   const cached = jsBlock<Result>`
     const a = ${slots}[${first}], b = ${slots}[${second}], c = ${slots}[${third}], d = ${slots}[${fourth}];
     const found = ${cache}.find(a, b, c, d);
@@ -90,6 +91,10 @@ class ExpressionCache {
     this.missedWork += this.meter.work - workBefore + 1;
     if (this.lookups >= LOOKUPS_PER_REVIEW) this.review();
     return result;
+  }
+
+  clear(): void {
+    this.keys.fill(NO_VALUE);
   }
 
   private allocate(): void {

@@ -22,6 +22,7 @@ export function compilePrint(machine: Machine, call: BuiltInCall): Test {
   const isNew = (key: number | string): boolean => {
     if (printed.size > PRINTED_MAX || printed.has(key)) return false;
     store.meter.sideEffect('the specification prints values');
+    store.pin();
     return true;
   };
   const printSource = (): boolean => {

@@ -138,6 +138,7 @@ function instanceOf(
     instance.last = machine.nextSlot;
     instance.reads = new Set([...reads].filter((slot) => slot !== instance.unknown));
     instance.callCache = CallCache.for(machine.slots, instance.reads, count);
+    machine.store.onRelease(() => instance.callCache?.clear());
     return instance;
   } finally {
     machine.reads = outer;

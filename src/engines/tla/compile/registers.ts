@@ -131,6 +131,7 @@ export function writeRegister(machine: Machine, call: BuiltInCall): Evaluate {
     if (written === store.TRUE && store.isKind(register, KIND.string) && store.nameOf(register) === 'exit')
       machine.isExitRequested = true;
     machine.registers.set(register, written);
+    store.pin();
     if (isInSearch) use.volatile.add(register);
     return store.TRUE;
   };

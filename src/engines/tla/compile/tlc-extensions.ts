@@ -24,7 +24,10 @@ export function cachedValue(machine: Machine, call: BuiltInCall): Evaluate {
   CACHES.set(machine, caches.set(call.at, values));
   return () => {
     const current = key();
-    if (!values.has(current)) machine.store.meter.sideEffect('TLCCache keeps a value that depends on the search order');
+    if (!values.has(current)) {
+      machine.store.meter.sideEffect('TLCCache keeps a value that depends on the search order');
+      machine.store.pin();
+    }
     const value = values.get(current) ?? evaluate();
     values.set(current, value);
     return value;

@@ -2,12 +2,14 @@
  * The CONSTANT section of a configuration: constant values and definition overrides. As in TLC, an override replaces a
  * definition wherever it is used; `Op <- [M] Other` only selects the module in which Op is looked up.
  */
-import { closestName } from '../../../kernel/closest-name.ts';
+
+import { closestName, isMisspelling } from '../../../kernel/closest-name.ts';
 import type { Configuration, Setting } from '../configuration/configuration.ts';
 import { builtInOperators } from '../modules/built-in.ts';
 import { isStandard } from '../modules/library.ts';
 import { childrenOf } from '../syntax/children.ts';
 import type { Problem } from '../syntax/problem.ts';
+import { textAt } from '../syntax/source.ts';
 import type { Constant, Declaration, Expression, ModelValue, Name } from '../syntax/syntax-tree.ts';
 import { STATE, syntheticDefinition, TEMPORAL } from './levels.ts';
 import type { ModuleResolver } from './resolve-module.ts';
@@ -96,7 +98,11 @@ export class Overrides {
     resolveArgument(this.#context, value, aritiesOf(replaced).length, kind === 'value' ? STATE : TEMPORAL);
     const earlier = this.#overrides.get(replaced);
     if (earlier !== undefined)
-      this.warnings.push({ at: earlier.setting.at, message: `${name} is set twice, so the first setting is ignored` });
+      this.warnings.push({
+        at: earlier.setting.at,
+        message: `${name} is set twice, so the first setting is ignored`,
+        ...(textAt(earlier.setting.value.at) !== textAt(value.at) && { remedy: `keep one value for ${name}` }),
+      });
     this.#overrides.set(replaced, { setting, to: declarationOf(name, value), isUsed: false });
   }
 
@@ -161,7 +167,9 @@ export class Overrides {
     // Any short name is close to an operator such as +.
     const hint = closest === undefined || name.length < 3 ? '' : ` (did you mean ${closest}?)`;
     const message = `the value of ${name} is ignored, because the specification has no such name${hint}`;
-    this.warnings.push({ at, message });
+    // A leftover from another model is harmless, but a misspelled name leaves the intended one as it was.
+    const isTypo = closest !== undefined && hint !== '' && isMisspelling(name, [closest]);
+    this.warnings.push({ at, message, ...(isTypo && { remedy: `correct the name ${name}, or remove the setting` }) });
   }
 
   #rejectCycle(replaced: Declaration, setting: Setting): void {

@@ -97,7 +97,13 @@ function checkBehavior({ problems }: ResolverContext, configuration: Configurati
   if (specification !== undefined)
     return part === undefined
       ? []
-      : [{ at: part.at, message: 'INIT and NEXT are ignored, because SPECIFICATION is given' }];
+      : [
+          {
+            at: part.at,
+            message: 'INIT and NEXT are ignored, because SPECIFICATION is given',
+            remedy: 'keep either SPECIFICATION, or INIT and NEXT',
+          },
+        ];
   if (part === undefined)
     return [...constraints, ...actionConstraints, symmetry, view, alias]
       .filter((each) => each !== undefined)

@@ -51,7 +51,11 @@ export function translateModule(module: Module, source: Source): TranslatedModul
     const { problem } = error;
     if (old.length === 0) return { module, ...UNCHANGED_MODULE, problems: [problem], unparsed: namesFrom(source.text) };
     const message = `the PlusCal algorithm was ignored because it cannot be parsed (${problem.message}); the translation in the file was checked instead`;
-    return { module, ...UNCHANGED_MODULE, warnings: [{ ...problem, message }] };
+    return {
+      module,
+      ...UNCHANGED_MODULE,
+      warnings: [{ ...problem, message, remedy: 'correct the algorithm, or remove it' }],
+    };
   }
 }
 

@@ -9,6 +9,8 @@ export interface Problem {
   readonly expected?: string;
   /** A suggested fix, as a sentence. */
   readonly nextStep?: string;
+  /** Set on a warning about ignored input that could change the verdict: an imperative clause without a period. */
+  readonly remedy?: string;
 }
 
 /** Maximum number of reported problems. Later errors are mostly caused by the first few. */

@@ -1,5 +1,6 @@
 /** The events of a trace, and the parser for logs with one JSON object per line. */
 import { fail } from '../../../kernel/failure.ts';
+import { TextPool } from './text-pool.ts';
 
 export type Logged = null | boolean | number | string | readonly Logged[] | LoggedFields;
 export interface LoggedFields {
@@ -11,15 +12,19 @@ export interface TraceEvent {
   /** The position that messages report. */
   readonly line: number;
   /** Without an action, the event matches any step, including a stuttering step. */
-  readonly action?: string;
+  readonly action?: string | undefined;
   /** A prefix of the action's arguments, or any of them by name or path. */
   readonly args?: readonly Logged[] | LoggedFields;
   /** Values after the step, by variable or path, e.g. "term[n1]". */
   readonly state?: LoggedFields;
   /** A timestamp or a vector clock, which orders the events of different logs. */
-  readonly clock?: number | Readonly<Record<string, number>>;
+  readonly clock?: number | Readonly<Record<string, number>> | undefined;
   /** The step may not have happened, so the event also matches a stuttering step. */
   readonly isOptional?: boolean;
+  /** Top-level fields that are not part of the format. */
+  readonly extra?: LoggedFields | undefined;
+  /** Set for a long line, whose `args` and `state` are not kept. Returns the event with them. */
+  readonly reparse?: () => TraceEvent;
 }
 
 /** The events of one process, or of the whole system, in order. */
@@ -28,28 +33,43 @@ export interface TraceLog {
   readonly events: readonly TraceEvent[];
 }
 
-export interface ParsedLog extends TraceLog {
-  /** Top-level fields that are not part of the format. */
-  readonly ignored: ReadonlySet<string>;
-}
-
 export const EXAMPLE_LINE = '{"action": "Vote", "args": ["n1"], "state": {"term[n1]": 2}}';
 const RECEIVED_MAX = 200;
-const FIELDS: ReadonlySet<string> = new Set(['action', 'args', 'state', 'clock']);
+export const FIELDS = ['action', 'args', 'state', 'clock'] as const;
+/** Longer lines are kept as text, which takes less memory than their values. */
+const PARSED_LENGTH_MAX = 1024;
 
-export function parseLog(name: string, text: string): ParsedLog {
-  const ignored = new Set<string>();
+export function parseLog(name: string, chunks: Iterable<string>): TraceLog {
   const events: TraceEvent[] = [];
-  const lines = text.split('\n');
-  for (const [index, source] of lines.entries()) {
-    if (source.trim() === '') continue;
-    const line = index + 1;
-    const fields = parseLine(name, line, source, line === lines.length);
-    if (!isObject(fields)) return failOnLine(name, line, 'the line is not a JSON object', source);
-    for (const key of Object.keys(fields)) if (!FIELDS.has(key)) ignored.add(key);
-    events.push(eventOf(name, line, source, fields));
+  const pool = new TextPool();
+  let line = 0;
+  const add = (source: string, isUnterminated: boolean): void => {
+    line += 1;
+    if (source.trim() === '') return;
+    const event = parseEvent(name, line, source, isUnterminated);
+    events.push(source.length > PARSED_LENGTH_MAX ? lazyEvent(name, event, pool.split(source)) : event);
+  };
+  let rest = '';
+  for (const chunk of chunks) {
+    const sources = chunk.split('\n');
+    sources[0] = rest + sources[0];
+    rest = sources.pop() ?? '';
+    for (const source of sources) add(source, false);
   }
-  return { name, events, ignored };
+  add(rest, true);
+  return { name, events };
+}
+
+function parseEvent(name: string, line: number, source: string, isUnterminated: boolean): TraceEvent {
+  const fields = parseLine(name, line, source, isUnterminated);
+  if (!isObject(fields)) return failOnLine(name, line, 'the line is not a JSON object', source);
+  const event = eventOf(name, line, source, fields);
+  const extra = Object.entries(fields).filter(([key]) => !(FIELDS as readonly string[]).includes(key));
+  return extra.length === 0 ? event : { ...event, extra: Object.fromEntries(extra) };
+}
+
+function lazyEvent(name: string, { line, action, clock, extra }: TraceEvent, pieces: readonly string[]): TraceEvent {
+  return { line, action, clock, extra, reparse: () => parseEvent(name, line, pieces.join(''), false) };
 }
 
 /**

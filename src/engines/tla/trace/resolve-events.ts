@@ -18,8 +18,21 @@ export function resolveEvents(
   const names = variables.map((each) => each.name);
   return events.map((event) => {
     const reject: Reject = (...details) => failOnLine(name, event.line, ...details);
-    return { log: name, event, expected: expectationOf(event, actions, names, reject) };
+    const resolve = (): Expectation => expectationOf(event.reparse?.() ?? event, actions, names, reject);
+    const expected = resolve();
+    return event.reparse === undefined ? { log: name, event, expected } : lazyLine(name, event, resolve);
   });
+}
+
+/** Resolves the event at each use, so that a long line does not keep its parsed values. */
+function lazyLine(log: string, event: TraceEvent, resolve: () => Expectation): Line {
+  return {
+    log,
+    event,
+    get expected() {
+      return resolve();
+    },
+  };
 }
 
 function expectationOf(

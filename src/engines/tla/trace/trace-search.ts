@@ -3,6 +3,7 @@
  * Distributed Programs Against TLA+ Specifications", 2024). A node is a state with a position in each log. The search
  * is depth-first over lines and ends at the first full match. Between two lines it is breadth-first over unlogged
  * steps, so that it tries few of them first. A node is expanded again only if it is reached with fewer unlogged steps.
+ * States are kept packed (`state-archive.ts`).
  */
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
 import type { Model } from '../check/model.ts';
@@ -11,6 +12,7 @@ import { LimitError, WORK_PER_STEP } from '../values/meter.ts';
 import type { Calls } from './action-calls.ts';
 import { happensBefore, type TraceEvent } from './events.ts';
 import type { Expectation } from './explain-step.ts';
+import type { StateArchive } from './state-archive.ts';
 
 export interface Line {
   /** The name of the log. */
@@ -44,6 +46,7 @@ export interface SearchNode {
 
 export interface TraceSearchOptions extends SearchLimits {
   readonly unloggedStepsMax: number;
+  readonly archive: StateArchive;
   /** Whether the step in the slots may be part of the behavior. */
   readonly isAllowed: (isInitial: boolean) => boolean;
 }
@@ -73,7 +76,7 @@ export class TraceSearch {
   private readonly width: number;
   private readonly visited: ExactSet;
   private readonly nodes: SearchNode[] = [];
-  /** A state, followed by the position in each log. */
+  /** A packed state, followed by the position in each log. */
   private readonly key: Int32Array;
 
   constructor(model: Model, steps: Steps, logs: readonly (readonly Line[])[], options: TraceSearchOptions) {
@@ -135,8 +138,17 @@ export class TraceSearch {
     });
   }
 
+  /** The handles are valid until the next state is loaded. */
   stateOf(node: SearchNode): Int32Array {
-    return this.keyOf(node).slice(0, this.width);
+    return this.keyOf(node)
+      .subarray(0, this.width)
+      .map((packed) => this.options.archive.unpack(packed));
+  }
+
+  /** Puts the step to a node in the slots. */
+  loadStep(node: SearchNode): void {
+    if (node.parent !== undefined) this.load(node.parent);
+    this.model.machine.slots.set(this.stateOf(node), this.model.next);
   }
 
   /** The next line of each log, unless the clocks put it after another of them. */
@@ -152,9 +164,8 @@ export class TraceSearch {
   }
 
   private load(node: SearchNode): void {
-    const { machine, current } = this.model;
     this.key.set(this.keyOf(node));
-    machine.slots.set(this.key.subarray(0, this.width), current);
+    this.options.archive.load(this.key.subarray(0, this.width), this.model.current);
   }
 
   private loggedSuccessors(node: SearchNode): SearchNode[] {
@@ -177,7 +188,8 @@ export class TraceSearch {
   private findSuccessor(): SearchNode | undefined {
     const { machine, next } = this.model;
     machine.store.meter.spend(WORK_PER_STEP);
-    for (let word = 0; word < this.width; word++) this.key[word] = machine.slots[next + word] as number;
+    for (let word = 0; word < this.width; word++)
+      this.key[word] = this.options.archive.pack(machine.slots[next + word] as number);
     const id = this.visited.find(this.key, 0);
     return id < 0 ? undefined : this.nodes[id];
   }

@@ -115,6 +115,8 @@ test.each([
     ...limits,
     unloggedStepsMax: bound,
     unloggedActions: ['Send'],
+    // Releases the values of earlier states before every step.
+    garbageWordsMax: 0,
   });
   const random = createPrng(processes + 10 * bound);
   const kinds: string[] = [];

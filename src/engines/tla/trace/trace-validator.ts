@@ -21,6 +21,7 @@ import { EXAMPLE_LINE, type TraceLog } from './events.ts';
 import { type Expectation, type FalseConjunct, type Reason, renderState, StepExplainer } from './explain-step.ts';
 import { isObserved } from './match-value.ts';
 import { oneOf, resolveEvents, suggestion } from './resolve-events.ts';
+import { StateArchive } from './state-archive.ts';
 import { type Line, type OnSuccessor, pathTo, type SearchNode, type Steps, TraceSearch } from './trace-search.ts';
 
 export interface ValidatorOptions extends SearchLimits {
@@ -28,6 +29,8 @@ export interface ValidatorOptions extends SearchLimits {
   readonly unloggedStepsMax: number;
   /** The actions that may occur without a line; by default all. */
   readonly unloggedActions?: readonly string[] | undefined;
+  /** For tests: the words of unpinned values that trigger their release. */
+  readonly garbageWordsMax?: number;
 }
 
 type State = Readonly<Record<string, string>>;
@@ -68,14 +71,18 @@ export type RunOutcome = Ending & {
 };
 
 const ANY_STEP: Expectation = { action: undefined, args: [], state: [] };
+/** Runs share an archive up to this size, because short runs have many values in common. */
+const REUSED_ARCHIVE_BYTES_MAX = 2 ** 24;
 
 export class TraceValidator {
   readonly model: Model;
+  /** The actions that the next-state relation calls, by name. */
+  readonly actions: ReadonlyMap<string, Definition>;
   private readonly options: ValidatorOptions;
   private readonly next: Part;
-  private readonly actions: ReadonlyMap<string, Definition>;
   private readonly explainer: StepExplainer;
   private readonly compiled = new Map<string | undefined, Generate>();
+  private archive: StateArchive;
   private expected = ANY_STEP;
   private onSuccessor: OnSuccessor = () => {};
 
@@ -98,6 +105,7 @@ export class TraceValidator {
       return model;
     });
     this.options = options;
+    this.archive = new StateArchive(machine, options.garbageWordsMax);
     this.next = this.model.behavior?.next ?? failWithoutBehavior(specification);
     this.actions = actionsIn(this.next.expression);
     this.explainer = new StepExplainer(this.model, this.next);
@@ -113,12 +121,6 @@ export class TraceValidator {
     );
   }
 
-  /** The names of the configured properties that a finite trace cannot decide. */
-  uncheckedProperties(): readonly string[] {
-    const { postconditions, possible } = this.model.specification.checked;
-    return [...new Set([...this.model.properties.temporal, ...postconditions, ...possible].map(({ name }) => name))];
-  }
-
   /** `logs` has one entry per process, or a single one. An event with an unknown name fails with `input/invalid`. */
   validate(logs: readonly TraceLog[], budget?: Budget): RunOutcome {
     const { model, options } = this;
@@ -126,9 +128,13 @@ export class TraceValidator {
     const resolved = logs.map((log) => resolveEvents(log, this.actions, variables));
     const lines = resolved.reduce((sum, { length }) => sum + length, 0);
     if (lines === 0) failOnEmptyRun(logs);
+    if (this.archive.bytes > REUSED_ARCHIVE_BYTES_MAX)
+      this.archive = new StateArchive(model.machine, options.garbageWordsMax);
+    const { archive } = this;
+    store.meter.track(archive);
     const searches: TraceSearch[] = [];
     const start = (isAllowed: (isInitial: boolean) => boolean): TraceSearch => {
-      const search = new TraceSearch(model, this.steps, resolved, { ...options, isAllowed });
+      const search = new TraceSearch(model, this.steps, resolved, { ...options, archive, isAllowed });
       searches.push(search);
       store.meter.track(search);
       return search;
@@ -144,7 +150,7 @@ export class TraceValidator {
           ? { kind: 'limit', limit: error.limit }
           : { kind: 'error', error: evaluationError(error), line: searches.at(-1)?.activeLine };
     } finally {
-      for (const search of searches) store.meter.release(search);
+      for (const consumer of [archive, ...searches]) store.meter.release(consumer);
     }
     const last = searches.at(-1);
     return { ...ending, lines, matched: last?.furthest[0]?.matched ?? 0, states: last?.states ?? 0 };
@@ -173,12 +179,11 @@ export class TraceValidator {
   }
 
   private firstViolation(search: TraceSearch, path: readonly SearchNode[]): PropertyViolation {
-    const { machine, current, next, step, successor, properties } = this.model;
+    const { machine, step, successor, properties } = this.model;
     let line: Line | undefined;
     for (const node of path) {
       line = node.line ?? line;
-      if (node.parent !== undefined) machine.slots.set(search.stateOf(node.parent), current);
-      machine.slots.set(search.stateOf(node), next);
+      search.loadStep(node);
       const property = this.violatedProperty(node.parent === undefined);
       if (property === undefined) continue;
       const conjunct = falseConjunct(machine, property.part, properties.steps.includes(property) ? step : successor);

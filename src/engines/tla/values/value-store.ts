@@ -1,7 +1,7 @@
 /**
  * TLA+ values as 32-bit handles. An integer below 2^30 is stored inline. Every other value is a reference to a
- * hash-consed entry in one Int32Array, so equality is one comparison and a state is one word per variable. Entries are
- * never freed.
+ * hash-consed entry in one Int32Array, so equality is one comparison and a state is one word per variable. Only trace
+ * validation frees entries (`release`).
  *
  * An entry is a header (kind and length) followed by its words. Equal values have one canonical form: a function on
  * 1..n is a tuple, a record is a function on strings, and a set is sorted (`order.ts`) and has no duplicates.
@@ -64,7 +64,7 @@ const BYTES_PER_NAME = 64;
 /** The stack grows within one evaluation, faster than its earlier arrays are collected. */
 const STACK_COPIES = 2;
 
-/** A snapshot of the store's size. The store is append-only. */
+/** A snapshot of the store's size. The store of a search is append-only. */
 export interface StoreSize {
   words: number;
   names: number;
@@ -94,6 +94,9 @@ export class ValueStore {
   private quota = 0;
   private recycle: ((slots: Int32Array) => void) | undefined;
   private nameBytes = 0;
+  private pinnedWords = 0;
+  private hasNewPin = true;
+  private readonly caches: (() => void)[] = [];
   private slots: Int32Array = new Int32Array(INITIAL_SLOTS);
   private mask = INITIAL_SLOTS - 1;
   private readonly names: string[] = [];
@@ -287,6 +290,46 @@ export class ValueStore {
     const interval = this.sortedSet(to - from + 1);
     if (isSmall) this.intervals.set(key, interval);
     return interval;
+  }
+
+  /** Rebuilds an entry from the words of an equal one. */
+  entry(kind: number, words: readonly number[]): number {
+    for (const word of words) this.push(word);
+    this.popOperands(words.length);
+    return this.intern(kind, words.length);
+  }
+
+  // ---------------------------------------------------------------- releasing
+
+  /** Code that keeps a handle beyond the current step must call this, or else register with `onRelease`. */
+  pin(): void {
+    this.hasNewPin = true;
+  }
+
+  /** Registers the function that clears a cache of handles. */
+  onRelease(clear: () => void): void {
+    this.caches.push(clear);
+  }
+
+  /** Call between steps. If a step asked for a pin, pins all entries so far. Returns sizes in words. */
+  settlePins(): { readonly pinned: number; readonly releasable: number } {
+    if (this.hasNewPin) this.pinnedWords = this.top;
+    this.hasNewPin = false;
+    return { pinned: this.pinnedWords, releasable: this.top - this.pinnedWords };
+  }
+
+  /** Frees the entries that are not pinned. Call between steps: new values reuse their handles. */
+  release(): void {
+    invariant(this.shared === undefined, 'a shared store is append-only');
+    const { pinned } = this.settlePins();
+    this.slots.fill(0);
+    this.count = 0;
+    for (this.top = 0; this.top < pinned; ) {
+      const header = this.words[this.top] as number;
+      this.intern(header & KIND_MASK, header >>> KIND_BITS);
+    }
+    this.intervals.clear();
+    for (const clear of this.caches) clear();
   }
 
   // ---------------------------------------------------------------- sharing
