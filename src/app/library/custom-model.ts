@@ -4,12 +4,17 @@
  */
 import type { CustomModel } from '../../../tools/check-history/handler.ts';
 import type { Exercise } from '../../../tools/check-history/requirements.ts';
-import type { History, Value } from '../../engines/histories/history.ts';
+import type { History, Operation, Value } from '../../engines/histories/history.ts';
 import { interpretAll } from '../../engines/histories/linearizability/partition.ts';
 import { wholeObjectOf } from '../../engines/histories/models/actions.ts';
+import {
+  findConstrainedAction,
+  type ProbedModel,
+  signatureOf,
+} from '../../engines/histories/models/find-constrained-action.ts';
 import type { Action, Model } from '../../engines/histories/models/model.ts';
 import { identityOf, sameValue } from '../../engines/histories/values.ts';
-import { fail, renderReceived } from '../../kernel/failure.ts';
+import { attempt, fail, renderReceived } from '../../kernel/failure.ts';
 import type * as api from './api/histories.ts';
 import { expectKeys, expectOptionalFunction, failOnArgument, isPlainObject, toJson } from './arguments.ts';
 
@@ -129,26 +134,44 @@ function failOnNondeterminism(f: string): never {
 
 /**
  * A history exercises the model if one operation changes the state of a key, and the model could reject another that
- * completes on that key afterwards. An operation can be rejected if it has a required output, or if it is illegal in the
- * initial state or when repeated.
+ * completes on that key afterwards. An operation can be rejected if some reachable state makes it illegal or requires
+ * an output.
  */
 export function exerciseOf({ operations }: History, { model, effectsOf }: CompiledModel): Exercise {
-  const firstWrites = new Map<Value, { readonly id: number; readonly invoked: number }>();
-  const checked = interpretAll(operations, model).filter(({ action, operation }) => {
+  const constrains = (state: Value, action: Action): boolean =>
+    effectsOf(state, action).some(({ output }) => output !== undefined) || model.step(state, action) === undefined;
+  const all = interpretAll(operations, model);
+  const firstWrites = new Map<Value, Operation>();
+  let checked = all.filter(({ action, operation }) => {
     const key = identityOf(operation.key ?? null);
     const after = model.step(model.initial, action);
     if (after !== undefined && !sameValue(after, model.initial) && !firstWrites.has(key))
       firstWrites.set(key, operation);
     if (operation.outcome !== 'ok') return false;
-    const hasOutput = effectsOf(model.initial, action).some(({ output }) => output !== undefined);
-    return hasOutput || after === undefined || model.step(after, action) === undefined;
+    return after === undefined || constrains(model.initial, action) || model.step(after, action) === undefined;
   });
-  const observesWrite = checked.some(({ operation: { id, key = null, completed } }) => {
+  const followsWrite = ({ operation: { id, key = null, completed, outcome } }: (typeof all)[number]): boolean => {
     const write = firstWrites.get(identityOf(key));
-    return write !== undefined && write.id !== id && write.invoked < completed;
-  });
+    return outcome === 'ok' && write !== undefined && write.id !== id && write.invoked < completed;
+  };
+  if (!checked.some(followsWrite)) {
+    // The search visits states that the history never reaches, so an exception there is no error of the call.
+    const probed: ProbedModel = {
+      initial: model.initial,
+      step: (state, action) => unlessFailed(() => model.step(state, action)),
+      constrains: (state, action) => unlessFailed(() => constrains(state, action)) === true,
+    };
+    const actionsOf = (steps: typeof all): Action[] => steps.map(({ action }) => action);
+    const found = findConstrainedAction(probed, actionsOf(all), actionsOf(all.filter(followsWrite)));
+    const signature = found && signatureOf(found);
+    checked = [
+      ...checked,
+      ...all.filter(({ action, operation }) => operation.outcome === 'ok' && signatureOf(action) === signature),
+    ];
+  }
+  const observesWrite = checked.some(followsWrite);
   return {
-    counts: { checked_operations: checked.length },
+    counts: { checked_operations: new Set(checked).size },
     requires: [
       {
         isMet: checked.length > 0,
@@ -162,4 +185,9 @@ export function exerciseOf({ operations }: History, { model, effectsOf }: Compil
       },
     ],
   };
+}
+
+function unlessFailed<Result>(call: () => Result): Result | undefined {
+  const result = attempt(call);
+  return result.ok ? result.value : undefined;
 }

@@ -105,6 +105,41 @@ describe('a custom model', () => {
     expect(await checkHistory({ history, model: queue })).toMatchObject({ verdict: 'unknown' });
   });
 
+  const limited = (initial: number, change: (f: string, input: number) => number, max = Infinity): Model<number> => ({
+    initial,
+    step: (count, { f, input }) => {
+      const state = count + change(f, input as number);
+      return state >= 0 && state <= max ? { state } : undefined;
+    },
+  });
+  const permits = (f: string): number => (f === 'release' ? 1 : -1);
+  const alternating: Model<string> = {
+    initial: '',
+    step: (seen, { f }) => (seen.endsWith('bab') && f === 'a' ? undefined : { state: (seen + f).slice(-3) }),
+  };
+  const calls = (...names: string[]) => sequential(...names.map((f) => ({ f, input: 5 })));
+
+  test.each([
+    ['a semaphore', limited(2, permits), calls('acquire', 'acquire', 'release', 'acquire')],
+    ['a rate limiter', limited(1000, permits), calls('acquire', 'release', 'acquire')],
+    ['a bounded queue', limited(0, () => 1, 100), calls('put', 'put')],
+    ['an account', limited(500, (f, amount) => (f === 'deposit' ? amount : -amount)), calls('deposit', 'withdraw')],
+    ['a model that rejects only after a mix of operations', alternating, calls('b', 'a')],
+  ])('holds for %s whose limit the history does not reach', async (_, model, history) => {
+    expect(await checkHistory({ history, model: model as Model<unknown> })).toMatchObject({ verdict: 'holds' });
+  });
+
+  test.each<[string, Model<unknown>['step']]>([
+    ['has unbounded states', (state, { f }) => ({ state: [...(state as string[]), f] })],
+    [
+      'throws in distant states',
+      (state) => ({ state: (state as []).length > 5 ? expect.fail() : [0, ...(state as [])] }),
+    ],
+  ])('gives unknown for a model that accepts everything and %s', async (_, step) => {
+    const result = await checkHistory({ history: calls('a', 'b', 'a'), model: { initial: [], step } });
+    expect(result).toMatchObject({ verdict: 'unknown' });
+  });
+
   test.each<[string, object, RegExp]>([
     ['a Set as its state', { initial: new Set(), step: () => undefined }, /model\.initial.*instance of Set/],
     ['no step', { initial: 0 }, /missing \(at model\.step\)/],
