@@ -10,6 +10,7 @@ import {
 } from '../../src/engines/histories/linearizability/linearizability-stream.ts';
 import { MapWatcher } from '../../src/engines/histories/readers/map-watcher.ts';
 import { type HistoryStream, openHistory, type ReadOptions } from '../../src/engines/histories/readers/read-history.ts';
+import { unusedInputOf } from '../../src/engines/histories/readers/unused-input.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
@@ -18,9 +19,9 @@ import { withNotes } from '../../src/kernel/verdict.ts';
 import { type ObjectPlan, planCheck } from './check-plan.ts';
 import { Coverage } from './coverage.ts';
 import type { HistoryContext } from './history-case.ts';
-import { type DraftReport, withVerdict } from './history-verdict.ts';
+import { type DraftReport, withUnusedNotes, withVerdict } from './history-verdict.ts';
 import { ignoredArguments, ignoredWhileStreaming } from './ignored.ts';
-import { reportedOperation, skippedInputNotes, summarizeRemarks } from './input-summary.ts';
+import { readingNotes, reportedOperation, summarizeRemarks } from './input-summary.ts';
 import { citedReferences } from './references.ts';
 import { readWriteExercise } from './requirements.ts';
 import type { HistoryReport, HistoryRequest } from './schema.ts';
@@ -58,17 +59,22 @@ export function checkStreaming(
   const verdict: StreamVerdict =
     exhausted !== undefined && result.verdict !== 'violated' ? { verdict: 'unknown', reason: exhausted } : result;
   counts.open = counts.total - counts.ok - counts.failed;
+  const remarks = [...source.remarks, ...(verdict.verdict === 'holds' ? watcher.remarks : [])];
+  const unused = unusedInputOf(remarks);
   const draft: DraftReport = {
     ...findingOf(verdict, counts.total, source, plan),
     consistency: plan.consistency,
     model: plan.model,
     format: source.format,
     operations: { ...counts, processes: source.processes.length },
-    remarks: summarizeRemarks(source.remarks),
+    remarks: summarizeRemarks(remarks),
     assumptions: [...plan.assumptions],
   };
-  const report = withVerdict(draft, readWriteExercise(coverage, plan, source.hasRealTime));
-  return withIgnored(withNotes(report, skippedInputNotes(report.remarks)), input, [
+  const report = withUnusedNotes(
+    withVerdict(draft, readWriteExercise(coverage, plan, source.hasRealTime), unused),
+    unused,
+  );
+  return withIgnored(withNotes(report, readingNotes(remarks)), input, [
     ...ignoredWhileStreaming(input),
     ...ignoredArguments(input, plan, source.hasRealTime, report),
     // With any other verdict, reading stopped early and a name may occur later in the file.

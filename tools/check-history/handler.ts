@@ -3,6 +3,7 @@
  * matching checker.
  */
 
+import type { Remark } from '../../src/engines/histories/history.ts';
 import { mergeConcatenatedFiles } from '../../src/engines/histories/interpretation/concatenated-files.ts';
 import {
   type AlternativeInterpretation,
@@ -13,6 +14,7 @@ import { MapWatcher } from '../../src/engines/histories/readers/map-watcher.ts';
 import { parseNameMap } from '../../src/engines/histories/readers/name-map.ts';
 import { type ParsedHistory, type ReadOptions, readHistory } from '../../src/engines/histories/readers/read-history.ts';
 import { dropUnitlessTimes } from '../../src/engines/histories/readers/times.ts';
+import { unusedInputOf } from '../../src/engines/histories/readers/unused-input.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import type { TextFile } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -33,9 +35,9 @@ import { checkWeakerModel } from './check-weaker-model.ts';
 import { Coverage } from './coverage.ts';
 import type { Assessment, FindingsWithCoverage, HistoryCase, HistoryContext } from './history-case.ts';
 import { withFinalVerdict } from './history-diagram.ts';
-import { type DraftReport, undecided, withVerdict } from './history-verdict.ts';
+import { type DraftReport, undecided, withUnusedNotes, withVerdict } from './history-verdict.ts';
 import { ignoredArguments } from './ignored.ts';
-import { describeInput, operationCounts, skippedInputNotes, summarizeRemarks } from './input-summary.ts';
+import { describeInput, operationCounts, readingNotes, summarizeRemarks } from './input-summary.ts';
 import { assessWithPriorValues } from './prior-values.ts';
 import { readReportFolder } from './report-folder.ts';
 import { type Exercise, readWriteExercise } from './requirements.ts';
@@ -54,7 +56,7 @@ export function handleCheckHistory(input: HistoryRequest, context: HistoryContex
   if (path !== undefined) {
     const report = readReportFolder(path, context.files);
     if (report === undefined) return context.files.read(path, (file) => checkFile(input, file, context));
-    const checked = checkText(input, report, context);
+    const checked = checkText(input, report.texts, context, report.remarks);
     return { ...checked, assumptions: [...checked.assumptions, 'lines are those of cat client-*/operations.json'] };
   }
   if (history !== undefined) return checkText(input, [history], context);
@@ -91,18 +93,32 @@ function readOptions(input: HistoryRequest): ReadOptions {
   };
 }
 
-function checkText(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): HistoryReport {
-  const { report, toDiagram } = assessHistory(input, chunks, context);
+function checkText(
+  input: HistoryRequest,
+  chunks: Iterable<string>,
+  context: HistoryContext,
+  sourceRemarks?: readonly Remark[],
+): HistoryReport {
+  const { report, toDiagram } = assessHistory(input, chunks, context, sourceRemarks);
   return { ...report, ...renderDiagrams(toDiagram, input) };
 }
 
 /** Returns the final report without rendered diagrams, for callers that render the history themselves. */
-export function assessHistory(input: HistoryRequest, chunks: Iterable<string>, context: HistoryContext): Assessment {
+export function assessHistory(
+  input: HistoryRequest,
+  chunks: Iterable<string>,
+  context: HistoryContext,
+  sourceRemarks: readonly Remark[] = [],
+): Assessment {
   const watcher = new MapWatcher(input.map);
-  const history = dropUnitlessTimes(mergeConcatenatedFiles(readHistory(watcher.watch(chunks), readOptions(input))));
+  const read = dropUnitlessTimes(mergeConcatenatedFiles(readHistory(watcher.watch(chunks), readOptions(input))));
+  const history = { ...read, remarks: [...read.remarks, ...watcher.remarks, ...sourceRemarks] };
   const assessed = assess(history, input, context);
   const { plan } = assessed;
-  const noted = withNotes(assessed.report, skippedInputNotes(assessed.report.remarks));
+  const noted = withNotes(
+    withUnusedNotes(assessed.report, unusedInputOf(history.remarks)),
+    readingNotes(history.remarks),
+  );
   const ignored = [...ignoredArguments(input, plan, history.hasRealTime, noted), ...watcher.ignored];
   const report = context.isOwnRecording === true ? noted : withIgnored(noted, input, ignored);
   return { report, plan, toDiagram: () => withFinalVerdict(assessed.toDiagram(), report) };
@@ -185,7 +201,10 @@ function toAssessment(
   };
   const isDescribed = context.isOwnRecording !== true && recorded.operations.length > 0;
   return {
-    report: withNotes(withVerdict(draft, exercise), isDescribed ? [describeInput(recorded)] : []),
+    report: withNotes(
+      withVerdict(draft, exercise, unusedInputOf(history.remarks)),
+      isDescribed ? [describeInput(recorded)] : [],
+    ),
     plan,
     toDiagram,
   };

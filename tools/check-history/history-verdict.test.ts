@@ -185,14 +185,64 @@ describe('input that the reader cannot use', () => {
     expect(check(table().replaceAll(',', '\t').replaceAll('\n', lineEnd)).verdict).toBe('holds');
   });
 
+  const withRecord = (record: object): string => `${serial(op('write', 1), read(1))}\n${JSON.stringify(record)}`;
+  const events = (last: object): string =>
+    [
+      { type: 'invoke', f: 'write', value: 1 },
+      { type: 'ok', f: 'write', value: 1 },
+      { type: 'invoke', f: 'read' },
+      { type: 'ok', f: 'read', value: 1, ...last },
+    ]
+      .map((event) => JSON.stringify({ process: 0, ...event }))
+      .join('\n');
+
   test.each<[string, string, object?]>([
-    [table('Total'), 'Line 4 was skipped as not an operation.'],
-    [table('2,read,,5,50,60,slow'), 'Ignored fields: "note".'],
-    [log('noise', 'noise'), '2 lines were skipped as not an operation (first: line 5).'],
-    [log('1 :ok'), 'Line 5 was skipped as not an operation.', { skip_broken: true }],
-    [log('1 :ok :read 9'), 'Line 5 was skipped as a completion without an invocation.', { skip_broken: true }],
-    [serial(op('write', 1), read(1), { ...read(9), end_ns: undefined }), 'Line 3 was treated as open'],
-  ])('the summary mentions skipped input (%#)', (history, note, input) => {
+    [table('Total'), 'Line 4 was skipped as not an operation'],
+    [table('2,read,,5,50,60,slow'), 'Ignored fields: "note"'],
+    [`Run 3,,,,,,\n${table()}`, ''],
+    [log('noise', '{:process 3 :type :ok :f :read}'), '2 lines were skipped as not an operation (first: line 5)'],
+    [log(':nemesis :info :start nil', '1 :fail :write 2'), 'Line 6 was skipped as a failure without an invocation'],
+    [withRecord({ level: 'info', pid: 77, v: 0, time: 3, msg: 'done' }), 'Line 3 was skipped as not an operation'],
+    [events({ node: 'n1', debug: { keys: [1] } }), ''],
+    [events({ value: undefined, result: 1 }), ''],
+    [table(), 'map[0] had no effect', { map: ['error=problem'] }],
+  ])('harmless input keeps holds (%#)', (history, note, input) => {
     expect(check(history, input)).toMatchObject({ verdict: 'holds', summary: expect.stringContaining(note) });
+  });
+
+  test.each<[string, string, object?]>([
+    [table('1'), 'Line 4 was skipped as a damaged operation'],
+    [table('2,write,5,,50,60,FAILED'), 'Line 4 was treated as successful although "note"'],
+    [`2,read,,9,50,60,\n${table()}`, 'Line 1 was skipped as a row above the header'],
+    [log('1 :ok'), 'Line 5 was skipped as a damaged operation', { skip_broken: true }],
+    [log(...Array.from({ length: 30 }, () => 'noise'), '1 :okk :read 9'), 'Line 35 was skipped as a damaged'],
+    [log('1 :invoke :read nil', 'til - 1 :ok :read 9'), 'Line 6 was skipped as a damaged operation'],
+    [log('1 :ok :read 9'), 'Line 5 was skipped as a completion without an invocation', { skip_broken: true }],
+    [log('1 :invoke :read nil', '1 :invoke :read nil'), 'Line 6 was treated as abandoning', { skip_broken: true }],
+    [log('1 :invoke :write 2', '1 :info :write 2', '1 :fail :write 2'), 'Line 7 was skipped as a failure after'],
+    [withRecord({ process: 5, output: 9, end_ns: 99 }), 'Line 3 was skipped as a damaged operation'],
+    [serial(op('write', 1), read(1), { ...read(9), end_ns: undefined }), 'Line 3 was treated as open'],
+    [events({ kye: 'y' }), 'The field "kye" in line 4 was ignored'],
+    [table(), 'No operation has a "acount" field', { map: ['key=acount'] }],
+  ])('input that could hide a violation withholds holds (%#)', (history, note, input = {}) => {
+    const expected = { verdict: 'unknown', summary: expect.stringContaining(note) };
+    expect(check(history, input)).toMatchObject(expected);
+  });
+
+  test('a result under an unknown name withholds holds', () => {
+    const history = [
+      { process: 1, f: 'write', input: 1, start_ns: 0, end_ns: 9 },
+      { process: 2, f: 'read', got: 7, start_ns: 1, end_ns: 8 },
+    ];
+    const { verdict, summary } = check(history.map((each) => JSON.stringify(each)).join('\n'));
+    expect([verdict, summary]).toEqual(['unknown', expect.stringContaining('No read has a result, and "got"')]);
+  });
+
+  test('a violation and the streaming checker name the skipped input too', () => {
+    const damaged = ['1 :okk :read 9', '2 :invoke :read nil'];
+    const summary = expect.stringContaining('Line 5 was skipped as a damaged operation');
+    expect(check(log(...damaged, '2 :ok :read 7'))).toMatchObject({ verdict: 'violated', summary });
+    const streamed = checkStreaming([log(...damaged)], {}, historyRequestSchema.parse({}), context());
+    expect(streamed).toMatchObject({ verdict: 'unknown', summary });
   });
 });

@@ -2,7 +2,16 @@
  * Turns the result of a history checker into the kernel's verdict, with basis `observed`.
  */
 
-import { holdsIfExercised, unknown, type Verdict, type VerdictStatus, violated } from '../../src/kernel/verdict.ts';
+import {
+  describeUnused,
+  holdsIfExercised,
+  type UnusedInput,
+  unknown,
+  type Verdict,
+  type VerdictStatus,
+  violated,
+  withNotes,
+} from '../../src/kernel/verdict.ts';
 import { type Exercise, requireCompletion } from './requirements.ts';
 import type { HistoryReport } from './schema.ts';
 
@@ -12,7 +21,11 @@ export type DraftReport = Omit<HistoryReport, keyof Verdict> & {
   readonly verdict: VerdictStatus;
 };
 
-export function withVerdict(draft: DraftReport, { counts, requires }: Exercise): HistoryReport {
+export function withVerdict(
+  draft: DraftReport,
+  { counts, requires }: Exercise,
+  unused: readonly UnusedInput[],
+): HistoryReport {
   const { summary, verdict: status, ...fields } = draft;
   const exercised = { answered_operations: draft.operations.ok, ...counts };
   const evidence = { summary, basis: 'observed', exercised } as const;
@@ -21,15 +34,26 @@ export function withVerdict(draft: DraftReport, { counts, requires }: Exercise):
   const completed = requireCompletion(draft.operations);
   // Later requirements presuppose earlier ones, so only the first unmet one is reported.
   const decisive = [completed, ...requires].find(({ isMet }) => !isMet) ?? completed;
-  const report = { ...holdsIfExercised({ ...evidence, requires: [decisive], unused: [] }), ...fields };
+  const report = { ...holdsIfExercised({ ...evidence, requires: [decisive], unused }), ...fields };
   if (report.verdict === 'holds') return report;
+  const skipped = unused.find((each) => 'remedy' in each);
   return {
     ...withoutFindings(report),
     // Anomalies that the checked model allows were still observed.
     anomalies: report.anomalies,
     ruled_out: report.ruled_out,
-    ...unknownDetails(decisive.missing, decisive.remedy, 'The history does not exercise the store.', 'count'),
+    ...(skipped === undefined
+      ? unknownDetails(decisive.missing, decisive.remedy, 'The history does not exercise the store.', 'count')
+      : unknownDetails(skipped.what, skipped.remedy, 'A part of the history was not checked.', 'count')),
   };
+}
+
+/** Names the unused input in a summary that lacks it, as that of a violation does. */
+export function withUnusedNotes(report: HistoryReport, unused: readonly UnusedInput[]): HistoryReport {
+  return withNotes(
+    report,
+    unused.map(describeUnused).filter((note) => !report.summary.includes(note)),
+  );
 }
 
 export interface Ambiguity {

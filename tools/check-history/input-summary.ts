@@ -113,25 +113,8 @@ export function summarizeRemarks(remarks: readonly Remark[]): HistoryReport['rem
   return [...byKind.values()];
 }
 
-/** Remarks about input that the check did not see. The value completes "N lines …" in the summary. */
-const SKIPPED_INPUT: ReadonlyMap<string, string> = new Map([
-  ['line_not_recognised', 'skipped as not an operation'],
-  ['no_operation', 'skipped as not an operation'],
-  ['completion_without_invocation', 'skipped as a completion without an invocation'],
-  ['completion_of_another_operation', 'skipped as the completion of another operation'],
-  ['two_open_in_one_process', 'treated as abandoning the open operation of the same process'],
-  ['historical_read', 'skipped as a read of an earlier revision'],
-  ['result_without_end', 'treated as open (a result but no end time)'],
-]);
-
-const QUOTED_REMARKS: ReadonlySet<string> = new Set(['unused_members', 'projected', 'one_line']);
-
-/** Sentences for the summary, because a skipped line may be the one that shows a violation. */
-export function skippedInputNotes(remarks: HistoryReport['remarks']): string[] {
-  return remarks.flatMap(({ kind, count, line, text }) => {
-    if (QUOTED_REMARKS.has(kind)) return [`${text.charAt(0).toUpperCase()}${text.slice(1)}.`];
-    const treatment = SKIPPED_INPUT.get(kind);
-    if (treatment === undefined) return [];
-    return [count === 1 ? `Line ${line} was ${treatment}.` : `${count} lines were ${treatment} (first: line ${line}).`];
-  });
+/** Sentences for the summary about remarks that explain the result, such as what its line numbers mean. */
+export function readingNotes(remarks: readonly Remark[]): string[] {
+  const remark = remarks.find(({ kind }) => kind === 'one_line');
+  return remark === undefined ? [] : [`${remark.text.charAt(0).toUpperCase()}${remark.text.slice(1)}.`];
 }

@@ -105,7 +105,7 @@ export const historyRequestSchema = z.strictObject({
     .max(NAMES_MAX)
     .default([])
     .describe('Canonical=recorded names, e.g. ["process=client","read=lookup"].'),
-  skip_broken: terse(z.boolean().default(false).describe('Skip bad events; the verdict may be wrong.')),
+  skip_broken: terse(z.boolean().default(false).describe('Skip bad events; then never holds.')),
   include: terse(
     z
       .array(z.enum(['order', 'outcomes', 'timeline_svg', 'page_html']))

@@ -61,4 +61,12 @@ export interface Remark {
   readonly text: string;
   /** Number of additional remarks of this kind that were dropped. */
   readonly more?: number;
+  /** Set if the reader did not use this input as given. */
+  readonly unused?: Treatment;
 }
+
+/** What a reader did with input that it could not use, and whether that can change the verdict. */
+export type Treatment = {
+  /** Completes "Line 4 was …". Without it, the remark's text describes the input. */
+  readonly was?: string;
+} & ({ readonly remedy: string } | { readonly harmlessBecause: string });

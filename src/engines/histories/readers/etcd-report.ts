@@ -74,6 +74,11 @@ interface Access {
   readonly isOpen: boolean;
 }
 
+const HISTORICAL_READ = {
+  was: 'skipped as a read of an earlier revision',
+  harmlessBecause: 'such a read is not meant to be linearizable',
+};
+
 export function isEtcdReport(firstLine: string): boolean {
   return /^\{"ClientId":\d+,"Input":\{"Type":"\w+","LeaseGrant":/.test(firstLine.replaceAll(' ', ''));
 }
@@ -88,14 +93,15 @@ export function* etcdReportEvents(
   const operations: TimedOperation[] = [];
   for (const request of requests) {
     const isHistorical = (request.Input.Range?.Revision ?? 0) > 0;
-    if (isHistorical) notes.remark(request, 'historical_read', 'skipped: the request reads an earlier revision');
+    if (isHistorical)
+      notes.skip(request, 'historical_read', 'skipped: the request reads an earlier revision', HISTORICAL_READ);
     for (const [part, access] of (isHistorical ? [] : accessesOf(request, store)).entries()) {
       if (operations.length >= operationsMax) failTooMany(request.line, operationsMax);
       operations.push(operationOf(request, access, part));
     }
   }
   const text = 'each key was checked separately; revisions, watches and atomicity across keys were not checked';
-  notes.remark({ line: 1 }, 'projected', text);
+  notes.skip({ line: 1 }, 'projected', text, { harmlessBecause: 'the verdict is only about single keys' });
   yield* eventsInTimeOrder(operations, notes);
 }
 

@@ -42,7 +42,8 @@ export function jepsenEvent(
 
 /** Returns the record unchanged if it already uses canonical names, which is the common case on this hot path. */
 function withCanonicalNames(value: JsonObject, names: NameMap): JsonObject {
-  if (names === EMPTY_NAME_MAP && value.type !== undefined && value.process !== undefined) return value;
+  if (names === EMPTY_NAME_MAP && value.type !== undefined && value.process !== undefined && value.value !== undefined)
+    return value;
   const columns = columnsOf(Object.keys(value), names);
   const fieldValue = (field: keyof typeof columns): Value | undefined => {
     const column = columns[field];

@@ -8,7 +8,7 @@ import { readFirstForm } from './edn.ts';
 import { clientEvent, isNemesis, typeOf } from './jepsen-event.ts';
 import { readLines } from './lines.ts';
 import { mapFunctionName, type NameMap } from './name-map.ts';
-import type { SourceEvent, SourceNotes } from './source-event.ts';
+import { DAMAGED_OPERATION, NOT_AN_OPERATION, type SourceEvent, type SourceNotes } from './source-event.ts';
 import { excerpt, failUnreadable } from './source-failure.ts';
 
 /** Bounded repetitions keep matching linear on pathological lines. */
@@ -17,6 +17,10 @@ const EVENT =
 
 /** A line that matches this but not EVENT was truncated or corrupted. */
 const EVENT_START = /(?:^[\s>]{0,20}|\bjepsen\.[\w.]{1,40}(?: -|:) )\d{1,15}\s{1,20}:(?:invoke|ok|fail|info)\b/;
+
+/** The remains of an event: its type and function behind any prefix, or a process without a valid type. */
+const EVENT_FRAGMENT =
+  /(?:^|\d\s)\s{0,20}:(?:invoke|ok|fail|info)\s{1,20}:|^\d{1,15}\s{1,20}:|\bjepsen\.util(?: -|:) \d{1,15}(?:\s{1,20}:|$)/;
 
 export function isLogLine(text: string): boolean {
   return EVENT.test(text);
@@ -39,7 +43,13 @@ export function* jepsenLogEvents(
       });
     }
     if (match === null) {
-      notes.remark({ line }, 'line_not_recognised', 'skipped: not an operation event');
+      const isDamaged = EVENT_START.test(text) || EVENT_FRAGMENT.test(text);
+      notes.skip(
+        { line },
+        'line_not_recognised',
+        'skipped: not an operation event',
+        isDamaged ? DAMAGED_OPERATION : NOT_AN_OPERATION,
+      );
       continue;
     }
     const [, name = '', type, f = '', form = 'nil'] = match;

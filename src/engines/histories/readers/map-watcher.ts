@@ -4,15 +4,20 @@
  */
 import type { IgnoredArgument } from '../../../kernel/ignored-arguments.ts';
 import { ignoredWhen, itemPaths } from '../../../kernel/ignored-when.ts';
+import type { Remark } from '../history.ts';
+import { parseNameMap } from './name-map.ts';
+import { excerpt } from './source-failure.ts';
 
 /** These names also match an absent or empty value. */
 const NULL_NAMES: ReadonlySet<string> = new Set(['nil', 'null']);
 
 export class MapWatcher {
+  readonly #entries: readonly string[];
   readonly #names: readonly string[];
   readonly #unseen: Set<string>;
 
   constructor(entries: readonly string[]) {
+    this.#entries = entries;
     this.#names = entries.map((entry) =>
       entry
         .slice(entry.indexOf('=') + 1)
@@ -32,6 +37,22 @@ export class MapWatcher {
       }
       yield chunk;
     }
+  }
+
+  /**
+   * A mapped field replaces the usual names of that field, so a misspelled one drops its values. Only `error` may be
+   * absent from a whole run. Meaningful once the text has been read.
+   */
+  get remarks(): Remark[] {
+    const entries = this.#entries.filter((_, index) => this.#unseen.has(this.#names[index] ?? ''));
+    return [...parseNameMap(entries).fields]
+      .filter(([field]) => field !== 'error')
+      .map(([field, { name }]) => ({
+        line: 1,
+        kind: 'unmatched_map_entry',
+        text: `no operation has a ${excerpt(name)} field, so none has its ${field}`,
+        unused: { remedy: 'correct or remove the map entry' },
+      }));
   }
 
   /** Meaningful once the text has been read. */

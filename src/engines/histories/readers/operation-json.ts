@@ -38,6 +38,7 @@ export function* operationEvents(
     const operation = reader.read(record);
     if (operation !== undefined) operations.push(operation);
   }
+  reader.finish();
   yield* eventsInTimeOrder(operations, notes);
 }
 

@@ -13,7 +13,7 @@ import { isObject, type JsonObject } from '../values.ts';
 import type { SourceRecord } from './edn.ts';
 import { clientEvent } from './jepsen-event.ts';
 import { type Columns, columnsOf, type Field, mapFunctionName, type NameMap, valueText } from './name-map.ts';
-import type { EventType, SourceNotes } from './source-event.ts';
+import { DAMAGED_OPERATION, type EventType, NOT_AN_OPERATION, type SourceNotes } from './source-event.ts';
 import { excerpt, failAt, failUnreadable } from './source-failure.ts';
 import { invocationOf } from './source-shape.ts';
 import type { TimedOperation } from './time-order.ts';
@@ -36,6 +36,8 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
   true: 'ok',
   false: 'open',
 };
+/** The outcomes other than success, without the words that metadata uses too, such as the log level `info`. */
+const UNSUCCESSFUL: ReadonlySet<string> = new Set(['failed', 'fail', 'refused', 'timeout']);
 /** Functions whose recorded `value` is their result. */
 export const VALUE_RETURNING_FUNCTIONS: ReadonlySet<string> = new Set([
   ...READ_FUNCTIONS,
@@ -55,6 +57,12 @@ export class OperationReader {
   readonly #names: NameMap;
   readonly #notes: SourceNotes;
   readonly #columns = new Map<string, Columns>();
+  /** The names of the fields that no column uses. */
+  readonly #unused = new Map<Columns, readonly string[]>();
+  readonly #processes = new Set<string>();
+  /** The first read without a result but with unused fields, until any read has a result. */
+  #unreadResult: { readonly line: number; readonly names: readonly string[] } | undefined;
+  #hasResults = false;
 
   constructor(names: NameMap, notes: SourceNotes) {
     this.#names = names;
@@ -71,7 +79,8 @@ export class OperationReader {
       columns = this.#columnsOf(line, fields);
     }
     if (columns.start === undefined && columns.f === undefined && columns.type === undefined) {
-      this.#notes.remark({ line }, 'no_operation', 'skipped: the record has neither an operation nor a time');
+      const treatment = this.#isDamaged(fields, columns) ? DAMAGED_OPERATION : NOT_AN_OPERATION;
+      this.#notes.skip({ line }, 'no_operation', 'skipped: the record has neither an operation nor a time', treatment);
       return undefined;
     }
     const fieldValue = (field: Field): Value | undefined => {
@@ -84,10 +93,15 @@ export class OperationReader {
     const { input, output } = argumentsOf(f, fieldValue, outcome === 'ok' && fieldValue('outcome') === undefined);
     const isImplicitlyOpen = outcome === 'open' && (fieldValue('outcome') ?? fieldValue('error') ?? null) === null;
     if (isImplicitlyOpen && output !== null && VALUE_RETURNING_FUNCTIONS.has(normalizeFunctionName(f))) {
-      this.#notes.remark({ line }, 'result_without_end', 'treated as open: the operation has a result but no end time');
+      this.#notes.skip({ line }, 'result_without_end', 'treated as open: the operation has a result but no end time', {
+        was: 'treated as open (a result but no end time)',
+        remedy: 'record the end time, so that the result is checked',
+      });
     }
     const type = TYPE_OF[outcome];
     const base = { line, process: processOf(line, fieldValue('process')), f, key: fieldValue('key') };
+    this.#processes.add(base.process);
+    if (outcome === 'ok') this.#watchUnused(line, f, fields, columns);
     const completed = { ...base, type, value: output, timeNs: endNs };
     const derivesArgument = input === undefined && !WITHOUT_ARGUMENT.test(normalizeFunctionName(f));
     const argument = derivesArgument ? invocationOf(clientEvent(completed)).value : (input ?? null);
@@ -99,6 +113,52 @@ export class OperationReader {
     if (endNs === undefined || type === 'info') return { invocation, completion: undefined };
     if (endNs < startNs) failBackwards(line, startNs - endNs);
     return { invocation, completion: { ...clientEvent(completed), process: base.process, timeNs: endNs } };
+  }
+
+  /** Call after the last record. */
+  finish(): void {
+    if (this.#hasResults || this.#unreadResult === undefined) return;
+    const { line, names } = this.#unreadResult;
+    this.#notes.skip(
+      { line },
+      'unused_result',
+      `no read has a result, and ${names.slice(0, 10).map(excerpt).join(', ')} went unused`,
+      {
+        remedy: 'map the field that holds the result, as in map ["output=my_name"], or record an empty result as null',
+      },
+    );
+  }
+
+  /** Tells the remains of an operation from other output of the recorder, which may also name a client or a pid. */
+  #isDamaged(fields: JsonObject, { process, key, input, output, value, end }: Columns): boolean {
+    const isClient = process !== undefined && this.#processes.has(valueText(fields[process.name] ?? null));
+    const hasData = (input ?? output ?? value) !== undefined;
+    if (isClient && (hasData || Object.keys(fields).length === 1)) return true;
+    return (
+      (end !== undefined && (process ?? key) !== undefined) ||
+      (hasData && key !== undefined) ||
+      ((input ?? output) !== undefined && process !== undefined)
+    );
+  }
+
+  /** An unused field is not metadata if it holds what a successful operation lacks: its outcome or its result. */
+  #watchUnused(line: number, f: string, fields: JsonObject, columns: Columns): void {
+    const names = this.#unused.get(columns) ?? [];
+    const hasResult = (columns.output ?? columns.value) !== undefined;
+    if (!this.#hasResults && VALUE_RETURNING_FUNCTIONS.has(normalizeFunctionName(f))) {
+      this.#hasResults = hasResult;
+      if (names.length > 0) this.#unreadResult ??= { line, names };
+    }
+    if (columns.outcome !== undefined) return;
+    const status = names.find((name) => {
+      const word = fields[name];
+      return typeof word === 'string' && UNSUCCESSFUL.has(word.toLowerCase());
+    });
+    if (status === undefined) return;
+    this.#notes.skip({ line }, 'unused_outcome', `treated as successful: ${excerpt(status)} is not the outcome field`, {
+      was: `treated as successful although ${excerpt(status)} says otherwise`,
+      remedy: 'map the field that holds the outcome, as in map ["outcome=my_name"]',
+    });
   }
 
   #columnsOf(line: number, fields: JsonObject): Columns {
@@ -124,7 +184,10 @@ export class OperationReader {
       });
     }
     if (unused.length > 0) {
-      this.#notes.remark({ line }, 'unused_members', `ignored fields: ${unused.slice(0, 10).map(excerpt).join(', ')}`);
+      this.#unused.set(columns, unused);
+      this.#notes.skip({ line }, 'unused_members', `ignored fields: ${unused.slice(0, 10).map(excerpt).join(', ')}`, {
+        harmlessBecause: 'they count as metadata unless map names them',
+      });
     }
     return columns;
   }

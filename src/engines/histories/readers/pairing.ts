@@ -15,7 +15,7 @@
  */
 
 import { renderReceived } from '../../../kernel/failure.ts';
-import type { Operation, Value } from '../history.ts';
+import type { Operation, Treatment, Value } from '../history.ts';
 import { isList } from '../values.ts';
 import { completesTransaction, sameJson } from './micro-operations.ts';
 import type { SourceEvent, SourceNotes } from './source-event.ts';
@@ -28,12 +28,22 @@ export interface HistoryEvent {
 }
 
 export interface PairingOptions {
-  /** Skip inconsistent events with a remark instead of failing. The verdict may then be wrong. */
+  /** Skip inconsistent events with a remark instead of failing. The verdict is then never `holds`. */
   readonly skipBroken?: boolean;
 }
 
 /** Maximum number of open operations without a process. */
 export const ANONYMOUS_OPEN_MAX = 1000;
+
+const UNPAIRED_FAILURE: Treatment = {
+  was: 'skipped as a failure without an invocation',
+  harmlessBecause: 'a failed operation has no effect',
+};
+/** The operation stays open, so a read may still observe it. */
+const LATE_FAILURE: Treatment = {
+  was: 'skipped as a failure after an info',
+  remedy: 'record only the fail if the operation had no effect, and otherwise only the info',
+};
 
 /** The state of one process. */
 interface Client {
@@ -95,7 +105,8 @@ function doubleInvocation(name: string, { f, invokedLine }: Operation): Inconsis
     kind: 'two_open_in_one_process',
     message: `process ${name} starts an operation while its ${f} from line ${invokedLine} is still open`,
     nextStep: 'give each client its own process, and end timed-out operations with info',
-    remedy: 'the earlier operation is treated as never completed',
+    was: 'treated as abandoning the open operation of the same process',
+    repair: 'the earlier operation is treated as never completed',
   };
 }
 
@@ -191,11 +202,22 @@ function skipUnpaired(pairing: Pairing, event: SourceEvent, client: Client | und
     client?.stoppedLine === undefined ? '' : `, and its process ended with the info in line ${client.stoppedLine}`;
   const message = `this ${event.type} completes no open operation${stopped}`;
   if (event.type === 'fail') {
-    pairing.notes.remark(event, 'completion_without_invocation', `skipped: ${message}`);
+    pairing.notes.skip(
+      event,
+      'completion_without_invocation',
+      `skipped: ${message}`,
+      stopped === '' ? UNPAIRED_FAILURE : LATE_FAILURE,
+    );
     return;
   }
   const nextStep = 'look for missing lines: every completion needs an earlier invoke';
-  reportInconsistency(pairing, event, { kind: 'completion_without_invocation', message, nextStep, remedy: 'skipped' });
+  reportInconsistency(pairing, event, {
+    kind: 'completion_without_invocation',
+    message,
+    nextStep,
+    was: 'skipped as a completion without an invocation',
+    repair: 'skipped',
+  });
 }
 
 function mismatchedCompletion(event: SourceEvent, { f, invokedLine }: Operation): Inconsistency {
@@ -203,7 +225,8 @@ function mismatchedCompletion(event: SourceEvent, { f, invokedLine }: Operation)
     kind: 'completion_of_another_operation',
     message: `this event completes a ${event.f}, but its process has had a ${f} open since line ${invokedLine}`,
     nextStep: 'look for missing lines: a process must complete one operation before it starts the next',
-    remedy: 'skipped',
+    was: 'skipped as the completion of another operation',
+    repair: 'skipped',
   };
 }
 
@@ -212,16 +235,18 @@ interface Inconsistency {
   readonly message: string;
   readonly nextStep: string;
   /** Describes the repair that is applied with `skipBroken`. */
-  readonly remedy: string;
+  readonly repair: string;
+  /** The repair as in `Treatment`. */
+  readonly was: string;
 }
 
 function reportInconsistency(
   { skipBroken, notes }: Pairing,
   event: SourceEvent,
-  { kind, message, nextStep, remedy }: Inconsistency,
+  { kind, message, nextStep, repair, was }: Inconsistency,
 ): void {
   if (!skipBroken) failAt('history/broken', { line: event.line }, { message, nextStep });
-  notes.remark(event, kind, `${message}; ${remedy}`);
+  notes.skip(event, kind, `${message}; ${repair}`, { was, remedy: nextStep });
 }
 
 /** Finds the unnamed client that a completion belongs to, and removes it from the list. */

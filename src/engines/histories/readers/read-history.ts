@@ -15,6 +15,7 @@ import { checkEventOrder } from './event-order.ts';
 import { detectFormat, type Format } from './format.ts';
 import { isEvent, jepsenEvent } from './jepsen-event.ts';
 import { jepsenLogEvents } from './jepsen-log.ts';
+import { misnamedFieldWatcher } from './misnamed-fields.ts';
 import { EMPTY_NAME_MAP, type NameMap } from './name-map.ts';
 import { failTooMany, operationEvents } from './operation-json.ts';
 import { type HistoryEvent, type PairingOptions, pairEvents } from './pairing.ts';
@@ -171,11 +172,13 @@ function* numberedByPosition(records: Iterable<SourceRecord>, notes: SourceNotes
 
 function* recordEvents(records: Iterable<SourceRecord>, { names, notes }: Source): Generator<SourceEvent> {
   let isFirst = true;
+  const watchFields = misnamedFieldWatcher(names, notes);
   for (const record of records) {
     const event = jepsenEvent(record, notes, names);
     if (event === undefined) continue;
     if (isFirst) remarkIfNotJepsenTime(record, notes);
     isFirst = false;
+    watchFields(record, event);
     yield event;
   }
 }

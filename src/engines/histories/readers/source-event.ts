@@ -1,5 +1,5 @@
 /** The common output of all format readers: process events, in order. */
-import type { Remark, Value } from '../history.ts';
+import type { Remark, Treatment, Value } from '../history.ts';
 import type { SourceLocation } from './source-failure.ts';
 
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
@@ -20,28 +20,39 @@ export interface SourceEvent {
 /** Collects the remarks that a reader makes while parsing. */
 export interface SourceNotes {
   readonly remark: (location: SourceLocation, kind: string, text: string) => void;
+  /** Like `remark`, for input that is dropped or replaced. The verdict accounts for it. */
+  readonly skip: (location: SourceLocation, kind: string, text: string, treatment: Treatment) => void;
   readonly remarks: readonly Remark[];
 }
 
-/** Maximum remarks kept per kind. The last one records how many more were dropped. */
+/** Maximum remarks kept per kind and treatment. The last one records how many more were dropped. */
 const REMARKS_PER_KIND_MAX = 20;
 
 export function sourceNotes(): SourceNotes {
   const remarks: Remark[] = [];
   const counts = new Map<string, number>();
   const lastOf = new Map<string, number>();
-  return {
-    remarks,
-    remark: ({ line }, kind, text) => {
-      const count = (counts.get(kind) ?? 0) + 1;
-      counts.set(kind, count);
-      if (count <= REMARKS_PER_KIND_MAX) {
-        lastOf.set(kind, remarks.push({ line, kind, text }) - 1);
-        return;
-      }
-      const last = lastOf.get(kind) ?? 0;
-      const previous = remarks[last];
-      if (previous !== undefined) remarks[last] = { ...previous, more: count - REMARKS_PER_KIND_MAX };
-    },
+  const add = ({ line }: SourceLocation, kind: string, text: string, unused?: Treatment): void => {
+    const group = unused === undefined || 'harmlessBecause' in unused ? kind : `${kind} ${unused.remedy}`;
+    const count = (counts.get(group) ?? 0) + 1;
+    counts.set(group, count);
+    if (count <= REMARKS_PER_KIND_MAX) {
+      lastOf.set(group, remarks.push({ line, kind, text, ...(unused && { unused }) }) - 1);
+      return;
+    }
+    const last = lastOf.get(group) ?? 0;
+    const previous = remarks[last];
+    if (previous !== undefined) remarks[last] = { ...previous, more: count - REMARKS_PER_KIND_MAX };
   };
+  return { remarks, remark: add, skip: add };
 }
+
+export const NOT_AN_OPERATION: Treatment = {
+  was: 'skipped as not an operation',
+  harmlessBecause: 'other output does not affect the verdict',
+};
+
+export const DAMAGED_OPERATION: Treatment = {
+  was: 'skipped as a damaged operation',
+  remedy: 'restore the operation, because it may be the one that shows a violation',
+};

@@ -93,9 +93,14 @@ function withKey(event: SourceEvent, notes: SourceNotes): SourceEvent {
   if (isPair(value)) return { ...event, key: value[0], value: value[1] };
   // A compare-and-set may be written as [key, expected, new].
   if (isList(value) && value.length === 3) return { ...event, key: value[0] ?? null, value: value.slice(1) };
-  if (type === 'invoke' || type === 'ok') {
-    notes.remark(event, 'mixed_types', 'other values are pairs of a key and a value, but this one is not');
-  }
+  const text = 'other values are pairs of a key and a value, but this one is not';
+  // A completion takes its key from the invocation.
+  if (type === 'ok') notes.remark(event, 'mixed_types', text);
+  if (type === 'invoke')
+    notes.skip(event, 'mixed_types', text, {
+      was: 'checked apart from all keys',
+      remedy: 'record its value as a pair of a key and a value',
+    });
   return event;
 }
 

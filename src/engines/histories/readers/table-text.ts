@@ -6,13 +6,15 @@
 import { type Row, readRows, rowDefect, SEPARATORS } from '../../../kernel/delimited-text.ts';
 import type { Value } from '../history.ts';
 import type { SourceRecord } from './edn.ts';
-import { readLines } from './lines.ts';
+import { readLines, type SourceLine } from './lines.ts';
 import { type Columns, columnsOf, type NameMap } from './name-map.ts';
 import type { SourceNotes } from './source-event.ts';
 import { excerpt, failUnreadable } from './source-failure.ts';
 
 /** A title and notes may precede the header. */
 const HEADER_LINE_MAX = 20;
+
+const ROW_ABOVE_HEADER = { was: 'skipped as a row above the header', remedy: 'move the header to the top' };
 
 export interface Header {
   readonly separator: string;
@@ -53,12 +55,29 @@ export function* tableRecords(chunks: Iterable<string>, names: NameMap, notes: S
       nextStep: 'add a header, or map your columns: map ["process=client","f=op","start_ms=begin"]',
     });
   }
-  for (const { line, text } of above.slice(0, -1)) {
-    if (text.trim() !== '') notes.remark({ line }, 'title', 'skipped: the line precedes the header');
-  }
   const [{ cells: titles } = { cells: [] }] = readRows([last], header.separator);
+  for (const each of above.slice(0, -1)) skipTitle(each, titles, header, notes);
   const rest = { [Symbol.iterator]: () => lines };
   for (const row of readRows(rest, header.separator)) yield { line: row.line, value: recordOf(row, titles, header) };
+}
+
+/** A line above the header that has a time in the header's time column is a row, as after sorting the file. */
+function skipTitle(
+  source: SourceLine,
+  titles: readonly string[],
+  { separator, columns }: Header,
+  notes: SourceNotes,
+): void {
+  if (source.text.trim() === '') return;
+  const [{ cells } = { cells: [] }] = readRows([source], separator);
+  const time = cells[titles.indexOf((columns.start ?? columns.time)?.name ?? '')];
+  const isRow =
+    time === undefined
+      ? cells.length === titles.length && cells.filter((cell) => cell !== '').length > 2
+      : /^-?\d/.test(time);
+  const text = 'skipped: the line precedes the header';
+  if (isRow) notes.skip(source, 'title', text, ROW_ABOVE_HEADER);
+  else notes.remark(source, 'title', text);
 }
 
 function recordOf(row: Row, titles: readonly string[], { separator, columns }: Header): Value {

@@ -1,0 +1,18 @@
+/** Turns the remarks of the readers into the account of unused input that a verdict requires. */
+import { groupBy } from '../../../kernel/group-by.ts';
+import type { UnusedInput } from '../../../kernel/verdict.ts';
+import type { Remark } from '../history.ts';
+
+/** One entry for each kind of remark and treatment, since one problem can occur on thousands of lines. */
+export function unusedInputOf(remarks: readonly Remark[]): readonly UnusedInput[] {
+  const groups = groupBy(remarks, ({ kind, unused }) => unused?.was ?? `${kind} ${unused === undefined}`);
+  return [...groups.values()].flatMap((group) => {
+    const [{ line, text, unused }] = group as [Remark, ...Remark[]];
+    if (unused === undefined) return [];
+    const { was, ...consequence } = unused;
+    if (was === undefined) return [{ what: `${text.charAt(0).toUpperCase()}${text.slice(1)}`, ...consequence }];
+    const count = group.reduce((sum, { more = 0 }) => sum + 1 + more, 0);
+    const what = count === 1 ? `Line ${line} was ${was}` : `${count} lines were ${was} (first: line ${line})`;
+    return [{ what, ...consequence }];
+  });
+}
