@@ -74,8 +74,10 @@ export interface UnpackOptions {
 }
 
 export interface Archive {
-  /** Opens each regular file, by its path in the archive, without hidden files. */
+  /** Opens each regular file, by its path in the archive, without hidden files but with those in hidden folders. */
   readonly members: ReadonlyMap<string, () => TextFile>;
+  /** The members whose content is missing, such as a link to a file outside. `reason` completes "the file is …". */
+  readonly unreadable: readonly { readonly name: string; readonly reason: string; readonly isLink: boolean }[];
   readonly memoryBytes: number;
 }
 

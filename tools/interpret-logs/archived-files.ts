@@ -4,6 +4,7 @@
  */
 import type { Archive, TextFile, TextFiles } from '../../src/kernel/call-services.ts';
 import { attempt, FailureError } from '../../src/kernel/failure.ts';
+import { isNamedLikeLog, withoutHiddenFolders } from './bundle-files.ts';
 import type { LogContext } from './log-sources.ts';
 
 /** Files in folders are opened as archives only if their name suggests it; paths that the caller names always are. */
@@ -27,8 +28,15 @@ export async function withArchives(paths: readonly string[], context: LogContext
     }
     if (archive === undefined) return [path];
     usedBytes += archive.memoryBytes;
-    for (const [name, open] of archive.members) members.set(`${path}/${name}`, open);
-    return [...archive.members.keys()].map((name) => `${path}/${name}`);
+    const opened = new Map(archive.members);
+    for (const { name, reason, isLink } of archive.unreadable) {
+      // Bundles have many links to system files, which hide no failure.
+      if (isLink && !isNamedLikeLog(name)) continue;
+      const label = opened.has(name) ? `${name} (unreadable)` : name;
+      opened.set(label, () => refusedFile(unreadableMember(`${path}/${name}`, reason)));
+    }
+    for (const [name, open] of opened) members.set(`${path}/${name}`, open);
+    return [...opened.keys()].map((name) => `${path}/${name}`);
   };
   const listInArchive = async (path: string): Promise<readonly string[]> => {
     const [, archive, inner = ''] = PATH_IN_ARCHIVE.exec(path) ?? [];
@@ -40,8 +48,8 @@ export async function withArchives(paths: readonly string[], context: LogContext
     const listed: (readonly string[])[] = [];
     for (const file of files.list(path)) {
       const inArchive = file === path ? await listInArchive(path) : [];
-      if (inArchive.length > 0) listed.push(inArchive);
-      else listed.push(file === path || ARCHIVE_NAME.test(file) ? await expand(file) : [file]);
+      if (inArchive.length > 0) listed.push(withoutHiddenFolders(inArchive));
+      else listed.push(file === path || ARCHIVE_NAME.test(file) ? withoutHiddenFolders(await expand(file)) : [file]);
     }
     listings.set(path, listed.flat());
   }
@@ -53,6 +61,16 @@ export async function withArchives(paths: readonly string[], context: LogContext
     },
   };
   return { ...context, files: withMembers };
+}
+
+function unreadableMember(path: string, reason: string): FailureError {
+  return new FailureError({
+    code: 'file/unreadable',
+    message: `the file is ${reason}`,
+    received: path,
+    expected: 'a regular file in a tar archive, or a stored or deflated one in a zip archive',
+    nextStep: 'Extract the files that you need, and pass their folder.',
+  });
 }
 
 function refusedFile(error: FailureError): TextFile {

@@ -35,6 +35,17 @@ export function rolesOf(paths: readonly string[]): readonly FileRole[] {
   });
 }
 
+export function isNamedLikeLog(path: string): boolean {
+  return LOG_NAME.test(path);
+}
+
+/** Drops the files in hidden folders, such as `.git`, unless they are named like logs or all files are in that folder. */
+export function withoutHiddenFolders(paths: readonly string[]): readonly string[] {
+  const folder = commonFolder(paths);
+  const visible = paths.filter((path) => isNamedLikeLog(path) || !/(?:^|\/)\./.test(path.slice(folder.length)));
+  return visible.length === 0 ? paths : visible;
+}
+
 /** Returns the common folder with its trailing separator, or an empty string. */
 export function commonFolder([first = '', ...others]: readonly string[]): string {
   const folders = [...first.matchAll(/[\\/]/g)].map(({ index }) => first.slice(0, index + 1));

@@ -176,3 +176,22 @@ test('a recreated pod is one node', async () => {
   });
   expect(findings[0]).toMatchObject({ mode: 'node_crash_leader_failover', nodes: ['n2'] });
 });
+
+test.each<[string, (index: number) => string, Files]>([
+  ['in a hidden folder', (index) => `home/.ccm/n${index}.txt`, {}],
+  ['in hidden folders beside a repository', (index) => `.n${index}/etcd.log`, { '.git/index': '\0\0\0\0' }],
+  ['with absolute names', (index) => `/var/log/n${index}.log`, {}],
+  ['with the same name', (index) => `${'./'.repeat(index)}etcd.log`, {}],
+])('reads all logs of an archive %s', async (_, nameOf, others) => {
+  const logs = Object.fromEntries(ETCD.map(({ text }, index) => [nameOf(index + 1), text]));
+  const { summary, coverage } = await call({ paths: [write({ 'b.tar': tarOf({ ...logs, ...others }) })] });
+  expect(coverage.sources).toHaveLength(3);
+  expect(summary).toContain('the leader, died');
+  expect(summary).not.toContain('Not analyzed');
+});
+
+test('names the compression method of a zip member that it cannot read', async () => {
+  const zip = zipOf({ 'n1.log': 'x' });
+  zip.writeUInt16LE(12, zip.indexOf('PK\u0001\u0002') + 10);
+  await expect(call({ paths: [write({ 'b.zip': zip })] })).rejects.toThrow('a zip member compressed with bzip2');
+});

@@ -5,6 +5,8 @@ export type ArchiveFormat = 'tar' | 'tar.gz' | 'zip';
 
 /** Enough for a gzip header with a file name, and the compressed form of one tar header. */
 export const SNIFF_BYTES = 2048;
+export const TAR_BLOCK_BYTES = 512;
+const TAR_CHECKSUM_OFFSET = 148;
 const TAR_MAGIC_OFFSET = 257;
 
 export function archiveFormatOf(start: Buffer): ArchiveFormat | undefined {
@@ -22,8 +24,16 @@ export function isGzip(start: Buffer): boolean {
   return startsWith(start, [0x1f, 0x8b]);
 }
 
-function isTar(start: Buffer): boolean {
-  return /^ustar(?:\0| {2}\0)/.test(start.toString('latin1', TAR_MAGIC_OFFSET, TAR_MAGIC_OFFSET + 8));
+/** A v7 header has no magic number, so its checksum identifies it. */
+export function isTar(start: Buffer): boolean {
+  if (/^ustar(?:\0| {2}\0)/.test(start.toString('latin1', TAR_MAGIC_OFFSET, TAR_MAGIC_OFFSET + 8))) return true;
+  const checksum = start.subarray(TAR_CHECKSUM_OFFSET, TAR_CHECKSUM_OFFSET + 8);
+  const [, octal] = /^ *([0-7]+)[\0 ]+$/.exec(checksum.toString('latin1')) ?? [];
+  if (octal === undefined || start.length < TAR_BLOCK_BYTES || !start.subarray(0, TAR_BLOCK_BYTES).includes(0))
+    return false;
+  const sum = (bytes: Buffer): number => bytes.reduce((total, byte) => total + byte, 0);
+  // The checksum counts its own field as spaces.
+  return sum(start.subarray(0, TAR_BLOCK_BYTES)) - sum(checksum) + 8 * 0x20 === Number.parseInt(octal, 8);
 }
 
 const UNSUPPORTED: readonly (readonly [description: string, magic: readonly number[]])[] = [

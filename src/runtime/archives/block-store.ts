@@ -3,10 +3,12 @@
  * content is split into blocks that are compressed independently. Small archives are not compressed at all.
  */
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
+import type { Archive } from '../../kernel/call-services.ts';
 
 export interface StoredArchive {
   /** `offset` is the member's position in the concatenated content. */
   readonly members: readonly { readonly name: string; readonly offset: number; readonly bytes: number }[];
+  readonly unreadable: Archive['unreadable'];
   readonly blocks: readonly Block[];
   readonly buffers: readonly SharedArrayBuffer[];
 }

@@ -1,5 +1,5 @@
 /**
- * Streams a tar or zip archive into a block store. Nothing is written to disk, and links are ignored.
+ * Streams a tar or zip archive into a block store. Nothing is written to disk, and links are not followed.
  *
  * Declared sizes and paths are checked before any content is decompressed: for zip, all of them at once from the central
  * directory, and for tar, at each header.
@@ -7,6 +7,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { pipeline } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { crc32, createGunzip } from 'node:zlib';
 import { Parser } from 'tar/parse';
 import type { ReadEntry } from 'tar/read-entry';
@@ -14,8 +15,9 @@ import { type Entry, getFileNameLowLevel, openPromise } from 'yauzl';
 import type { UnpackOptions } from '../../kernel/call-services.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
 import { FOLDER_FILES_MAX } from '../../kernel/limits.ts';
-import type { ArchiveFormat } from './archive-format.ts';
-import { BlockWriter, type StoredArchive } from './block-store.ts';
+import { type ArchiveFormat, isTar, TAR_BLOCK_BYTES } from './archive-format.ts';
+import { BlockWriter, blockReader, type StoredArchive } from './block-store.ts';
+import { danglingLinks, type Member, relativeName, withUniqueNames } from './member-names.ts';
 
 const MEBIBYTE = 1024 ** 2;
 const CONTENT_BYTES_MAX = 4096 * MEBIBYTE;
@@ -47,22 +49,35 @@ export async function readArchive(
 
 const TAR_FILE_TYPES: ReadonlySet<string> = new Set(['File', 'OldFile', 'ContiguousFile']);
 
+const TAR_TYPES_WITHOUT_CONTENT: ReadonlySet<string> = new Set([
+  'Directory',
+  'GNUDumpDir',
+  'CharacterDevice',
+  'BlockDevice',
+  'FIFO',
+  'TapeVolumeHeader',
+]);
+
 async function readTar(path: string, isCompressed: boolean, archive: ArchiveBuilder): Promise<void> {
-  let isComplete = false;
-  // The parser emits synchronously, so an error in a listener propagates out of `write`.
-  const parser = new Parser({ strict: true, brotli: false, zstd: false });
-  parser.on('eof', () => {
-    isComplete = true;
-  });
-  parser.on('ignoredEntry', (entry: ReadEntry) => archive.declare(entry.path, entry.size));
-  parser.on('entry', (entry: ReadEntry) => {
-    const name = archive.declare(entry.path, entry.size);
-    if (name !== undefined && TAR_FILE_TYPES.has(entry.type)) {
-      archive.startMember(name, entry.size);
-      entry.on('data', (bytes) => archive.write(bytes));
-    } else entry.resume();
-  });
+  let parser: Parser | undefined;
+  /** The rest of the current member, with its padding. */
+  let bodyBytes = 0;
+  const start = (): Parser => {
+    // The parser emits synchronously, so an error in a listener propagates out of `write`.
+    const started = new Parser({ strict: true, brotli: false, zstd: false });
+    started.on('eof', () => {
+      parser = undefined;
+    });
+    for (const event of ['entry', 'ignoredEntry'] as const)
+      started.on(event, (entry: ReadEntry) => {
+        bodyBytes = entry.startBlockSize;
+        addTarEntry(entry, archive);
+      });
+    return started;
+  };
+  parser = start();
   let streamedBytes = 0;
+  let rest: Buffer = Buffer.alloc(0);
   const file = createReadStream(path, { highWaterMark: STREAM_CHUNK_BYTES });
   // The loop receives the errors of both streams.
   const chunks = isCompressed ? pipeline(file, createGunzip({ chunkSize: STREAM_CHUNK_BYTES }), () => {}) : file;
@@ -70,28 +85,67 @@ async function readTar(path: string, isCompressed: boolean, archive: ArchiveBuil
     streamedBytes += chunk.length;
     archive.checkSize(streamedBytes);
     archive.spend(chunk.length);
-    // The rest of the stream is read only to verify its checksum.
-    if (!isComplete) parser.write(chunk);
+    rest = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
+    // Headers are written one by one, because another archive may follow the end marker, as after `cat a.tar b.tar`.
+    while (rest.length >= (bodyBytes > 0 ? 1 : TAR_BLOCK_BYTES)) {
+      const piece = rest.subarray(0, bodyBytes > 0 ? bodyBytes : TAR_BLOCK_BYTES);
+      rest = rest.subarray(piece.length);
+      bodyBytes = Math.max(0, bodyBytes - piece.length);
+      if (parser === undefined && isTar(piece)) parser = start();
+      parser?.write(piece);
+    }
   }
-  if (!isComplete) throw new Error('unexpected end of file');
+  if (parser !== undefined) throw new Error('unexpected end of file');
+}
+
+function addTarEntry(entry: ReadEntry, archive: ArchiveBuilder): void {
+  const { path, size, type, linkpath = '' } = entry;
+  const name = archive.declare(path, size);
+  if (name !== undefined && TAR_FILE_TYPES.has(type)) {
+    archive.startMember(name, size);
+    entry.on('data', (bytes) => archive.write(bytes));
+    return;
+  }
+  entry.resume();
+  if (name === undefined || TAR_TYPES_WITHOUT_CONTENT.has(type)) return;
+  if (type === 'Link') archive.addLink(name, `/${linkpath}`);
+  else if (type === 'SymbolicLink') archive.addLink(name, linkpath);
+  else archive.addUnreadable(name, `a tar member of the unsupported type ${type}`);
 }
 
 const FILE_TYPE_MASK = 0o170000;
 const SYMBOLIC_LINK = 0o120000;
+const STORED = 0;
+const DEFLATED = 8;
+/** From section 4.4.5 of PKWARE's APPNOTE.TXT. */
+const ZIP_METHODS: Readonly<Record<number, string>> = {
+  9: 'Deflate64',
+  12: 'bzip2',
+  14: 'LZMA',
+  93: 'zstd',
+  95: 'xz',
+  98: 'PPMd',
+};
 
 async function readZip(path: string, archive: ArchiveBuilder): Promise<void> {
   const zip = await openPromise(path, { autoClose: false, decodeStrings: false });
   try {
     const members: [name: string, entry: Entry][] = [];
     for await (const entry of zip.eachEntry()) {
-      const { generalPurposeBitFlag: flags, fileNameRaw, extraFields, externalFileAttributes } = entry;
+      const { generalPurposeBitFlag: flags, fileNameRaw, extraFields, compressionMethod: method } = entry;
       const fileName = getFileNameLowLevel(flags, fileNameRaw, extraFields, false);
       const name = archive.declare(fileName, entry.uncompressedSize);
       if (entry.isEncrypted()) archive.refuse('file/unreadable', 'is encrypted');
-      const isLink = ((externalFileAttributes >>> 16) & FILE_TYPE_MASK) === SYMBOLIC_LINK;
-      if (name !== undefined && !isLink) members.push([name, entry]);
+      if (name === undefined) continue;
+      if (method === STORED || method === DEFLATED) members.push([name, entry]);
+      else archive.addUnreadable(name, `a zip member compressed with ${ZIP_METHODS[method] ?? `method ${method}`}`);
     }
     for (const [name, entry] of members) {
+      const isLink = ((entry.externalFileAttributes >>> 16) & FILE_TYPE_MASK) === SYMBOLIC_LINK;
+      if (isLink && entry.uncompressedSize <= NAME_LENGTH_MAX) {
+        archive.addLink(name, await text(await zip.openReadStreamPromise(entry)));
+        continue;
+      }
       archive.startMember(name, entry.uncompressedSize);
       let checksum = 0;
       for await (const chunk of await zip.openReadStreamPromise(entry)) {
@@ -108,8 +162,9 @@ async function readZip(path: string, archive: ArchiveBuilder): Promise<void> {
 
 class ArchiveBuilder {
   readonly #writer = new BlockWriter();
-  /** A later entry replaces an earlier one with the same name, as in extraction. */
-  readonly #members = new Map<string, StoredArchive['members'][number]>();
+  readonly #members: Member[] = [];
+  readonly #links = new Map<string, string>();
+  readonly #unreadable: StoredArchive['unreadable'][number][] = [];
   readonly #archiveBytes: number;
   readonly #received: string;
   readonly #options: UnpackOptions;
@@ -124,21 +179,14 @@ class ArchiveBuilder {
 
   /** Checks an entry against the limits. Returns its normalized path, or undefined for a folder or a hidden file. */
   declare(path: string, bytes: number): string | undefined {
-    const name = posix.normalize(path.replaceAll('\\', '/'));
-    if (/^(?:\/|[a-z]:|\.\.(?:\/|$))/i.test(name)) {
-      const quoted = JSON.stringify(path.slice(0, 100));
-      this.refuse(
-        'file/unreadable',
-        `has a path that leaves its folder (${quoted}); paths must be relative, without ..`,
-      );
-    }
+    const name = relativeName(path);
     if (name.length > NAME_LENGTH_MAX) this.#exceed(`${NAME_LENGTH_MAX} characters per path`);
     this.#declaredBytes += bytes;
     this.checkSize(this.#declaredBytes);
     this.spend(STREAM_CHUNK_BYTES);
-    if (name.endsWith('/')) return undefined;
+    if (name === '' || name.endsWith('/')) return undefined;
     if (++this.#declaredFiles > FOLDER_FILES_MAX) this.#exceed(`${FOLDER_FILES_MAX} files`);
-    return /(?:^|\/)\./.test(name) ? undefined : name.replaceAll(/[\p{Cc}\p{Cf}]/gu, ' ');
+    return posix.basename(name).startsWith('.') ? undefined : name;
   }
 
   checkSize(contentBytes: number): void {
@@ -154,7 +202,17 @@ class ArchiveBuilder {
   }
 
   startMember(name: string, bytes: number): void {
-    this.#members.set(name, { name, offset: this.#writer.length, bytes });
+    this.#members.push({ name, offset: this.#writer.length, bytes });
+  }
+
+  /** A relative target starts at the folder of the link. */
+  addLink(name: string, target: string): void {
+    const path = target.startsWith('/') ? target : `${posix.dirname(name)}/${target}`;
+    this.#links.set(name, relativeName(path.slice(0, 2 * NAME_LENGTH_MAX)).replace(/\/$/, ''));
+  }
+
+  addUnreadable(name: string, reason: string): void {
+    this.#unreadable.push({ name, reason, isLink: false });
   }
 
   write(bytes: Buffer): void {
@@ -164,10 +222,33 @@ class ArchiveBuilder {
   }
 
   finish(): StoredArchive {
-    if (this.#members.size === 0) this.refuse('file/unreadable', 'contains no files');
+    if (this.#members.length + this.#unreadable.length === 0)
+      this.refuse(
+        'file/unreadable',
+        `contains no files${this.#declaredFiles === 0 ? '' : ' except links, devices or hidden files'}`,
+      );
     this.#writer.end();
-    const members = [...this.#members.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
-    return { members, blocks: this.#writer.blocks, buffers: this.#writer.buffers };
+    const { blocks, buffers } = this.#writer;
+    const members = withUniqueNames(this.#members, (longer, shorter) => this.#startsWith(longer, shorter));
+    const dangling = danglingLinks(
+      this.#links,
+      [...members, ...this.#unreadable].map(({ name }) => name),
+    );
+    const reason = 'a link to a file that is not in the archive';
+    const unreadable = [...this.#unreadable, ...dangling.map((name) => ({ name, reason, isLink: true }))];
+    return { members: members.sort((a, b) => (a.name < b.name ? -1 : 1)), unreadable, blocks, buffers };
+  }
+
+  #startsWith(longer: Member, shorter: Member): boolean {
+    if (longer.bytes < shorter.bytes) return false;
+    const { blocks, buffers } = this.#writer;
+    const [readLonger, readShorter] = [blockReader(blocks, buffers), blockReader(blocks, buffers)];
+    for (let at = 0; at < shorter.bytes; at += STREAM_CHUNK_BYTES) {
+      const length = Math.min(STREAM_CHUNK_BYTES, shorter.bytes - at);
+      this.spend(STREAM_CHUNK_BYTES);
+      if (!readLonger(longer.offset + at, length).equals(readShorter(shorter.offset + at, length))) return false;
+    }
+    return true;
   }
 
   #exceed(limit: string): never {

@@ -129,7 +129,7 @@ async function unpack(
     entry = { value, buffers };
     options.cache?.set(key, entry);
   }
-  const { members, blocks } = entry.value as Omit<StoredArchive, 'buffers'>;
+  const { members, unreadable, blocks } = entry.value as Omit<StoredArchive, 'buffers'>;
   const read = blockReader(blocks, entry.buffers);
   const files = members.map(({ name, offset, bytes }): [string, () => TextFile] => {
     const source: ByteSource = {
@@ -139,7 +139,11 @@ async function unpack(
     };
     return [name, () => textOf(source, `${path}/${name}`, true)];
   });
-  return { members: new Map(files), memoryBytes: entry.buffers.reduce((sum, { byteLength }) => sum + byteLength, 0) };
+  return {
+    members: new Map(files),
+    unreadable,
+    memoryBytes: entry.buffers.reduce((sum, { byteLength }) => sum + byteLength, 0),
+  };
 }
 
 function failOnRoots(path: string, roots: ReadonlySet<string>): never {
