@@ -4,6 +4,7 @@
  */
 import { formatList } from './format.ts';
 import { groupBy } from './group-by.ts';
+import { describeUnused, type UnusedInput } from './verdict.ts';
 
 export interface IgnoredArgument {
   /** The dotted path in the input, e.g. `bounds.max_term`. */
@@ -27,13 +28,22 @@ export function describeIgnored(
   args: unknown,
   listIgnored: (isProvided: IsProvided) => readonly IgnoredArgument[],
 ): string[] {
+  return unusedArguments(args, listIgnored).map(describeUnused);
+}
+
+/** The same arguments as unused input of a verdict. */
+export function unusedArguments(
+  args: unknown,
+  listIgnored: (isProvided: IsProvided) => readonly IgnoredArgument[],
+): UnusedInput[] {
   const isProvided: IsProvided = (path) => valueAt(args, path) !== undefined;
   const ignored = listIgnored(isProvided).filter(
     ({ path }, index, all) => isProvided(path) && all.findIndex((other) => other.path === path) === index,
   );
-  return [...groupBy(ignored, ({ reason }) => reason)].map(
-    ([reason, group]) => `${formatList(group.map(({ path }) => path))} had no effect: ${reason}.`,
-  );
+  return [...groupBy(ignored, ({ reason }) => reason)].map(([reason, group]) => ({
+    what: `${formatList(group.map(({ path }) => path))} had no effect`,
+    harmlessBecause: reason,
+  }));
 }
 
 /** `nodes[0].id` and `nodes.0.id` are the same path. */

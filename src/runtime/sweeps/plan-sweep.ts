@@ -5,6 +5,7 @@
  */
 import { fingerprint, type Json } from '../../kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import type { UnusedInput } from '../../kernel/verdict.ts';
 
 export type Arguments = Readonly<Record<string, Json>>;
 
@@ -15,6 +16,8 @@ export interface SweepRequest {
   /** Arguments that vary, with their values: every combination is tried. */
   readonly axes: readonly Axis[];
   readonly seeds: Seeds | undefined;
+  /** The shared arguments that no job uses. */
+  readonly unused?: readonly UnusedInput[];
 }
 
 export interface Axis {
@@ -46,13 +49,14 @@ export interface Sweep {
   /** The version of quorate that runs the jobs. */
   readonly version: string;
   readonly jobs: readonly SweepJob[];
+  readonly unused: readonly UnusedInput[];
 }
 
 const SWEEP_JOBS_MAX = 100_000;
 /** This version hashed its number into the fingerprint, and stored outcomes without it. */
 export const FIRST_VERSION = '0.1.0';
 
-export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: string): Sweep {
+export function planSweep({ tool, common, axes, seeds, unused = [] }: SweepRequest, version: string): Sweep {
   const jobsPerConfiguration = seeds === undefined ? 1 : Math.ceil(seeds.count / seeds.perJob);
   const count = axes.reduce((product, { values }) => product * values.length, jobsPerConfiguration);
   if (count > SWEEP_JOBS_MAX) return failOnCount(count, seeds === undefined ? '--each' : '--seeds');
@@ -65,6 +69,7 @@ export function planSweep({ tool, common, axes, seeds }: SweepRequest, version: 
   return {
     tool,
     version,
+    unused,
     fingerprint: fingerprint({ version: FIRST_VERSION, tool, common, jobs }),
     jobs: jobs.map((varied, index) => ({
       index,

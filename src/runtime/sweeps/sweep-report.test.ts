@@ -55,3 +55,11 @@ test('the hash does not depend on the recorded input files', () => {
   expect(reportOn({ ...EXHAUSTIVE, inputs }).hash).toBe(reportOn(EXHAUSTIVE).hash);
   expect(reportOn(SAMPLED).hash).not.toBe(reportOn(EXHAUSTIVE).hash);
 });
+
+test('a job without a verdict among jobs with one withholds holds', () => {
+  const outcomes = new Map([EXHAUSTIVE, { summary: 'An answer.', counts: {} }].entries());
+  expect(reportOnSweep(SWEEP, outcomes)).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('1 job checked no property, the first (nodes=5)'),
+  });
+});

@@ -6,8 +6,10 @@ import { fingerprint } from '../../kernel/canonical-json.ts';
 import { defined } from '../../kernel/defined.ts';
 import { plural } from '../../kernel/format.ts';
 import {
+  describeUnused,
   holdsIfExercised,
   type Requirement,
+  type UnusedInput,
   type Verdict,
   type VerdictStatus,
   violated,
@@ -91,7 +93,7 @@ export function describeCounts(counts: Counts): string {
   return parts.join(', ') || 'none';
 }
 
-function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict {
+function verdictOf({ tool, jobs, unused }: Sweep, done: readonly FinishedJob[]): Verdict {
   const verdicts = tally(done);
   const doneText = done.length < jobs.length ? `${done.length} of ${jobs.length}` : `All ${jobs.length}`;
   const { schedules } = sum(done.map(({ outcome }) => outcome.counts));
@@ -107,7 +109,10 @@ function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict
   };
   const violation = firstWith('violated', done);
   if (violation !== undefined)
-    return violated({ ...evidence, summary: `${progress} The first violation: ${violation.outcome.summary}` });
+    return withNotes(
+      violated({ ...evidence, summary: `${progress} The first violation: ${violation.outcome.summary}` }),
+      unused.map(describeUnused),
+    );
   const claim = hasVerdicts
     ? `The first job: ${firstWith('holds', done)?.outcome.summary}`
     : `No property was checked: ${tool} returns no verdicts, so the verdict of the sweep only means that every job completed.`;
@@ -115,7 +120,7 @@ function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict
     ...evidence,
     summary: `${progress} ${claim}`,
     requires: requirementsOf(jobs.length, done),
-    unused: [],
+    unused: [...unused, ...(hasVerdicts ? jobsWithoutVerdict(done) : [])],
   });
   if (verdict.verdict === 'holds') return verdict;
   const undecided = firstWith('unknown', done);
@@ -123,6 +128,18 @@ function verdictOf({ tool, jobs }: Sweep, done: readonly FinishedJob[]): Verdict
     ...(undecided === undefined ? [] : [`The first unknown${labelOf(undecided)}: ${undecided.outcome.summary}`]),
     progress,
   ]);
+}
+
+/** The other jobs have verdicts, so a reader would take `holds` to cover these too. */
+function jobsWithoutVerdict(done: readonly FinishedJob[]): readonly UnusedInput[] {
+  const jobs = done.filter(({ outcome }) => outcome.verdict === undefined && outcome.failure === undefined);
+  if (jobs.length === 0) return [];
+  return [
+    {
+      what: `${plural(jobs.length, 'job')} checked no property, the first${labelOf(jobs[0])}`,
+      remedy: 'leave out the values for which the tool returns no verdict',
+    },
+  ];
 }
 
 function requirementsOf(jobs: number, done: readonly FinishedJob[]): [Requirement, ...Requirement[]] {

@@ -4,7 +4,7 @@
 
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail } from '../../../kernel/failure.ts';
-import { describeIgnored, type IgnoredArgument } from '../../../kernel/ignored-arguments.ts';
+import { type IgnoredArgument, unusedArguments } from '../../../kernel/ignored-arguments.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import { splitAtCommas } from '../../../kernel/split-at-commas.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
@@ -37,7 +37,7 @@ export type IsExplicit = (flag: keyof SweepFlags) => boolean;
 
 export interface SweepPlan {
   readonly sweep: Sweep;
-  /** Notes about arguments that have no effect. */
+  /** Notes about flags that have no effect. */
   readonly notes: readonly string[];
 }
 
@@ -57,14 +57,14 @@ export function planOf(
   const seeds = seedsOf(tool, flags, isExplicit);
   const seedFields = seeds === undefined ? [] : SEED_FIELDS;
   for (const { name } of axes) if (seedFields.includes(name)) failOnOverlap(name, '--seeds');
-  const ignored = describeIgnored(common, (): IgnoredArgument[] => [
+  const unused = unusedArguments(common, (): IgnoredArgument[] => [
     ...axes.map(({ name }) => ({ path: name, reason: '--each replaces it' })),
     ...seedFields.map((path) => ({ path, reason: '--seeds sets seed and runs, starting at --first-seed' })),
     { path: 'include', reason: 'a sweep keeps only the summary, verdict and counts of a job' },
   ]);
   return {
-    sweep: planSweep({ tool: tool.name, common, axes, seeds }, version),
-    notes: [...ignored, ...ignoredFlags(flags, isExplicit)],
+    sweep: planSweep({ tool: tool.name, common, axes, seeds, unused }, version),
+    notes: ignoredFlags(flags, isExplicit),
   };
 }
 
