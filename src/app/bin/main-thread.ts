@@ -45,7 +45,8 @@ const EXIT_GRACE_MS = 1_000;
 function handleClosedPipe(args: readonly string[]): void {
   const isStream = args[0] === 'serve' || args.includes('--jsonl');
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE') throw error;
+    // A terminal that has hung up gives EIO.
+    if (error.code !== 'EPIPE' && !(error.code === 'EIO' && process.stdout.isTTY)) throw error;
     if (isStream) process.exit(EXIT.done);
     setTimeout(() => process.exit(process.exitCode ?? EXIT.unknown), EXIT_GRACE_MS).unref();
   });

@@ -93,10 +93,18 @@ export function createProcessContext(program: string): CliContext {
   };
 }
 
-/** Aborts on the first SIGINT; a second SIGINT terminates the process as usual. */
+/** Ctrl-C, a request from `kill`, a CI runner or a container runtime, and the end of the terminal session. */
+const INTERRUPT_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** Aborts on the first of these signals. A second SIGINT or SIGTERM terminates the process as usual. */
 function createInterruptSignal(): AbortSignal {
   const controller = new AbortController();
-  process.once('SIGINT', () => controller.abort());
+  const interrupt = (): void => {
+    // A closing terminal sends SIGHUP twice, from the shell and from the kernel, so that listener stays.
+    process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
+    controller.abort();
+  };
+  for (const signal of INTERRUPT_SIGNALS) process.on(signal, interrupt);
   return controller.signal;
 }
 

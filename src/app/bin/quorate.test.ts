@@ -128,23 +128,26 @@ describe('commands', () => {
     expect(await waitForExit(child)).toMatchObject({ code: 1, err: '' });
   });
 
-  test('an interrupt stops a search with a partial result and a checkpoint for resuming', async () => {
-    const child = start(['check-model', 'raft', '--nodes', '5', '--max-term', '5', '--json']);
-    onTestFinished(() => void child.kill('SIGKILL'));
-    const ended = waitForExit(child);
-    await waitForSearchStart(child);
-    child.kill('SIGINT');
-    const { code, out, err } = await ended;
-    const stopped = JSON.parse(out);
-    expect({ code, ...stopped }).toMatchObject({ code: 3, verdict: 'unknown', stopped_by: 'interrupted' });
-    expect(err).toContain(stopped.checkpoint);
+  test.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)(
+    '%s stops a search with a partial result and a checkpoint for resuming',
+    async (signal) => {
+      const child = start(['check-model', 'raft', '--nodes', '5', '--max-term', '5', '--json']);
+      onTestFinished(() => void child.kill('SIGKILL'));
+      const ended = waitForExit(child);
+      await waitForSearchStart(child);
+      child.kill(signal);
+      const { code, out, err } = await ended;
+      const stopped = JSON.parse(out);
+      expect({ code, ...stopped }).toMatchObject({ code: 3, verdict: 'unknown', stopped_by: 'interrupted' });
+      expect(err).toContain(stopped.checkpoint);
 
-    const limit = String(stopped.states.unique + 1);
-    const resumed = await waitForExit(
-      start(['check-model', '--continue', stopped.checkpoint, '--max-states', limit, '--json']),
-    );
-    expect(JSON.parse(resumed.out).states.generated).toBeGreaterThan(stopped.states.generated);
-  });
+      const limit = String(stopped.states.unique + 1);
+      const resumed = await waitForExit(
+        start(['check-model', '--continue', stopped.checkpoint, '--max-states', limit, '--json']),
+      );
+      expect(JSON.parse(resumed.out).states.generated).toBeGreaterThan(stopped.states.generated);
+    },
+  );
 
   test('an interrupt ends a running call', async () => {
     const nodes = Array.from({ length: 9 }, (_, index) => ({

@@ -33,7 +33,7 @@ export interface CliContext {
   ) => Promise<JobRunner>;
   /** Stores data that is too long for a result. */
   readonly runs: RunWriter & RunReader;
-  /** Returns a signal that aborts on Ctrl-C. After this call, the first interrupt no longer terminates the process. */
+  /** Returns a signal that aborts on SIGINT, SIGTERM or SIGHUP. After this call, the first one no longer terminates the process. */
   readonly interruption: () => AbortSignal;
   readonly stateDirectory: string;
   readonly nodeVersion: string;
