@@ -135,7 +135,7 @@ describe('unused input', () => {
     [{ properties: ['x = 1 ~> x = 9'] }, 'holds', 'cannot decide liveness'],
     [{ constraints: ['x < 1'] }, 'holds', 'x < 1 was not applied'],
     [{ depth_first: true }, 'holds', 'depth_first had no effect'],
-    [{ constants: { Recieve: 1 } }, 'unknown', 'correct the name Recieve'],
+    [{ config: 'INIT Init NEXT Next CONSTANT Recieve = 1' }, 'unknown', 'correct the name Recieve'],
   ])('the setting %j gives %s', async (options, verdict, note) => {
     const lines = [1, 2].map((d) => ({ action: 'Add', args: [d] }));
     expect(await validate(lines, options)).toMatchObject({ verdict, summary: expect.stringContaining(note) });

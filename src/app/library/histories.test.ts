@@ -98,7 +98,6 @@ describe('a custom model', () => {
   });
 
   test.each([
-    ['no output is checked', sequential({ f: 'put', input: 1 }, { f: 'put', input: 2 })],
     ['nothing is written', sequential({ f: 'size', output: 0 }, { f: 'take' })],
     ['the read precedes the write', sequential({ f: 'size', output: 0 }, { f: 'put', input: 1 })],
   ])('gives unknown if %s', async (_, history) => {

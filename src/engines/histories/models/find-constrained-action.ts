@@ -19,7 +19,7 @@ export interface ProbedModel {
 }
 
 /** The work of a search, in characters of the states that it passes to the model. */
-const WORK_MAX = 8_000_000;
+const WORK_MAX = 3_000_000;
 /** The fixed cost of a call of the model, in characters. */
 const WORK_PER_CALL = 200;
 const SAMPLES_PER_FUNCTION = 4;

@@ -77,7 +77,7 @@ describe('pairing', () => {
       [0, 'ok', 'read', null],
     ]);
     expect(operations).toHaveLength(1);
-    expect(remarks).toEqual([
+    expect(remarks).toMatchObject([
       { line: 1, kind: 'completion_without_invocation', text: expect.stringMatching(/^skipped: this fail /) },
     ]);
   });

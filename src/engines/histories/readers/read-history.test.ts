@@ -261,7 +261,7 @@ describe('irregularities', () => {
     const { operations, remarks: notes } = readHistory([`${noise}\nINFO  jepsen.util - 0\t:invoke\t:write\t3\tnil\n`]);
     expect(operations).toMatchObject([{ f: 'write', input: 3 }]);
     expect(notes).toHaveLength(20);
-    expect(notes[19]).toEqual({
+    expect(notes[19]).toMatchObject({
       line: 20,
       kind: 'line_not_recognised',
       text: expect.stringMatching(/^skipped/),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
 import { specificationOf } from '../check/testdata/read-model.ts';
 import { machineFor } from '../compile/compiler.ts';
-import { KIND, type ValueStore } from '../values/value-store.ts';
+import type { ValueStore } from '../values/value-store.ts';
 import { parseLog, type TraceEvent, type TraceLog } from './events.ts';
 import { StateArchive } from './state-archive.ts';
 import { TextPool } from './text-pool.ts';
@@ -108,9 +108,13 @@ test('equal values have equal packed handles, in whatever order they were built'
   for (let round = 0; round < 60; round++) {
     const items = versions.at(-1) as number[];
     const at = random.nextInt(items.length);
-    versions.push([items.with(at, 99), [...items, at], items.slice(1), items.slice(0, -7)][round % 4] as number[]);
+    versions.push([items.with(at, 2 ** 30 + at), [...items, at], items.slice(1), items.slice(0, -7)][round % 4] as number[]);
   }
-  const pack = (items: number[]): number => archive.pack(store.entry(KIND.tuple, items));
+  const tupleOf = (items: number[]): number => {
+    for (const item of items) store.push(store.integer(item));
+    return store.tuple(items.length);
+  };
+  const pack = (items: number[]): number => archive.pack(tupleOf(items));
   store.settlePins();
   const handles = versions.map(pack);
   expect(new Set(handles).size).toBe(new Set(versions.map(String)).size);
@@ -119,7 +123,7 @@ test('equal values have equal packed handles, in whatever order they were built'
     expect(pack(items)).toBe(handles[index]);
     archive.load(Int32Array.of(0), 0);
     archive.load(Int32Array.of(handles[index] as number), 0);
-    expect(slots[0]).toBe(store.entry(KIND.tuple, items));
+    expect(slots[0]).toBe(tupleOf(items));
   }
 });
 

@@ -7,7 +7,7 @@
  * return to any of them when it backtracks.
  */
 import type { Machine } from '../compile/machine.ts';
-import { FIRST_REFERENCE, KIND, ValueStore } from '../values/value-store.ts';
+import { FIRST_REFERENCE, KIND, NO_VALUE, ValueStore } from '../values/value-store.ts';
 
 const CHUNK_WORDS_MIN = 8;
 const CHUNK_WORDS_MAX = 128;
@@ -22,7 +22,6 @@ const GARBAGE_WORDS_MIN = 1 << 19;
 /** These ratios amortize the work of a release: unpacking the current state, and rehashing the pinned values. */
 const GARBAGE_PER_STATE_WORD = 8;
 const GARBAGE_PER_PINNED_WORD = 0.25;
-const BYTES_PER_MAP_ENTRY = 40;
 
 interface Chunking {
   /** The index after the last word of each chunk. */
@@ -35,8 +34,9 @@ export class StateArchive {
   /** Holds only tuples, so it never sorts. */
   private readonly chunks = new ValueStore(() => {});
   /** The packed handle of each entry of the store, by offset; 0 if it was not packed. */
-  private packed = new Int32Array(0);
-  private readonly unpacked = new Map<number, number>();
+  private packed: Int32Array = new Int32Array(0);
+  /** The inverse of `packed`, by offset in `chunks`. */
+  private unpacked: Int32Array = new Int32Array(0);
   /** The last few large collections that were packed. `items` is a view of the store. */
   private recent: readonly (Chunking & { readonly items: Int32Array })[] = [];
   /** The words that were unpacked for the first state after the last release. */
@@ -50,7 +50,7 @@ export class StateArchive {
   }
 
   get bytes(): number {
-    return this.chunks.bytes + this.packed.byteLength + BYTES_PER_MAP_ENTRY * this.unpacked.size;
+    return this.chunks.bytes + this.packed.byteLength + this.unpacked.byteLength;
   }
 
   /** Unpacks a state into the slots from `first` on. Any other handle that is not pinned may become invalid. */
@@ -69,7 +69,7 @@ export class StateArchive {
     if (isSampled || releasable <= (this.garbageWordsMax ?? Math.max(GARBAGE_WORDS_MIN, amortized))) return false;
     store.release();
     this.packed.fill(0);
-    this.unpacked.clear();
+    this.unpacked.fill(0);
     this.recent = [];
     return true;
   }
@@ -96,7 +96,8 @@ export class StateArchive {
     } else
       for (let at = first; at < first + length; at++)
         words.push(kind === KIND.large ? (store.words[at] as number) : this.pack(store.words[at] as number));
-    const packed = chunks.entry(KIND.tuple, [kind, height, domain, ...words]);
+    for (const word of [kind, height, domain, ...words]) chunks.push(word);
+    const packed = chunks.tuple(ROOT_HEADER_WORDS + words.length);
     this.link(value, packed);
     return packed;
   }
@@ -141,46 +142,60 @@ export class StateArchive {
   /** Iterative, because a value may be nested one level deeper with each line of the log. */
   unpack(root: number): number {
     const known = this.valueOf(root);
-    if (known !== undefined) return known;
+    if (known !== NO_VALUE) return known;
+    const { chunks } = this;
     const { store } = this.machine;
+    const { depth } = store;
     const pending = [root];
     for (let packed = pending.at(-1); packed !== undefined; packed = pending.at(-1)) {
-      if (this.unpacked.has(packed)) {
+      if (this.valueOf(packed) !== NO_VALUE) {
         pending.pop();
         continue;
       }
-      const kind = this.chunks.item(packed, 0);
-      const words = kind === KIND.function ? [this.chunks.item(packed, 2)] : [];
-      this.collectWords(packed, ROOT_HEADER_WORDS, this.chunks.item(packed, 1), words);
-      const values = kind === KIND.large ? words : words.map((word) => this.valueOf(word));
-      if (values.every((value) => value !== undefined)) this.link(store.entry(kind, values), packed);
-      else for (const word of words) if (this.valueOf(word) === undefined) pending.push(word);
+      const kind = chunks.item(packed, 0);
+      if (kind === KIND.function) this.pushValue(chunks.item(packed, 2), pending);
+      if (kind === KIND.large) store.push(chunks.item(packed, ROOT_HEADER_WORDS));
+      else this.pushValues(packed, ROOT_HEADER_WORDS, chunks.item(packed, 1), pending);
+      if (pending.at(-1) === packed) this.link(store.entry(kind, store.depth - depth), packed);
+      store.depth = depth;
     }
-    return this.unpacked.get(root) as number;
+    return this.valueOf(root);
   }
 
-  private valueOf(packed: number): number | undefined {
-    return packed < FIRST_REFERENCE ? packed : this.unpacked.get(packed);
+  /** NO_VALUE if the value is not in the store. */
+  private valueOf(packed: number): number {
+    if (packed < FIRST_REFERENCE) return packed;
+    const value = this.unpacked[packed - FIRST_REFERENCE] ?? 0;
+    return value === 0 ? NO_VALUE : value;
   }
 
-  private collectWords(chunk: number, from: number, height: number, into: number[]): void {
+  private pushValues(chunk: number, from: number, height: number, missing: number[]): void {
     for (let index = from, size = this.chunks.sizeOf(chunk); index < size; index++) {
       const word = this.chunks.item(chunk, index);
-      if (height === 0) into.push(word);
-      else this.collectWords(word, 0, height - 1, into);
+      if (height === 0) this.pushValue(word, missing);
+      else this.pushValues(word, 0, height - 1, missing);
     }
+  }
+
+  private pushValue(packed: number, missing: number[]): void {
+    const value = this.valueOf(packed);
+    if (value === NO_VALUE) missing.push(packed);
+    else this.machine.store.push(value);
   }
 
   private link(value: number, packed: number): void {
-    const { length } = this.machine.store.words;
-    if (this.packed.length < length) {
-      const larger = new Int32Array(length);
-      larger.set(this.packed);
-      this.packed = larger;
-    }
+    this.packed = withLength(this.packed, this.machine.store.words.length);
+    this.unpacked = withLength(this.unpacked, this.chunks.words.length);
     this.packed[value - FIRST_REFERENCE] = packed;
-    this.unpacked.set(packed, value);
+    this.unpacked[packed - FIRST_REFERENCE] = value;
   }
+}
+
+function withLength(words: Int32Array, length: number): Int32Array {
+  if (words.length >= length) return words;
+  const larger = new Int32Array(length);
+  larger.set(words);
+  return larger;
 }
 
 function commonPrefixLength(first: Int32Array, second: Int32Array): number {

@@ -121,6 +121,12 @@ export class TraceValidator {
     );
   }
 
+  /** The names of the configured properties that a finite trace cannot decide. */
+  uncheckedProperties(): readonly string[] {
+    const { postconditions, possible } = this.model.specification.checked;
+    return [...new Set([...this.model.properties.temporal, ...postconditions, ...possible].map(({ name }) => name))];
+  }
+
   /** `logs` has one entry per process, or a single one. An event with an unknown name fails with `input/invalid`. */
   validate(logs: readonly TraceLog[], budget?: Budget): RunOutcome {
     const { model, options } = this;

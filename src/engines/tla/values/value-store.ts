@@ -292,11 +292,10 @@ export class ValueStore {
     return interval;
   }
 
-  /** Rebuilds an entry from the words of an equal one. */
-  entry(kind: number, words: readonly number[]): number {
-    for (const word of words) this.push(word);
-    this.popOperands(words.length);
-    return this.intern(kind, words.length);
+  /** Rebuilds an entry of any kind from the words of an equal one, which are the top `length` operands. */
+  entry(kind: number, length: number): number {
+    this.popOperands(length);
+    return this.intern(kind, length);
   }
 
   // ---------------------------------------------------------------- releasing
