@@ -78,7 +78,8 @@ describe('a growing state', () => {
 
   test('may be nested deeper than the call stack', () => {
     const steps = times(20_000, () => ({ action: 'Nest' }));
-    expect(validate([steps], { garbageWordsMax: 30_000 })[0].kind).toBe('accepted');
+    // Each level takes two words, so only the last few steps release the values.
+    expect(validate([steps], { garbageWordsMax: 2 * steps.length - 10 })[0].kind).toBe('accepted');
   });
 });
 
