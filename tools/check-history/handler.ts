@@ -103,8 +103,8 @@ function checkText(
   return { ...report, ...renderDiagrams(toDiagram, input) };
 }
 
-/** Returns the final report without rendered diagrams, for callers that render the history themselves. */
-export function assessHistory(
+/** Returns the final report without rendered diagrams. */
+function assessHistory(
   input: HistoryRequest,
   chunks: Iterable<string>,
   context: HistoryContext,

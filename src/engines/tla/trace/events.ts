@@ -64,8 +64,12 @@ function parseEvent(name: string, line: number, source: string, isUnterminated: 
   const fields = parseLine(name, line, source, isUnterminated);
   if (!isObject(fields)) return failOnLine(name, line, 'the line is not a JSON object', source);
   const event = eventOf(name, line, source, fields);
-  const extra = Object.entries(fields).filter(([key]) => !(FIELDS as readonly string[]).includes(key));
+  const extra = Object.entries(fields).filter(([key]) => isExtra(key));
   return extra.length === 0 ? event : { ...event, extra: Object.fromEntries(extra) };
+}
+
+function isExtra(key: string): boolean {
+  return !(FIELDS as readonly string[]).includes(key);
 }
 
 function lazyEvent(name: string, { line, action, clock, extra }: TraceEvent, pieces: readonly string[]): TraceEvent {
@@ -85,7 +89,7 @@ export function parseStepLine(
   if (!/^\s*\{/.test(source) || !/"(?:action|state)"\s*:/.test(source)) return undefined;
   const fields = parseLine(name, line, source, false);
   if (!isObject(fields) || (fields.action === undefined && !isObject(fields.state))) return undefined;
-  for (const key of Object.keys(fields)) if (!FIELDS.has(key)) ignored.add(key);
+  for (const key of Object.keys(fields)) if (isExtra(key)) ignored.add(key);
   return eventOf(name, line, source, fields);
 }
 
