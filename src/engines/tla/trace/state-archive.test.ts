@@ -109,7 +109,9 @@ test('equal values have equal packed handles, in whatever order they were built'
   for (let round = 0; round < 60; round++) {
     const items = versions.at(-1) as number[];
     const at = random.nextInt(items.length);
-    versions.push([items.with(at, 2 ** 30 + at), [...items, at], items.slice(1), items.slice(0, -7)][round % 4] as number[]);
+    versions.push(
+      [items.with(at, 2 ** 30 + at), [...items, at], items.slice(1), items.slice(0, -7)][round % 4] as number[],
+    );
   }
   const tupleOf = (items: number[]): number => {
     for (const item of items) store.push(store.integer(item));
