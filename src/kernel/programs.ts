@@ -1,6 +1,7 @@
 import type { Relay } from './relay.ts';
 import type { LaunchOptions, ServerServices } from './server-services.ts';
 import type { SimulatorPool, SimulatorRequest } from './simulator-pool.ts';
+import type { UserModule } from './user-module.ts';
 
 /** Process management for the programs that the operator allows, and the clock that they run on. */
 export interface Programs {
@@ -32,6 +33,8 @@ export interface Programs {
    * be executable and may be a directory. Rejects with `NotSimulatable`. The pool is closed at the end of the call.
    */
   openSimulator(request: SimulatorRequest): Promise<SimulatorPool>;
+  /** Loads a workload module, which must be in a place from which programs may be started. */
+  loadWorkload(path: string): Promise<UserModule>;
   /** Finds an unused port. */
   freePort(): Promise<number>;
   /** Creates an empty temporary directory, which is removed at the end of the call. */

@@ -1,6 +1,7 @@
 /** The threads that run deterministic simulations of one program, and the services available inside them. */
 import type { InvariantFile, Sandbox } from './sandbox.ts';
 import type { SimulatedDisk } from './simulated-disk.ts';
+import type { UserModule } from './user-module.ts';
 
 export interface SimulatorRequest {
   /** The tool whose `simulate` function runs the jobs. */
@@ -8,6 +9,8 @@ export interface SimulatorRequest {
   readonly command: readonly string[];
   /** The path of the user's invariant file. */
   readonly invariants?: string | undefined;
+  /** The path of the user's workload module. */
+  readonly workload?: string | undefined;
   /** Defaults to one per core. */
   readonly threads?: number | undefined;
   /** Closes the pool. A tool's context supplies the signal of the call. */
@@ -47,6 +50,8 @@ export interface SimulatorContext {
   readonly createDisk: (hidden: readonly string[]) => SimulatedDisk;
   /** Evaluates the invariant file again, so that its variables are reset. Absent if there is no such file. */
   readonly loadInvariants?: (() => InvariantFile) | undefined;
+  /** The same object in every job of a thread. Absent for a built-in workload. */
+  readonly workload?: UserModule | undefined;
   /**
    * Real time on the clock of `Programs.nowMs`, for ending a job at its deadline. In a repeated job, it stands still until
    * the hung step is reached.

@@ -9,7 +9,7 @@ import {
   type AlternativeInterpretation,
   inferInterpretation,
 } from '../../src/engines/histories/interpretation/interpretation.ts';
-import type { Model } from '../../src/engines/histories/models/model.ts';
+import { type CompiledModel, exerciseOfModel } from '../../src/engines/histories/models/custom-model.ts';
 import { MapWatcher } from '../../src/engines/histories/readers/map-watcher.ts';
 import { parseNameMap } from '../../src/engines/histories/readers/name-map.ts';
 import { type ParsedHistory, type ReadOptions, readHistory } from '../../src/engines/histories/readers/read-history.ts';
@@ -164,25 +164,30 @@ function assessNormalized(
   return toAssessment(runChecker({ history, input, context }, plan, recorded), { history, plan, context }, recorded);
 }
 
-/** A model that is supplied as code, with what the history exercises of it. */
-export interface CustomModel {
-  readonly name: string;
-  readonly model: Model;
-  readonly exercise: Exercise;
-}
-
 /** Checks linearizability against a custom model. Nothing is inferred from the names of the operations. */
 export function checkCustomModel(
   history: ParsedHistory,
-  { name, model, exercise }: CustomModel,
+  compiled: CompiledModel,
   input: HistoryRequest,
   context: HistoryContext,
 ): HistoryReport {
+  const { report, toDiagram } = assessCustomModel(history, compiled, input, context);
+  return { ...report, ...renderDiagrams(toDiagram, input) };
+}
+
+export function assessCustomModel(
+  history: ParsedHistory,
+  compiled: CompiledModel,
+  input: HistoryRequest,
+  context: HistoryContext,
+): Assessment {
+  const { name, model } = compiled;
+  const exercise = exerciseOfModel(history, compiled);
   const spec = { name: 'custom', model } as const;
   const plan: ObjectPlan = { kind: 'object', model: name, consistency: 'linearizable', spec, assumptions: [] };
   const historyCase = { history, plan, input, context: { ...context, isOwnRecording: true } } as const;
   const { report, toDiagram } = toAssessment({ ...checkLinearizable(historyCase), exercise }, historyCase, history);
-  return { ...report, ...renderDiagrams(() => withFinalVerdict(toDiagram(), report), input) };
+  return { report, plan, toDiagram: () => withFinalVerdict(toDiagram(), report) };
 }
 
 function toAssessment(

@@ -1,5 +1,7 @@
 /** Runs the history checker on the recorded history, for workloads that have a consistency model. */
 
+import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
+import { fail } from '../../src/kernel/failure.ts';
 import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
 import { checkedHistory, checkedOperations } from '../../src/engines/harness/checks/recorded-history.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
@@ -8,7 +10,8 @@ import type { TestRecord } from '../../src/engines/harness/test-record.ts';
 import type { Operation } from '../../src/engines/histories/history.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { itemAt } from '../../src/kernel/invariant.ts';
-import { assessRecording } from '../check-history/handler.ts';
+import { canAccept } from '../../src/engines/histories/models/custom-model.ts';
+import { assessCustomModel, assessRecording } from '../check-history/handler.ts';
 import type { Assessment, HistoryContext } from '../check-history/history-case.ts';
 import type { HistoryRequest } from '../check-history/schema.ts';
 
@@ -28,8 +31,9 @@ export function checkRecordedHistory(
   const { plan, record } = testRun;
   const guarantee = plan.workload.check.history;
   if (guarantee === undefined || !record.operations.some(({ outcome }) => outcome === 'ok')) return undefined;
+  const { model } = guarantee;
   const request: HistoryRequest = {
-    model: guarantee.model,
+    ...(typeof model === 'string' && { model }),
     consistency: consistency ?? guarantee.consistency,
     include: [],
     observe_failed_cas: false,
@@ -44,7 +48,21 @@ export function checkRecordedHistory(
     ...checkedHistory(plan.workload, record.operations, record.startMs),
     locate: ({ invokedLine }: Operation) => locate?.(itemAt(operations, invokedLine - 1)),
   };
-  return assessRecording(request, history, context);
+  if (typeof model === 'string') return assessRecording(request, history, context);
+  const assessment = assessCustomModel(history, model, request, context);
+  const line = assessment.report.witness?.culprit?.line;
+  const culprit = line === undefined ? undefined : operations[line - 1];
+  if (culprit !== undefined && !canAccept(history, model, culprit.f)) failOnMissingCase(plan.workload, culprit.f);
+  return assessment;
+}
+
+function failOnMissingCase({ name }: Workload, type: string): never {
+  return fail('input/invalid', {
+    message: `the model of the workload accepts no ${type} request in any state that it reached`,
+    path: 'workload',
+    received: name,
+    nextStep: `Add a case for ${type} to model.step, e.g. if (f === ${JSON.stringify(type)}) return { state };`,
+  });
 }
 
 /**
@@ -63,7 +81,8 @@ export function violationDetector(
   context: HistoryContext,
 ): ((operations: readonly ClientOperation[]) => boolean) | undefined {
   const consistency = requested ?? plan.workload.check.history?.consistency;
-  if (!PREFIX_CLOSED_MODELS.has(consistency)) return undefined;
+  // An error in a user's model must not be thrown in the middle of a run.
+  if (!PREFIX_CLOSED_MODELS.has(consistency) || plan.workload.isModule) return undefined;
   return (operations) => {
     if (findMinorityResponses(plan, operations).length > 0) return true;
     const record = { operations, startMs: operations[0]?.startMs ?? 0 };

@@ -62,7 +62,11 @@ export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: 
     if (subset.length === 0) return otherwise;
     return subset.some((finding) => blameOf(finding, testRun.record) === 'program') ? 'violated' : 'unknown';
   };
-  const history = verdictFor(responseFindings, report?.verdict ?? (hasSuccess ? 'holds' : 'unknown'));
+  const isChecked = hasSuccess && testRun.record.conclusion?.gap === undefined;
+  const history = verdictFor(
+    responseFindings,
+    report?.verdict === 'violated' ? 'violated' : isChecked ? (report?.verdict ?? 'holds') : 'unknown',
+  );
   const verdict = verdictFor(findings, history);
   return { ...testRun, findings, verdict, history, historyReport: report, renderHistory: render };
 }

@@ -45,8 +45,8 @@ export function rejectUnsupportedWorkload({ programs }: Driver, { name, runsOn }
   });
 }
 
-export function rejectConsistency({ name, check }: Workload, { consistency }: TestRequest): void {
-  if (consistency === undefined || check.history !== undefined) return;
+export function rejectConsistency({ name, check, isModule }: Workload, { consistency }: TestRequest): void {
+  if (consistency === undefined || (check.history !== undefined && !isModule)) return;
   fail('input/conflict', {
     message: `${name} has no consistency model`,
     path: 'consistency',

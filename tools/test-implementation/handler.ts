@@ -1,5 +1,6 @@
 /** Handles `test_implementation`: chooses between deterministic simulation and real processes. */
 
+import { loadWorkload } from './load-workload.ts';
 import { NODES } from '../../src/engines/harness/drivers/nodes/driver.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
 import { SIMULATED } from '../../src/engines/harness/drivers/simulated/driver.ts';
@@ -100,12 +101,19 @@ async function simulate(input: TestRequest, context: TestContext, isAutomatic: b
   const request = specification === undefined ? input : fitCluster(input, specification);
   const { programs, progress } = context;
   rejectUnsupportedFaults(SIMULATED, requestedFaults(request), 'faults');
-  const realPlan = planOf({ ...request, faults: request.faults && [] }, SIMULATED, 0);
+  const workload = await loadWorkload(request, programs);
+  const realPlan = planOf({ ...request, faults: request.faults && [] }, workload, SIMULATED, 0);
   const plan: TestPlan = { ...realPlan, faults: [], clients: request.clients ?? SIMULATED_CLIENTS_DEFAULT };
   if (request.scenario !== undefined) validateScenario(request.scenario.steps, plan);
   progress(0, 1_000 * request.runs, 'preparing the simulation');
   const { program: command = [], invariants, threads } = request;
-  const pool = await programs.openSimulator({ toolName: 'test_implementation', command, invariants, threads });
+  const pool = await programs.openSimulator({
+    toolName: 'test_implementation',
+    command,
+    invariants,
+    workload: workload.isModule && workload.name,
+    threads,
+  });
   try {
     const simulator = new Simulator(pool, plan, request, specification);
     const [probing, smoking] = await Promise.allSettled([

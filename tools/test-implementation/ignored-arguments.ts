@@ -1,5 +1,6 @@
 /** Finds arguments of `test_implementation` that have no effect, so that the summary can warn about them. */
 
+import { builtInWorkload } from './load-workload.ts';
 import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
 import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeholders.ts';
 import { allTemplates } from '../../src/engines/harness/drivers/servers/server-plan.ts';
@@ -19,7 +20,7 @@ export function ignoredArguments(request: TestRequest): IgnoredArgument[] {
   const { program, replay, scenario } = request;
   const { workload, nodes, mode, replay: realReplay } = applyScenario(request);
   const isReal = mode === 'real' || program === undefined || realReplay !== undefined;
-  const { hasTopology, needsMajority, options } = WORKLOADS[workload];
+  const { hasTopology, needsMajority, options = [] } = builtInWorkload(workload) ?? {};
   const unused = `the workload ${workload} has no such setting`;
   // A test file may set the workload.
   const hasFile = (request.file ?? request.store) !== undefined;

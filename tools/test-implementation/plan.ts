@@ -16,10 +16,9 @@ import { checkPlaceholders } from './servers/check-placeholders.ts';
 import type { LoadedRequest } from './servers/load-test-file.ts';
 
 /** `spentMs` is the time since the call began. */
-export function planOf(request: LoadedRequest, driver: Driver, spentMs: number): TestPlan {
+export function planOf(request: LoadedRequest, workload: Workload, driver: Driver, spentMs: number): TestPlan {
   const { nodes, first_node: first, replay, seconds } = request;
   const isProgram = driver.programs === 'nodes';
-  const workload = WORKLOADS[request.workload];
   rejectConsistency(workload, request);
   const command = commandOf(request);
   rejectUnsupportedWorkload(driver, workload);

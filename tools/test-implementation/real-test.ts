@@ -3,6 +3,7 @@
  * is the first violation or else the first run without a verdict.
  */
 
+import { loadWorkload } from './load-workload.ts';
 import { withFasterClock } from '../../src/engines/harness/drivers/real-time/clock-speed.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
 import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
@@ -34,7 +35,8 @@ export interface TestContext extends HistoryContext {
 export async function runRealTest(input: TestRequest, context: TestContext): Promise<TestReport> {
   const request = await loadTestFile(input, context);
   const programs = withFasterClock(context.programs, request.clock_speed);
-  const plan = planOf(request, driverOf(request), programs.nowMs() - programs.calledMs);
+  const workload = await loadWorkload(request, context.programs);
+  const plan = planOf(request, workload, driverOf(request), programs.nowMs() - programs.calledMs);
   const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
     const record = await runTest(realTimeDriverOf(each), each, {
       ...context,

@@ -34,6 +34,11 @@ const STEPS_MAX = 2_000;
 export const SCHEDULES_MAX = 100_000_000;
 const THREADS_MAX = 256;
 
+/** An agent that has only the tool list must be able to write a workload. */
+const WORKLOAD_LANGUAGE =
+  'For any other API, a JS or TS file: export default {*session({id,random}){const {token}=yield {type:"acquire",n:random.int(0,2)};…}, ' +
+  '*final(){…}, check({history,final}){…}}. Entries: {type,request,outcome:ok|failed|unknown,response,startMs,endMs}; a returned string is a violation.';
+
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const satisfies readonly Latency['distribution'][];
 
 const commandLine = z.array(z.string().max(WORD_LENGTH_MAX)).min(1).max(WORDS_MAX);
@@ -98,7 +103,10 @@ const setup = z.strictObject({
       .describe('The network between servers; default auto, which uses namespaces if it can.'),
   ),
   timeouts: terse(timeoutsSchema.optional().describe('Limits on waiting for servers, e.g. {"failover":60}.')),
-  workload: terse(z.enum(workloadNames()).default('lin-kv').describe('Client operations and their guarantee.')),
+  workload: z
+    .union([z.enum(workloadNames()), z.string().max(WORD_LENGTH_MAX)])
+    .default('lin-kv')
+    .describe(WORKLOAD_LANGUAGE),
   consistency: terse(
     historyRequestSchema.shape.consistency.describe(
       'For transactions, e.g. "read-committed"; default strict-serializable.',

@@ -37,7 +37,14 @@ async function runStore(
   timeLeftMs = Infinity,
 ): Promise<CheckedRun> {
   const workload = WORKLOADS[name];
-  const source = workload.create({ rng: createPrng(1), clients: 3, forServers: true });
+  const source = workload.create({
+    rng: createPrng(1),
+    clients: 3,
+    nodes: [],
+    nowMs: () => 0,
+    timeoutMs: 1_000,
+    forServers: true,
+  });
   const lists = new Map<Value, readonly Value[]>();
   let nowMs = 0;
   const log = new OperationLog(() => nowMs);

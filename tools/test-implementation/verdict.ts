@@ -2,6 +2,8 @@
  * The verdict of `test_implementation`: for one run, and for all runs together.
  */
 
+import type { UnusedInput } from '../../src/kernel/verdict.ts';
+import { unservedTypes } from '../../src/engines/harness/checks/conclusion.ts';
 import { writeRequests } from '../../src/engines/harness/checks/coverage.ts';
 import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
 import { blameOf, type Finding } from '../../src/engines/harness/checks/finding.ts';
@@ -27,12 +29,13 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
     const construct = checkedRun.verdict === 'violated' ? violated : unknown;
     return construct({ ...evidence, summary: findingsSummary(first, checkedRun) });
   }
+  const { gap } = checkedRun.record.conclusion ?? {};
   const driver = realTimeDriverOf(checkedRun.plan);
   const verdict = holdsIfExercised({
     ...evidence,
     summary: holdsSummary(checkedRun),
-    requires: driver.requirements(checkedRun),
-    unused: [],
+    requires: gap === undefined ? driver.requirements(checkedRun) : [{ ...gap, isMet: false }],
+    unused: unservedRequests(checkedRun),
   });
   if (verdict.verdict !== 'holds') return verdict;
   if (checkedRun.history === 'holds') return withNotes(verdict, driver.notes(checkedRun));
@@ -40,6 +43,16 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
     ...evidence,
     summary: `The history checker reached no verdict. ${checkedRun.historyReport?.summary}`,
   });
+}
+
+function unservedRequests({ record: { operations, conclusion } }: TestRun): UnusedInput[] {
+  if (conclusion === undefined) return [];
+  const served = new Set(successes(operations).map(({ f }) => f));
+  return unservedTypes(
+    operations.map(({ f }) => f),
+    served,
+    operations,
+  );
 }
 
 export interface Runs {

@@ -18,7 +18,8 @@ import { createInProcessExecutor } from '../../runtime/threads/in-process-execut
 import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import { findTool } from '../bin/find-tool.ts';
 import type { CallOptions, ToolName, ToolOutput } from './api/index.ts';
-import { expectKeys, expectObject, expectOptionalFunction, failOnArgument, fromFileUrl, toJson } from './arguments.ts';
+import { expectKeys, expectObject, expectOptionalFunction, failOnArgument } from '../../kernel/javascript-values.ts';
+import { fromFileUrl, toJson } from './arguments.ts';
 import { withQuorateErrors } from './quorate-error.ts';
 
 const EXAMPLE = "callTool('analyze_quorum', { node_count: 5 })";

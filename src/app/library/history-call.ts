@@ -8,8 +8,9 @@ import type { Json } from '../../kernel/canonical-json.ts';
 import { fail } from '../../kernel/failure.ts';
 import type { ToolContext } from '../../runtime/registry/define-tool.ts';
 import type { AnyTool } from '../../runtime/registry/tool-registry.ts';
-import { expectKeys, expectObject, type Fields, failOnArgument, toJson } from './arguments.ts';
-import { compileModel, exerciseOf } from './custom-model.ts';
+import { expectKeys, expectObject, type Fields, failOnArgument } from '../../kernel/javascript-values.ts';
+import { toJson } from './arguments.ts';
+import { compileModel } from '../../engines/histories/models/custom-model.ts';
 
 const EXAMPLE = "checkHistory({ history: [{ process: 1, f: 'write', input: 5, start_ns: 0, end_ns: 10 }] })";
 const CUSTOM_MODEL_KEYS = ['history', 'model', 'include', 'time_limit_ms', 'response_format'];
@@ -40,8 +41,7 @@ export function prepareHistoryCall(check: unknown): HistoryCall {
   const compiled = compileModel(model);
   expectKeys('check', fields, CUSTOM_MODEL_KEYS, 'checkHistory({ history: recorder.history(), model })');
   const parsed = parseVerbatim(operationsOf(history));
-  const run = (input: HistoryRequest, context: ToolContext) =>
-    checkCustomModel(parsed, { ...compiled, exercise: exerciseOf(parsed, compiled) }, input, context);
+  const run = (input: HistoryRequest, context: ToolContext) => checkCustomModel(parsed, compiled, input, context);
   return { tool: { ...UNLIMITED_TOOL, run }, input: settings, reproduce: 'checkHistory({ history, model })' };
 }
 

@@ -2,7 +2,8 @@
 import { performance } from 'node:perf_hooks';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import type * as api from './api/histories.ts';
-import { expectKeys, expectObject, expectOptionalFunction, failOnArgument, toJson } from './arguments.ts';
+import { expectKeys, expectObject, expectOptionalFunction, failOnArgument } from '../../kernel/javascript-values.ts';
+import { toJson } from './arguments.ts';
 import { toPublicError, withQuorateErrors } from './quorate-error.ts';
 
 const EXAMPLE = "recorder.record({ process: 1, f: 'write', key: 'x', input: 5 }, () => store.set('x', 5))";

@@ -2,7 +2,8 @@
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import type * as api from './api/test.ts';
-import { expectObject, type Fields, failOnArgument, fromFileUrl, isPlainObject } from './arguments.ts';
+import { expectObject, type Fields, failOnArgument, isPlainObject } from '../../kernel/javascript-values.ts';
+import { fromFileUrl } from './arguments.ts';
 import { callByName, checkOptions } from './call.ts';
 import { toPublicError, withQuorateErrors } from './quorate-error.ts';
 import { renderReport } from './report.ts';
@@ -30,6 +31,8 @@ export const testNode: typeof api.testNode = (test, options) =>
     assertHolds(result);
     return result;
   });
+
+export const defineWorkload: typeof api.defineWorkload = (definition) => definition;
 
 export const assertHolds: typeof api.assertHolds = (result) => {
   try {

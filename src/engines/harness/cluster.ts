@@ -32,6 +32,8 @@ export interface Cluster {
 export interface NodeResponse {
   readonly body: Body;
   readonly node: number;
+  /** The fields that a client program printed, without the defaults that `body` adds. */
+  readonly verbatim?: Body;
   /** The client program's own error message, if its outcome was translated into `body`. */
   readonly error?: string;
   /** The nodes that the request could have reached; absent if messages are not traced. */

@@ -1,5 +1,7 @@
 /** Records the clients' requests and responses as the operations of a history. */
 
+import { groupBy } from '../../kernel/group-by.ts';
+import { plural } from '../../kernel/format.ts';
 import type { Outcome, Value } from '../histories/history.ts';
 import type { NodeResponse } from './cluster.ts';
 import { type Body, isDefiniteError, KEY_ALREADY_EXISTS, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './message.ts';
@@ -12,6 +14,7 @@ export interface ClientOperation {
   readonly f: string;
   readonly key: Value | undefined;
   readonly input: Value;
+  readonly session?: number | undefined;
   readonly startMs: number;
   outcome: Outcome;
   output?: Value;
@@ -48,12 +51,13 @@ export class OperationLog {
     this.nowMs = nowMs;
   }
 
-  invoke(client: number, node: number, { f, key, input }: Request): ClientOperation {
+  invoke(client: number, node: number, { f, key, input, session, onSend }: Request): ClientOperation {
     const lost = this.lostSessions.get(client) ?? 0;
     const process = lost === 0 ? `c${client + 1}` : `c${client + 1}.${lost}`;
     const startMs = this.nextTimestampMs();
-    const operation: ClientOperation = { process, node, f, key, input, startMs, outcome: 'open' };
+    const operation: ClientOperation = { process, node, f, key, input, session, startMs, outcome: 'open' };
     this.operations.push(operation);
+    onSend?.(operation);
     return operation;
   }
 
@@ -62,22 +66,18 @@ export class OperationLog {
     this.lostSessions.set(client, (this.lostSessions.get(client) ?? 0) + 1);
   }
 
-  complete(operation: ClientOperation, request: Request, { body, node, reachedNodes, error }: NodeResponse): void {
-    const output = readResponse(request, body);
-    if (output !== undefined) {
+  complete(operation: ClientOperation, request: Request, response: NodeResponse): void {
+    const { body, node, reachedNodes, error } = response;
+    const { outcome, output, isRejected = false, isInvalid = false } = interpret(request, response);
+    if (outcome === 'ok') {
       delete operation.error;
-      const endMs = this.nextTimestampMs();
-      Object.assign(operation, { outcome: 'ok', output, endMs, respondedBy: node, reachedNodes });
-      return;
-    }
-    operation.error = (error ?? describeResponse(body)).slice(0, QUOTED_LENGTH_MAX);
-    if (body.type === 'error') {
-      if (!isDefiniteError(body)) return;
-      const isRejected = REJECTION_CODES.has(body.code);
-      const endMs = this.nextTimestampMs();
-      Object.assign(operation, { outcome: 'failed', endMs, ...(isRejected && { isRejected }) });
-    } else if (this.invalidResponses.length < INVALID_RESPONSES_MAX)
-      this.invalidResponses.push({ operation, text: operation.error });
+      Object.assign(operation, { outcome, output, endMs: this.nextTimestampMs(), respondedBy: node, reachedNodes });
+    } else operation.error = (error ?? describeResponse(body)).slice(0, QUOTED_LENGTH_MAX);
+    if (outcome === 'failed')
+      Object.assign(operation, { outcome, endMs: this.nextTimestampMs(), ...(isRejected && { isRejected }) });
+    if (isInvalid && this.invalidResponses.length < INVALID_RESPONSES_MAX)
+      this.invalidResponses.push({ operation, text: operation.error ?? '' });
+    request.onResponse?.(response.verbatim ?? body);
   }
 
   /** A strictly increasing timestamp, so that sequential events never appear concurrent. */
@@ -94,12 +94,45 @@ function describeResponse(body: Body): string {
   return `error ${JSON.stringify(code)}${typeof text === 'string' && text !== '' ? `: ${text}` : ''}`;
 }
 
-/** The output of the request; undefined for an error or a malformed response. */
-function readResponse({ body, outputOf, outputWithoutKey }: Request, response: Body): Value | undefined {
-  if (response.type === 'error') return response.code === KEY_DOES_NOT_EXIST ? outputWithoutKey : undefined;
-  return response.type === `${body.type}_ok` ? outputOf(response) : undefined;
-}
-
 export function successes(operations: readonly ClientOperation[]): ClientOperation[] {
   return operations.filter(({ outcome }) => outcome === 'ok');
+}
+
+interface Interpretation {
+  readonly outcome: Outcome;
+  readonly output?: Value | undefined;
+  readonly isRejected?: boolean;
+  /** The response is neither the expected type nor an error. */
+  readonly isInvalid?: boolean;
+}
+
+function interpret(request: Request, { body, verbatim = body }: NodeResponse): Interpretation {
+  const { classify, outputOf, outputWithoutKey } = request;
+  const isError = body.type === 'error';
+  const failure: Interpretation = {
+    outcome: isError && isDefiniteError(body) ? 'failed' : 'open',
+    isRejected: isError && REJECTION_CODES.has(body.code),
+  };
+  if (classify !== undefined) {
+    const { outcome, isRejected } = classify(verbatim, isError ? failure.outcome : 'ok');
+    return { outcome, output: outputOf(verbatim), isRejected: isRejected || failure.isRejected === true };
+  }
+  if (isError) {
+    const isMissingKey = body.code === KEY_DOES_NOT_EXIST && outputWithoutKey !== undefined;
+    return isMissingKey ? { outcome: 'ok', output: outputWithoutKey } : failure;
+  }
+  const output = body.type === `${request.body.type}_ok` ? outputOf(body) : undefined;
+  return output === undefined ? { outcome: 'open', isInvalid: true } : { outcome: 'ok', output };
+}
+
+const ERRORS_LISTED_MAX = 3;
+
+/** The most frequent errors in parentheses, e.g. ` (298 × "permission denied")`; empty without errors. */
+export function errorCounts(operations: readonly ClientOperation[]): string {
+  const errors = operations.flatMap(({ error }) => error ?? []);
+  const counts = [...groupBy(errors, (text) => text)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([text, group]) => `${group.length} × ${JSON.stringify(text)}`);
+  const others = counts.length > ERRORS_LISTED_MAX ? [plural(counts.length - ERRORS_LISTED_MAX, 'other error')] : [];
+  return counts.length === 0 ? '' : ` (${[...counts.slice(0, ERRORS_LISTED_MAX), ...others].join(', ')})`;
 }

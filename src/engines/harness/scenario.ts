@@ -18,6 +18,7 @@ export interface Step {
   readonly expected?: string | number | undefined;
   readonly value?: string | number | undefined;
   readonly body?: Readonly<Record<string, Value>> | undefined;
+  readonly session?: number | undefined;
   readonly outcome?: 'ok' | 'error' | 'pending' | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
@@ -45,7 +46,7 @@ export const ACTION_FIELDS = {
   write: [...OPERATION, 'key', 'value', 'count'],
   read: [...OPERATION, 'key'],
   cas: [...OPERATION, 'key', 'expected', 'value'],
-  request: [...OPERATION, 'body'],
+  request: [...OPERATION, 'body', 'session'],
   load: ['node', 'count', 'ms'],
   partition: ['groups', 'from', 'to'],
   heal: [],

@@ -1,5 +1,6 @@
 /** The record of one test run: the history, the injected faults and the logs. */
 
+import type { Requirement } from '../../kernel/verdict.ts';
 import type { ClientBug } from './client-probe.ts';
 import type { LogLine, NodeError } from './cluster.ts';
 import type { NetworkChoice } from './drivers/servers/server-network.ts';
@@ -56,6 +57,23 @@ export interface TestRecord {
   readonly finalReads: readonly ClientOperation[];
   /** The run ended while the final reads were still waiting for servers to catch up. */
   readonly hasUnfinishedReads?: boolean;
+  /** Present if the workload is made of sessions. */
+  readonly conclusion?: Conclusion | undefined;
+}
+
+/** The result of a workload's final script and of its own check. */
+export interface Conclusion {
+  /** The successful operations of the final script. */
+  readonly final: readonly ClientOperation[];
+  readonly violation?: {
+    readonly kind: 'check-violated' | 'no-progress';
+    readonly text: string;
+    readonly operation: ClientOperation | undefined;
+  };
+  /** The setup or the final script did not run to its end. */
+  readonly isUnfinished?: true;
+  /** The reason why the run cannot show that the guarantee holds. */
+  readonly gap?: Omit<Requirement, 'isMet'>;
 }
 
 export interface ServerRecord {

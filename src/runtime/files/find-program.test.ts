@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { attempt } from '../../kernel/failure.ts';
-import { confinedTo, findInvariantFile, findProgram, findSource } from './find-program.ts';
+import { confinedTo, findModule, findProgram, findSource } from './find-program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-find-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -28,7 +28,7 @@ test.each([
   const finders = [
     () => findProgram([name], scope),
     () => findSource([name], scope),
-    () => findInvariantFile(name, scope),
+    () => findModule('invariants', name, scope),
   ];
   for (const find of finders) {
     expect(attempt<unknown>(find)).toMatchObject(

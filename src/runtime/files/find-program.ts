@@ -51,24 +51,26 @@ export function findSource([name = '', ...args]: readonly string[], scope: Progr
   return [locate([name, ...args], scope, (path) => isFile(path) || (acceptsDirectory && isDirectory(path))), ...args];
 }
 
-/** Returns the full path of an invariant file. It is code, so it is confined like a program. */
-export function findInvariantFile(name: string, scope: ProgramScope): string {
+const MODULE_NOUNS = { invariants: 'invariant file', workload: 'workload file' } as const;
+
+/** Returns the full path of the module that an argument names. It is code, so it is confined like a program. */
+export function findModule(argument: keyof typeof MODULE_NOUNS, name: string, scope: ProgramScope): string {
   const path = resolve(scope.directory, name);
   if (isFile(path) && isAllowed(path, scope)) return path;
-  const details = { path: 'invariants', received: received(name) };
+  const details = { path: argument, received: received(name) };
   if (scope.isConfined) {
     return fail('program/not_allowed', {
       ...details,
-      message: 'the invariant file must exist in the directory that the operator allowed',
-      expected: 'a JavaScript or TypeScript file in that directory, e.g. "./invariants.ts"',
+      message: `the ${MODULE_NOUNS[argument]} must exist in the directory that the operator allowed`,
+      expected: `a JavaScript or TypeScript file in that directory, e.g. "./${argument}.ts"`,
       nextStep: 'Put the file next to the program.',
     });
   }
   return fail('file/unreadable', {
     ...details,
-    message: 'there is no such invariant file',
+    message: `there is no such ${MODULE_NOUNS[argument]}`,
     expected: 'a JavaScript or TypeScript file',
-    nextStep: 'Use a path relative to the current directory, e.g. ./invariants.ts',
+    nextStep: `Use a path relative to the current directory, e.g. ./${argument}.ts`,
   });
 }
 

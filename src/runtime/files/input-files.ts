@@ -17,7 +17,7 @@ import { findProjectRoot, isSourceName, listSources } from './source-tree.ts';
 
 /**
  * `file` was read and `folder` was listed by the tool. `program` and `argument` come from a started or simulated command,
- * and `sources` is the directory of its project. An invariant file counts as a program.
+ * and `sources` is the directory of its project. An invariant or workload file counts as a program.
  */
 export const INPUT_KINDS = ['file', 'folder', 'program', 'argument', 'sources'] as const;
 
@@ -96,6 +96,10 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
           if ('file' in source) recordCommand([source.file]);
           return servers.readTestFile(source);
         },
+      },
+      loadWorkload: (path) => {
+        recordCommand([path]);
+        return programs.loadWorkload(path);
       },
       openSimulator: (request) => {
         recordCommand(request.command);

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { SIMULATED_TMPDIR } from '../../kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../kernel/simulator-pool.ts';
-import { findInvariantFile, findSource, isDirectory, type ProgramScope } from '../files/find-program.ts';
+import { findModule, findSource, isDirectory, type ProgramScope } from '../files/find-program.ts';
 import type { Launch } from '../sandboxes/language.ts';
 import { prepareProgram } from '../sandboxes/languages.ts';
 import { createThreadPool } from '../sandboxes/thread-pool.ts';
@@ -22,7 +22,8 @@ export async function openSimulator(
 ): Promise<SimulatorPool> {
   const { directory, isConfined, simulator = {} } = scope;
   const command = findSource(request.command, scope);
-  const invariants = request.invariants === undefined ? undefined : findInvariantFile(request.invariants, scope);
+  const invariants = request.invariants === undefined ? undefined : findModule('invariants', request.invariants, scope);
+  const workload = request.workload === undefined ? undefined : findModule('workload', request.workload, scope);
   const environment = programEnvironment(process.env, { temporaryFolder: SIMULATED_TMPDIR }) as Launch['environment'];
   const scratchDirectory = createScratchDirectory();
   const buildTimeoutMs = scope.timeLimitMs === undefined ? undefined : BUILD_TIMEOUT_MS;
@@ -32,7 +33,7 @@ export async function openSimulator(
   const { threadsMax = Number.POSITIVE_INFINITY } = simulator;
   const threads = Math.max(1, Math.min(request.threads ?? availableParallelism(), threadsMax));
   const pool = createThreadPool({
-    setup: { ...prepared, script, toolName: request.toolName, invariants },
+    setup: { ...prepared, script, toolName: request.toolName, invariants, workload },
     entry: threadEntry(script),
     environment: programEnvironment(process.env),
     threads,

@@ -14,7 +14,7 @@ import type { ProgramListener, Programs, RunningProgram } from '../../kernel/pro
 import type { Relay } from '../../kernel/relay.ts';
 import type { ServerServices } from '../../kernel/server-services.ts';
 import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
-import { findProgram, type ProgramScope } from '../files/find-program.ts';
+import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
 import { createConnectionOwners } from './connection-owners.ts';
 import { createDisks } from './disks/disks.ts';
 import { programEnvironment } from './program-environment.ts';
@@ -58,6 +58,7 @@ export const NO_PROGRAMS: Programs = {
   after: () => () => {},
   start: failNotAllowed,
   openSimulator: async ({ command }) => failNotAllowed(command),
+  loadWorkload: async (path) => failNotAllowed([path]),
   freePort,
   folder: () => '',
   relay: (port) => openRelay(port, () => false),
@@ -83,6 +84,7 @@ const WINDOWS_PROGRAMS: StartedPrograms = {
   ...NO_PROGRAMS,
   start: failOnWindows,
   openSimulator: async () => failOnWindows(),
+  loadWorkload: async () => failOnWindows(),
   close: () => {},
 };
 
@@ -135,6 +137,7 @@ export function createPrograms(
     },
     folder: folders.create,
     openSimulator: simulators.open,
+    loadWorkload: (path) => loadWorkload(path, scope),
     relay: async (toPort, isOpen, latencyMs) => {
       const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
       relays.add(relay);
@@ -202,6 +205,11 @@ function createFolders(watchdog: Watchdog): { readonly create: Programs['folder'
       if (root !== undefined) rmSync(root, { recursive: true, force: true, maxRetries: 5 });
     },
   };
+}
+
+async function loadWorkload(path: string, scope: ProgramScope): ReturnType<Programs['loadWorkload']> {
+  const { loadUserModule } = await import('../sandboxes/javascript/user-module.ts');
+  return loadUserModule(findModule('workload', path, scope));
 }
 
 function createSimulators(

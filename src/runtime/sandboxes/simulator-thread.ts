@@ -30,6 +30,7 @@ interface Loaded {
   readonly simulate: Simulate;
   readonly sandbox: Sandbox;
   readonly loadInvariants: (() => InvariantFile) | undefined;
+  readonly workload: SimulatorContext['workload'];
 }
 
 /** Differs from the number of every hook call in a job. */
@@ -65,7 +66,11 @@ async function load(start: SimulatorStart, findTool: FindTool): Promise<Loaded> 
   const [{ simulate }, language] = await Promise.all([findTool(toolName), loadLanguage(languageId)]);
   invariant(simulate !== undefined, `${toolName} defines a simulate function`);
   const loadInvariants = invariants === undefined ? undefined : await loadWatchedInvariants(invariants, activity);
-  return { simulate, loadInvariants, sandbox: await language.load(build) };
+  const workload =
+    start.workload === undefined
+      ? undefined
+      : (await import('./javascript/user-module.ts')).loadUserModule(start.workload);
+  return { simulate, loadInvariants, workload, sandbox: await language.load(build) };
 }
 
 /** Loading evaluates the file's top-level code, which may never end. */
@@ -84,6 +89,7 @@ function runJob({ activity, originMs }: SimulatorStart, loaded: Loaded, request:
   const context: SimulatorContext = {
     sandbox: watched.sandbox(loaded.sandbox),
     createDisk,
+    workload: loaded.workload,
     loadInvariants: loaded.loadInvariants && watched.invariants(loaded.loadInvariants),
     nowMs: watched.clock(() => processClockMs() - originMs),
   };

@@ -10,6 +10,7 @@ export interface SimulatorSetup extends PreparedProgram {
   readonly toolName: string;
   /** The absolute path of the invariant file. */
   readonly invariants: string | undefined;
+  readonly workload: string | undefined;
 }
 
 /** The `workerData` of a simulator thread. */

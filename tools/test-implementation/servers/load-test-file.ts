@@ -1,5 +1,6 @@
 /** Loads a test file or a recipe, and merges it with the arguments of the call. */
 
+import { workloadBeside } from '../load-workload.ts';
 import type { Command, FaultStep, ServerPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
 import { minimalPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
 import { FAULTS, resolveFaultName } from '../../../src/engines/harness/faults/kinds.ts';
@@ -53,7 +54,8 @@ export async function loadTestFile(
   const plan = toPlan(content, settings, source, services);
   checkPlaceholders(plan, source.name);
   const inherited = FILE_ARGUMENTS.filter((name) => !providedArguments.includes(name));
-  const withDefaults = { ...content, nodes: content.nodes ?? NODES_DEFAULT };
+  const workload = content.workload && workloadBeside(source, content.workload);
+  const withDefaults = { ...content, workload, nodes: content.nodes ?? NODES_DEFAULT };
   return {
     ...request,
     ...defined(Object.fromEntries(inherited.map((name) => [name, withDefaults[name]]))),

@@ -1,6 +1,7 @@
 /** Every shipped recipe is a valid test file. */
 
 import { expect, test } from 'vitest';
+import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { SERVERS } from '../../../src/engines/harness/drivers/servers/driver.ts';
 import { createPrograms } from '../../../src/runtime/processes/programs.ts';
 import { recipeNames } from '../../../src/runtime/processes/servers/test-files.ts';
@@ -12,7 +13,10 @@ const programs = createPrograms({ directory: '.', isConfined: false, path: '' })
 const load = (store: string) => loadTestFile(testRequestSchema.parse({ store }), { programs });
 
 test.each(recipeNames())('%s', async (store) => {
-  expect(planOf(await load(store), SERVERS, 0).command).toHaveProperty('directory', expect.stringContaining(store));
+  expect(planOf(await load(store), WORKLOADS['lin-kv'], SERVERS, 0).command).toHaveProperty(
+    'directory',
+    expect.stringContaining(store),
+  );
 });
 
 test('the released name etcd-serializable-reads selects a setting of the etcd recipe', async () => {

@@ -37,8 +37,10 @@ export function checkSimulatedRun(run: SimulatedRun, consistency: CheckOptions['
     context,
   );
   const findings = [...checked.findings, ...run.violations];
+  const unfinished = run.record.conclusion?.isUnfinished;
   const isUndecided =
-    findings.length === 0 && (run.halt ?? run.conformance?.limit ?? context.budget.exhausted) !== undefined;
+    findings.length === 0 &&
+    (run.halt ?? run.conformance?.limit ?? context.budget.exhausted ?? unfinished) !== undefined;
   const verdict = findings.length > 0 ? 'violated' : isUndecided ? 'unknown' : checked.history;
   return { ...run, ...checked, findings, verdict, isUndecided };
 }

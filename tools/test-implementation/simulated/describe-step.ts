@@ -51,7 +51,9 @@ export function describeStep({ step, nodes, operations }: StepRecord, { plan }: 
     case 'cas':
       return `compare-and-set key ${key} ${input} at ${node}`;
     case 'request':
-      return `send ${canonicalJson(step.body).slice(0, VALUE_LENGTH_MAX)} to ${node}`;
+      return step.session === undefined
+        ? `send ${canonicalJson(step.body).slice(0, VALUE_LENGTH_MAX)} to ${node}`
+        : describeSessionStep(step, operations[0], node);
     case 'load':
       return `start ${count === undefined ? 'random requests' : plural(count, 'random request')}${step.node === undefined ? '' : ` at ${node}`}${ms === undefined ? '' : `, over ${formatNumber(ms)} ms`}`;
     case 'partition':
@@ -74,6 +76,20 @@ export function describeStep({ step, nodes, operations }: StepRecord, { plan }: 
     default:
       return `${step.copy === true ? 'hold copies of' : step.do} ${describeMessages(step)}${ms === undefined ? '' : ` with a delay of ${formatNumber(ms)} ms`}`;
   }
+}
+
+/** A session generates its request again, so that may differ from the body in the step. */
+function describeSessionStep(
+  { session, body = {} }: Step,
+  operation: ClientOperation | undefined,
+  node: string,
+): string {
+  const { type = 'its next request', ...saved } = body;
+  const { f = typeof type === 'string' ? type : canonicalJson(type), input = saved } = operation ?? {};
+  const fields = canonicalJson(input);
+  const request = fields === '{}' ? f : `${f} ${fields.slice(0, VALUE_LENGTH_MAX)}`;
+  const isRegenerated = 'type' in body && fields !== canonicalJson(saved);
+  return `session ${session} sends ${request}${isRegenerated ? ', which replaces the saved body,' : ''} to ${node}`;
 }
 
 function describePartition({ groups, from, to }: Step): string {
@@ -135,7 +151,9 @@ function describeOutcomes({ endUs }: StepRecord, operations: readonly ClientOper
         : ` ${canonicalJson(output).slice(0, VALUE_LENGTH_MAX)}`;
     // Timestamps run up to a few microseconds ahead of the clock, to keep them distinct.
     const isLate = endMs * 1_000 > endUs + 100;
-    return outcome === 'ok' ? `ok${value}${isLate ? ', in a later step' : ''}` : (error ?? 'no response');
+    return outcome === 'ok'
+      ? `ok${value === ' {}' ? '' : value}${isLate ? ', in a later step' : ''}`
+      : (error ?? 'no response');
   });
   if (outcomes.length <= 1) return outcomes;
   return [...groupBy(outcomes, (text) => text)].map(([text, { length }]) => `${length} × ${text}`);

@@ -1,5 +1,8 @@
 /** The jobs of a simulated test, which run in simulator threads. Apart from its deadline, each is a pure function. */
 
+import type { UserModule } from '../../../src/kernel/user-module.ts';
+import type { Workload } from '../../../src/engines/harness/workloads/workload.ts';
+import { moduleWorkload } from '../../../src/engines/harness/workloads/module-workload.ts';
 import type { Finding } from '../../../src/engines/harness/checks/finding.ts';
 import { type Probe, probe } from '../../../src/engines/harness/drivers/simulated/probe.ts';
 import type { Profile } from '../../../src/engines/harness/drivers/simulated/profile.ts';
@@ -73,7 +76,7 @@ export interface Shrunk {
 export function runJob(input: unknown, context: SimulatorContext): JobResult<JobKind> {
   const job = input as Job;
   const checkConformance = job.sources && conformanceCheck(job.sources);
-  const plan = { ...job.plan, workload: WORKLOADS[job.plan.workload as WorkloadName] };
+  const plan = { ...job.plan, workload: workloadOf(job.plan.workload, context.workload) };
   const subject: Subject = {
     ...context,
     ...job,
@@ -96,6 +99,15 @@ export function runJob(input: unknown, context: SimulatorContext): JobResult<Job
       return { ...run, plan: toPortablePlan(run.plan) };
     }
   }
+}
+
+const moduleWorkloads = new WeakMap<UserModule, Workload>();
+
+function workloadOf(name: string, module: UserModule | undefined): Workload {
+  if (module === undefined) return WORKLOADS[name as WorkloadName];
+  const workload = moduleWorkloads.get(module) ?? moduleWorkload(name, module);
+  moduleWorkloads.set(module, workload);
+  return workload;
 }
 
 export function toPortablePlan(plan: TestPlan): PortablePlan {

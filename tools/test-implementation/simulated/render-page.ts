@@ -50,7 +50,11 @@ export function renderSimulationPage(report: TestReport, run: CheckedSimulation,
         atUs: Math.round(atMs * 1_000),
         property:
           invariant ??
-          (kind === 'history-violated' ? checkedProperty(run) : kind === 'no-progress' ? 'liveness' : kind),
+          (kind === 'history-violated' || kind === 'check-violated'
+            ? checkedProperty(run)
+            : kind === 'no-progress'
+              ? 'liveness'
+              : kind),
         text,
         ...(node !== undefined && { node }),
       }),

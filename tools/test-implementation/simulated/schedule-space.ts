@@ -1,5 +1,7 @@
 /** Numbers the schedules of a test, so that any thread can run any of them and the first failure is well defined. */
 
+import type { World } from '../../../src/engines/harness/drivers/simulated/world.ts';
+import { baselineSessions } from '../../../src/engines/harness/drivers/simulated/strategies/strategies.ts';
 import type { FaultSelection } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import {
   runSchedule,
@@ -37,17 +39,16 @@ export function runIndex(subject: Subject, space: ScheduleSpace, index: number, 
     // Constant latency keeps messages in order, as people assume when they write a scenario.
     const usual: Latency = { meanMs: LATENCY_DEFAULT_MS, distribution: seed % 2 === 0 ? 'constant' : 'uniform' };
     const latency = space.hasLatency ? plan.latency : usual;
-    const steps = 'steps' in space ? space.steps : baselineSteps(subject);
-    const schedule: Schedule = { seed, nodes: plan.nodes.length, latency, keys: plan.keys, steps };
-    return runSchedule(subject, schedule, trace);
+    const setup = { seed, nodes: plan.nodes.length, latency, keys: plan.keys };
+    return runSteps(subject, setup, 'steps' in space ? () => space.steps : baselineSteps, trace);
   }
   const { setup, source } = generateSchedule({ ...space, plan }, seed);
   return runSteps(subject, setup, source, trace);
 }
 
-function baselineSteps({ plan, profiles }: Subject): Step[] {
-  const hasLeader = (profiles[plan.nodes.length]?.leaderTypes.length ?? 0) > 0;
-  const ms = Math.ceil((1_000 * BASELINE_REQUESTS) / plan.ratePerSecond);
-  const start: Step = hasLeader ? { do: 'wait_for_leader', optional: true } : { do: 'advance' };
-  return [start, { do: 'load', count: BASELINE_REQUESTS, ms }];
+function* baselineSteps(world: World): Iterable<Step> {
+  const { plan, profile, clients } = world;
+  yield profile.leaderTypes.length > 0 ? { do: 'wait_for_leader', optional: true } : { do: 'advance' };
+  if (clients.source.sessions !== undefined) return yield* baselineSessions(world, BASELINE_REQUESTS);
+  yield { do: 'load', count: BASELINE_REQUESTS, ms: Math.ceil((1_000 * BASELINE_REQUESTS) / plan.ratePerSecond) };
 }

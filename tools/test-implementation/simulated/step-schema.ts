@@ -1,5 +1,9 @@
 /** The schemas of a scenario step and of a trace query. */
+import type { Body } from '../../../src/engines/harness/message.ts';
+import type { Json } from '../../../src/kernel/canonical-json.ts';
+import type { Steps } from '../../../src/engines/harness/drivers/simulated/strategies/nemesis.ts';
 import * as z from 'zod';
+import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
 import { ACTIONS } from '../../../src/engines/harness/scenario.ts';
 
 const NAME_LENGTH_MAX = 200;
@@ -12,6 +16,7 @@ const name = z.string().max(NAME_LENGTH_MAX);
 const names = z.array(name).max(NODES_MAX);
 const datum = z.union([z.number(), name]);
 const scalar = z.union([z.number(), name, z.boolean(), z.null()]);
+const json = z.json() as unknown as z.ZodType<Json, Json>;
 const milliseconds = z.number().min(0).max(MS_MAX);
 
 /** The tool list omits the descriptions of nested fields, so this text must be enough to write a scenario. */
@@ -57,9 +62,17 @@ export const stepSchema = z.strictObject({
   value: datum.optional().describe('To write; default unique.'),
   expected: datum.optional().describe('cas: the old value.'),
   body: z
-    .record(name, z.union([scalar, z.array(z.array(scalar)), z.record(name, z.number())]))
+    .record(name, z.union([scalar, unlisted(json)]))
     .optional()
     .describe('request: for other workloads, e.g. {"type":"add","delta":1}.'),
+  session: unlisted(
+    z
+      .int()
+      .min(1)
+      .max(Number.MAX_SAFE_INTEGER)
+      .optional()
+      .describe("request: sends the next request of this session of the workload, if it has the body's type."),
+  ),
   outcome: z.enum(['ok', 'error', 'pending']).optional().describe('The request must end like this.'),
   from: name.optional().describe('Sender.'),
   to: name.optional().describe('Receiver; for crash and wait_for_message also "client".'),

@@ -20,7 +20,7 @@ const REQUIRED: Partial<Record<Action, { readonly fields: readonly StepField[]; 
   elect: { fields: ['node'], example: { node: 'n0' } },
   timeout: { fields: ['node'], example: { node: 'n0' } },
   cas: { fields: ['expected'], example: { key: 1, expected: 5, value: 6 } },
-  request: { fields: ['body'], example: { body: { type: 'read' } } },
+  request: { fields: ['body', 'session'], example: { body: { type: 'read' } } },
   partition: { fields: ['groups', 'from', 'to'], example: { groups: [['n0']] } },
 };
 
@@ -95,9 +95,11 @@ function validateNodes(step: Step, path: string, known: ReadonlySet<string>): vo
 function validateRequest(step: Step, path: string, plan: TestPlan): void {
   if (!['write', 'read', 'cas', 'request'].includes(step.do)) return;
   const { create, example } = plan.workload;
-  if (create({ ...plan, rng: createPrng(0) }).requestFor(bodyOf(step, 0)) !== undefined) return;
+  const source = create({ ...plan, rng: createPrng(0), nowMs: () => 0, timeoutMs: 0 });
+  const isKnown = (step.session === undefined ? source.requestFor(bodyOf(step, 0)) : source.sessions) !== undefined;
+  if (isKnown) return;
   fail('input/invalid', {
-    message: `the workload ${plan.workload.name} has no such request`,
+    message: `the workload ${plan.workload.name} has no ${step.session === undefined ? 'such request' : 'sessions'}`,
     path,
     received: JSON.stringify(step),
     nextStep: `For example: ${JSON.stringify({ do: 'request', node: plan.nodes[0], body: example })}`,

@@ -1,6 +1,7 @@
 /** The verdict of a simulated test, and the requirements for `holds`. */
 
-import { errorCounts } from '../../../src/engines/harness/checks/requirements.ts';
+import { errorCounts } from '../../../src/engines/harness/operation-log.ts';
+import { unservedTypes } from '../../../src/engines/harness/checks/conclusion.ts';
 import {
   SIMULATED_FAULT_KINDS,
   type SimulatedFaultKind,
@@ -108,9 +109,19 @@ function holdsSummary(outcome: SimulationOutcome): string {
 }
 
 function unusedInput(outcome: SimulationOutcome): UnusedInput[] {
-  const { tally, faults } = outcome;
+  const { tally, faults, run } = outcome;
   if ((tally.schedules ?? 0) === 0) return [];
-  return [...(faults === undefined ? unusedSteps(outcome) : []), ...unusedHooks(tally), ...unusedLogInput(outcome)];
+  // In a scenario, a request may be meant to fail.
+  const unserved = unservedTypes(
+    namesCounted(tally, 'unserved'),
+    new Set(namesCounted(tally, 'served')),
+    run.record.operations,
+  );
+  return [
+    ...(faults === undefined ? unusedSteps(outcome) : unserved),
+    ...unusedHooks(tally),
+    ...unusedLogInput(outcome),
+  ];
 }
 
 function unusedHooks(tally: Tally): UnusedInput[] {
@@ -133,6 +144,8 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
     return [{ isMet: false, missing: `The test was interrupted after ${progress}`, remedy: 'run it again' }];
   }
   if (schedules === 0) return [{ isMet: false, missing: 'No schedule finished in time', remedy: moreTime }];
+  const { gap } = run.record.conclusion ?? {};
+  if (gap !== undefined && (tally.held ?? 0) === 0) return [{ ...gap, isMet: false }];
   if (ok === 0) {
     const missing = `Nothing was checked, because no request succeeded${errorCounts(run.record.operations)}`;
     return [{ isMet: false, missing, remedy: 'look for the cause in the node logs' }];
@@ -146,7 +159,7 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
     ...conformanceRequirements(outcome, UNDECIDED_SHARE_MAX),
     {
       isMet: undecided <= UNDECIDED_SHARE_MAX * schedules,
-      missing: `${undecided} of ${count(schedules, 'schedule')} had a million events, or a history that the checker could not decide`,
+      missing: `${undecided} of ${count(schedules, 'schedule')} had a million events, a final script that did not end, or a history that the checker could not decide`,
       remedy: 'check the trace for a message storm, or use fewer nodes',
     },
     {

@@ -82,6 +82,7 @@ const EXAMPLES: Examples = [
     'run the failing schedule, and show the messages of one step',
   ],
   ['quorate test examples/broadcast/broadcast.py --workload broadcast --nodes 3', 'another workload'],
+  ['quorate test examples/bank/node.mjs --workload examples/bank/bank.ts --nodes 1', 'your own API'],
   ['quorate test --faults none --schedules 5 -- node --no-warnings examples/raft/raft.mjs', 'a command with options'],
   ['quorate test --store etcd --setting reads=serializable', 'try it on a real store'],
   [
@@ -112,8 +113,8 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('--setting <name=value>', 'override a setting of the test file or recipe; repeatable', repeatable, [])
     .option('--network <kind>', 'between servers: auto, namespaces or relays; default auto')
     .option(
-      '-w, --workload <name>',
-      'lin-kv, broadcast, g-set, g-counter, pn-counter, kafka, unique-ids, echo, txn-…; for servers also set, log, lock',
+      '-w, --workload <name or file>',
+      'a JavaScript or TypeScript module for your own API, or lin-kv, broadcast, g-set, g-counter, pn-counter, kafka, unique-ids, echo, txn-…; for servers also set, log, lock',
     )
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(

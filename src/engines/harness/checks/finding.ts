@@ -10,6 +10,7 @@ export const FINDING_KINDS = [
   'acknowledged-by-few',
   'answered-alone',
   'history-violated',
+  'check-violated',
   'lost',
   'diverged',
   'unreadable',

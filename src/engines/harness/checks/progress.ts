@@ -29,7 +29,9 @@ const QUIET_MIN_MS = 10_000;
 
 /** Reports a run in which no request succeeded at the end, although all faults had healed, for at least `recoveryMs`. */
 export function findStall({ plan, record }: TestRun, recoveryMs = 0): Finding[] {
-  const { operations, faults } = record;
+  const { operations, faults, conclusion } = record;
+  // The requests of sessions may rightly be refused forever, so only the final script tests their liveness.
+  if (conclusion !== undefined) return [];
   const lastStart = Math.max(0, ...operations.map(({ startMs }) => startMs));
   const healed = Math.max(record.startMs, ...faults.map(({ toMs }) => toMs));
   const lastSuccess = Math.max(0, ...operations.map(({ endMs = 0, outcome }) => (outcome === 'ok' ? endMs : 0)));

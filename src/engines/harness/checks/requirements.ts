@@ -1,5 +1,6 @@
 /** The requirements for `holds` and the notes on coverage gaps, from which the real-time drivers compose their own. */
 
+import { errorCounts } from '../operation-log.ts';
 import { plural } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { Requirement } from '../../../kernel/verdict.ts';
@@ -146,16 +147,4 @@ function isSilent(fault: InjectedFault, { record: { operations }, plan }: TestRu
   return (
     tookEffect(fault) && hasSurvivors && requests >= REQUESTS_MIN && successesDuring(fault, operations).length === 0
   );
-}
-
-const ERRORS_LISTED_MAX = 3;
-
-/** The most frequent errors in parentheses, e.g. ` (298 × "permission denied")`; empty without errors. */
-export function errorCounts(operations: readonly ClientOperation[]): string {
-  const errors = operations.flatMap(({ error }) => error ?? []);
-  const counts = [...groupBy(errors, (text) => text)]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .map(([text, group]) => `${group.length} × ${JSON.stringify(text)}`);
-  const others = counts.length > ERRORS_LISTED_MAX ? [plural(counts.length - ERRORS_LISTED_MAX, 'other error')] : [];
-  return counts.length === 0 ? '' : ` (${[...counts.slice(0, ERRORS_LISTED_MAX), ...others].join(', ')})`;
 }

@@ -1,8 +1,10 @@
 /** `Programs` in simulated time: a ten-second run takes a fraction of a second and is deterministic for a seed. */
+import type { Result } from '../../../kernel/failure.ts';
 import { EventQueue } from '../../../kernel/event-queue.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../../kernel/programs.ts';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { loadUserModule } from '../../../runtime/sandboxes/javascript/user-module.ts';
 
 interface NodeEnvironment {
   readonly id: string;
@@ -33,7 +35,7 @@ export class SimulatedPrograms implements Programs {
     this.random = createPrng(seed);
     this.nodes = nodes;
     // A tool's context copies `Programs` with a spread, which skips the methods of the prototype.
-    for (const name of ['nowMs', 'after', 'openSimulator', 'freePort', 'folder', 'relay', 'start'] as const)
+    for (const name of ['nowMs', 'after', 'openSimulator', 'loadWorkload', 'freePort', 'folder', 'relay', 'start'] as const)
       Object.assign(this, { [name]: this[name].bind(this) });
   }
 
@@ -47,6 +49,10 @@ export class SimulatedPrograms implements Programs {
     return () => {
       isCanceled = true;
     };
+  }
+
+  async loadWorkload(path: string): ReturnType<Programs['loadWorkload']> {
+    return loadUserModule(path);
   }
 
   openSimulator(): Promise<never> {

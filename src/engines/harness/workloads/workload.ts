@@ -1,6 +1,7 @@
 import type { Value } from '../../histories/history.ts';
 import type { Finding, RecordedRun } from '../checks/finding.ts';
 import type { Body } from '../message.ts';
+import type { CompiledModel } from '../../histories/models/custom-model.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import type { OperationSummary, RequestSource, WorkloadOptions } from './request.ts';
 
@@ -24,7 +25,7 @@ export type WorkloadOption = 'keys' | 'operationsPerTransactionMax' | 'writesPer
 
 /** A check by the history checker. */
 export interface HistoryCheck {
-  readonly model: 'kv' | 'log' | 'list-append' | 'rw-register';
+  readonly model: 'kv' | 'log' | 'list-append' | 'rw-register' | CompiledModel;
   /** The default consistency model. */
   readonly consistency: 'linearizable' | 'intact-log' | 'strict-serializable';
   /** Rewrites an operation into the checker's form; undefined if it is no part of the history. */
@@ -39,7 +40,9 @@ type WorkloadCheck =
   | { readonly history?: undefined; readonly violations: FindViolations };
 
 export interface Workload {
+  /** For a user's module, its path. */
   readonly name: string;
+  readonly isModule?: true;
   /** The kinds of program that can serve the requests. */
   readonly runsOn: readonly ('nodes' | 'servers')[];
   readonly options: readonly WorkloadOption[];

@@ -2,6 +2,7 @@
  * Keeps the failures of invariant hooks from being lost. Hooks run during a node's step, so the failure of their
  * asynchronous work would be blamed on the node, or would come after the run. `console.assert` would only print.
  */
+import { AssertionError } from 'node:assert';
 import { Console } from 'node:console';
 import { format } from 'node:util';
 import { promiseHooks } from 'node:v8';
@@ -50,7 +51,7 @@ function createConsole(): Console {
   // Standard output may carry the MCP protocol.
   return Object.assign(new Console(process.stderr), {
     assert: (condition: unknown, ...message: unknown[]): void => {
-      if (!condition) throw new Error(format(...message) || 'console.assert failed');
+      if (!condition) throw new AssertionError({ message: format(...message) || 'console.assert failed' });
     },
   });
 }

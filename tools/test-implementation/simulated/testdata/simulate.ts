@@ -1,4 +1,5 @@
 /** Runs simulated tests in the test's own thread, because starting a simulator thread from source takes seconds. */
+import type { Result } from '../../../../src/kernel/failure.ts';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { SIMULATED_TMPDIR } from '../../../../src/kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../../../src/kernel/simulator-pool.ts';
 import { createDisk } from '../../../../src/runtime/sandboxes/disk.ts';
 import { loadInvariantFile } from '../../../../src/runtime/sandboxes/javascript/invariants.ts';
+import { loadUserModule } from '../../../../src/runtime/sandboxes/javascript/user-module.ts';
 import { loadLanguage, prepareProgram } from '../../../../src/runtime/sandboxes/languages.ts';
 import { NO_PROGRAMS, type StartedPrograms } from '../../../../src/runtime/processes/programs.ts';
 import { createTextFiles } from '../../../../src/runtime/files/text-files.ts';
@@ -21,8 +23,8 @@ export function readRaftFile(path: string): string {
 
 export const RAFT = readRaftFile('raft.mjs');
 
-/** The tool's arguments, except that `invariants` and `spec` are the texts of the files. */
-type Input = Readonly<Record<string, unknown>> & { readonly invariants?: string; readonly spec?: string };
+/** The tool's arguments, except that `invariants`, `spec` and `module`, the workload, are the texts of the files. */
+type Input = Readonly<Record<string, unknown>> & { readonly invariants?: string; readonly spec?: string; readonly module?: string };
 
 export function simulate(source: string, input: Input): Promise<TestReport> {
   return withProgram(source, input, (caller, request) => caller.resultOf(request));
@@ -34,21 +36,23 @@ export function failureOfSimulating(source: string, input: Input): Promise<Failu
 
 async function withProgram<Result>(
   source: string,
-  { invariants, spec, ...input }: Input,
+  { invariants, spec, module, ...input }: Input,
   call: (caller: ReturnType<typeof toolCaller<TestReport>>, request: object) => Promise<Result>,
 ): Promise<Result> {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-simulate-'));
   try {
     writeFileSync(join(directory, 'node.mjs'), source);
     if (invariants !== undefined) writeFileSync(join(directory, 'invariants.ts'), invariants);
+    if (module !== undefined) writeFileSync(join(directory, 'workload.ts'), module);
     const specPath = join(directory, 'Spec.tla');
     if (spec !== undefined) writeFileSync(specPath, spec.includes("MODULE") ? spec : `---- MODULE Spec ----\n${spec}\n====`);
     const open: Programs['openSimulator'] = (request) => openSimulator(directory, request);
-    const programs: StartedPrograms = { ...NO_PROGRAMS, nowMs: () => 0, openSimulator: open, close: () => {} };
+    const programs: StartedPrograms = { ...NO_PROGRAMS, nowMs: () => 0, openSimulator: open, loadWorkload: async (path) => loadUserModule(join(directory, path)), close: () => {} };
     const files = { program: ['node.mjs'], ...(invariants !== undefined && { invariants: 'invariants.ts' }) };
     return await call(toolCaller('test_implementation', { programs, files: createTextFiles([directory]) }), {
       mode: 'simulated',
       ...files,
+      ...(module !== undefined && { workload: 'workload.ts' }),
       ...(spec !== undefined && { spec: specPath }),
       ...input,
     });
@@ -57,7 +61,7 @@ async function withProgram<Result>(
   }
 }
 
-async function openSimulator(directory: string, { command, invariants, threads = 1 }: SimulatorRequest): Promise<SimulatorPool> {
+async function openSimulator(directory: string, { command, invariants, workload: path, threads = 1 }: SimulatorRequest): Promise<SimulatorPool> {
   const { languageId, build } = await prepareProgram({
     command: command.with(0, join(directory, command[0] ?? '')),
     directory,
@@ -67,7 +71,8 @@ async function openSimulator(directory: string, { command, invariants, threads =
   });
   const sandbox = await (await loadLanguage(languageId)).load(build);
   const loadInvariants = invariants === undefined ? undefined : await loadInvariantFile(join(directory, invariants));
-  const run = async (job: unknown): Promise<unknown> => runJob(job, { sandbox, createDisk, loadInvariants, nowMs: () => 0 });
+  const workload = path === undefined ? undefined : loadUserModule(join(directory, path));
+  const run = async (job: unknown): Promise<unknown> => runJob(job, { sandbox, createDisk, loadInvariants, workload, nowMs: () => 0 });
   return {
     ...build,
     directory,

@@ -31,8 +31,9 @@ export const NODES: RealTimeDriver = {
       isTraced: workload.needsMajority === true,
       keepsReadersStale: workload.keepsReadersStale,
     });
-    const source = workload.create({ ...plan, rng: rng.fork('requests') });
     const marksLeader = ({ f }: ClientOperation): boolean => f !== 'read';
-    return new NodeNemesis(new LiveRun({ plan, services, cluster, source, rng, marksLeader, isOpenEnded: false }));
+    return new NodeNemesis(
+      new LiveRun({ plan, services, cluster, forServers: false, rng, marksLeader, isOpenEnded: false }),
+    );
   },
 };

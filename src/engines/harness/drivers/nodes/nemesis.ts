@@ -1,5 +1,6 @@
 /** The nemesis for real Maelstrom nodes. Its faults follow a timetable, and last longer if they have not had an effect. */
 
+import { readFinalState } from '../servers/final-state.ts';
 import type { Value } from '../../../histories/history.ts';
 import { tookEffect } from '../../checks/fault-effects.ts';
 import { handlerOf } from '../../faults/fault-table.ts';
@@ -56,7 +57,8 @@ export class NodeNemesis implements Nemesis {
 
   awaitService(): Promise<void> {
     const { run } = this;
-    return run.until(() => run.firstSuccessMs !== undefined || run.runningNodes().length === 0, FIRST_SUCCESS_MAX_MS);
+    const isHopeless = (): boolean => run.isViolated || run.runningNodes().length === 0;
+    return run.until(() => run.firstSuccessMs !== undefined || isHopeless(), FIRST_SUCCESS_MAX_MS);
   }
 
   async runFaults(): Promise<void> {
@@ -155,6 +157,7 @@ export class NodeNemesis implements Nemesis {
   private checkForViolation(): boolean {
     const { run, activeFaults, faultsChecked } = this;
     const { faults } = run;
+    if (run.isViolated) return true;
     const nowMs = run.nowMs();
     const isLate = nowMs >= this.nextCheckMs;
     if (!isLate && (activeFaults > 0 || faults.length === faultsChecked)) return false;

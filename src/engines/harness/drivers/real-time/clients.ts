@@ -24,6 +24,8 @@ export interface ClientsOptions {
   readonly timeoutMs: number;
   readonly rng: Prng;
   readonly onSuccess: (operation: ClientOperation) => void;
+  /** Receives an error of the workload, which no timer callback may throw. */
+  readonly onError: (error: unknown) => void;
 }
 
 interface IdleClient {
@@ -66,13 +68,13 @@ export class Clients {
     timeoutMs = this.options.timeoutMs,
   ): Promise<ClientOperation> {
     const { cluster, programs, onSuccess } = this.options;
-    const operation = this.log.invoke(client, node, request);
+    const operation = this.log.invoke(client, request.route?.(node) ?? node, request);
     await new Promise<void>((resolve) => {
       const cancel = programs.after(timeoutMs, () => {
         operation.error = `no response within ${timeoutMs} ms`;
         resolve();
       });
-      cluster.request(operation.process, node, request.body, (response) => {
+      cluster.request(operation.process, operation.node, request.body, (response) => {
         cancel();
         this.log.complete(operation, request, response);
         if (operation.outcome === 'ok') {
@@ -94,9 +96,18 @@ export class Clients {
       this.waiting.delete(client);
       if (this.isStopped) return;
       if (this.isPaused) this.scheduleNext(client);
-      else void this.sendNext(client, this.options.source.next(client));
+      else this.sendGenerated(client);
     });
     this.waiting.set(client, { untilMs, cancel });
+  }
+
+  private sendGenerated(client: number): void {
+    try {
+      void this.sendNext(client, this.options.source.next(client));
+    } catch (error) {
+      this.stop();
+      this.options.onError(error);
+    }
   }
 
   /** Makes a client of another node, chosen round-robin, read the written key immediately. */

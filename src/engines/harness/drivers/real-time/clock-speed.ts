@@ -16,6 +16,7 @@ export function withFasterClock(programs: Programs, clockSpeed: number): Program
     start: (command, listener, folder, _, options) => programs.start(command, listener, folder, clockSpeed, options),
     servers: programs.servers && withFasterNetwork(programs.servers, clockSpeed),
     openSimulator: (request) => programs.openSimulator(request),
+    loadWorkload: (path) => programs.loadWorkload(path),
     freePort: () => programs.freePort(),
     folder: (name) => programs.folder(name),
     relay: (port, isOpen, latencyMs) => programs.relay(port, isOpen, () => latencyMs() / clockSpeed),

@@ -23,7 +23,7 @@ interface LiveRunOptions {
   readonly plan: TestPlan;
   readonly services: RunnerServices;
   readonly cluster: Cluster;
-  readonly source: RequestSource;
+  readonly forServers: boolean;
   readonly rng: Prng;
   /** By default, the request timeout depends on the latency. */
   readonly requestTimeoutMs?: number | undefined;
@@ -49,6 +49,9 @@ export class LiveRun {
   readonly clients: Clients;
   readonly faults: InjectedFault[] = [];
   readonly createdMs: number;
+  readonly timeoutMs: number;
+  /** An error of the workload. It ends the run early, as a violation does. */
+  workloadError: { readonly error: unknown } | undefined;
   firstSuccessMs: number | undefined;
   lastSuccessMs = 0;
   latenessMs = 0;
@@ -56,23 +59,38 @@ export class LiveRun {
   isViolated = false;
   private readonly isOpenEnded: boolean;
 
-  constructor({ plan, services, cluster, source, rng, requestTimeoutMs, marksLeader, isOpenEnded }: LiveRunOptions) {
+  constructor({
+    plan,
+    services,
+    cluster,
+    forServers,
+    rng,
+    requestTimeoutMs,
+    marksLeader,
+    isOpenEnded,
+  }: LiveRunOptions) {
     this.plan = plan;
     this.services = services;
     this.cluster = cluster;
-    this.source = source;
+    this.timeoutMs = requestTimeoutMs ?? Math.max(TIMEOUT_MIN_MS, TIMEOUT_LATENCIES * plan.latency.meanMs);
+    const timing = { nowMs: () => this.nowMs(), timeoutMs: this.timeoutMs };
+    this.source = plan.workload.create({ ...plan, ...timing, rng: rng.fork('requests'), forServers });
     this.rng = rng;
     this.isOpenEnded = isOpenEnded;
     this.createdMs = this.nowMs();
     this.clients = new Clients({
       cluster,
-      source,
+      source: this.source,
       clients: plan.clients,
       ratePerSecond: plan.ratePerSecond,
       programs: services.programs,
       nodes: plan.nodes.length,
       rng: rng.fork('clients'),
-      timeoutMs: requestTimeoutMs ?? Math.max(TIMEOUT_MIN_MS, TIMEOUT_LATENCIES * plan.latency.meanMs),
+      timeoutMs: this.timeoutMs,
+      onError: (error) => {
+        this.workloadError ??= { error };
+        this.isViolated = true;
+      },
       onSuccess: (operation) => {
         this.lastSuccessMs = this.nowMs();
         this.firstSuccessMs ??= this.lastSuccessMs;

@@ -3,6 +3,8 @@
  * history. The caller checks the record.
  */
 
+import { concludeRun } from './phases.ts';
+import { performPhase } from './phases.ts';
 import { hasEnoughOperations } from '../../checks/coverage.ts';
 import { findMinorityResponses } from '../../checks/minority-responses.ts';
 import { NodeNotReady } from '../../cluster.ts';
@@ -33,9 +35,12 @@ async function record(nemesis: Nemesis): Promise<TestRecord> {
   const { plan, cluster, clients } = run;
   await nemesis.start();
   const startMs = run.nowMs();
-  clients.start();
-  await nemesis.awaitService();
-  const isServing = run.firstSuccessMs !== undefined;
+  const setup = await performPhase('setup', run);
+  if (setup.failure === undefined) {
+    clients.start();
+    await nemesis.awaitService();
+  }
+  const isServing = setup.failure === undefined && run.firstSuccessMs !== undefined;
   if (isServing) await nemesis.runFaults();
   const isStalled = isServing && !(await awaitRecovery(run, nemesis.recovery()));
   clients.stop();
@@ -43,6 +48,7 @@ async function record(nemesis: Nemesis): Promise<TestRecord> {
   const finalReads =
     run.firstSuccessMs === undefined || plan.skipsFinalReads === true ? [] : await nemesis.readFinalState();
   return {
+    conclusion: await concludeRun(run, setup),
     ...(await nemesis.finish()),
     operations: clients.log.operations,
     invalidResponses: clients.log.invalidResponses,

@@ -50,7 +50,7 @@ export const SERVERS: RealTimeDriver = {
       services,
       cluster,
       rng,
-      source: workload.create({ ...plan, rng: rng.fork('requests'), forServers: true }),
+      forServers: true,
       requestTimeoutMs: command.timeouts.requestMs,
       marksLeader: (operation) => workload.isWrite?.(operation) === true,
       isOpenEnded: true,

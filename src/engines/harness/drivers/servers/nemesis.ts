@@ -72,7 +72,7 @@ export class ServerNemesis implements Nemesis {
     const hasSuccess = (): boolean => run.snapshot().record.operations.some(({ outcome }) => outcome === 'ok');
     const startMs = this.nowMs();
     const isHopeless = (): boolean =>
-      group.hasExited() || (group.clients.areBroken && this.nowMs() - startMs > FIRST_WRITE_MAX_MS);
+      run.isViolated || group.hasExited() || (group.clients.areBroken && this.nowMs() - startMs > FIRST_WRITE_MAX_MS);
     // `setup` and `ready` may have used up the time.
     const limitMs = Math.max(group.readyByMs - startMs, Math.min(FIRST_WRITE_MAX_MS, this.timeLeftMs()));
     await run.until(() => hasSuccess() || isHopeless(), limitMs, 'waiting for the first response');

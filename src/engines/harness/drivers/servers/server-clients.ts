@@ -40,7 +40,7 @@ export class ServerClients {
   request(
     client: string,
     node: number,
-    { type: f, key, value, from, to }: Body,
+    { type: f, ...fields }: Body,
     onResponse: (response: NodeResponse) => void,
   ): void {
     if (this.isClosed) return;
@@ -48,7 +48,7 @@ export class ServerClients {
     const id = this.lastRequest;
     this.pending.set(id, { f, onResponse });
     const program = this.running.get(processName(client, node)) ?? this.start(client, node);
-    program.write(JSON.stringify({ id, f, key, value, from, to }));
+    program.write(JSON.stringify({ id, f, ...fields }));
   }
 
   start(client: string, node: number, via?: ClientRelay): RunningProgram {
@@ -79,9 +79,10 @@ export class ServerClients {
     if (outcome === undefined || request === undefined) return;
     this.hasOutcome = true;
     this.pending.delete(outcome.id);
-    const { body, error = '' } = outcome;
-    if (body.type === 'ok') request.onResponse({ node, body: { ...body, type: `${request.f}_ok` } });
-    else request.onResponse({ node, body, error });
+    const { body, fields, error } = outcome;
+    const type = `${request.f}_ok`;
+    if (error === undefined) request.onResponse({ node, body: { ...body, type }, verbatim: { type, ...fields } });
+    else request.onResponse({ node, body, verbatim: { ...body, ...fields }, error });
   }
 }
 
@@ -93,14 +94,16 @@ const TEMPORARILY_UNAVAILABLE = 11;
 const CRASH = 13;
 
 /** Translates a client's outcome line to a Maelstrom response body. */
-function outcomeOf(text: string): { readonly id: number; readonly body: Body; readonly error?: string } | undefined {
+function outcomeOf(
+  text: string,
+): { readonly id: number; readonly body: Body; readonly fields: object; readonly error?: string } | undefined {
   try {
-    const { id, outcome, value = null, error = '' } = JSON.parse(text) as Record<string, Value>;
+    const { id, outcome, error = '', ...fields } = JSON.parse(text) as Record<string, Value>;
     if (typeof id !== 'number') return undefined;
-    if (outcome === 'ok') return { id, body: { type: 'ok', value } };
+    if (outcome === 'ok') return { id, fields, body: { type: 'ok', value: fields.value ?? null } };
     const code = outcome === 'failed' ? TEMPORARILY_UNAVAILABLE : CRASH;
     const message = error === '' ? `outcome ${asText(outcome)}` : asText(error);
-    return { id, body: errorBody(code, message), error: message };
+    return { id, fields, body: errorBody(code, message), error: message };
   } catch {
     return undefined;
   }

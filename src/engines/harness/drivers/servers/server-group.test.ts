@@ -19,6 +19,7 @@ async function startGroup() {
       return () => {};
     },
     openSimulator: () => Promise.reject(new Error('not simulated')),
+    loadWorkload: () => Promise.reject(new Error('no workload file')),
     freePort: () => Promise.resolve(1),
     folder: () => '',
     start: () => {

@@ -1,4 +1,5 @@
 /** Determines a program's profile from a run without faults. The run is the same for every seed and every test. */
+import { simulatePhase } from './phases.ts';
 import { NotSimulatable } from '../../../../kernel/sandbox.ts';
 import { type DiskUsage, SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
 import type { Packet } from './packet.ts';
@@ -68,6 +69,7 @@ function observe(world: World): Partial<Profile> {
     if (packet.to >= 0 && packet.to !== packet.from) packets.push(packet);
   });
   startNodes(world);
+  if (simulatePhase('setup', world).failure !== undefined) return {};
   if (retry(world, () => clients.source.next(0)) === undefined) return {};
   const electionMs = Math.max(SCALE_MIN_MS, Math.ceil(cluster.nowUs / 1_000));
   const steadyFrom = packets.length;
@@ -83,7 +85,8 @@ function observe(world: World): Partial<Profile> {
   cluster.advance(Math.max(IDLE_MIN_US, 1_000 * electionMs));
   const traffic = { all: packets, steady: packets.slice(steadyFrom), idle: packets.slice(idleFrom) };
   const protocol = recognizeProtocol(traffic, cluster.nodes.length, plan.workload.hasTopology === true);
-  return { ...protocol, isResponsive: true, electionMs, responseMs: Math.ceil(responseMs) };
+  const completesFinal = simulatePhase('final', world).failure === undefined;
+  return { ...protocol, completesFinal, isResponsive: true, electionMs, responseMs: Math.ceil(responseMs) };
 }
 
 /** The types that a leader sends only to a follower that has fallen far behind, such as a snapshot. */

@@ -17,6 +17,8 @@ export interface Profile {
   /** Whether a restarted node reads back what it wrote. */
   readonly isDurable: boolean;
   readonly syncsDisk: boolean;
+  /** Whether the final script of the workload ran to its end. */
+  readonly completesFinal: boolean;
   /** The real files and directories in which the program keeps state. They are hidden, so that every disk starts empty. */
   readonly hiddenPaths: readonly string[];
 }
@@ -52,5 +54,6 @@ export const UNKNOWN_PROFILE: Profile = {
   raftFields: {},
   isDurable: false,
   syncsDisk: false,
+  completesFinal: false,
   hiddenPaths: [],
 };

@@ -45,22 +45,32 @@ export function recover(world: World): Recovery {
   cluster.network.release({});
   cluster.advance(Math.max(0, clients.loadEndUs - cluster.nowUs));
   const { source } = clients;
+  // A session's request may rightly be refused forever, so only the final script tests liveness.
+  if (source.sessions !== undefined) return { finalReads: [], stall: undefined };
   if (source.finalRead !== undefined)
     return { finalReads: awaitConvergence(world, source.finalRead), stall: undefined };
   const requests = source.closingRequests?.(clients.log.operations) ?? [source.next(0)];
-  return { finalReads: [], stall: requireProgress(world, requests, allNodes(world), 'after all faults had healed') };
+  return {
+    finalReads: [],
+    stall: requireProgress(
+      world,
+      requests.map((request) => () => request),
+      allNodes(world),
+      'after all faults had healed',
+    ),
+  };
 }
 
 /** Sends the requests to the given nodes in turn, and returns a finding if one of them never succeeds. */
 export function requireProgress(
   world: World,
-  requests: readonly Request[],
+  requests: readonly (() => Request)[],
   nodes: readonly number[],
   condition: string,
 ): Finding | undefined {
   const { cluster, clients, profile } = world;
   const atMs = cluster.nowUs / 1_000;
-  const isStalled = requests.some((request) => retry(world, () => request, nodes) === undefined);
+  const isStalled = requests.some((nextRequest) => retry(world, nextRequest, nodes) === undefined);
   if (!isStalled || cluster.halt !== undefined || !profile.isResponsive) return undefined;
   const operation = clients.log.operations.at(-1);
   const text =

@@ -1,5 +1,7 @@
 /** Runs one schedule: startup, the steps, and recovery. The caller checks the record. */
 
+import { concludeSimulation } from './phases.ts';
+import { simulatePhase } from './phases.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
 import type { TestRun } from '../../test-plan.ts';
@@ -48,14 +50,16 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
   const loggedSteps = subject.checkConformance === undefined ? [] : recordLoggedSteps(cluster);
   try {
     startNodes(world);
+    const prepared = simulatePhase('setup', world);
     const runner = new StepRunner(world);
     for (const step of source(world)) {
-      if (cluster.halt !== undefined) break;
+      if (cluster.halt !== undefined || prepared.failure !== undefined) break;
       runner.run(step);
     }
     runner.finish();
     const healedUs = cluster.nowUs;
     const { finalReads, stall } = recover(world);
+    const conclusion = concludeSimulation(world, prepared);
     const hookCalls = world.invariants?.finish() ?? {};
     const { operations, invalidResponses } = clients.log;
     const { nodeErrors, log } = cluster.journal;
@@ -72,10 +76,11 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
         messages,
         peerTraffic,
         finalReads,
+        conclusion,
         faults: [],
         startMs: 0,
       },
-      schedule: { ...setup, steps: runner.records.map(({ step }) => step) },
+      schedule: { ...setup, steps: runner.records.map(stepAsRun) },
       steps: runner.records,
       violations: [conformance?.departure, ...world.violations.values(), ...stalls].filter(
         (each) => each !== undefined,
@@ -91,6 +96,12 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
   } finally {
     cluster.close();
   }
+}
+
+/** A session generates its request again, so the body that it sent may differ from the one in the step. */
+function stepAsRun({ step, operations: [sent] }: StepRecord): Step {
+  if (step.session === undefined || sent === undefined) return step;
+  return { ...step, body: { type: sent.f, ...(sent.input as Step['body']) } };
 }
 
 export function startNodes(world: World): void {

@@ -141,6 +141,7 @@ function simplerSteps(step: Step): Step[] {
     case 'cas':
       return without('expected').map((write): Step => ({ ...write, do: 'write' }));
     case 'read':
+    case 'request':
     case 'elect':
       return without('ms');
     case 'load':

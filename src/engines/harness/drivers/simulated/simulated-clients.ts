@@ -16,6 +16,7 @@ export interface SimulatedClientsOptions {
 export class SimulatedClients {
   readonly log: OperationLog;
   readonly source: RequestSource;
+  readonly timeoutUs: number;
   /** The node that last acknowledged a write. */
   lastAcknowledged: number | undefined;
   /** The simulated time of the last scheduled request of the background load. */
@@ -27,6 +28,7 @@ export class SimulatedClients {
   constructor(options: SimulatedClientsOptions) {
     this.options = options;
     this.source = options.source;
+    this.timeoutUs = options.timeoutUs;
     this.log = new OperationLog(() => options.cluster.nowUs / 1_000);
   }
 
@@ -36,9 +38,9 @@ export class SimulatedClients {
     client = this.idleClient(0),
     onSuccess?: (operation: ClientOperation) => void,
   ): ClientOperation {
-    const operation = this.log.invoke(client, node, request);
+    const operation = this.log.invoke(client, request.route?.(node) ?? node, request);
     this.latest[client] = operation;
-    this.options.cluster.request(operation.process, node, request.body, (response) => {
+    this.options.cluster.request(operation.process, operation.node, request.body, (response) => {
       this.log.complete(operation, request, response);
       if (operation.outcome !== 'ok') return;
       if (operation.f !== 'read') this.lastAcknowledged = response.node;

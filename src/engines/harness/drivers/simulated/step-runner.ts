@@ -1,5 +1,7 @@
 /** The interpreter of scenario steps. A step that cannot happen is recorded as such, and the run continues. */
 
+import type { Request } from '../../workloads/request.ts';
+import { sessionRequest } from '../../workloads/session-step.ts';
 import { formatList } from '../../../../kernel/format.ts';
 import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
@@ -142,7 +144,10 @@ export class StepRunner {
     const node = this.resolve(step.node ?? LEADER, record);
     for (let index = 0; index < (step.count ?? 1) && cluster.halt === undefined; index++) {
       const value = typeof step.value === 'number' ? step.value + index : (step.value ?? this.nextValue++);
-      const request = clients.source.requestFor(bodyOf(step, value));
+      const request =
+        step.session === undefined
+          ? clients.source.requestFor(bodyOf(step, value))
+          : this.awaitSession(step.session, step);
       if (request === undefined) throw new ImpossibleStep('the workload has no such request');
       const operation = clients.send(node, request);
       record.operations.push(operation);
@@ -153,6 +158,19 @@ export class StepRunner {
         throw new ImpossibleStep(`the outcome was ${operation.error ?? outcome} instead of ${step.outcome}`);
       }
     }
+  }
+
+  /** Waits for the outcome of the session's previous request, and for its sleep. */
+  private awaitSession(session: number, step: Step): Request | undefined {
+    const { cluster, clients } = this.world;
+    const { sessions } = clients.source;
+    if (sessions === undefined) return undefined;
+    cluster.runUntil(() => sessions.stateOf(session).kind !== 'waiting', clients.timeoutUs + 1);
+    const next = sessionRequest(step, sessions.stateOf(session));
+    if (typeof next === 'string') throw new ImpossibleStep(next);
+    const sleepUs = Math.ceil(1_000 * next.dueMs) - cluster.nowUs;
+    if (sleepUs > 0) cluster.advance(sleepUs);
+    return next.request;
   }
 
   private startLoad(step: Step, record: StepRecord): void {
@@ -258,10 +276,11 @@ export class StepRunner {
     if (majority === undefined) throw new ImpossibleStep('no majority of the nodes was running and undisturbed');
     const names = formatList(majority.map((node) => itemAt(cluster.names, node)));
     // A key of its own keeps the write from hiding an earlier lost one.
-    const write = clients.source.requestFor({ type: 'write', key: PROGRESS_KEY, value: this.nextValue++ });
+    const write = { type: 'write', key: PROGRESS_KEY, value: this.nextValue++ };
+    const request = world.plan.workload.isRegister && clients.source.requestFor(write);
     const stall = requireProgress(
       world,
-      [write ?? clients.source.next(0)],
+      [() => request ?? clients.source.next(0)],
       majority,
       `while ${names} were running and connected`,
     );

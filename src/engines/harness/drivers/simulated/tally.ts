@@ -33,6 +33,9 @@ export type Counter =
   | `field ${string}`
   /** Schedules in which a line about this action or variable looked like a step, but was not read. */
   | `unread ${string}`
+  /** Requests of this type from a workload of sessions that did not succeed, and that did. */
+  | `unserved ${string}`
+  | `served ${string}`
   | SimulatedFaultKind;
 
 export type Tally = Partial<Record<Counter, number>>;
@@ -42,7 +45,7 @@ export function addTally(total: Tally, added: Tally): void {
 }
 
 /** The names in the counters of one kind, in sorted order: `Vote` for `action Vote`. */
-export function namesCounted(tally: Tally, kind: 'export' | 'field' | 'unread'): string[] {
+export function namesCounted(tally: Tally, kind: 'export' | 'field' | 'unread' | 'unserved' | 'served'): string[] {
   return Object.keys(tally)
     .flatMap((counter) => (counter.startsWith(`${kind} `) ? counter.slice(kind.length + 1) : []))
     .sort();
@@ -89,6 +92,8 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
   const { isWrite } = run.plan.workload;
   for (const operation of run.record.operations) {
     count(operation.outcome);
+    if (run.record.conclusion !== undefined)
+      count(`${operation.outcome === 'ok' ? 'served' : 'unserved'} ${operation.f}`);
     if (operation.outcome !== 'ok') continue;
     if (isWrite?.(operation) === true) count('acknowledgedWrites');
     const isDuringFaults = operation.startMs * 1_000 >= firstFaultUs && (operation.endMs ?? 0) * 1_000 <= run.healedUs;

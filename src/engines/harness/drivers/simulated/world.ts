@@ -77,11 +77,13 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
       : undefined,
     isOverdue: subject.isOverdue,
   });
+  const timeoutUs = Math.max(CLIENT_TIMEOUT_MIN_US, timing.responseUs);
+  const clock = { nowMs: () => cluster.nowUs / 1_000, timeoutMs: timeoutUs / 1_000 };
   const clients = new SimulatedClients({
     cluster,
-    source: workload.create({ ...plan, rng: rng.fork('requests') }),
+    source: workload.create({ ...plan, ...clock, rng: rng.fork('requests') }),
     clients: plan.clients,
-    timeoutUs: Math.max(CLIENT_TIMEOUT_MIN_US, timing.responseUs),
+    timeoutUs,
     rng: rng.fork('clients'),
   });
   const leaders = trackLeaders(cluster, profile, trace);

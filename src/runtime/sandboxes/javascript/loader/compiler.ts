@@ -21,10 +21,22 @@ export interface CompiledModule extends Importer, Omit<TransformedModule, 'code'
 /** A file, the name of a built-in module without `node:`, or undefined if there is no such module. */
 type Resolved = CompiledModule | string | undefined;
 
+interface CompilerOptions {
+  /** Specifiers that the realm provides like built-in modules. */
+  readonly provided?: readonly string[];
+  /** See `transformModule`. */
+  readonly isInstrumented?: boolean;
+}
+
 export class Compiler {
+  private readonly options: CompilerOptions;
   private readonly resolver = new Resolver();
   private readonly modules = new Map<string, CompiledModule>();
   private readonly asynchronous = new Map<CompiledModule, boolean>();
+
+  constructor(options: CompilerOptions = {}) {
+    this.options = options;
+  }
 
   /** Compiles a file and everything that it visibly imports, so that no step has to wait for the compiler. */
   compileEntry(path: string): CompiledModule {
@@ -56,8 +68,9 @@ export class Compiler {
     const cache = importer.resolved[kind];
     const cached = cache.get(specifier);
     if (cached !== undefined || cache.has(specifier)) return cached;
-    const path = isBuiltin(specifier) ? undefined : this.resolver.resolve(specifier, importer.path, kind);
-    const builtin = isBuiltin(specifier) ? specifier.replace(/^node:/, '') : undefined;
+    const isProvided = isBuiltin(specifier) || this.options.provided?.includes(specifier) === true;
+    const path = isProvided ? undefined : this.resolver.resolve(specifier, importer.path, kind);
+    const builtin = isProvided ? specifier.replace(/^node:/, '') : undefined;
     cache.set(specifier, path === undefined ? builtin : this.compile(path));
     return cache.get(specifier);
   }
@@ -100,6 +113,6 @@ export class Compiler {
     const source = isTypeScript(path)
       ? compileTypeScript(text, this.resolver.tsconfig(path)?.config.compilerOptions)
       : text;
-    return transformModule(source, this.resolver.isDeclaredModule(path));
+    return transformModule(source, this.resolver.isDeclaredModule(path), this.options.isInstrumented);
   }
 }

@@ -11,12 +11,14 @@ import {
   type ExportAllDeclaration,
   type ExportDefaultDeclaration,
   type ExportNamedDeclaration,
+  getLineInfo,
   type Identifier,
   type ImportDeclaration,
   type Literal,
   type Node,
   type Program,
   parse,
+  type WhileStatement,
 } from 'acorn';
 import { analyze, type Reference, type ScopeManager } from 'eslint-scope';
 
@@ -34,6 +36,8 @@ export interface TransformedModule {
 const COMMONJS_VARIABLES = ['exports', 'require', 'module', '__filename', '__dirname'];
 const STATEFUL = /^(?:globalThis|console|Date|Temporal|Math|WeakRef|FinalizationRegistry|Atomics|WebAssembly)$/;
 
+const LOOP = /^(?:While|DoWhile|For|ForIn|ForOf)Statement$/;
+
 /** Older packages find the global object with `Function('return this')()`. */
 const GLOBAL_OBJECT_IDIOM = /^(?:new )?Function\(["']return this;?["']\)\(\)$/;
 
@@ -42,10 +46,13 @@ export const SHARED_GLOBALS: ReadonlySet<string> = new Set(
   (runInNewContext('Object.getOwnPropertyNames(globalThis)') as string[]).filter((name) => !STATEFUL.test(name)),
 );
 
-/** Unless `isDeclaredModule`, the syntax decides the module kind, and CommonJS variables are available in both. */
-export function transformModule(source: string, isDeclaredModule: boolean): TransformedModule {
+/**
+ * Unless `isDeclaredModule`, the syntax decides the module kind, and CommonJS variables are available in both. An
+ * instrumented module calls `$global.$loop()` in each iteration, and `$global.$yield(value, path, line)` before a yield.
+ */
+export function transformModule(source: string, isDeclaredModule: boolean, isInstrumented = false): TransformedModule {
   const text = source.replace(/^#!/, '//');
-  return new ModuleRewriter(text, parseModule(text, isDeclaredModule), isDeclaredModule).rewrite();
+  return new ModuleRewriter(text, parseModule(text, isDeclaredModule), isDeclaredModule, isInstrumented).rewrite();
 }
 
 function parseModule(source: string, isDeclaredModule: boolean): Program {
@@ -62,6 +69,7 @@ class ModuleRewriter {
   private readonly source: string;
   private readonly program: Program;
   private readonly isDeclaredModule: boolean;
+  private readonly isInstrumented: boolean;
   private readonly scopes: ScopeManager;
   private readonly edits: { start: number; end: number; text: string }[] = [];
   private readonly imports: string[] = [];
@@ -77,7 +85,8 @@ class ModuleRewriter {
   private readonly functionNames = new Set<string>();
   private hasTopLevelAwait = false;
 
-  constructor(source: string, program: Program, isDeclaredModule: boolean) {
+  constructor(source: string, program: Program, isDeclaredModule: boolean, isInstrumented: boolean) {
+    this.isInstrumented = isInstrumented;
     this.source = source;
     this.program = program;
     this.isDeclaredModule = isDeclaredModule;
@@ -116,6 +125,7 @@ class ModuleRewriter {
 
   private visit(node: AnyNode, isTopLevel: boolean): void {
     this.inspect(node, isTopLevel);
+    if (this.isInstrumented) this.instrument(node);
     const childIsTopLevel = isTopLevel && !node.type.includes('Function');
     for (const value of Object.values(node)) {
       if (Array.isArray(value)) {
@@ -166,6 +176,17 @@ class ModuleRewriter {
       case 'WithStatement':
         throw new SyntaxError('the with statement is not supported');
       default:
+    }
+  }
+
+  private instrument(node: AnyNode): void {
+    if (LOOP.test(node.type)) {
+      const { start } = (node as WhileStatement).body;
+      this.replace(start, start, ' if($global.$loop());else ');
+    } else if (node.type === 'YieldExpression' && node.argument && !node.delegate) {
+      const { start, end } = node.argument;
+      this.replace(start, start, ' $global.$yield((');
+      this.replace(end, end, `),$module.filename,${getLineInfo(this.source, start).line})`);
     }
   }
 

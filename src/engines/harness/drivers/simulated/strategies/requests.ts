@@ -1,4 +1,5 @@
-/** Generates the client steps of a schedule. For lin-kv they are explicit, so that a shrunk scenario reads as a story. */
+/** Generates the client steps of a schedule. For registers and sessions they are explicit, so that a shrunk scenario reads as a story. */
+import { nextSessionStep } from './session-steps.ts';
 import type { Step } from '../../../scenario.ts';
 import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
@@ -65,9 +66,23 @@ export class Requests {
       yield { ...step, ...target, ...(ms !== undefined && { ms }) };
       return;
     }
+    if (world.clients.source.sessions !== undefined)
+      return yield* this.sessionSteps(step.count ?? dice.between(1, 3), node);
     const ms = this.latencies(2);
     yield { do: 'load', ...(dice.chance(0.5) && target), count: step.count ?? dice.between(1, 4), ms };
     if (dice.chance(0.75)) yield { do: 'advance', ms: this.latencies(6) };
+  }
+
+  /** Continues open sessions and starts new ones. Some batches are concurrent, and some go to several nodes. */
+  *sessionSteps(count: number, node: number): Steps {
+    const { world, dice } = this;
+    const overlap = dice.pick([0, 0, 0.5, 1]) ?? 0;
+    const isSpread = dice.chance(0.5);
+    for (let index = 0; index < count; index++) {
+      const step = nextSessionStep(world, dice, isSpread ? this.target() : node);
+      const ms = dice.chance(overlap) ? dice.pick([0, 0, this.latencies(1.5), this.latencies(2.5)]) : undefined;
+      if (step !== undefined) yield { ...step, ...(ms !== undefined && { ms }) };
+    }
   }
 
   private latencies(count: number): number {

@@ -34,6 +34,7 @@ interface Tools {
 type Move = readonly [steps: () => Steps, weight: number];
 
 const LOAD_MAX = 50;
+const BASELINE_BATCH = 4;
 
 export function generateSchedule(space: SearchSpace, seed: number): { setup: Setup; source: StepSource } {
   const dice = new Dice(createPrng(seed).fork('strategy'));
@@ -56,6 +57,15 @@ export function generateSchedule(space: SearchSpace, seed: number): { setup: Set
     return (strategy ?? stepwise)({ world, dice, nemesis, requests: new Requests(world, dice, nemesis) });
   };
   return { setup: { seed, nodes, latency, keys }, source };
+}
+
+/** Sessions without any fault, as the first schedule of a search. */
+export function* baselineSessions(world: World, count: number): Steps {
+  const dice = new Dice(createPrng(world.plan.seed).fork('strategy'));
+  const nemesis = new Nemesis(world, dice, { kinds: [], duplicatesAll: false });
+  const requests = new Requests(world, dice, nemesis);
+  for (let sent = 0; sent < count; sent += BASELINE_BATCH)
+    yield* requests.sessionSteps(BASELINE_BATCH, requests.target());
 }
 
 /** A random walk over requests and faults, in which little time passes, so that few timers interfere. */
@@ -86,16 +96,23 @@ function* stepwise(tools: Tools): Steps {
 
 /** Overlapping faults at the time scale of the program's own timeouts, under a background load. */
 function* underLoad(tools: Tools): Steps {
-  const { world, dice } = tools;
+  const { world, dice, requests } = tools;
   const electionMs = world.timing.electionUs / 1_000;
   const moves = swarm(dice, faultMoves(tools));
   const durationMs = dice.logUniform(3 * electionMs, Math.max(40 * electionMs, 10_000));
   const intervalMs = durationMs / dice.between(3, 20);
   const count = Math.min(LOAD_MAX, Math.ceil((world.plan.ratePerSecond * durationMs) / 1_000));
   yield* start(tools);
-  yield { do: 'load', count: Math.round(dice.logUniform(Math.min(10, count), count)), ms: durationMs };
-  while (world.cluster.nowUs < world.clients.loadEndUs) {
+  const requestCount = Math.round(dice.logUniform(Math.min(10, count), count));
+  const endUs = world.cluster.nowUs + Math.round(1_000 * durationMs);
+  // The requests of sessions are steps of their own, so that shrinking can remove each.
+  const hasSessions = world.clients.source.sessions !== undefined;
+  if (!hasSessions) yield { do: 'load', count: requestCount, ms: durationMs };
+  while (world.cluster.nowUs < endUs) {
+    const batch = Math.ceil((requestCount * intervalMs) / durationMs);
+    if (hasSessions) yield* requests.sessionSteps(dice.between(0, batch), requests.target());
     yield* play(dice, moves);
+    if (hasSessions) yield* requests.sessionSteps(dice.between(0, batch), requests.target());
     yield { do: 'advance', ms: dice.logUniform(intervalMs / 10, 3 * intervalMs) };
   }
   yield* inspect(tools);

@@ -2,25 +2,37 @@
  * Compiles a user's model for the linearizability checker. A nondeterministic model is made deterministic by the subset
  * construction: the checker's state is the sorted list of the possible states, each as JSON text.
  */
-import type { CustomModel } from '../../../tools/check-history/handler.ts';
-import type { Exercise } from '../../../tools/check-history/requirements.ts';
-import type { History, Operation, Value } from '../../engines/histories/history.ts';
-import { interpretAll } from '../../engines/histories/linearizability/partition.ts';
-import { wholeObjectOf } from '../../engines/histories/models/actions.ts';
+import type { History, Operation, Value } from '../history.ts';
+import { interpretAll } from '../linearizability/partition.ts';
+import { wholeObjectOf } from './actions.ts';
+import { findConstrainedAction, type ProbedModel, signatureOf } from './find-constrained-action.ts';
+import type { Action, Model } from './model.ts';
+import { identityOf, sameValue } from '../values.ts';
+import type { Exercised, Requirement } from '../../../kernel/verdict.ts';
+import { attempt, FailureError, fail, renderReceived } from '../../../kernel/failure.ts';
 import {
-  findConstrainedAction,
-  type ProbedModel,
-  signatureOf,
-} from '../../engines/histories/models/find-constrained-action.ts';
-import type { Action, Model } from '../../engines/histories/models/model.ts';
-import { identityOf, sameValue } from '../../engines/histories/values.ts';
-import { attempt, fail, renderReceived } from '../../kernel/failure.ts';
-import type * as api from './api/histories.ts';
-import { expectKeys, expectOptionalFunction, failOnArgument, isPlainObject, toJson } from './arguments.ts';
+  expectKeys,
+  expectOptionalFunction,
+  failOnArgument,
+  isPlainObject,
+  copyJson,
+} from '../../../kernel/javascript-values.ts';
 
 const EXAMPLE = '{ initial: 0, step: (count) => ({ state: count + 1, output: count }) }';
 
-type UserModel = api.Model<unknown>;
+/** `Model` of `quorate/histories`, before its results have been validated. */
+interface UserModel {
+  readonly name?: string;
+  readonly initial: unknown;
+  readonly reads?: readonly string[];
+  step(state: unknown, operation: object): unknown;
+  describeState?(state: unknown): string;
+}
+
+interface Exercise {
+  readonly counts: Exercised;
+  readonly requires: readonly [Requirement, ...Requirement[]];
+}
 
 interface CompiledEffect {
   /** JSON text. Key order is kept, because a model may depend on it. */
@@ -29,7 +41,9 @@ interface CompiledEffect {
   readonly output: Value | undefined;
 }
 
-export interface CompiledModel extends Omit<CustomModel, 'exercise'> {
+export interface CompiledModel {
+  readonly name: string;
+  readonly model: Model;
   /** The effects of an action in any of the possible states, whatever output was recorded. */
   readonly effectsOf: (states: Value, action: Action) => readonly CompiledEffect[];
 }
@@ -40,7 +54,7 @@ export function compileModel(candidate: unknown): CompiledModel {
     (states as readonly string[]).flatMap((state) => applyStep(user, state, action));
   const model: Model = {
     name: 'custom',
-    initial: [JSON.stringify(toJson(user.initial, 'model.initial'))],
+    initial: [JSON.stringify(copyJson(user.initial, 'model.initial'))],
     interpret: (operation) => {
       const { f, input, output, outcome } = operation;
       const isRead = user.reads?.includes(f) === true;
@@ -89,9 +103,9 @@ function applyStep(user: UserModel, state: string, { f, argument, result, isRead
       return failOnArgument(`the result of model.step for ${f}`, effect, expected, EXAMPLE);
     }
     expectKeys(`the result of model.step for ${f}`, effect, ['state', 'output'], EXAMPLE);
-    const after = JSON.stringify(toJson(effect.state, `the state after ${f}`));
+    const after = JSON.stringify(copyJson(effect.state, `the state after ${f}`));
     if (isRead && !sameValue(JSON.parse(after), JSON.parse(state))) failOnChangingRead(f, state, after);
-    const output = 'output' in effect ? toJson(effect.output ?? null, `the output of ${f}`) : undefined;
+    const output = 'output' in effect ? copyJson(effect.output ?? null, `the output of ${f}`) : undefined;
     return { state: isRead ? state : after, output };
   });
 }
@@ -105,6 +119,7 @@ function callUser<Result>(method: string, subject: string, call: () => Result): 
   try {
     return call();
   } catch (error) {
+    if (error instanceof FailureError) throw error;
     return fail('input/invalid', {
       message: `the model threw an exception for ${subject.slice(0, 200)}`,
       path: `model.${method}`,
@@ -137,7 +152,7 @@ function failOnNondeterminism(f: string): never {
  * completes on that key afterwards. An operation can be rejected if some reachable state makes it illegal or requires
  * an output.
  */
-export function exerciseOf({ operations }: History, { model, effectsOf }: CompiledModel): Exercise {
+export function exerciseOfModel({ operations }: History, { model, effectsOf }: CompiledModel): Exercise {
   const constrains = (state: Value, action: Action): boolean =>
     effectsOf(state, action).some(({ output }) => output !== undefined) || model.step(state, action) === undefined;
   const all = interpretAll(operations, model);
@@ -190,4 +205,25 @@ export function exerciseOf({ operations }: History, { model, effectsOf }: Compil
 function unlessFailed<Result>(call: () => Result): Result | undefined {
   const result = attempt(call);
   return result.ok ? result.value : undefined;
+}
+
+const STATES_TRIED_MAX = 300;
+
+/**
+ * Whether the model allows some operation named `f` in a state that the history's operations can reach, whatever it
+ * returned. If not, the model has no case for it, and its rejection says nothing about the program.
+ */
+export function canAccept({ operations }: History, { model }: CompiledModel, f: string): boolean {
+  const actions = interpretAll(operations, model).map(({ action }) => action);
+  const candidates = actions.flatMap((action) => (action.f === f ? [action, { ...action, result: undefined }] : []));
+  const states = new Map([[identityOf(model.initial), model.initial]]);
+  for (const state of states.values()) {
+    if (candidates.some((action) => unlessFailed(() => model.step(state, action)) !== undefined)) return true;
+    for (const action of states.size < STATES_TRIED_MAX ? actions : []) {
+      const after = unlessFailed(() => model.step(state, action));
+      if (after !== undefined) states.set(identityOf(after), after);
+    }
+  }
+  // A search that was cut short proves nothing.
+  return states.size >= STATES_TRIED_MAX;
 }

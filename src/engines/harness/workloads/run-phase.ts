@@ -1,0 +1,74 @@
+/**
+ * Runs the setup or the final script of a workload, for any driver. The driver performs the effects that the generator
+ * yields, synchronously in simulation and asynchronously in real time.
+ */
+import type { ClientOperation } from '../operation-log.ts';
+import type { Phase } from './request.ts';
+import type { Request } from './request.ts';
+import type { RequestSource } from './request.ts';
+import { invariant } from '../../../kernel/invariant.ts';
+import { itemAt } from '../../../kernel/invariant.ts';
+import type { Body } from '../message.ts';
+
+/** The driver answers a request with its operation, once that has a response or has timed out. */
+export type PhaseEffect = { readonly node: number; readonly request: Request } | { readonly sleepMs: number };
+
+interface PhaseEnvironment {
+  /** The nodes to try in turn. */
+  readonly nodes: readonly number[];
+  readonly nowMs: () => number;
+  /** The time for which one request is repeated. */
+  readonly retryMs: number;
+  /** Whether the run must end now. */
+  readonly isOver: () => boolean;
+}
+
+export interface PhaseResult {
+  /** The successful operations. */
+  readonly operations: readonly ClientOperation[];
+  /** Present if the script did not end normally. `operation` is the last attempt of a request that never succeeded. */
+  readonly failure?: { readonly phase: Phase; readonly text: string; readonly operation?: ClientOperation };
+}
+
+const REQUESTS_MAX = 20_000;
+const RETRY_INTERVAL_MIN_MS = 10;
+const RETRY_INTERVAL_MAX_MS = 1_000;
+
+export function* runPhase(
+  phase: Phase,
+  source: RequestSource,
+  { nodes, nowMs, retryMs, isOver }: PhaseEnvironment,
+): Generator<PhaseEffect, PhaseResult, ClientOperation | undefined> {
+  const script = source.script?.(phase);
+  const operations: ClientOperation[] = [];
+  const failed = (text: string): PhaseResult => ({ operations, failure: { phase, text } });
+  let turn = 0;
+  let sent = 0;
+  while (script?.next !== undefined) {
+    const { request, delayMs } = script.next;
+    if (delayMs > 0) yield { sleepMs: delayMs };
+    const untilMs = nowMs() + retryMs;
+    for (let attempt = 0; ; attempt++, turn++) {
+      if (isOver() || nodes.length === 0) return failed(`the run ended before the workload's ${phase} did`);
+      if (++sent > REQUESTS_MAX) return failed(`the workload's ${phase} did not end within ${REQUESTS_MAX} requests`);
+      let response: Body | undefined;
+      const onResponse = (body: Body): void => {
+        response = body;
+      };
+      const operation = yield { node: itemAt(nodes, turn % nodes.length), request: { ...request, onResponse } };
+      invariant(operation !== undefined, 'the driver answers a request with its operation');
+      if (operation.outcome !== 'ok' && nowMs() < untilMs) {
+        yield {
+          sleepMs: Math.min(RETRY_INTERVAL_MAX_MS, RETRY_INTERVAL_MIN_MS * 2 ** Math.floor(attempt / nodes.length)),
+        };
+        continue;
+      }
+      if (operation.outcome === 'ok') operations.push(operation);
+      script.resume(operation, response);
+      if (!script.isAborted) break;
+      const text = `the ${operation.f} of the workload's ${phase} did not succeed for ${Math.round(retryMs / 1_000)} s (${operation.error ?? 'no response'})`;
+      return { operations, failure: { phase, text, operation } };
+    }
+  }
+  return { operations };
+}
