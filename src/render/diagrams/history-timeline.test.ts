@@ -7,6 +7,7 @@ import { RANDOM_OBJECTS, randomHistory } from '../../engines/histories/testdata/
 import { stepBudget } from '../../kernel/budget.ts';
 import { createPrng } from '../../kernel/prng.ts';
 import type { DiagramHistory, DiagramOperation } from './history-data.ts';
+import { operationLabel } from './history-timeline/describe-operation.ts';
 import { layOutHistory } from './history-timeline/layout.ts';
 import { visibleHistory } from './history-timeline/selection.ts';
 import { historyLanes, renderHistoryTimeline, TIMELINE_OPERATIONS_MAX } from './history-timeline.ts';
@@ -115,4 +116,13 @@ test('escapes any text in a history, and renders deterministically', () => {
     }),
     { seed: 42, numRuns: 30 },
   );
+});
+
+test.each([
+  ['transfer', { from: 'alice', to: 'bob', amount: 29 }, {}, 'transfer alice bob 29'],
+  ['read', {}, { balances: { alice: 71, bob: 129 } }, 'read → 71 129'],
+  ['acquire', { lock: 1 }, null, 'acquire 1'],
+  ['cas', [1, 2], null, 'cas 1 → 2'],
+])('labels a bar of %s with its values', (f, input, output, label) => {
+  expect(operationLabel({ ...STALE_READ.operations[0], f, input, output } as DiagramOperation)).toBe(label);
 });

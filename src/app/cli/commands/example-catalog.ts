@@ -8,7 +8,11 @@ export interface Example {
 }
 
 export const EXAMPLE_CATALOG: readonly Example[] = [
-  { name: 'raft', description: 'a Raft node with a bug, in JavaScript', command: 'quorate test ./raft.mjs --schedules 1000' },
+  {
+    name: 'raft',
+    description: 'a Raft node with a bug, in JavaScript',
+    command: 'quorate test ./raft.mjs --schedules 1000',
+  },
   {
     name: 'register',
     description: 'a leaderless register with a bug, in JavaScript',

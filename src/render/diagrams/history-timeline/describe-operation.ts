@@ -1,5 +1,6 @@
 /** Formats operations as short bar labels, full tooltips and search fields. */
 import { formatThousands, formatTime } from '../../../kernel/format-time.ts';
+import { isPlainObject } from '../../../kernel/javascript-values.ts';
 import { oneLine } from '../describe-event.ts';
 import type { DiagramOperation } from '../history-data.ts';
 import type { VisibleHistory } from './selection.ts';
@@ -24,6 +25,14 @@ export function describeOperation(operation: DiagramOperation): string {
   return output === null || JSON.stringify(output) === JSON.stringify(input)
     ? call
     : `${call} → ${formatValue(output)}`;
+}
+
+/** A bar has no room for the field names of a request, so it shows only the values: `transfer alice bob 29`. */
+export function operationLabel(operation: DiagramOperation): string {
+  const { f, input, output } = operation;
+  if (!isPlainObject(input)) return describeOperation(operation);
+  const results = output === null ? [] : fieldValues(output);
+  return [f, ...fieldValues(input), ...(results.length > 0 ? ['→', ...results] : [])].join(' ');
 }
 
 /** The full description of an operation, one fact per line. */
@@ -95,6 +104,10 @@ export function isKeyed(key: unknown): boolean {
 export function formatValue(value: unknown): string {
   if (typeof value === 'string' && /^[^\s"]+$/.test(value)) return value;
   return JSON.stringify(value) ?? '';
+}
+
+function fieldValues(value: unknown): string[] {
+  return isPlainObject(value) ? Object.values(value).flatMap(fieldValues) : [formatValue(value)];
 }
 
 function microOpsOf({ input, output }: Pick<DiagramOperation, 'input' | 'output'>): readonly (readonly unknown[])[] {

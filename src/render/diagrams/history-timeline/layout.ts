@@ -7,7 +7,7 @@
 import { oneLine } from '../describe-event.ts';
 import type { DiagramEffect, DiagramOperation } from '../history-data.ts';
 import { textWidthPx } from '../xml.ts';
-import { describeOperation } from './describe-operation.ts';
+import { operationLabel } from './describe-operation.ts';
 import { keyOf, type VisibleHistory } from './selection.ts';
 
 export interface Bar {
@@ -146,7 +146,7 @@ function draftBars({ finding, operations }: VisibleHistory, rows: readonly numbe
   return operations.map((operation) => {
     const name = proof.get(operation.id);
     const lengthMax = proof.has(operation.id) ? PROOF_LABEL_LENGTH_MAX : lengthMaxOfOthers;
-    const description = oneLine(describeOperation(operation), lengthMax);
+    const description = oneLine(operationLabel(operation), lengthMax);
     const label = name === undefined ? description : `${name}: ${description}`;
     const isOtherKey = culprit !== undefined && culpritKey !== keyOf(operation.key);
     return { operation, label, isOtherKey, row: rowOf.get(operation.process) ?? 0, leftPx: 0, rightPx: 0 };
