@@ -8,6 +8,12 @@ import type { FileSystem } from './simulated-disk.ts';
 /** The wall-clock time at virtual time 0: 2025-01-01T00:00:00Z. */
 export const VIRTUAL_EPOCH_MS = 1_735_689_600_000;
 
+/** Asks a process to shut down: SIGTERM in JavaScript and Python, and the end of standard input in Go, which has no signals. */
+export const SHUTDOWN = Symbol('shutdown');
+
+/** A line of standard input, or the request to shut down. */
+export type NodeInput = string | typeof SHUTDOWN;
+
 /** A program that is loaded in the current thread and can be started any number of times. */
 export interface Sandbox {
   /** Creates a new process, which shares no state with earlier ones. No code runs before its first step. */
@@ -19,6 +25,8 @@ export interface Sandbox {
 export interface NodeHost {
   /** The node's index. At most one process per index is running, so a sandbox may cache resources by it. */
   readonly index: number;
+  /** The index of the process's command, if the sandbox has loaded several. Defaults to 0. */
+  readonly program?: number;
   /** A 32-bit seed for all randomness in the process, including thread scheduling. */
   readonly seed: number;
   readonly files: FileSystem;
@@ -34,13 +42,13 @@ export interface NodeHost {
 
 export interface SandboxedNode {
   /**
-   * Sets the clock to `nowUs`, fires the timers that are due, appends `line` to standard input, and runs the process
+   * Sets the clock to `nowUs`, fires the timers that are due, delivers `input`, and runs the process
    * until all of it is waiting. Returns the time of its next timer, or Infinity. Times are integer microseconds.
    *
    * Computation takes no virtual time, except that each clock read is at least 1 µs after the previous one. The returned
    * time is after `nowUs`. Throws `NotSimulatable` if the program uses something that the sandbox does not provide.
    */
-  step(nowUs: number, line?: string): number;
+  step(nowUs: number, input?: NodeInput): number;
   /** Kills the process without running any of its code. Never called during a step. */
   stop(): void;
 }

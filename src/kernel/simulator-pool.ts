@@ -7,6 +7,10 @@ export interface SimulatorRequest {
   /** The tool whose `simulate` function runs the jobs. */
   readonly toolName: string;
   readonly command: readonly string[];
+  /** Further commands, which may be in other languages. `NodeHost.program` numbers them from 1. */
+  readonly otherCommands?: readonly (readonly string[])[] | undefined;
+  /** The working directory of the commands, and the base of their paths; by default the directory of the call. */
+  readonly directory?: string | undefined;
   /** The path of the user's invariant file. */
   readonly invariants?: string | undefined;
   /** The path of the user's workload module. */
@@ -18,14 +22,14 @@ export interface SimulatorRequest {
 }
 
 export interface SimulatorPool {
-  /** `JavaScript`, `TypeScript`, `Go` or `Python`. */
+  /** `JavaScript`, `TypeScript`, `Go` or `Python`, or a list of them. */
   readonly language: string;
   /** The limits of this language's simulation, as clauses for a result's `assumptions`. */
   readonly assumptions: readonly string[];
   /** The working directory of the simulated processes. */
   readonly directory: string;
   readonly threads: number;
-  /** Whether the command is a source directory, which cannot be started as a real process. */
+  /** Whether a command is a source directory, which cannot be started as a real process. */
   readonly isSourceOnly: boolean;
   /**
    * Runs the tool's `simulate` function on a free thread; jobs and results are structured clones. Rejects with

@@ -13,6 +13,8 @@ import { BuildTimeout, NotSimulatable } from '../../src/kernel/sandbox.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
 import { rejectUnsupportedFaults, requestedFaults } from './driver-support.ts';
+import { ignoredWithFile } from './ignored-arguments.ts';
+import { loadNodeFile, type NodeRequest, rejectFaultsWithoutTargets } from './nodes/load-node-file.ts';
 import { planOf } from './plan.ts';
 import { checkRealRun, reportRealRun, runRealTest, type TestContext } from './real-test.ts';
 import type { TestReport, TestRequest } from './schema.ts';
@@ -31,7 +33,14 @@ const SCHEDULES_SUFFICIENT = 30;
 const REAL_RUN_MS = 15_000;
 
 export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
-  const request = applyScenario(input);
+  const loaded = await loadNodeFile(input, context);
+  const report = await runInBestMode(applyScenario(loaded), context);
+  return input.file === undefined ? report : withNotes(report, ignoredWithFile(loaded, context.providedArguments));
+}
+
+async function runInBestMode(request: NodeRequest, context: TestContext): Promise<TestReport> {
+  if (request.program !== undefined)
+    rejectFaultsWithoutTargets(request.nodeFile?.cluster ?? { nodes: ['n0'] }, requestedFaults(request));
   const forSimulation = argumentsForSimulation(request);
   const forRealTime = argumentsForRealTime(request);
   if (forSimulation.length > 0 && forRealTime.length > 0) {
@@ -61,8 +70,8 @@ export async function handleTestImplementation(input: TestRequest, context: Test
     }
     return fail('program/not_simulatable', {
       message: `the program cannot be simulated, because ${error.message}`,
-      path: 'program',
-      received: JSON.stringify(request.program),
+      path: request.nodeFile === undefined ? 'program' : 'file',
+      received: JSON.stringify(request.nodeFile?.cluster.deployment.commands ?? request.program),
       expected: 'a deterministic JavaScript, TypeScript, Go or Python node',
       nextStep:
         error instanceof BuildTimeout
@@ -96,7 +105,7 @@ function argumentsForRealTime(request: TestRequest): string[] {
 }
 
 /** With `isAutomatic`, a short run with real processes first catches what simulation would hide or get wrong. */
-async function simulate(input: TestRequest, context: TestContext, isAutomatic: boolean): Promise<TestReport> {
+async function simulate(input: NodeRequest, context: TestContext, isAutomatic: boolean): Promise<TestReport> {
   const specification = prepareSpecification(input, context.files);
   const request = specification === undefined ? input : fitCluster(input, specification);
   const { programs, progress } = context;
@@ -110,6 +119,8 @@ async function simulate(input: TestRequest, context: TestContext, isAutomatic: b
   const pool = await programs.openSimulator({
     toolName: 'test_implementation',
     command,
+    otherCommands: plan.deployment?.commands.slice(1),
+    directory: plan.deployment?.directory,
     invariants,
     workload: workload.isModule && workload.name,
     threads,

@@ -2,22 +2,35 @@
 
 import { builtInWorkload } from './load-workload.ts';
 import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
+import { isOneGroup } from '../../src/engines/harness/deployment.ts';
 import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeholders.ts';
 import { allTemplates } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import type { WorkloadOption } from '../../src/engines/harness/workloads/workload.ts';
 import { formatList } from '../../src/kernel/format.ts';
-import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import type { CheckedRun } from './check-run.ts';
+import type { NodeRequest } from './nodes/load-node-file.ts';
 import { meanLatencyMs } from './plan.ts';
 import { SCENARIO_SETTINGS, type TestRequest } from './schema.ts';
 import { applyScenario } from './simulated/scenario-settings.ts';
 
 const OVERRIDDEN = 'the scenario has its own value';
 
-/** The arguments that have no effect because of other arguments. */
+/** The arguments that have no effect because of other arguments. With a test file, that depends on its content. */
 export function ignoredArguments(request: TestRequest): IgnoredArgument[] {
-  const { program, replay, scenario } = request;
+  return request.file === undefined ? findIgnored(request) : [];
+}
+
+/** Notes on the ignored arguments of a call with a test file, once a file of nodes has been loaded. */
+export function ignoredWithFile(request: NodeRequest, provided: readonly string[] = []): readonly string[] {
+  const names = [...provided, ...Object.keys(request.nodeFile?.settings ?? {})];
+  const args = Object.fromEntries(Object.entries(request).filter(([name]) => names.includes(name)));
+  return describeIgnored(args, () => findIgnored(request));
+}
+
+function findIgnored(request: NodeRequest): IgnoredArgument[] {
+  const { program, replay, scenario, nodeFile } = request;
   const { workload, nodes, mode, replay: realReplay } = applyScenario(request);
   const isReal = mode === 'real' || program === undefined || realReplay !== undefined;
   const { hasTopology, needsMajority, options = [] } = builtInWorkload(workload) ?? {};
@@ -39,7 +52,13 @@ export function ignoredArguments(request: TestRequest): IgnoredArgument[] {
     ...when(request.spec === undefined, ['spec_config', 'unlogged_actions'], 'spec is not given'),
     ...when(request.spec !== undefined, ['nodes_min'], 'the specification has one cluster size'),
     ...when(program !== undefined, ['network', 'timeouts'], 'the test has no servers'),
-    ...when(!hasFile, ['settings'], 'there is no test file or recipe'),
+    ...when(nodeFile !== undefined, ['nodes_min', 'first_node', 'settings'], 'the test file has roles of nodes'),
+    ...when(
+      nodeFile !== undefined && !isOneGroup(nodeFile.cluster),
+      ['majority_for'],
+      'the quorums of several roles or spare nodes are unknown',
+    ),
+    ...when(!hasFile && nodeFile === undefined, ['settings'], 'there is no test file or recipe'),
     ...when(!hasTopology, ['topology'], unused),
     ...when(lacks('keys'), ['keys'], unused),
     ...when(lacks('operationsPerTransactionMax'), ['transaction_length_max'], unused),

@@ -1,5 +1,6 @@
 /** Builds the test plan from the arguments of `test_implementation`, and rejects conflicting arguments. */
 
+import { isOneGroup } from '../../src/engines/harness/deployment.ts';
 import type { Driver } from '../../src/engines/harness/drivers/driver.ts';
 import { minimalPlan, type ServerPlan } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import type { FaultKind } from '../../src/engines/harness/faults/kinds.ts';
@@ -33,6 +34,7 @@ export function planOf(request: LoadedRequest, workload: Workload, driver: Drive
     command,
     workload,
     nodes: Array.from({ length: nodes }, (_, index) => `n${index + first}`),
+    ...request.nodeFile?.cluster,
     clients: request.clients ?? (isProgram ? CLIENTS_DEFAULT : CLIENT_PROGRAMS_DEFAULT),
     ratePerSecond: request.rate,
     durationMs: seconds === undefined ? DURATION_DEFAULT_MS + addedMs : seconds * 1_000,
@@ -44,7 +46,7 @@ export function planOf(request: LoadedRequest, workload: Workload, driver: Drive
       meanMs: meanLatencyMs(request),
       distribution: request.latency_distribution,
     },
-    majorityFor: request.majority_for,
+    majorityFor: hasQuorums(request) ? request.majority_for : 'none',
     topology: request.topology,
     seed: replay?.seed ?? request.seed,
     keys: request.keys,
@@ -78,8 +80,13 @@ function expectationsOf(request: LoadedRequest, workload: Workload): Expectation
     everyFault: faults !== undefined || replay !== undefined || hasFileFaults,
     // A replay may repeat default faults, which need not affect nodes that exchange no messages.
     traffic: request.expect_traffic ?? (replay === undefined || program === undefined),
-    failover: request.expect_failover ?? !isSinglePrimary,
+    failover: request.expect_failover ?? (!isSinglePrimary && hasQuorums(request)),
   };
+}
+
+/** A majority of all nodes means nothing if they have several roles, or if their number changes. */
+function hasQuorums({ nodeFile }: LoadedRequest): boolean {
+  return nodeFile === undefined || isOneGroup(nodeFile.cluster);
 }
 
 /** Leader churn is best at exposing quorum bugs, but it needs to see the messages to identify the leader. */

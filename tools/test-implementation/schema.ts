@@ -19,7 +19,7 @@ import { copied, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
 import { SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './simulated/step-schema.ts';
 
-const NODES_MAX = 100;
+export const NODES_MAX = 100;
 const CLIENTS_MAX = 1_000;
 const RATE_MAX = 100_000;
 export const SECONDS_MAX = 3_600;
@@ -85,7 +85,7 @@ const setup = z.strictObject({
     .describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"]; each node is one process.'),
   server: commandLine.optional().describe('Or a server command, with {port}, {peers}, {name} and {folder}.'),
   client: commandLine.optional().describe('Its client, with {address}; reads one operation per line.'),
-  file: z.string().max(WORD_LENGTH_MAX).optional().describe('Or a quorate.yaml that describes servers.'),
+  file: z.string().max(WORD_LENGTH_MAX).optional().describe('Or a quorate.yaml with servers, or roles of nodes.'),
   store: z.string().max(WORD_LENGTH_MAX).optional().describe('Or a recipe, e.g. etcd.'),
   settings: terse(
     z

@@ -47,10 +47,11 @@ export const assertHolds: typeof api.assertHolds = (result) => {
 async function inputOf({ scenario, ...test }: Fields, cwd: string): Promise<Fields> {
   const file = fromFileUrl(scenario);
   const specified = Object.fromEntries(Object.entries(test).filter(([, value]) => value !== undefined));
-  const input: Fields = { ...(typeof file === 'string' ? await readScenario(file, cwd) : { scenario }), ...specified };
+  const input: Fields =
+    typeof file === 'string' ? await readScenario(file, cwd, specified) : { scenario, ...specified };
   const program = fromFileUrl(input.program);
   const mode = input.mode ?? 'simulated';
-  if (typeof program !== 'string' && !Array.isArray(program) && mode === 'simulated')
+  if (typeof program !== 'string' && !Array.isArray(program) && input.file === undefined && mode === 'simulated')
     failOnArgument('program', program, 'a file, or a command as an array', EXAMPLE);
   const needsBudget =
     mode === 'simulated' && [input.scenario, input.seconds, input.replay].every((value) => value === undefined);
@@ -62,7 +63,7 @@ async function inputOf({ scenario, ...test }: Fields, cwd: string): Promise<Fiel
   };
 }
 
-async function readScenario(file: string, cwd: string): Promise<object> {
-  const { loadScenarioFile } = await import('../cli/commands/scenario-file.ts');
-  return loadScenarioFile(resolve(cwd, file), Readable.from([]));
+async function readScenario(file: string, cwd: string, specified: Fields): Promise<Fields> {
+  const { loadScenarioFile, overrideScenarioFile } = await import('../cli/commands/scenario-file.ts');
+  return overrideScenarioFile(await loadScenarioFile(resolve(cwd, file), Readable.from([])), specified);
 }

@@ -1,5 +1,6 @@
 /** The configuration of one test run, and the run that results from it. */
 
+import type { Deployment } from './deployment.ts';
 import type { ServerPlan } from './drivers/servers/server-plan.ts';
 import type { FaultKind } from './faults/kinds.ts';
 import type { PlannedFault } from './faults/schedule.ts';
@@ -17,6 +18,8 @@ export interface TestPlan extends Pick<WorkloadOptions, WorkloadOption> {
   readonly nodes: readonly string[];
   /** Absent if all nodes run the same command. */
   readonly roles?: readonly Role[] | undefined;
+  /** Present for Maelstrom nodes from a test file. `command` is then the first of its commands. */
+  readonly deployment?: Deployment | undefined;
   readonly clients: number;
   readonly ratePerSecond: number;
   /** The duration of the workload after the first success. */

@@ -41,6 +41,8 @@ export interface TestRecord {
   readonly messages: number | undefined;
   /** Messages between nodes, or connections to the relays between servers. */
   readonly peerTraffic: number;
+  /** The Maelstrom nodes that sent a message or were sent one, apart from `init` and messages to themselves. */
+  readonly talkers?: readonly number[];
   /** No request succeeded after the faults and the load had ended, although the run waited for one. */
   readonly isStalled?: boolean;
   /** The time at which the clients started. All times use the same clock. */

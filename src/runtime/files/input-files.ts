@@ -102,7 +102,7 @@ export function createInputRecorder(sources: InputSources): InputRecorder {
         return programs.loadWorkload(path);
       },
       openSimulator: (request) => {
-        recordCommand(request.command);
+        if (request.directory === undefined) recordCommand(request.command);
         if (request.invariants !== undefined) recordCommand([request.invariants]);
         return programs.openSimulator(request);
       },

@@ -1,10 +1,12 @@
 /** Implements `Programs.openSimulator`: applies the rules for starting programs, builds the program and creates the pool. */
 import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import { formatList } from '../../kernel/format.ts';
 import { SIMULATED_TMPDIR } from '../../kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../kernel/simulator-pool.ts';
 import { findModule, findSource, isDirectory, type ProgramScope } from '../files/find-program.ts';
 import type { Launch } from '../sandboxes/language.ts';
-import { prepareProgram } from '../sandboxes/languages.ts';
+import { type PreparedProgram, prepareProgram } from '../sandboxes/languages.ts';
 import { createThreadPool } from '../sandboxes/thread-pool.ts';
 import { STEP_CPU_MAX_MS } from '../sandboxes/watchdog.ts';
 import { threadEntry } from '../thread-entry.ts';
@@ -20,25 +22,39 @@ export async function openSimulator(
   scope: ProgramScope,
   createScratchDirectory: () => string,
 ): Promise<SimulatorPool> {
-  const { directory, isConfined, simulator = {} } = scope;
-  const command = findSource(request.command, scope);
+  const { directory = scope.directory, otherCommands = [] } = request;
+  const { isConfined, simulator = {} } = scope;
+  const commands = [request.command, ...otherCommands].map((command) => findSourceIn(directory, command, scope));
   const invariants = request.invariants === undefined ? undefined : findModule('invariants', request.invariants, scope);
   const workload = request.workload === undefined ? undefined : findModule('workload', request.workload, scope);
   const environment = programEnvironment(process.env, { temporaryFolder: SIMULATED_TMPDIR }) as Launch['environment'];
-  const scratchDirectory = createScratchDirectory();
   const buildTimeoutMs = scope.timeLimitMs === undefined ? undefined : BUILD_TIMEOUT_MS;
-  const launch = { command, directory, environment, scratchDirectory, isConfined, buildTimeoutMs };
-  const prepared = await prepareProgram(launch);
+  const launch = { directory, environment, isConfined, allowedDirectory: scope.directory, buildTimeoutMs };
+  const programs: PreparedProgram[] = [];
+  for (const command of commands)
+    programs.push(await prepareProgram({ ...launch, command, scratchDirectory: createScratchDirectory() }));
   const { script = new URL(SOURCE_SCRIPT, import.meta.url).href, stepCpuMaxMs = STEP_CPU_MAX_MS } = simulator;
   const { threadsMax = Number.POSITIVE_INFINITY } = simulator;
   const threads = Math.max(1, Math.min(request.threads ?? availableParallelism(), threadsMax));
   const pool = createThreadPool({
-    setup: { ...prepared, script, toolName: request.toolName, invariants, workload },
+    setup: { programs, script, toolName: request.toolName, invariants, workload },
     entry: threadEntry(script),
     environment: programEnvironment(process.env),
     threads,
     stepCpuMaxMs,
   });
-  const { language, assumptions } = prepared.build;
-  return { ...pool, language, assumptions, directory, threads, isSourceOnly: isDirectory(command[0] ?? '') };
+  return {
+    ...pool,
+    language: formatList([...new Set(programs.map(({ build }) => build.language))]),
+    assumptions: [...new Set(programs.flatMap(({ build }) => build.assumptions))],
+    directory,
+    threads,
+    isSourceOnly: commands.some(([path = '']) => isDirectory(path)),
+  };
+}
+
+/** The command is relative to `directory`, but confinement always refers to the directory of the scope. */
+function findSourceIn(directory: string, command: readonly string[], scope: ProgramScope): readonly string[] {
+  if (!scope.isConfined || directory === scope.directory) return findSource(command, { ...scope, directory });
+  return findSource(command.with(0, resolve(directory, command[0] ?? '')), scope);
 }

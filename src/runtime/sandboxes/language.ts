@@ -10,8 +10,10 @@ export interface Launch {
   readonly environment: Readonly<Record<string, string>>;
   /** A real, empty directory for build output, which is removed at the end of the call. */
   readonly scratchDirectory: string;
-  /** Whether only programs inside `directory` may run. Sources outside it must not be built or run as the entry point. */
+  /** Whether only programs inside `allowedDirectory` may run. Sources outside it must not be built or run as the entry point. */
   readonly isConfined: boolean;
+  /** Defaults to `directory`. */
+  readonly allowedDirectory?: string;
   /** The time limit of each build command; absent if the caller waits indefinitely. */
   readonly buildTimeoutMs?: number | undefined;
 }

@@ -1,8 +1,8 @@
-/** The simulated languages. Each is loaded on demand, and a simulator thread loads only its own. */
+/** The simulated languages. Each is loaded on demand, and a simulator thread loads only those of its programs. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
-import { invariant } from '../../kernel/invariant.ts';
-import { NotSimulatable } from '../../kernel/sandbox.ts';
+import { invariant, itemAt } from '../../kernel/invariant.ts';
+import { NotSimulatable, type Sandbox } from '../../kernel/sandbox.ts';
 import type { Build, Language, Launch } from './language.ts';
 
 /** In the order in which they are asked. */
@@ -24,6 +24,21 @@ export function loadLanguage(id: string): Promise<Language> {
   const load = LANGUAGES[id];
   invariant(load !== undefined, `${id} is a simulated language`);
   return load();
+}
+
+/** Loads the programs into one sandbox, in which `NodeHost.program` selects one of them. */
+export async function loadPrograms(programs: readonly PreparedProgram[]): Promise<Sandbox> {
+  const sandboxes: Sandbox[] = [];
+  const close = (): void => {
+    for (const sandbox of sandboxes) sandbox.close();
+  };
+  try {
+    for (const { languageId, build } of programs) sandboxes.push(await (await loadLanguage(languageId)).load(build));
+  } catch (error) {
+    close();
+    throw error;
+  }
+  return { start: (host) => itemAt(sandboxes, host.program ?? 0).start(host), close };
 }
 
 /** Throws `NotSimulatable` if no language accepts the command. */

@@ -1,4 +1,4 @@
-/** The body of a simulator thread: loads the program once, and runs one job at a time. */
+/** The body of a simulator thread: loads the programs once, and runs one job at a time. */
 import { getHeapStatistics } from 'node:v8';
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { invariant } from '../../kernel/invariant.ts';
@@ -6,7 +6,7 @@ import type { InvariantFile, Sandbox } from '../../kernel/sandbox.ts';
 import type { SimulatorContext } from '../../kernel/simulator-pool.ts';
 import { currentThreadPath } from '../thread-time.ts';
 import { createDisk } from './disk.ts';
-import { loadLanguage } from './languages.ts';
+import { loadPrograms } from './languages.ts';
 import {
   encodeError,
   HOOK_SLOT,
@@ -62,15 +62,15 @@ export function startSimulatorThread(findTool: FindTool): void {
 }
 
 async function load(start: SimulatorStart, findTool: FindTool): Promise<Loaded> {
-  const { toolName, languageId, build, invariants, activity } = start;
-  const [{ simulate }, language] = await Promise.all([findTool(toolName), loadLanguage(languageId)]);
+  const { toolName, programs, invariants, activity } = start;
+  const { simulate } = await findTool(toolName);
   invariant(simulate !== undefined, `${toolName} defines a simulate function`);
   const loadInvariants = invariants === undefined ? undefined : await loadWatchedInvariants(invariants, activity);
   const workload =
     start.workload === undefined
       ? undefined
       : (await import('./javascript/user-module.ts')).loadUserModule(start.workload);
-  return { simulate, loadInvariants, workload, sandbox: await language.load(build) };
+  return { simulate, loadInvariants, workload, sandbox: await loadPrograms(programs) };
 }
 
 /** Loading evaluates the file's top-level code, which may never end. */

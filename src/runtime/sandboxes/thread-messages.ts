@@ -3,8 +3,9 @@ import { type Failure, FailureError } from '../../kernel/failure.ts';
 import { NotSimulatable } from '../../kernel/sandbox.ts';
 import type { PreparedProgram } from './languages.ts';
 
-/** The program and settings that every thread of a pool loads. */
-export interface SimulatorSetup extends PreparedProgram {
+/** The programs and settings that every thread of a pool loads. */
+export interface SimulatorSetup {
+  readonly programs: readonly PreparedProgram[];
   /** URL of the module that the thread runs; it calls `startSimulatorThread`. */
   readonly script: string;
   readonly toolName: string;

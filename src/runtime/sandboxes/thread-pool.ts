@@ -39,7 +39,7 @@ export function createThreadPool(options: WorkerOptions): Pick<SimulatorPool, 'r
       // Earlier jobs or other threads may have used the memory, so a new thread must confirm the exhaustion.
       isConfirming = stall.cause === 'memory' && !isConfirming;
       if (isConfirming) continue;
-      const { endlessStepClause } = options.setup.build;
+      const [endlessStepClause] = options.setup.programs.flatMap(({ build }) => build.endlessStepClause ?? []);
       if (stall.place === 'step' && endlessStepClause !== undefined) throw new NotSimulatable(endlessStepClause);
       if (stall.place !== 'step' || hungSteps.length === HUNG_STEPS_MAX) throw stallError(stall);
       hungSteps.push(stall);

@@ -34,7 +34,7 @@ export class WatchedJob {
       start: (host) => {
         const node = sandbox.start(host);
         return {
-          step: (nowUs, line) => {
+          step: (nowUs, input) => {
             this.steps = (this.steps % COUNTER_MAX) + 1;
             if (this.steps % STEPS_PER_HEAP_CHECK === 0) checkHeap();
             const fingerprint = host.seed ^ nowUs;
@@ -46,7 +46,7 @@ export class WatchedJob {
             activity[FINGERPRINT_SLOT] = fingerprint;
             activity[STEP_SLOT] = this.steps;
             try {
-              return node.step(nowUs, line);
+              return node.step(nowUs, input);
             } finally {
               activity[STEP_SLOT] = 0;
             }

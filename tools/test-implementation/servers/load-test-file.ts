@@ -11,6 +11,7 @@ import type { Programs } from '../../../src/kernel/programs.ts';
 import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
+import type { NodeRequest } from '../nodes/load-node-file.ts';
 import type { TestRequest } from '../schema.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import {
@@ -22,7 +23,7 @@ import {
 } from './test-file-schema.ts';
 
 /** A request whose test file has been loaded. */
-export interface LoadedRequest extends TestRequest {
+export interface LoadedRequest extends NodeRequest {
   readonly servers?: ServerPlan;
 }
 

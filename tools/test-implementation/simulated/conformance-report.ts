@@ -74,7 +74,7 @@ export function conformanceAssumptions({ specification, plan }: SimulationOutcom
   if (specification === undefined) return [];
   const nodes = formatList(plan.nodes);
   return [
-    specification.nodeSet === undefined
+    specification.nodeSet?.nodes !== plan.nodes.length
       ? `the constants of ${nameOf(specification)} describe a cluster of ${nodes}`
       : `the cluster is ${nodes}, as ${specification.nodeSet.name} in ${nameOf(specification)}`,
   ];

@@ -94,7 +94,11 @@ function stepsOf(
     if (step.kind === 'line') return parsed[index] && { ...parsed[index], isOptional: step.isUncertain };
     const action = FAULT_ACTIONS[step.kind];
     if (!specification.nodeActions.has(action) || isLoggedByNodes(action)) return undefined;
-    return { action, args: [names[step.node] ?? ''] };
+    const name = names[step.node] ?? '';
+    // A specification may describe only some of the roles.
+    return specification.validator.model.specification.internOrder.includes(name)
+      ? { action, args: [name] }
+      : undefined;
   };
   const steps: Step[] = [];
   for (const [index, logged] of all.entries()) {

@@ -65,7 +65,12 @@ export function describeStep({ step, nodes, operations }: StepRecord, { plan }: 
     case 'crash':
       return describeCrash(step);
     case 'pause':
-      return `pause ${node}`;
+    case 'start':
+      return `${step.do} ${node}`;
+    case 'stop':
+      return `stop ${node} gracefully${describeRestart(ms)}`;
+    case 'upgrade':
+      return `upgrade ${node}${ms === undefined ? '' : `, with ${formatNumber(ms)} ms of downtime`}`;
     case 'restart':
     case 'resume':
       return `${step.do} ${step.node === undefined ? 'all nodes' : node}`;
@@ -106,8 +111,11 @@ function describeCrash(step: Step): string {
       ? (node ?? (isDeferred ? 'a node' : 'all nodes'))
       : formatList(nodes, isDeferred ? 'or' : 'and');
   const when = isDeferred ? ` right after it sends ${describeMessages({ ...step, count: 1 })}` : '';
-  const restart = ms === undefined ? '' : `, and restart ${ms === 0 ? 'at once' : `after ${formatNumber(ms)} ms`}`;
-  return `${isPowerLoss === true ? 'cut the power of' : 'crash'} ${target}${when}${restart}`;
+  return `${isPowerLoss === true ? 'cut the power of' : 'crash'} ${target}${when}${describeRestart(ms)}`;
+}
+
+function describeRestart(ms: number | undefined): string {
+  return ms === undefined ? '' : `, and restart ${ms === 0 ? 'at once' : `after ${formatNumber(ms)} ms`}`;
 }
 
 function describeMessages({ count, probability, type, from, to, where }: Step): string {

@@ -1,4 +1,5 @@
 /** The page of a simulated test: a space-time diagram of the reported run, which ends shortly after the violation. */
+import { isClientName } from '../../../src/engines/harness/deployment.ts';
 import { faultKindOf } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import type {
   MessageFate,
@@ -36,7 +37,7 @@ export function renderSimulationPage(report: TestReport, run: CheckedSimulation,
   const traced = trace?.events ?? [];
   const messages = traced
     .filter((event) => event.kind === 'message')
-    .filter(({ src, dest }) => !isClient(src) && !isClient(dest));
+    .filter(({ src, dest }) => !isClientName(src, plan) && !isClientName(dest, plan));
   const nodeEvents = traced.filter((event) => event.kind !== 'message');
   const names = [...new Set([...plan.nodes, ...messages.map(({ dest }) => dest)])];
   const events = [
@@ -94,10 +95,6 @@ function sectionsOf(run: CheckedSimulation): readonly string[] {
   }));
   const hasProof = history !== undefined && history.finding.proof.length > 0;
   return [hasProof ? proofSection(history) : '', latencySection(latenciesOf(run, faults, run.findings[0]?.atMs))];
-}
-
-function isClient(name: string): boolean {
-  return name.startsWith('c');
 }
 
 function diagramNodeEvents({ kind, atUs, node, text, epoch }: TracedNodeEvent): DiagramEvent[] {

@@ -82,13 +82,16 @@ function faultsOf(run: CheckedSimulation): TestReport['faults'] {
   });
 }
 
-function assumptionsOf({ simulator, run }: SimulationOutcome): string[] {
+function assumptionsOf({ simulator, run, tally }: SimulationOutcome): string[] {
   const invariants = raftInvariantNames(simulator.profile);
   const isViolated = run.findings.length > 0;
   const jumpsClock = isViolated && run.steps.some(({ step }) => faultKindOf(step) === 'clock-jump');
   return [
     'computation takes no simulated time, and each node has its own disk',
     ...simulator.pool.assumptions,
+    ...((tally.stop ?? tally.upgrade) !== undefined && simulator.pool.language.includes('Go')
+      ? ['a Go node is stopped by the end of its input, because WebAssembly has no signals']
+      : []),
     ...conformanceAssumptions(simulator),
     ...(invariants.length > 0
       ? [`the messages look like Raft's, so they were checked for ${formatList(invariants)}`]

@@ -3,6 +3,7 @@
 import type { Schedule } from '../../../src/engines/harness/scenario.ts';
 import type { Workload } from '../../../src/engines/harness/workloads/workload.ts';
 import { defined } from '../../../src/kernel/defined.ts';
+import type { NodeRequest } from '../nodes/load-node-file.ts';
 import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../schema.ts';
 
 /** The request with the arguments that its scenario, or the replay of a simulated test, overrides. */
@@ -16,10 +17,10 @@ export function applyScenario(request: TestRequest): TestRequest {
 
 export function scenarioOf(
   { seed, nodes, latency, keys, steps }: Schedule,
-  request: TestRequest,
+  request: NodeRequest,
   workload: Workload,
 ): Scenario {
-  const defaults = testRequestSchema.parse({});
+  const defaults = { ...testRequestSchema.parse({}), ...request.nodeFile?.settings };
   const changed = SCENARIO_SETTINGS.filter((name) => request[name] !== defaults[name]).map((name) => [
     name,
     request[name],

@@ -13,9 +13,13 @@ import { loadSpecification, readFile } from '../../check-specification/load-spec
 import { locationOf } from '../../check-specification/report.ts';
 import { specificationRequestSchema } from '../../check-specification/schema.ts';
 import { UNLOGGED_STEPS } from '../../check-specification/trace-report.ts';
+import type { NodeRequest } from '../nodes/load-node-file.ts';
 import { type TestRequest, testRequestSchema } from '../schema.ts';
 
-type SpecificationArguments = Pick<TestRequest, 'spec' | 'spec_config' | 'unlogged_actions'>;
+type SpecificationArguments = Pick<TestRequest, 'spec' | 'spec_config' | 'unlogged_actions'> & {
+  /** The names of the nodes, if a test file determines them. */
+  readonly names?: readonly string[] | undefined;
+};
 
 export interface SpecificationSources {
   readonly id: string;
@@ -45,10 +49,10 @@ export interface PreparedSpecification extends CompiledSpecification {
 const COMPILATION_STEPS_MAX = 20_000_000;
 const LIMITS = { statesMax: 200_000, bytesMax: 160 * 1024 ** 2 };
 
-export function prepareSpecification(input: TestRequest, files: TextFiles): PreparedSpecification | undefined {
+export function prepareSpecification(input: NodeRequest, files: TextFiles): PreparedSpecification | undefined {
   const { spec, spec_config: config, unlogged_actions: unlogged } = input;
   if (spec === undefined) return undefined;
-  const request = { spec, spec_config: config, unlogged_actions: unlogged };
+  const request = { spec, spec_config: config, unlogged_actions: unlogged, names: input.nodeFile?.cluster.nodes };
   const texts = new Map<string, string>();
   const compiled = compile(request, (path) => {
     const text = readFile(path, files);
@@ -66,8 +70,8 @@ export function compileSources({ request, texts }: SpecificationSources): Compil
 }
 
 /** Quorums depend on the number of nodes, so the cluster has one size: that of the specification, if it names the nodes. */
-export function fitCluster(request: TestRequest, { nodeSet }: CompiledSpecification): TestRequest {
-  if (nodeSet === undefined) return { ...request, nodes_min: request.nodes };
+export function fitCluster(request: NodeRequest, { nodeSet }: CompiledSpecification): NodeRequest {
+  if (nodeSet === undefined || request.nodeFile !== undefined) return { ...request, nodes_min: request.nodes };
   const { name, nodes, first } = nodeSet;
   const isRequested = request.scenario?.nodes !== undefined || request.nodes !== testRequestSchema.parse({}).nodes;
   if (isRequested && request.nodes !== nodes) {
@@ -99,19 +103,26 @@ function compile(request: SpecificationArguments, textOf: (path: string) => stri
     if (error instanceof FailureError) throw error;
     return failOnSpecification(error instanceof LimitError ? error : evaluationError(error));
   }
-  const nodeSet = nodeSetOf(specification);
+  const nodeSet = nodeSetOf(specification, request.names);
   const actions = nodeSet === undefined ? [] : validator.actionsOutside(new Set());
   const nodeActions = new Set(actions.filter(({ parameters }) => parameters.length > 0).map(({ name }) => name));
   return { validator, nodeSet, nodeActions };
 }
 
-/** The largest set that consists of n0, n1, … or of n1, n2, …, as model values or strings. */
-function nodeSetOf({ definitions, settings }: Specification): NodeSet | undefined {
+/** The largest set that consists of n0, n1, … or of n1, n2, …, or of `names`, as model values or strings. */
+function nodeSetOf(
+  { definitions, settings }: Specification,
+  names: readonly string[] | undefined,
+): NodeSet | undefined {
   const bodies = new Map([...definitions].map(([name, { body }]) => [name, body]));
   for (const { name, kind, value } of settings)
     bodies.set(name, (kind === 'definition' ? bodies.get(textAt(value.at)) : undefined) ?? value);
   const sets = [...bodies].flatMap(([name, body]): NodeSet[] => {
     const items = /^\{(.+)\}$/s.exec(textAt(body.at).trim())?.[1]?.split(',') ?? [];
+    if (names !== undefined) {
+      const isNamed = items.length > 0 && items.every((item) => names.includes(item.trim().replaceAll('"', '')));
+      return isNamed ? [{ name, nodes: items.length, first: 0 }] : [];
+    }
     const numbers = items.map((item) => Number(/^\s*"?n(\d+)"?\s*$/.exec(item)?.[1])).sort((a, b) => a - b);
     const [first = Number.NaN] = numbers;
     const isNodeSet = first <= 1 && numbers.every((number, index) => number === first + index);

@@ -23,13 +23,13 @@ const milliseconds = z.number().min(0).max(MS_MAX);
 export const SCENARIO_LANGUAGE = [
   'Steps to execute instead of a search, with up to 100 seeds, e.g. {"steps":[{"do":"elect","node":"n0"},{"do":"write","key":1,"value":5},',
   '{"do":"partition","groups":[["n0"]]},{"do":"elect","node":"n1"},{"do":"write","key":1,"value":6},{"do":"read","node":"n0","key":1}]}.',
-  'Nodes: n0, n1, …, leader (default), follower. Latency is 1 ms, and time passes only while a step waits. do:',
+  'Nodes: n0, n1, …, a role, leader (default), follower. Latency is 1 ms, and time passes only while a step waits. do:',
   'elect(node; ms 0 returns before its first messages arrive), timeout(node) fires its timer once, wait_for_leader(as, followers, nodes);',
   'write(node, key, value, count), read, cas(expected, value), request(body): an idle client waits briefly, or ms (0: not at all), or for outcome; load(count, ms): random requests;',
   'partition(groups, or one-way from/to) also cuts messages in flight, and replaces the last groups;',
   'hold(copy), drop, duplicate(ms), delay(ms): for the next count (default all) messages that match from, to, type, where {field: value};',
   'release(same) delivers held messages now; heal ends all but holds; wait_for_message(same);',
-  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, pause, resume, advance(ms), expect_progress (of a connected majority).',
+  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, stop (graceful), start, upgrade, pause, resume, advance(ms), expect_progress (of a connected majority).',
   'A step that cannot happen gives unknown, unless optional. Afterwards all faults heal and everything is read back.',
 ].join(' ');
 
@@ -41,12 +41,12 @@ export const stepSchema = z.strictObject({
         'write, read, cas, request: wait briefly for the response. load: count random requests in the background, over ms. ' +
         'hold, drop, duplicate, delay: rules for messages that match from, to, type, where, also those in flight. ' +
         'heal: ends partitions and rules, except holds. release: delivers matching held messages now, across partitions; without count it ends the hold. ' +
-        'crash: now, or with type or to, right after the next such send. Time passes only in waits, requests and advance.',
+        "crash: now, or with type or to, right after the next such send. stop: graceful shutdown. start: a spare or stopped node. upgrade: stop, then the role's upgrade command. Time passes only in waits, requests and advance.",
     ),
   node: name
     .optional()
     .describe(
-      'n0, n1, …, a name from as or followers, "leader" or "follower". Default: the leader; all for crash, restart, resume.',
+      'n0, n1, …, a role, a name from as or followers, "leader" or "follower". Default: the leader; all for crash, restart, resume.',
     ),
   nodes: names.optional().describe('wait_for_leader: one of these, else any new leader. crash: several.'),
   as: name.optional().describe('wait_for_leader: names the leader.'),
@@ -84,7 +84,7 @@ export const stepSchema = z.strictObject({
   power_loss: z.boolean().optional().describe('crash: unsynced writes are lost.'),
   ms: milliseconds
     .optional()
-    .describe('Duration, delay or longest wait (0: none); latency is 1 ms. crash: restart after this.'),
+    .describe('Duration, delay or longest wait (0: none); latency is 1 ms. crash, stop, upgrade: restart after this.'),
   optional: z.boolean().optional().describe('The step need not happen, e.g. an election that correct code refuses.'),
 });
 

@@ -8,6 +8,8 @@ import {
   type Step,
   type StepField,
 } from '../../../src/engines/harness/scenario.ts';
+import { deployedNode } from '../../../src/engines/harness/deployment.ts';
+import { nodesNamed } from '../../../src/engines/harness/roles.ts';
 import { bodyOf } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
@@ -19,20 +21,25 @@ import { createPrng } from '../../../src/kernel/prng.ts';
 const REQUIRED: Partial<Record<Action, { readonly fields: readonly StepField[]; readonly example: object }>> = {
   elect: { fields: ['node'], example: { node: 'n0' } },
   timeout: { fields: ['node'], example: { node: 'n0' } },
+  stop: { fields: ['node'], example: { node: 'n0' } },
+  start: { fields: ['node'], example: { node: 'n0' } },
+  upgrade: { fields: ['node'], example: { node: 'n0' } },
   cas: { fields: ['expected'], example: { key: 1, expected: 5, value: 6 } },
   request: { fields: ['body', 'session'], example: { body: { type: 'read' } } },
   partition: { fields: ['groups', 'from', 'to'], example: { groups: [['n0']] } },
 };
 
 export function validateScenario(steps: readonly Step[], plan: TestPlan): void {
-  const known = new Set([...plan.nodes, LEADER, FOLLOWER]);
+  const names = [...plan.nodes, ...(plan.roles ?? []).map(({ name }) => name)];
+  const known = new Set([...names, LEADER, FOLLOWER]);
   for (const [index, step] of steps.entries()) {
     const path = `scenario.steps[${index}]`;
     validateFields(step, path);
     validateNodes(step, path, known);
     validateRequest(step, path, plan);
+    validateUpgrade(step, path, plan);
     const bound = [...(step.as === undefined ? [] : [step.as]), ...(step.followers ?? [])];
-    const reserved = bound.find((name) => [...plan.nodes, LEADER, FOLLOWER, CLIENT].includes(name));
+    const reserved = bound.find((name) => [...names, LEADER, FOLLOWER, CLIENT].includes(name));
     if (reserved !== undefined || (step.followers?.length ?? 0) >= plan.nodes.length) {
       fail('input/invalid', {
         message: reserved === undefined ? 'there are more names than followers' : 'that name already has a meaning',
@@ -103,5 +110,19 @@ function validateRequest(step: Step, path: string, plan: TestPlan): void {
     path,
     received: JSON.stringify(step),
     nextStep: `For example: ${JSON.stringify({ do: 'request', node: plan.nodes[0], body: example })}`,
+  });
+}
+
+function validateUpgrade(step: Step, path: string, plan: TestPlan): void {
+  if (step.do !== 'upgrade') return;
+  const named = nodesNamed(plan, step.node ?? '');
+  // A name such as `leader` may turn out to be any node.
+  const nodes = named.length > 0 ? named : [...plan.nodes.keys()];
+  if (nodes.some((node) => deployedNode(plan, node).upgrade !== undefined)) return;
+  fail('input/conflict', {
+    message: 'the node has no upgrade command',
+    path,
+    received: JSON.stringify(step),
+    nextStep: 'Give its role one in a test file: roles: { n: { program: ./v1.mjs, count: 3, upgrade: ./v2.mjs } }',
   });
 }

@@ -2,6 +2,7 @@
 
 import { errorCounts } from '../../../src/engines/harness/operation-log.ts';
 import { unservedTypes } from '../../../src/engines/harness/checks/conclusion.ts';
+import { unusedRoles } from '../../../src/engines/harness/checks/unused-roles.ts';
 import {
   SIMULATED_FAULT_KINDS,
   type SimulatedFaultKind,
@@ -121,7 +122,18 @@ function unusedInput(outcome: SimulationOutcome): UnusedInput[] {
     ...(faults === undefined ? unusedSteps(outcome) : unserved),
     ...unusedHooks(tally),
     ...unusedLogInput(outcome),
+    ...unusedRoleInput(outcome),
   ];
+}
+
+/** A short scenario need not involve every role, so the run without faults counts too. */
+function unusedRoleInput({ tally, faults, simulator: { plan, profile } }: SimulationOutcome): UnusedInput[] {
+  return unusedRoles(plan, {
+    isActive: (role) => tally[`role ${role}`] !== undefined || profile.roles.active.includes(role),
+    wasUpgraded: (role) => tally[`upgrade ${role}`] !== undefined,
+    wasExtended: (role) => tally[`start ${role}`] !== undefined,
+    isScenario: faults === undefined,
+  });
 }
 
 function unusedHooks(tally: Tally): UnusedInput[] {
@@ -218,8 +230,20 @@ function coverageNotes(outcome: SimulationOutcome): string[] {
     ...(isDefault && isDurable && !syncsDisk
       ? ['Power loss was not tested, because the program never syncs its files.']
       : []),
+    ...(isDefault && isDurable ? sparedRoleNotes(simulator) : []),
     ...((tally.undecided ?? 0) > 0 ? [`${count(tally.undecided, 'schedule')} had no verdict.`] : []),
   ];
+}
+
+function sparedRoleNotes({ plan, profile }: SimulationOutcome['simulator']): string[] {
+  const { durable, syncing } = profile.roles;
+  return (plan.roles ?? []).flatMap(({ name, isFaultTarget }) => {
+    if (!isFaultTarget) return [];
+    if (!durable.includes(name)) return `The role ${name} was not crashed, because it keeps no state on disk.`;
+    return profile.syncsDisk && !syncing.includes(name)
+      ? `The role ${name} never lost power, because it never syncs its files.`
+      : [];
+  });
 }
 
 function unusedFaults({ faults, tally, simulator: { plan } }: SimulationOutcome): SimulatedFaultKind[] {

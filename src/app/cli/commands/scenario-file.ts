@@ -1,4 +1,4 @@
-/** Scenario files: the `scenario` of `test_implementation` as YAML, together with its program, invariant file and specification. */
+/** Scenario files: the `scenario` of `test_implementation` as YAML, together with its program or test file, invariant file and specification. */
 
 import { fingerprint } from '../../../kernel/canonical-json.ts';
 import { defined } from '../../../kernel/defined.ts';
@@ -12,7 +12,7 @@ import { writeText } from './output-files.ts';
 
 const ID_LENGTH = 8;
 /** The tool's arguments that a file holds besides the scenario. */
-const ARGUMENTS = ['program', 'invariants', 'spec', 'spec_config', 'unlogged_actions'];
+const ARGUMENTS = ['program', 'file', 'invariants', 'spec', 'spec_config', 'unlogged_actions'];
 
 /** Returns the tool's arguments. A file may also be a bare list of steps. */
 export async function loadScenarioFile(file: string, stdin: AsyncIterable<Uint8Array>): Promise<object> {
@@ -29,6 +29,14 @@ export async function loadScenarioFile(file: string, stdin: AsyncIterable<Uint8A
   }
   const scenario = Object.entries(document).filter(([name]) => !ARGUMENTS.includes(name));
   return { ...argumentsIn(document), scenario: Object.fromEntries(scenario) };
+}
+
+/** A program or test file of the call replaces whichever of the two the scenario file names. */
+export function overrideScenarioFile(fromFile: object, given: object): Record<string, unknown> {
+  const targets = ['program', 'file'];
+  const isReplaced = targets.some((name) => name in given);
+  const kept = Object.entries(fromFile).filter(([name]) => !(isReplaced && targets.includes(name)));
+  return { ...Object.fromEntries(kept), ...given };
 }
 
 function argumentsIn(fields: object): object {

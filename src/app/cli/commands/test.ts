@@ -17,7 +17,7 @@ import { renderTestRunJunit } from '../render/test-run-junit.ts';
 import { type FileFlags, type OutputFile, outputFiles, writeOutputFiles, writeText } from './output-files.ts';
 import { restoreResult } from './restore-result.ts';
 import { runCall } from './run-call.ts';
-import { failingScenarioOf, loadScenarioFile, saveScenario } from './scenario-file.ts';
+import { failingScenarioOf, loadScenarioFile, overrideScenarioFile, saveScenario } from './scenario-file.ts';
 import { specificationFiles } from './spec-files.ts';
 
 const FIELDS = {
@@ -72,7 +72,7 @@ const DESCRIPTION =
   'JavaScript, TypeScript, Go and Python nodes run unchanged in deterministic simulation, which searches many fault schedules. A failure is ' +
   'shrunk and saved as a scenario file, which --scenario runs again. Other programs and servers run in real time, with one schedule: ' +
   'leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run.\n\n' +
-  'A test file, quorate.yaml, describes real servers, their client and their faults. Each server gets a network namespace where Linux allows it.\n\n' +
+  'A test file, quorate.yaml, describes real servers, their client and their faults. Each server gets a network namespace where Linux allows it. A test file can also give Maelstrom nodes several roles, spare nodes and a command to upgrade to.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
 const EXAMPLES: Examples = [
@@ -119,7 +119,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(
       '--faults <kinds>',
-      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,power-loss,truncate,corrupt,wipe,clock-jump; each must take effect',
+      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,stop,start,upgrade,power-loss,truncate,corrupt,wipe,clock-jump; each must take effect',
     )
     .option(
       '--seconds <count>',
@@ -186,7 +186,7 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
   const schema = inputSchemaOf(tool);
   const { stdin } = cli.terminal;
   const fromFile = flags.scenario === undefined ? {} : await loadScenarioFile(flags.scenario, stdin.chunks);
-  const request = { ...fromFile, ...inputOf(programArgs, flags, files, schema) };
+  const request = overrideScenarioFile(fromFile, inputOf(programArgs, flags, files, schema));
   const { input, notes } =
     flags.replay === undefined
       ? { input: request, notes: [] }

@@ -6,11 +6,13 @@ type Request = ToolInput<'test_implementation'>;
 
 export type Scenario = NonNullable<Request['scenario']>;
 
-export interface NodeTest extends Omit<Request, 'program' | 'invariants' | 'spec' | 'scenario' | 'workload'> {
+export interface NodeTest extends Omit<Request, 'program' | 'file' | 'invariants' | 'spec' | 'scenario' | 'workload'> {
   /** The name of a built-in workload, or the file of a module that exports a {@link WorkloadDefinition}. */
   readonly workload?: Path | undefined;
   /** The source of a Maelstrom-protocol node, or its command as a list. A scenario file can supply it instead. */
   readonly program?: Path | readonly Path[] | undefined;
+  /** Instead of `program`: a test file that gives the nodes roles. */
+  readonly file?: Path | undefined;
   /** A JavaScript or TypeScript file that checks every message and logged state. */
   readonly invariants?: Path | undefined;
   /** A TLA+ specification that the logged steps of every schedule must conform to. */

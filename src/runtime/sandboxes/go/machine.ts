@@ -1,6 +1,6 @@
 /** A WebAssembly instance of a patched Go program, with the WASI host that runs one simulated process after another in it. */
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
-import { type NodeHost, NotSimulatable, VIRTUAL_EPOCH_MS } from '../../../kernel/sandbox.ts';
+import { type NodeHost, type NodeInput, NotSimulatable, SHUTDOWN, VIRTUAL_EPOCH_MS } from '../../../kernel/sandbox.ts';
 import { LinearMemory } from './linear-memory.ts';
 import { REFUSED_FEATURES } from './patch-module.ts';
 import { Preemption } from './preemption.ts';
@@ -117,10 +117,11 @@ export class Machine {
   }
 
   /** See `SandboxedNode.step`. */
-  step(nowUs: number, line: string | undefined): number {
+  step(nowUs: number, input: NodeInput | undefined): number {
     const { process, exports } = this;
     process.clockUs = Math.max(process.clockUs, nowUs - 1);
-    if (line !== undefined) process.stdin.pushLine(line);
+    if (input === SHUTDOWN) process.stdin.isClosed = true;
+    else if (input !== undefined) process.stdin.pushLine(input);
     process.preemption.beginStep();
     try {
       if (process.poll === undefined) {
@@ -147,7 +148,7 @@ export class Machine {
     for (let index = 0; index < count; index++) {
       const subscription = subscriptions + index * SUBSCRIPTION.bytes;
       const type = memory.view.getUint8(subscription + SUBSCRIPTION.type);
-      if (type === EVENT_TYPE.clock || (type === EVENT_TYPE.read && this.process.stdin.isEmpty)) continue;
+      if (type === EVENT_TYPE.clock || (type === EVENT_TYPE.read && this.process.stdin.wouldBlock)) continue;
       // Go has zeroed the events.
       const event = events + ready++ * EVENT.bytes;
       memory.setUint64(event, memory.getUint64(subscription));
@@ -191,7 +192,7 @@ export class Machine {
       fd_read: (descriptor: number, vector: number, _count: number, result: number) => {
         if (descriptor >= ROOT_DESCRIPTOR) return files.fd_read(descriptor, vector, result);
         if (descriptor !== STDIN) return ERRNO.EBADF;
-        if (this.process.stdin.isEmpty) return ERRNO.EAGAIN;
+        if (this.process.stdin.wouldBlock) return ERRNO.EAGAIN;
         this.memory.setUint32(result, this.process.stdin.read(this.memory.vector(vector)));
         return ERRNO.SUCCESS;
       },

@@ -4,14 +4,16 @@ const NEWLINE = 0x0a;
 
 /** The bytes that the process has not read yet. */
 export class InputQueue {
+  isClosed = false;
   private readonly chunks: Buffer[] = [];
 
-  get isEmpty(): boolean {
-    return this.chunks.length === 0;
+  /** Whether a read would have to wait. At the end of the input, it returns 0 instead. */
+  get wouldBlock(): boolean {
+    return this.chunks.length === 0 && !this.isClosed;
   }
 
   pushLine(line: string): void {
-    this.chunks.push(Buffer.from(`${line}\n`));
+    if (!this.isClosed) this.chunks.push(Buffer.from(`${line}\n`));
   }
 
   /** Moves as many bytes as fit into `target`, as a pipe does, and returns their number. */

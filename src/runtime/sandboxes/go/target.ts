@@ -18,7 +18,7 @@ export interface Target extends GoInvocation {
 }
 
 export function checkConfinement(launch: Launch, source: string): void {
-  if (launch.isConfined && !isInside(realpathSync(launch.directory), realpathSync(source))) {
+  if (launch.isConfined && !isInside(realpathSync(launch.allowedDirectory ?? launch.directory), realpathSync(source))) {
     throw new NotSimulatable('its Go source is outside the directory in which programs may run');
   }
 }

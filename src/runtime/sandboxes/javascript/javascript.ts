@@ -24,13 +24,14 @@ export const javascript: Language<JavaScriptBuild> = {
   load: async (build) => (await import('./sandbox.ts')).createSandbox(build),
 };
 
-function prepare({ command, directory, environment, isConfined }: Launch): JavaScriptBuild | undefined {
+function prepare(launch: Launch): JavaScriptBuild | undefined {
+  const { command, directory, environment, isConfined, allowedDirectory = directory } = launch;
   const parsed = parseCommand(command, environment.NODE_OPTIONS);
   if (parsed === undefined) return undefined;
   const script = resolve(directory, parsed.script);
   const entry = new Resolver().resolvePath(script);
   if (entry === undefined) throw new NotSimulatable(`the script ${parsed.script} does not exist`);
-  if (isConfined && !isInside(realpathSync(directory), entry)) {
+  if (isConfined && !isInside(realpathSync(allowedDirectory), entry)) {
     throw new NotSimulatable(`the script ${parsed.script} is outside the allowed directory`);
   }
   return {

@@ -7,7 +7,13 @@
 import type { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
-import { type NodeHost, NotSimulatable, type SandboxedNode } from '../../../kernel/sandbox.ts';
+import {
+  type NodeHost,
+  type NodeInput,
+  NotSimulatable,
+  type SandboxedNode,
+  SHUTDOWN,
+} from '../../../kernel/sandbox.ts';
 import type { CompiledModule } from './loader/compiler.ts';
 import { ModuleNotFound, type ModuleRegistry } from './loader/registry.ts';
 import { installHooks, removeHooks } from './thread-hooks.ts';
@@ -34,6 +40,7 @@ export interface StandardInput {
 /** Immediates that keep scheduling each other take no time for this many rounds, and then back off to 1 ms. */
 const FREE_IMMEDIATE_ROUNDS = 32;
 const IMMEDIATE_DELAY_US_MAX = 1000;
+const SIGTERM_NUMBER = 15;
 
 /** Unwinds the stack of a process that has ended. */
 const TERMINATED: Error = Object.freeze(new Error('The process has ended.'));
@@ -119,13 +126,13 @@ export class SimulatedProcess implements SandboxedNode {
     return this.clockUs++;
   }
 
-  step(nowUs: number, line?: string): number {
+  step(nowUs: number, input?: NodeInput): number {
     if (!this.isAlive) return Number.POSITIVE_INFINITY;
     if (nowUs > this.clockUs) this.clockUs = nowUs;
     const isFirstStep = this.startedUs < 0;
     enter(this);
     try {
-      this.runEventLoop(nowUs, line);
+      this.runEventLoop(nowUs, input);
     } finally {
       leave();
     }
@@ -202,14 +209,15 @@ export class SimulatedProcess implements SandboxedNode {
     }
   }
 
-  private runEventLoop(nowUs: number, line: string | undefined): void {
+  private runEventLoop(nowUs: number, input: NodeInput | undefined): void {
     if (this.startedUs < 0) this.runMain(nowUs);
     const { timers } = this;
     for (let timer = timers.first; timer !== undefined && timer.dueUs <= nowUs && this.isAlive; timer = timers.first) {
       timers.remove(timer);
       this.runTask(timer);
     }
-    if (line !== undefined) this.deliver(line);
+    if (input === SHUTDOWN) this.runTask({ fire: () => this.receiveSigterm() });
+    else if (input !== undefined) this.deliver(input);
     if (this.immediates.length > 0) this.runImmediates(nowUs);
     if (this.isIdle()) this.exitIfIdle();
   }
@@ -243,6 +251,10 @@ export class SimulatedProcess implements SandboxedNode {
       this.handleUncaught(error, 'uncaughtException');
     }
     drainMicrotasks();
+  }
+
+  private receiveSigterm(): void {
+    if (this.events?.emit('SIGTERM', 'SIGTERM', SIGTERM_NUMBER) !== true) this.terminate('killed by SIGTERM');
   }
 
   private runImmediates(nowUs: number): void {

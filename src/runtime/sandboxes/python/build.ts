@@ -57,7 +57,8 @@ export async function buildOf(command: PythonCommand, launch: Launch): Promise<P
   };
 }
 
-function entryOf({ launcher, target, isModule, args }: PythonCommand, { directory, isConfined }: Launch): Entry {
+function entryOf({ launcher, target, isModule, args }: PythonCommand, launch: Launch): Entry {
+  const { directory, isConfined, allowedDirectory = directory } = launch;
   if (isModule) {
     if (isConfined) throw new NotSimulatable('python -m could run a module outside the allowed folder');
     return { module: target, argv: ['-m', ...args], importDirectory: directory };
@@ -65,7 +66,7 @@ function entryOf({ launcher, target, isModule, args }: PythonCommand, { director
   const script = resolve(directory, target);
   if (!statSync(script, { throwIfNoEntry: false })?.isFile()) throw new NotSimulatable(`${target} is not a file`);
   const realScript = realpathSync(script);
-  if (isConfined && !isInside(realpathSync(directory), realScript))
+  if (isConfined && !isInside(realpathSync(allowedDirectory), realScript))
     throw new NotSimulatable(`${target} is outside the allowed folder`);
   if (launcher[1] === 'run' && /^# \/\/\/ script$/m.test(readFileSync(script, 'utf8')))
     throw new NotSimulatable('inline script metadata for uv is not supported; use the python of a virtual environment');

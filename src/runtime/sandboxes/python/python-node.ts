@@ -1,11 +1,20 @@
 /** One simulated Python process, which runs in lock-step with the simulator thread. */
 import { relative } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { type NodeHost, NotSimulatable, type SandboxedNode } from '../../../kernel/sandbox.ts';
+import {
+  type NodeHost,
+  type NodeInput,
+  NotSimulatable,
+  type SandboxedNode,
+  SHUTDOWN,
+} from '../../../kernel/sandbox.ts';
 import type { PythonBuild } from './build.ts';
 import { type Channel, FrameKind } from './channel.ts';
 import { answerFileCall } from './file-calls.ts';
 import { type ForkServer, STEP_BLOCKED_SECONDS } from './fork-server.ts';
+
+/** Differs from every line, because it has no newline. */
+const SIGTERM_MARKER = '\0';
 
 export class PythonNode implements SandboxedNode {
   readonly #server: ForkServer;
@@ -26,12 +35,12 @@ export class PythonNode implements SandboxedNode {
     this.#stderr = new LineSplitter((line) => host.log(line.replace(/ at 0x[\da-f]{6,}/g, ' at 0x0')));
   }
 
-  step(nowUs: number, line?: string): number {
+  step(nowUs: number, input?: NodeInput): number {
     if (this.#isStopped) return Infinity;
     try {
       this.#channel ??= this.#server.fork(this.#host.seed);
       this.#time.writeDoubleLE(nowUs);
-      this.#channel.send(this.#time, line === undefined ? '' : `${line}\n`);
+      this.#channel.send(this.#time, input === SHUTDOWN ? SIGTERM_MARKER : input === undefined ? '' : `${input}\n`);
       return this.#serve(this.#channel);
     } catch (error) {
       this.stop();

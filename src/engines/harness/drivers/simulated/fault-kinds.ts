@@ -1,5 +1,6 @@
 /** The fault kinds of a simulated search, their defaults, and the kind that a scenario step counts as. */
 
+import { faultTargets } from '../../deployment.ts';
 import type { FaultTable, SupportedKind } from '../../faults/fault-table.ts';
 import { handlerOf, supportedKinds } from '../../faults/fault-table.ts';
 import type { TestPlan } from '../../test-plan.ts';
@@ -12,7 +13,6 @@ interface SimulatedFault {
 }
 
 const ALWAYS = { isDefault: () => true };
-const NEEDS_ROLES = { unsupported: 'the driver has no roles' };
 const NO_DAMAGE = { unsupported: 'simulated disks are not damaged' };
 
 /** The search has moves for each supported kind, in `strategies/strategies.ts`. */
@@ -26,9 +26,9 @@ export const SIMULATED_FAULTS = {
   duplicate: { isDefault: ({ epochField }) => epochField !== undefined },
   pause: ALWAYS,
   kill: { isDefault: ({ isDurable }) => isDurable },
-  stop: NEEDS_ROLES,
-  start: NEEDS_ROLES,
-  upgrade: NEEDS_ROLES,
+  stop: { isDefault: () => false },
+  start: { isDefault: (_, plan) => faultTargets(plan, 'start').length > 0 },
+  upgrade: { isDefault: (_, plan) => faultTargets(plan, 'upgrade').length > 0 },
   'power-loss': { isDefault: ({ isDurable, syncsDisk }) => isDurable && syncsDisk },
   'clock-jump': {
     // Leases depend on clocks, and `majorityFor` is how a program declares them.
@@ -48,12 +48,16 @@ export interface FaultSelection {
   readonly kinds: readonly SimulatedFaultKind[];
   /** Whether messages without a term, such as forwarded requests, may be duplicated too. */
   readonly duplicatesAll: boolean;
+  /** The only roles that tolerate a fault, judging by what they do without faults. */
+  readonly tolerantRoles?: Readonly<Partial<Record<SimulatedFaultKind, readonly string[]>>>;
 }
 
 export function defaultFaults(plan: TestPlan, profile: Profile): FaultSelection {
   const isDefault = (kind: SimulatedFaultKind): boolean =>
     handlerOf<SimulatedFault>(SIMULATED_FAULTS, kind).isDefault(profile, plan);
-  return { kinds: SIMULATED_FAULT_KINDS.filter(isDefault), duplicatesAll: false };
+  const { durable, syncing } = profile.roles;
+  const tolerantRoles = { kill: durable, 'power-loss': durable.filter((role) => syncing.includes(role)) };
+  return { kinds: SIMULATED_FAULT_KINDS.filter(isDefault), duplicatesAll: false, tolerantRoles };
 }
 
 const NO_FAULT = (): undefined => undefined;
@@ -69,6 +73,9 @@ const FAULT_OF_ACTION: Readonly<Record<Action, (step: Step) => SimulatedFaultKin
   duplicate: () => 'duplicate',
   pause: () => 'pause',
   crash: ({ power_loss: isPowerLoss }) => (isPowerLoss === true ? 'power-loss' : 'kill'),
+  stop: () => 'stop',
+  start: () => 'start',
+  upgrade: () => 'upgrade',
   elect: () => 'clock-jump',
   timeout: () => 'clock-jump',
   wait_for_leader: NO_FAULT,

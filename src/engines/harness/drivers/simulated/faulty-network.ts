@@ -156,7 +156,12 @@ function isHold({ action }: MessageRule): boolean {
 function covers(release: MessagePattern, hold: MessagePattern): boolean {
   return (
     (['from', 'to', 'type'] as const).every(
-      (field) => release[field] === undefined || release[field] === hold[field],
+      (field) => release[field] === undefined || isCovered(hold[field], release[field]),
     ) && Object.entries(release.where ?? {}).every(([path, value]) => hold.where?.[path] === value)
   );
+}
+
+function isCovered(held: string | readonly number[] | undefined, released: string | readonly number[]): boolean {
+  if (typeof held !== 'object' || typeof released !== 'object') return held === released;
+  return held.every((node) => released.includes(node));
 }

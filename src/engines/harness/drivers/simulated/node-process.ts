@@ -1,7 +1,8 @@
 /** One simulated machine: its current process, its clock and its disk. */
 import type { Prng } from '../../../../kernel/prng.ts';
-import type { Sandbox, SandboxedNode } from '../../../../kernel/sandbox.ts';
+import type { NodeInput, Sandbox, SandboxedNode } from '../../../../kernel/sandbox.ts';
 import type { SimulatedDisk } from '../../../../kernel/simulated-disk.ts';
+import type { DeployedNode } from '../../deployment.ts';
 
 /** Receives the output of the current process. Output of a process that has crashed is discarded. */
 export interface ProcessListener {
@@ -21,6 +22,13 @@ export class NodeProcess {
   /** A process that has printed anything has read `init`, and so knows its id. */
   hasPrinted = false;
   starts = 0;
+  /** A spare node has not joined the cluster, so no restart starts it. */
+  isSpare: boolean;
+  /** Whether the current process has been asked to shut down, so that its exit is no error. */
+  isStopping = false;
+  /** Whether the next process runs the upgrade command. */
+  isUpgraded = false;
+  readonly deployed: DeployedNode;
   private process: SandboxedNode | undefined;
   private timerUs = Infinity;
   /** The node's clock is ahead of simulated time by the sum of its clock jumps. */
@@ -31,8 +39,10 @@ export class NodeProcess {
   private readonly sandbox: Sandbox;
   private readonly listener: ProcessListener;
 
-  constructor(index: number, sandbox: Sandbox, disk: SimulatedDisk, listener: ProcessListener) {
+  constructor(index: number, deployed: DeployedNode, sandbox: Sandbox, disk: SimulatedDisk, listener: ProcessListener) {
     this.index = index;
+    this.deployed = deployed;
+    this.isSpare = deployed.isSpare;
     this.sandbox = sandbox;
     this.disk = disk;
     this.listener = listener;
@@ -42,18 +52,23 @@ export class NodeProcess {
     return this.process !== undefined;
   }
 
+  get canUpgrade(): boolean {
+    return this.deployed.upgrade !== undefined && !this.isUpgraded && !this.isSpare;
+  }
+
   /** The simulated time of the next timer that can fire. */
   get wakeUs(): number {
     return this.isPaused ? Infinity : this.timerUs;
   }
 
   start(seed: number): void {
-    const { listener } = this;
+    const { listener, deployed } = this;
     const ifCurrent = (callback: (text: string) => void) => (text: string) => {
       if (this.process === process) callback(text);
     };
     const process = this.sandbox.start({
       index: this.index,
+      program: (this.isUpgraded ? deployed.upgrade : undefined) ?? deployed.program,
       seed,
       files: this.disk.mount(),
       send: ifCurrent(listener.send),
@@ -68,14 +83,14 @@ export class NodeProcess {
     this.starts += 1;
   }
 
-  step(nowUs: number, line?: string): void {
+  step(nowUs: number, input?: NodeInput): void {
     const { process } = this;
     if (process === undefined) return;
     // Two steps never see the same time, or ids made from a nanosecond clock would collide.
     this.localUs = Math.max(this.localUs + 1, nowUs + this.offsetUs);
     this.isStepping = true;
     try {
-      const timerUs = process.step(this.localUs, line);
+      const timerUs = process.step(this.localUs, input);
       if (this.process === process) this.timerUs = Math.max(nowUs + 1, timerUs - this.offsetUs);
     } finally {
       this.isStepping = false;
@@ -106,6 +121,7 @@ export class NodeProcess {
     this.process = undefined;
     this.timerUs = Infinity;
     this.isPaused = false;
+    this.isStopping = false;
     this.isReady = false;
     this.hasPrinted = false;
   }

@@ -26,8 +26,9 @@ export interface Packet {
 export type PacketObserver = (packet: Packet) => void;
 
 export interface MessagePattern {
-  readonly from?: number | undefined;
-  readonly to?: number | undefined;
+  /** One of these senders. */
+  readonly from?: readonly number[] | undefined;
+  readonly to?: readonly number[] | undefined;
   readonly type?: string | undefined;
   /** Required values in the body, by dotted path. */
   readonly where?: Readonly<Record<string, Scalar>> | undefined;
@@ -35,8 +36,8 @@ export interface MessagePattern {
 
 export function matches({ from, to, type, where }: MessagePattern, packet: Packet): boolean {
   return (
-    (from === undefined || from === packet.from) &&
-    (to === undefined || to === packet.to) &&
+    (from === undefined || from.includes(packet.from)) &&
+    (to === undefined || to.includes(packet.to)) &&
     (type === undefined || type === packet.type) &&
     (where === undefined || Object.entries(where).every(([path, value]) => valueAt(packet.body, path) === value))
   );

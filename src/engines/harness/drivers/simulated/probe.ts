@@ -1,7 +1,9 @@
 /** Determines a program's profile from a run without faults. The run is the same for every seed and every test. */
 import { simulatePhase } from './phases.ts';
+import { itemAt } from '../../../../kernel/invariant.ts';
 import { NotSimulatable } from '../../../../kernel/sandbox.ts';
 import { type DiskUsage, SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
+import { activeRoles, rolesOf } from '../../checks/unused-roles.ts';
 import type { Packet } from './packet.ts';
 import { type MessageType, type Profile, UNKNOWN_PROFILE } from './profile.ts';
 import { recognizeProtocol } from './recognize-protocol.ts';
@@ -45,18 +47,29 @@ function probeWith(
     { seed: 0, nodes, latency, keys: undefined },
     unknown,
   );
-  const { cluster } = world;
+  const { cluster, clients, plan } = world;
   try {
     const profile = { ...unknown, ...observe(world) };
     const isHealthy = profile.isResponsive && cluster.halt === undefined;
     const rareTypes = isHealthy ? findCatchUpTypes(world, profile) : [];
     const usages = (): DiskUsage[] => cluster.nodes.map(({ disk }) => disk.usage);
     if (isHealthy && usages().some(({ written }) => written.size > 0)) restartAll(world);
-    if (cluster.halt === 'overdue') throw new NotSimulatable('a run without faults took too long to simulate');
     const isDurable = usages().some(({ recoveredBytes }) => recoveredBytes > 0);
     const syncsDisk = usages().some(({ syncs }) => syncs > 0);
     const messageTypes = [...profile.messageTypes, ...rareTypes];
-    return { profile: { ...profile, messageTypes, isDurable, syncsDisk }, isHealthy, usages: usages() };
+    const rolesWith = (isMatch: (usage: DiskUsage) => boolean): string[] =>
+      rolesOf(
+        plan,
+        usages().flatMap((usage, node) => (isMatch(usage) ? node : [])),
+      );
+    const roles = {
+      durable: rolesWith(({ recoveredBytes }) => recoveredBytes > 0),
+      syncing: rolesWith(({ syncs }) => syncs > 0),
+      active: activeRoles(plan, { operations: clients.log.operations, talkers: [...world.talkers] }),
+    };
+    if (isHealthy) runOtherCommands(world);
+    if (cluster.halt === 'overdue') throw new NotSimulatable('a run without faults took too long to simulate');
+    return { profile: { ...profile, messageTypes, isDurable, syncsDisk, roles }, isHealthy, usages: usages() };
   } finally {
     cluster.close();
   }
@@ -76,7 +89,8 @@ function observe(world: World): Partial<Profile> {
   let responseMs = 0;
   for (let index = 0; index < Math.max(REQUESTS_MIN, 2 * cluster.nodes.length); index++) {
     const client = clients.idleClient(0);
-    const operation = clients.send(index % cluster.nodes.length, clients.source.next(client), client);
+    const node = itemAt(cluster.clientNodes, index % cluster.clientNodes.length);
+    const operation = clients.send(node, clients.source.next(client), client);
     cluster.runUntil(() => !isPending(operation), RESPONSE_TIMEOUT_US);
     if (operation.outcome === 'ok') responseMs = Math.max(responseMs, (operation.endMs ?? 0) - operation.startMs);
   }
@@ -84,7 +98,9 @@ function observe(world: World): Partial<Profile> {
   const idleFrom = packets.length;
   cluster.advance(Math.max(IDLE_MIN_US, 1_000 * electionMs));
   const traffic = { all: packets, steady: packets.slice(steadyFrom), idle: packets.slice(idleFrom) };
-  const protocol = recognizeProtocol(traffic, cluster.nodes.length, plan.workload.hasTopology === true);
+  // A coordinator's heartbeats look like a leader's, but no other role can take its place.
+  const isLeaderless = plan.workload.hasTopology === true || (plan.roles?.length ?? 1) > 1;
+  const protocol = recognizeProtocol(traffic, cluster.members.length, isLeaderless);
   const completesFinal = simulatePhase('final', world).failure === undefined;
   return { ...protocol, completesFinal, isResponsive: true, electionMs, responseMs: Math.ceil(responseMs) };
 }
@@ -114,6 +130,23 @@ function restartAll(world: World): void {
   for (let node = 0; node < cluster.nodes.length; node++) cluster.crash(node, false);
   awaitReady(world);
   retry(world, () => clients.source.next(0));
+}
+
+/** Spare nodes and upgrade commands may use further files, or something that cannot be simulated. */
+function runOtherCommands(world: World): void {
+  const { cluster, clients } = world;
+  for (const [node, process] of cluster.nodes.entries()) {
+    if (cluster.halt !== undefined || !(process.isSpare || process.canUpgrade)) continue;
+    cluster.join(node);
+    awaitReady(world);
+    if (process.canUpgrade) {
+      cluster.stop(node);
+      process.isUpgraded = true;
+      awaitReady(world);
+    }
+    clients.startLoad(REQUESTS_MIN, RESPONSE_TIMEOUT_US / 10, undefined);
+    cluster.advance(RESPONSE_TIMEOUT_US / 5);
+  }
 }
 
 /** The written files, and their directories unless those also hold other things: the project, or `/tmp`. */

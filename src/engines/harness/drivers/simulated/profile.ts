@@ -19,6 +19,8 @@ export interface Profile {
   readonly syncsDisk: boolean;
   /** Whether the final script of the workload ran to its end. */
   readonly completesFinal: boolean;
+  /** The names of the roles that read back what they wrote, that sync, and that got a request or exchanged a message. */
+  readonly roles: Readonly<Record<'durable' | 'syncing' | 'active', readonly string[]>>;
   /** The real files and directories in which the program keeps state. They are hidden, so that every disk starts empty. */
   readonly hiddenPaths: readonly string[];
 }
@@ -55,5 +57,6 @@ export const UNKNOWN_PROFILE: Profile = {
   isDurable: false,
   syncsDisk: false,
   completesFinal: false,
+  roles: { durable: [], syncing: [], active: [] },
   hiddenPaths: [],
 };

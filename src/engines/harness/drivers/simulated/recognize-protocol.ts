@@ -26,9 +26,9 @@ const PREVIOUS_TERM = /^prev(?:ious)?_?(?:log_?)?term$/i;
 const ENTRIES = /^(?:log_?)?entries$/i;
 const COMMIT = /^(?:leader_?)?commit(?:_?(?:index|idx))?$/i;
 
-/** Gossip along a topology has no leader, even if one node is its hub. */
-export function recognizeProtocol(traffic: Traffic, nodes: number, isGossip: boolean): Protocol {
-  const leaderPackets = isGossip ? [] : findLeaderPackets(traffic, nodes);
+/** `isLeaderless` is for gossip along a topology, for example, which has no leader even if one node is its hub. */
+export function recognizeProtocol(traffic: Traffic, nodes: number, isLeaderless: boolean): Protocol {
+  const leaderPackets = isLeaderless ? [] : findLeaderPackets(traffic, nodes);
   const epochField = fieldOf(leaderPackets, EPOCH, 'number');
   const term = fieldOf(leaderPackets, TERM, 'number');
   return {

@@ -5,6 +5,7 @@
 
 import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
+import { isOneGroup } from '../../deployment.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import type { Request } from '../../workloads/request.ts';
 import { isPending } from './simulated-clients.ts';
@@ -30,8 +31,9 @@ const RETRY_INTERVAL_MAX_US = 1_000_000;
 /** Starts the nodes that are down, and reports a node that does not respond to `init`. */
 export function awaitReady({ cluster }: World): void {
   for (let node = 0; node < cluster.nodes.length; node++) cluster.start(node);
-  if (cluster.runUntil(() => cluster.nodes.every(({ isReady }) => isReady), INIT_TIMEOUT_US)) return;
-  const node = cluster.nodes.findIndex(({ isReady }) => !isReady);
+  if (cluster.runUntil(() => cluster.nodes.every(({ isReady, isSpare }) => isReady || isSpare), INIT_TIMEOUT_US))
+    return;
+  const node = cluster.nodes.findIndex(({ isReady, isSpare }) => !isReady && !isSpare);
   const text = `did not respond to "init" within ${INIT_TIMEOUT_US / 1e6} s of simulated time`;
   if (cluster.halt === undefined) cluster.fail('not-ready', node, text);
 }
@@ -55,7 +57,7 @@ export function recover(world: World): Recovery {
     stall: requireProgress(
       world,
       requests.map((request) => () => request),
-      allNodes(world),
+      cluster.clientNodes,
       'after all faults had healed',
     ),
   };
@@ -81,9 +83,10 @@ export function requireProgress(
 
 /**
  * The running nodes that form a majority and are undisturbed: they reach each other and no other node. Under a partial
- * partition or a message rule, even a correct protocol may make no progress.
+ * partition or a message rule, even a correct protocol may make no progress. The quorums of a cluster with several roles
+ * or spare nodes are unknown, so it needs all of its members.
  */
-export function healthyMajority({ cluster }: World): number[] | undefined {
+export function healthyMajority({ cluster, plan }: World): number[] | undefined {
   const { network, nodes } = cluster;
   if (network.hasRules) return undefined;
   const up = nodes.flatMap(({ isRunning, isPaused }, node) => (isRunning && !isPaused ? [node] : []));
@@ -92,18 +95,15 @@ export function healthyMajority({ cluster }: World): number[] | undefined {
     group.every((a) =>
       up.every((b) => network.isBlocked(a, b) !== group.includes(b) && network.isBlocked(b, a) !== group.includes(b)),
     );
-  return groups.find((group) => 2 * group.length > nodes.length && isSeparate(group));
-}
-
-function allNodes({ cluster }: World): number[] {
-  return cluster.names.map((_, node) => node);
+  const quorum = isOneGroup(plan) ? (nodes.length >> 1) + 1 : cluster.members.length;
+  return groups.find((group) => group.length >= quorum && isSeparate(group));
 }
 
 /** Sends a request to one node after another, beginning with the leader, and returns the operation that succeeded. */
 export function retry(
   world: World,
   nextRequest: () => Request,
-  nodes: readonly number[] = allNodes(world),
+  nodes: readonly number[] = world.cluster.clientNodes,
 ): ClientOperation | undefined {
   const { cluster, clients, leaders, timing } = world;
   const endUs = cluster.nowUs + limitUs(world);
@@ -136,7 +136,7 @@ function awaitConvergence(world: World, finalRead: (node: number) => Request): r
     pollUs = Math.min(2 * pollUs, RETRY_INTERVAL_MAX_US)
   ) {
     // Each node has its own reader, because a paged read continues where the same client left off.
-    const reads = cluster.names.map((_, node) =>
+    const reads = cluster.clientNodes.map((node) =>
       clients.send(node, finalRead(node), clients.idleClient(FIRST_READER + node)),
     );
     cluster.runUntil(() => !reads.some(isPending), FINAL_READ_TIMEOUT_US);

@@ -77,6 +77,7 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
         peerTraffic,
         finalReads,
         conclusion,
+        talkers: [...world.talkers],
         faults: [],
         startMs: 0,
       },

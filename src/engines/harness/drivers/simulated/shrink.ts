@@ -143,6 +143,7 @@ function simplerSteps(step: Step): Step[] {
     case 'read':
     case 'request':
     case 'elect':
+    case 'upgrade':
       return without('ms');
     case 'load':
       return smaller;

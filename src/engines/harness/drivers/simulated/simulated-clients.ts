@@ -1,5 +1,6 @@
 /** The clients of a simulated run. Each has at most one request in flight; more clients are added when all are busy. */
 
+import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import { type ClientOperation, OperationLog } from '../../operation-log.ts';
 import type { Request, RequestSource } from '../../workloads/request.ts';
@@ -52,7 +53,7 @@ export class SimulatedClients {
   /** Schedules `count` requests of the workload at random times within the duration, to `node` or to random nodes. */
   startLoad(count: number, durationUs: number, node: number | undefined): void {
     const { cluster, rng, clients, source } = this.options;
-    const anyNode = (): number => rng.nextInt(cluster.nodes.length);
+    const anyNode = (): number => itemAt(cluster.clientNodes, rng.nextInt(cluster.clientNodes.length));
     // A read at another node right after a write exposes stale local reads.
     const readBack = (write: ClientOperation): void => {
       const read = source.readBack?.(write);

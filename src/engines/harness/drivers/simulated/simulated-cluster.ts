@@ -3,12 +3,14 @@
 import { EventQueue } from '../../../../kernel/event-queue.ts';
 import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
-import type { Sandbox } from '../../../../kernel/sandbox.ts';
+import { type Sandbox, SHUTDOWN } from '../../../../kernel/sandbox.ts';
 import type { SimulatedDisk } from '../../../../kernel/simulated-disk.ts';
 import { type CausalContext, CausalityTracker, NODES_TRACKED_MAX } from '../../causality.ts';
 import { Journal, type NodeError, type NodeResponse } from '../../cluster.ts';
+import { type DeployedCluster, deployedNode, initFields, isClientName, SHUTDOWN_MS } from '../../deployment.ts';
 import { type Body, type Envelope, readMessage } from '../../message.ts';
 import type { Latency } from '../../network.ts';
+import { clientNodes } from '../../roles.ts';
 import { callService, createServices, type Service } from '../../services.ts';
 import { FaultyNetwork, type NetworkHost } from './faulty-network.ts';
 import { NodeProcess } from './node-process.ts';
@@ -16,14 +18,14 @@ import { type Packet, type PacketObserver, TO_CLIENT, TO_SERVICE } from './packe
 import { setFate, type Trace, type TracedMessage } from './trace.ts';
 
 export interface ClusterOptions {
-  readonly names: readonly string[];
+  readonly plan: DeployedCluster;
   readonly sandbox: Sandbox;
   readonly createDisk: () => SimulatedDisk;
   readonly latency: Latency;
   readonly rng: Prng;
   readonly tracksCausality: boolean;
   readonly keepsReadersStale?: boolean | undefined;
-  /** A request that each node receives after `init`, such as the topology. */
+  /** A request that each node that serves clients receives after `init`, such as the topology. */
   readonly afterInit: Body | undefined;
   readonly trace: Trace | undefined;
   /** Whether real time has run out. */
@@ -45,6 +47,8 @@ export class SimulatedCluster implements NetworkHost {
   /** Messages between nodes, and between nodes and services. */
   messages = 0;
   peerMessages = 0;
+  /** The nodes that receive the requests that name no receiver. A spare node is added when it joins. */
+  clientNodes: readonly number[];
   readonly names: readonly string[];
   readonly nodes: readonly NodeProcess[];
   readonly network: FaultyNetwork;
@@ -67,7 +71,8 @@ export class SimulatedCluster implements NetworkHost {
   private events = 0;
 
   constructor(options: ClusterOptions) {
-    const { names, sandbox, createDisk, latency, rng, tracksCausality } = options;
+    const { plan, sandbox, createDisk, latency, rng, tracksCausality } = options;
+    const names = plan.nodes;
     this.options = options;
     this.names = names;
     this.indexes = new Map(names.map((name, index) => [name, index]));
@@ -78,16 +83,29 @@ export class SimulatedCluster implements NetworkHost {
       tracksCausality && names.length <= NODES_TRACKED_MAX ? new CausalityTracker(names.length) : undefined;
     this.nodes = names.map(
       (_, node) =>
-        new NodeProcess(node, sandbox, createDisk(), {
+        new NodeProcess(node, deployedNode(plan, node), sandbox, createDisk(), {
           send: (line) => this.route(node, line),
           log: (line) => this.log(node, line),
           lostLog: (line) => {
             for (const observer of this.lostLogObservers) observer(node, line);
           },
-          exited: (reason) => this.fail('node-ended', node, reason),
+          exited: (reason) =>
+            this.processAt(node).isStopping
+              ? this.endProcess(node, `stops (${reason})`)
+              : this.fail('node-ended', node, reason),
           hung: (reason) => this.fail('node-hung', node, reason),
         }),
     );
+    this.clientNodes = this.withoutSpares(clientNodes(plan));
+  }
+
+  /** The nodes that are part of the cluster, whether they are running or not. */
+  get members(): number[] {
+    return this.withoutSpares([...this.names.keys()]);
+  }
+
+  withoutSpares(nodes: readonly number[]): number[] {
+    return nodes.filter((node) => !this.processAt(node).isSpare);
   }
 
   /** Processes events until `isDone` or for `limitUs`, and returns `isDone()`. */
@@ -115,27 +133,42 @@ export class SimulatedCluster implements NetworkHost {
     this.input(to, text, context, traced);
   }
 
-  /** Starts the node if it is down, and sends it `init`. */
+  /** Starts the node if it is down and not spare, and sends it `init`. */
   start(node: number): void {
     const process = this.processAt(node);
-    if (process.isRunning) return;
-    const { names, afterInit, trace } = this.options;
-    trace?.nodeEvent('start', this.nowUs, node, 'starts');
+    if (process.isRunning || process.isSpare) return;
+    const { plan, afterInit, trace } = this.options;
+    trace?.nodeEvent('start', this.nowUs, node, process.isUpgraded ? 'starts with the upgrade command' : 'starts');
     for (const observer of this.startObservers) observer(node);
     process.start(this.processRng.nextUint32());
-    if (afterInit !== undefined) this.request('c0', node, afterInit, () => {});
-    const init = this.requestText('c0', node, { type: 'init', node_id: itemAt(names, node), node_ids: names }, () => {
+    if (afterInit !== undefined && this.clientNodes.includes(node)) this.request('c0', node, afterInit, () => {});
+    const init = this.requestText('c0', node, { type: 'init', ...initFields(plan, node) }, () => {
       process.isReady = true;
       this.after(0, () => this.drainInbox(node));
     });
     process.step(this.nowUs, init);
   }
 
+  /** Starts a node, even if it is spare. */
+  join(node: number): void {
+    this.processAt(node).isSpare = false;
+    this.clientNodes = this.withoutSpares(clientNodes(this.options.plan));
+    this.start(node);
+  }
+
   crash(node: number, isPowerLoss: boolean): void {
-    this.options.trace?.nodeEvent('crash', this.nowUs, node, isPowerLoss ? 'loses power' : 'crashes');
-    this.processAt(node).crash(isPowerLoss ? this.processRng : undefined);
-    this.inboxes[node] = [];
-    for (const observer of this.crashObservers) observer(node);
+    this.endProcess(node, isPowerLoss ? 'loses power' : 'crashes', isPowerLoss ? this.processRng : undefined);
+  }
+
+  /** Asks a running node to shut down, and runs the cluster until it has exited or its time is up. */
+  stop(node: number): void {
+    const process = this.processAt(node);
+    this.resume(node);
+    if (!process.isRunning) return;
+    process.isStopping = true;
+    process.step(this.nowUs, SHUTDOWN);
+    if (!this.runUntil(() => !process.isStopping, 1_000 * SHUTDOWN_MS) && this.halt === undefined)
+      this.endProcess(node, `is killed, because it did not exit within ${SHUTDOWN_MS / 1_000} s`);
   }
 
   resume(node: number): void {
@@ -162,6 +195,13 @@ export class SimulatedCluster implements NetworkHost {
 
   close(): void {
     for (const process of this.nodes) process.stop();
+  }
+
+  private endProcess(node: number, text: string, powerLoss?: Prng): void {
+    this.options.trace?.nodeEvent('crash', this.nowUs, node, text);
+    this.processAt(node).crash(powerLoss);
+    this.inboxes[node] = [];
+    for (const observer of this.crashObservers) observer(node);
   }
 
   /** Processes the next event, unless it is after `endUs`. At equal times, messages precede timers. */
@@ -255,7 +295,7 @@ export class SimulatedCluster implements NetworkHost {
       this.fail('not-json', from, `printed a line that ${message}: ${text.slice(0, QUOTED_LENGTH_MAX)}`);
       return;
     }
-    if (message.dest.startsWith('c')) {
+    if (isClientName(message.dest, this.options.plan)) {
       this.respond(from, message);
       return;
     }

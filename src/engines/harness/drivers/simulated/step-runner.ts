@@ -5,11 +5,13 @@ import { sessionRequest } from '../../workloads/session-step.ts';
 import { formatList } from '../../../../kernel/format.ts';
 import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
+import { isOneGroup } from '../../deployment.ts';
 import type { Body } from '../../message.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import { elect, explainDefeat, forceTimeout } from './elections.ts';
 import type { Effect, MessageRule } from './faulty-network.ts';
 import { ImpossibleStep, NodeNames } from './node-names.ts';
+import type { NodeProcess } from './node-process.ts';
 import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
 import { healthyMajority, requireProgress } from './recovery.ts';
 import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from '../../scenario.ts';
@@ -30,6 +32,8 @@ export interface StepRecord {
   /** Present if the progress that the step expected did not come. */
   stall?: Finding;
 }
+
+type IsSuitable = (process: NodeProcess) => boolean;
 
 /** Values that a scenario leaves open start here, above those that people choose. */
 const FIRST_AUTOMATIC_VALUE = 1_001;
@@ -66,6 +70,9 @@ export class StepRunner {
     wait_for_message: (step, record) => this.waitForMessage(step, record),
     crash: (step, record) => this.crash(step, record),
     restart: (step, record) => this.restart(step, record),
+    stop: (step, record) => this.stop(step, record),
+    start: (step, record) => this.start(step, record),
+    upgrade: (step, record) => this.upgrade(step, record),
     pause: (step, record) => this.runningProcess(this.resolve(step.node, record)).pause(),
     resume: (step, record) => this.resume(step, record),
     expect_progress: (_, record) => this.expectProgress(record),
@@ -106,7 +113,7 @@ export class StepRunner {
   private waitForLeader(step: Step, record: StepRecord): void {
     const { cluster, leaders, profile, timing } = this.world;
     if (profile.leaderTypes.length === 0) throw new ImpossibleStep(NO_LEADER_TYPE);
-    const candidates = step.nodes?.map((name) => this.resolve(name));
+    const candidates = step.nodes?.flatMap((name) => this.resolveAll(name));
     const isFound = (): boolean => {
       if (candidates !== undefined) return candidates.includes(leaders.leader ?? -1);
       return leaders.elections.length > this.electionsSeen && leaders.leader !== undefined;
@@ -183,10 +190,12 @@ export class StepRunner {
     const { network } = this.world.cluster;
     if (step.groups === undefined) {
       const pattern = this.patternOf(step, record);
-      record.effect = network.block((from, to) => from === (pattern.from ?? from) && to === (pattern.to ?? to));
+      record.effect = network.block(
+        (from, to) => pattern.from?.includes(from) !== false && pattern.to?.includes(to) !== false,
+      );
       return;
     }
-    const groups = step.groups.map((group) => group.map((name) => this.resolve(name, record)));
+    const groups = step.groups.map((group) => group.flatMap((name) => this.resolveAll(name, record)));
     const isUnlisted = (node: number): boolean => !record.nodes.includes(node);
     const areConnected = (a: number, b: number): boolean =>
       (isUnlisted(a) && isUnlisted(b)) || groups.some((group) => group.includes(a) && group.includes(b));
@@ -230,8 +239,9 @@ export class StepRunner {
 
   private crash(step: Step, record: StepRecord): void {
     const { cluster } = this.world;
-    const listed = step.nodes ?? (step.node === undefined ? undefined : [step.node]);
-    const nodes = listed?.map((name) => this.resolve(name)) ?? cluster.names.map((_, node) => node);
+    const listed = step.nodes?.flatMap((name) => this.resolveAll(name));
+    const nodes = cluster.withoutSpares(listed ?? this.nodeOrAll(step));
+    if (nodes.length === 0 && listed?.length !== 0) throw new ImpossibleStep('no such node had been started');
     const crashNode = (node: number): void => {
       record.nodes.push(node);
       cluster.crash(node, step.power_loss === true);
@@ -256,7 +266,9 @@ export class StepRunner {
 
   private restart(step: Step, record: StepRecord): void {
     const { cluster, timing } = this.world;
-    const nodes = this.nodeOrAll(step, record);
+    const nodes = cluster.withoutSpares(
+      this.nodeOrAll(step, record, ({ isRunning, isSpare }) => !isRunning && !isSpare),
+    );
     const isAnyDown = (): boolean => nodes.some((node) => !cluster.processAt(node).isRunning);
     // A crash that waits for a send may not have happened yet.
     if (!cluster.runUntil(isAnyDown, this.armed.size > 0 ? timing.waitTimeoutUs : 0))
@@ -265,15 +277,55 @@ export class StepRunner {
     cluster.runUntil(() => nodes.every((node) => cluster.processAt(node).isReady), timing.responseUs);
   }
 
+  private stop(step: Step, record: StepRecord): void {
+    const { cluster } = this.world;
+    const node = this.resolve(step.node, record);
+    this.runningProcess(node);
+    cluster.stop(node);
+    if (step.ms !== undefined) cluster.after(microseconds(step, 0), () => cluster.start(node));
+    if (step.ms === 0) cluster.advance(0);
+  }
+
+  private start(step: Step, record: StepRecord): void {
+    const { cluster, timing } = this.world;
+    const node = this.resolve(step.node, record, ({ isRunning }) => !isRunning);
+    const process = cluster.processAt(node);
+    if (process.isRunning) throw new ImpossibleStep(`${cluster.names[node]} was running already`);
+    cluster.join(node);
+    cluster.runUntil(() => process.isReady, timing.responseUs);
+  }
+
+  private upgrade(step: Step, record: StepRecord): void {
+    const { cluster, timing } = this.world;
+    const node = this.resolve(step.node, record, ({ canUpgrade }) => canUpgrade);
+    const process = cluster.processAt(node);
+    if (!process.canUpgrade) {
+      const reason = process.isSpare
+        ? 'had not been started'
+        : process.isUpgraded
+          ? 'was upgraded already'
+          : 'has no upgrade command';
+      throw new ImpossibleStep(`${cluster.names[node]} ${reason}`);
+    }
+    cluster.stop(node);
+    process.isUpgraded = true;
+    if (step.ms !== undefined) cluster.advance(microseconds(step, 0));
+    cluster.start(node);
+    cluster.runUntil(() => process.isReady, timing.responseUs);
+  }
+
   private resume(step: Step, record: StepRecord): void {
-    for (const node of this.nodeOrAll(step, record)) this.world.cluster.resume(node);
+    for (const node of this.nodeOrAll(step, record, ({ isPaused }) => isPaused)) this.world.cluster.resume(node);
   }
 
   private expectProgress(record: StepRecord): void {
     const { world } = this;
     const { cluster, clients } = world;
     const majority = healthyMajority(world);
-    if (majority === undefined) throw new ImpossibleStep('no majority of the nodes was running and undisturbed');
+    if (majority === undefined) {
+      const nodes = isOneGroup(world.plan) ? 'no majority of the nodes was' : 'not all nodes were';
+      throw new ImpossibleStep(`${nodes} running and undisturbed`);
+    }
     const names = formatList(majority.map((node) => itemAt(cluster.names, node)));
     // A key of its own keeps the write from hiding an earlier lost one.
     const write = { type: 'write', key: PROGRESS_KEY, value: this.nextValue++ };
@@ -281,7 +333,7 @@ export class StepRunner {
     const stall = requireProgress(
       world,
       [() => request ?? clients.source.next(0)],
-      majority,
+      majority.filter((node) => cluster.clientNodes.includes(node)),
       `while ${names} were running and connected`,
     );
     record.nodes.push(...majority);
@@ -290,25 +342,31 @@ export class StepRunner {
 
   private patternOf({ from, to, type, where }: Step, record?: StepRecord): MessagePattern {
     return {
-      from: from === undefined ? undefined : this.resolve(from, record),
-      to: to === undefined ? undefined : to === CLIENT ? TO_CLIENT : this.resolve(to, record),
+      from: from === undefined ? undefined : this.resolveAll(from, record),
+      to: to === undefined ? undefined : to === CLIENT ? [TO_CLIENT] : this.resolveAll(to, record),
       type,
       where,
     };
   }
 
-  private nodeOrAll({ node }: Step, record: StepRecord): number[] {
-    return node === undefined ? this.world.cluster.names.map((_, each) => each) : [this.resolve(node, record)];
+  private nodeOrAll({ node }: Step, record?: StepRecord, isSuitable?: IsSuitable): number[] {
+    return node === undefined ? this.world.cluster.members : [this.resolve(node, record, isSuitable)];
   }
 
-  private runningProcess(node: number): World['cluster']['nodes'][number] {
+  private runningProcess(node: number): NodeProcess {
     const { cluster } = this.world;
     if (!cluster.processAt(node).isRunning) throw new ImpossibleStep(`${cluster.names[node]} was down`);
     return cluster.processAt(node);
   }
 
-  private resolve(name = LEADER, record?: StepRecord): number {
-    const node = this.names.resolve(name);
+  private resolveAll(name: string, record?: StepRecord): readonly number[] {
+    const nodes = this.names.resolveAll(name);
+    record?.nodes.push(...nodes);
+    return nodes;
+  }
+
+  private resolve(name = LEADER, record?: StepRecord, isSuitable?: IsSuitable): number {
+    const node = this.names.resolve(name, isSuitable);
     record?.nodes.push(node);
     return node;
   }

@@ -1,3 +1,5 @@
+import { activeRoles, rolesOf } from '../../checks/unused-roles.ts';
+import { deployedNode } from '../../deployment.ts';
 import { faultKindOf, type SimulatedFaultKind } from './fault-kinds.ts';
 import type { SimulatedRun } from './run-schedule.ts';
 import type { StepRecord } from './step-runner.ts';
@@ -36,6 +38,10 @@ export type Counter =
   /** Requests of this type from a workload of sessions that did not succeed, and that did. */
   | `unserved ${string}`
   | `served ${string}`
+  /** Schedules in which this role got a request or exchanged a message. */
+  | `role ${string}`
+  /** Steps that upgraded a node of this role, or started a spare one. */
+  | `${'upgrade' | 'start'} ${string}`
   | SimulatedFaultKind;
 
 export type Tally = Partial<Record<Counter, number>>;
@@ -86,8 +92,13 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
     const kind = faultKindOf(record.step);
     if (kind === undefined || !tookEffect(record)) continue;
     count(kind);
+    if (kind === 'upgrade' || kind === 'start') {
+      const nodes = record.nodes.filter((node) => kind === 'upgrade' || deployedNode(run.plan, node).isSpare);
+      for (const role of rolesOf(run.plan, nodes)) count(`${kind} ${role}`);
+    }
     if (kind !== 'clock-jump') firstFaultUs = Math.min(firstFaultUs, record.startUs);
   }
+  for (const role of activeRoles(run.plan, run.record)) count(`role ${role}`);
   for (const { isTakeover } of run.elections) if (isTakeover) count('succession');
   const { isWrite } = run.plan.workload;
   for (const operation of run.record.operations) {

@@ -1,7 +1,9 @@
 /** Assembles one simulated run: the cluster, its clients, the leader tracker and the invariants. */
+import { itemAt } from '../../../../kernel/invariant.ts';
 import { createPrng, type Prng } from '../../../../kernel/prng.ts';
 import type { SimulatorContext } from '../../../../kernel/simulator-pool.ts';
 import type { Finding } from '../../checks/finding.ts';
+import { topologyNodes } from '../../deployment.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import { neighborsIn } from '../../topology.ts';
 import { LeaderTracker } from './leader-tracker.ts';
@@ -49,6 +51,8 @@ export interface World {
   /** The first violation of each invariant. */
   readonly violations: ReadonlyMap<string, Finding>;
   readonly invariants: UserInvariants | undefined;
+  /** The nodes that have sent a message or been sent one. Tracked only with roles. */
+  readonly talkers: ReadonlySet<number>;
 }
 
 const ROUND_LATENCIES = 8;
@@ -64,7 +68,7 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
   const rng = createPrng(seed);
   const timing = timingOf(profile, latency.meanMs);
   const cluster = new SimulatedCluster({
-    names,
+    plan,
     latency,
     rng,
     trace,
@@ -73,7 +77,13 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
     tracksCausality: workload.needsMajority === true && plan.majorityFor !== 'none',
     keepsReadersStale: workload.keepsReadersStale,
     afterInit: workload.hasTopology
-      ? { type: 'topology', topology: neighborsIn(plan.topology ?? 'grid', names) }
+      ? {
+          type: 'topology',
+          topology: neighborsIn(
+            plan.topology ?? 'grid',
+            topologyNodes(plan).map((node) => itemAt(names, node)),
+          ),
+        }
       : undefined,
     isOverdue: subject.isOverdue,
   });
@@ -104,7 +114,14 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
   if (raftInvariants !== undefined) cluster.packetObservers.push(raftInvariants);
   const hooks = subject.loadInvariants?.();
   const invariants = hooks && watchUserInvariants(hooks, cluster, report);
-  return { plan, profile, timing, cluster, clients, leaders, trace, rng: rng.fork('steps'), violations, invariants };
+  const talkers = new Set<number>();
+  if (plan.roles !== undefined) {
+    cluster.packetObservers.push(({ from, to }) => {
+      if (from !== to) talkers.add(from).add(to);
+    });
+  }
+  const parts = { cluster, clients, leaders, trace, violations, invariants, talkers };
+  return { ...parts, plan, profile, timing, rng: rng.fork('steps') };
 }
 
 function trackLeaders(cluster: SimulatedCluster, profile: Profile, trace: Trace | undefined): LeaderTracker {

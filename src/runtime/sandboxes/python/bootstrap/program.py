@@ -12,6 +12,8 @@ from types import ModuleType
 from . import channel, entropy, files, restrictions, scheduler, streams, watchdog
 from .patching import patch_module
 
+SIGTERM_MARKER = b"\0"
+
 
 def prepare(settings):
     sys.argv = settings["argv"]
@@ -27,7 +29,7 @@ def run(settings, seed):
     watchdog.install(settings, scheduler)
     restrictions.enforce()
     entropy.seed(seed)
-    scheduler.start(seed, streams.stdin.feed)
+    scheduler.start(seed, receive_input)
     code = exit_code_of(lambda: run_main(settings))
     exit_code_of(sys.modules["threading"]._shutdown)
     exit_code_of(atexit._run_exitfuncs)
@@ -37,6 +39,13 @@ def run(settings, seed):
         except (AttributeError, OSError, ValueError):
             pass
     exit_now(code)
+
+
+def receive_input(data):
+    if data == SIGTERM_MARKER:
+        restrictions.deliver_sigterm()
+    else:
+        streams.stdin.feed(data)
 
 
 def run_main(settings):

@@ -7,7 +7,7 @@ import os
 import sys
 from importlib.machinery import ExtensionFileLoader
 
-from . import channel
+from . import channel, scheduler, streams
 from .patching import after_import, is_standard, patch_module
 
 AUDITED_OS_FUNCTIONS = (
@@ -39,6 +39,7 @@ ALLOWED_EXTENSIONS = ("msgpack", "msgspec", "orjson", "pydantic_core", "rapidjso
 
 create_extension = ExtensionFileLoader.create_module
 signal_handlers = {}
+wakeup_descriptor = -1
 
 
 def audit(event, arguments):
@@ -70,10 +71,27 @@ def create_allowed_extension(loader, spec):
 
 
 def set_signal_handler(number, handler):
-    """Only records the handler: a simulated process receives no signals, and the watchdog needs the real ones."""
+    """Only records the handler: the simulator delivers SIGTERM itself, and the watchdog needs the real signals."""
     previous = signal_handlers.get(number, _signal.SIG_DFL)
     signal_handlers[number] = handler
     return previous
+
+
+def set_wakeup_descriptor(descriptor, **options):
+    global wakeup_descriptor
+    previous, wakeup_descriptor = wakeup_descriptor, descriptor
+    return previous
+
+
+def deliver_sigterm():
+    """Runs the handler on the main thread, as CPython does. asyncio learns of the signal through the wakeup descriptor."""
+    handler = signal_handlers.get(_signal.SIGTERM, _signal.SIG_DFL)
+    if callable(handler):
+        if wakeup_descriptor >= 0:
+            streams.write(wakeup_descriptor, bytes([_signal.SIGTERM]))
+        scheduler.interrupt_main(lambda: handler(_signal.SIGTERM, sys._getframe()))
+    elif handler == _signal.SIG_DFL:
+        channel.finish(channel.EXITED, "killed by SIGTERM")
 
 
 def install():
@@ -87,7 +105,7 @@ def install():
     patch_module(
         _signal,
         getsignal=lambda number: signal_handlers.get(number, _signal.SIG_DFL),
-        set_wakeup_fd=lambda *args, **kwargs: -1,
+        set_wakeup_fd=set_wakeup_descriptor,
         siginterrupt=lambda number, flag: None,
         signal=set_signal_handler,
     )

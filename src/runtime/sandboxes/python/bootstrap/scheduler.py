@@ -60,6 +60,8 @@ waits = 0
 switch_rate = stall_rate = 0
 random = None
 deliver_input = None
+# The signal handler that the main thread runs when it next wakes.
+pending_handler = None
 
 
 def start(seed, on_input):
@@ -161,6 +163,20 @@ def wait(deadline, *wait_lists, is_poll=False):
     suspend(deadline)
     for waiters in wait_lists:
         waiters.remove(thread)
+    if pending_handler and thread is main:
+        run_pending_handler()
+
+
+def interrupt_main(handler):
+    global pending_handler
+    pending_handler = handler
+    wake(main)
+
+
+def run_pending_handler():
+    global pending_handler
+    handler, pending_handler = pending_handler, None
+    handler()
 
 
 def deadline_after(seconds):

@@ -1,5 +1,6 @@
 /** Generates fault steps that suit the cluster's current state. Every step that might not happen is optional. */
 import { itemAt } from '../../../../../kernel/invariant.ts';
+import { faultTargets } from '../../../deployment.ts';
 import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
 import { CLIENT, type Step } from '../../../scenario.ts';
 import type { World } from '../world.ts';
@@ -170,6 +171,31 @@ export class Nemesis {
       : undefined;
     const trigger = type === undefined ? { to: CLIENT } : { type };
     yield { ...this.crashStep(), ...(node !== undefined && { node: this.name(node) }), ...trigger, optional: true };
+  }
+
+  /** Shuts a node down gracefully. Most stopped nodes restart at once. */
+  *stop(): Steps {
+    const ms = this.dice.chance(0.6) ? 0 : this.duration();
+    yield { do: 'stop', node: this.name(this.target()), ms, optional: true };
+  }
+
+  /** Spare nodes join in the order of the broadcast topology, which keeps it connected. */
+  *startSpare(): Steps {
+    const { plan, cluster } = this.world;
+    const node = faultTargets(plan, 'start').find((each) => cluster.processAt(each).isSpare);
+    if (node !== undefined && this.allows('start')) yield { do: 'start', node: this.name(node) };
+  }
+
+  upgradable(): number[] {
+    const { plan, cluster } = this.world;
+    return faultTargets(plan, 'upgrade').filter((node) => cluster.processAt(node).canUpgrade);
+  }
+
+  *upgrade(): Steps {
+    const { dice } = this;
+    const node = dice.pick(this.upgradable());
+    if (node !== undefined)
+      yield { do: 'upgrade', node: this.name(node), ...(dice.chance(0.3) && { ms: this.duration() }) };
   }
 
   /** Two nodes campaign at nearly the same time. */

@@ -4,6 +4,7 @@
  */
 
 import { createPrng } from '../../../../../kernel/prng.ts';
+import { isOneGroup } from '../../../deployment.ts';
 import { canInject } from '../../../faults/kinds.ts';
 import type { TestPlan } from '../../../test-plan.ts';
 import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
@@ -14,6 +15,7 @@ import type { World } from '../world.ts';
 import { Dice } from './dice.ts';
 import { Nemesis, type Steps } from './nemesis.ts';
 import { Requests } from './requests.ts';
+import { withinTargets } from './targets.ts';
 
 export interface SearchSpace {
   readonly plan: TestPlan;
@@ -53,8 +55,10 @@ export function generateSchedule(space: SearchSpace, seed: number): { setup: Set
       [stepwise, hasLeader ? 6 : 1],
       [underLoad, 1],
       [leaderChurn, nemesis.allows('succession') ? 4 : 0],
+      [rollout, nemesis.allows('upgrade') || nemesis.allows('start') ? (hasLeader ? 6 : 1.5) : 0],
     ]);
-    return (strategy ?? stepwise)({ world, dice, nemesis, requests: new Requests(world, dice, nemesis) });
+    const steps = (strategy ?? stepwise)({ world, dice, nemesis, requests: new Requests(world, dice, nemesis) });
+    return plan.deployment === undefined ? steps : withinTargets(steps, world, dice, faults);
   };
   return { setup: { seed, nodes, latency, keys }, source };
 }
@@ -157,6 +161,34 @@ function* leaderChurn(tools: Tools): Steps {
   yield* inspect(tools);
 }
 
+/**
+ * A rolling upgrade or a growing cluster: nodes change one at a time, with requests and other faults in between. Some
+ * rollouts end halfway, so that the final reads meet mixed versions.
+ */
+function* rollout(tools: Tools): Steps {
+  const { world, dice, nemesis, requests } = tools;
+  const noise = swarm(dice, faultMoves(tools));
+  const noiseRate = dice.pick([0, 0.15, 0.4]) ?? 0;
+  function* traffic(): Steps {
+    for (let count = dice.between(1, 5); count > 0; count--) {
+      if (dice.chance(noiseRate)) yield* play(dice, noise);
+      yield* dice.chance(0.6) ? requests.write() : requests.read();
+    }
+  }
+  yield* start(tools);
+  yield* traffic();
+  for (let changes = dice.between(1, 2 * world.plan.nodes.length); changes > 0; changes--) {
+    const isSpareLeft = nemesis.allows('start') && world.cluster.nodes.some(({ isSpare }) => isSpare);
+    const isUpgradeLeft = nemesis.allows('upgrade') && nemesis.upgradable().length > 0;
+    if (!isSpareLeft && !isUpgradeLeft) break;
+    yield* isUpgradeLeft && !(isSpareLeft && dice.chance(0.4)) ? nemesis.upgrade() : nemesis.startSpare();
+    if (world.profile.leaderTypes.length > 0 && (world.leaders.leader === undefined || dice.chance(0.3)))
+      yield* nemesis.changeLeader();
+    yield* traffic();
+  }
+  yield* inspect(tools);
+}
+
 function faultMoves({ world, dice, nemesis, requests }: Tools): Move[] {
   function* takeOver(): Steps {
     yield* nemesis.isolate(nemesis.minorityWith(nemesis.leader()));
@@ -192,6 +224,10 @@ function faultMoves({ world, dice, nemesis, requests }: Tools): Move[] {
       [() => nemesis.crash(), 3],
       [crashDuringWrite, 3],
     ],
+    // Each listed move draws a random number, so listing these always would change the schedule of every seed.
+    stop: nemesis.allows('stop') ? [[() => nemesis.stop(), 3]] : [],
+    start: nemesis.allows('start') ? [[() => nemesis.startSpare(), 2]] : [],
+    upgrade: nemesis.allows('upgrade') ? [[() => nemesis.upgrade(), 2]] : [],
     // A power loss is a form of the crashes above, and a clock jump is how a strategy changes the leader.
     'power-loss': [],
     'clock-jump': [],
@@ -246,8 +282,10 @@ function* inspect(tools: Tools): Steps {
   const { world, dice, nemesis } = tools;
   const { profile, plan, cluster, timing } = world;
   const toleratesMinority = plan.workload.needsMajority && plan.expects.failover && plan.nodes.length > 2;
-  if (toleratesMinority && nemesis.allows('cut') && dice.chance(0.15)) return yield* loseMinority(tools);
-  const hasCrashed = cluster.nodes.some(({ starts }) => starts > 1);
+  if (toleratesMinority && isOneGroup(plan) && nemesis.allows('cut') && dice.chance(0.15))
+    return yield* loseMinority(tools);
+  const mayCrash = nemesis.allows('kill') || nemesis.allows('power-loss');
+  const hasCrashed = mayCrash && cluster.nodes.some(({ starts }) => starts > 1);
   if (!plan.workload.isRegister || profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump')) {
     if (hasCrashed && dice.chance(0.5)) yield* nemesis.crashNode(undefined);
     return;
