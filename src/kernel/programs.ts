@@ -65,5 +65,9 @@ export interface RunningProgram {
   /** Suspends the process group until `resume`. */
   pause(): void;
   resume(): void;
-  kill(): void;
+  /** Kills all processes of the program. With a signal, asks only its main process to shut down. */
+  kill(signal?: StopSignal): void;
 }
+
+export const STOP_SIGNALS = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
+export type StopSignal = (typeof STOP_SIGNALS)[number];

@@ -1,6 +1,6 @@
 /** Builds the test plan from the arguments of `test_implementation`, and rejects conflicting arguments. */
 
-import { isOneGroup } from '../../src/engines/harness/deployment.ts';
+import { faultTargets, isOneGroup, withRollout } from '../../src/engines/harness/deployment.ts';
 import type { Driver } from '../../src/engines/harness/drivers/driver.ts';
 import { minimalPlan, type ServerPlan } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import type { FaultKind } from '../../src/engines/harness/faults/kinds.ts';
@@ -23,7 +23,7 @@ export function planOf(request: LoadedRequest, workload: Workload, driver: Drive
   rejectConsistency(workload, request);
   const command = commandOf(request);
   rejectUnsupportedWorkload(driver, workload);
-  const faults = request.faults?.map(resolveFaultName);
+  const faults = nodeFileFaults(request) ?? request.faults?.map(resolveFaultName);
   const kinds = replay?.faults.map(({ kind }) => kind) ?? faults ?? defaultFaults(request, workload);
   rejectUnsupportedFaults(driver, kinds, replay === undefined ? 'faults' : 'replay');
   const requested = replay === undefined ? (faults ?? []).filter((kind) => canInject(kind, nodes)) : [];
@@ -82,6 +82,16 @@ function expectationsOf(request: LoadedRequest, workload: Workload): Expectation
     traffic: request.expect_traffic ?? (replay === undefined || program === undefined),
     failover: request.expect_failover ?? (!isSinglePrimary && hasQuorums(request)),
   };
+}
+
+/** The run lasts until these faults have fit, so a default rollout leaves out leader churn, which is the longest fault. */
+function nodeFileFaults(request: LoadedRequest): FaultKind[] | undefined {
+  const { nodeFile, faults } = request;
+  if (nodeFile === undefined) return undefined;
+  const { cluster } = nodeFile;
+  const rollout = (['start', 'upgrade'] as const).filter((kind) => faultTargets(cluster, kind).length > 0);
+  if (faults === undefined && rollout.length === 0 && hasQuorums(request)) return undefined;
+  return withRollout(cluster, faults?.map(resolveFaultName) ?? ['cut', 'pause', ...rollout]);
 }
 
 /** A majority of all nodes means nothing if they have several roles, or if their number changes. */

@@ -35,7 +35,7 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
     ...evidence,
     summary: holdsSummary(checkedRun),
     requires: gap === undefined ? driver.requirements(checkedRun) : [{ ...gap, isMet: false }],
-    unused: unservedRequests(checkedRun),
+    unused: [...unservedRequests(checkedRun), ...(driver.unused?.(checkedRun) ?? [])],
   });
   if (verdict.verdict !== 'holds') return verdict;
   if (checkedRun.history === 'holds') return withNotes(verdict, driver.notes(checkedRun));

@@ -15,6 +15,8 @@ export interface Cluster {
   start(): Promise<void>;
   startNode(node: number): Promise<void>;
   isRunning(node: number): boolean;
+  /** Whether the node is spare and has not been started, so that clients avoid it. */
+  isSpare?(node: number): boolean;
   pause(node: number): void;
   resume(node: number): void;
   kill(node: number): void;

@@ -2,7 +2,9 @@
 
 import { itemAt } from '../../kernel/invariant.ts';
 import type { FaultKind } from './faults/kinds.ts';
+import type { Body } from './message.ts';
 import { clientNodes, type Role } from './roles.ts';
+import { neighborsIn, type Topology } from './topology.ts';
 
 export interface Deployment {
   /** The working directory of every command, so that a relative data path survives an upgrade. */
@@ -64,10 +66,12 @@ export function initFields(
   return { ...fields, role: role.name, roles: Object.fromEntries(members) };
 }
 
-/** The nodes of a broadcast topology. Spare nodes come last, so that the topology is connected without them. */
-export function topologyNodes(cluster: DeployedCluster): number[] {
+/** A broadcast topology links the nodes that serve clients. Spare nodes come last, so that it is connected without them. */
+export function topologyBody(cluster: DeployedCluster & { readonly topology?: Topology }): Body {
   const rank = (node: number): number => Number(deployedNode(cluster, node).isSpare);
-  return clientNodes(cluster).toSorted((a, b) => rank(a) - rank(b));
+  const nodes = clientNodes(cluster).toSorted((a, b) => rank(a) - rank(b));
+  const names = nodes.map((node) => itemAt(cluster.nodes, node));
+  return { type: 'topology', topology: neighborsIn(cluster.topology ?? 'grid', names) };
 }
 
 const CLIENT_NAME = /^c\d+(?:\.\d+)?$/;
@@ -75,4 +79,14 @@ const CLIENT_NAME = /^c\d+(?:\.\d+)?$/;
 /** Maelstrom takes every name with a leading `c` for a client. With roles, that would hide a message to `coordinator9`. */
 export function isClientName(name: string, { roles }: Pick<DeployedCluster, 'roles'>): boolean {
   return roles === undefined ? name.startsWith('c') : CLIENT_NAME.test(name);
+}
+
+/** Repeats `start` and `upgrade` once for each of their nodes, with the other kinds in between, for a run in real time. */
+export function withRollout(cluster: DeployedCluster, kinds: readonly FaultKind[]): FaultKind[] {
+  const rollout = (['start', 'upgrade'] as const).flatMap((kind) =>
+    kinds.includes(kind) ? faultTargets(cluster, kind).map(() => kind) : [],
+  );
+  const others = kinds.filter((kind) => kind !== 'start' && kind !== 'upgrade');
+  const length = Math.max(rollout.length, others.length);
+  return Array.from({ length }, (_, index) => [rollout[index] ?? [], others[index] ?? []]).flat(2);
 }

@@ -7,8 +7,10 @@
 import type { Prng } from '../../kernel/prng.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import { type CausalContext, CausalityTracker, NODES_TRACKED_MAX } from './causality.ts';
+import { isClientName } from './deployment.ts';
 import { Leadership } from './leadership.ts';
 import type { Envelope } from './message.ts';
+import type { Role } from './roles.ts';
 import { callService, createServices, type Service } from './services.ts';
 
 export const LATENCY_DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const;
@@ -38,6 +40,7 @@ export interface NetworkFault {
 
 export interface NetworkOptions {
   readonly nodes: readonly string[];
+  readonly roles?: readonly Role[] | undefined;
   readonly latency: Latency;
   readonly rng: Prng;
   readonly programs: Programs;
@@ -54,6 +57,8 @@ export class Network {
   /** Messages from one node to another. Faults affect only these messages. */
   peerMessages = 0;
   readonly causality: CausalityTracker | undefined;
+  /** The nodes that have sent a message to a service or another node, or been sent one by another node. */
+  readonly talkers = new Set<number>();
   readonly leadership = new Leadership();
   private readonly networkFaults = new Set<NetworkFault>();
   private readonly numbers: ReadonlyMap<string, number>;
@@ -81,12 +86,13 @@ export class Network {
     const to = this.numbers.get(dest);
     const service = this.services.get(dest);
     if (to === undefined && service === undefined) {
-      if (!dest.startsWith('c')) return false;
+      if (!isClientName(dest, this.options)) return false;
       this.options.toClient(message, from);
       return true;
     }
     this.messages += 1;
     if (to !== undefined && to !== from) this.peerMessages += 1;
+    if (to !== from) this.talkers.add(from).add(to ?? from);
     const context = this.causality?.of(from);
     if (to !== undefined) this.deliver(message, from, to, context);
     else if (service !== undefined) {

@@ -1,7 +1,7 @@
 /** Starts one program in its own process group, reads its output by line, and signals it. */
 import { spawn } from 'node:child_process';
 import type { ProgramListener, RunningProgram } from '../../kernel/programs.ts';
-import { descendantsOf } from './servers/process-tree.ts';
+import { descendantsOf, oldestDescendant, sendSignal } from './servers/process-tree.ts';
 
 export interface ProcessSpec {
   readonly command: readonly string[];
@@ -14,13 +14,15 @@ export interface ProcessSpec {
    * nsenter, which has to reap its child and then exits by itself.
    */
   readonly signals?: 'tree' | 'descendants';
+  /** The number of wrapper processes, such as nsenter, above the main process of the program. */
+  readonly wrappers?: number;
 }
 
 /** Maximum message length. */
 const LINE_LENGTH_MAX = 8_000_000;
 
 export function startProcess(
-  { command: [file = '', ...args], directory, env, id, signals }: ProcessSpec,
+  { command: [file = '', ...args], directory, env, id, signals, wrappers = 0 }: ProcessSpec,
   listener: ProgramListener,
   notifyWatchdog: (event: 'began' | 'ended', group: number) => void,
   onEnd: () => void,
@@ -63,7 +65,11 @@ export function startProcess(
     },
     pause: () => signal('SIGSTOP'),
     resume: () => signal('SIGCONT'),
-    kill: () => signal('SIGKILL'),
+    kill: (name) => {
+      if (name === undefined) signal('SIGKILL');
+      // A server shuts its children down in its own order.
+      else if (pid !== undefined && !hasEnded) sendSignal(oldestDescendant(pid, wrappers), name);
+    },
   };
   return { program, group: pid };
 }
@@ -72,15 +78,6 @@ const OUTPUT_GRACE_MS = 2_000;
 
 function exitReason(code: number | null, signal: NodeJS.Signals | null): string {
   return signal === null ? `exit code ${code}` : `killed by ${signal}`;
-}
-
-/** A negative id names a process group. */
-function sendSignal(pid: number, signal: NodeJS.Signals): void {
-  try {
-    process.kill(pid, signal);
-  } catch {
-    // The process or group has ended.
-  }
 }
 
 function readLines(stream: NodeJS.ReadableStream, onLine: (text: string) => void): void {

@@ -177,12 +177,22 @@ function listValidKeys(validKeys: readonly string[], issue: z.core.$ZodIssue): s
 
 /** The property names of the object at `path`, across all union members. */
 function knownKeys(root: JsonSchema, path: readonly PropertyKey[]): string[] {
-  const schema = path.reduce<JsonSchema>((parent, key) => {
-    const child = typeof key === 'number' ? parent.items : propertiesOf(parent)[String(key)];
-    return (child ?? {}) as JsonSchema;
-  }, root);
-  const alternatives = (schema.anyOf ?? [schema]) as readonly JsonSchema[];
-  return [...new Set(alternatives.flatMap((alternative) => Object.keys(propertiesOf(alternative))))];
+  const schemas = path.reduce<JsonSchema[]>(
+    (parents, key) => parents.flatMap((parent) => unionMembers(childOf(parent, key))),
+    unionMembers(root),
+  );
+  return [...new Set(schemas.flatMap((schema) => Object.keys(propertiesOf(schema))))];
+}
+
+function unionMembers(schema: JsonSchema): JsonSchema[] {
+  return ((schema.anyOf ?? schema.oneOf) as readonly JsonSchema[] | undefined)?.flatMap(unionMembers) ?? [schema];
+}
+
+/** The schema of a list item, a property, or a value of a record. */
+function childOf(parent: JsonSchema, key: PropertyKey): JsonSchema {
+  const child =
+    typeof key === 'number' ? parent.items : (propertiesOf(parent)[String(key)] ?? parent.additionalProperties);
+  return (typeof child === 'object' ? child : {}) as JsonSchema;
 }
 
 function propertiesOf(schema: JsonSchema): Readonly<Record<string, JsonSchema>> {

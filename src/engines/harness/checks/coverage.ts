@@ -12,7 +12,7 @@ import { possibleSuccessors, successesDuring, tookEffect } from './fault-effects
 
 /** A finished or running test run. */
 export interface RunSnapshot {
-  readonly plan: Pick<TestPlan, 'workload' | 'nodes' | 'expects'>;
+  readonly plan: Pick<TestPlan, 'workload' | 'nodes' | 'expects' | 'roles' | 'deployment'>;
   readonly record: Pick<TestRecord, 'operations' | 'faults' | 'peerTraffic'>;
 }
 

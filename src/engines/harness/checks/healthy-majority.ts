@@ -1,4 +1,5 @@
 /** Finds the majority of Maelstrom nodes that a fault leaves running and connected, which must keep serving requests. */
+import { isOneGroup } from '../deployment.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import type { TestRun } from '../test-plan.ts';
@@ -9,7 +10,7 @@ import { namesOf } from './finding.ts';
 
 /** The healthy majority during the fault, if it has not served a request yet. */
 export function silentMajority(fault: InjectedFault, { plan, record }: RunSnapshot): number[] | undefined {
-  const isExpected = plan.workload.needsMajority === true && plan.expects.failover;
+  const isExpected = plan.workload.needsMajority === true && plan.expects.failover && isOneGroup(plan);
   if (!isExpected || FAULTS[fault.kind].isClean !== true) return undefined;
   const { links, processes } = fault.target;
   const running = plan.nodes.map((_, node) => node).filter((node) => !processes.includes(node));

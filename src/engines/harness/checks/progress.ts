@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../kernel/group-by.ts';
 import type { ClientOperation } from '../operation-log.ts';
+import { clientNodes } from '../roles.ts';
 import type { TestRun } from '../test-plan.ts';
 import { type Finding, namesOf } from './finding.ts';
 
@@ -39,7 +40,7 @@ export function findStall({ plan, record }: TestRun, recoveryMs = 0): Finding[] 
   if (lastSuccess === 0 || quietMs < Math.max(QUIET_MIN_MS, recoveryMs)) return [];
   // At a low rate, the few requests may all have gone to nodes that never respond, such as followers.
   const recentRequests = operations.filter(({ startMs }) => startMs > Math.max(healed, lastSuccess));
-  if (countTargetNodes(recentRequests) < Math.min(plan.clients, plan.nodes.length)) return [];
+  if (countTargetNodes(recentRequests) < Math.min(plan.clients, clientNodes(plan).length)) return [];
   const since = faults.length === 0 ? 'without any fault' : 'although all faults had healed';
   const text = `the nodes stopped responding: no request succeeded for the last ${Math.round(quietMs / 1_000)} s, ${since}`;
   return [{ kind: 'no-progress', atMs: Math.max(healed, lastSuccess), forMs: quietMs, text, nodes: [], others: 0 }];

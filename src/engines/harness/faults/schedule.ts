@@ -57,9 +57,11 @@ export function durationOf(faults: readonly PlannedFault[]): number {
   return Math.max(0, ...faults.map(({ afterMs, forMs }) => afterMs + forMs + QUIET_AFTER_MS));
 }
 
-/** The shortest prefix that contains every kind. */
+/** The shortest prefix that contains every kind, and every `start` and `upgrade`, each of which changes one node. */
 function firstRotation(kinds: readonly FaultKind[]): readonly FaultKind[] {
-  return kinds.slice(0, Math.max(-1, ...kinds.map((kind) => kinds.indexOf(kind))) + 1);
+  const isNeeded = (kind: FaultKind, index: number): boolean =>
+    kind === 'start' || kind === 'upgrade' || kinds.indexOf(kind) === index;
+  return kinds.slice(0, kinds.findLastIndex(isNeeded) + 1);
 }
 
 function totalDurationMs(kinds: readonly FaultKind[], isShortened: boolean): number {

@@ -2,6 +2,7 @@
 
 import { invariant } from '../../../../kernel/invariant.ts';
 import { createPrng } from '../../../../kernel/prng.ts';
+import { isOneGroup } from '../../deployment.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import { LiveRun } from '../real-time/live-run.ts';
 import type { RealTimeDriver } from '../real-time/real-time-driver.ts';
@@ -9,7 +10,7 @@ import { NODE_CHECKS } from './checks.ts';
 import { NODE_FAULTS } from './fault-actions.ts';
 import { NodeNemesis } from './nemesis.ts';
 import { NodeGroup } from './node-group.ts';
-import { nodeNotes, nodeRequirements } from './requirements.ts';
+import { nodeNotes, nodeRequirements, unusedNodeInput } from './requirements.ts';
 
 export const NODES: RealTimeDriver = {
   name: 'real nodes',
@@ -17,6 +18,7 @@ export const NODES: RealTimeDriver = {
   faults: NODE_FAULTS,
   checks: NODE_CHECKS,
   requirements: nodeRequirements,
+  unused: unusedNodeInput,
   notes: nodeNotes,
   open: (plan, services) => {
     const { command, nodes: names, latency, workload } = plan;
@@ -26,9 +28,11 @@ export const NODES: RealTimeDriver = {
       programs: services.programs,
       command,
       names,
+      roles: plan.roles,
+      deployment: plan.deployment,
       latency,
       rng: rng.fork('network'),
-      isTraced: workload.needsMajority === true,
+      isTraced: workload.needsMajority === true && isOneGroup(plan),
       keepsReadersStale: workload.keepsReadersStale,
     });
     const marksLeader = ({ f }: ClientOperation): boolean => f !== 'read';

@@ -2,6 +2,7 @@
 
 import type { Prng } from '../../../../kernel/prng.ts';
 import { NodeNotReady } from '../../cluster.ts';
+import { topologyBody } from '../../deployment.ts';
 import type { FaultTable } from '../../faults/fault-table.ts';
 import type { CreateInjection } from '../../faults/network-faults.ts';
 import {
@@ -12,8 +13,10 @@ import {
   loseMessages,
 } from '../../faults/network-faults.ts';
 import type { Target } from '../../faults/target.ts';
+import { clientNodes } from '../../roles.ts';
 import type { LiveRun } from '../real-time/live-run.ts';
 import type { ActiveFault } from '../real-time/real-time-driver.ts';
+import { nodeGroupOf } from './node-group.ts';
 
 interface FaultEnvironment {
   readonly run: LiveRun;
@@ -24,7 +27,6 @@ interface FaultEnvironment {
 
 type StartFault = (target: Target, environment: FaultEnvironment) => ActiveFault;
 
-const NEEDS_ROLES = { unsupported: 'the driver has no roles' };
 const NO_DATA_FOLDER = { unsupported: 'nodes have no data folder of their own' };
 
 export const NODE_FAULTS: FaultTable<StartFault> = {
@@ -43,13 +45,21 @@ export const NODE_FAULTS: FaultTable<StartFault> = {
       },
     };
   },
-  kill: ({ processes }, { run: { cluster } }) => {
-    for (const node of processes) cluster.kill(node);
-    return { end: () => Promise.all(processes.map((node) => cluster.startNode(node).catch(ignoreNotReady))) };
+  kill: ({ processes }, { run }) => {
+    for (const node of processes) run.cluster.kill(node);
+    return { end: () => startNodes(processes, run) };
   },
-  stop: NEEDS_ROLES,
-  start: NEEDS_ROLES,
-  upgrade: NEEDS_ROLES,
+  stop: ({ processes }, { run }) => stopNodes(processes, run),
+  start: ({ processes }, { run }) => {
+    const starting = startNodes(processes, run);
+    // The end of the fault awaits the start, and so rethrows an error.
+    starting.catch(() => {});
+    return { end: () => starting };
+  },
+  upgrade: ({ processes }, { run }) => {
+    for (const node of processes) nodeGroupOf(run).markUpgraded(node);
+    return stopNodes(processes, run);
+  },
   'power-loss': { unsupported: 'the writes of real nodes are not intercepted' },
   'clock-jump': { unsupported: "real nodes use the machine's clock" },
   truncate: NO_DATA_FOLDER,
@@ -77,6 +87,21 @@ function onNetwork(createInjection: CreateInjection): StartFault {
       },
     };
   };
+}
+
+function stopNodes(nodes: readonly number[], run: LiveRun): ActiveFault {
+  const stopping = Promise.all(nodes.map((node) => nodeGroupOf(run).stop(node)));
+  return { end: () => stopping.then(() => startNodes(nodes, run)) };
+}
+
+function startNodes(nodes: readonly number[], run: LiveRun): Promise<unknown> {
+  const { cluster, plan } = run;
+  const start = async (node: number): Promise<void> => {
+    await cluster.startNode(node);
+    if (plan.workload.hasTopology && clientNodes(plan).includes(node))
+      cluster.request('c0', node, topologyBody(plan), () => {});
+  };
+  return Promise.all(nodes.map((node) => start(node).catch(ignoreNotReady)));
 }
 
 /** The cluster's journal has already recorded that the node failed to restart. */

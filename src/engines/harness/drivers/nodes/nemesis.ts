@@ -3,18 +3,20 @@
 import { readFinalState } from '../servers/final-state.ts';
 import type { Value } from '../../../histories/history.ts';
 import { tookEffect } from '../../checks/fault-effects.ts';
+import { topologyBody } from '../../deployment.ts';
 import { handlerOf } from '../../faults/fault-table.ts';
 import type { FaultKind } from '../../faults/kinds.ts';
-import { canInject, chooseTarget } from '../../faults/kinds.ts';
+import { canInject } from '../../faults/kinds.ts';
 import type { PlannedFault } from '../../faults/schedule.ts';
 import { durationOf, fallbackPause, planFaults } from '../../faults/schedule.ts';
-import { retarget } from '../../faults/target.ts';
 import type { ClientOperation } from '../../operation-log.ts';
+import { clientNodes } from '../../roles.ts';
 import type { InjectedFault } from '../../test-record.ts';
-import { neighborsIn } from '../../topology.ts';
 import { type LiveRun, STEP_MS } from '../real-time/live-run.ts';
 import type { ActiveFault, Nemesis, RecoveryLimits } from '../real-time/real-time-driver.ts';
+import { aimFault } from './aim-fault.ts';
 import { NODE_FAULTS } from './fault-actions.ts';
+import { nodeGroupOf } from './node-group.ts';
 import { needsMoreTime } from './requirements.ts';
 
 /** Real clusters elect their first leader within this time. Without any success, there is nothing to check. */
@@ -82,16 +84,20 @@ export class NodeNemesis implements Nemesis {
         )
       : faults.filter((fault): fault is PlannedFault => typeof fault !== 'string');
     const replayedMs = faults.some(isKind) ? 0 : durationOf(planned);
-    const injections = planned.map(async (fault) => {
-      await this.sleepUntilDue(fault);
-      if (!this.run.services.signal.aborted && !this.run.isViolated) await this.runFault(fault);
-    });
+    const injections = Promise.all(
+      planned.map(async (fault) => {
+        await this.sleepUntilDue(fault);
+        if (!this.run.services.signal.aborted && !this.run.isViolated) await this.runFault(fault);
+      }),
+    );
+    // A command that cannot be started is reported below, after the workload.
+    injections.catch(() => {});
     await this.run.until(
       () => this.checkForViolation(),
       () => Math.max(durationMs, replayedMs) + this.extensionMs,
     );
     if (this.run.isViolated) for (const wake of this.sleeping) wake();
-    await Promise.all(injections);
+    await injections;
     if (this.needsFallback()) await this.runFault(fallbackPause(this.run.nowMs() - workStartMs));
   }
 
@@ -109,7 +115,7 @@ export class NodeNemesis implements Nemesis {
     }
     const untilMs = run.nowMs() + CONVERGENCE_MAX_MS;
     for (;;) {
-      const reads = await Promise.all(run.runningNodes().map((node) => run.sendFinal(node, finalRead(node))));
+      const reads = await Promise.all(this.servingNodes().map((node) => run.sendFinal(node, finalRead(node))));
       const outputs = reads.map(({ output = null }): Value => output);
       const isDone =
         reads.every(({ outcome }) => outcome === 'ok') && isComplete?.(outputs, run.clients.log.operations) !== false;
@@ -119,14 +125,18 @@ export class NodeNemesis implements Nemesis {
   }
 
   finish(): ReturnType<Nemesis['finish']> {
-    return Promise.resolve({});
+    return Promise.resolve({ talkers: nodeGroupOf(this.run).talkers });
+  }
+
+  private servingNodes(): number[] {
+    return clientNodes(this.run.plan).filter((node) => this.run.cluster.isRunning(node));
   }
 
   private async sendTopology(): Promise<void> {
-    const { nodes, clients, topology = 'grid' } = this.run.plan;
-    const body = { type: 'topology', topology: neighborsIn(topology, nodes) };
+    const { plan } = this.run;
+    const body = topologyBody(plan);
     const request = { f: 'topology', input: null, body, outputOf: () => null };
-    await Promise.all(nodes.map((_, node) => this.run.clients.send(clients + node, node, request)));
+    await Promise.all(this.servingNodes().map((node) => this.run.clients.send(plan.clients + node, node, request)));
     this.run.clients.log.operations.length = 0;
     this.run.firstSuccessMs = undefined;
   }
@@ -167,20 +177,9 @@ export class NodeNemesis implements Nemesis {
   }
 
   private async runFault(fault: PlannedFault): Promise<void> {
-    const { cluster, rng, plan, services } = this.run;
-    const at = cluster.currentLeader() ?? rng.nextInt(plan.nodes.length);
-    const targeting = {
-      nodes: plan.nodes.length,
-      at,
-      before: this.run.faults.length,
-      rng: rng.fork(`fault ${fault.afterMs}`),
-    };
-    const target =
-      fault.target === undefined
-        ? chooseTarget(fault.kind, targeting)
-        : plan.workload.needsMajority
-          ? retarget(fault.target, at)
-          : fault.target;
+    const { cluster, services } = this.run;
+    const { target, rng } = aimFault(fault, this.run);
+    if (target === undefined) return;
     const fromMs = services.programs.nowMs();
     const injected: InjectedFault = {
       ...fault,
@@ -194,15 +193,24 @@ export class NodeNemesis implements Nemesis {
     };
     this.run.faults.push(injected);
     this.activeFaults += 1;
-    const environment = { run: this.run, rng: targeting.rng, untilMs: fromMs + fault.forMs };
+    const environment = { run: this.run, rng, untilMs: fromMs + fault.forMs };
     const active = handlerOf(NODE_FAULTS, fault.kind)(target, environment);
     await this.sleepOrEnd(fault.forMs);
-    this.extension = this.extend(injected, active);
-    await this.extension;
-    await active.end();
+    const ending = this.extend(injected, active).then(() => this.end(injected, active));
+    // The other faults only wait for this one, whose caller reports an error.
+    this.extension = ending.catch(() => {});
+    await ending;
     injected.toMs = services.programs.nowMs();
     injected.acknowledgedAfter = cluster.lastAcknowledged;
     this.activeFaults -= 1;
+  }
+
+  /** A shutdown and a start take unknown time. Later faults move by as much, so that an upgrade rolls one node at a time. */
+  private async end({ kind }: InjectedFault, active: ActiveFault): Promise<void> {
+    const fromMs = this.run.nowMs();
+    await active.end();
+    if (kind === 'stop' || kind === 'start' || kind === 'upgrade')
+      this.extensionMs += Math.round(this.run.nowMs() - fromMs);
   }
 
   /** Keeps a fault active until it has exercised the program, up to the extension limit, and updates its record. */

@@ -1,7 +1,9 @@
 /** Runs Maelstrom nodes: starts them, routes their messages and records their protocol errors. */
-import { itemAt } from '../../../../kernel/invariant.ts';
+import { fail, renderReceived } from '../../../../kernel/failure.ts';
+import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import { type Cluster, Journal, NodeNotReady, type NodeResponse } from '../../cluster.ts';
+import { type DeployedCluster, deployedNode, initFields, SHUTDOWN_MS } from '../../deployment.ts';
 import { type Body, type Envelope, envelope, readMessage } from '../../message.ts';
 import { Network, type NetworkFault, type NetworkOptions } from '../../network.ts';
 
@@ -20,6 +22,8 @@ export interface NodeGroupOptions extends Pick<NetworkOptions, 'latency' | 'rng'
   readonly programs: Programs;
   readonly command: readonly string[];
   readonly names: readonly string[];
+  readonly roles?: DeployedCluster['roles'];
+  readonly deployment?: DeployedCluster['deployment'];
 }
 
 export class NodeGroup implements Cluster {
@@ -37,17 +41,23 @@ export class NodeGroup implements Cluster {
   private readonly silenceMs: number[] = [];
   private readonly lastPrinted: number[] = [];
   private readonly options: NodeGroupOptions;
+  private readonly members: DeployedCluster;
+  private readonly started = new Set<number>();
+  private readonly upgraded = new Set<number>();
+  /** For each program that was asked to shut down, the callback for its exit. */
+  private readonly stopping = new Map<RunningProgram, () => void>();
   private lastRequest = 0;
   private isClosed = false;
 
   constructor(options: NodeGroupOptions) {
     const { names, programs, latency, rng, isTraced, keepsReadersStale } = options;
     this.options = options;
+    this.members = { nodes: names, roles: options.roles, deployment: options.deployment };
     this.journal = new Journal(programs);
     this.disk = programs.folder('nodes');
     this.running = names.map(() => undefined);
     this.network = new Network({
-      nodes: names,
+      ...this.members,
       latency,
       rng,
       programs,
@@ -66,6 +76,10 @@ export class NodeGroup implements Cluster {
     return this.network.peerMessages;
   }
 
+  get talkers(): number[] {
+    return [...this.network.talkers];
+  }
+
   affectedBy({ affected }: NetworkFault): number {
     return affected;
   }
@@ -78,19 +92,23 @@ export class NodeGroup implements Cluster {
     return this.network.leadership.leader ?? this.lastAcknowledged;
   }
 
-  /** Starts all nodes. Rejects if a node does not respond to `init`. */
+  /** Starts all nodes except spare ones. Rejects if a node does not respond to `init`. */
   async start(): Promise<void> {
-    await Promise.all(this.options.names.map((_, node) => this.startNode(node)));
+    this.requireCommands();
+    const nodes = [...this.options.names.keys()].filter((node) => !this.isSpare(node));
+    await Promise.all(nodes.map((node) => this.startNode(node)));
   }
 
   async startNode(node: number): Promise<void> {
-    const { programs, command, names } = this.options;
+    const { programs, deployment } = this.options;
+    if (this.isRunning(node) || this.isClosed) return;
+    this.started.add(node);
     let ended: (reason: string) => void = () => {};
     const end = new Promise<string>((resolve) => {
       ended = resolve;
     });
     const program: RunningProgram = programs.start(
-      command,
+      this.commandOf(node),
       {
         line: (text) => this.running[node] === program && this.receive(node, text),
         log: (text) => this.journal.appendLog(node, text),
@@ -98,14 +116,18 @@ export class NodeGroup implements Cluster {
           ended(reason);
           if (this.running[node] !== program || this.isClosed) return;
           this.running[node] = undefined;
-          this.journal.recordError('node-ended', node, reason);
+          const onStopped = this.stopping.get(program);
+          if (onStopped === undefined) this.journal.recordError('node-ended', node, reason);
+          else onStopped();
         },
       },
       this.disk,
+      undefined,
+      deployment && { directory: deployment.directory },
     );
     this.running[node] = program;
     this.unready[node] = undefined;
-    const init: Body = { type: 'init', node_id: itemAt(names, node), node_ids: names };
+    const init: Body = { type: 'init', ...initFields(this.members, node) };
     const response = new Promise<undefined>((resolve) => {
       this.request('c0', node, init, () => resolve(undefined));
     });
@@ -149,6 +171,36 @@ export class NodeGroup implements Cluster {
     program?.kill();
   }
 
+  /** Sends SIGTERM, and kills the node if it does not exit in time. */
+  async stop(node: number): Promise<void> {
+    const program = this.running[node];
+    if (program === undefined) return;
+    await new Promise<void>((resolve) => {
+      const cancel = this.options.programs.after(SHUTDOWN_MS, resolve);
+      this.stopping.set(program, () => {
+        cancel();
+        resolve();
+      });
+      program.resume();
+      program.kill('SIGTERM');
+    });
+    this.stopping.delete(program);
+    if (this.running[node] === program) this.kill(node);
+  }
+
+  /** Makes the node's next start use its upgrade command. */
+  markUpgraded(node: number): void {
+    this.upgraded.add(node);
+  }
+
+  canUpgrade(node: number): boolean {
+    return deployedNode(this.members, node).upgrade !== undefined && !this.upgraded.has(node) && !this.isSpare(node);
+  }
+
+  isSpare(node: number): boolean {
+    return deployedNode(this.members, node).isSpare && !this.started.has(node);
+  }
+
   isRunning(node: number): boolean {
     return this.running[node] !== undefined;
   }
@@ -156,6 +208,30 @@ export class NodeGroup implements Cluster {
   close(): void {
     this.isClosed = true;
     for (const program of this.running) program?.kill();
+  }
+
+  private commandOf(node: number): readonly string[] {
+    const { command, deployment } = this.options;
+    const { program, upgrade = program } = deployedNode(this.members, node);
+    return deployment === undefined
+      ? command
+      : itemAt(deployment.commands, this.upgraded.has(node) ? upgrade : program);
+  }
+
+  /** The command of an upgrade or of a spare node would otherwise fail only in the middle of the run. */
+  private requireCommands(): void {
+    const { programs, deployment } = this.options;
+    const isMissing = ([name = '']: readonly string[]): boolean =>
+      programs.servers?.isInstalled(name, { directory: deployment?.directory }) === false;
+    const [missing] = deployment?.commands.find(isMissing) ?? [];
+    if (missing === undefined) return;
+    fail('program/not_started', {
+      message: 'a program of the test file does not exist, is not executable or is not allowed',
+      path: 'field roles',
+      received: renderReceived(missing),
+      expected: 'an executable file, relative to the test file',
+      nextStep: 'Check the path, and run chmod +x or name the interpreter: program: [node, shard.mjs]',
+    });
   }
 
   private write(node: number, text: string): void {
@@ -216,4 +292,9 @@ export class NodeGroup implements Cluster {
     const reachedNodes = this.network.causality?.complete(request, node);
     pending.onResponse({ body: message.body, node, reachedNodes });
   }
+}
+
+export function nodeGroupOf({ cluster }: { readonly cluster: Cluster }): NodeGroup {
+  invariant(cluster instanceof NodeGroup, 'the run has Maelstrom nodes');
+  return cluster;
 }

@@ -18,7 +18,8 @@ export interface ClientsOptions {
   readonly cluster: Cluster;
   readonly programs: Programs;
   readonly source: RequestSource;
-  readonly nodes: number;
+  /** The nodes that serve clients. */
+  readonly nodes: readonly number[];
   readonly clients: number;
   readonly ratePerSecond: number;
   readonly timeoutMs: number;
@@ -38,7 +39,7 @@ export class Clients {
   private readonly nodeOf: number[];
   /** Idle clients and the times of their next requests. */
   private readonly waiting = new Map<number, IdleClient>();
-  /** The node that served the last read-back. */
+  /** The position in `nodes` of the node that served the last read-back. */
   private lastChecked = 0;
   private readonly options: ClientsOptions;
   private isStopped = false;
@@ -48,7 +49,9 @@ export class Clients {
   constructor(options: ClientsOptions) {
     this.options = options;
     this.log = new OperationLog(() => options.programs.nowMs());
-    this.nodeOf = Array.from({ length: options.clients }, (_, client) => client % options.nodes);
+    this.nodeOf = Array.from({ length: options.clients }, (_, client) =>
+      itemAt(options.nodes, client % options.nodes.length),
+    );
   }
 
   start(): void {
@@ -115,11 +118,11 @@ export class Clients {
     const { source, nodes } = this.options;
     const request = source.readBack?.(write);
     if (request === undefined || this.isStopped || this.isPaused) return;
-    for (let step = 1; step <= nodes; step++) {
-      const node = (this.lastChecked + step) % nodes;
+    for (let step = 1; step <= nodes.length; step++) {
+      const node = itemAt(nodes, (this.lastChecked + step) % nodes.length);
       const [client, waiting] = [...this.waiting].find(([each]) => this.nodeOf[each] === node) ?? [];
       if (client === undefined || waiting === undefined || node === write.respondedBy) continue;
-      this.lastChecked = node;
+      this.lastChecked = nodes.indexOf(node);
       waiting.cancel();
       this.waiting.delete(client);
       // The read replaces the client's next request, so the rate is unchanged.
@@ -129,11 +132,14 @@ export class Clients {
   }
 
   private async sendNext(client: number, request: Request, dueMs?: number): Promise<void> {
-    const { nodes } = this.options;
-    const node = itemAt(this.nodeOf, client);
+    const { nodes, cluster } = this.options;
+    const members = nodes.filter((each) => cluster.isSpare?.(each) !== true);
+    const home = itemAt(this.nodeOf, client);
+    const node = members.includes(home) ? home : itemAt(members, client % members.length);
     const operation = await this.send(client, node, request);
-    const isPinned = Math.floor(client / nodes) % 2 === 0;
-    if (operation.outcome !== 'ok' && !isPinned) this.nodeOf[client] = (node + 1) % nodes;
+    const isPinned = Math.floor(client / nodes.length) % 2 === 0;
+    if (operation.outcome !== 'ok' && !isPinned)
+      this.nodeOf[client] = itemAt(nodes, (nodes.indexOf(node) + 1) % nodes.length);
     this.scheduleNext(client, Math.max(dueMs ?? 0, this.options.programs.nowMs()));
   }
 }

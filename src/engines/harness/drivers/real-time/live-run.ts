@@ -6,6 +6,7 @@ import type { RunSnapshot } from '../../checks/coverage.ts';
 import type { Cluster } from '../../cluster.ts';
 import type { ChurnEnvironment } from '../../faults/leader-churn.ts';
 import type { ClientOperation } from '../../operation-log.ts';
+import { clientNodes } from '../../roles.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import type { Request, RequestSource } from '../../workloads/request.ts';
@@ -84,7 +85,7 @@ export class LiveRun {
       clients: plan.clients,
       ratePerSecond: plan.ratePerSecond,
       programs: services.programs,
-      nodes: plan.nodes.length,
+      nodes: clientNodes(plan),
       rng: rng.fork('clients'),
       timeoutMs: this.timeoutMs,
       onError: (error) => {

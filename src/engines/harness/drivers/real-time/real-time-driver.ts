@@ -1,6 +1,6 @@
 /** The interface between the real-time runner and a driver. */
 
-import type { Requirement } from '../../../../kernel/verdict.ts';
+import type { Requirement, UnusedInput } from '../../../../kernel/verdict.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import type { TestPlan, TestRun } from '../../test-plan.ts';
 import type { DiskEffect, TestRecord } from '../../test-record.ts';
@@ -12,6 +12,8 @@ export interface RealTimeDriver extends Driver {
   readonly open: (plan: TestPlan, services: RunnerServices) => Nemesis;
   /** The conditions under which a run without a violation may be reported as `holds`. */
   readonly requirements: (testRun: TestRun) => [Requirement, ...Requirement[]];
+  /** The parts of the test file that the run did not exercise. */
+  readonly unused?: (testRun: TestRun) => UnusedInput[];
   /** Sentences on the gaps of a run that holds. */
   readonly notes: (testRun: TestRun) => string[];
 }
@@ -29,7 +31,7 @@ export interface Nemesis {
   /** Returns undefined if the reads were cut short, so that they prove nothing. */
   readFinalState(): Promise<readonly ClientOperation[] | undefined>;
   /** The driver's own fields of the record. */
-  finish(): Promise<Pick<TestRecord, 'servers' | 'clientBug'>>;
+  finish(): Promise<Pick<TestRecord, 'servers' | 'clientBug' | 'talkers'>>;
 }
 
 export interface RecoveryLimits {

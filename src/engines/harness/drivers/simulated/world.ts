@@ -1,11 +1,9 @@
 /** Assembles one simulated run: the cluster, its clients, the leader tracker and the invariants. */
-import { itemAt } from '../../../../kernel/invariant.ts';
 import { createPrng, type Prng } from '../../../../kernel/prng.ts';
 import type { SimulatorContext } from '../../../../kernel/simulator-pool.ts';
 import type { Finding } from '../../checks/finding.ts';
-import { topologyNodes } from '../../deployment.ts';
+import { topologyBody } from '../../deployment.ts';
 import type { TestPlan } from '../../test-plan.ts';
-import { neighborsIn } from '../../topology.ts';
 import { LeaderTracker } from './leader-tracker.ts';
 import type { CheckConformance } from './logged-steps.ts';
 import type { Profile } from './profile.ts';
@@ -76,15 +74,7 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
     createDisk: () => subject.createDisk(profile.hiddenPaths),
     tracksCausality: workload.needsMajority === true && plan.majorityFor !== 'none',
     keepsReadersStale: workload.keepsReadersStale,
-    afterInit: workload.hasTopology
-      ? {
-          type: 'topology',
-          topology: neighborsIn(
-            plan.topology ?? 'grid',
-            topologyNodes(plan).map((node) => itemAt(names, node)),
-          ),
-        }
-      : undefined,
+    afterInit: workload.hasTopology ? topologyBody(plan) : undefined,
     isOverdue: subject.isOverdue,
   });
   const timeoutUs = Math.max(CLIENT_TIMEOUT_MIN_US, timing.responseUs);
