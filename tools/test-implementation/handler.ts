@@ -1,6 +1,5 @@
 /** Handles `test_implementation`: chooses between deterministic simulation and real processes. */
 
-import { loadWorkload } from './load-workload.ts';
 import { NODES } from '../../src/engines/harness/drivers/nodes/driver.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
 import { SIMULATED } from '../../src/engines/harness/drivers/simulated/driver.ts';
@@ -14,6 +13,7 @@ import { withNotes } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
 import { rejectUnsupportedFaults, requestedFaults } from './driver-support.ts';
 import { ignoredWithFile } from './ignored-arguments.ts';
+import { loadWorkload } from './load-workload.ts';
 import { loadNodeFile, type NodeRequest, rejectFaultsWithoutTargets } from './nodes/load-node-file.ts';
 import { planOf } from './plan.ts';
 import { checkRealRun, reportRealRun, runRealTest, type TestContext } from './real-test.ts';

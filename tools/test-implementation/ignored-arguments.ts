@@ -1,6 +1,5 @@
 /** Finds arguments of `test_implementation` that have no effect, so that the summary can warn about them. */
 
-import { builtInWorkload } from './load-workload.ts';
 import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
 import { isOneGroup } from '../../src/engines/harness/deployment.ts';
 import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeholders.ts';
@@ -10,6 +9,7 @@ import type { WorkloadOption } from '../../src/engines/harness/workloads/workloa
 import { formatList } from '../../src/kernel/format.ts';
 import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import type { CheckedRun } from './check-run.ts';
+import { builtInWorkload } from './load-workload.ts';
 import type { NodeRequest } from './nodes/load-node-file.ts';
 import { meanLatencyMs } from './plan.ts';
 import { SCENARIO_SETTINGS, type TestRequest } from './schema.ts';

@@ -89,9 +89,13 @@ function nodeFileFaults(request: LoadedRequest): FaultKind[] | undefined {
   const { nodeFile, faults } = request;
   if (nodeFile === undefined) return undefined;
   const { cluster } = nodeFile;
-  const rollout = (['start', 'upgrade'] as const).filter((kind) => faultTargets(cluster, kind).length > 0);
+  const hasTargets = (kind: FaultKind): boolean => faultTargets(cluster, kind).length > 0;
+  const rollout = (['start', 'upgrade'] as const).filter(hasTargets);
   if (faults === undefined && rollout.length === 0 && hasQuorums(request)) return undefined;
-  return withRollout(cluster, faults?.map(resolveFaultName) ?? ['cut', 'pause', ...rollout]);
+  return withRollout(
+    cluster,
+    faults?.map(resolveFaultName) ?? (['cut', 'pause', ...rollout] as const).filter(hasTargets),
+  );
 }
 
 /** A majority of all nodes means nothing if they have several roles, or if their number changes. */

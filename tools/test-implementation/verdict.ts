@@ -2,7 +2,6 @@
  * The verdict of `test_implementation`: for one run, and for all runs together.
  */
 
-import type { UnusedInput } from '../../src/kernel/verdict.ts';
 import { unservedTypes } from '../../src/engines/harness/checks/conclusion.ts';
 import { writeRequests } from '../../src/engines/harness/checks/coverage.ts';
 import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
@@ -12,6 +11,7 @@ import { describeFault } from '../../src/engines/harness/faults/kinds.ts';
 import { successes } from '../../src/engines/harness/operation-log.ts';
 import type { TestRun } from '../../src/engines/harness/test-plan.ts';
 import { plural } from '../../src/kernel/format.ts';
+import type { UnusedInput } from '../../src/kernel/verdict.ts';
 import {
   type Exercised,
   holdsIfExercised,

@@ -1,8 +1,8 @@
 /** The entry point `quorate/test`. */
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
-import type * as api from './api/test.ts';
 import { expectObject, type Fields, failOnArgument, isPlainObject } from '../../kernel/javascript-values.ts';
+import type * as api from './api/test.ts';
 import { fromFileUrl } from './arguments.ts';
 import { callByName, checkOptions } from './call.ts';
 import { toPublicError, withQuorateErrors } from './quorate-error.ts';

@@ -1,6 +1,5 @@
 /** Loads a test file or a recipe, and merges it with the arguments of the call. */
 
-import { workloadBeside } from '../load-workload.ts';
 import type { Command, FaultStep, ServerPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
 import { minimalPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
 import { FAULTS, resolveFaultName } from '../../../src/engines/harness/faults/kinds.ts';
@@ -11,6 +10,7 @@ import type { Programs } from '../../../src/kernel/programs.ts';
 import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
+import { workloadBeside } from '../load-workload.ts';
 import type { NodeRequest } from '../nodes/load-node-file.ts';
 import type { TestRequest } from '../schema.ts';
 import { checkPlaceholders } from './check-placeholders.ts';

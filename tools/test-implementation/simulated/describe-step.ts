@@ -1,9 +1,9 @@
 /** Describes the steps of a run in words, each with what came of it. */
 
 import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
-import { isCrashAfterSend, LEADER, type Step } from '../../../src/engines/harness/scenario.ts';
 import type { StepRecord } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import type { ClientOperation } from '../../../src/engines/harness/operation-log.ts';
+import { isCrashAfterSend, LEADER, type Step } from '../../../src/engines/harness/scenario.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { formatList, formatNumber, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';

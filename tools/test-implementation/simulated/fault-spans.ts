@@ -1,8 +1,8 @@
 /** The period during which each fault step of a run was in effect. */
 import { faultKindOf } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
-import type { Step } from '../../../src/engines/harness/scenario.ts';
 import type { StepRecord } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
+import type { Step } from '../../../src/engines/harness/scenario.ts';
 
 export interface FaultSpan {
   readonly record: StepRecord;

@@ -1,10 +1,11 @@
 /** The schemas of a scenario step and of a trace query. */
-import type { Body } from '../../../src/engines/harness/message.ts';
-import type { Json } from '../../../src/kernel/canonical-json.ts';
-import type { Steps } from '../../../src/engines/harness/drivers/simulated/strategies/nemesis.ts';
+
 import * as z from 'zod';
-import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
+import type { Steps } from '../../../src/engines/harness/drivers/simulated/strategies/nemesis.ts';
+import type { Body } from '../../../src/engines/harness/message.ts';
 import { ACTIONS } from '../../../src/engines/harness/scenario.ts';
+import type { Json } from '../../../src/kernel/canonical-json.ts';
+import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
 
 const NAME_LENGTH_MAX = 200;
 const NODES_MAX = 100;

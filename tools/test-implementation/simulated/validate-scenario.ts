@@ -1,4 +1,8 @@
 /** Rejects scenario steps that could never run: missing or misplaced fields, unknown nodes, and foreign requests. */
+
+import { deployedNode } from '../../../src/engines/harness/deployment.ts';
+import { bodyOf } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
+import { nodesNamed } from '../../../src/engines/harness/roles.ts';
 import {
   ACTION_FIELDS,
   type Action,
@@ -8,9 +12,6 @@ import {
   type Step,
   type StepField,
 } from '../../../src/engines/harness/scenario.ts';
-import { deployedNode } from '../../../src/engines/harness/deployment.ts';
-import { nodesNamed } from '../../../src/engines/harness/roles.ts';
-import { bodyOf } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { fail } from '../../../src/kernel/failure.ts';

@@ -1,6 +1,5 @@
 /** The verdict of a simulated test, and the requirements for `holds`. */
 
-import { errorCounts } from '../../../src/engines/harness/operation-log.ts';
 import { unservedTypes } from '../../../src/engines/harness/checks/conclusion.ts';
 import { unusedRoles } from '../../../src/engines/harness/checks/unused-roles.ts';
 import {
@@ -15,6 +14,7 @@ import {
   isNetworkFault,
   preferredFaultName,
 } from '../../../src/engines/harness/faults/kinds.ts';
+import { errorCounts } from '../../../src/engines/harness/operation-log.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { formatThousands } from '../../../src/kernel/format-time.ts';
 import { HOOK_NAMES } from '../../../src/kernel/sandbox.ts';

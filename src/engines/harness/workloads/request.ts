@@ -1,9 +1,9 @@
 /** The requests that a workload generates. */
 
-import type { Role } from '../roles.ts';
 import type { Prng } from '../../../kernel/prng.ts';
 import type { Outcome, Value } from '../../histories/history.ts';
 import type { Body } from '../message.ts';
+import type { Role } from '../roles.ts';
 
 /** A request, both as a history operation and as a message body. */
 export interface Request {

@@ -6,13 +6,11 @@
  *
  * A request that fails or times out throws a `RequestError` at its yield.
  */
-import type { NextRequest } from './request.ts';
-import type { OperationSummary } from './request.ts';
-import type { Request } from './request.ts';
-import type { Script } from './request.ts';
+
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Value } from '../../histories/history.ts';
 import type { Body } from '../message.ts';
+import type { NextRequest, OperationSummary, Request, Script } from './request.ts';
 
 export type Fields = Readonly<Record<string, Value>>;
 

@@ -4,22 +4,25 @@
  * A session's random choices depend only on its number. A scenario can therefore name a session, and its requests stay
  * valid when shrinking or a fix of the program changes the responses.
  */
-import type { OperationSummary } from './request.ts';
-import type { Phase } from './request.ts';
-import type { Request } from './request.ts';
-import type { RequestSource } from './request.ts';
-import type { Script } from './request.ts';
-import type { SessionState } from './request.ts';
-import type { Sessions } from './request.ts';
-import type { WorkloadOptions } from './request.ts';
+
 import { fail } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
-import { nodesNamed } from '../roles.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { Value } from '../../histories/history.ts';
 import type { Body } from '../message.ts';
-import { Addressed, GeneratorScript, Sleep } from './script.ts';
+import { nodesNamed } from '../roles.ts';
+import type {
+  OperationSummary,
+  Phase,
+  Request,
+  RequestSource,
+  Script,
+  SessionState,
+  Sessions,
+  WorkloadOptions,
+} from './request.ts';
 import type { Fields, Instructions } from './script.ts';
+import { Addressed, GeneratorScript, Sleep } from './script.ts';
 
 /** The argument of every generator. `ScriptContext` in `quorate/test` documents it. */
 export interface ScriptContext {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { NotSimulatable, type Sandbox } from '../../../kernel/sandbox.ts';
+import { NotSimulatable, type Sandbox, SHUTDOWN } from '../../../kernel/sandbox.ts';
 import { createDisk } from '../disk.ts';
 import { type GoBuild, go } from './go.ts';
 import { BUILD_TIMEOUT_MS, launchIn, SKIP_GO } from './testdata/toolchain.ts';
@@ -50,8 +50,15 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
       }
       return stdout.splice(0);
     };
-    return { run, stderr, exited };
+    return { run, stderr, exited, shutDown: () => node.step(nowUs, SHUTDOWN) };
   }
+
+  it('ends the input of a process that is asked to shut down', () => {
+    const { shutDown, exited } = start();
+    expect(exited).not.toHaveBeenCalled();
+    shutDown();
+    expect(exited).toHaveBeenCalledWith('exit code 0');
+  });
 
   function runNative(lines: readonly string[]) {
     const env = { GREETING: 'grüezi', TMPDIR: mkdtempSync(join(root, 'native-')) };

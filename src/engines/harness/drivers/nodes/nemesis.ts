@@ -1,6 +1,5 @@
 /** The nemesis for real Maelstrom nodes. Its faults follow a timetable, and last longer if they have not had an effect. */
 
-import { readFinalState } from '../servers/final-state.ts';
 import type { Value } from '../../../histories/history.ts';
 import { tookEffect } from '../../checks/fault-effects.ts';
 import { topologyBody } from '../../deployment.ts';
@@ -14,6 +13,7 @@ import { clientNodes } from '../../roles.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import { type LiveRun, STEP_MS } from '../real-time/live-run.ts';
 import type { ActiveFault, Nemesis, RecoveryLimits } from '../real-time/real-time-driver.ts';
+import { readFinalState } from '../servers/final-state.ts';
 import { aimFault } from './aim-fault.ts';
 import { NODE_FAULTS } from './fault-actions.ts';
 import { nodeGroupOf } from './node-group.ts';

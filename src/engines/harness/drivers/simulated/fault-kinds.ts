@@ -3,9 +3,9 @@
 import { faultTargets } from '../../deployment.ts';
 import type { FaultTable, SupportedKind } from '../../faults/fault-table.ts';
 import { handlerOf, supportedKinds } from '../../faults/fault-table.ts';
+import type { Action, Step } from '../../scenario.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { Profile } from './profile.ts';
-import type { Action, Step } from '../../scenario.ts';
 
 interface SimulatedFault {
   /** Whether the program claims to tolerate the fault, judging by its workload and by what it does without faults. */

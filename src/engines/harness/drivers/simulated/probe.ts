@@ -1,10 +1,11 @@
 /** Determines a program's profile from a run without faults. The run is the same for every seed and every test. */
-import { simulatePhase } from './phases.ts';
+
 import { itemAt } from '../../../../kernel/invariant.ts';
 import { NotSimulatable } from '../../../../kernel/sandbox.ts';
 import { type DiskUsage, SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
 import { activeRoles, rolesOf } from '../../checks/unused-roles.ts';
 import type { Packet } from './packet.ts';
+import { simulatePhase } from './phases.ts';
 import { type MessageType, type Profile, UNKNOWN_PROFILE } from './profile.ts';
 import { recognizeProtocol } from './recognize-protocol.ts';
 import { awaitReady, retry } from './recovery.ts';
@@ -53,6 +54,7 @@ function probeWith(
     const isHealthy = profile.isResponsive && cluster.halt === undefined;
     const rareTypes = isHealthy ? findCatchUpTypes(world, profile) : [];
     const usages = (): DiskUsage[] => cluster.nodes.map(({ disk }) => disk.usage);
+    if (isHealthy) startSpares(world);
     if (isHealthy && usages().some(({ written }) => written.size > 0)) restartAll(world);
     const isDurable = usages().some(({ recoveredBytes }) => recoveredBytes > 0);
     const syncsDisk = usages().some(({ syncs }) => syncs > 0);
@@ -67,7 +69,7 @@ function probeWith(
       syncing: rolesWith(({ syncs }) => syncs > 0),
       active: activeRoles(plan, { operations: clients.log.operations, talkers: [...world.talkers] }),
     };
-    if (isHealthy) runOtherCommands(world);
+    if (isHealthy) upgradeAll(world);
     if (cluster.halt === 'overdue') throw new NotSimulatable('a run without faults took too long to simulate');
     return { profile: { ...profile, messageTypes, isDurable, syncsDisk, roles }, isHealthy, usages: usages() };
   } finally {
@@ -133,20 +135,27 @@ function restartAll(world: World): void {
 }
 
 /** Spare nodes and upgrade commands may use further files, or something that cannot be simulated. */
-function runOtherCommands(world: World): void {
-  const { cluster, clients } = world;
+function startSpares(world: World): void {
+  const { cluster } = world;
+  if (cluster.members.length === cluster.nodes.length) return;
+  for (const node of cluster.nodes.keys()) cluster.join(node);
+  exercise(world);
+}
+
+function upgradeAll(world: World): void {
+  const { cluster } = world;
   for (const [node, process] of cluster.nodes.entries()) {
-    if (cluster.halt !== undefined || !(process.isSpare || process.canUpgrade)) continue;
-    cluster.join(node);
-    awaitReady(world);
-    if (process.canUpgrade) {
-      cluster.stop(node);
-      process.isUpgraded = true;
-      awaitReady(world);
-    }
-    clients.startLoad(REQUESTS_MIN, RESPONSE_TIMEOUT_US / 10, undefined);
-    cluster.advance(RESPONSE_TIMEOUT_US / 5);
+    if (cluster.halt !== undefined || !process.canUpgrade) continue;
+    cluster.stop(node);
+    process.isUpgraded = true;
+    exercise(world);
   }
+}
+
+function exercise(world: World): void {
+  awaitReady(world);
+  world.clients.startLoad(REQUESTS_MIN, RESPONSE_TIMEOUT_US / 10, undefined);
+  world.cluster.advance(RESPONSE_TIMEOUT_US / 5);
 }
 
 /** The written files, and their directories unless those also hold other things: the project, or `/tmp`. */

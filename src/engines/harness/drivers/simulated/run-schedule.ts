@@ -1,14 +1,13 @@
 /** Runs one schedule: startup, the steps, and recovery. The caller checks the record. */
 
-import { concludeSimulation } from './phases.ts';
-import { simulatePhase } from './phases.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
+import type { Schedule, Setup, Step } from '../../scenario.ts';
 import type { TestRun } from '../../test-plan.ts';
 import type { Election } from './leader-tracker.ts';
 import { type Conformance, recordLoggedSteps } from './logged-steps.ts';
+import { concludeSimulation, simulatePhase } from './phases.ts';
 import { awaitReady, recover } from './recovery.ts';
-import type { Schedule, Setup, Step } from '../../scenario.ts';
 import type { Halt } from './simulated-cluster.ts';
 import { type StepRecord, StepRunner } from './step-runner.ts';
 import type { Trace } from './trace.ts';

@@ -6,8 +6,8 @@
  * effort is counted in runs, not in time, so the result does not depend on the machine.
  */
 import { chunksToRemove } from '../../../../kernel/delta-debugging.ts';
-import type { SimulatedRun } from './run-schedule.ts';
 import type { Schedule, Step } from '../../scenario.ts';
+import type { SimulatedRun } from './run-schedule.ts';
 import { tookEffect } from './tally.ts';
 
 export interface ShrinkOptions {

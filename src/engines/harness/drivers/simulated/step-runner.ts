@@ -1,20 +1,20 @@
 /** The interpreter of scenario steps. A step that cannot happen is recorded as such, and the run continues. */
 
-import type { Request } from '../../workloads/request.ts';
-import { sessionRequest } from '../../workloads/session-step.ts';
 import { formatList } from '../../../../kernel/format.ts';
 import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
 import { isOneGroup } from '../../deployment.ts';
 import type { Body } from '../../message.ts';
 import type { ClientOperation } from '../../operation-log.ts';
+import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from '../../scenario.ts';
+import type { Request } from '../../workloads/request.ts';
+import { sessionRequest } from '../../workloads/session-step.ts';
 import { elect, explainDefeat, forceTimeout } from './elections.ts';
 import type { Effect, MessageRule } from './faulty-network.ts';
 import { ImpossibleStep, NodeNames } from './node-names.ts';
 import type { NodeProcess } from './node-process.ts';
 import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
 import { healthyMajority, requireProgress } from './recovery.ts';
-import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from '../../scenario.ts';
 import { isPending } from './simulated-clients.ts';
 import type { World } from './world.ts';
 

@@ -74,6 +74,7 @@ class PairedSocket:
 
     def __init__(self, incoming, outgoing):
         self._incoming, self._outgoing = incoming, outgoing
+        streams.lookup(incoming).outgoing = streams.lookup(outgoing)
 
     def fileno(self):
         return self._incoming

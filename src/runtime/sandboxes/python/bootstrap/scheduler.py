@@ -165,6 +165,9 @@ def wait(deadline, *wait_lists, is_poll=False):
         waiters.remove(thread)
     if pending_handler and thread is main:
         run_pending_handler()
+        # A sleep continues after a signal (PEP 475). Other waits are repeated by their callers.
+        if not wait_lists and now < deadline:
+            wait(deadline)
 
 
 def interrupt_main(handler):

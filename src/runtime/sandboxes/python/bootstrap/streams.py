@@ -70,6 +70,13 @@ class PipeReader(Description):
         super().__init__()
         self.data = bytearray()
         self.is_at_end = False
+        # For one end of a socket pair, the pipe that a write to the same descriptor goes to.
+        self.outgoing = None
+
+    def write(self, data, position=None):
+        if self.outgoing is None:
+            raise os_error(errno.EBADF)
+        self.outgoing.write(data)
 
     def feed(self, data):
         self.data += data

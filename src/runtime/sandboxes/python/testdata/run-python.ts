@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { invariant } from '../../../../kernel/invariant.ts';
-import type { Sandbox } from '../../../../kernel/sandbox.ts';
+import type { NodeInput, Sandbox } from '../../../../kernel/sandbox.ts';
 import { type FileSystem, SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
 import { createDisk } from '../../disk.ts';
 import type { Launch } from '../../language.ts';
@@ -22,7 +22,7 @@ export interface Run {
 export interface RunOptions {
   readonly seed?: number;
   /** Each line with its time in microseconds. */
-  readonly input?: readonly (readonly [number, string])[];
+  readonly input?: readonly (readonly [number, NodeInput])[];
   readonly files?: FileSystem;
   readonly onSend?: (line: string) => void;
 }

@@ -1,8 +1,8 @@
 /** Generates fault steps that suit the cluster's current state. Every step that might not happen is optional. */
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import { faultTargets } from '../../../deployment.ts';
-import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
 import { CLIENT, type Step } from '../../../scenario.ts';
+import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
 import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 

@@ -1,9 +1,10 @@
 /** Generates the client steps of a schedule. For registers and sessions they are explicit, so that a shrunk scenario reads as a story. */
-import { nextSessionStep } from './session-steps.ts';
+
 import type { Step } from '../../../scenario.ts';
 import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 import type { Nemesis, Steps } from './nemesis.ts';
+import { nextSessionStep } from './session-steps.ts';
 
 const BURST_MAX = 40;
 const KEYS_READ_MAX = 5;
@@ -25,8 +26,8 @@ export class Requests {
   /** The leader, a node that may still consider itself leader, or any node. */
   target(): number {
     const { dice, nemesis, world } = this;
-    if (dice.chance(0.25)) return nemesis.anyNode();
-    return (dice.chance(0.5) ? dice.pick(world.leaders.actingLeaders) : undefined) ?? nemesis.leader();
+    if (dice.chance(0.25)) return this.serving(nemesis.anyNode());
+    return this.serving((dice.chance(0.5) ? dice.pick(world.leaders.actingLeaders) : undefined) ?? nemesis.leader());
   }
 
   *write(node = this.target(), count = 1): Steps {
@@ -49,7 +50,7 @@ export class Requests {
   *readAll(node: number): Steps {
     if (!this.world.plan.workload.isRegister) return yield* this.read(node);
     const keys = Math.min(KEYS_READ_MAX, this.world.plan.keys ?? 1);
-    for (let key = 0; key < keys; key++) yield { do: 'read', node: this.nemesis.name(node), key };
+    for (let key = 0; key < keys; key++) yield { do: 'read', node: this.nemesis.name(this.serving(node)), key };
   }
 
   /** Enough writes to exceed a batch or to trigger a snapshot. */
@@ -57,8 +58,15 @@ export class Requests {
     yield* this.write(node, Math.round(this.dice.logUniform(3, countMax)));
   }
 
-  private *operation(step: Step, node: number): Steps {
+  /** The node itself if it serves clients, and otherwise a random one that does. */
+  private serving(node: number): number {
+    const { clientNodes } = this.world.cluster;
+    return clientNodes.includes(node) ? node : (this.dice.pick(clientNodes) ?? node);
+  }
+
+  private *operation(step: Step, preferred: number): Steps {
     const { world, nemesis, dice } = this;
+    const node = this.serving(preferred);
     const target = { node: nemesis.name(node) };
     if (world.plan.workload.isRegister) {
       // The next step often begins while the request is in progress.

@@ -6,10 +6,10 @@
 import { createPrng } from '../../../../../kernel/prng.ts';
 import { isOneGroup } from '../../../deployment.ts';
 import { canInject } from '../../../faults/kinds.ts';
+import type { Setup } from '../../../scenario.ts';
 import type { TestPlan } from '../../../test-plan.ts';
 import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
 import type { StepSource } from '../run-schedule.ts';
-import type { Setup } from '../../../scenario.ts';
 import { isPending } from '../simulated-clients.ts';
 import type { World } from '../world.ts';
 import { Dice } from './dice.ts';

@@ -1,7 +1,4 @@
-/**
- * Adapts generated steps to a test file. The strategies treat all nodes alike; this filter moves each request to a node
- * that serves clients, and each fault to the nodes that it may affect.
- */
+/** The strategies aim faults at any node. This filter moves each fault to the nodes that a test file allows it to affect. */
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import { rolesOf } from '../../../checks/unused-roles.ts';
 import { faultTargets } from '../../../deployment.ts';
@@ -11,19 +8,15 @@ import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 import type { Steps } from './nemesis.ts';
 
-const REQUESTS: readonly Step['do'][] = ['write', 'read', 'cas', 'load'];
-
 export function* withinTargets(steps: Steps, world: World, dice: Dice, faults: FaultSelection): Steps {
   const { cluster } = world;
-  const namesOf = (nodes: readonly number[]): string[] => nodes.map((node) => itemAt(cluster.names, node));
   for (const step of steps) {
     const kind = faultKindOf(step);
     if (kind === undefined || kind === 'start' || kind === 'upgrade') {
-      const isRequest = REQUESTS.includes(step.do) && step.node !== undefined;
-      yield isRequest ? { ...step, node: oneOf(namesOf(cluster.clientNodes), step.node, dice) } : step;
+      yield step;
       continue;
     }
-    const targets = namesOf(targetsOf(kind, world, faults));
+    const targets = targetsOf(kind, world, faults).map((node) => itemAt(cluster.names, node));
     if (targets.length === cluster.names.length) yield step;
     else if (targets.length > 0) yield* retarget(step, targets, cluster.names, dice);
   }
