@@ -19,6 +19,7 @@ import type { Programs } from '../../../src/kernel/programs.ts';
 import type { TestFile } from '../../../src/kernel/server-services.ts';
 import { splitShellWords } from '../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
+import { workloadBeside } from '../load-workload.ts';
 import { NODES_MAX, type TestRequest } from '../schema.ts';
 import { NODE_FILE_ARGUMENTS, type NodeFileContent, nodeFileSchema } from './node-file-schema.ts';
 
@@ -55,6 +56,7 @@ export async function loadNodeFile(
   const settings: Partial<TestRequest> = defined(
     Object.fromEntries(NODE_FILE_ARGUMENTS.map((name) => [name, content[name]])),
   );
+  if (content.workload !== undefined) settings.workload = workloadBeside(source, content.workload);
   const isSearch = (scenario ?? replay) === undefined;
   const isInherited = (name: string): boolean =>
     !providedArguments.includes(name) && (name !== 'seconds' || (isSearch && schedules === undefined));

@@ -76,7 +76,7 @@ function step(
   }
   if (value instanceof Sleep) return value;
   return value instanceof Addressed
-    ? new Addressed(value.receivers, toBody(name, value.body, guard))
+    ? new Addressed(value.receivers, value.substitutes, toBody(name, value.body, guard))
     : toBody(name, value, guard);
 }
 

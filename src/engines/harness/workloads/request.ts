@@ -2,6 +2,7 @@
 
 import type { Prng } from '../../../kernel/prng.ts';
 import type { Outcome, Value } from '../../histories/history.ts';
+import type { Deployment } from '../deployment.ts';
 import type { Body } from '../message.ts';
 import type { Role } from '../roles.ts';
 
@@ -121,6 +122,7 @@ export interface WorkloadOptions {
   readonly clients: number;
   readonly nodes: readonly string[];
   readonly roles?: readonly Role[] | undefined;
+  readonly deployment?: Deployment | undefined;
   readonly nowMs: () => number;
   /** A session treats a request as indeterminate after this time. */
   readonly timeoutMs: number;

@@ -20,10 +20,13 @@ export type Instructions = Generator<Instruction, void, Fields>;
 
 export class Addressed {
   readonly receivers: readonly number[];
+  /** The receivers that replace a node outside the role. */
+  readonly substitutes: readonly number[];
   readonly body: Body;
 
-  constructor(receivers: readonly number[], body: Body) {
+  constructor(receivers: readonly number[], substitutes: readonly number[], body: Body) {
     this.receivers = receivers;
+    this.substitutes = substitutes;
     this.body = body;
   }
 }
@@ -82,9 +85,9 @@ export class GeneratorScript implements Script {
 
   private requestOf(instruction: Body | Addressed): Request {
     if (!(instruction instanceof Addressed)) return this.toRequest(instruction);
-    const { receivers, body } = instruction;
+    const { receivers, substitutes, body } = instruction;
     const route = (node: number): number =>
-      receivers.includes(node) ? node : itemAt(receivers, node % receivers.length);
+      receivers.includes(node) ? node : itemAt(substitutes, node % substitutes.length);
     return { ...this.toRequest(body), route };
   }
 }

@@ -9,6 +9,7 @@ import { fail } from '../../../kernel/failure.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { Value } from '../../histories/history.ts';
+import { deployedNode } from '../deployment.ts';
 import type { Body } from '../message.ts';
 import { nodesNamed } from '../roles.ts';
 import type {
@@ -115,7 +116,9 @@ function contextOf(id: number, cluster: WorkloadOptions): ScriptContext {
     },
     to: (receiver, body) => {
       const receivers = nodesNamed(cluster, receiver);
-      if (receivers.length > 0) return new Addressed(receivers, body);
+      // A spare node may never start.
+      const members = receivers.filter((node) => !deployedNode(cluster, node).isSpare);
+      if (receivers.length > 0) return new Addressed(receivers, members.length > 0 ? members : receivers, body);
       const names = [...roles.map(({ name }) => name), ...nodes];
       throw new RangeError(`there is no node or role ${receiver}; the names are ${names.join(', ')}`);
     },
