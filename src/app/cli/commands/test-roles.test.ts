@@ -46,3 +46,21 @@ test('a missing upgrade command is an error before any real node starts', () => 
   const { status, stderr } = project('./v3.mjs')('cluster/test.yaml', '--mode', 'real');
   expect([status, stderr]).toEqual([2, expect.stringContaining('./v3.mjs')]);
 });
+
+test('a workload module beside the file addresses a role, and never its spare node', () => {
+  const workload = `export default {
+    *session({ id, to }) { yield to('store', { type: 'add', element: id }); },
+    *final() { yield { type: 'read' }; },
+    check({ history }) {
+      const wrong = history.find(({ type, outcome }) => type === 'add' && outcome !== 'ok');
+      if (wrong !== undefined) return 'an add got no response';
+    },
+  };`;
+  const store = { program: './node.mjs', count: 2, spare: 1, clients: false };
+  const document = { workload: './set.mjs', roles: { front: { program: './node.mjs', count: 2 }, store } };
+  const folder = projectWith(document, { 'set.mjs': workload });
+  const env = { ...process.env, QUORATE_STATE_DIR: join(folder, 'state') };
+  const args = [program, 'test', 'cluster/test.yaml', '--faults', 'none', '--schedules', '10', '--threads', '1'];
+  const { stdout } = spawnSync(process.execPath, [...args, '--json'], { cwd: folder, env, encoding: 'utf8' });
+  expect(JSON.parse(stdout).summary).toMatch(/^No spare node of the role store was started/);
+});
