@@ -1,4 +1,5 @@
 /** Generates the TypeScript declarations of all tools' inputs and outputs from their JSON Schemas. */
+import { synonymOf } from '../../src/kernel/synonyms.ts';
 import { inputSchemaOf, type JsonSchema, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 
@@ -58,7 +59,10 @@ function typeOf(schema: JsonSchema, scope: Scope, indent = ''): string {
   const alternatives = (schema.anyOf ?? schema.oneOf) as readonly JsonSchema[] | undefined;
   if (alternatives !== undefined) return union(alternatives.map((each) => typeOf(each, scope, indent)));
   const values = ('const' in schema ? [schema.const] : schema.enum) as readonly unknown[] | undefined;
-  if (values !== undefined) return union(values.map((value) => JSON.stringify(value)));
+  if (values !== undefined) {
+    const synonyms = scope.side === 'input' ? values.flatMap((value) => synonymOf(String(value)) ?? []) : [];
+    return union([...values, ...synonyms].map((value) => JSON.stringify(value)));
+  }
   const types = [schema.type ?? 'unknown'].flat();
   return union(
     types.map((type) => {
@@ -80,7 +84,12 @@ function objectTypeOf(schema: JsonSchema, scope: Scope, indent: string): string 
     return key === 'string' ? `{ [key: string]: ${value} }` : `Partial<Record<${key}, ${value}>>`;
   }
   const inner = indent + INDENT;
-  const lines = fields.map(([name, field]) => {
+  const synonyms = fields.flatMap(([name, field]): typeof fields => {
+    const synonym = scope.side === 'input' ? synonymOf(name) : undefined;
+    const isUndeclared = synonym !== undefined && !fields.some(([each]) => each === synonym);
+    return isUndeclared ? [[synonym, { ...field, description: `Another name for \`${name}\`.` }]] : [];
+  });
+  const lines = [...fields, ...synonyms].map(([name, field]) => {
     const key = /^[A-Za-z_]\w*$/.test(name) ? name : JSON.stringify(name);
     const type = typeOf(field, scope, inner);
     const isRequired = (required as readonly string[]).includes(name);

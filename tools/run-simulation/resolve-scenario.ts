@@ -5,6 +5,7 @@ import { attempt } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { slugify } from '../../src/kernel/slugify.ts';
+import { declaredName } from '../../src/kernel/synonyms.ts';
 import { DOWN } from './product.ts';
 import { simulationRequestFrom } from './request.ts';
 import type { SimulationToolRequest } from './schema.ts';
@@ -44,9 +45,9 @@ const SCENARIO_KEYWORDS: readonly (readonly [RegExp, string])[] = [
 
 export function resolveScenario(request: SimulationToolRequest): Adjusted {
   const { scenario } = request;
-  const name = slugify(scenario);
-  const isName = ['swarm', LIST, ...SCENARIOS.map((each) => each.name)].includes(name);
-  if (isName) return name === scenario ? undefined : { change: { scenario: name }, note: '' };
+  const names = ['swarm', LIST, ...SCENARIOS.map((each) => each.name)];
+  const name = declaredName(slugify(scenario), names);
+  if (names.includes(name)) return name === scenario ? undefined : { change: { scenario: name }, note: '' };
   if (UNSUPPORTED.test(name) || isUnsimulated(request)) return undefined;
   const keyword = SCENARIO_KEYWORDS.find(([words]) => words.test(name))?.[1];
   const isCrash = keyword === undefined ? CRASH.test(name) : keyword === 'leader-down' || keyword === 'one-node-down';

@@ -3,6 +3,7 @@
  */
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail } from '../../kernel/failure.ts';
+import { declaredName } from '../../kernel/synonyms.ts';
 import {
   defaultThreads,
   type PooledExecutorOptions,
@@ -104,7 +105,8 @@ export function parseServerLimits(assignments: readonly string[], isHttp: boolea
   const pool: Record<string, number> = {};
   const http: Record<string, number> = {};
   for (const text of assignments) {
-    const [, name = '', digits = ''] = /^(\w+)=(\d{1,9})$/.exec(text) ?? [];
+    const [, given = '', digits = ''] = /^(\w+)=(\d{1,9})$/.exec(text) ?? [];
+    const name = declaredName(given, Object.keys(SERVER_LIMITS));
     const limit = Object.hasOwn(SERVER_LIMITS, name) ? SERVER_LIMITS[name] : undefined;
     const value = Number(digits);
     if (limit === undefined)

@@ -32,6 +32,7 @@ import type { CliContext } from './context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from './exit-code.ts';
 import { examples } from './help.ts';
 import { pageFor } from './render/page.ts';
+import { addSynonymFlags } from './synonym-flags.ts';
 import { runningCommandOf } from './tool-binding.ts';
 
 /**
@@ -99,6 +100,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addWorkerCommand(program, cli);
   addDoctorCommand(program, session);
   addCompletionCommand(program, cli);
+  addSynonymFlags(program);
   return program.addHelpText(
     'after',
     examples([

@@ -16,20 +16,22 @@ import { checkInput } from './check-input.ts';
 import { clampArguments } from './clamp-arguments.ts';
 import type { ToolContext, ToolResult } from './define-tool.ts';
 import { limitResultSize } from './limit-result-size.ts';
+import { resolveSynonyms } from './resolve-synonyms.ts';
 import { runWithPage } from './result-page.ts';
 import type { AnyTool } from './tool-registry.ts';
 
 /**
- * Calls `tool` with unvalidated `args`. `makeContext` receives the validated input, for its `seed` and `time_limit_ms`.
+ * Calls `tool` with the unvalidated arguments `given`. `makeContext` receives the validated input, for its `seed` and `time_limit_ms`.
  */
 export async function callTool(
   tool: AnyTool,
-  args: unknown,
+  given: unknown,
   makeContext: (input: { readonly seed?: number; readonly time_limit_ms?: number }) => ToolContext,
   limitsResultSize = true,
 ): Promise<Result<ToolResult>> {
   let seed: number | undefined;
   try {
+    const args = resolveSynonyms(tool, given);
     const clamped = clampArguments(tool, args);
     const adjusted = applyInputRules(checkInput(tool, clamped.args), tool.inputRules ?? []);
     const { input } = adjusted;
@@ -55,7 +57,7 @@ export async function callTool(
     return { ok: true, value: await limitResultSize({ tool, input, reproduce }, result, context.runs) };
   } catch (error) {
     if (error instanceof FailureError) return { ok: false, failure: error.failure };
-    return { ok: false, failure: internalFailure(tool, args, seed, error) };
+    return { ok: false, failure: internalFailure(tool, given, seed, error) };
   }
 }
 

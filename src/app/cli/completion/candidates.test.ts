@@ -18,6 +18,8 @@ test.each<[string, string[]]>([
   ['call analyze_quorum node_c', ['node_count=']],
   ['call analyze_quorum fault_model=by', ['fault_model=byzantine']],
   ['sweep check_model bounds.max_t', ['bounds.max_term=']],
+  ['test --worke', ['--workers']],
+  ['call check_model faults.ki', ['faults.kills=']],
   ['maelstrom test --top', ['--topology']],
   ['completion ', ['bash', 'zsh', 'fish']],
 ])('quorate %s', (line, expected) => {

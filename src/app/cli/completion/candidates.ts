@@ -4,6 +4,7 @@ import { ALL_PRODUCTS } from '../../../catalog/products/products.ts';
 import { MODELS } from '../../../engines/model-checker/models/catalog.ts';
 import { PROTOCOLS } from '../../../engines/protocols/catalog.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
+import { synonymOf } from '../../../kernel/synonyms.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import { type SchemaRow, schemaRows } from '../../../runtime/registry/schema-rows.ts';
 import type { ToolListing } from '../../../runtime/registry/tool-registry.ts';
@@ -35,7 +36,11 @@ export function complete(program: Command, registry: ToolListing, line: string):
   const current = /(?<!\\)\s$/.test(line) ? '' : (words.at(-1) ?? '');
   const position = positionAfter(program, current === '' ? words : words.slice(0, -1));
   const { candidates, takesFile } = completeAt(position, current, registry);
-  return { candidates: candidates.filter(({ word }) => word.startsWith(current)), takesFile };
+  const matching = (all: readonly Candidate[]): Candidate[] => all.filter(({ word }) => word.startsWith(current));
+  const declared = matching(candidates);
+  if (declared.length > 0) return { candidates: declared, takesFile };
+  const synonyms = candidates.map((each) => ({ ...each, word: synonymOf(each.word) ?? each.word }));
+  return { candidates: matching(synonyms), takesFile };
 }
 
 function positionAfter(program: Command, words: readonly string[]): Position {
