@@ -18,7 +18,7 @@ const LONG = [
   'src/app/cli/commands/maelstrom.test.ts',
   'src/app/cli/commands/test-roles.test.ts',
   'src/app/cli/commands/simulate.test.ts',
-  'src/app/cli/commands/test-simulated.test.ts',
+  'src/app/cli/commands/test-{scenario,simulated}.test.ts',
   'src/app/cli/commands/test.test.ts',
   'src/app/evals/answer-keys.test.ts',
   'src/app/evals/arms/agent-arm.test.ts',

@@ -54,7 +54,9 @@ export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: 
     ...responseFindings.filter((finding) => !precedesHistory(finding)),
     ...findMinorityResponses(testRun.plan, testRun.record.operations),
     ...nodeErrors.filter(({ kind }) => !ROOT_CAUSES.has(kind)),
-    ...checks.liveness(testRun),
+    // The driver's checks assume a continuous workload and one fault at a time.
+    ...(testRun.record.scenario?.stalls.map((stall): Finding => ({ ...stall, kind: 'no-progress', others: 0 })) ??
+      checks.liveness(testRun)),
     ...findUnavailability(testRun, checkOptions.availability),
   ];
   const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');

@@ -16,6 +16,7 @@ import { ignoredWithFile } from './ignored-arguments.ts';
 import { loadWorkload } from './load-workload.ts';
 import { loadNodeFile, type NodeRequest, rejectFaultsWithoutTargets } from './nodes/load-node-file.ts';
 import { planOf } from './plan.ts';
+import { unsupportedSteps } from './real-scenario/plan.ts';
 import { checkRealRun, reportRealRun, runRealTest, type TestContext } from './real-test.ts';
 import type { TestReport, TestRequest } from './schema.ts';
 import { applyScenario } from './simulated/scenario-settings.ts';
@@ -60,10 +61,11 @@ async function runInBestMode(request: NodeRequest, context: TestContext): Promis
     return withNotes(await runRealTest(request, context), notes);
   }
   try {
-    return await simulate(request, context, forSimulation.length === 0);
+    return await simulate(request, context, forSimulation.length === 0 && request.scenario === undefined);
   } catch (error) {
     if (!(error instanceof NotSimulatable)) throw error;
-    if (forSimulation.length === 0) {
+    const obstacles = [...forSimulation, ...unsupportedSteps(NODES, request.scenario?.steps ?? [])];
+    if (obstacles.length === 0) {
       return withNotes(await runRealTest(request, context), [
         `It ran in real time, without simulation, because ${error.message}.`,
       ]);
@@ -76,15 +78,13 @@ async function runInBestMode(request: NodeRequest, context: TestContext): Promis
       nextStep:
         error instanceof BuildTimeout
           ? 'Repeat the call: the build continues from its cache.'
-          : `To test it with real processes, remove ${formatList(forSimulation)}.`,
+          : `To test it with real processes, remove ${obstacles.join('; and ')}.`,
     });
   }
 }
 
 function argumentsForSimulation(request: TestRequest): string[] {
-  const fields = (['scenario', 'invariants', 'spec', 'schedules', 'trace'] as const).filter(
-    (name) => request[name] !== undefined,
-  );
+  const fields = (['invariants', 'spec', 'schedules', 'trace'] as const).filter((name) => request[name] !== undefined);
   const faults = (request.program === undefined ? [] : requestedFaults(request)).filter(
     (kind) => whyUnsupported(NODES.faults, kind) !== undefined && whyUnsupported(SIMULATED.faults, kind) === undefined,
   );

@@ -75,14 +75,20 @@ function when(isIgnored: boolean, paths: readonly string[], reason: string): Ign
   return isIgnored ? paths.map((path) => ({ path, reason })) : [];
 }
 
-/** Notes on arguments that turned out to have no effect in the reported run. */
-export function argumentNotes(request: TestRequest, { verdict, plan, record }: CheckedRun): string[] {
+/** Notes on arguments that turned out to have no effect in the reported run. `provided` lacks those of a test file. */
+export function argumentNotes(
+  request: TestRequest,
+  { verdict, plan, record }: CheckedRun,
+  provided = request,
+): string[] {
   const { latency_ms: latencyMs = 0, shrink } = request;
   const hasTraffic = (record.messages ?? record.peerTraffic) > 0;
   const uses = placeholdersIn('server' in plan.command ? allTemplates(plan.command) : []);
   const placeholders = [...new Set(uses.flatMap(({ text, argument, isKnown }) => (isKnown || argument ? [] : [text])))];
+  const forSearch = plan.steps === undefined ? [] : (['shrink', 'seconds'] as const).filter((name) => provided[name]);
   return [
-    ...(shrink && verdict !== 'violated' ? ['shrink had no effect: no run failed.'] : []),
+    ...forSearch.map((name) => `${name} had no effect: it applies to a scenario only in simulation.`),
+    ...(shrink && verdict !== 'violated' && plan.steps === undefined ? ['shrink had no effect: no run failed.'] : []),
     ...(latencyMs > 0 && !hasTraffic ? ['latency_ms had no effect: no traffic passed between the nodes.'] : []),
     ...(placeholders.length > 0 ? [`Not a placeholder, and passed on unchanged: ${formatList(placeholders)}.`] : []),
   ];

@@ -23,7 +23,9 @@ export function planOf(request: LoadedRequest, workload: Workload, driver: Drive
   rejectConsistency(workload, request);
   const command = commandOf(request);
   rejectUnsupportedWorkload(driver, workload);
-  const faults = nodeFileFaults(request) ?? request.faults?.map(resolveFaultName);
+  // A scenario has its own faults.
+  const faults =
+    request.scenario === undefined ? (nodeFileFaults(request) ?? request.faults?.map(resolveFaultName)) : [];
   const kinds = replay?.faults.map(({ kind }) => kind) ?? faults ?? defaultFaults(request, workload);
   rejectUnsupportedFaults(driver, kinds, replay === undefined ? 'faults' : 'replay');
   const requested = replay === undefined ? (faults ?? []).filter((kind) => canInject(kind, nodes)) : [];

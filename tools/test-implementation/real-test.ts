@@ -3,10 +3,10 @@
  * is the first violation or else the first run without a verdict.
  */
 
-import { loadWorkload } from './load-workload.ts';
 import { withFasterClock } from '../../src/engines/harness/drivers/real-time/clock-speed.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
 import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan, TestRun } from '../../src/engines/harness/test-plan.ts';
 import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
@@ -17,7 +17,10 @@ import { violationDetector } from './check-recorded-history.ts';
 import { type CheckedRun, checkRun } from './check-run.ts';
 import { driverOf } from './driver-support.ts';
 import { argumentNotes } from './ignored-arguments.ts';
+import { loadWorkload } from './load-workload.ts';
 import { planOf } from './plan.ts';
+import { withScenario } from './real-scenario/plan.ts';
+import { locateInScenario, withScenarioFields } from './real-scenario/report.ts';
 import { renderRun } from './render-run.ts';
 import { reportRuns } from './report.ts';
 import type { TestReport, TestRequest } from './schema.ts';
@@ -36,7 +39,10 @@ export async function runRealTest(input: TestRequest, context: TestContext): Pro
   const request = await loadTestFile(input, context);
   const programs = withFasterClock(context.programs, request.clock_speed);
   const workload = await loadWorkload(request, context.programs);
-  const plan = planOf(request, workload, driverOf(request), programs.nowMs() - programs.calledMs);
+  const plan = withScenario(
+    planOf(request, workload, driverOf(request), programs.nowMs() - programs.calledMs),
+    request,
+  );
   const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
     const record = await runTest(realTimeDriverOf(each), each, {
       ...context,
@@ -64,7 +70,7 @@ export async function runRealTest(input: TestRequest, context: TestContext): Pro
     const next = await run(verdicts.length);
     if (isWorse(next.verdict, worst.verdict)) worst = next;
   }
-  const isShrunk = request.shrink && worst.verdict.verdict === 'violated';
+  const isShrunk = request.shrink && plan.steps === undefined && worst.verdict.verdict === 'violated';
   const reported = isShrunk ? await shrinkFaults(worst.checkedRun, runOnce, context.signal) : worst.checkedRun;
   const { length: faults } = reported.record.faults;
   const reportedVerdict = isShrunk
@@ -75,16 +81,17 @@ export async function runRealTest(input: TestRequest, context: TestContext): Pro
   const verdict = verdictOfRuns(reportedVerdict, { verdicts, isInterrupted: context.signal.aborted });
   const repeats = { failed: verdicts.filter((each) => each.verdict === 'violated').length, runs: verdicts.length };
   const report = reportRuns(
-    withNotes(verdict, [...serverNotes(reported), ...argumentNotes(request, reported)]),
+    withNotes(verdict, [...serverNotes(reported), ...argumentNotes(request, reported, input)]),
     reported,
     repeats,
     request,
   );
-  return { ...report, ...renderRun(report, reported, request.include) };
+  return { ...withScenarioFields(report, reported, request), ...renderRun(report, reported, request.include) };
 }
 
 export function checkRealRun(testRun: TestRun, request: TestRequest, context: TestContext): CheckedRun {
-  return checkRun(testRun, request, { ...context, budget: checkBudget(context.programs) });
+  const locate = (operation: ClientOperation): string | undefined => locateInScenario(testRun.record, operation);
+  return checkRun(testRun, { ...request, locate }, { ...context, budget: checkBudget(context.programs) });
 }
 
 /** Reports a single run. */

@@ -195,7 +195,9 @@ function nextSteps({ verdict }: Verdict, { record, findings }: CheckedRun, { run
   if (verdict === 'holds') return runs < 5 ? ['Try more schedules: "runs":5.'] : [];
   return [
     ...(runs === 1 ? ['See how often it happens: "runs":5.'] : []),
-    ...(record.faults.length > 0 ? ['Minimize the fault schedule: "shrink":true.'] : []),
+    ...(record.faults.length > 0 && record.scenario === undefined
+      ? ['Minimize the fault schedule: "shrink":true.']
+      : []),
   ];
 }
 

@@ -227,6 +227,7 @@ const scenarioSchema = z.strictObject({
 const replaySchema = z.strictObject({
   seed: seed.describe('Seed.'),
   faults: z.array(replayedFaultSchema).max(FAULTS_MAX).describe('Faults.'),
+  scenario: scenarioSchema.optional().describe('Present if a scenario ran in real time.'),
   simulation: z
     .strictObject({
       scenario: scenarioSchema.optional().describe('The reported scenario.'),

@@ -15,12 +15,14 @@ import type { UnusedInput } from '../../src/kernel/verdict.ts';
 import {
   type Exercised,
   holdsIfExercised,
+  type Requirement,
   unknown,
   type Verdict,
   violated,
   withNotes,
 } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
+import { scenarioRequirements, stepsWithoutEffect } from './real-scenario/verdict.ts';
 
 export function verdictOfRun(checkedRun: CheckedRun): Verdict {
   const evidence = { basis: 'observed', exercised: exercisedBy(checkedRun) } as const;
@@ -31,18 +33,31 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
   }
   const { gap } = checkedRun.record.conclusion ?? {};
   const driver = realTimeDriverOf(checkedRun.plan);
+  const { scenario } = checkedRun.record;
   const verdict = holdsIfExercised({
     ...evidence,
     summary: holdsSummary(checkedRun),
-    requires: gap === undefined ? driver.requirements(checkedRun) : [{ ...gap, isMet: false }],
-    unused: [...unservedRequests(checkedRun), ...(driver.unused?.(checkedRun) ?? [])],
+    requires: gap === undefined ? requirementsOf(checkedRun) : [{ ...gap, isMet: false }],
+    unused: [
+      // In a scenario, a request may be meant to fail.
+      ...(scenario === undefined ? unservedRequests(checkedRun) : stepsWithoutEffect(checkedRun, scenario)),
+      ...(driver.unused?.(checkedRun) ?? []),
+    ],
   });
   if (verdict.verdict !== 'holds') return verdict;
-  if (checkedRun.history === 'holds') return withNotes(verdict, driver.notes(checkedRun));
+  const { notes } = scenario === undefined ? driver : driver.scenarios;
+  if (checkedRun.history === 'holds') return withNotes(verdict, notes(checkedRun));
   return unknown({
     ...evidence,
     summary: `The history checker reached no verdict. ${checkedRun.historyReport?.summary}`,
   });
+}
+
+function requirementsOf(testRun: TestRun): [Requirement, ...Requirement[]] {
+  const { scenario } = testRun.record;
+  return scenario === undefined
+    ? realTimeDriverOf(testRun.plan).requirements(testRun)
+    : scenarioRequirements(testRun, scenario);
 }
 
 function unservedRequests({ record: { operations, conclusion } }: TestRun): UnusedInput[] {
@@ -112,14 +127,15 @@ export function checkedProperty({ plan, historyReport }: CheckedRun): string {
 
 function holdsSummary(checkedRun: CheckedRun): string {
   const { plan } = checkedRun;
-  const { operations, faults } = checkedRun.record;
+  const { faults, scenario } = checkedRun.record;
+  const { operations } = scenario ?? checkedRun.record;
   const property = checkedProperty(checkedRun);
   const effect =
     faults.length === 0
       ? 'without faults'
       : `and ${faults.filter(tookEffect).length} of ${plural(faults.length, 'fault')} took effect`;
   return (
-    `No violation of ${property} was observed: ${successes(operations).length} of ` +
+    `No violation of ${property} was observed: ${scenario === undefined ? '' : 'the scenario ran to its end, '}${successes(operations).length} of ` +
     `${plural(operations.length, 'request')} succeeded on ${plural(plan.nodes.length, 'node')}, ${effect}.`
   );
 }

@@ -50,7 +50,7 @@ async function inputOf({ scenario, ...test }: Fields, cwd: string): Promise<Fiel
   const input: Fields =
     typeof file === 'string' ? await readScenario(file, cwd, specified) : { scenario, ...specified };
   const program = fromFileUrl(input.program);
-  const mode = input.mode ?? 'simulated';
+  const mode = input.mode ?? ((input.store ?? input.server) === undefined ? 'simulated' : 'real');
   if (typeof program !== 'string' && !Array.isArray(program) && input.file === undefined && mode === 'simulated')
     failOnArgument('program', program, 'a file, or a command as an array', EXAMPLE);
   const needsBudget =

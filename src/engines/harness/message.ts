@@ -24,6 +24,14 @@ export interface Envelope extends Message {
   readonly text: string;
 }
 
+/** The record of a message that a node has sent. */
+export interface SentMessage {
+  readonly src: string;
+  readonly dest: string;
+  readonly type: string;
+  readonly text: string;
+}
+
 export function envelope(message: Message): Envelope {
   return { ...message, text: JSON.stringify(message) };
 }

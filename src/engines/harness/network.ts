@@ -38,6 +38,13 @@ export interface NetworkFault {
   affected: number;
 }
 
+/** Lets a scenario see every message, and decide when one between nodes is delivered. */
+export interface Interceptor {
+  sent(message: Envelope, from: number, to: number | 'client' | 'service'): void;
+  /** `deliver` returns false if a partition dropped the message. */
+  arrive(message: Envelope, from: number, to: number, deliver: (crossesPartitions: boolean) => boolean): void;
+}
+
 export interface NetworkOptions {
   readonly nodes: readonly string[];
   readonly roles?: readonly Role[] | undefined;
@@ -60,6 +67,7 @@ export class Network {
   /** The nodes that have sent a message to a service or another node, or been sent one by another node. */
   readonly talkers = new Set<number>();
   readonly leadership = new Leadership();
+  interceptor: Interceptor | undefined;
   private readonly networkFaults = new Set<NetworkFault>();
   private readonly numbers: ReadonlyMap<string, number>;
   private readonly services: ReadonlyMap<string, Service>;
@@ -87,9 +95,11 @@ export class Network {
     const service = this.services.get(dest);
     if (to === undefined && service === undefined) {
       if (!isClientName(dest, this.options)) return false;
+      this.interceptor?.sent(message, from, 'client');
       this.options.toClient(message, from);
       return true;
     }
+    this.interceptor?.sent(message, from, to ?? 'service');
     this.messages += 1;
     if (to !== undefined && to !== from) this.peerMessages += 1;
     if (to !== from) this.talkers.add(from).add(to ?? from);
@@ -119,11 +129,28 @@ export class Network {
     for (let copy = 0; copy < copies; copy++) {
       // Half of the duplicates arrive late, like a retransmission after a timeout.
       if (copy > 0 && rng.nextFloat() < 0.5) delayMs += -DUPLICATE_DELAY_MS * Math.log(1 - rng.nextFloat());
-      this.after(delayMs, () => {
-        if (context !== undefined) this.causality?.merge(to, context);
-        this.options.toNode(to, message.text);
-      });
+      this.after(delayMs, () => this.arrive(message, from, to, context));
     }
+  }
+
+  /** In a scenario, a partition also drops the messages in flight. */
+  private arrive(message: Envelope, from: number, to: number, context: CausalContext | undefined): void {
+    const deliver = (crossesPartitions: boolean): boolean => {
+      const partition = crossesPartitions ? undefined : this.partitionOf(from, to);
+      if (partition !== undefined) {
+        partition.affected += 1;
+        return false;
+      }
+      if (context !== undefined) this.causality?.merge(to, context);
+      this.options.toNode(to, message.text);
+      return true;
+    };
+    if (this.interceptor === undefined) deliver(true);
+    else this.interceptor.arrive(message, from, to, deliver);
+  }
+
+  private partitionOf(from: number, to: number): NetworkFault | undefined {
+    return [...this.networkFaults].find((each) => each.lossProbability === 1 && each.affects(from, to, false));
   }
 
   private serve(service: Service, request: Envelope, caller: number, context: CausalContext | undefined): void {

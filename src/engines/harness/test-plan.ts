@@ -6,6 +6,7 @@ import type { FaultKind } from './faults/kinds.ts';
 import type { PlannedFault } from './faults/schedule.ts';
 import type { Latency } from './network.ts';
 import type { Role } from './roles.ts';
+import type { Step } from './scenario.ts';
 import type { TestRecord } from './test-record.ts';
 import type { Topology } from './topology.ts';
 import type { WorkloadOptions } from './workloads/request.ts';
@@ -35,6 +36,8 @@ export interface TestPlan extends Pick<WorkloadOptions, WorkloadOption> {
   readonly expects: Expectations;
   /** The fault kinds to schedule, or the faults of an earlier run to replay. */
   readonly faults: readonly FaultKind[] | readonly PlannedFault[];
+  /** A scenario, which replaces the workload and the fault schedule of a run in real time. */
+  readonly steps?: readonly Step[] | undefined;
   readonly latency: Latency;
   readonly majorityFor: MajorityFor;
   /** The topology sent to the nodes, if the workload has one. Defaults to a grid. */

@@ -6,7 +6,9 @@ import type { LogLine, NodeError } from './cluster.ts';
 import type { NetworkChoice } from './drivers/servers/server-network.ts';
 import type { PlannedFault } from './faults/schedule.ts';
 import type { Target } from './faults/target.ts';
+import type { SentMessage } from './message.ts';
 import type { ClientOperation, InvalidResponse } from './operation-log.ts';
+import type { Stall, StepOutcome } from './step-outcome.ts';
 
 export interface InjectedFault extends PlannedFault {
   /** Includes any extension, so that a replay lasts as long. */
@@ -31,6 +33,21 @@ export interface DiskEffect {
   readonly limitation?: string | undefined;
 }
 
+export interface ScenarioRecord {
+  /** The steps that began. */
+  readonly steps: readonly StepOutcome[];
+  /** The requests of the steps, without those of the warm-up and the recovery. */
+  readonly operations: readonly ClientOperation[];
+  /** The progress that a step or the recovery expected in vain. */
+  readonly stalls: readonly Stall[];
+  /** A sample of the messages that the nodes sent. */
+  readonly messages: readonly SentMessage[];
+  /** The time at which the steps were over, and all faults began to heal. */
+  readonly healedMs: number;
+  /** A clause that says why the run ended early. */
+  readonly haltedBecause: string | undefined;
+}
+
 export interface TestRecord {
   readonly operations: readonly ClientOperation[];
   readonly faults: readonly InjectedFault[];
@@ -53,6 +70,8 @@ export interface TestRecord {
   readonly clockSpeed?: number;
   /** A bug that was detected in the user's client program. */
   readonly clientBug?: ClientBug | undefined;
+  /** Present if a scenario ran in real time. */
+  readonly scenario?: ScenarioRecord | undefined;
   /** Absent for Maelstrom nodes. */
   readonly servers?: ServerRecord | undefined;
   /** The nodes' final reads, if the workload has them. */

@@ -54,7 +54,9 @@ export async function loadTestFile(
   const settings = resolveSettings(content, { ...alias?.settings, ...request.settings });
   const plan = toPlan(content, settings, source, services);
   checkPlaceholders(plan, source.name);
-  const inherited = FILE_ARGUMENTS.filter((name) => !providedArguments.includes(name));
+  const inherited = FILE_ARGUMENTS.filter(
+    (name) => !providedArguments.includes(name) && !Object.hasOwn(defined(request.scenario ?? {}), name),
+  );
   const workload = content.workload && workloadBeside(source, content.workload);
   const withDefaults = { ...content, workload, nodes: content.nodes ?? NODES_DEFAULT };
   return {

@@ -40,7 +40,7 @@ function leaderNotes(testRun: TestRun): string[] {
   const { plan, record } = testRun;
   const { leaders = [] } = record.servers ?? {};
   const [first] = record.faults;
-  if (first === undefined || plan.nodes.length === 1) return [];
+  if (first === undefined || plan.nodes.length === 1 || record.scenario !== undefined) return [];
   if (leaders.length > 1)
     return [`The leader changed ${leaders.length === 2 ? 'once' : `${leaders.length - 1} times`}.`];
   if (leaders.length === 1) return [`The leader never changed: it was always ${namesOf(testRun, leaders)}.`];

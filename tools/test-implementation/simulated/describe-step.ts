@@ -1,9 +1,10 @@
 /** Describes the steps of a run in words, each with what came of it. */
 
+import { describeMessages } from '../../../src/engines/harness/describe-messages.ts';
 import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
-import type { StepRecord } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import type { ClientOperation } from '../../../src/engines/harness/operation-log.ts';
 import { isCrashAfterSend, LEADER, type Step } from '../../../src/engines/harness/scenario.ts';
+import type { StepOutcome } from '../../../src/engines/harness/step-outcome.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { formatList, formatNumber, plural } from '../../../src/kernel/format.ts';
 import { groupBy } from '../../../src/kernel/group-by.ts';
@@ -18,8 +19,14 @@ const EFFECTS: Partial<Record<Step['do'], string>> = {
   delay: ' delayed',
 };
 
+/** A run in simulation or in real time. Only a simulated run has a trace. */
+interface DescribedRun extends Pick<SimulatedRun, 'plan' | 'healedUs'> {
+  readonly steps: readonly StepOutcome[];
+  readonly trace?: SimulatedRun['trace'];
+}
+
 /** One line per step, and one for the recovery phase if the first finding arose there. */
-export function describeSteps(run: SimulatedRun, findingMs: number | undefined): string[] {
+export function describeSteps(run: DescribedRun, findingMs: number | undefined): string[] {
   const lines = run.steps.map(
     (record, index) => `${index + 1}. ${describeStep(record, run)}${outcomeOf(record, run, index + 1)}`,
   );
@@ -29,7 +36,7 @@ export function describeSteps(run: SimulatedRun, findingMs: number | undefined):
     : lines;
 }
 
-export function describeStep({ step, nodes, operations }: StepRecord, { plan }: SimulatedRun): string {
+export function describeStep({ step, nodes, operations }: StepOutcome, { plan }: Pick<DescribedRun, 'plan'>): string {
   const resolved = plan.nodes[nodes[0] ?? -1];
   const reference = step.node ?? LEADER;
   const node = resolved === undefined || resolved === reference ? reference : `${reference} (${resolved})`;
@@ -118,20 +125,7 @@ function describeRestart(ms: number | undefined): string {
   return ms === undefined ? '' : `, and restart ${ms === 0 ? 'at once' : `after ${formatNumber(ms)} ms`}`;
 }
 
-function describeMessages({ count, probability, type, from, to, where }: Step): string {
-  const share = probability === undefined ? [] : [`${formatNumber(100 * probability)}% of`];
-  return [
-    ...share,
-    ...(count === undefined ? [] : [count]),
-    ...(type === undefined ? [] : [type]),
-    count === 1 ? 'message' : 'messages',
-    ...(from === undefined ? [] : [`from ${from}`]),
-    ...(to === undefined ? [] : [`to ${to}`]),
-    ...(where === undefined ? [] : [`with ${canonicalJson(where)}`]),
-  ].join(' ');
-}
-
-function outcomeOf(record: StepRecord, { trace, plan }: SimulatedRun, number: number): string {
+function outcomeOf(record: StepOutcome, { trace, plan }: DescribedRun, number: number): string {
   const { step, nodes, operations, effect, impossible } = record;
   const elections = (trace?.events ?? []).flatMap((event) =>
     event.kind === 'leader' && event.step === number ? `${plan.nodes[event.node]} ${event.text}` : [],
@@ -143,13 +137,14 @@ function outcomeOf(record: StepRecord, { trace, plan }: SimulatedRun, number: nu
     ...(impossible === undefined ? [] : [step.optional === true ? impossible : `COULD NOT HAPPEN: ${impossible}`]),
     ...(effect !== undefined && effect.affected > 0 ? affected : []),
     ...(record.stall === undefined ? [] : ['it did not']),
+    ...(record.result === undefined ? [] : [record.result]),
     ...describeOutcomes(record, operations),
     ...(wasLeader ? ['it was leader already'] : elections.slice(-3)),
   ];
   return parts.length === 0 ? '' : `: ${parts.join('; ')}`;
 }
 
-function describeOutcomes({ endUs }: StepRecord, operations: readonly ClientOperation[]): string[] {
+function describeOutcomes({ endUs }: StepOutcome, operations: readonly ClientOperation[]): string[] {
   const outcomes = operations.map(({ f, outcome, output = null, error, endMs = 0 }) => {
     const value =
       output === null

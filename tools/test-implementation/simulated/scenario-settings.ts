@@ -6,13 +6,18 @@ import { defined } from '../../../src/kernel/defined.ts';
 import type { NodeRequest } from '../nodes/load-node-file.ts';
 import { SCENARIO_SETTINGS, type Scenario, type TestRequest, testRequestSchema } from '../schema.ts';
 
-/** The request with the arguments that its scenario, or the replay of a simulated test, overrides. */
+/** The request with the arguments that its scenario, or the replay of a scenario or a simulated test, overrides. */
 export function applyScenario(request: TestRequest): TestRequest {
-  const { replay, ...rest } = request;
-  const replayed: TestRequest =
-    replay?.simulation === undefined ? request : { ...rest, ...defined(replay.simulation), seed: replay.seed };
+  const replayed = applyReplay(request);
   const { steps: _, seed: __, ...settings } = replayed.scenario ?? {};
   return { ...replayed, ...defined(settings) };
+}
+
+function applyReplay(request: TestRequest): TestRequest {
+  const { replay, ...rest } = request;
+  if (replay?.simulation !== undefined) return { ...rest, ...defined(replay.simulation), seed: replay.seed };
+  if (replay?.scenario === undefined) return request;
+  return { ...rest, scenario: replay.scenario, seed: replay.seed, mode: rest.mode === 'auto' ? 'real' : rest.mode };
 }
 
 export function scenarioOf(

@@ -3,10 +3,10 @@
  * messages of the reported run, to tell a wrong pattern from a correct one that had no occasion.
  */
 import { valueAt } from '../../../src/engines/harness/drivers/simulated/packet.ts';
-import type { Scalar, Step } from '../../../src/engines/harness/scenario.ts';
 import type { StepRecord } from '../../../src/engines/harness/drivers/simulated/step-runner.ts';
 import { firstMissedStep } from '../../../src/engines/harness/drivers/simulated/tally.ts';
-import type { Body } from '../../../src/engines/harness/message.ts';
+import type { Body, SentMessage } from '../../../src/engines/harness/message.ts';
+import type { Scalar, Step } from '../../../src/engines/harness/scenario.ts';
 import { closestName, isMisspelling } from '../../../src/kernel/closest-name.ts';
 import { renderReceived } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
@@ -27,7 +27,10 @@ const LISTED_MAX = 12;
 const MARK_OPTIONAL = 'mark the step optional if correct code need not send it';
 
 export function unusedSteps(outcome: SimulationOutcome): UnusedInput[] {
-  const { run, tally } = outcome;
+  const { run, tally, simulator } = outcome;
+  const sent = (run.trace?.events ?? []).flatMap((event) =>
+    event.kind === 'message' && run.plan.nodes.includes(event.src) ? event : [],
+  );
   const missed = (tally.complete ?? 0) > 0 ? -1 : firstMissedStep(run);
   const seeds = plural(tally.schedules ?? 0, 'seed');
   const unused: UnusedInput[] = [];
@@ -36,7 +39,7 @@ export function unusedSteps(outcome: SimulationOutcome): UnusedInput[] {
     const { step, effect, impossible } = record;
     const name = `Step ${index + 1} (${describeStep(record, run)})`;
     const isUnmatched = effect !== undefined && step.do !== 'partition' && tally[`step ${index}`] === undefined;
-    const mismatch = isUnmatched ? mismatchOf(step, outcome) : undefined;
+    const mismatch = isUnmatched ? mismatchOf(step, run.plan.nodes, sent, simulator.profile.messageTypes) : undefined;
     const unmatched = `${name} matched no message with any of ${seeds}`;
     if (mismatch !== undefined && !(mismatch.isPlausible && step.optional === true))
       unused.push({ what: `${unmatched}, because ${mismatch.cause}`, remedy: mismatch.remedy });
@@ -64,15 +67,17 @@ function missedStep(opening: string, record: StepRecord, { run }: SimulationOutc
   };
 }
 
-function mismatchOf(step: Step, { run, simulator }: SimulationOutcome): Mismatch | undefined {
+/** `known` are message types between nodes that `sent` may lack. */
+export function mismatchOf(
+  step: Step,
+  nodes: readonly string[],
+  sent: readonly SentMessage[],
+  known: readonly { readonly type: string }[],
+): Mismatch | undefined {
   const { type, where = {} } = step;
-  const { nodes } = run.plan;
-  const sent = (run.trace?.events ?? []).flatMap((event) =>
-    event.kind === 'message' && nodes.includes(event.src) ? event : [],
-  );
   const seesAll = step.do === 'crash' || step.do === 'wait_for_message';
   const visible = sent.filter(({ src, dest }) => seesAll || (dest !== src && nodes.includes(dest)));
-  const types = [...new Set([...simulator.profile.messageTypes, ...visible].map((each) => each.type))];
+  const types = [...new Set([...known, ...visible].map((each) => each.type))];
   if (type !== undefined && !types.includes(type)) {
     if (!sent.some((each) => each.type === type)) return unknownType(type, types);
     const cause = `no node sent the type ${renderReceived(type)} to another node`;

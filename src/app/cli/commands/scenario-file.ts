@@ -7,6 +7,7 @@ import { shellQuote } from '../../../kernel/shell-words.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { parseDocument } from '../input/parse-document.ts';
 import { nameOf, readText } from '../input/read-input.ts';
+import { TARGET_FIELDS } from '../input/replay-input.ts';
 import type { Terminal } from '../terminal.ts';
 import { writeText } from './output-files.ts';
 
@@ -31,11 +32,10 @@ export async function loadScenarioFile(file: string, stdin: AsyncIterable<Uint8A
   return { ...argumentsIn(document), scenario: Object.fromEntries(scenario) };
 }
 
-/** A program or test file of the call replaces whichever of the two the scenario file names. */
+/** The call's target replaces the program or test file that the scenario file names. */
 export function overrideScenarioFile(fromFile: object, given: object): Record<string, unknown> {
-  const targets = ['program', 'file'];
-  const isReplaced = targets.some((name) => name in given);
-  const kept = Object.entries(fromFile).filter(([name]) => !(isReplaced && targets.includes(name)));
+  const isReplaced = TARGET_FIELDS.some((name) => name in given);
+  const kept = Object.entries(fromFile).filter(([name]) => !(isReplaced && TARGET_FIELDS.includes(name)));
   return { ...Object.fromEntries(kept), ...given };
 }
 

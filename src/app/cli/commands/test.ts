@@ -11,7 +11,7 @@ import { addCommand, DETAILED, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { loadReplayInput } from '../input/replay-input.ts';
+import { loadReplayInput, TARGET_FIELDS } from '../input/replay-input.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { renderTestRunJunit } from '../render/test-run-junit.ts';
 import { type FileFlags, type OutputFile, outputFiles, writeOutputFiles, writeText } from './output-files.ts';
@@ -71,7 +71,8 @@ const DESCRIPTION =
   'standard input and output. Put -- before the program if it takes options.\n\n' +
   'JavaScript, TypeScript, Go and Python nodes run unchanged in deterministic simulation, which searches many fault schedules. A failure is ' +
   'shrunk and saved as a scenario file, which --scenario runs again. Other programs and servers run in real time, with one schedule: ' +
-  'leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run.\n\n' +
+  'leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run. ' +
+  '--scenario works there too, except for the steps elect and timeout, power loss on nodes, and steps on single messages between servers.\n\n' +
   'A test file, quorate.yaml, describes real servers, their client and their faults. Each server gets a network namespace where Linux allows it. A test file can also give Maelstrom nodes several roles, spare nodes and a command to upgrade to.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
@@ -81,6 +82,7 @@ const EXAMPLES: Examples = [
     'quorate test --scenario failing.yaml --trace step=2',
     'run the failing schedule, and show the messages of one step',
   ],
+  ['quorate test --store etcd --scenario failover.yaml', 'run your own fault schedule on real servers'],
   ['quorate test examples/broadcast/broadcast.py --workload broadcast --nodes 3', 'another workload'],
   ['quorate test examples/bank/node.mjs --workload examples/bank/bank.ts --nodes 1', 'your own API'],
   ['quorate test --faults none --schedules 5 -- node --no-warnings examples/raft/raft.mjs', 'a command with options'],
@@ -160,7 +162,10 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
 function addSimulationOptions(command: Command): Command {
   return command
     .option('--mode <mode>', 'auto, simulated or real; default auto, which simulates when it can')
-    .option('--scenario <file>', 'run the steps in a YAML or JSON file instead of a search')
+    .option(
+      '--scenario <file>',
+      'run the steps in a YAML or JSON file instead of a search, also on real nodes and servers',
+    )
     .option(
       '--save <file>',
       'where to save a failing scenario; default quorate-scenario-ID.yaml, unless --json is given',
@@ -186,7 +191,7 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
   const schema = inputSchemaOf(tool);
   const { stdin } = cli.terminal;
   const fromFile = flags.scenario === undefined ? {} : await loadScenarioFile(flags.scenario, stdin.chunks);
-  const request = overrideScenarioFile(fromFile, inputOf(programArgs, flags, files, schema));
+  const request = withDefaultFile(overrideScenarioFile(fromFile, inputOf(programArgs, flags, files, schema)), flags);
   const { input, notes } =
     flags.replay === undefined
       ? { input: request, notes: [] }
@@ -233,7 +238,7 @@ function inputOf(
   const included = [request.include ?? [], files.map(({ field }) => INCLUDED[field] ?? field)].flat();
   return {
     ...request,
-    ...targetOf(programArgs, flags, request),
+    ...targetOf(programArgs),
     ...(flags.server !== undefined && { server: splitShellWords(flags.server).map(shippedPath) }),
     ...(flags.client !== undefined && { client: splitShellWords(flags.client).map(shippedPath) }),
     ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
@@ -243,16 +248,17 @@ function inputOf(
   };
 }
 
-/** A single YAML file is a test file, and `quorate.yaml` is the default if nothing else names the system under test. */
-function targetOf(programArgs: readonly string[], flags: TestFlags, assigned: object): object {
+/** A single YAML file is a test file. */
+function targetOf(programArgs: readonly string[]): object {
   const [first, ...rest] = programArgs.map(shippedPath);
-  if (first !== undefined)
-    return rest.length === 0 && /\.ya?ml$/i.test(first) ? { file: first } : { program: [first, ...rest] };
-  const named = { ...flags, ...assigned };
-  const hasTarget = ['program', 'server', 'client', 'file', 'store', 'scenario', 'replay'].some(
-    (name) => name in named,
-  );
-  return !hasTarget && existsSync(TEST_FILE_DEFAULT) ? { file: TEST_FILE_DEFAULT } : {};
+  if (first === undefined) return {};
+  return rest.length === 0 && /\.ya?ml$/i.test(first) ? { file: first } : { program: [first, ...rest] };
+}
+
+/** `quorate.yaml` is the default if nothing else names the system under test. */
+function withDefaultFile(request: object, { replay }: TestFlags): object {
+  const hasTarget = replay !== undefined || TARGET_FIELDS.some((name) => name in request);
+  return !hasTarget && existsSync(TEST_FILE_DEFAULT) ? { file: TEST_FILE_DEFAULT, ...request } : request;
 }
 
 function specificationFolders({

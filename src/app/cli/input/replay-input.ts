@@ -8,7 +8,7 @@ import { nameOf, readText } from './read-input.ts';
 
 /** Fields that are specific to one run and are not replayed. */
 const PER_RUN_FIELDS = ['seed', 'faults', 'runs', 'shrink', 'include', 'scenario', 'schedules', 'trace'];
-const TARGET_FIELDS = ['program', 'server', 'client', 'file', 'store'];
+export const TARGET_FIELDS = ['program', 'server', 'client', 'file', 'store'];
 
 /** Returns the earlier test's input with the same faults; `overrides` take precedence. */
 export async function loadReplayInput(

@@ -10,6 +10,7 @@ import type { SimulationResult } from '../../../../tools/run-simulation/schema.t
 import { groupBy } from '../../../kernel/group-by.ts';
 import { toBriefResult } from '../../../runtime/registry/brief-result.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
+import { resolveSynonyms } from '../../../runtime/registry/resolve-synonyms.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
 import type { Input } from '../advice/shell-command.ts';
 import { auditOverview } from './audit.ts';
@@ -33,7 +34,7 @@ const OVERVIEWS: Readonly<Record<string, Overview>> = {
 };
 
 export function overviewOf(tool: AnyTool, input: Input, result: ToolResult): ToolResult {
-  const brief = toBriefResult(tool, tool.input.parse(input), result);
+  const brief = toBriefResult(tool, tool.input.parse(resolveSynonyms(tool, input)), result);
   const requested = requestedFields(input).filter((name) => result[name] !== undefined);
   return {
     ...(OVERVIEWS[tool.name]?.(brief, result, input) ?? brief),

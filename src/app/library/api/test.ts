@@ -25,7 +25,7 @@ export type NodeTestResult = ToolOutput<'test_implementation'>;
 
 /**
  * Runs a cluster of the program in deterministic simulation. By default it searches 2,000 fault schedules from seed 0, so
- * the result does not depend on the speed of the machine.
+ * the result does not depend on the speed of the machine. With `mode: 'real'`, or with servers as the target, the test or its scenario runs in real time.
  *
  * @throws {VerdictError} unless the verdict is `holds`.
  * @example

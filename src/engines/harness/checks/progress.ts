@@ -10,8 +10,8 @@ import { type Finding, namesOf } from './finding.ts';
 const LATE_RESPONSES_MIN = 3;
 
 export function findNodeErrors(testRun: TestRun): Finding[] {
-  // In a quorum workload, a node legitimately waits for messages from its peers.
-  const mayWait = testRun.plan.workload.needsMajority;
+  // In a quorum workload, a node legitimately waits for messages from its peers. A scenario can make any node wait.
+  const mayWait = testRun.plan.workload.needsMajority === true || testRun.record.scenario !== undefined;
   const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');
   return [...groupBy(testRun.record.nodeErrors, ({ kind }) => kind).values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];

@@ -162,7 +162,7 @@ export function chooseTarget(kind: FaultKind, targeting: Targeting): Target {
 }
 
 export function describeFault(kind: FaultKind, target: Target, names: readonly string[]): string {
-  return FAULTS[kind].describe(target, names);
+  return target.description ?? FAULTS[kind].describe(target, names);
 }
 
 function processes(predicate: string): Fault['describe'] {

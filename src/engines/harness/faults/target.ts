@@ -21,6 +21,8 @@ export interface Target {
   readonly isFollower?: boolean | undefined;
   /** The name of a command fault. */
   readonly command?: string | undefined;
+  /** Replaces the kind's description, for a scenario's rule that selects messages by their content. */
+  readonly description?: string | undefined;
 }
 
 export interface Targeting {

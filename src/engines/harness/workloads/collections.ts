@@ -42,7 +42,8 @@ function collection(write: string, description: Pick<Workload, 'name' | 'check' 
       added: ({ f, input }) => (f === write ? [{ key: undefined, value: input }] : []),
       observed: ({ f, output }) => (f === 'read' ? [{ key: undefined, values: output as readonly Value[] }] : []),
     },
-    create: ({ rng }) => {
+    create: ({ rng, steps = [] }) => {
+      const reserved = new Set(steps.map(({ body }) => body?.value));
       let written = 0;
       let hasRead = false;
       const read: Request = {
@@ -54,13 +55,19 @@ function collection(write: string, description: Pick<Workload, 'name' | 'check' 
           return asNumberList(value);
         },
       };
+      const add = (value: number): Request => plainRequest(write, value, { type: write, value });
+      const addNext = (): Request => {
+        do written += 1;
+        while (reserved.has(written));
+        return add(written);
+      };
       return {
-        next: () => {
-          if (rng.nextInt(hasRead ? REQUESTS_PER_READ : REQUESTS_PER_FIRST_READ) === 0) return read;
-          written += 1;
-          return plainRequest(write, written, { type: write, value: written });
+        next: () => (rng.nextInt(hasRead ? REQUESTS_PER_READ : REQUESTS_PER_FIRST_READ) === 0 ? read : addNext()),
+        requestFor: ({ type, value }) => {
+          if (type === 'read') return read;
+          return type === write && typeof value === 'number' && Number.isSafeInteger(value) ? add(value) : undefined;
         },
-        requestFor: () => undefined,
+        probe: addNext,
         readAll: () => [read],
       };
     },

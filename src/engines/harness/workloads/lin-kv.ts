@@ -2,7 +2,7 @@
 
 import type { Value } from '../../histories/history.ts';
 import type { OperationSummary, Request } from './request.ts';
-import { plainRequest } from './request.ts';
+import { PROBE_KEY, plainRequest } from './request.ts';
 import type { Workload } from './workload.ts';
 
 const KEYS = 5;
@@ -50,6 +50,7 @@ export const linKv: Workload = {
         if (type === 'write') return value === undefined ? undefined : write(key, value);
         return type === 'cas' && from !== undefined && to !== undefined ? cas(key, from, to) : undefined;
       },
+      probe: () => write(PROBE_KEY, ++written),
       readAll: (operations) => usedKeys(operations).map(read),
       closingRequests: (operations) => {
         const used = usedKeys(operations);

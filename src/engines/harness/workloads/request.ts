@@ -5,6 +5,7 @@ import type { Outcome, Value } from '../../histories/history.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Body } from '../message.ts';
 import type { Role } from '../roles.ts';
+import type { Step } from '../scenario.ts';
 
 /** A request, both as a history operation and as a message body. */
 export interface Request {
@@ -73,6 +74,8 @@ export interface RequestSource {
   readonly check?: (operations: readonly TimedOperation[], final: readonly TimedOperation[]) => CheckResult;
   /** The request with this body, for scenarios; undefined if the workload has no such request. */
   readonly requestFor: (body: Body) => Request | undefined;
+  /** A write that shows whether a node serves, and leaves the data of a scenario alone. */
+  readonly probe?: () => Request;
   /** Requests that show progress and read back the state after a simulated schedule, if there is no `finalRead`. */
   readonly closingRequests?: (operations: readonly OperationSummary[]) => readonly Request[];
   /** Requests that together read all data of a server. Absent if the workload leaves no data. */
@@ -128,10 +131,15 @@ export interface WorkloadOptions {
   readonly timeoutMs: number;
   /** The requests go to the client programs of servers, not to Maelstrom nodes. */
   readonly forServers?: boolean;
+  /** The scenario, whose elements the generated requests must not add again. */
+  readonly steps?: readonly Step[] | undefined;
   readonly keys?: number | undefined;
   readonly operationsPerTransactionMax?: number | undefined;
   readonly writesPerKeyMax?: number | undefined;
 }
+
+/** The key of probes, above those that people choose. */
+export const PROBE_KEY = 1_000;
 
 export function plainRequest(f: string, input: Value, body: Body): Request {
   return { f, input, body, outputOf: () => null };

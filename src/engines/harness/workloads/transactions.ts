@@ -16,6 +16,8 @@ const KEYS = 10;
 const OPERATIONS_MAX = 4;
 const WRITES_PER_KEY_MAX = 16;
 const KEYS_PER_FINAL_READ = 10;
+/** Generated keys count upward from 0, and never get this far. */
+const TRANSACTION_PROBE_KEY = 1_000_000_000;
 
 export const txnListAppend: Workload = {
   ...transactions('append'),
@@ -50,12 +52,14 @@ function transactions(write: 'append' | 'w'): Workload {
       const nextOperation = operations(write, options);
       const { rng, operationsPerTransactionMax: lengthMax = OPERATIONS_MAX } = options;
       const transaction = options.forServers === true ? serverTransaction : nodeTransaction;
+      let probes = 0;
       const isMicroOperation = (micro: Value): boolean =>
         Array.isArray(micro) && micro.length === 3 && (micro[0] === 'r' || micro[0] === write);
       return {
         next: () => transaction(Array.from({ length: 1 + rng.nextInt(lengthMax) }, nextOperation)),
         requestFor: ({ type, txn }) =>
           type === 'txn' && Array.isArray(txn) && txn.every(isMicroOperation) ? transaction(txn) : undefined,
+        probe: () => transaction([[write, TRANSACTION_PROBE_KEY, ++probes]]),
         readAll: (history) => {
           const reads = usedKeys(history).map((key) => ['r', key, null]);
           return Array.from({ length: Math.ceil(reads.length / KEYS_PER_FINAL_READ) }, (_, page) =>

@@ -104,6 +104,9 @@ class ModelCluster extends SimulatedPrograms {
     const own = this.deposed?.node === node ? this.deposed.data : undefined;
     const data = own ?? (node === this.leader && this.hasQuorum(node) ? this.data : undefined);
     if (data === undefined || (f === 'cas' && data.get(key) !== from)) return { outcome: 'failed' };
+    const elements = (data.get(undefined) ?? []) as readonly unknown[];
+    if (f === 'add' || f === 'append') data.set(undefined, [...elements, value]);
+    if (key === undefined) return { outcome: 'ok', value: elements };
     if (f !== 'read') data.set(key, f === 'cas' ? to : value);
     return { outcome: 'ok', value: data.get(key) };
   }

@@ -11,6 +11,7 @@ import { NODE_FAULTS } from './fault-actions.ts';
 import { NodeNemesis } from './nemesis.ts';
 import { NodeGroup } from './node-group.ts';
 import { nodeNotes, nodeRequirements, unusedNodeInput } from './requirements.ts';
+import { NODE_SCENARIOS } from './scenario-support.ts';
 
 export const NODES: RealTimeDriver = {
   name: 'real nodes',
@@ -20,6 +21,7 @@ export const NODES: RealTimeDriver = {
   requirements: nodeRequirements,
   unused: unusedNodeInput,
   notes: nodeNotes,
+  scenarios: NODE_SCENARIOS,
   open: (plan, services) => {
     const { command, nodes: names, latency, workload } = plan;
     invariant(!('server' in command), 'the plan has the command of a node');

@@ -5,7 +5,7 @@ import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import { type Cluster, Journal, NodeNotReady, type NodeResponse } from '../../cluster.ts';
 import { type DeployedCluster, deployedNode, initFields, SHUTDOWN_MS } from '../../deployment.ts';
 import { type Body, type Envelope, envelope, readMessage } from '../../message.ts';
-import { Network, type NetworkFault, type NetworkOptions } from '../../network.ts';
+import { type Interceptor, Network, type NetworkFault, type NetworkOptions } from '../../network.ts';
 
 const QUOTED_LENGTH_MAX = 200;
 const LATE_MS = 100;
@@ -86,6 +86,10 @@ export class NodeGroup implements Cluster {
 
   inject(networkFault: NetworkFault): () => void {
     return this.network.inject(networkFault);
+  }
+
+  intercept(interceptor: Interceptor): void {
+    this.network.interceptor = interceptor;
   }
 
   currentLeader(): number | undefined {

@@ -42,7 +42,7 @@ export function unusedNodeInput({ plan, record }: TestRun): UnusedInput[] {
     isActive: (role) => active.includes(role),
     wasUpgraded: hadFault('upgrade'),
     wasExtended: hadFault('start'),
-    isScenario: false,
+    isScenario: record.scenario !== undefined,
   });
 }
 

@@ -1,10 +1,16 @@
 /** The interface between the real-time runner and a driver. */
 
 import type { Requirement, UnusedInput } from '../../../../kernel/verdict.ts';
+import type { FaultKind } from '../../faults/kinds.ts';
+import type { Target } from '../../faults/target.ts';
+import type { SentMessage } from '../../message.ts';
 import type { ClientOperation } from '../../operation-log.ts';
+import type { Action, Step } from '../../scenario.ts';
 import type { TestPlan, TestRun } from '../../test-plan.ts';
 import type { DiskEffect, TestRecord } from '../../test-record.ts';
 import type { Driver } from '../driver.ts';
+import type { FaultyNetwork } from '../simulated/faulty-network.ts';
+import type { PacketObserver } from '../simulated/packet.ts';
 import type { LiveRun, RunnerServices } from './live-run.ts';
 
 export interface RealTimeDriver extends Driver {
@@ -16,6 +22,59 @@ export interface RealTimeDriver extends Driver {
   readonly unused?: (testRun: TestRun) => UnusedInput[];
   /** Sentences on the gaps of a run that holds. */
   readonly notes: (testRun: TestRun) => string[];
+  readonly scenarios: ScenarioSupport;
+}
+
+export interface ScenarioSupport {
+  /** For each action: a clause that says why the driver cannot perform such a step, or undefined if it can. */
+  readonly steps: Readonly<Record<Action, (step: Step) => string | undefined>>;
+  /** Connects the interpreter to a cluster that has started. */
+  readonly open: (run: LiveRun) => Stage;
+  /** The driver's own conditions for `holds`, and its sentences on the gaps of a run that holds. */
+  readonly requirements: (testRun: TestRun) => Requirement[];
+  readonly notes: (testRun: TestRun) => string[];
+}
+
+export const PERFORMED = (): undefined => undefined;
+
+export function whyNotPerformed({ steps }: ScenarioSupport, step: Step): string | undefined {
+  return steps[step.do](step);
+}
+
+/** Returns the leader if it is one of the candidates. */
+export type FindLeader = (candidates: readonly number[]) => Promise<number | undefined>;
+
+/** The view of a running cluster that the scenario interpreter needs. */
+export interface Stage {
+  /** The limits for waiting on a new leader, and on the cluster after all faults have healed. */
+  readonly timeouts: { readonly failoverMs: number; readonly recoveryMs: number };
+  /** Whether the cluster may still refuse connections when it has started. */
+  readonly mayBeStarting: boolean;
+  /** Whether the nodes form one replica group of fixed size. Otherwise only a complete cluster must make progress. */
+  readonly isOneGroup: boolean;
+  /** Absent if the harness does not route the messages. */
+  readonly messages?: MessageControl;
+  /** Whether the node is spare and has not been started. */
+  isSpare(node: number): boolean;
+  /** Whether the node has an upgrade command that it does not run yet. */
+  canUpgrade(node: number): boolean;
+  /** Calls the handler in the driver's fault table. */
+  startFault(kind: FaultKind, target: Target): ActiveFault | Promise<ActiveFault>;
+  /**
+   * Called while the cluster has no fault. Returns a clause that says why if the leader cannot be identified. With
+   * `isRequired`, a step names the leader, so a longer wait is justified.
+   */
+  identifyLeader(isRequired: boolean): Promise<FindLeader | string>;
+  /** Waits until restarted processes accept requests. Absent if a restart already does. */
+  awaitReady?(limitMs: number): Promise<unknown>;
+}
+
+export interface MessageControl {
+  readonly rules: Pick<FaultyNetwork, 'addRule' | 'release' | 'heal' | 'heldPackets' | 'hasRules'>;
+  /** Each sees every message when it is sent. */
+  readonly observers: Set<PacketObserver>;
+  /** The first messages of each type, for explaining a pattern that matched nothing. */
+  readonly samples: readonly SentMessage[];
 }
 
 /** The phases of a run, in the order in which the runner calls them. */

@@ -3,8 +3,6 @@
  * history. The caller checks the record.
  */
 
-import { concludeRun } from './phases.ts';
-import { performPhase } from './phases.ts';
 import { hasEnoughOperations } from '../../checks/coverage.ts';
 import { findMinorityResponses } from '../../checks/minority-responses.ts';
 import { NodeNotReady } from '../../cluster.ts';
@@ -12,13 +10,15 @@ import type { TestPlan } from '../../test-plan.ts';
 import type { TestRecord } from '../../test-record.ts';
 import type { RunnerServices } from './live-run.ts';
 import { type LiveRun, TIMEOUT_MIN_MS } from './live-run.ts';
+import { concludeRun, performPhase } from './phases.ts';
 import type { Nemesis, RealTimeDriver, RecoveryLimits } from './real-time-driver.ts';
+import { runScenario } from './scenario/run-scenario.ts';
 
 export async function runTest(driver: RealTimeDriver, plan: TestPlan, services: RunnerServices): Promise<TestRecord> {
   const nemesis = driver.open(plan, services);
   const { cluster, clients } = nemesis.run;
   try {
-    return await record(nemesis);
+    return await record(nemesis, driver);
   } catch (error) {
     if (!(error instanceof NodeNotReady)) throw error;
     const { nodeErrors, log } = cluster.journal;
@@ -30,25 +30,23 @@ export async function runTest(driver: RealTimeDriver, plan: TestPlan, services: 
   }
 }
 
-async function record(nemesis: Nemesis): Promise<TestRecord> {
+async function record(nemesis: Nemesis, driver: RealTimeDriver): Promise<TestRecord> {
   const { run } = nemesis;
   const { plan, cluster, clients } = run;
   await nemesis.start();
   const startMs = run.nowMs();
   const setup = await performPhase('setup', run);
-  if (setup.failure === undefined) {
-    clients.start();
-    await nemesis.awaitService();
-  }
-  const isServing = setup.failure === undefined && run.firstSuccessMs !== undefined;
-  if (isServing) await nemesis.runFaults();
-  const isStalled = isServing && !(await awaitRecovery(run, nemesis.recovery()));
+  const isSetUp = setup.failure === undefined;
+  const scenario = isSetUp ? plan.steps && (await runScenario(nemesis, driver.scenarios, plan.steps)) : undefined;
+  const isStalled = isSetUp && scenario === undefined && (await runWorkload(nemesis));
   clients.stop();
   const { messages } = cluster;
-  const finalReads =
-    run.firstSuccessMs === undefined || plan.skipsFinalReads === true ? [] : await nemesis.readFinalState();
+  // A scenario that ended early has not healed its faults.
+  const isHalted = scenario?.haltedBecause !== undefined;
+  const skipsFinalReads = plan.skipsFinalReads === true || isHalted;
+  const finalReads = run.firstSuccessMs === undefined || skipsFinalReads ? [] : await nemesis.readFinalState();
   return {
-    conclusion: await concludeRun(run, setup),
+    conclusion: isHalted ? undefined : await concludeRun(run, setup),
     ...(await nemesis.finish()),
     operations: clients.log.operations,
     invalidResponses: clients.log.invalidResponses,
@@ -62,8 +60,19 @@ async function record(nemesis: Nemesis): Promise<TestRecord> {
     latenessMs: run.latenessMs,
     peerTraffic: cluster.peerTraffic,
     isStalled,
+    scenario,
     clockSpeed: run.services.programs.clockSpeed,
   };
+}
+
+/** Runs the workload under the nemesis's faults, and returns whether the cluster stalled afterwards. */
+async function runWorkload(nemesis: Nemesis): Promise<boolean> {
+  const { run } = nemesis;
+  run.clients.start();
+  await nemesis.awaitService();
+  if (run.firstSuccessMs === undefined) return false;
+  await nemesis.runFaults();
+  return !(await awaitRecovery(run, nemesis.recovery()));
 }
 
 /**

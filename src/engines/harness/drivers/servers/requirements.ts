@@ -72,7 +72,7 @@ export function needsMoreTime(fault: InjectedFault, testRun: RunSnapshot): boole
 }
 
 /** Servers can bypass the relays, and then even a default fault tests nothing. */
-function relayRequirement(testRun: TestRun): Requirement {
+export function relayRequirement(testRun: TestRun): Requirement {
   const requirement = trafficRequirement(testRun, isTrafficExpected(testRun));
   const { peerTraffic, servers } = testRun.record;
   if (peerTraffic !== 0 || servers?.network?.kind === 'namespaces') return requirement;

@@ -6,6 +6,7 @@
 import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
 import { isOneGroup } from '../../deployment.ts';
+import { separateQuorum } from '../../faults/connectivity.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import type { Request } from '../../workloads/request.ts';
 import { isPending } from './simulated-clients.ts';
@@ -90,13 +91,8 @@ export function healthyMajority({ cluster, plan }: World): number[] | undefined 
   const { network, nodes } = cluster;
   if (network.hasRules) return undefined;
   const up = nodes.flatMap(({ isRunning, isPaused }, node) => (isRunning && !isPaused ? [node] : []));
-  const groups = up.map((node) => up.filter((other) => !network.isBlocked(node, other)));
-  const isSeparate = (group: readonly number[]): boolean =>
-    group.every((a) =>
-      up.every((b) => network.isBlocked(a, b) !== group.includes(b) && network.isBlocked(b, a) !== group.includes(b)),
-    );
   const quorum = isOneGroup(plan) ? (nodes.length >> 1) + 1 : cluster.members.length;
-  return groups.find((group) => group.length >= quorum && isSeparate(group));
+  return separateQuorum(up, quorum, (from, to) => network.isBlocked(from, to));
 }
 
 /** Sends a request to one node after another, beginning with the leader, and returns the operation that succeeded. */

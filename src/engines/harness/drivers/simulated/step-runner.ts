@@ -4,13 +4,15 @@ import { formatList } from '../../../../kernel/format.ts';
 import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Finding } from '../../checks/finding.ts';
 import { isOneGroup } from '../../deployment.ts';
+import { areConnected } from '../../faults/connectivity.ts';
 import type { Body } from '../../message.ts';
-import type { ClientOperation } from '../../operation-log.ts';
 import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from '../../scenario.ts';
+import type { StepOutcome } from '../../step-outcome.ts';
 import type { Request } from '../../workloads/request.ts';
+import { PROBE_KEY } from '../../workloads/request.ts';
 import { sessionRequest } from '../../workloads/session-step.ts';
 import { elect, explainDefeat, forceTimeout } from './elections.ts';
-import type { Effect, MessageRule } from './faulty-network.ts';
+import type { MessageRule } from './faulty-network.ts';
 import { ImpossibleStep, NodeNames } from './node-names.ts';
 import type { NodeProcess } from './node-process.ts';
 import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
@@ -18,27 +20,15 @@ import { healthyMajority, requireProgress } from './recovery.ts';
 import { isPending } from './simulated-clients.ts';
 import type { World } from './world.ts';
 
-export interface StepRecord {
-  readonly step: Step;
-  readonly startUs: number;
-  endUs: number;
-  /** The nodes that the step's references resolved to, or that it elected or crashed. */
-  readonly nodes: number[];
-  readonly operations: ClientOperation[];
-  /** Present for a step that acts on messages, possibly after it has ended. */
-  effect?: Effect;
-  /** The reason why the step could not happen. */
-  impossible?: string;
-  /** Present if the progress that the step expected did not come. */
+export interface StepRecord extends StepOutcome {
   stall?: Finding;
 }
 
 type IsSuitable = (process: NodeProcess) => boolean;
 
 /** Values that a scenario leaves open start here, above those that people choose. */
-const FIRST_AUTOMATIC_VALUE = 1_001;
-const PROGRESS_KEY = 1_000;
-const LOAD_COUNT_DEFAULT = 20;
+export const FIRST_AUTOMATIC_VALUE = 1_001;
+export const LOAD_COUNT_DEFAULT = 20;
 const NO_LEADER_TYPE = 'no message type identifies a leader in this program; use timeout and wait_for_message instead';
 
 export class StepRunner {
@@ -196,11 +186,8 @@ export class StepRunner {
       return;
     }
     const groups = step.groups.map((group) => group.flatMap((name) => this.resolveAll(name, record)));
-    const isUnlisted = (node: number): boolean => !record.nodes.includes(node);
-    const areConnected = (a: number, b: number): boolean =>
-      (isUnlisted(a) && isUnlisted(b)) || groups.some((group) => group.includes(a) && group.includes(b));
     network.unblock();
-    record.effect = network.block((from, to) => !areConnected(from, to));
+    record.effect = network.block((from, to) => !areConnected(groups, from, to));
   }
 
   private addRule(action: MessageRule['action'], step: Step, record: StepRecord): void {
@@ -328,7 +315,7 @@ export class StepRunner {
     }
     const names = formatList(majority.map((node) => itemAt(cluster.names, node)));
     // A key of its own keeps the write from hiding an earlier lost one.
-    const write = { type: 'write', key: PROGRESS_KEY, value: this.nextValue++ };
+    const write = { type: 'write', key: PROBE_KEY, value: this.nextValue++ };
     const request = world.plan.workload.isRegister && clients.source.requestFor(write);
     const stall = requireProgress(
       world,
@@ -373,7 +360,7 @@ export class StepRunner {
 }
 
 /** A step that only keeps messages from arriving can do its job without any, so the run still counts as complete. */
-function isPrecaution({ do: action, count }: Step): boolean {
+export function isPrecaution({ do: action, count }: Step): boolean {
   return action === 'partition' || (action === 'drop' && count === undefined);
 }
 

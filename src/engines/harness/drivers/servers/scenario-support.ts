@@ -1,0 +1,81 @@
+/** Runs scenarios on real servers. Their traffic is opaque, so steps act on links and processes only. */
+
+import { invariant } from '../../../../kernel/invariant.ts';
+import { handlerOf, whyUnsupported } from '../../faults/fault-table.ts';
+import { isCrashAfterSend } from '../../scenario.ts';
+import type { LiveRun } from '../real-time/live-run.ts';
+import { PERFORMED, type ScenarioSupport, type Stage } from '../real-time/real-time-driver.ts';
+import { dataNotes, dataRequirements } from './data-coverage.ts';
+import { SERVER_FAULTS } from './fault-actions.ts';
+import { relayRequirement } from './requirements.ts';
+import { ServerGroup } from './server-group.ts';
+
+const movesClock = (): string | undefined => whyUnsupported(SERVER_FAULTS, 'clock-jump');
+const needsMessages = (): string | undefined => whyUnsupported(SERVER_FAULTS, 'loss');
+
+export const SERVER_SCENARIOS: ScenarioSupport = {
+  steps: {
+    wait_for_leader: PERFORMED,
+    elect: movesClock,
+    timeout: movesClock,
+    write: PERFORMED,
+    read: PERFORMED,
+    cas: PERFORMED,
+    request: PERFORMED,
+    load: PERFORMED,
+    partition: PERFORMED,
+    heal: PERFORMED,
+    hold: needsMessages,
+    release: needsMessages,
+    drop: needsMessages,
+    duplicate: needsMessages,
+    delay: needsMessages,
+    wait_for_message: needsMessages,
+    crash: (step) => (isCrashAfterSend(step) ? needsMessages() : undefined),
+    restart: PERFORMED,
+    stop: () => whyUnsupported(SERVER_FAULTS, 'stop'),
+    start: () => whyUnsupported(SERVER_FAULTS, 'start'),
+    upgrade: () => whyUnsupported(SERVER_FAULTS, 'upgrade'),
+    pause: PERFORMED,
+    resume: PERFORMED,
+    advance: PERFORMED,
+    expect_progress: PERFORMED,
+  },
+  open: openStage,
+  requirements: (testRun) => [
+    // A short partition may find the links idle, but servers that bypass the relays cannot be partitioned at all.
+    ...(testRun.record.peerTraffic === 0 ? [relayRequirement(testRun)] : []),
+    ...dataRequirements(testRun),
+  ],
+  notes: dataNotes,
+};
+
+function openStage(run: LiveRun): Stage {
+  const { cluster: group } = run;
+  invariant(group instanceof ServerGroup, 'the run has servers');
+  const { timeouts, ready, leader } = group.plan;
+  const afterMs = (limitMs: number): number => Math.min(run.nowMs() + limitMs, run.plan.deadlineMs ?? Infinity);
+  return {
+    timeouts,
+    mayBeStarting: ready === undefined,
+    isOneGroup: true,
+    isSpare: () => false,
+    canUpgrade: () => false,
+    startFault: (kind, target) =>
+      handlerOf(SERVER_FAULTS, kind)(target, {
+        group,
+        programs: run.services.programs,
+        rng: run.rng.fork(kind),
+        churn: run.churnEnvironment(Infinity),
+        stepDeadlineMs: () => afterMs(timeouts.recoveryMs),
+        onFailure: (text) => group.journal.recordError('not-ready', target.targetNode, text),
+      }),
+    identifyLeader: () =>
+      Promise.resolve(
+        leader === undefined
+          ? 'the writes do not identify a leader, and the test file has no leader command'
+          : (candidates) => group.askForLeader(candidates),
+      ),
+    awaitReady: (limitMs) => group.awaitReady(afterMs(limitMs), () => group.hasExited()),
+  };
+}

@@ -1,0 +1,25 @@
+/** Scenarios on real processes in roles. */
+import { expect, test } from 'vitest';
+import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
+import { createPrograms } from '../../../src/runtime/processes/programs.ts';
+import { toolCaller } from '../../testdata/tool-caller.ts';
+import { projectWith } from '../nodes/testdata/project.ts';
+import type { TestReport } from '../schema.ts';
+
+const ADD = { do: 'request', node: 'coordinator', body: { type: 'add', element: 7 }, outcome: 'ok' };
+
+test.each([
+  ['--v2', 'holds'],
+  ['--v2 --forgetful', 'violated'],
+])('a store is stopped, started and upgraded to %s: %s', REAL_TIME, async (flags, verdict) => {
+  const store = { program: './node.mjs', clients: false, upgrade: `./node.mjs ${flags}` };
+  const directory = projectWith({ roles: { coordinator: { program: './node.mjs' }, store } });
+  const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });
+  const steps = [ADD, ...['stop', 'start', 'upgrade'].map((action) => ({ do: action, node: 'store' }))];
+  const { resultOf } = toolCaller<TestReport>('test_implementation', { programs });
+  const report = await resultOf({ file: 'cluster/test.yaml', mode: 'real', scenario: { steps } });
+  expect([report.verdict, report.faults.map(({ what }) => what)], report.summary).toEqual([
+    verdict,
+    ['store0 stopped and restarted', 'store0 upgraded'],
+  ]);
+});
