@@ -1,6 +1,7 @@
 /** The entry point `quorate/test`. */
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import { describesNodes } from '../../../tools/test-implementation/nodes/describes-nodes.ts';
 import { expectObject, type Fields, failOnArgument, isPlainObject } from '../../kernel/javascript-values.ts';
 import type * as api from './api/test.ts';
 import { fromFileUrl } from './arguments.ts';
@@ -50,7 +51,7 @@ async function inputOf({ scenario, ...test }: Fields, cwd: string): Promise<Fiel
   const input: Fields =
     typeof file === 'string' ? await readScenario(file, cwd, specified) : { scenario, ...specified };
   const program = fromFileUrl(input.program);
-  const mode = input.mode ?? ((input.store ?? input.server) === undefined ? 'simulated' : 'real');
+  const mode = input.mode ?? ((await hasServers(input, cwd)) ? 'real' : 'simulated');
   if (typeof program !== 'string' && !Array.isArray(program) && input.file === undefined && mode === 'simulated')
     failOnArgument('program', program, 'a file, or a command as an array', EXAMPLE);
   const needsBudget =
@@ -61,6 +62,14 @@ async function inputOf({ scenario, ...test }: Fields, cwd: string): Promise<Fiel
     mode,
     program: typeof program === 'string' ? [program] : program,
   };
+}
+
+async function hasServers({ file, store, server }: Fields, cwd: string): Promise<boolean> {
+  const path = fromFileUrl(file);
+  if (typeof path !== 'string') return (store ?? server) !== undefined;
+  const { parseDocument } = await import('../cli/input/parse-document.ts');
+  const { readText } = await import('../cli/input/read-input.ts');
+  return !describesNodes(await parseDocument(await readText(resolve(cwd, path), Readable.from([])), path));
 }
 
 async function readScenario(file: string, cwd: string, specified: Fields): Promise<Fields> {

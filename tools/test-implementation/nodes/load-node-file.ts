@@ -21,6 +21,7 @@ import { splitShellWords } from '../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { workloadBeside } from '../load-workload.ts';
 import { NODES_MAX, type TestRequest } from '../schema.ts';
+import { describesNodes } from './describes-nodes.ts';
 import { NODE_FILE_ARGUMENTS, type NodeFileContent, nodeFileSchema } from './node-file-schema.ts';
 
 export interface NodeFile {
@@ -73,14 +74,6 @@ export async function loadNodeFile(
   };
 }
 
-/** A file of servers has a `server` or a `client`, at the top or in a role. */
-function describesNodes(document: unknown): boolean {
-  const fieldsOf = (value: unknown): object => (typeof value === 'object' && value !== null ? value : {});
-  const top = fieldsOf(document);
-  const parts = [top, ...Object.values(fieldsOf('roles' in top ? top.roles : undefined)).map(fieldsOf)];
-  const has = (field: string): boolean => parts.some((part) => field in part);
-  return !has('server') && (has('program') || ('roles' in top && !has('client')));
-}
 
 function clusterOf(content: NodeFileContent, { name: fileName, directory }: TestFile): NodeFile['cluster'] {
   const commands: string[][] = [];
