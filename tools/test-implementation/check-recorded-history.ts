@@ -1,16 +1,16 @@
 /** Runs the history checker on the recorded history, for workloads that have a consistency model. */
 
-import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
-import { fail } from '../../src/kernel/failure.ts';
 import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
 import { checkedHistory, checkedOperations } from '../../src/engines/harness/checks/recorded-history.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { TestRecord } from '../../src/engines/harness/test-record.ts';
+import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
 import type { Operation } from '../../src/engines/histories/history.ts';
-import { stepBudget } from '../../src/kernel/budget.ts';
-import { itemAt } from '../../src/kernel/invariant.ts';
 import { canAccept } from '../../src/engines/histories/models/custom-model.ts';
+import { stepBudget } from '../../src/kernel/budget.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import { itemAt } from '../../src/kernel/invariant.ts';
 import { assessCustomModel, assessRecording } from '../check-history/handler.ts';
 import type { Assessment, HistoryContext } from '../check-history/history-case.ts';
 import type { HistoryRequest } from '../check-history/schema.ts';

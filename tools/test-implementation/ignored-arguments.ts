@@ -4,7 +4,6 @@ import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
 import { isOneGroup } from '../../src/engines/harness/deployment.ts';
 import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeholders.ts';
 import { allTemplates } from '../../src/engines/harness/drivers/servers/server-plan.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import type { WorkloadOption } from '../../src/engines/harness/workloads/workload.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';

@@ -1,15 +1,14 @@
 /** Resolves the `workload` argument: the name of a built-in workload, or the path of the user's module. */
+
+import type { WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';
+import { WORKLOADS, workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
+import { moduleWorkload } from '../../src/engines/harness/workloads/module-workload.ts';
+import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
 import { closestName } from '../../src/kernel/closest-name.ts';
-import { fail } from '../../src/kernel/failure.ts';
-import { renderReceived } from '../../src/kernel/failure.ts';
-import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import type { TestFile } from '../../src/kernel/server-services.ts';
 import type { TestRequest } from './schema.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
-import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
-import type { WorkloadName } from '../../src/engines/harness/workloads/catalog.ts';
-import { moduleWorkload } from '../../src/engines/harness/workloads/module-workload.ts';
 
 const MODULE_PATH = /\.[cm]?[jt]s$/;
 

@@ -8,7 +8,6 @@ import { canInject, resolveFaultName } from '../../src/engines/harness/faults/ki
 import { durationToFit, type PlannedFault } from '../../src/engines/harness/faults/schedule.ts';
 import type { Link } from '../../src/engines/harness/faults/target.ts';
 import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan.ts';
-import { WORKLOADS } from '../../src/engines/harness/workloads/catalog.ts';
 import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { rejectConsistency, rejectUnsupportedFaults, rejectUnsupportedWorkload } from './driver-support.ts';

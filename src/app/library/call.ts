@@ -6,6 +6,7 @@ import { resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { defined } from '../../kernel/defined.ts';
 import { FailureError } from '../../kernel/failure.ts';
+import { expectKeys, expectObject, expectOptionalFunction, failOnArgument } from '../../kernel/javascript-values.ts';
 import { isDirectory } from '../../runtime/files/find-program.ts';
 import { createUnrestrictedFiles } from '../../runtime/files/text-files.ts';
 import { createPrograms } from '../../runtime/processes/programs.ts';
@@ -18,7 +19,6 @@ import { createInProcessExecutor } from '../../runtime/threads/in-process-execut
 import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import { findTool } from '../bin/find-tool.ts';
 import type { CallOptions, ToolName, ToolOutput } from './api/index.ts';
-import { expectKeys, expectObject, expectOptionalFunction, failOnArgument } from '../../kernel/javascript-values.ts';
 import { fromFileUrl, toJson } from './arguments.ts';
 import { withQuorateErrors } from './quorate-error.ts';
 

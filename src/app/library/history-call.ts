@@ -3,14 +3,14 @@ import * as z from 'zod';
 import { checkCustomModel } from '../../../tools/check-history/handler.ts';
 import { type HistoryRequest, historyRequestSchema } from '../../../tools/check-history/schema.ts';
 import { checkHistory } from '../../../tools/check-history/tool.ts';
+import { compileModel } from '../../engines/histories/models/custom-model.ts';
 import { type ParsedHistory, readHistory } from '../../engines/histories/readers/read-history.ts';
 import type { Json } from '../../kernel/canonical-json.ts';
 import { fail } from '../../kernel/failure.ts';
+import { expectKeys, expectObject, type Fields, failOnArgument } from '../../kernel/javascript-values.ts';
 import type { ToolContext } from '../../runtime/registry/define-tool.ts';
 import type { AnyTool } from '../../runtime/registry/tool-registry.ts';
-import { expectKeys, expectObject, type Fields, failOnArgument } from '../../kernel/javascript-values.ts';
 import { toJson } from './arguments.ts';
-import { compileModel } from '../../engines/histories/models/custom-model.ts';
 
 const EXAMPLE = "checkHistory({ history: [{ process: 1, f: 'write', input: 5, start_ns: 0, end_ns: 10 }] })";
 const CUSTOM_MODEL_KEYS = ['history', 'model', 'include', 'time_limit_ms', 'response_format'];

@@ -1,8 +1,8 @@
 /** Records the operations of concurrent clients in one thread. */
 import { performance } from 'node:perf_hooks';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import type * as api from './api/histories.ts';
 import { expectKeys, expectObject, expectOptionalFunction, failOnArgument } from '../../kernel/javascript-values.ts';
+import type * as api from './api/histories.ts';
 import { toJson } from './arguments.ts';
 import { toPublicError, withQuorateErrors } from './quorate-error.ts';
 

@@ -1,7 +1,7 @@
 /** Records the clients' requests and responses as the operations of a history. */
 
-import { groupBy } from '../../kernel/group-by.ts';
 import { plural } from '../../kernel/format.ts';
+import { groupBy } from '../../kernel/group-by.ts';
 import type { Outcome, Value } from '../histories/history.ts';
 import type { NodeResponse } from './cluster.ts';
 import { type Body, isDefiniteError, KEY_ALREADY_EXISTS, KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './message.ts';

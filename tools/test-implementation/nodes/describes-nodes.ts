@@ -8,4 +8,3 @@ export function describesNodes(document: unknown): boolean {
   const has = (field: string): boolean => parts.some((part) => field in part);
   return !has('server') && (has('program') || ('roles' in top && !has('client')));
 }
-

@@ -74,7 +74,6 @@ export async function loadNodeFile(
   };
 }
 
-
 function clusterOf(content: NodeFileContent, { name: fileName, directory }: TestFile): NodeFile['cluster'] {
   const commands: string[][] = [];
   const indexOf = (command: NodeFileContent['roles'][string]['program']): number => {

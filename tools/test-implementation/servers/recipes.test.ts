@@ -1,8 +1,8 @@
 /** Every shipped recipe is a valid test file. */
 
 import { expect, test } from 'vitest';
-import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { SERVERS } from '../../../src/engines/harness/drivers/servers/driver.ts';
+import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
 import { createPrograms } from '../../../src/runtime/processes/programs.ts';
 import { recipeNames } from '../../../src/runtime/processes/servers/test-files.ts';
 import { planOf } from '../plan.ts';

@@ -1,13 +1,9 @@
 /** The jobs of a simulated test, which run in simulator threads. Apart from its deadline, each is a pure function. */
 
-import type { UserModule } from '../../../src/kernel/user-module.ts';
-import type { Workload } from '../../../src/engines/harness/workloads/workload.ts';
-import { moduleWorkload } from '../../../src/engines/harness/workloads/module-workload.ts';
 import type { Finding } from '../../../src/engines/harness/checks/finding.ts';
 import { type Probe, probe } from '../../../src/engines/harness/drivers/simulated/probe.ts';
 import type { Profile } from '../../../src/engines/harness/drivers/simulated/profile.ts';
 import { runSchedule, type SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
-import type { Schedule } from '../../../src/engines/harness/scenario.ts';
 import { shrinkSchedule } from '../../../src/engines/harness/drivers/simulated/shrink.ts';
 import {
   addTally,
@@ -17,10 +13,14 @@ import {
 } from '../../../src/engines/harness/drivers/simulated/tally.ts';
 import { Trace } from '../../../src/engines/harness/drivers/simulated/trace.ts';
 import type { Subject } from '../../../src/engines/harness/drivers/simulated/world.ts';
+import type { Schedule } from '../../../src/engines/harness/scenario.ts';
 import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import type { WorkloadName } from '../../../src/engines/harness/workloads/catalog.ts';
 import { WORKLOADS } from '../../../src/engines/harness/workloads/catalog.ts';
+import { moduleWorkload } from '../../../src/engines/harness/workloads/module-workload.ts';
+import type { Workload } from '../../../src/engines/harness/workloads/workload.ts';
 import type { SimulatorContext } from '../../../src/kernel/simulator-pool.ts';
+import type { UserModule } from '../../../src/kernel/user-module.ts';
 import type { CheckOptions } from '../check-run.ts';
 import { checkSimulatedRun } from './check-simulated-run.ts';
 import { conformanceCheck } from './conformance.ts';

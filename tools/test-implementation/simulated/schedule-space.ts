@@ -1,18 +1,15 @@
 /** Numbers the schedules of a test, so that any thread can run any of them and the first failure is well defined. */
 
-import type { World } from '../../../src/engines/harness/drivers/simulated/world.ts';
-import { baselineSessions } from '../../../src/engines/harness/drivers/simulated/strategies/strategies.ts';
 import type { FaultSelection } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import { runSteps, type SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
 import {
-  runSchedule,
-  runSteps,
-  type SimulatedRun,
-} from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
-import type { Schedule, Step } from '../../../src/engines/harness/scenario.ts';
-import { generateSchedule } from '../../../src/engines/harness/drivers/simulated/strategies/strategies.ts';
+  baselineSessions,
+  generateSchedule,
+} from '../../../src/engines/harness/drivers/simulated/strategies/strategies.ts';
 import type { Trace } from '../../../src/engines/harness/drivers/simulated/trace.ts';
-import type { Subject } from '../../../src/engines/harness/drivers/simulated/world.ts';
+import type { Subject, World } from '../../../src/engines/harness/drivers/simulated/world.ts';
 import type { Latency } from '../../../src/engines/harness/network.ts';
+import type { Step } from '../../../src/engines/harness/scenario.ts';
 import { SCHEDULES_MAX } from '../schema.ts';
 
 export type ScheduleSpace = {

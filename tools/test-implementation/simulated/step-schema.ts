@@ -1,8 +1,6 @@
 /** The schemas of a scenario step and of a trace query. */
 
 import * as z from 'zod';
-import type { Steps } from '../../../src/engines/harness/drivers/simulated/strategies/nemesis.ts';
-import type { Body } from '../../../src/engines/harness/message.ts';
 import { ACTIONS } from '../../../src/engines/harness/scenario.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';

@@ -1,14 +1,13 @@
 /** Evaluates the scripts and the check of a workload at the end of a run, in the thread that generated its requests. */
-import type { ClientOperation } from '../operation-log.ts';
-import type { Conclusion } from '../test-record.ts';
-import type { Finding } from './finding.ts';
-import type { PhaseResult } from '../workloads/run-phase.ts';
-import type { RecordedRun } from './finding.ts';
-import type { RequestSource } from '../workloads/request.ts';
-import type { UnusedInput } from '../../../kernel/verdict.ts';
-import { errorCounts } from '../operation-log.ts';
+
 import { formatList } from '../../../kernel/format.ts';
-import { successes } from '../operation-log.ts';
+import type { UnusedInput } from '../../../kernel/verdict.ts';
+import type { ClientOperation } from '../operation-log.ts';
+import { errorCounts, successes } from '../operation-log.ts';
+import type { Conclusion } from '../test-record.ts';
+import type { RequestSource } from '../workloads/request.ts';
+import type { PhaseResult } from '../workloads/run-phase.ts';
+import type { Finding, RecordedRun } from './finding.ts';
 
 interface Evidence {
   readonly source: RequestSource;

@@ -1,14 +1,12 @@
 /** The requirements for `holds` and the notes on coverage gaps, from which the real-time drivers compose their own. */
 
-import { errorCounts } from '../operation-log.ts';
 import { plural } from '../../../kernel/format.ts';
-import { groupBy } from '../../../kernel/group-by.ts';
 import type { Requirement } from '../../../kernel/verdict.ts';
 import type { FaultKind } from '../faults/kinds.ts';
 import { canInject, FAULTS, faultNames, isNetworkFault } from '../faults/kinds.ts';
 import { durationToFit } from '../faults/schedule.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import { successes } from '../operation-log.ts';
+import { errorCounts, successes } from '../operation-log.ts';
 import type { TestRun } from '../test-plan.ts';
 import type { InjectedFault } from '../test-record.ts';
 import {

@@ -1,10 +1,10 @@
 /** Runs the `check` function of a user's workload over a history. */
-import type { CheckResult } from './request.ts';
-import type { Definition } from './module-definition.ts';
-import { ModuleGuard } from './module-guard.ts';
-import type { TimedOperation } from './request.ts';
+
 import { itemAt } from '../../../kernel/invariant.ts';
 import { describeValue, isPlainObject } from '../../../kernel/javascript-values.ts';
+import type { Definition } from './module-definition.ts';
+import type { ModuleGuard } from './module-guard.ts';
+import type { CheckResult, TimedOperation } from './request.ts';
 
 interface CheckedHistory {
   readonly operations: readonly TimedOperation[];

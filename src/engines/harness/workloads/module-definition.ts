@@ -1,9 +1,10 @@
 /** Evaluates a workload module, and validates what it exports. `WorkloadDefinition` in `quorate/test` documents the fields. */
-import { ModuleGuard } from './module-guard.ts';
-import type { ScriptContext } from './sessions.ts';
+
 import { closestName } from '../../../kernel/closest-name.ts';
 import { describeValue, isPlainObject } from '../../../kernel/javascript-values.ts';
 import type { Body } from '../message.ts';
+import type { ModuleGuard } from './module-guard.ts';
+import type { ScriptContext } from './sessions.ts';
 
 type UserGenerator = (context: ScriptContext) => unknown;
 

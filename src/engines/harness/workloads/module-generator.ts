@@ -1,15 +1,14 @@
 /** Wraps a generator of a user's workload: validates what it yields, and compares it with a second evaluation. */
-import type { Definition } from './module-definition.ts';
-import type { Generate } from './sessions.ts';
-import { ModuleGuard } from './module-guard.ts';
-import type { Phase } from './request.ts';
-import type { ScriptContext } from './sessions.ts';
-import { show } from '../../histories/values.ts';
-import { copyJson, describeValue, isPlainObject, tagOf } from '../../../kernel/javascript-values.ts';
+
 import { attempt, renderReceived } from '../../../kernel/failure.ts';
+import { copyJson, describeValue, isPlainObject, tagOf } from '../../../kernel/javascript-values.ts';
 import type { Body } from '../message.ts';
+import type { Definition } from './module-definition.ts';
+import type { ModuleGuard } from './module-guard.ts';
+import type { Phase } from './request.ts';
 import type { Instruction, Instructions } from './script.ts';
 import { Addressed, RequestError, Sleep } from './script.ts';
+import type { Generate, ScriptContext } from './sessions.ts';
 
 type Name = 'session' | Phase;
 type Resumption = (generator: Generator<unknown, unknown>) => IteratorResult<unknown, unknown>;

@@ -1,10 +1,9 @@
 /** Calls the code of a user's workload, and turns its exceptions into errors that name the file and the line. */
-import { FailureError } from '../../../kernel/failure.ts';
+
+import { FailureError, fail } from '../../../kernel/failure.ts';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
-import { RequestError } from './script.ts';
-import type { Result } from '../../../kernel/failure.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
-import { fail } from '../../../kernel/failure.ts';
+import { RequestError } from './script.ts';
 
 /** A generator or a hook runs between two events, and a check runs once over the whole history. */
 const ITERATIONS_MAX = { step: 10_000_000, history: 2_000_000_000 };

@@ -2,24 +2,22 @@
  * Turns a user's module into a workload. Every call of the user's code is guarded, so that its bugs are reported as
  * errors with a file and a line, and never as violations by the program.
  */
-import type { Definition } from './module-definition.ts';
-import type { Generate } from './sessions.ts';
-import { ModuleGuard } from './module-guard.ts';
-import type { Outcome } from '../../histories/history.ts';
-import type { Phase } from './request.ts';
-import type { Request } from './request.ts';
+
+import { copyJson, describeValue } from '../../../kernel/javascript-values.ts';
 import type { UserModule } from '../../../kernel/user-module.ts';
-import type { Workload } from './workload.ts';
-import type { WorkloadOptions } from './request.ts';
-import { guardedGenerator } from './module-generator.ts';
-import { loadDefinition } from './module-definition.ts';
-import { requestWithFields } from './sessions.ts';
-import { runModuleCheck } from './module-check.ts';
-import { sessionSource } from './sessions.ts';
+import type { Outcome } from '../../histories/history.ts';
 import { type CompiledModel, compileModel } from '../../histories/models/custom-model.ts';
-import { copyJson, describeValue, isPlainObject } from '../../../kernel/javascript-values.ts';
-import type { Body } from '../message.ts';
 import { conclusionFindings } from '../checks/conclusion.ts';
+import type { Body } from '../message.ts';
+import { runModuleCheck } from './module-check.ts';
+import type { Definition } from './module-definition.ts';
+import { loadDefinition } from './module-definition.ts';
+import { guardedGenerator } from './module-generator.ts';
+import { ModuleGuard } from './module-guard.ts';
+import type { Phase, Request, WorkloadOptions } from './request.ts';
+import type { Generate } from './sessions.ts';
+import { requestWithFields, sessionSource } from './sessions.ts';
+import type { Workload } from './workload.ts';
 
 /** The first runs of each thread evaluate the module twice, to compare the requests. */
 const RUNS_VERIFIED = 8;

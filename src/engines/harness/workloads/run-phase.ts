@@ -2,13 +2,11 @@
  * Runs the setup or the final script of a workload, for any driver. The driver performs the effects that the generator
  * yields, synchronously in simulation and asynchronously in real time.
  */
-import type { ClientOperation } from '../operation-log.ts';
-import type { Phase } from './request.ts';
-import type { Request } from './request.ts';
-import type { RequestSource } from './request.ts';
-import { invariant } from '../../../kernel/invariant.ts';
-import { itemAt } from '../../../kernel/invariant.ts';
+
+import { invariant, itemAt } from '../../../kernel/invariant.ts';
 import type { Body } from '../message.ts';
+import type { ClientOperation } from '../operation-log.ts';
+import type { Phase, Request, RequestSource } from './request.ts';
 
 /** The driver answers a request with its operation, once that has a response or has timed out. */
 export type PhaseEffect = { readonly node: number; readonly request: Request } | { readonly sleepMs: number };

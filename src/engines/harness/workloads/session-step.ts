@@ -1,6 +1,7 @@
 /** Resolves a `request` step that names a session, for the scenario interpreters of all drivers. */
-import type { SessionState } from './request.ts';
+
 import type { Step } from '../scenario.ts';
+import type { SessionState } from './request.ts';
 
 /**
  * The session's next request, or a clause that says why the step cannot happen. The step's body is what the session sent

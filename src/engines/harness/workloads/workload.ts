@@ -1,7 +1,7 @@
 import type { Value } from '../../histories/history.ts';
+import type { CompiledModel } from '../../histories/models/custom-model.ts';
 import type { Finding, RecordedRun } from '../checks/finding.ts';
 import type { Body } from '../message.ts';
-import type { CompiledModel } from '../../histories/models/custom-model.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import type { OperationSummary, RequestSource, WorkloadOptions } from './request.ts';
 

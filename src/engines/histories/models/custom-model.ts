@@ -2,21 +2,22 @@
  * Compiles a user's model for the linearizability checker. A nondeterministic model is made deterministic by the subset
  * construction: the checker's state is the sorted list of the possible states, each as JSON text.
  */
-import type { History, Operation, Value } from '../history.ts';
-import { interpretAll } from '../linearizability/partition.ts';
-import { wholeObjectOf } from './actions.ts';
-import { findConstrainedAction, type ProbedModel, signatureOf } from './find-constrained-action.ts';
-import type { Action, Model } from './model.ts';
-import { identityOf, sameValue } from '../values.ts';
-import type { Exercised, Requirement } from '../../../kernel/verdict.ts';
+
 import { attempt, FailureError, fail, renderReceived } from '../../../kernel/failure.ts';
 import {
+  copyJson,
   expectKeys,
   expectOptionalFunction,
   failOnArgument,
   isPlainObject,
-  copyJson,
 } from '../../../kernel/javascript-values.ts';
+import type { Exercised, Requirement } from '../../../kernel/verdict.ts';
+import type { History, Operation, Value } from '../history.ts';
+import { interpretAll } from '../linearizability/partition.ts';
+import { identityOf, sameValue } from '../values.ts';
+import { wholeObjectOf } from './actions.ts';
+import { findConstrainedAction, type ProbedModel, signatureOf } from './find-constrained-action.ts';
+import type { Action, Model } from './model.ts';
 
 const EXAMPLE = '{ initial: 0, step: (count) => ({ state: count + 1, output: count }) }';
 

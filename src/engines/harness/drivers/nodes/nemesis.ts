@@ -13,7 +13,6 @@ import { clientNodes } from '../../roles.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import { type LiveRun, STEP_MS } from '../real-time/live-run.ts';
 import type { ActiveFault, Nemesis, RecoveryLimits } from '../real-time/real-time-driver.ts';
-import { readFinalState } from '../servers/final-state.ts';
 import { aimFault } from './aim-fault.ts';
 import { NODE_FAULTS } from './fault-actions.ts';
 import { nodeGroupOf } from './node-group.ts';

@@ -1,13 +1,14 @@
 /** Runs the setup and the final script of a workload in real time, and then its check. */
+
+import { conclude } from '../../checks/conclusion.ts';
 import type { ClientOperation } from '../../operation-log.ts';
+import { successes } from '../../operation-log.ts';
+import { clientNodes } from '../../roles.ts';
 import type { Conclusion } from '../../test-record.ts';
-import { LiveRun } from './live-run.ts';
 import type { Phase } from '../../workloads/request.ts';
 import type { PhaseResult } from '../../workloads/run-phase.ts';
-import { clientNodes } from '../../roles.ts';
-import { conclude } from '../../checks/conclusion.ts';
 import { runPhase } from '../../workloads/run-phase.ts';
-import { successes } from '../../operation-log.ts';
+import type { LiveRun } from './live-run.ts';
 
 /** The first request of the setup also waits for the first election. */
 const RETRY_MS = { setup: 30_000, final: 15_000 };

@@ -1,12 +1,13 @@
 /** Runs the setup and the final script of a workload in simulation. */
+
+import { conclude } from '../../checks/conclusion.ts';
+import { clientNodes } from '../../roles.ts';
 import type { Conclusion } from '../../test-record.ts';
 import type { Phase } from '../../workloads/request.ts';
 import type { PhaseResult } from '../../workloads/run-phase.ts';
-import type { World } from './world.ts';
-import { clientNodes } from '../../roles.ts';
-import { conclude } from '../../checks/conclusion.ts';
-import { isPending } from './simulated-clients.ts';
 import { runPhase } from '../../workloads/run-phase.ts';
+import { isPending } from './simulated-clients.ts';
+import type { World } from './world.ts';
 
 /** Generous, because simulated time is cheap and programs back off exponentially. */
 const RETRY_MS = 60_000;

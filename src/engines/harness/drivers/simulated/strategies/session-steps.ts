@@ -1,10 +1,11 @@
 /** Chooses the session whose request a schedule sends next. */
-import { Dice } from './dice.ts';
-import { SEARCH_SESSIONS } from '../../../workloads/sessions.ts';
-import type { Sessions } from '../../../workloads/request.ts';
-import type { Step } from '../../../scenario.ts';
+
 import { itemAt } from '../../../../../kernel/invariant.ts';
+import type { Step } from '../../../scenario.ts';
+import type { Sessions } from '../../../workloads/request.ts';
+import { SEARCH_SESSIONS } from '../../../workloads/sessions.ts';
 import type { World } from '../world.ts';
+import type { Dice } from './dice.ts';
 
 /** Few open sessions finish their scripts, and several interleave. */
 const NEW_SESSION_CHANCE = 0.35;
