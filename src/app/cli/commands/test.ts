@@ -48,6 +48,8 @@ const FILES = { html: 'page_html', svg: 'timeline_svg', history: 'recorded', log
 const INCLUDED: Readonly<Record<string, string>> = { recorded: 'history' };
 
 interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
+  readonly workload?: string;
+  readonly invariants?: string;
   readonly spec?: string;
   readonly server?: string;
   readonly client?: string;
@@ -242,6 +244,8 @@ function inputOf(
     ...(flags.server !== undefined && { server: splitShellWords(flags.server).map(shippedPath) }),
     ...(flags.client !== undefined && { client: splitShellWords(flags.client).map(shippedPath) }),
     ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
+    ...(flags.workload !== undefined && { workload: shippedPath(flags.workload) }),
+    ...(flags.invariants !== undefined && { invariants: shippedPath(flags.invariants) }),
     ...(flags.spec !== undefined && { spec: shippedPath(flags.spec) }),
     ...(flags.unlogged.length > 0 && { unlogged_actions: flags.unlogged }),
     ...(files.length > 0 && { include: [...new Set(included)] }),
