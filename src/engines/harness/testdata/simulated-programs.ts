@@ -1,5 +1,4 @@
 /** `Programs` in simulated time: a ten-second run takes a fraction of a second and is deterministic for a seed. */
-import type { Result } from '../../../kernel/failure.ts';
 import { EventQueue } from '../../../kernel/event-queue.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../../kernel/programs.ts';

@@ -100,7 +100,7 @@ export function requestWithFields(body: Body): Request {
 }
 
 /** The usual type is omitted, because the client program of a server returns none. */
-function fieldsOf({ type, msg_id: _, in_reply_to: __, ...fields }: Body, requestType: string): Value {
+function fieldsOf({ type, msg_id: _id, in_reply_to: _replyTo, ...fields }: Body, requestType: string): Value {
   return (type === `${requestType}_ok` ? fields : { type, ...fields }) as Fields;
 }
 

@@ -1,5 +1,4 @@
 /** Runs simulated tests in the test's own thread, because starting a simulator thread from source takes seconds. */
-import type { Result } from '../../../../src/kernel/failure.ts';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
