@@ -79,3 +79,7 @@ c8bd43fd:
     because: the released verdict was wrong. A brief result has exercised and checks only to qualify holds.
   - change: 'fields plan_recovery {"system":"etcd","scenario":"* dead*"} * .outline: is gone'
     because: the outline stood in for the steps, which a plain statement gets again.
+  - change: 'answers test_implementation.*scenario.workload: was word *, is string'
+    because: a scenario repeats the requested workload, which may now be a file. A released call still gets a name.
+  - change: 'answers test_implementation.*scenario.steps[].body{}: was object, is any'
+    because: the requests of a workload file may contain any JSON. Those of the released workloads are unchanged.

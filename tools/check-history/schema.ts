@@ -13,7 +13,7 @@ import {
   trailingFields,
   verdictSchema,
 } from '../../src/runtime/schemas/common-fields.ts';
-import { terse } from '../../src/runtime/schemas/unlisted.ts';
+import { listedAs, terse } from '../../src/runtime/schemas/unlisted.ts';
 
 /** Longer histories must be passed by path. */
 const HISTORY_CHARACTERS_MAX = 4_000_000;
@@ -85,7 +85,7 @@ export const historyRequestSchema = z.strictObject({
   path: z.string().min(1).max(PATH_LENGTH_MAX).optional().describe('Or a file.'),
   format: z.enum(FORMAT_NAMES).optional().describe('Default: detected.'),
   model: z.enum(MODEL_NAMES).optional().describe('E.g. "kv"; default: detected.'),
-  table: tableSchema
+  table: listedAs('object', tableSchema)
     .optional()
     .describe('Custom model: {"initial":"free","rows":[{"from":"free","f":"take","to":"taken"}]}.'),
   consistency: z.enum(CONSISTENCY_NAMES).optional().describe('E.g. "snapshot-isolation".'),

@@ -40,12 +40,17 @@ export function inputOutlineOf(tool: ListedTool): ObjectSchema {
     if (schema.$comment === COPIED) return [name, { description: schema.description, type: schema.type }];
     const outline = innerOutline(schema);
     if (name === 'response_format') return [name, outline];
-    const text = schema.$comment === TERSE ? '' : (schema.description ?? '');
+    const text = schema.$comment === TERSE ? '' : listedDescription(schema);
     const fields = omittedFields(schema, text);
     const description = fields.length === 0 ? text : `${text} Fields: ${fields.join(', ')}.`.trimStart();
     return [name, description === '' ? outline : { description, ...outline }];
   });
   return { type, properties: Object.fromEntries(outlines), ...(required === undefined ? {} : { required }) };
+}
+
+/** Escaped quotes cost tokens, so the example of an object loses those around words. JSON inside text keeps them. */
+function listedDescription({ type, description = '' }: JsonSchema): string {
+  return type === 'object' ? description.replace(/"([a-z]\w*)"/gi, '$1') : description;
 }
 
 /** Keywords kept in nested schemas. Other constraints are reported when a call violates them. */
@@ -56,10 +61,9 @@ const ENUM_VALUES_MAX = 11;
 
 function innerOutline(schema: JsonSchema): JsonSchema {
   const alternatives = ((schema.anyOf ?? []) as readonly JsonSchema[]).filter(isListed);
-  if (alternatives.length > 0)
-    return alternatives.length === 1
-      ? innerOutline(alternatives[0] as JsonSchema)
-      : { anyOf: alternatives.map(innerOutline) };
+  // Forms that differ only in omitted constraints have the same outline.
+  const forms = [...new Map(alternatives.map(innerOutline).map((form) => [JSON.stringify(form), form])).values()];
+  if (forms.length > 0) return forms.length === 1 ? (forms[0] as JsonSchema) : { anyOf: forms };
   const kept = Object.entries(schema).flatMap(([keyword, value]): [string, unknown][] => {
     if (KEPT_KEYWORDS.has(keyword)) return [[keyword, value]];
     if (keyword === 'enum') return (value as unknown[]).length > ENUM_VALUES_MAX ? [] : [[keyword, value]];

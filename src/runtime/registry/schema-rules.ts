@@ -5,6 +5,7 @@
  * the server. Tuples, type lists and empty schemas are not portable. Models guess the meaning of a property without a
  * description. An unbounded integer adds ±2^53 as noise.
  */
+import { UNLISTED } from '../../kernel/unlisted.ts';
 import type { JsonSchema } from './json-schema.ts';
 
 export interface SchemaViolation {
@@ -35,6 +36,7 @@ function rootViolations(root: JsonSchema): SchemaViolation[] {
 
 interface RuleOptions {
   readonly input: boolean;
+  readonly isDefinition?: true;
 }
 
 function subschemaViolations(schema: unknown, path: string, options: RuleOptions): SchemaViolation[] {
@@ -44,12 +46,13 @@ function subschemaViolations(schema: unknown, path: string, options: RuleOptions
   return [...own, ...propertyViolations(node, path, options), ...nestedViolations(node, path, options)];
 }
 
-function nodeViolations(node: Record<string, unknown>, path: string, { input }: RuleOptions): string[] {
+function nodeViolations(node: Record<string, unknown>, path: string, { input, isDefinition }: RuleOptions): string[] {
   const violations: string[] = [];
   if (Array.isArray(node.type)) violations.push('a list of types');
   if (isUntyped(node)) violations.push('accepts anything');
   if ('prefixItems' in node) violations.push('a tuple');
-  if (input && '$ref' in node) violations.push('a reference');
+  // The tool list omits unlisted forms and `$defs`, so no host has to resolve their references.
+  if (input && '$ref' in node && node.$comment !== UNLISTED && !isDefinition) violations.push('a reference');
   if (input && node.type === 'array' && !('items' in node)) violations.push('a list without an item type');
   const allowsFullRange = !input || path.split('.').at(-1) === 'seed';
   if (node.type === 'integer' && !isBounded(node, allowsFullRange)) violations.push('an unbounded integer');
@@ -92,6 +95,6 @@ function nestedViolations(node: Record<string, unknown>, path: string, options: 
   return [
     ...itemSchemas.flatMap((value) => subschemaViolations(value, `${path}[]`, options)),
     ...alternatives.flatMap((value) => subschemaViolations(value, path, options)),
-    ...definitions.flatMap((value) => subschemaViolations(value, path, options)),
+    ...definitions.flatMap((value) => subschemaViolations(value, path, { ...options, isDefinition: true })),
   ];
 }

@@ -7,6 +7,7 @@ import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
 
 const NAME_LENGTH_MAX = 200;
 const NODES_MAX = 100;
+const SESSION_MAX = 1_000_000_000;
 const COUNT_MAX = 10_000;
 const MS_MAX = 3_600_000;
 const TRACE_PAGE_MAX = 500;
@@ -64,14 +65,12 @@ export const stepSchema = z.strictObject({
     .record(name, z.union([scalar, unlisted(json)]))
     .optional()
     .describe('request: for other workloads, e.g. {"type":"add","delta":1}.'),
-  session: unlisted(
-    z
-      .int()
-      .min(1)
-      .max(Number.MAX_SAFE_INTEGER)
-      .optional()
-      .describe("request: sends the next request of this session of the workload, if it has the body's type."),
-  ),
+  session: z
+    .int()
+    .min(1)
+    .max(SESSION_MAX)
+    .optional()
+    .describe("request: sends the next request of this session of the workload, if it has the body's type."),
   outcome: z.enum(['ok', 'error', 'pending']).optional().describe('The request must end like this.'),
   from: name.optional().describe('Sender.'),
   to: name.optional().describe('Receiver; for crash and wait_for_message also "client".'),
