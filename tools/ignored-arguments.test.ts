@@ -71,7 +71,7 @@ const IGNORED: Readonly<Record<string, readonly Case[]>> = {
     [{ ...register, assume: ['prior_values'] }, { assume: ['prior_values', 'empty_store'] }, 'assume[1] had no effect'],
     [transactions, { include: ['order'] }, 'include[0] had no effect: an order'],
     [{ ...register, consistency: 'causal' }, { include: ['outcomes'] }, 'include[0] had no effect: outcomes'],
-    [{ ...register, map: ['read=read'] }, { map: ['read=read', 'key=shard'] }, 'map[1] had no effect'],
+    [{ ...register, map: ['read=read'] }, { map: ['read=read', 'write=store'] }, 'map[1] had no effect'],
     [
       { ...register, model: 'register' },
       { table: { initial: 's', rows: [{ from: 's', f: 'go', to: 's' }] } },

@@ -160,7 +160,12 @@ test.each<[string, object, RegExp, object]>([
   ],
   ['solve_problem', { problem_type: 'conflict', system: 'couchdb' }, /does NOT describe couchdb/, {}],
   ['plan_partitions', { system: 'graphite', nodes: 2 }, /^The placement and limits of graphite are not modeled/, {}],
-  ['plan_recovery', { system: 'etcd', scenario: 'disk of a node failed' }, /./, { scenario: 'other' }],
+  [
+    'plan_recovery',
+    { system: 'etcd', scenario: 'disk of a node failed' },
+    /^Assumed scenario/,
+    { scenario: 'member-lost' },
+  ],
   [
     'plan_recovery',
     { system: 'etcd', scenario: 'member-lost', topology: { nodes: ['a', 'b', 'c'], affected: ['a', 'b'] } },

@@ -135,7 +135,7 @@ test.each([
   [{ client: undefined }, {}, 'a required field of quorate.yaml is missing'],
   [{ faults: ['partitoin'] }, {}, 'one of "partition"'],
   [{ faults: [{ kind: 'partition', target: 'all' }] }, {}, 'one of leader, follower, minority'],
-  [{ faults: ['loss'] }, {}, 'no faults on individual messages'],
+  [{ faults: ['loss'] }, {}, 'not individual messages'],
   [
     {
       faults: [

@@ -22,7 +22,7 @@ test('copies an example, with executable programs and a command to paste', async
   expect(exitCode).toBe(0);
   expect(readFileSync(join(folder, 'raft.mjs'))).toEqual(readFileSync(join(EXAMPLES, 'raft/raft.mjs')));
   expect(statSync(join(folder, 'raft.mjs')).mode & 0o100).not.toBe(0);
-  expect(out).toContain(`cd '${scratch}/new/it'\\''s mine'\n  quorate test ./raft.mjs\n`);
+  expect(out).toContain(`cd '${scratch}/new/it'\\''s mine'\n  quorate test ./raft.mjs --schedules 1000\n`);
 });
 
 test('does not overwrite an existing folder', async () => {
