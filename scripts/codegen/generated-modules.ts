@@ -74,7 +74,12 @@ function modules(): GeneratedModule[] {
     {
       path: 'src/runtime/processes/disks/supervisor-sources.generated.ts',
       sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/processes/disks/power-loss', suffix)),
-      make: async (paths) => (await import('./supervisor-sources.ts')).generateSupervisorSources(paths, read),
+      make: async (paths) => (await import('./c-sources.ts')).generateCSources('SUPERVISOR_SOURCES', paths, read),
+    },
+    {
+      path: 'src/runtime/processes/services/clock/preload-sources.generated.ts',
+      sources: filesIn('src/runtime/processes/services/clock', '.c'),
+      make: async (paths) => (await import('./c-sources.ts')).generateCSources('PRELOAD_SOURCES', paths, read),
     },
   ];
 }

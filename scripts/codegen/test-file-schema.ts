@@ -2,13 +2,14 @@
 import * as z from 'zod';
 import { nodeFileSchema } from '../../tools/test-implementation/nodes/node-file-schema.ts';
 import { testFileSchema } from '../../tools/test-implementation/servers/test-file-schema.ts';
+import { serviceFileSchema } from '../../tools/test-implementation/services/service-file-schema.ts';
 import type { GeneratedFile } from './generated-file.ts';
 import { layoutJson } from './layout-json.ts';
 
 export function generateTestFileSchema(): GeneratedFile {
   const schema = {
     title: 'quorate test file',
-    ...z.toJSONSchema(z.union([testFileSchema, nodeFileSchema]), { io: 'input', target: 'draft-7' }),
+    ...z.toJSONSchema(z.union([testFileSchema, nodeFileSchema, serviceFileSchema]), { io: 'input', target: 'draft-7' }),
   };
   // `$comment` only marks fields for the tool list.
   const text = JSON.stringify(schema, (key, value: unknown) => (key === '$comment' ? undefined : value));

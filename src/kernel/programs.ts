@@ -1,6 +1,7 @@
 import type { Relay } from './relay.ts';
 import type { LaunchOptions, ServerServices } from './server-services.ts';
 import type { SimulatorPool, SimulatorRequest } from './simulator-pool.ts';
+import type { TestbedServices } from './testbed.ts';
 import type { UserModule } from './user-module.ts';
 
 /** Process management for the programs that the operator allows, and the clock that they run on. */
@@ -28,6 +29,7 @@ export interface Programs {
   ): RunningProgram;
   /** Absent if servers cannot be started. */
   readonly servers?: ServerServices | undefined;
+  readonly testbeds?: TestbedServices | undefined;
   /**
    * Prepares a command for deterministic simulation, under the same rules as `start`, except that its first word need not
    * be executable and may be a directory. Rejects with `NotSimulatable`. The pool is closed at the end of the call.
@@ -60,6 +62,8 @@ export interface ProgramListener {
 }
 
 export interface RunningProgram {
+  /** Absent unless the program is a process of the operating system. */
+  readonly pid?: number | undefined;
   /** Writes a line to standard input. */
   write(line: string): void;
   /** Suspends the process group until `resume`. */

@@ -19,7 +19,11 @@ export function requestedFaults({ faults = [] }: TestRequest): FaultKind[] {
   return [...new Set(faults.map(resolveFaultName))];
 }
 
-export function rejectUnsupportedFaults(driver: Driver, kinds: readonly FaultKind[], path: 'faults' | 'replay'): void {
+export function rejectUnsupportedFaults(
+  driver: Pick<Driver, 'name' | 'faults'>,
+  kinds: readonly FaultKind[],
+  path: 'faults' | 'replay',
+): void {
   for (const kind of kinds) {
     const reason = whyUnsupported(driver.faults, kind);
     if (reason === undefined) continue;

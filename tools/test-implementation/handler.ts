@@ -1,4 +1,4 @@
-/** Handles `test_implementation`: chooses between deterministic simulation and real processes. */
+/** Handles `test_implementation`: chooses between a service test, deterministic simulation and real processes. */
 
 import { NODES } from '../../src/engines/harness/drivers/nodes/driver.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
@@ -19,6 +19,8 @@ import { planOf } from './plan.ts';
 import { unsupportedSteps } from './real-scenario/plan.ts';
 import { checkRealRun, reportRealRun, runRealTest, type TestContext } from './real-test.ts';
 import type { TestReport, TestRequest } from './schema.ts';
+import { describesService } from './services/describes-service.ts';
+import { runServiceTest } from './services/service-test.ts';
 import { applyScenario } from './simulated/scenario-settings.ts';
 import { runSimulatedTest } from './simulated/simulated-test.ts';
 import { Simulator } from './simulated/simulator.ts';
@@ -34,6 +36,10 @@ const SCHEDULES_SUFFICIENT = 30;
 const REAL_RUN_MS = 15_000;
 
 export async function handleTestImplementation(input: TestRequest, context: TestContext): Promise<TestReport> {
+  const { file, program, server, client, store } = input;
+  const isFileOnly = file !== undefined && (program ?? server ?? client ?? store) === undefined;
+  const source = isFileOnly ? await context.programs.servers?.readTestFile({ file }) : undefined;
+  if (source !== undefined && describesService(source.document)) return runServiceTest(source, input, context);
   const loaded = await loadNodeFile(input, context);
   const report = await runInBestMode(applyScenario(loaded), context);
   return input.file === undefined ? report : withNotes(report, ignoredWithFile(loaded, context.providedArguments));

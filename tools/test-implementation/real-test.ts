@@ -32,6 +32,8 @@ import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
 export interface TestContext extends HistoryContext {
   readonly programs: Programs;
   readonly signal: AbortSignal;
+  /** Makes Ctrl-C abort the signal, so that the test can report a partial result. */
+  readonly abortOnInterrupt?: (() => void) | undefined;
   readonly providedArguments?: readonly string[];
 }
 

@@ -39,6 +39,13 @@ const WORKLOAD_LANGUAGE =
   'For any other API, a JS or TS file: export default {*session({id,random}){const {token}=yield {type:"acquire",n:random.int(0,2)};…}, ' +
   '*final(){…}, check({history,final}){…}}. Entries: {type,request,outcome:ok|failed|unknown,response,startMs,endMs}; a returned string is a violation.';
 
+/** The same goes for the test file of a service. */
+const FILE_LANGUAGE =
+  'Or a quorate.yaml with servers, roles of nodes, or a service: {service: node app.js, workers: {relay: node relay.js}, postgres: schema.sql or a migration command, ' +
+  'redis: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
+  'It gets PORT, DATABASE_URL, REDIS_URL, PROVIDER_URL; env: {DB: $DATABASE_URL} renames. SQL sees its tables, quorate.calls(stub, path, body, replayed), ' +
+  'quorate.responses(status, body), quorate.redis(key, value).';
+
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const satisfies readonly Latency['distribution'][];
 
 const commandLine = z.array(z.string().max(WORD_LENGTH_MAX)).min(1).max(WORDS_MAX);
@@ -85,7 +92,7 @@ const setup = z.strictObject({
     .describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"]; each node is one process.'),
   server: commandLine.optional().describe('Or a server command, with {port}, {peers}, {name} and {folder}.'),
   client: commandLine.optional().describe('Its client, with {address}; reads one operation per line.'),
-  file: z.string().max(WORD_LENGTH_MAX).optional().describe('Or a quorate.yaml with servers, or roles of nodes.'),
+  file: z.string().max(WORD_LENGTH_MAX).optional().describe(FILE_LANGUAGE),
   store: z.string().max(WORD_LENGTH_MAX).optional().describe('Or a recipe, e.g. etcd.'),
   settings: terse(
     z
@@ -283,7 +290,14 @@ export const testRequestSchema = setup.extend({
       .optional()
       .describe('The smallest cluster of a search; default 3 for lin-kv, otherwise nodes.'),
   ),
-  threads: unlisted(z.int().min(1).max(THREADS_MAX).optional().describe('Simulation threads; default one per core.')),
+  threads: unlisted(
+    z
+      .int()
+      .min(1)
+      .max(THREADS_MAX)
+      .optional()
+      .describe('Simulation threads, or copies of a service and its stores; default one per core.'),
+  ),
   replay: copied(replaySchema.optional().describe('From an earlier result, to repeat its faults.')),
   seed: seedField,
   response_format: responseFormatField,
@@ -358,6 +372,8 @@ export const testResultSchema = z.object({
     .object({ failed: count.describe('Runs with a violation.'), runs: count.describe('All runs.') })
     .describe('The failure rate across runs.'),
   steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
+  rows: z.array(z.string()).optional().describe('The offending rows of the check that a service violated.'),
+  sequence_diagram: z.string().optional().describe("A service's steps as a Mermaid sequence diagram."),
   scenario: scenarioSchema
     .optional()
     .describe('The scenario that a search or shrinking found; pass it as `scenario` to repeat the run exactly.'),

@@ -9,10 +9,11 @@ export const testImplementation = defineTool({
   name: 'test_implementation',
   title: 'Test an implementation under faults',
   description:
-    "Jepsen-style fault injection (chaos testing) for the user's Maelstrom node (Gossip Glomers, Raft) or server: " +
-    'searches thousands of fault schedules in deterministic simulation, or executes your scenario, and returns the ' +
+    "Jepsen-style fault injection (chaos testing) for the user's web service or worker (PostgreSQL, Redis, HTTP APIs), Maelstrom node (Gossip Glomers, Raft) or server: " +
+    'searches schedules of races and faults, or executes your scenario, and returns the ' +
     'violated guarantee with the shortest steps. About 10 s.',
-  useWhen: 'distributed code was written or changed, or to reproduce a race condition or suspected bug',
+  useWhen:
+    'a payment handler, outbox, job queue, cache, lock or other distributed code was written or changed, or to reproduce a race condition or suspected bug',
   notFor: 'recorded histories (check_history) or designs (check_model)',
   input: testRequestSchema,
   output: testResultSchema,
@@ -40,6 +41,7 @@ export const testImplementation = defineTool({
     findings,
     faults,
     steps,
+    rows,
     scenario,
     trace,
     statistics,
@@ -67,6 +69,7 @@ export const testImplementation = defineTool({
         ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
         : [],
     steps,
+    rows,
     scenario,
     trace,
     statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },

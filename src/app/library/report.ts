@@ -8,7 +8,7 @@ const PAGE: Page = { columns: 100, paint: (_, text) => text };
 const FINDINGS_MAX = 3;
 
 /** The fields that explain a verdict, across all tools. */
-const EXPLANATIONS = ['steps', 'trace', 'counterexample', 'violation', 'violations', 'errors', 'unknown'];
+const EXPLANATIONS = ['steps', 'rows', 'trace', 'counterexample', 'violation', 'violations', 'errors', 'unknown'];
 
 interface TestResult {
   readonly findings?: readonly { readonly text?: string; readonly log_lines?: readonly string[] }[];

@@ -10,6 +10,7 @@ import { toPublicError, withQuorateErrors } from './quorate-error.ts';
 import { renderReport } from './report.ts';
 
 const EXAMPLE = "await testNode({ program: './node.mjs', nodes: 3 })";
+const SERVICE_EXAMPLE = "await testService({ file: './quorate.yaml' })";
 const SCHEDULES_DEFAULT = 2_000;
 
 export class VerdictError extends Error {
@@ -31,6 +32,14 @@ export const testNode: typeof api.testNode = (test, options) =>
     const result = await callByName('test_implementation', input, options);
     assertHolds(result);
     return result;
+  });
+
+export const testService: typeof api.testService = (test, options) =>
+  withQuorateErrors(async () => {
+    const fields = expectObject('test', test, SERVICE_EXAMPLE);
+    if ((fields.file ?? fields.scenario) === undefined)
+      failOnArgument('file', undefined, 'a test file', SERVICE_EXAMPLE);
+    return testNode(test, options);
   });
 
 export const defineWorkload: typeof api.defineWorkload = (definition) => definition;

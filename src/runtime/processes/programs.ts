@@ -14,6 +14,7 @@ import type { ProgramListener, Programs, RunningProgram } from '../../kernel/pro
 import type { Relay } from '../../kernel/relay.ts';
 import type { ServerServices } from '../../kernel/server-services.ts';
 import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
+import type { TestbedServices } from '../../kernel/testbed.ts';
 import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
 import { createConnectionOwners } from './connection-owners.ts';
 import { createDisks } from './disks/disks.ts';
@@ -22,6 +23,7 @@ import { freePort, openRelay } from './relay.ts';
 import { prepareLaunch } from './servers/launch.ts';
 import { openNamespaces } from './servers/namespaces.ts';
 import { createTestFiles, type TestFiles } from './servers/test-files.ts';
+import type { Host } from './services/launcher.ts';
 import { type ProcessSpec, startProcess } from './start-process.ts';
 import { isStoreClient, startStoreClient } from './store-clients.ts';
 
@@ -116,12 +118,12 @@ export function createPrograms(
   const simulators = createSimulators(scope, () => folders.create('build'));
   const testFiles = createTestFiles(scope);
   const start = (spec: ProcessSpec, listener: ProgramListener): RunningProgram => {
-    const { program, group } = startProcess(spec, listener, watchdog.notify, () => {
+    const program = startProcess(spec, listener, watchdog.notify, () => {
       running.delete(program);
-      if (group !== undefined) groups.delete(group);
+      if (program.pid !== undefined) groups.delete(program.pid);
     });
     running.add(program);
-    if (group !== undefined) groups.set(group, program);
+    if (program.pid !== undefined) groups.set(program.pid, program);
     return program;
   };
   return {
@@ -137,7 +139,8 @@ export function createPrograms(
     },
     folder: folders.create,
     openSimulator: simulators.open,
-    loadWorkload: (path) => loadWorkload(path, scope),
+    loadWorkload: async (path) => loadModule(findModule('workload', path, scope)),
+    testbeds: createTestbedServices({ scope, folder: folders.create, start }),
     relay: async (toPort, isOpen, latencyMs) => {
       const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
       relays.add(relay);
@@ -207,9 +210,16 @@ function createFolders(watchdog: Watchdog): { readonly create: Programs['folder'
   };
 }
 
-async function loadWorkload(path: string, scope: ProgramScope): ReturnType<Programs['loadWorkload']> {
+function createTestbedServices(host: Host): TestbedServices {
+  return {
+    openTestbeds: async (spec) => (await import('./services/open-testbeds.ts')).openTestbeds(spec, host),
+    loadCheck: async (path) => loadModule(findModule('check', path, host.scope)),
+  };
+}
+
+async function loadModule(path: string): ReturnType<Programs['loadWorkload']> {
   const { loadUserModule } = await import('../sandboxes/javascript/user-module.ts');
-  return loadUserModule(findModule('workload', path, scope));
+  return loadUserModule(path);
 }
 
 function createSimulators(

@@ -16,17 +16,19 @@ export interface ProcessSpec {
   readonly signals?: 'tree' | 'descendants';
   /** The number of wrapper processes, such as nsenter, above the main process of the program. */
   readonly wrappers?: number;
+  /** The whole standard input. */
+  readonly input?: string;
 }
 
 /** Maximum message length. */
 const LINE_LENGTH_MAX = 8_000_000;
 
 export function startProcess(
-  { command: [file = '', ...args], directory, env, id, signals, wrappers = 0 }: ProcessSpec,
+  { command: [file = '', ...args], directory, env, id, signals, wrappers = 0, input }: ProcessSpec,
   listener: ProgramListener,
   notifyWatchdog: (event: 'began' | 'ended', group: number) => void,
   onEnd: () => void,
-): { readonly program: RunningProgram; readonly group: number | undefined } {
+): RunningProgram {
   const child = spawn(file, args, { cwd: directory, detached: true, stdio: 'pipe', env, uid: id, gid: id });
   const { pid } = child;
   if (pid !== undefined) notifyWatchdog('began', pid);
@@ -48,6 +50,7 @@ export function startProcess(
   });
   child.on('close', (code, signal) => ended(exitReason(code, signal)));
   child.stdin.on('error', () => {});
+  if (input !== undefined) child.stdin.end(input);
   readLines(child.stdout, listener.line);
   readLines(child.stderr, listener.log);
   const signal = (name: NodeJS.Signals): void => {
@@ -59,7 +62,8 @@ export function startProcess(
     // nsenter stops itself when its child stops.
     else if (name !== 'SIGSTOP') sendSignal(pid, 'SIGCONT');
   };
-  const program: RunningProgram = {
+  return {
+    pid,
     write: (line) => {
       if (!hasEnded) child.stdin.write(`${line}\n`);
     },
@@ -71,7 +75,6 @@ export function startProcess(
       else if (pid !== undefined && !hasEnded) sendSignal(oldestDescendant(pid, wrappers), name);
     },
   };
-  return { program, group: pid };
 }
 
 const OUTPUT_GRACE_MS = 2_000;

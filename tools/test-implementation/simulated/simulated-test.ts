@@ -32,7 +32,7 @@ const REPORT_RESERVE_MS = 3_000;
 export async function runSimulatedTest(
   simulator: Simulator,
   request: TestRequest,
-  context: TestContext & { readonly abortOnInterrupt?: (() => void) | undefined },
+  context: TestContext,
 ): Promise<TestReport> {
   const { deadlineMs = Infinity } = context.programs;
   const firstSpace = spaceOf(simulator, request, 0);

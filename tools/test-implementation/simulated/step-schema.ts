@@ -31,6 +31,7 @@ export const SCENARIO_LANGUAGE = [
   'release(same) delivers held messages now; heal ends all but holds; wait_for_message(same);',
   'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, stop (graceful), start, upgrade, pause, resume, advance(ms), expect_progress (of a connected majority).',
   'A step that cannot happen gives unknown, unless optional. Afterwards all faults heal and everything is read back.',
+  'For a service, with actors A, B, … and at (part of a statement; count: the nth): start(nodes), hold(node, at), drop(to: the response, or from; at), crash, pause(node, at).',
 ].join(' ');
 
 export const stepSchema = z.strictObject({
@@ -75,6 +76,10 @@ export const stepSchema = z.strictObject({
   from: name.optional().describe('Sender.'),
   to: name.optional().describe('Receiver; for crash and wait_for_message also "client".'),
   type: name.optional().describe('Message type.'),
+  at: name
+    .min(1)
+    .optional()
+    .describe('For a service: a part of a statement, e.g. "POST /charges"; count selects the nth match.'),
   where: z.record(name, scalar).optional().describe('Body fields, e.g. {"term":2,"entries.length":0}.'),
   count: z.int().min(1).max(COUNT_MAX).optional().describe('Messages (rules: default all), or writes.'),
   probability: z.number().gt(0).max(1).optional().describe('The share of matching messages that a rule affects.'),

@@ -50,12 +50,19 @@ export interface FailingScenario {
   readonly violation: string;
 }
 
-/** The scenario of a result of `test_implementation`, if it was violated in simulation. */
-export function failingScenarioOf({ verdict, replay, steps, findings }: ToolResult): FailingScenario | undefined {
-  const { scenario } = (replay as { readonly simulation?: { readonly scenario?: object } }).simulation ?? {};
+/** The scenario of a result of `test_implementation`, if it was violated in simulation or by the search of a service. */
+export function failingScenarioOf(result: ToolResult): FailingScenario | undefined {
+  const { verdict, replay, steps, findings } = result;
+  const { simulation } = replay as { readonly simulation?: { readonly scenario?: object } };
+  const { scenario } = simulation ?? result;
   if (verdict !== 'violated' || scenario === undefined) return undefined;
   const [finding] = findings as readonly { readonly text: string }[];
-  return { scenario, steps: steps as readonly string[], violation: finding?.text ?? '' };
+  // The steps of a service's result are its statements, not those of the scenario.
+  return {
+    scenario,
+    steps: simulation === undefined ? [] : (steps as readonly string[]),
+    violation: finding?.text ?? '',
+  };
 }
 
 /** Writes the scenario, and returns a note for the summary. The default name depends on the content. */
@@ -66,7 +73,7 @@ export async function saveScenario(
   terminal: Pick<Terminal, 'err'>,
 ): Promise<string[]> {
   if (failing === undefined) {
-    return requestedPath === undefined ? [] : [`${requestedPath} was not written: no simulated schedule failed.`];
+    return requestedPath === undefined ? [] : [`${requestedPath} was not written: no search found a failing schedule.`];
   }
   const content = { ...argumentsIn(input), ...(failing.scenario as object) };
   const path = requestedPath ?? `quorate-scenario-${fingerprint(content).slice(0, ID_LENGTH)}.yaml`;

@@ -12,7 +12,8 @@ export function formatScenario(content: object, violation: string, descriptions:
   for (const [index, node] of [...(isSeq(steps) ? steps.items : []), document.get('program')].entries()) {
     if (!isCollection(node)) continue;
     node.flow = true;
-    if (!isSeq(node)) node.comment = comment(descriptions[index] ?? '');
+    const description = descriptions[index];
+    if (!isSeq(node) && description !== undefined) node.comment = comment(description);
   }
   return document.toString({ lineWidth: 0 });
 }

@@ -35,6 +35,23 @@ export type NodeTestResult = ToolOutput<'test_implementation'>;
  */
 export declare function testNode(test: NodeTest, options?: CallOptions): Promise<NodeTestResult>;
 
+export interface ServiceTest
+  extends Pick<NodeTest, 'scenario' | 'faults' | 'seconds' | 'schedules' | 'threads' | 'runs' | 'include'> {
+  /** The test file of the service. A scenario file can supply it instead. */
+  readonly file?: Path | undefined;
+}
+
+/**
+ * Tests a service with private stores, in every schedule with one preemption or fault.
+ *
+ * @throws {VerdictError} unless the verdict is `holds`.
+ * @example
+ * test('charges once', { timeout: 300_000 }, async () => {
+ *   await testService({ file: './quorate.yaml' });
+ * });
+ */
+export declare function testService(test: ServiceTest, options?: CallOptions): Promise<NodeTestResult>;
+
 /** The result of any check. */
 export interface CheckResult {
   readonly summary: string;

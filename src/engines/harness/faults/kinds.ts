@@ -111,6 +111,8 @@ const RECORDS = {
   truncate: { ...DAMAGE, names: ['truncate'], describe: processes('restarted with a truncated file') },
   corrupt: { ...DAMAGE, names: ['corrupt'], describe: processes('restarted with a corrupted file') },
   wipe: { ...DAMAGE, names: ['wipe'], describe: processes('restarted with an empty data folder') },
+  /** A store or an HTTP API answers with a transient error. */
+  error: { ...ON_MESSAGES, names: ['error'], describe: () => 'requests answered with an error' },
   /** A fault that a test file defines. */
   command: {
     names: ['command'],

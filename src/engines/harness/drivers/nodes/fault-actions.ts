@@ -61,6 +61,7 @@ export const NODE_FAULTS: FaultTable<StartFault> = {
     return stopNodes(processes, run);
   },
   'power-loss': { unsupported: 'the writes of real nodes are not intercepted' },
+  error: { unsupported: 'only a service test has proxies that can answer with an error' },
   'clock-jump': { unsupported: "real nodes use the machine's clock" },
   truncate: NO_DATA_FOLDER,
   corrupt: NO_DATA_FOLDER,

@@ -57,6 +57,7 @@ export const SERVER_FAULTS: FaultTable<StartFault> = {
     disk: await losePower(processes, group, programs),
     end: () => restart(processes, group),
   }),
+  error: { unsupported: 'only a service test has proxies that can answer with an error' },
   'clock-jump': { unsupported: "servers use the machine's clock" },
   truncate: onData('truncate', (nodes, { group }) => restart(nodes, group)),
   corrupt: onData('corrupt', (nodes, { group }) => restart(nodes, group)),

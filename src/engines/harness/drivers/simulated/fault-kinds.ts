@@ -35,6 +35,7 @@ export const SIMULATED_FAULTS = {
     isDefault: ({ leaderTypes }, { workload, majorityFor }) =>
       leaderTypes.length > 0 && workload.needsMajority === true && majorityFor === 'all',
   },
+  error: { unsupported: 'only a service test has proxies that can answer with an error' },
   truncate: NO_DAMAGE,
   corrupt: NO_DAMAGE,
   wipe: NO_DAMAGE,

@@ -1,8 +1,0 @@
-/** Embeds the C sources of the power-loss supervisor in a module, because the bundle has no data files. */
-import { basename } from 'node:path';
-import type { ReadSource } from './generated-file.ts';
-
-export function generateSupervisorSources(paths: readonly string[], read: ReadSource): string {
-  const files = Object.fromEntries(paths.map((path) => [basename(path), read(path)]));
-  return `export const SUPERVISOR_SOURCES: Readonly<Record<string, string>> = ${JSON.stringify(files)};\n`;
-}

@@ -1,0 +1,102 @@
+/** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
+import { fail } from '../../../../kernel/failure.ts';
+import type { Testbed } from '../../../../kernel/testbed.ts';
+import { type BootOptions, runSetup, startActors } from './boot.ts';
+import type { Session } from './build-request.ts';
+import { findViolation } from './run-checks.ts';
+import { runSchedule } from './run-schedule.ts';
+import { exchangesOf, type ServiceRun, type ServiceSchedule } from './schedule.ts';
+import { subtract } from './serial-outcomes.ts';
+import type { ServicePlan } from './service-plan.ts';
+import type { Supervisor } from './supervisor.ts';
+
+export interface ExploredRun extends ServiceRun {
+  readonly isFresh: boolean;
+}
+
+interface Deployment {
+  readonly supervisor: Supervisor;
+  readonly session: Session;
+  state: 'fresh' | 'used' | 'damaged';
+}
+
+export class Explorer {
+  readonly testbed: Testbed;
+  private readonly plan: ServicePlan;
+  private readonly options: BootOptions;
+  private deployment: Deployment;
+
+  static async open(plan: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']): Promise<Explorer> {
+    await testbed.recreate();
+    const seeds = await contentOf(testbed);
+    const supervisor = await startActors(plan, testbed, { isLazy: false, sleep });
+    // Workers that consume seeded jobs at startup would leave nothing to test.
+    const isLazy =
+      subtract(seeds, await contentOf(testbed)).length > 0 || (seeds.length > 0 && testbed.calls().length > 0);
+    const options = { isLazy, sleep };
+    const deployment = isLazy ? await deploy(plan, testbed, options) : await finishDeployment(supervisor);
+    await validateChecks(plan, testbed);
+    return new Explorer(plan, testbed, options, deployment);
+  }
+
+  private constructor(plan: ServicePlan, testbed: Testbed, options: BootOptions, deployment: Deployment) {
+    this.plan = plan;
+    this.testbed = testbed;
+    this.options = options;
+    this.deployment = deployment;
+  }
+
+  async run(schedule: ServiceSchedule, { needsFresh = false, isInspected = false } = {}): Promise<ExploredRun> {
+    const { state } = this.deployment;
+    const isReused = state === 'used' && !needsFresh && (await this.testbed.restore());
+    if (!isReused && state !== 'fresh') this.deployment = await deploy(this.plan, this.testbed, this.options);
+    const run = await runSchedule(this.deployment.supervisor, this.deployment.session, schedule, isInspected);
+    this.deployment.state = hasRecovered(run, this.plan) ? 'used' : 'damaged';
+    return { ...run, isFresh: !isReused };
+  }
+}
+
+async function deploy(plan: ServicePlan, testbed: Testbed, options: BootOptions): Promise<Deployment> {
+  await testbed.recreate();
+  return finishDeployment(await startActors(plan, testbed, options));
+}
+
+async function finishDeployment(supervisor: Supervisor): Promise<Deployment> {
+  const session = await runSetup(supervisor);
+  await supervisor.testbed.snapshot();
+  await supervisor.testbed.alignTimers();
+  return { supervisor, session, state: 'fresh' };
+}
+
+async function contentOf(testbed: Testbed): Promise<string[]> {
+  const rows = Object.values(await testbed.tables()).flatMap((table) => table.rows);
+  return [...rows, ...(await testbed.redisKeys()).map(({ key, value }) => [key, value])].map((row) =>
+    JSON.stringify(row),
+  );
+}
+
+/** A `finally` module or command may assume that the work is done, so only queries are tried early. */
+async function validateChecks({ checks }: ServicePlan, testbed: Testbed): Promise<void> {
+  for (const check of checks.filter((each) => each.when === 'never' || 'sql' in each)) {
+    const violation = await findViolation([check], testbed, []);
+    if (violation?.when !== 'never') continue;
+    fail('input/invalid', {
+      message: `the check "${check.name}" fails before any action has run`,
+      path: `field never.${check.name}`,
+      received: violation.rows[0] ?? 'a row',
+      expected: 'no rows in the initial state',
+      nextStep:
+        'Select the rows that must not exist. If the condition is required only at the end, move it to finally.',
+    });
+  }
+}
+
+/** A process that has not used a store again after a fault may have a broken connection to it. */
+function hasRecovered({ events, violation, pending, missed }: ServiceRun, plan: ServicePlan): boolean {
+  if (violation !== undefined || pending !== undefined || missed.length > 0) return false;
+  return exchangesOf(events).every(({ actor, target, role, fault }, index, all) => {
+    if (fault === undefined || fault === 'kill' || role !== 'round-trip' || target in plan.testbed.stubs) return true;
+    const last = all.slice(index + 1).findLast((each) => each.actor === actor && each.target === target);
+    return last !== undefined && last.reply?.startsWith('ERR') !== true;
+  });
+}

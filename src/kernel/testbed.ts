@@ -1,0 +1,160 @@
+/**
+ * The environment of a service test: private stores, HTTP stubs, a proxy between them and each actor, and a virtual
+ * clock. An actor is a replica of the service with its client, or a worker. Nothing moves until the caller releases a
+ * round trip or advances the clock.
+ */
+import type { Json } from './canonical-json.ts';
+import type { UserModule } from './user-module.ts';
+
+/** A list of words, or a line that a shell runs if it has shell syntax. */
+export type ServiceCommand = string | readonly string[];
+export type Row = Readonly<Record<string, Json>>;
+
+export interface TestbedSpec {
+  readonly directory: string;
+  readonly actors: readonly string[];
+  /** Every command of the test, so that a forbidden one is refused before anything starts. */
+  readonly commands: readonly ServiceCommand[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly database: DatabaseSpec | undefined;
+  readonly hasRedis: boolean;
+  readonly stubs: Readonly<Record<string, StubSpec>>;
+  /** The limit in real time for a migration, a check, or a process that stays busy. */
+  readonly timeoutMs: number;
+}
+
+export interface DatabaseSpec {
+  readonly kind: 'postgres';
+  /** False if only the checks need the database. */
+  readonly isExposed: boolean;
+  readonly schema?: { readonly file: string } | { readonly command: ServiceCommand } | undefined;
+}
+
+/** Canned responses by `/path` or `METHOD /path`, in which `*` matches any text. */
+export type StubSpec = Readonly<Record<string, CannedResponse>>;
+
+export interface CannedResponse {
+  readonly status?: number | undefined;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly json?: Json | undefined;
+  readonly body?: string | undefined;
+  readonly idempotent?: boolean | undefined;
+}
+
+export type Fate = 'deliver' | 'lose-request' | 'lose-response' | 'error';
+
+export interface Statement {
+  /** The SQL text, the Redis commands with their first keys, or the HTTP method and path. */
+  readonly template: string;
+  /** The statement with its arguments. */
+  readonly text: string;
+  readonly isRead: boolean;
+  /** Whether the proxy can answer with an error instead of executing it. */
+  readonly canFail: boolean;
+}
+
+/** A request that a proxy holds. */
+export interface RoundTrip extends Statement {
+  readonly actor: string;
+  /** The name of a store or a stub. */
+  readonly target: string;
+  /** `onReply` is called before the actor can see the end of the reply, or the loss of its connection. */
+  release(fate: Fate, onReply: (reply: string) => void): void;
+}
+
+export interface HttpRequest {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | undefined;
+}
+
+export interface HttpResponse {
+  readonly status: number;
+  readonly body: string;
+  readonly cookies: readonly string[];
+}
+
+export interface Exit {
+  /** For example `exit code 1`. */
+  readonly reason: string;
+  readonly isSuccess: boolean;
+  readonly stdout: string;
+  /** Standard output and standard error. */
+  readonly output: string;
+}
+
+export interface Table {
+  readonly rows: readonly Row[];
+  /** Columns that hold serial numbers, references to them, times or UUIDs. */
+  readonly generated: readonly string[];
+}
+
+/** `route` is the pattern of the canned response, if one matched. */
+export type CallRow = Row & Readonly<{ stub: string; method: string; path: string; route: string | null }>;
+export type ResponseRow = Row & Readonly<{ actor: string; ok: boolean }>;
+
+/** The views of the schema `quorate`. */
+export type Observations = Readonly<Record<'calls' | 'responses' | 'redis', readonly Row[]>>;
+
+/** The test cannot continue, through no violation of a check. The message is a sentence with the remedy. */
+export class Inconclusive extends Error {}
+
+export interface Testbed {
+  /** Kills all actors, and returns the stores to their state after the migration. */
+  recreate(): Promise<void>;
+  /** Saves the data and the time of day. */
+  snapshot(): Promise<void>;
+  /** Returns to the snapshot with the same processes. False if an open transaction prevents that. */
+  restore(): Promise<boolean>;
+  /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */
+  alignTimers(): Promise<void>;
+
+  start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, variables?: Row): void;
+  kill(actor: string): void;
+  isListening(actor: string): Promise<boolean>;
+  /** The response is undefined after a connection error. */
+  send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void;
+
+  /** Waits until every process is idle. */
+  settle(): Promise<void>;
+  /** The same object stands for a round trip until it is released. */
+  held(): readonly RoundTrip[];
+  /** Whether a store has not answered a released request of the actor. */
+  isBlocked(actor: string): boolean;
+  /** Moves the clock, fires the timers of all but the `suspended` actors, and settles. */
+  advance(ms: number, suspended: readonly string[]): Promise<void>;
+
+  calls(): readonly CallRow[];
+  redisKeys(): Promise<readonly Row[]>;
+  /** Whether a table lock would block `tables` and `query`. */
+  isLocked(): Promise<boolean>;
+  tables(): Promise<Readonly<Record<string, Table>>>;
+  /** Returns the first rows of a read-only query, or the database's error message. */
+  query(sql: string, observations: Observations): Promise<readonly Row[] | string>;
+  /** Runs a command with the stores' own addresses, and the observations as JSON on its standard input. */
+  runCheck(command: ServiceCommand, observations: Observations): Promise<Exit>;
+
+  /** The output of the actors since the last `recreate` or `restore`. */
+  log(): readonly { readonly actor: string; readonly text: string }[];
+  /** Open TCP connections of the actors that pass through no proxy. */
+  bypasses(): readonly { readonly actor: string; readonly address: string }[];
+  /** The names of running programs that do not follow the virtual clock. */
+  realTimePrograms(): readonly string[];
+  /** Whether an actor asked for TLS and did not continue without it. */
+  demandsTls(): boolean;
+}
+
+export interface TestbedServices {
+  openTestbeds(spec: TestbedSpec): Promise<Testbeds>;
+  /** Loads the module of a check, which must be in a place from which programs may be started. */
+  loadCheck(path: string): Promise<UserModule>;
+}
+
+export interface Testbeds {
+  readonly cores: number;
+  /** Each testbed has its own stores. All of them close at the end of the call. */
+  open(): Promise<Testbed>;
+  /** Closes all testbeds. Their pending operations reject with `Inconclusive`. */
+  close(): void;
+}

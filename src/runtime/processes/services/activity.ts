@@ -1,0 +1,91 @@
+/** Decides when a testbed is idle, from its threads and from the events on quorate's own sockets. */
+import type { Socket } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
+import { Inconclusive } from '../../../kernel/testbed.ts';
+import { ThreadMonitor } from './thread-monitor.ts';
+
+const POLL_MS_MAX = 10;
+
+export class Activity {
+  readonly monitor = new ThreadMonitor();
+  /** Messages that have arrived in part. Nagle's algorithm can delay the rest while the sender sleeps. */
+  readonly incomplete = new Set<object>();
+  readonly timeoutMs: number;
+  private readonly sockets = new Set<Socket>();
+  private events = 0;
+  private wake: (() => void) | undefined;
+  private isClosed = false;
+
+  constructor(timeoutMs: number) {
+    this.timeoutMs = timeoutMs;
+  }
+
+  readonly notify = (): void => {
+    this.events += 1;
+    this.wake?.();
+  };
+
+  /** Counts the socket's events as activity, and closes it with the testbed. */
+  watch(socket: Socket): Socket {
+    this.sockets.add(socket);
+    for (const event of ['connect', 'data', 'drain', 'end', 'error', 'close']) socket.on(event, this.notify);
+    this.notify();
+    return socket.setNoDelay().on('close', () => this.sockets.delete(socket));
+  }
+
+  async idle(): Promise<void> {
+    const startMs = performance.now();
+    for (;;) {
+      this.throwIfClosed();
+      const { events } = this;
+      const runTimes = this.incomplete.size === 0 ? this.monitor.scan() : undefined;
+      const waitedMs = performance.now() - startMs;
+      if (runTimes === undefined) await this.nextEvent(Math.min(POLL_MS_MAX, 1 + waitedMs / 20));
+      else {
+        // Only the second callback is certain to follow a poll of the sockets.
+        await setImmediate();
+        await setImmediate();
+        this.throwIfClosed();
+        if (events === this.events && this.monitor.scan() === runTimes) return;
+      }
+      if (waitedMs > this.timeoutMs) {
+        throw new Inconclusive(
+          `${this.monitor.busyOwner ?? 'A process'} was still busy after ${this.timeoutMs / 1_000} s: end its busy loop, or raise timeout_seconds in the test file.`,
+        );
+      }
+    }
+  }
+
+  /** Bounds an operation in real time. `what` is the subject of the message. */
+  async limit<Result>(what: string, operation: Promise<Result>): Promise<Result> {
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<never>((_, reject) => {
+      const message = `${what} did not finish within ${this.timeoutMs / 1_000} s: raise timeout_seconds in the test file.`;
+      timer = setTimeout(() => reject(new Inconclusive(message)), this.timeoutMs);
+    });
+    return Promise.race([operation, timeout]).finally(() => {
+      clearTimeout(timer);
+      this.throwIfClosed();
+    });
+  }
+
+  throwIfClosed(): void {
+    if (this.isClosed) throw new Inconclusive('The test was stopped.');
+  }
+
+  close(): void {
+    this.isClosed = true;
+    for (const socket of this.sockets) socket.destroy();
+    this.monitor.close();
+  }
+
+  private nextEvent(timeoutMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, timeoutMs);
+      this.wake = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    });
+  }
+}

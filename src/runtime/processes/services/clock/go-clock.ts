@@ -1,0 +1,101 @@
+/**
+ * Gives a Go process the virtual clock. Go bypasses the C library and calls the kernel's vDSO, so this module redirects
+ * `clock_gettime` in the process's private copy of the vDSO to a function that returns stored values. x86-64 only.
+ */
+import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import type { VirtualClock } from './virtual-clock.ts';
+
+const NS_PER_SECOND = 1_000_000_000n;
+/** The type and name of the ELF note with Go's build id. */
+const GO_NOTE = Buffer.from('\x04\0\0\0Go\0\0', 'latin1');
+const ELF_HEAD_BYTES = 8_192;
+const DYNAMIC_SYMBOLS = 11;
+const JUMP = 0xe9;
+
+/** Two timespecs precede this code: the time of day, and the time of every other clock. */
+const TIMES_BYTES = 32;
+const CLOCK_GETTIME = Buffer.from(
+  [
+    '488d05d9ffffff', // lea rax, [rip - 39]
+    '85ff', // test edi, edi
+    '7404', // jz +4
+    '4883c010', // add rax, 16
+    '0f1000', // movups xmm0, [rax]
+    '0f1106', // movups [rsi], xmm0
+    '31c0', // xor eax, eax
+    'c3', // ret
+  ].join(''),
+  'hex',
+);
+
+export function isGoProgram(pid: number): boolean {
+  return withFile(`/proc/${pid}/exe`, 'r', (file) => read(file, 0, ELF_HEAD_BYTES).includes(GO_NOTE)) === true;
+}
+
+/**
+ * The process must be idle. Returns a function that copies the current time into it, or undefined if the system does not
+ * allow the change.
+ */
+export function attachGoClock(pid: number, maps: string, clock: VirtualClock): (() => void) | undefined {
+  const [, from, to] = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(maps) ?? [];
+  if (process.arch !== 'x64' || from === undefined || to === undefined) return undefined;
+  const start = Number.parseInt(from, 16);
+  const size = Number.parseInt(to, 16) - start;
+  const code = size - CLOCK_GETTIME.length;
+  const times = code - TIMES_BYTES;
+  // The process has already read the real monotonic clock, which must not go back.
+  const offsetNs = process.hrtime.bigint() - clock.monotonicNs;
+  const writeTimes = (memory: number): number => {
+    const fields = [clock.wallNs, clock.monotonicNs + offsetNs].flatMap((ns) => [
+      ns / NS_PER_SECOND,
+      ns % NS_PER_SECOND,
+    ]);
+    return writeSync(memory, BigInt64Array.from(fields), 0, TIMES_BYTES, start + times);
+  };
+  const path = `/proc/${pid}/mem`;
+  return withFile(path, 'r+', (memory) => {
+    const image = read(memory, start, size);
+    const entry = findSymbol(image, '__vdso_clock_gettime');
+    if (entry === undefined || image.subarray(times).some((byte) => byte !== 0)) return undefined;
+    const jump = Buffer.of(JUMP, 0, 0, 0, 0);
+    jump.writeInt32LE(code - entry - jump.length, 1);
+    writeTimes(memory);
+    writeSync(memory, CLOCK_GETTIME, 0, CLOCK_GETTIME.length, start + code);
+    writeSync(memory, jump, 0, jump.length, start + entry);
+    return () => void withFile(path, 'r+', writeTimes);
+  });
+}
+
+/** The offsets are those of Elf64_Ehdr, Elf64_Shdr and Elf64_Sym. */
+function findSymbol(image: Buffer, name: string): number | undefined {
+  const word = (offset: number): number => image.readUInt32LE(offset);
+  const header = (index: number): number => word(0x28) + 64 * index;
+  const headers = Array.from({ length: image.readUInt16LE(0x3c) }, (_, index) => header(index));
+  const table = headers.find((each) => word(each + 4) === DYNAMIC_SYMBOLS);
+  if (table === undefined) return undefined;
+  const names = word(header(word(table + 40)) + 24);
+  for (let symbol = word(table + 24); symbol < word(table + 24) + word(table + 32); symbol += 24) {
+    const start = names + word(symbol);
+    if (image.toString('latin1', start, image.indexOf(0, start)) === name) return word(symbol + 8);
+  }
+  return undefined;
+}
+
+function read(file: number, position: number, length: number): Buffer {
+  const buffer = Buffer.alloc(length);
+  readSync(file, buffer, 0, length, position);
+  return buffer;
+}
+
+function withFile<Result>(path: string, flags: string, use: (file: number) => Result): Result | undefined {
+  let file: number | undefined;
+  try {
+    file = openSync(path, flags);
+    return use(file);
+  } catch {
+    // The process has exited, or the system forbids access to its memory.
+    return undefined;
+  } finally {
+    if (file !== undefined) closeSync(file);
+  }
+}

@@ -1,0 +1,287 @@
+/*
+ * A preloaded library that replaces the clocks of a process by the virtual clock in a shared file.
+ *
+ * With QUORATE_CLOCK, a wait with a timeout publishes its deadline in that file and then waits indefinitely. quorate
+ * ends it with SIGURG once the virtual clock has passed the deadline. It signals only sleeping threads, so no wakeup is
+ * lost. With QUORATE_WALL_CLOCK, which the stores get, only the time of day is virtual.
+ */
+#define _GNU_SOURCE
+#undef _FORTIFY_SOURCE
+#include <dlfcn.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/futex.h>
+#include <poll.h>
+#include <pthread.h>
+#include <semaphore.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <sys/epoll.h>
+#include <sys/mman.h>
+#include <sys/select.h>
+#include <sys/syscall.h>
+#include <sys/time.h>
+#include <time.h>
+#include <unistd.h>
+
+#define SECOND 1000000000LL
+#define MILLISECOND 1000000LL
+#define NEVER INT64_MAX
+#define TIMERS_MAX 4096
+/* Each reading moves the clock of its process, so that a loop that spins on the clock ends. */
+#define READING_NS 100
+#define BRIEF_NS (2 * MILLISECOND)
+
+/* virtual-clock.ts has the same layout. The clocks are real while `monotonic` is 0. */
+static volatile struct {
+  int64_t monotonic, wall_offset, timers_used, padding;
+  struct timer { int32_t thread, is_brief; int64_t deadline; } timers[TIMERS_MAX];
+} *page;
+static int has_timers;
+
+#define THREAD_LOCAL static __thread __attribute__((tls_model("initial-exec")))
+THREAD_LOCAL volatile sig_atomic_t has_fired;
+/* The C library reads an absolute timeout again after a signal, so the handler can end the wait by changing it. */
+THREAD_LOCAL struct timespec distant;
+static const struct timespec ZERO;
+
+#define REAL(name) ({ static void *next; if (!next) next = dlsym(RTLD_NEXT, #name); (__typeof__(&name))next; })
+
+__attribute__((constructor)) static void attach(void) {
+  const char *full = getenv("QUORATE_CLOCK"), *path = full ? full : getenv("QUORATE_WALL_CLOCK");
+  int file = path ? open(path, full ? O_RDWR : O_RDONLY) : -1;
+  if (file < 0) return;
+  void *mapped = mmap(NULL, sizeof *page, full ? PROT_READ | PROT_WRITE : PROT_READ, MAP_SHARED, file, 0);
+  close(file);
+  if (mapped == MAP_FAILED) return;
+  page = mapped;
+  has_timers = full != NULL;
+}
+
+/* An allocator may read the clock while it initializes, when dlsym is not safe to call. */
+static long system_call(long number, long a, long b, long c, long d, long e, long f) {
+#if defined(__x86_64__)
+  long result;
+  register long r10 __asm__("r10") = d, r8 __asm__("r8") = e, r9 __asm__("r9") = f;
+  __asm__ volatile("syscall" : "=a"(result) : "a"(number), "D"(a), "S"(b), "d"(c), "r"(r10), "r"(r8), "r"(r9) : "rcx", "r11", "memory");
+  if (result >= 0 || result < -4095) return result;
+  errno = -result;
+  return -1;
+#else
+  return REAL(syscall)(number, a, b, c, d, e, f);
+#endif
+}
+
+static int64_t now(void) {
+  static int64_t last;
+  int64_t seen = __atomic_load_n(&last, __ATOMIC_RELAXED), next;
+  do {
+    next = page->monotonic;
+    if (next < seen + READING_NS) next = seen + READING_NS;
+  } while (!__atomic_compare_exchange_n(&last, &seen, next, 1, __ATOMIC_RELAXED, __ATOMIC_RELAXED));
+  return next;
+}
+
+static struct timespec to_timespec(int64_t ns) { return (struct timespec){ns / SECOND, ns % SECOND}; }
+
+int clock_gettime(clockid_t id, struct timespec *result) {
+  int is_wall = id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE;
+  int is_monotonic = id == CLOCK_MONOTONIC || id == CLOCK_MONOTONIC_COARSE || id == CLOCK_MONOTONIC_RAW || id == CLOCK_BOOTTIME;
+  if (!page || !page->monotonic || !(is_wall || (is_monotonic && has_timers)))
+    return system_call(SYS_clock_gettime, id, (long)result, 0, 0, 0, 0);
+  *result = to_timespec(now() + (is_wall ? page->wall_offset : 0));
+  return 0;
+}
+
+/* The alias avoids the header's declaration, which differs between C libraries and forbids a null result. */
+int time_of_day(struct timeval *result, struct timezone *zone) __asm__("gettimeofday");
+int time_of_day(struct timeval *result, struct timezone *zone) {
+  struct timespec wall;
+  clock_gettime(CLOCK_REALTIME, &wall);
+  if (result) *result = (struct timeval){wall.tv_sec, wall.tv_nsec / 1000};
+  if (zone) *zone = (struct timezone){0, 0};
+  return 0;
+}
+
+time_t time(time_t *result) {
+  struct timespec wall;
+  clock_gettime(CLOCK_REALTIME, &wall);
+  if (result) *result = wall.tv_sec;
+  return wall.tv_sec;
+}
+
+/* These functions convert a timeout to a virtual deadline. NEVER leaves the call as it is. */
+
+static int is_virtual(const struct timespec *timeout) {
+  return has_timers && page->monotonic && timeout && timeout->tv_sec >= 0 && timeout->tv_sec < 5 * SECOND &&
+         (timeout->tv_sec || timeout->tv_nsec);
+}
+
+static int64_t after(const struct timespec *timeout) {
+  return is_virtual(timeout) ? now() + timeout->tv_sec * SECOND + timeout->tv_nsec : NEVER;
+}
+
+static int64_t after_ms(int ms) {
+  struct timespec timeout = to_timespec(ms * MILLISECOND);
+  return ms > 0 ? after(&timeout) : NEVER;
+}
+
+/* A condition variable does not reveal its clock, but the two clocks are decades apart. */
+static int64_t at(const struct timespec *timeout) {
+  if (!is_virtual(timeout)) return NEVER;
+  int64_t ns = timeout->tv_sec * SECOND + timeout->tv_nsec, from_wall = ns - page->wall_offset;
+  return llabs(from_wall - page->monotonic) < llabs(ns - page->monotonic) ? from_wall : ns;
+}
+
+static void fire(int number) {
+  (void)number;
+  has_fired = 1;
+  distant = ZERO;
+}
+
+/* A runtime may reset handlers or block signals at any time, so each wait checks both. */
+static void accept_wakeups(void) {
+  struct sigaction current, ours = {.sa_handler = fire, .sa_flags = SA_RESTART | SA_ONSTACK};
+  sigaction(SIGURG, NULL, &current);
+  if (current.sa_handler == SIG_DFL || current.sa_handler == SIG_IGN) sigaction(SIGURG, &ours, NULL);
+  sigset_t wakeup;
+  sigemptyset(&wakeup);
+  sigaddset(&wakeup, SIGURG);
+  pthread_sigmask(SIG_UNBLOCK, &wakeup, NULL);
+}
+
+/* Returns NULL if the deadline has passed or no timer is free. */
+static volatile struct timer *publish(int64_t deadline) {
+  int64_t remaining = deadline - now();
+  if (remaining <= 0) return NULL;
+  accept_wakeups();
+  has_fired = 0;
+  distant = (struct timespec){8 * SECOND, 0};
+  int32_t thread = system_call(SYS_gettid, 0, 0, 0, 0, 0, 0);
+  for (int64_t index = 0; index < TIMERS_MAX; index++) {
+    volatile struct timer *timer = &page->timers[index];
+    __sync_bool_compare_and_swap(&page->timers_used, index, index + 1);
+    if (!__sync_bool_compare_and_swap(&timer->thread, 0, thread)) continue;
+    timer->is_brief = remaining <= BRIEF_NS;
+    timer->deadline = deadline;
+    return timer;
+  }
+  return NULL;
+}
+
+/* Evaluates `call`, in which `limit` is the caller's timeout, an endless one, or one that has expired. */
+#define WAIT(deadline, original, endless, expired, call) ({            \
+  int64_t until = (deadline);                                          \
+  volatile struct timer *timer = until == NEVER ? NULL : publish(until); \
+  __typeof__(original) limit = until == NEVER ? (original) : timer ? (endless) : (expired); \
+  long outcome = (call);                                               \
+  if (timer) timer->thread = 0;                                        \
+  if (timer && has_fired && outcome == -1 && errno == EINTR) {         \
+    limit = (expired);                                                 \
+    outcome = (call);                                                  \
+  }                                                                    \
+  outcome;                                                             \
+})
+#define WAIT_MS(ms, call) WAIT(after_ms(ms), ms, -1, 0, call)
+#define WAIT_FOR(timeout, call) WAIT(after(timeout), timeout, &distant, &ZERO, call)
+#define WAIT_UNTIL(timeout, call) WAIT(at(timeout), timeout, &distant, &ZERO, call)
+
+int epoll_wait(int set, struct epoll_event *events, int count, int ms) {
+  return WAIT_MS(ms, REAL(epoll_wait)(set, events, count, limit));
+}
+
+int epoll_pwait(int set, struct epoll_event *events, int count, int ms, const sigset_t *mask) {
+  return WAIT_MS(ms, REAL(epoll_pwait)(set, events, count, limit, mask));
+}
+
+int epoll_pwait2(int set, struct epoll_event *events, int count, const struct timespec *timeout, const sigset_t *mask) {
+  if (REAL(epoll_pwait2)) return WAIT_FOR(timeout, REAL(epoll_pwait2)(set, events, count, limit, mask));
+  errno = ENOSYS;
+  return -1;
+}
+
+int poll(struct pollfd *files, nfds_t count, int ms) { return WAIT_MS(ms, REAL(poll)(files, count, limit)); }
+
+int __poll_chk(struct pollfd *files, nfds_t count, int ms, size_t size) {
+  (void)size;
+  return poll(files, count, ms);
+}
+
+int ppoll(struct pollfd *files, nfds_t count, const struct timespec *timeout, const sigset_t *mask) {
+  return WAIT_FOR(timeout, REAL(ppoll)(files, count, limit, mask));
+}
+
+int pselect(int count, fd_set *reads, fd_set *writes, fd_set *errors, const struct timespec *timeout, const sigset_t *mask) {
+  return WAIT_FOR(timeout, REAL(pselect)(count, reads, writes, errors, limit, mask));
+}
+
+int select(int count, fd_set *reads, fd_set *writes, fd_set *errors, struct timeval *timeout) {
+  if (!has_timers || !timeout) return REAL(select)(count, reads, writes, errors, timeout);
+  struct timespec precise = {timeout->tv_sec + timeout->tv_usec / 1000000, timeout->tv_usec % 1000000 * 1000};
+  int ready = pselect(count, reads, writes, errors, &precise, NULL);
+  if (ready == 0) *timeout = (struct timeval){0, 0};
+  return ready;
+}
+
+int clock_nanosleep(clockid_t id, int flags, const struct timespec *timeout, struct timespec *rest) {
+  int is_absolute = flags & TIMER_ABSTIME;
+  int64_t deadline = is_absolute ? at(timeout) : after(timeout);
+  if (deadline == NEVER) return REAL(clock_nanosleep)(id, flags, timeout, rest);
+  if (WAIT(deadline, 0, -1, 0, REAL(poll)(NULL, 0, limit)) == 0) return 0;
+  int64_t remaining = deadline - now();
+  if (rest && !is_absolute) *rest = to_timespec(remaining > 0 ? remaining : 0);
+  return EINTR;
+}
+
+int nanosleep(const struct timespec *timeout, struct timespec *rest) {
+  int error = clock_nanosleep(CLOCK_MONOTONIC, 0, timeout, rest);
+  if (error) errno = error;
+  return error ? -1 : 0;
+}
+
+int usleep(useconds_t us) {
+  struct timespec timeout = to_timespec(us * 1000LL);
+  return nanosleep(&timeout, NULL);
+}
+
+unsigned sleep(unsigned seconds) {
+  struct timespec rest = {seconds, 0};
+  return nanosleep(&rest, &rest) ? rest.tv_sec : 0;
+}
+
+int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex, const struct timespec *timeout) {
+  static __typeof__(&pthread_cond_timedwait) real;
+#ifdef __GLIBC__
+  /* dlsym may return the version for an older layout of pthread_cond_t. */
+  if (!real) real = dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
+#endif
+  if (!real) real = REAL(pthread_cond_timedwait);
+  return WAIT_UNTIL(timeout, real(condition, mutex, limit));
+}
+
+int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *mutex, clockid_t id, const struct timespec *timeout) {
+  return WAIT_UNTIL(timeout, REAL(pthread_cond_clockwait)(condition, mutex, id, limit));
+}
+
+int sem_timedwait(sem_t *semaphore, const struct timespec *timeout) {
+  return WAIT_UNTIL(timeout, REAL(sem_timedwait)(semaphore, limit));
+}
+
+int sem_clockwait(sem_t *semaphore, clockid_t id, const struct timespec *timeout) {
+  return WAIT_UNTIL(timeout, REAL(sem_clockwait)(semaphore, id, limit));
+}
+
+/* Rust and C++ wait on a futex through this function. */
+long syscall(long number, ...) {
+  long args[6];
+  va_list list;
+  va_start(list, number);
+  for (int index = 0; index < 6; index++) args[index] = va_arg(list, long);
+  va_end(list);
+  const struct timespec *timeout = (const struct timespec *)args[3];
+  int operation = number == SYS_futex ? (int)args[1] & FUTEX_CMD_MASK : -1;
+  int64_t deadline = operation == FUTEX_WAIT ? after(timeout) : operation == FUTEX_WAIT_BITSET ? at(timeout) : NEVER;
+  return WAIT(deadline, timeout, &distant, &ZERO, system_call(number, args[0], args[1], args[2], (long)limit, args[4], args[5]));
+}
