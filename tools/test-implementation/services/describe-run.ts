@@ -14,6 +14,7 @@ import type { SequenceDiagram, SequenceStep } from '../../../src/render/diagrams
 type DeviationEvent = Extract<ServiceEvent, { kind: 'deviation' }>;
 
 const LENGTH_MAX = { name: 60, statement: 150, reply: 70 };
+const STEPS_MAX = 200;
 const UNITS = [
   ['h', 3_600_000],
   ['min', 60_000],
@@ -57,9 +58,8 @@ export function describeDeviation(
 }
 
 export function describeSteps(run: ServiceRun): string[] {
-  return shownEvents(run).map(
-    (event, index) => `${index + 1}. ${event.kind === 'exchange' ? describeExchange(event) : noteOf(event)}`,
-  );
+  const steps = shownEvents(run).map((event, index) => `${index + 1}. ${event.kind === 'exchange' ? describeExchange(event) : noteOf(event)}`);
+  return steps.length <= STEPS_MAX ? steps : [...steps.slice(0, STEPS_MAX / 2), '…', ...steps.slice(-STEPS_MAX / 2)];
 }
 
 export function sequenceOf(run: ServiceRun): SequenceDiagram {
@@ -115,8 +115,8 @@ function replyOf({ reply, wasBlocked }: Exchange): string {
 
 function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
   if (event.kind === 'clock') return `the clock advances by ${formatDuration(event.ms)}`;
-  if (event.kind === 'restart')
-    return `${event.actor} ${event.exitReason === undefined ? 'is killed' : `crashes (${event.exitReason})`} and restarts`;
+  if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
+  if (event.kind !== 'deviation') return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;
   return `${event.message.actor} ${event.deviation.kind === 'pause' ? 'pauses' : 'is held'} before ${nameOf(event.message)}`;
 }
 

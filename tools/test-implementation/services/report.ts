@@ -80,7 +80,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
 
 function findingOf(run: ServiceRun): TestReport['findings'][number] {
   const crashed = run.events.flatMap((event) =>
-    event.kind === 'restart' && event.exitReason !== undefined ? event.actor : [],
+    event.kind === 'exit' ? event.actor : [],
   );
   return {
     kind: 'check-violated',

@@ -117,8 +117,10 @@ function describeBound({ plan, record }: ServiceResult): string {
   ].join('');
 }
 
-function notesOf({ levels: [, , second], artifacts, realTimePrograms }: SearchRecord): string[] {
+function notesOf({ levels: [, , second], artifacts, realTimePrograms, shown }: SearchRecord): string[] {
+  const exit = shown?.events.find((event) => event.kind === 'exit');
   return [
+ exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
     second?.firstIncomplete
       ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
       : '',

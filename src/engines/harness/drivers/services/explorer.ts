@@ -51,7 +51,7 @@ export class Explorer {
     const isReused = state === 'used' && !needsFresh && (await this.testbed.restore());
     if (!isReused && state !== 'fresh') this.deployment = await deploy(this.plan, this.testbed, this.options);
     const run = await runSchedule(this.deployment.supervisor, this.deployment.session, schedule, isInspected);
-    this.deployment.state = hasRecovered(run, this.plan) ? 'used' : 'damaged';
+    this.deployment.state = this.deployment.supervisor.exits.size === 0 && hasRecovered(run, this.plan) ? 'used' : 'damaged';
     return { ...run, isFresh: !isReused };
   }
 }

@@ -15,12 +15,12 @@ import {
   type ServiceSchedule,
   type Violation,
 } from './schedule.ts';
+import { Restarts } from './restarts.ts';
 import { Scheduler } from './scheduler.ts';
 import { readOutcome } from './serial-outcomes.ts';
 import type { Supervisor } from './supervisor.ts';
 
 const EVENTS_MAX = 5_000;
-const RESTARTS_MAX = 5;
 /** A request that sleeps keeps its turn for this long, or a serial order would not be serial. */
 const SLEEP_MS_MAX = 2_000;
 const STARTUP = { stepMs: 20, stepsMax: 100 };
@@ -50,10 +50,9 @@ class Execution {
   private readonly isInspected: boolean;
   private readonly unreached: Set<Deviation>;
   private readonly missed: Set<Deviation>;
-  private readonly killed = new Set<string>();
+  private readonly restarts: Restarts;
   private readonly bypasses = new Map<string, ServiceRun['bypasses'][number]>();
   private paused: readonly string[] = [];
-  private crashes = 0;
   private startupSteps = 0;
   private hasOverdueTimers = false;
   private checkedAt = -1;
@@ -68,6 +67,7 @@ class Execution {
     this.schedule = schedule;
     this.isInspected = isInspected;
     this.scheduler = new Scheduler(supervisor, schedule.order);
+    this.restarts = new Restarts(supervisor, this.scheduler);
     this.unreached = new Set(schedule.deviations);
     this.missed = new Set(schedule.deviations);
     for (const { actor, requests } of supervisor.plan.actions)
@@ -78,7 +78,7 @@ class Execution {
     const { events, responses, testbed } = this.scheduler;
     while (this.end === undefined) {
       await this.step();
-      await this.restartActors();
+      if (this.end === undefined) await this.restarts.restartDue();
       await this.checkSafety();
       if (this.isInspected) for (const bypass of testbed.bypasses()) this.bypasses.set(bypass.address, bypass);
       if (events.length > EVENTS_MAX)
@@ -158,9 +158,7 @@ class Execution {
       // The reply to a blocking command can arrive after the end of its schedule.
       if (this.end !== undefined) return;
       this.missed.delete(deviation);
-      if (deviation.kind !== 'kill') return;
-      scheduler.testbed.kill(actor);
-      this.killed.add(actor);
+      if (deviation.kind === 'kill') this.restarts.kill(actor);
     };
     return scheduler.release(point, { fate, fault: deviation.kind, rivals, onDone });
   }
@@ -211,7 +209,7 @@ class Execution {
   private async checkCompletion(): Promise<void> {
     const { plan, testbed, responses, clients, writes } = this.scheduler;
     const { quietMs, version } = this.scheduler.progress;
-    const quiet = QUIET_MS[this.schedule.deviations.some(isFault) || this.crashes > 0 ? 'withFault' : 'withoutFault'];
+    const quiet = QUIET_MS[this.schedule.deviations.some(isFault) ? 'withFault' : 'withoutFault'];
     if (quietMs < quiet.check) return;
     const hasProgressed = this.final?.version !== version;
     if (this.final === undefined || hasProgressed || (quietMs >= quiet.end && this.final.writes !== writes)) {
@@ -227,7 +225,7 @@ class Execution {
     const problem = [...clients.values()].find((client) => client.problem !== undefined)?.problem;
     if (violation?.when === 'never') this.end = { violation };
     else if (quietMs >= (violation === undefined ? quiet.end : QUIET_MS_MAX)) {
-      const pending = problem ?? (violation && this.whyUnfinished(violation, hasProgressed));
+      const pending = problem ?? this.restarts.crashLoop() ?? (violation && this.whyUnfinished(violation, hasProgressed));
       this.end = pending === undefined ? { violation } : { pending };
     }
   }
@@ -250,19 +248,5 @@ class Execution {
     this.checkedAt = version;
     const violation = await findViolation(checks, testbed, responses);
     if (violation !== undefined) this.end = { violation };
-  }
-
-  /** A process that exits is restarted, as in production. */
-  private async restartActors(): Promise<void> {
-    const { supervisor, scheduler, killed } = this;
-    while (this.end === undefined) {
-      const [actor] = [...killed, ...supervisor.exits.keys()];
-      if (actor === undefined) return;
-      const exitReason = killed.delete(actor) ? undefined : supervisor.exits.get(actor)?.reason;
-      scheduler.events.push({ kind: 'restart', atMs: scheduler.nowMs, actor, exitReason });
-      if (exitReason !== undefined && ++this.crashes > RESTARTS_MAX)
-        this.end = { pending: `${actor} kept exiting (${exitReason})` };
-      else await supervisor.restart(actor);
-    }
   }
 }

@@ -55,7 +55,8 @@ export type ServiceEvent =
   | ({ readonly atMs: number } & (
       | { readonly kind: 'clock'; readonly ms: number }
       | { readonly kind: 'deviation'; readonly deviation: Deviation; readonly message: Message }
-      | { readonly kind: 'restart'; readonly actor: string; readonly exitReason: string | undefined }
+      | { readonly kind: 'kill' | 'restart'; readonly actor: string }
+ | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
     ));
 
 export interface Violation {
