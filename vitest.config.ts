@@ -75,6 +75,7 @@ const LONG = [
   'tools/run-simulation/tool.test.ts',
   'tools/solve-problem/tool-types.test.ts',
   'tools/test-implementation/servers/server-test.test.ts',
+  'tools/test-implementation/services/*.test.ts',
   'tools/solve-problem/tool.test.ts',
   'tools/test-implementation/handler.test.ts',
   'tools/test-implementation/seeded-bugs.test.ts',

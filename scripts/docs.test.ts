@@ -24,7 +24,13 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 /** Returns stdout and stderr, regardless of the exit code. */
 function runInShell(command: string, folder: string): string {
   const script = `quorate() { ${process.execPath} ${program} "$@"; }; { ${command}; } 2>&1; true`;
-  const env = { ...process.env, NO_COLOR: '1', COLUMNS: undefined, QUORATE_STATE_DIR: scratch };
+  const env = {
+    ...process.env,
+    NO_COLOR: '1',
+    COLUMNS: undefined,
+    QUORATE_STATE_DIR: scratch,
+    NODE_PATH: `${ROOT}node_modules`,
+  };
   return execFileSync('bash', ['-c', script], { cwd: folder, env, encoding: 'utf8' });
 }
 

@@ -25,7 +25,7 @@ const NOT_RUN = {
     /quorate ask (?!--backend scripted)|--spend-usd|eval (?:compare|grade)/,
   'needs another server or program':
     /--queue|--store|example stores |doctor --server|kubectl|completion (?:zsh|fish)|redis-cli|setup .*--write/,
-  'needs Go modules, and runs in the docs test': /example hashicorp-raft/,
+  'needs packages, and runs in the docs test': /example (?:hashicorp-raft|payments)/,
   'does not end': /serve .*--http/,
 };
 /** These commands take from several seconds to minutes, and run only with `FULL_TESTS=1`. */

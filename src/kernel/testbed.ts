@@ -24,7 +24,7 @@ export interface TestbedSpec {
 }
 
 export interface DatabaseSpec {
-  readonly kind: 'postgres';
+  readonly kind: 'postgres' | 'mysql';
   /** False if only the checks need the database. */
   readonly isExposed: boolean;
   readonly schema?: { readonly file: string } | { readonly command: ServiceCommand } | undefined;
@@ -105,7 +105,7 @@ export interface Testbed {
   recreate(): Promise<void>;
   /** Saves the data and the time of day. */
   snapshot(): Promise<void>;
-  /** Returns to the snapshot with the same processes. False if an open transaction prevents that. */
+  /** Returns to the snapshot with the same processes. False if that is impossible. */
   restore(): Promise<boolean>;
   /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */
   alignTimers(): Promise<void>;

@@ -41,7 +41,7 @@ const WORKLOAD_LANGUAGE =
 
 /** The same goes for the test file of a service. */
 const FILE_LANGUAGE =
-  'Or a quorate.yaml with servers, roles of nodes, or a service: {service: node app.js, workers: {relay: node relay.js}, postgres: schema.sql or a migration command, ' +
+  'Or a quorate.yaml with servers, roles of nodes, or a service: {service: node app.js, workers: {relay: node relay.js}, postgres or mysql: schema.sql or a migration command, ' +
   'redis: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
   'It gets PORT, DATABASE_URL, REDIS_URL, PROVIDER_URL; env: {DB: $DATABASE_URL} renames. SQL sees its tables, quorate.calls(stub, path, body, replayed), ' +
   'quorate.responses(status, body), quorate.redis(key, value).';

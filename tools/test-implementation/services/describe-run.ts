@@ -1,4 +1,6 @@
 /** Describes the run of a service schedule: its cause in one clause, its steps, and its sequence diagram. */
+
+import { maskTimesAndTokens } from '../../../src/engines/harness/drivers/services/masks.ts';
 import {
   type DeviationKind,
   type Exchange,
@@ -42,23 +44,30 @@ export function describeDeviation(
   { deviation: { kind, actor }, message }: DeviationEvent,
   later: readonly ServiceEvent[],
 ): string {
-  const [next, ...rest] = exchangesOf(later);
+  const exchanges = exchangesOf(later);
+  const resumed = exchanges.findIndex((each) => each.actor === actor);
+  const meanwhile = resumed < 0 ? exchanges : exchanges.slice(0, resumed);
+  const others = formatList([...new Set(meanwhile.map((each) => each.actor))]);
   const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
-  const cause = CAUSES[kind](actor, statement, next?.actor ?? 'no other actor');
+  const cause = CAUSES[kind](actor, statement, others || 'no other actor');
   if (kind === 'switch') return cause;
   const [jump] = later;
   if (kind === 'pause') return jump?.kind === 'clock' ? `${cause} for ${formatDuration(jump.ms)}` : cause;
-  const repeat = rest.find((each) =>
-    each.role === 'request'
-      ? each.actor === actor && each.isRetry
-      : each.role === 'round-trip' && each.isSignificant && each.text === message.text,
-  );
+  const repeat = exchanges
+    .slice(1)
+    .find((each) =>
+      each.role === 'request'
+        ? each.actor === actor && each.isRetry
+        : each.role === 'round-trip' && each.isSignificant && each.text === message.text,
+    );
   if (repeat === undefined) return cause;
   return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${repeat.actor} sent it again`}`;
 }
 
 export function describeSteps(run: ServiceRun): string[] {
-  const steps = shownEvents(run).map((event, index) => `${index + 1}. ${event.kind === 'exchange' ? describeExchange(event) : noteOf(event)}`);
+  const steps = shownEvents(run).map(
+    (event, index) => `${index + 1}. ${event.kind === 'exchange' ? describeExchange(event) : noteOf(event)}`,
+  );
   return steps.length <= STEPS_MAX ? steps : [...steps.slice(0, STEPS_MAX / 2), '…', ...steps.slice(-STEPS_MAX / 2)];
 }
 
@@ -116,7 +125,8 @@ function replyOf({ reply, wasBlocked }: Exchange): string {
 function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
   if (event.kind === 'clock') return `the clock advances by ${formatDuration(event.ms)}`;
   if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
-  if (event.kind !== 'deviation') return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;
+  if (event.kind !== 'deviation')
+    return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;
   return `${event.message.actor} ${event.deviation.kind === 'pause' ? 'pauses' : 'is held'} before ${nameOf(event.message)}`;
 }
 
@@ -125,7 +135,10 @@ function actorOf(event: ServiceEvent): string | undefined {
 }
 
 function nameOf({ template, role }: Message): string {
-  const name = shorten(role === 'response' ? template.replace(/^to /, '') : template, LENGTH_MAX.name);
+  const name = shorten(
+    role === 'response' ? template.replace(/^to /, '') : maskTimesAndTokens(template).replaceAll('"', ''),
+    LENGTH_MAX.name,
+  );
   return name.split(' ').length > 2 ? `"${name}"` : name;
 }
 

@@ -12,7 +12,7 @@ import type { DatabaseSpec, ServiceCommand, TestbedServices, TestbedSpec } from 
 import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
 
 export const EXAMPLE = 'Compare it with the quorate.yaml of quorate example payments.';
-const RESERVED_NAMES = ['postgres', 'redis', 'database', 'service', 'client', 'request', 'response'];
+const RESERVED_NAMES = ['postgres', 'mysql', 'redis', 'database', 'service', 'client', 'request', 'response'];
 const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
 
 export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
@@ -110,12 +110,13 @@ function checksOf(file: ServiceFile, directory: string, services: TestbedService
   return Promise.all(checks);
 }
 
-function databaseOf({ postgres }: ServiceFile, checks: readonly Check[]): DatabaseSpec | undefined {
-  const kind = 'postgres';
-  if (postgres === false) return checks.some((check) => 'sql' in check) ? { kind, isExposed: false } : undefined;
-  if (postgres === true) return { kind, isExposed: true };
-  const isFile = typeof postgres === 'string' && /^\S+\.sql$/i.test(postgres);
-  return { kind, isExposed: true, schema: isFile ? { file: postgres } : { command: postgres } };
+function databaseOf({ postgres, mysql }: ServiceFile, checks: readonly Check[]): DatabaseSpec | undefined {
+  if (postgres && mysql) reject('mysql', 'a test has one SQL database', 'postgres and mysql', 'one of them');
+  const [kind, schema] = mysql ? (['mysql', mysql] as const) : (['postgres', postgres] as const);
+  if (schema === false) return checks.some((check) => 'sql' in check) ? { kind, isExposed: false } : undefined;
+  if (schema === true) return { kind, isExposed: true };
+  const isFile = typeof schema === 'string' && /^\S+\.sql$/i.test(schema);
+  return { kind, isExposed: true, schema: isFile ? { file: schema } : { command: schema } };
 }
 
 function stubsOf({ stubs }: ServiceFile): TestbedSpec['stubs'] {
@@ -149,7 +150,7 @@ function validate({ testbed, actions, setup, checks }: ServicePlan, { service }:
       'postgres',
       'the test has no store or stub whose round trips it could schedule',
       undefined,
-      'postgres, redis or stubs',
+      'postgres, mysql, redis or stubs',
     );
   for (const check of checks) {
     const field = `${check.when}.${check.name}`;

@@ -60,7 +60,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
         claim:
           plan.checks.length === 0
             ? 'Every interleaving ends as a serial order does.'
-            : `No rows in: ${plan.checks.map(({ name }) => name).join('; ')}.`,
+            : `These checks pass: ${plan.checks.map(({ name }) => name).join('; ')}.`,
         method: `real processes and stores, with one round trip released at a time and ${record.reusesProcesses ? 'the data reset' : 'new processes'} for each schedule`,
         result:
           record.failure === undefined
@@ -79,9 +79,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
 }
 
 function findingOf(run: ServiceRun): TestReport['findings'][number] {
-  const crashed = run.events.flatMap((event) =>
-    event.kind === 'exit' ? event.actor : [],
-  );
+  const crashed = run.events.flatMap((event) => (event.kind === 'exit' ? event.actor : []));
   return {
     kind: 'check-violated',
     blame: 'program',

@@ -59,6 +59,7 @@ export const serviceFileSchema = z.strictObject({
     .default({})
     .describe('Background processes by name.'),
   postgres: database.describe('A .sql file, a migration command, or true for an empty database.'),
+  mysql: database.describe('The same for MariaDB, instead of postgres.'),
   redis: z.boolean().default(false).describe('Starts Redis or Valkey.'),
   stubs: z
     .union([z.array(name), z.record(name, routes.nullable())])

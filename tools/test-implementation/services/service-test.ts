@@ -17,6 +17,7 @@ import { EXAMPLE, loadPlan } from './load-plan.ts';
 import { reportService } from './report.ts';
 import { toSchedule } from './scenario.ts';
 import { serviceFileSchema } from './service-file-schema.ts';
+import type { ServiceResult } from './verdict.ts';
 
 /** Without a budget, the search finishes the first deviation, and tries a second until this time has passed. */
 const SECONDS_DEFAULT = 15;
@@ -55,9 +56,9 @@ export async function runServiceTest(
   progress(0, 1_000, 'starting the stores and the service');
   const testbeds = await programs.testbeds.openTestbeds(plan.testbed);
   const startMs = programs.nowMs();
-  let isStopped = false;
+  let stoppedBy: ServiceResult['stoppedBy'];
   const stop = (): void => {
-    isStopped = true;
+    stoppedBy = signal.aborted ? 'interrupt' : 'deadline';
     testbeds.close();
   };
   const cancelTimeout =
@@ -82,7 +83,7 @@ export async function runServiceTest(
         progress(Math.min(999, Math.round((900 * done) / planned)), 1_000, plural(done, 'schedule')),
     });
     return withNotes(
-      reportService({ plan, record, isSearch, isStopped, required: isSearch ? deviationsOf(named) : [] }, request),
+      reportService({ plan, record, isSearch, stoppedBy, required: isSearch ? deviationsOf(named) : [] }, request),
       notes,
     );
   } finally {

@@ -20,8 +20,7 @@ export interface ServiceResult {
   readonly isSearch: boolean;
   /** The deviations of the faults that the caller named, each of which must take effect. */
   readonly required: readonly DeviationKind[];
-  /** The call was cancelled, or reached the host's timeout. */
-  readonly isStopped: boolean;
+  readonly stoppedBy: 'interrupt' | 'deadline' | undefined;
 }
 
 const NOUNS: Readonly<Record<DeviationKind, string>> = {
@@ -33,8 +32,14 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
   kill: 'kill',
 };
 
+const STOP_REMEDIES = {
+  budget: 'raise or remove seconds and schedules',
+  interrupt: 'it was interrupted',
+  deadline: 'the call reached its time limit, so name one fault per call, or use the command line',
+};
+
 export function serviceVerdict(result: ServiceResult): Verdict {
-  const { plan, record, isSearch, required, isStopped } = result;
+  const { plan, record, isSearch, required, stoppedBy } = result;
   const { failure, obstacle, schedules, planned, levels } = record;
   const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replace(' ', '_')}s`, count]);
   const exercised = { schedules, round_trips: record.roundTrips, ...Object.fromEntries(counts) };
@@ -45,7 +50,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
     });
   const evidence = { basis: isSearch ? 'exhaustive' : 'observed', exercised } as const;
-  if (obstacle !== undefined && !isStopped) return unknown({ ...evidence, summary: obstacle });
+  if (obstacle !== undefined && stoppedBy === undefined) return unknown({ ...evidence, summary: obstacle });
   const [suspect] = record.unconfirmed;
   if (suspect !== undefined)
     return unknown({
@@ -56,7 +61,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
     const share = `${schedules}${planned === undefined ? '' : ` of ${planned}`}`;
     return unknown({
       ...evidence,
-      summary: `The test stopped after ${share} schedules, without a violation. On the command line, it runs to the end unless --seconds or --schedules limits it.`,
+      summary: `The test stopped after ${share} schedules, without a violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.`,
     });
   }
   const verdict = holdsIfExercised({
@@ -120,7 +125,7 @@ function describeBound({ plan, record }: ServiceResult): string {
 function notesOf({ levels: [, , second], artifacts, realTimePrograms, shown }: SearchRecord): string[] {
   const exit = shown?.events.find((event) => event.kind === 'exit');
   return [
- exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
+    exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
     second?.firstIncomplete
       ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
       : '',

@@ -14,6 +14,11 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     command: 'quorate test ./raft.mjs --schedules 1000',
   },
   {
+    name: 'payments',
+    description: 'a web service with PostgreSQL, an outbox and a double charge',
+    command: 'npm install && quorate test',
+  },
+  {
     name: 'register',
     description: 'a leaderless register with a bug, in JavaScript',
     command: 'quorate test ./register.mjs',

@@ -75,7 +75,8 @@ const DESCRIPTION =
   'shrunk and saved as a scenario file, which --scenario runs again. Other programs and servers run in real time, with one schedule: ' +
   'leader-churn,pause,partition for lin-kv nodes and partition,pause otherwise, as many as fit in the run. ' +
   '--scenario works there too, except for the steps elect and timeout, power loss on nodes, and steps on single messages between servers.\n\n' +
-  'A test file, quorate.yaml, describes real servers, their client and their faults. Each server gets a network namespace where Linux allows it. A test file can also give Maelstrom nodes several roles, spare nodes and a command to upgrade to.\n\n' +
+  'A test file, quorate.yaml, can describe a web service with PostgreSQL, MariaDB, Redis and HTTP stubs. The search then reorders its round trips, loses responses, and pauses and kills its processes; quorate example payments has one.\n\n' +
+  'It can instead describe real servers, their client and their faults. Each server gets a network namespace where Linux allows it. A test file can also give Maelstrom nodes several roles, spare nodes and a command to upgrade to.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
 const EXAMPLES: Examples = [
@@ -103,7 +104,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
       argument: 'program',
       fields: { ...FIELDS, server: 'server', client: 'client', faults: 'faults', trace: 'trace' },
     },
-    summary: 'test your own program with fault injection',
+    summary: 'test your own service or node with fault injection',
     description: DESCRIPTION,
     examples: EXAMPLES,
   }).argument(
@@ -123,7 +124,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(
       '--faults <kinds>',
-      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,stop,start,upgrade,power-loss,truncate,corrupt,wipe,clock-jump; each must take effect',
+      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,stop,start,upgrade,power-loss,truncate,corrupt,wipe,clock-jump,error; each must take effect',
     )
     .option(
       '--seconds <count>',
@@ -184,7 +185,7 @@ function addSimulationOptions(command: Command): Command {
       '--schedules <count>',
       'search this many schedules instead of for a time, which makes the result repeatable',
     )
-    .option('--threads <count>', 'simulation threads; default one per core');
+    .option('--threads <count>', 'simulation threads, or copies of a service; default one per core');
 }
 
 async function runTest(cli: CommandContext, programArgs: readonly string[], flags: TestFlags): Promise<void> {

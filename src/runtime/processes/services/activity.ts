@@ -5,12 +5,15 @@ import { Inconclusive } from '../../../kernel/testbed.ts';
 import { ThreadMonitor } from './thread-monitor.ts';
 
 const POLL_MS_MAX = 10;
+const SCANS_PER_STALL = 15;
 
 export class Activity {
   readonly monitor = new ThreadMonitor();
   /** Messages that have arrived in part. Nagle's algorithm can delay the rest while the sender sleeps. */
   readonly incomplete = new Set<object>();
   readonly timeoutMs: number;
+  /** Called repeatedly while the processes stay busy, with the number of calls so far. */
+  onStall: ((stalls: number) => void) | undefined;
   private readonly sockets = new Set<Socket>();
   private events = 0;
   private wake: (() => void) | undefined;
@@ -35,8 +38,9 @@ export class Activity {
 
   async idle(): Promise<void> {
     const startMs = performance.now();
-    for (;;) {
+    for (let scans = 1; ; scans++) {
       this.throwIfClosed();
+      if (scans % SCANS_PER_STALL === 0) this.onStall?.(scans / SCANS_PER_STALL);
       const { events } = this;
       const runTimes = this.incomplete.size === 0 ? this.monitor.scan() : undefined;
       const waitedMs = performance.now() - startMs;

@@ -27,9 +27,12 @@ import { type Link, LOOPBACK } from './proxies/link.ts';
 import { Proxies } from './proxies/proxies.ts';
 import { startPostgres } from './stores/postgres.ts';
 import { Redis } from './stores/redis.ts';
-import type { Database, Store } from './stores/store.ts';
+import type { Database, Store, StoreContext } from './stores/store.ts';
 
-const DATABASES = { postgres: startPostgres };
+const DATABASES = {
+  postgres: startPostgres,
+  mysql: async (context: StoreContext) => (await import('./stores/mariadb.ts')).startMariaDb(context),
+};
 /** Each step takes this long, so that timestamps order the steps. */
 const STEP_MS = 1;
 const DEADLOCK_CHECK_MS = 2;
@@ -80,7 +83,7 @@ export class ProcessTestbed implements Testbed {
     const context = {
       launcher,
       activity,
-      clockVariables: { LD_PRELOAD: this.preload, QUORATE_WALL_CLOCK: this.clock.path },
+      clockVariables: { LD_PRELOAD: this.preload, VIRTUAL_WALL_CLOCK: this.clock.path },
     };
     [this.database, this.redis] = await Promise.all([
       spec.database && DATABASES[spec.database.kind](context),
@@ -127,7 +130,7 @@ export class ProcessTestbed implements Testbed {
   /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */
   async restore(): Promise<boolean> {
     this.activity.throwIfClosed();
-    if (this.hasTransaction() && (await this.database?.hasOpenWrites())) return false;
+    if ((await this.database?.canRestore(this.hasTransaction())) === false) return false;
     this.clock.setWall(this.snapshotWallNs);
     await this.alignTimers();
     this.proxies.stubLog.restore();
@@ -153,7 +156,7 @@ export class ProcessTestbed implements Testbed {
       ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
       ...this.endpoint(actor).variables,
       LD_PRELOAD: [this.preload, process.env.LD_PRELOAD].filter(Boolean).join(':'),
-      QUORATE_CLOCK: this.clock.path,
+      VIRTUAL_CLOCK: this.clock.path,
     });
     const onLine = (text: string): void => {
       if (this.lines.push({ actor, text }) > LOG_LINES_MAX) this.lines.shift();
@@ -303,7 +306,7 @@ export class ProcessTestbed implements Testbed {
 
   private async checkTimeouts(links: readonly Link[]): Promise<void> {
     for (const { options } of links)
-      await this.stores.find(({ name }) => name === options.target)?.checkTimeouts(options.protocol);
+      await this.stores.find(({ name }) => name === options.target)?.checkTimeouts?.(options.protocol);
     if (links.length > 0) await this.activity.idle();
   }
 
@@ -313,6 +316,9 @@ export class ProcessTestbed implements Testbed {
   }
 
   private hasTransaction(): boolean {
-    return [...this.proxies.links].some(({ options, unanswered }) => options.protocol.isInTransaction || unanswered);
+    return [...this.proxies.links].some(
+      ({ options, unanswered }) =>
+        options.target === this.database?.name && (options.protocol.isInTransaction || unanswered),
+    );
   }
 }

@@ -52,7 +52,7 @@ async function runQuery(
   // A query without columns has no values to show, so the report has its whole rows, or else the rows that it aggregates.
   const views = VIEWS.filter((view) => readsView(check, view));
   const whole = await testbed.query(check.sql.replace(NO_COLUMNS, 'select * '), observations);
-  if (typeof whole !== 'string')
+  if (typeof whole !== 'string' && !/\bhaving\b/i.test(check.sql))
     return whole.map((row) => JSON.stringify(views.includes('calls') ? { ...row, headers: undefined } : row));
   return views.flatMap((view) =>
     observations[view].map(

@@ -4,18 +4,19 @@ import { groupBy } from '../../../../kernel/group-by.ts';
 import { sendSignal } from '../../servers/process-tree.ts';
 import type { Activity } from '../activity.ts';
 import { openFilesOf, readProc, readProcLink } from '../proc-files.ts';
-import { attachGoClock, isGoProgram } from './go-clock.ts';
+import { attachGoClock, type CopyTime, isGoProgram } from './go-clock.ts';
 import type { Timer, VirtualClock } from './virtual-clock.ts';
 
 /** A process that has read the clock is slightly ahead of it. */
 const BRIEF_MS = 3;
+const GO_LEAD_MS_MAX = 8;
 
 interface ProcessClock {
   readonly owner: string;
   readonly program: string;
   readonly isVirtual: boolean;
   /** Present for a Go process, which has its own copy of the time and publishes no deadlines. */
-  readonly copyTime: (() => void) | undefined;
+  readonly copyTime: CopyTime | undefined;
 }
 
 /** Every method needs idle processes. */
@@ -30,6 +31,10 @@ export class ActorTimers {
     this.clock = clock;
     this.activity = activity;
     this.actors = actors;
+    // Go waits for a timer in real time, so it spins while one is almost due.
+    activity.onStall = (stalls) => {
+      for (const { copyTime } of this.processes.values()) copyTime?.(Math.min(stalls, GO_LEAD_MS_MAX));
+    };
   }
 
   /** Moves the clock without firing timers. */

@@ -28,6 +28,9 @@ const CLOCK_GETTIME = Buffer.from(
   'hex',
 );
 
+/** `leadMs` puts the process ahead of the virtual clock, until that catches up. */
+export type CopyTime = (leadMs?: number) => void;
+
 export function isGoProgram(pid: number): boolean {
   return withFile(`/proc/${pid}/exe`, 'r', (file) => read(file, 0, ELF_HEAD_BYTES).includes(GO_NOTE)) === true;
 }
@@ -36,7 +39,7 @@ export function isGoProgram(pid: number): boolean {
  * The process must be idle. Returns a function that copies the current time into it, or undefined if the system does not
  * allow the change.
  */
-export function attachGoClock(pid: number, maps: string, clock: VirtualClock): (() => void) | undefined {
+export function attachGoClock(pid: number, maps: string, clock: VirtualClock): CopyTime | undefined {
   const [, from, to] = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(maps) ?? [];
   if (process.arch !== 'x64' || from === undefined || to === undefined) return undefined;
   const start = Number.parseInt(from, 16);
@@ -45,11 +48,11 @@ export function attachGoClock(pid: number, maps: string, clock: VirtualClock): (
   const times = code - TIMES_BYTES;
   // The process has already read the real monotonic clock, which must not go back.
   const offsetNs = process.hrtime.bigint() - clock.monotonicNs;
-  const writeTimes = (memory: number): number => {
-    const fields = [clock.wallNs, clock.monotonicNs + offsetNs].flatMap((ns) => [
-      ns / NS_PER_SECOND,
-      ns % NS_PER_SECOND,
-    ]);
+  let copiedNs = 0n;
+  const writeTimes = (memory: number, leadMs = 0): number => {
+    const targetNs = clock.monotonicNs + BigInt(leadMs * 1e6);
+    if (targetNs > copiedNs) copiedNs = targetNs;
+    const fields = [clock.wallNs, copiedNs + offsetNs].flatMap((ns) => [ns / NS_PER_SECOND, ns % NS_PER_SECOND]);
     return writeSync(memory, BigInt64Array.from(fields), 0, TIMES_BYTES, start + times);
   };
   const path = `/proc/${pid}/mem`;
@@ -62,7 +65,7 @@ export function attachGoClock(pid: number, maps: string, clock: VirtualClock): (
     writeTimes(memory);
     writeSync(memory, CLOCK_GETTIME, 0, CLOCK_GETTIME.length, start + code);
     writeSync(memory, jump, 0, jump.length, start + entry);
-    return () => void withFile(path, 'r+', writeTimes);
+    return (leadMs) => void withFile(path, 'r+', (file) => writeTimes(file, leadMs));
   });
 }
 

@@ -1,9 +1,9 @@
 /*
  * A preloaded library that replaces the clocks of a process by the virtual clock in a shared file.
  *
- * With QUORATE_CLOCK, a wait with a timeout publishes its deadline in that file and then waits indefinitely. quorate
+ * With VIRTUAL_CLOCK, a wait with a timeout publishes its deadline in that file and then waits indefinitely. quorate
  * ends it with SIGURG once the virtual clock has passed the deadline. It signals only sleeping threads, so no wakeup is
- * lost. With QUORATE_WALL_CLOCK, which the stores get, only the time of day is virtual.
+ * lost. With VIRTUAL_WALL_CLOCK, which the stores get, only the time of day is virtual.
  */
 #define _GNU_SOURCE
 #undef _FORTIFY_SOURCE
@@ -50,7 +50,7 @@ static const struct timespec ZERO;
 #define REAL(name) ({ static void *next; if (!next) next = dlsym(RTLD_NEXT, #name); (__typeof__(&name))next; })
 
 __attribute__((constructor)) static void attach(void) {
-  const char *full = getenv("QUORATE_CLOCK"), *path = full ? full : getenv("QUORATE_WALL_CLOCK");
+  const char *full = getenv("VIRTUAL_CLOCK"), *path = full ? full : getenv("VIRTUAL_WALL_CLOCK");
   int file = path ? open(path, full ? O_RDWR : O_RDONLY) : -1;
   if (file < 0) return;
   void *mapped = mmap(NULL, sizeof *page, full ? PROT_READ | PROT_WRITE : PROT_READ, MAP_SHARED, file, 0);
@@ -85,6 +85,7 @@ static int64_t now(void) {
 }
 
 static struct timespec to_timespec(int64_t ns) { return (struct timespec){ns / SECOND, ns % SECOND}; }
+static int64_t to_ns(const struct timespec *time) { return time->tv_sec * SECOND + time->tv_nsec; }
 
 int clock_gettime(clockid_t id, struct timespec *result) {
   int is_wall = id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE;
@@ -120,7 +121,7 @@ static int is_virtual(const struct timespec *timeout) {
 }
 
 static int64_t after(const struct timespec *timeout) {
-  return is_virtual(timeout) ? now() + timeout->tv_sec * SECOND + timeout->tv_nsec : NEVER;
+  return is_virtual(timeout) ? now() + to_ns(timeout) : NEVER;
 }
 
 static int64_t after_ms(int ms) {
@@ -131,8 +132,16 @@ static int64_t after_ms(int ms) {
 /* A condition variable does not reveal its clock, but the two clocks are decades apart. */
 static int64_t at(const struct timespec *timeout) {
   if (!is_virtual(timeout)) return NEVER;
-  int64_t ns = timeout->tv_sec * SECOND + timeout->tv_nsec, from_wall = ns - page->wall_offset;
+  int64_t ns = to_ns(timeout), from_wall = ns - page->wall_offset;
   return llabs(from_wall - page->monotonic) < llabs(ns - page->monotonic) ? from_wall : ns;
+}
+
+/* A store waits in real time, but computes its deadlines from the virtual time of day. */
+static const struct timespec *for_store(const struct timespec *timeout, struct timespec *shifted) {
+  if (has_timers || !page || !page->monotonic || !timeout || timeout->tv_sec < SECOND || timeout->tv_sec > 5 * SECOND) return timeout;
+  system_call(SYS_clock_gettime, CLOCK_REALTIME, (long)shifted, 0, 0, 0, 0);
+  *shifted = to_timespec(to_ns(shifted) + to_ns(timeout) - now() - page->wall_offset);
+  return shifted;
 }
 
 static void fire(int number) {
@@ -186,7 +195,7 @@ static volatile struct timer *publish(int64_t deadline) {
 })
 #define WAIT_MS(ms, call) WAIT(after_ms(ms), ms, -1, 0, call)
 #define WAIT_FOR(timeout, call) WAIT(after(timeout), timeout, &distant, &ZERO, call)
-#define WAIT_UNTIL(timeout, call) WAIT(at(timeout), timeout, &distant, &ZERO, call)
+#define WAIT_UNTIL(timeout, call) WAIT(at(timeout), for_store(timeout, &(struct timespec){0, 0}), &distant, &ZERO, call)
 
 int epoll_wait(int set, struct epoll_event *events, int count, int ms) {
   return WAIT_MS(ms, REAL(epoll_wait)(set, events, count, limit));

@@ -7,12 +7,11 @@ import { serialize } from 'pg-protocol';
 import { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
 import type { Protocol, Request, ServerMessage } from './link.ts';
 import { BINARY, printable } from './printable.ts';
-import { type Execution, sqlStatement } from './sql-statement.ts';
+import { type Execution, ROWS_SHOWN, sqlStatement } from './sql-statement.ts';
 
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
 const HEADER_BYTES = 5;
-const ROWS_SHOWN = 3;
 /** The server answers `Query`, `Sync` and `FunctionCall` with `ReadyForQuery`. */
 const ANSWERED = 'QSF';
 /** `Parse`, `Bind`, `Describe`, `Execute` and `Close` wait for a later message. */

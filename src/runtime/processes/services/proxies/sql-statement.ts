@@ -6,10 +6,14 @@ export interface Execution {
   readonly values: readonly string[];
 }
 
+/** The number of rows in the summary of a reply. */
+export const ROWS_SHOWN = 3;
+
 const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
-const SESSION_COMMAND = /^(?:begin|start transaction|set|reset|show|listen|unlisten|savepoint|release|deallocate)\b/i;
+const SESSION_COMMAND =
+  /^(?:begin|start transaction|set|reset|show|listen|unlisten|savepoint|release|deallocate|use)\b|^select @@/i;
 const PING =
-  /^select (?:[\d?+ ]+|(?:pg_catalog\.)?(?:version|current_schema|current_database|current_setting|set_config)\([^()]*\))(?: as \S+)?$/i;
+  /^select (?:[\d?+ ]+|(?:pg_catalog\.)?(?:version|database|current_schema|current_database|current_setting|set_config)\([^()]*\))(?: as \S+)?$/i;
 const CATALOG_QUERY =
   /^(?:select|with)\b.*\b(?:from|join) (?:information_schema\.|(?:pg_catalog\.)?pg_(?:type|class|namespace|attribute|range|enum|settings)\b)/i;
 const TRANSACTION_END = /^(?:commit|end|rollback|abort)\b/i;

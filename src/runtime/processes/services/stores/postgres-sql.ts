@@ -1,20 +1,13 @@
 /** The SQL with which quorate saves, restores and reads the application's data in PostgreSQL. */
-
-const VIEW_COLUMNS = {
-  calls:
-    'seq int, actor text, stub text, method text, path text, query jsonb, headers jsonb, body jsonb, key text, replayed bool, status int, response jsonb',
-  responses:
-    'seq int, actor text, method text, path text, request jsonb, status int, ok bool, body jsonb, attempts int',
-  redis: 'db int, key text, type text, value text, json jsonb, ttl_ms bigint',
-};
+import { VIEWS } from './views.ts';
 
 /** The views read settings of the session, so a check writes nothing that the application could see. */
-export const CREATE_VIEWS = `create schema quorate; ${Object.entries(VIEW_COLUMNS)
-  .map(
-    ([name, columns]) =>
-      `create view quorate.${name} as select * from jsonb_to_recordset(current_setting('quorate.${name}')::jsonb) as r(${columns});`,
-  )
-  .join('')}`;
+export const CREATE_VIEWS = `create schema quorate; ${Object.entries(VIEWS).map(createView).join('')}`;
+
+function createView([name, columns]: [string, object]): string {
+  const definitions = Object.entries(columns).map((column) => column.join(' '));
+  return `create view quorate.${name} as select * from jsonb_to_recordset(current_setting('quorate.${name}')::jsonb) as r(${definitions.join(', ')});`;
+}
 
 /** Excludes the tables of the system, of extensions and of the snapshot. */
 const APPLICATION_TABLES = `

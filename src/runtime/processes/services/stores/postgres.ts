@@ -21,7 +21,15 @@ import {
   TABLE_LOCKS,
   type TableDescription,
 } from './postgres-sql.ts';
-import { type Database, installedProgram, type StoreContext, startServer, withArguments } from './store.ts';
+import {
+  type Database,
+  installedProgram,
+  SCHEMA_REMEDY,
+  type StoreContext,
+  startServer,
+  withArguments,
+} from './store.ts';
+import { ROWS_MAX } from './views.ts';
 
 const INSTALLATION = {
   product: 'PostgreSQL 13 or newer',
@@ -30,7 +38,6 @@ const INSTALLATION = {
 };
 const USER = 'postgres';
 const DATABASE = 'app';
-const ROWS_MAX = 10;
 const SETTINGS = {
   listen_addresses: LOOPBACK,
   unix_socket_directories: '',
@@ -133,11 +140,7 @@ class Postgres implements Database {
       ['-Xq', '-v', 'ON_ERROR_STOP=1', '-f', path],
       this.variables(this.port),
     );
-    return launcher.prepare(
-      'The schema',
-      { command, env, directory: launcher.spec.directory },
-      'Fix the statement, so that the file loads into an empty database.',
-    );
+    return launcher.prepare('The schema', { command, env, directory: launcher.spec.directory }, SCHEMA_REMEDY);
   }
 
   async seal(): Promise<void> {
@@ -194,8 +197,8 @@ class Postgres implements Database {
     if (backend !== undefined) sendSignal(backend, 'SIGALRM');
   }
 
-  async hasOpenWrites(): Promise<boolean> {
-    return (await this.run(OPEN_WRITES)).length > 0;
+  async canRestore(hasTransaction: boolean): Promise<boolean> {
+    return !hasTransaction || (await this.run(OPEN_WRITES)).length === 0;
   }
 
   async isLocked(): Promise<boolean> {

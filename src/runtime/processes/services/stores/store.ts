@@ -20,14 +20,14 @@ export interface Store {
   recreate(): Promise<void>;
   snapshot(): Promise<void>;
   restore(): Promise<void>;
-  /** Makes the server compare the timeouts of a blocked connection with the clock. */
-  checkTimeouts(connection: Protocol): Promise<void>;
+  /** Makes the server compare the timeouts of a blocked connection with the clock. Without it, they use real time. */
+  checkTimeouts?(connection: Protocol): Promise<void>;
 }
 
 export interface Database extends Store, Pick<Testbed, 'tables' | 'query' | 'isLocked'> {
   loadSchema(path: string): Promise<void>;
-  /** Whether an open transaction holds locks that would block `restore`. */
-  hasOpenWrites(): Promise<boolean>;
+  /** False if only `recreate` can undo the last schedule, for example because a transaction still holds locks. */
+  canRestore(hasTransaction: boolean): Promise<boolean>;
 }
 
 export interface StoreContext {
@@ -44,6 +44,7 @@ interface Installation {
   readonly install: string;
 }
 
+export const SCHEMA_REMEDY = 'Fix the statement, so that the file loads into an empty database.';
 const CONNECT_INTERVAL_MS = 5;
 
 /** Finds the first installed program of `names`. It runs in `folder`, and never as root. */
