@@ -15,7 +15,8 @@ export interface TestbedSpec {
   readonly actors: readonly string[];
   /** Every command of the test, so that a forbidden one is refused before anything starts. */
   readonly commands: readonly ServiceCommand[];
-  readonly env: Readonly<Record<string, string>>;
+  /** Null removes a variable. */
+  readonly env: Readonly<Record<string, string | null>>;
   readonly database: DatabaseSpec | undefined;
   readonly hasRedis: boolean;
   readonly stubs: Readonly<Record<string, StubSpec>>;

@@ -65,7 +65,10 @@ export const serviceFileSchema = z.strictObject({
     .union([z.array(name), z.record(name, routes.nullable())])
     .default([])
     .describe('HTTP APIs that the service calls at NAME_URL.'),
-  env: fields.default({}).describe('Further variables, e.g. { DB_URL: $DATABASE_URL }.'),
+  env: z
+    .record(z.string(), scalar.nullable())
+    .default({})
+    .describe('Further variables, e.g. { DB_URL: $DATABASE_URL }; null removes one.'),
   setup: z
     .array(request)
     .max(REQUESTS_MAX)

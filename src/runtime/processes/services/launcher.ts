@@ -48,8 +48,26 @@ export function resolveCommand(
     /^[\w./]/.test(script) &&
     isFile(path) &&
     isAllowed(path, scope);
-  const launch = prepareLaunch(words, { directory }, scope, isAllowedScript);
+  const launch = prepareLaunch(
+    words,
+    { directory },
+    scope.isConfined ? scope : { ...scope, path: env.PATH ?? scope.path },
+    isAllowedScript,
+  );
   return { command: launch.command, directory, env: { ...launch.env, ...env }, signals: 'tree' };
+}
+
+/** Applies the `env` of the test file. */
+export function withFileVariables(
+  env: NodeJS.ProcessEnv,
+  spec: TestbedSpec,
+  onUnset: (key: string, name: string) => string,
+): NodeJS.ProcessEnv {
+  const mapped = Object.entries(spec.env).map(([key, value]) => [
+    key,
+    value === null ? undefined : expandVariables(value, (name) => env[name] ?? onUnset(key, name)),
+  ]);
+  return { ...env, ...Object.fromEntries(mapped) };
 }
 
 export class Launcher {
@@ -71,12 +89,10 @@ export class Launcher {
 
   /** The command gets the caller's environment, then `variables`, then the `env` of the test file. */
   userProcess(command: ServiceCommand, variables: Variables): ProcessSpec {
-    const env = { ...this.inherited, ...variables };
-    const mapped = Object.entries(this.spec.env).map(([key, value]) => [
-      key,
-      expandVariables(value, (name) => env[name] ?? failOnVariable(key, name, variables)),
-    ]);
-    return resolveCommand(command, this.spec.directory, this.host.scope, { ...env, ...Object.fromEntries(mapped) });
+    const env = withFileVariables({ ...this.inherited, ...variables }, this.spec, (key, name) =>
+      failOnVariable(key, name, variables),
+    );
+    return resolveCommand(command, this.spec.directory, this.host.scope, env);
   }
 
   /** The exit has the last lines of the output. */

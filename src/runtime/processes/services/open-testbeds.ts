@@ -8,7 +8,7 @@ import { isAllowed, isFile } from '../../files/find-program.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../compile-c.ts';
 import { programEnvironment } from '../program-environment.ts';
 import { PRELOAD_SOURCES } from './clock/preload-sources.generated.ts';
-import { type Host, resolveCommand } from './launcher.ts';
+import { type Host, resolveCommand, withFileVariables } from './launcher.ts';
 import { readProc } from './proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
 
@@ -20,7 +20,8 @@ const PRELOAD = {
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Testbeds> {
   const env = programEnvironment(process.env);
-  for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, { ...env, ...spec.env });
+  const mapped = withFileVariables(env, spec, () => '');
+  for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
   requireSchemaFile(spec, host);
   if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
   const readableFolder = (): string => {

@@ -19,7 +19,7 @@ import { freePort } from '../relay.ts';
 import { sendSignal } from '../servers/process-tree.ts';
 import { Activity } from './activity.ts';
 import { findBypasses } from './bypasses.ts';
-import { ActorTimers } from './clock/actor-timers.ts';
+import { ActorTimers, LEAD_MS } from './clock/actor-timers.ts';
 import { VirtualClock } from './clock/virtual-clock.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { type Host, Launcher, type Variables } from './launcher.ts';
@@ -33,11 +33,12 @@ const DATABASES = {
   postgres: startPostgres,
   mysql: async (context: StoreContext) => (await import('./stores/mariadb.ts')).startMariaDb(context),
 };
-/** Each step takes this long, so that timestamps order the steps. */
+/** Each step moves the time of day, so that timestamps order the steps. Timers become due only in a jump. */
 const STEP_MS = 1;
 const DEADLOCK_CHECK_MS = 2;
 const BRIEF_WAITS_MAX = 4;
-const ALIGNMENT_MS = 3_600_000;
+/** A schedule begins whole hours after the start of the processes, plus an offset at which no usual period ends. */
+const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
 /** A program that does not follow the virtual clock gets this much real time per jump. */
 const REAL_WAIT_MS_MAX = 200;
 const LOG_LINES_MAX = 1_000;
@@ -65,6 +66,7 @@ export class ProcessTestbed implements Testbed {
   /** The environment of migrations and checks, which use no proxy. */
   private directVariables: Variables = {};
   private lines: { readonly actor: string; readonly text: string }[] = [];
+  private startedNs = 0n;
   private snapshotWallNs = 0n;
 
   /** The stores' user must be able to read `preload` and `clockFolder`. */
@@ -115,6 +117,7 @@ export class ProcessTestbed implements Testbed {
     for (const actor of this.spec.actors) this.kill(actor);
     await this.activity.idle();
     this.clock.setWallToPresent();
+    this.startedNs = this.clock.monotonicNs;
     this.timers.suspended = [];
     this.proxies.stubLog.clear();
     this.lines = [];
@@ -142,12 +145,14 @@ export class ProcessTestbed implements Testbed {
   async alignTimers(): Promise<void> {
     this.activity.throwIfClosed();
     this.timers.suspended = this.held().map(({ actor }) => actor);
-    this.timers.advance(ALIGNMENT_MS, 0);
+    const { periodMs, offsetMs } = ALIGNMENT;
+    const phaseMs = Number((this.clock.monotonicNs - this.startedNs) / 1_000_000n) % periodMs;
+    this.timers.advance(2 * periodMs - phaseMs + offsetMs, 0);
     if (this.blockedLinks().length > 0) {
       await this.redis?.unblock();
       await this.activity.idle();
     }
-    await this.fireTimers(ALIGNMENT_MS);
+    await this.fireTimers(periodMs);
     this.timers.suspended = [];
   }
 
@@ -188,7 +193,7 @@ export class ProcessTestbed implements Testbed {
   async settle(): Promise<void> {
     await this.activity.idle();
     await this.finishStep();
-    this.timers.advance(STEP_MS);
+    this.timers.advance(0, STEP_MS);
   }
 
   held(): readonly RoundTrip[] {
@@ -203,7 +208,7 @@ export class ProcessTestbed implements Testbed {
   async advance(ms: number, suspended: readonly string[]): Promise<void> {
     this.activity.throwIfClosed();
     this.timers.suspended = suspended;
-    this.timers.advance(ms);
+    this.timers.advance(ms === 0 ? 0 : ms + LEAD_MS);
     await this.checkTimeouts(this.blockedLinks());
     await this.fireTimers(ms);
   }
@@ -300,7 +305,7 @@ export class ProcessTestbed implements Testbed {
     );
     if (blocked.length === 0) return;
     for (const { unanswered } of blocked) if (unanswered) this.checkedForDeadlock.add(unanswered);
-    this.timers.advance(DEADLOCK_CHECK_MS);
+    this.timers.advance(0, DEADLOCK_CHECK_MS);
     await this.checkTimeouts(blocked);
   }
 

@@ -7,8 +7,8 @@ import { openFilesOf, readProc, readProcLink } from '../proc-files.ts';
 import { attachGoClock, type CopyTime, isGoProgram } from './go-clock.ts';
 import type { Timer, VirtualClock } from './virtual-clock.ts';
 
-/** A process that has read the clock is slightly ahead of it. */
-const BRIEF_MS = 3;
+/** A process that has read the clock is slightly ahead of it, and so are its deadlines. */
+export const LEAD_MS = 3;
 const GO_LEAD_MS_MAX = 8;
 
 interface ProcessClock {
@@ -64,7 +64,7 @@ export class ActorTimers {
 
   /** Ends one brief wait, and returns whether there was one. */
   async fireBrief(): Promise<boolean> {
-    const timer = this.timers().find(({ isBrief, remainingMs }) => isBrief && remainingMs <= BRIEF_MS);
+    const timer = this.timers().find(({ isBrief }) => isBrief);
     if (timer === undefined) return false;
     this.advance(Math.max(0, timer.remainingMs));
     sendSignal(timer.thread, 'SIGURG');
