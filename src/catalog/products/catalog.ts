@@ -12,12 +12,19 @@ import { plainMembers } from './voting.ts';
 
 const ALL: Readonly<Record<string, Product>> = ALL_PRODUCTS;
 
+/** One tool call resolves its product dozens of times, so the name index is memoized. */
+const namesByFacet = new Map<Facet, ReadonlyMap<string, string | undefined>>();
+
 /** Returns all products that have this facet. */
 export function productsWith<S extends Facet>(facet: S): readonly ProductFacet<S>[] {
-  return Object.entries(ALL).flatMap(([id, system]) => {
-    const { [facet]: data, title, versions = [] } = system;
-    return data === undefined ? [] : [{ ...data, id, title, versions } as ProductFacet<S>];
-  });
+  return Object.keys(ALL).flatMap((id) => facetOf(id, facet) ?? []);
+}
+
+function facetOf<S extends Facet>(id: string, facet: S): ProductFacet<S> | undefined {
+  const product = ALL[id];
+  if (product === undefined) return undefined;
+  const { [facet]: data, title, versions = [] } = product;
+  return data === undefined ? undefined : ({ ...data, id, title, versions } as ProductFacet<S>);
 }
 
 /** Resolves a free-form name: `PostgreSQL 16`, `postgres` and `my postgres cluster` all resolve to postgresql. */
@@ -33,7 +40,7 @@ export function findProduct<S extends Facet>(input: string, facet: S): ProductFa
 /** Returns the product that the name mentions, even if the name denotes a variant that its facet does not describe. */
 export function findBaseProduct<S extends Facet>(input: string, facet: S): ProductFacet<S> | undefined {
   const id = baseIdOf(input, facet);
-  return productsWith(facet).find((each) => each.id === id);
+  return id === undefined ? undefined : facetOf(id, facet);
 }
 
 function baseIdOf(input: string, facet: Facet): string | undefined {
@@ -97,14 +104,18 @@ export function substitutionNote(input: string, facet: Facet): string {
  * so that `Redis Cluster` does not fall back to `Redis`.
  */
 function namesFor(facet: Facet): ReadonlyMap<string, string | undefined> {
+  const memoized = namesByFacet.get(facet);
+  if (memoized !== undefined) return memoized;
   const ids = Object.keys(ALL);
   const providers = ids.filter((id) => ALL[id]?.[facet] !== undefined);
-  return new Map<string, string | undefined>([
+  const names = new Map<string, string | undefined>([
     ...ids.flatMap(namesOf).map((name) => [name, undefined] as const),
     ...providers.flatMap((id) =>
       [id, ...(ALL[id]?.alsoFor?.[facet] ?? [])].flatMap(namesOf).map((name) => [name, id] as const),
     ),
   ]);
+  namesByFacet.set(facet, names);
+  return names;
 }
 
 /** Names that match only the entire input, because within a longer name they describe a platform or protocol. */
