@@ -24,9 +24,13 @@ export interface JsonSchema {
   readonly [keyword: string]: unknown;
 }
 
+const inputSchemas = new WeakMap<ListedTool, ObjectSchema>();
+
 // Outside the bundle, a listed tool is the tool itself. The bundle replaces this module with a lookup by name.
 export function inputSchemaOf(tool: ListedTool): ObjectSchema {
-  return withoutDialect(z.toJSONSchema((tool as AnyTool).input, { io: 'input' }));
+  const schema = inputSchemas.get(tool) ?? withoutDialect(z.toJSONSchema((tool as AnyTool).input, { io: 'input' }));
+  inputSchemas.set(tool, schema);
+  return schema;
 }
 
 export function outputSchemaOf(tool: ListedTool): ObjectSchema {

@@ -5,13 +5,9 @@ import { INPUT_VALUES_MAX } from './check-input.ts';
 import { inputSchemaOf, type JsonSchema } from './json-schema.ts';
 import type { AnyTool } from './tool-registry.ts';
 
-const schemas = new WeakMap<AnyTool, JsonSchema>();
-
 /** The walk follows the schema, so free-form data such as a request body or a model's settings stays as it is. */
 export function resolveSynonyms(tool: AnyTool, args: unknown): unknown {
-  const schema = schemas.get(tool) ?? inputSchemaOf(tool);
-  schemas.set(tool, schema);
-  return resolve(args, schema, '');
+  return resolve(args, inputSchemaOf(tool), '');
 }
 
 function resolve(value: unknown, declaration: JsonSchema | undefined, path: string): unknown {
