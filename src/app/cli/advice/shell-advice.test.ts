@@ -42,7 +42,11 @@ test.each([
 });
 
 test('text that a result quotes is not taken for advice', () => {
-  const result = { summary: 'n1 sent {"nodes":3} with seed', log: 'use check_model {"nodes":3}' };
+  const result = {
+    summary: 'n1 sent {"nodes":3} with seed',
+    text: 'drop store messages from n0 with {"keys":1}',
+    log: 'use check_model {"nodes":3}',
+  };
   expect(withShellAdvice(result, { registry, command: parsedCommand('test') })).toEqual(result);
 });
 

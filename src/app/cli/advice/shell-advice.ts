@@ -43,6 +43,9 @@ const PROSE_FIELDS: ReadonlySet<string> = new Set(
 /** In prose, JSON and `key=value` count as advice only after one of these words. */
 const ADVICE_VERB = /\b(?:set|pass|add|use|try|check|call|with|e\.g\.|example)[: ][^.]*$|\be\.g\. $/i;
 
+/** A scenario step's `where` pattern is data, even if one of its fields has the name of an argument. */
+const MESSAGE_PATTERN = /\bmessages?(?: (?:from|to) \S+)* with $/;
+
 /** The positions where a rewrite can start: a word, a quoted key, or a JSON value. */
 const CANDIDATE = /(?<![\w./=-])(?:[A-Za-z_"]|[[{])/g;
 
@@ -67,7 +70,8 @@ export function shellAdvice(text: string, shell: Shell, isAdvice = true): string
   for (const { index } of text.matchAll(CANDIDATE)) {
     if (index < position) continue;
     const rest = text.slice(index);
-    const mayBeArgument = isAdvice || ADVICE_VERB.test(text.slice(Math.max(0, index - 80), index));
+    const before = text.slice(Math.max(0, index - 80), index);
+    const mayBeArgument = isAdvice || (ADVICE_VERB.test(before) && !MESSAGE_PATTERN.test(before));
     const rewrite =
       existingCommand(rest, text.slice(0, index)) ??
       toolCall(rest, shell) ??
