@@ -186,6 +186,8 @@ describe('invariants', () => {
     [`export function onMessage() { [1].forEach(async () => { await 0; throw new Error('a'); }); }`, 'is asynchronous'],
     ['export function onMessage() { setTimeout(() => {}); }', 'cannot call setTimeout'],
     ['export function onMessage() { process.nextTick(() => {}); }', 'cannot call nextTick'],
+    ['export function onMessage() { process.exit(1); }', 'cannot report a result'],
+    ['export function onMessage() { process.exitCode = 1; }', 'cannot report a result'],
     [`export const onMessage = () => ['a'];`, 'returned an array'],
     ['export const onMessage = () => 0;', 'returned the number 0'],
     ['export function* onMessage() {}', 'returned an object'],

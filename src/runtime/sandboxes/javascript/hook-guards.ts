@@ -42,9 +42,17 @@ export function guardHook(hook: Callback): Callback {
 export function guardBuiltin(name: string, value: unknown): unknown {
   if (name === 'console') return createConsole();
   if (name === 'process' || name === 'timers') {
-    return new Proxy(value as object, { get: (target, key) => guardScheduler(key, Reflect.get(target, key)) });
+    return new Proxy(value as object, {
+      get: (target, key) => (key === 'exit' ? refuseExit : guardScheduler(key, Reflect.get(target, key))),
+      set: (target, key, assigned) => (key === 'exitCode' ? refuseExit() : Reflect.set(target, key, assigned)),
+    });
   }
   return guardScheduler(name, value);
+}
+
+/** An exit would end the simulator's thread, and nothing would read the exit code. */
+function refuseExit(): never {
+  throw new TypeError('process.exit and process.exitCode cannot report a result; return a message instead');
 }
 
 function createConsole(): Console {

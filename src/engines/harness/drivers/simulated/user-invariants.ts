@@ -83,8 +83,8 @@ function resultOf(hook: string, invoke: () => unknown): HookResult {
   try {
     const value = invoke();
     if (value === undefined || value === null || value === true) return {};
-    if (value === false) return { violation: `${hook} returned false` };
-    if (value instanceof Error) return { violation: value.message || `${hook} returned an error` };
+    if (value === false) return { violation: `the hook ${hook} returned false` };
+    if (value instanceof Error) return { violation: value.message || `the hook ${hook} returned an error` };
     if (typeof value === 'string' && value !== '') return { violation: value };
     if (typeof (value as PromiseLike<unknown>).then === 'function') return { bug: 'is asynchronous' };
     return { bug: `returned ${describeValue(value)}, which is neither a success nor a violation` };
