@@ -28,9 +28,13 @@ const NOT_RUN = {
   'needs packages, and runs in the docs test': /example (?:hashicorp-raft|payments)/,
   'does not end': /serve .*--http/,
 };
-/** These commands take from several seconds to minutes, and run only with `FULL_TESTS=1`. */
-const SLOW =
-  /^quorate eval(?: run --large.*)?$|eval (?:export|generate)|--seeds 50|--max-term 4|--mode real|maelstrom test/;
+/** These commands run only with `FULL_TESTS=1`, and are otherwise parsed. */
+const FULL_SIZE_ONLY = {
+  'takes from several seconds to minutes':
+    /^quorate eval(?: run --large.*| quorum .*)?$|eval (?:export|generate)|--seeds 50|--max-term 4|--mode real|maelstrom test/,
+  'repeats the search of an example':
+    /^quorate test \S+(?:raft\.mjs(?! --save)|broadcast\.py)|--scenario failing\.yaml$|client\.py \{address\}'$/,
+};
 
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-commands-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -102,6 +106,11 @@ function run(command: string, cwd: string): Promise<{ exitCode: number; output: 
   });
 }
 
+/** Two seeds or runs exercise a command as well as hundreds. */
+function withSmallSample(command: string): string {
+  return command.replace(/(?<=--(?:seeds|runs) )\d+/, '2');
+}
+
 const hasRun = new Set<string>();
 
 test('finds the commands', () => {
@@ -112,14 +121,14 @@ test.each(sources)('$name', async ({ name, commands, files }) => {
   const folder = mkdtempSync(join(scratch, 'run-'));
   if (files !== undefined) cpSync(ROOT + files, join(folder, files), { recursive: true });
   for (const command of commands) {
-    const isSkipped = !IS_FULL_SIZE && SLOW.test(command);
+    const isSkipped = !IS_FULL_SIZE && Object.values(FULL_SIZE_ONLY).some((pattern) => pattern.test(command));
     if (isSkipped || hasRun.has(command) || Object.values(NOT_RUN).some((pattern) => pattern.test(command))) {
       const words = splitShellWords(command.replace(/^(?:.*&& |.*?\b)quorate | \| .*|\)$/g, ''));
       await inertProgram().program.parseAsync(words, { from: 'user' });
       continue;
     }
     if (!/--save|quorate example| > /.test(command)) hasRun.add(command);
-    const { exitCode, output } = await run(command, folder);
+    const { exitCode, output } = await run(IS_FULL_SIZE ? command : withSmallSample(command), folder);
     // Real processes on a busy machine may do too little for a verdict.
     const allowed = /--server|example server|quorate\.yaml|--replay|--mode real|maelstrom/.test(command)
       ? [0, 1, 3]
