@@ -93,7 +93,7 @@ test('a case without tool calls has a wrong answer, because nothing else tests i
 
 test('there are enough cases to compare arms, and they cover every tool that starts no programs', () => {
   expect(allCases.length).toBeGreaterThanOrEqual(120);
-  const called = new Set(allCases.flatMap(({ calls }) => calls.map(({ tool }) => tool)));
+  const called = new Set(sampleOf(allCases).flatMap(({ calls }) => calls.map(({ tool }) => tool)));
   expect(
     withoutPrograms(registry)
       .tools.map(({ name }) => name)
