@@ -13,7 +13,6 @@ import { schemaRows } from '../src/runtime/registry/schema-rows.ts';
 import { SKIP_GO } from '../src/runtime/sandboxes/go/testdata/toolchain.ts';
 import { registry } from '../tools/index.ts';
 import { builtProgram } from './build/testdata/built-program.ts';
-import { IS_FULL_SIZE } from './testdata/test-size.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const read = (path: string): string => readFileSync(ROOT + path, 'utf8');
@@ -41,8 +40,7 @@ const PAGES = ['README.md', ...readdirSync(`${ROOT}docs`).map((name) => `docs/${
 );
 
 test.for(PAGES)('the transcripts in %s', async (path, { skip }) => {
-  const needsGoModules = read(path).includes('$ quorate example hashicorp-raft');
-  skip(needsGoModules && (SKIP_GO || !IS_FULL_SIZE), 'downloads and compiles Go modules; needs Go and FULL_TESTS=1');
+  skip(SKIP_GO && read(path).includes('$ quorate example hashicorp-raft'), 'needs Go');
   const folder = mkdtempSync(join(scratch, 'page-'));
   cpSync(`${ROOT}examples`, join(folder, 'examples'), { recursive: true });
   expect(await followPage(read(path), folder, runInShell)).not.toEqual([]);
