@@ -30,6 +30,7 @@ export default {
     'biome',
     'envoy',
     'go',
+    'ipcrm',
     'knip',
     'mkfifo',
     'nginx',
