@@ -98,14 +98,14 @@ export function sequenceOf(run: ServiceRun): SequenceDiagram {
 }
 
 /** Omits idle polling and the deviations that their exchange shows, and merges consecutive jumps of the clock. */
-function shownEvents({ events }: ServiceRun): ServiceEvent[] {
+function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
   const shown: ServiceEvent[] = [];
   for (const event of events) {
     const last = shown.at(-1);
     if (event.kind === 'clock' && last?.kind === 'clock') shown[shown.length - 1] = { ...last, ms: last.ms + event.ms };
     else if (event.kind === 'deviation') {
       if (['switch', 'pause'].includes(event.deviation.kind)) shown.push(event);
-    } else if (event.kind !== 'exchange' || event.isSignificant || event === events.at(-1)) shown.push(event);
+    } else if (event.kind !== 'exchange' || event.isSignificant || (violation?.when === 'never' && event === events.at(-1))) shown.push(event);
   }
   return shown.filter((event) => event.kind !== 'clock' || event.ms >= 1_000);
 }

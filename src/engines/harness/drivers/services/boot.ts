@@ -7,8 +7,7 @@ import { Client } from './client.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { exchangesOf } from './schedule.ts';
 import { Scheduler } from './scheduler.ts';
-import type { ServicePlan } from './service-plan.ts';
-import { Supervisor } from './supervisor.ts';
+import type { Supervisor } from './supervisor.ts';
 
 const STEPS_MAX = 20_000;
 const STARTUP_MS_MAX = 10 * MINUTE_MS;
@@ -28,12 +27,8 @@ export interface BootOptions {
 }
 
 /** Round trips are released one actor at a time, so replicas that migrate at startup do not race. */
-export async function startActors(
-  plan: ServicePlan,
-  testbed: Testbed,
-  { isLazy, sleep }: BootOptions,
-): Promise<Supervisor> {
-  const supervisor = new Supervisor(plan, testbed);
+export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: BootOptions): Promise<Supervisor> {
+  const { plan, testbed } = supervisor;
   const scheduler = new Scheduler(supervisor);
   await testbed.settle();
   for (;;) {

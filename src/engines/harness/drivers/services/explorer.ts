@@ -1,14 +1,14 @@
 /** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
 import { fail } from '../../../../kernel/failure.ts';
 import type { Testbed } from '../../../../kernel/testbed.ts';
-import { type BootOptions, runSetup, startActors } from './boot.ts';
+import { type BootOptions, runSetup, awaitStartup } from './boot.ts';
 import type { Session } from './build-request.ts';
 import { findViolation } from './run-checks.ts';
 import { runSchedule } from './run-schedule.ts';
 import { exchangesOf, type ServiceRun, type ServiceSchedule } from './schedule.ts';
 import { subtract } from './serial-outcomes.ts';
 import type { ServicePlan } from './service-plan.ts';
-import type { Supervisor } from './supervisor.ts';
+import { Supervisor } from './supervisor.ts';
 
 export interface ExploredRun extends ServiceRun {
   readonly isFresh: boolean;
@@ -17,7 +17,8 @@ export interface ExploredRun extends ServiceRun {
 interface Deployment {
   readonly supervisor: Supervisor;
   readonly session: Session;
-  state: 'fresh' | 'used' | 'damaged';
+  /** Absent while the processes are fresh. */
+  lastRun?: ServiceRun;
 }
 
 export class Explorer {
@@ -29,7 +30,7 @@ export class Explorer {
   static async open(plan: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']): Promise<Explorer> {
     await testbed.recreate();
     const seeds = await contentOf(testbed);
-    const supervisor = await startActors(plan, testbed, { isLazy: false, sleep });
+    const supervisor = await awaitStartup(new Supervisor(plan, testbed), { isLazy: false, sleep });
     // Workers that consume seeded jobs at startup would leave nothing to test.
     const isLazy =
       subtract(seeds, await contentOf(testbed)).length > 0 || (seeds.length > 0 && testbed.calls().length > 0);
@@ -47,25 +48,37 @@ export class Explorer {
   }
 
   async run(schedule: ServiceSchedule, { needsFresh = false, isInspected = false } = {}): Promise<ExploredRun> {
-    const { state } = this.deployment;
-    const isReused = state === 'used' && !needsFresh && (await this.testbed.restore());
-    if (!isReused && state !== 'fresh') this.deployment = await deploy(this.plan, this.testbed, this.options);
+    const { lastRun } = this.deployment;
+    const isReused = lastRun !== undefined && !needsFresh && (await this.resetAfter(lastRun));
+    if (lastRun !== undefined && !isReused) this.deployment = await deploy(this.plan, this.testbed, this.options);
     const run = await runSchedule(this.deployment.supervisor, this.deployment.session, schedule, isInspected);
-    this.deployment.state = this.deployment.supervisor.exits.size === 0 && hasRecovered(run, this.plan) ? 'used' : 'damaged';
+    this.deployment.lastRun = run;
     return { ...run, isFresh: !isReused };
+  }
+
+  /** Returns false if the next schedule needs a new deployment. */
+  private async resetAfter(run: ServiceRun): Promise<boolean> {
+    const { supervisor } = this.deployment;
+    const isClean = (run.violation ?? run.pending ?? run.missed[0]) === undefined;
+    if (!isClean || supervisor.exits.size + supervisor.starting.size > 0) return false;
+    for (const actor of unrecoveredActors(run, this.plan)) {
+      await supervisor.restart(actor);
+      await awaitStartup(supervisor, { ...this.options, isLazy: false });
+    }
+    return this.testbed.restore();
   }
 }
 
 async function deploy(plan: ServicePlan, testbed: Testbed, options: BootOptions): Promise<Deployment> {
   await testbed.recreate();
-  return finishDeployment(await startActors(plan, testbed, options));
+  return finishDeployment(await awaitStartup(new Supervisor(plan, testbed), options));
 }
 
 async function finishDeployment(supervisor: Supervisor): Promise<Deployment> {
   const session = await runSetup(supervisor);
   await supervisor.testbed.snapshot();
   await supervisor.testbed.alignTimers();
-  return { supervisor, session, state: 'fresh' };
+  return { supervisor, session };
 }
 
 async function contentOf(testbed: Testbed): Promise<string[]> {
@@ -92,11 +105,10 @@ async function validateChecks({ checks }: ServicePlan, testbed: Testbed): Promis
 }
 
 /** A process that has not used a store again after a fault may have a broken connection to it. */
-function hasRecovered({ events, violation, pending, missed }: ServiceRun, plan: ServicePlan): boolean {
-  if (violation !== undefined || pending !== undefined || missed.length > 0) return false;
-  return exchangesOf(events).every(({ actor, target, role, fault }, index, all) => {
-    if (fault === undefined || fault === 'kill' || role !== 'round-trip' || target in plan.testbed.stubs) return true;
+function unrecoveredActors({ events }: ServiceRun, plan: ServicePlan): string[] {
+  return exchangesOf(events).flatMap(({ actor, target, role, fault }, index, all) => {
+    if (fault === undefined || fault === 'kill' || role !== 'round-trip' || target in plan.testbed.stubs) return [];
     const last = all.slice(index + 1).findLast((each) => each.actor === actor && each.target === target);
-    return last !== undefined && last.reply?.startsWith('ERR') !== true;
+    return last === undefined || last.reply?.startsWith('ERR') ? [actor] : [];
   });
 }

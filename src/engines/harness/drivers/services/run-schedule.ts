@@ -21,7 +21,7 @@ import { readOutcome } from './serial-outcomes.ts';
 import type { Supervisor } from './supervisor.ts';
 
 const EVENTS_MAX = 5_000;
-/** A request that sleeps keeps its turn for this long, or a serial order would not be serial. */
+/** A request that sleeps keeps its turn for this long, so that it can finish while another is held. */
 const SLEEP_MS_MAX = 2_000;
 const STARTUP = { stepMs: 20, stepsMax: 100 };
 /**
@@ -102,7 +102,7 @@ class Execution {
   private async step(): Promise<void> {
     const { scheduler, supervisor } = this;
     await supervisor.probe();
-    const points = scheduler.runnable().filter((point) => !this.awaitsPredecessor(point));
+    const points = scheduler.runnable();
     const runnable = points.map(({ actor }) => actor);
     if (
       [...supervisor.starting].some((actor) => this.isAsleep(actor, runnable)) &&
@@ -110,7 +110,7 @@ class Execution {
     )
       return this.advance(STARTUP.stepMs);
     if (this.keepsTurn(runnable)) return this.advance(scheduler.progress.jump());
-    const point = points.find(({ actor }) => !this.paused.includes(actor));
+    const point = points.find((each) => !this.paused.includes(each.actor) && !this.awaitsPredecessor(each));
     return point === undefined
       ? this.onIdle()
       : this.visit(
@@ -119,10 +119,12 @@ class Execution {
         );
   }
 
+  /** Until the first deviation, an action does not begin while another sleeps, or a serial order would not be serial. */
   private awaitsPredecessor({ actor, role }: Point): boolean {
-    const { clients, progress, events } = this.scheduler;
-    const isFirst = role === 'request' && clients.get(actor)?.state === 'new';
-    return this.schedule.isSpaced === true && isFirst && events.length > 0 && progress.quietMs < MINUTE_MS;
+    const { clients, progress } = this.scheduler;
+    const { deviations, isSpaced } = this.schedule;
+    if (role !== 'request' || clients.get(actor)?.state !== 'new' || this.unreached.size < deviations.length) return false;
+    return progress.quietMs < MINUTE_MS && [...clients.values()].some(({ state }) => state !== 'new' && (isSpaced || state !== 'done'));
   }
 
   private isAsleep(actor: string, runnable: readonly string[]): boolean {
