@@ -50,6 +50,7 @@ export interface Statement {
   /** The statement with its arguments. */
   readonly text: string;
   readonly isRead: boolean;
+  readonly isStubCall?: true;
   /** Whether the proxy can answer with an error instead of executing it. */
   readonly canFail: boolean;
 }

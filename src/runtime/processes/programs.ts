@@ -5,7 +5,7 @@
  * watchdog kills the groups and removes their files.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rm, rmSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, mkdirSync, mkdtempSync, rm, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { performance } from 'node:perf_hooks';
@@ -51,6 +51,9 @@ for process in $(
   grep -lsF "TMPDIR=$folder/" /proc/[0-9]*/environ | sed 's|[^0-9]||g'
 ); do kill -9 "$process"; done
 rm -rf "$folder"`;
+
+const MEMORY_FOLDER = '/dev/shm';
+const MEMORY_FREE_BYTES_MIN = 2 * 1024 ** 3;
 
 /** Used when the operator has not allowed starting programs. */
 export const NO_PROGRAMS: Programs = {
@@ -115,6 +118,7 @@ export function createPrograms(
   const groups = new Map<number, RunningProgram>();
   const ownerOf = createConnectionOwners(() => new Set(groups.keys()));
   const folders = createFolders(watchdog);
+  const dataFolders = createFolders(createWatchdog(), memoryOrTemporaryFolder);
   const simulators = createSimulators(scope, () => folders.create('build'));
   const testFiles = createTestFiles(scope);
   const start = (spec: ProcessSpec, listener: ProgramListener): RunningProgram => {
@@ -140,7 +144,7 @@ export function createPrograms(
     folder: folders.create,
     openSimulator: simulators.open,
     loadWorkload: async (path) => loadModule(findModule('workload', path, scope)),
-    testbeds: createTestbedServices({ scope, folder: folders.create, start }),
+    testbeds: createTestbedServices({ scope, folder: folders.create, dataFolder: dataFolders.create, start }),
     relay: async (toPort, isOpen, latencyMs) => {
       const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
       relays.add(relay);
@@ -161,8 +165,7 @@ export function createPrograms(
       for (const program of running) program.kill();
       for (const relay of relays) relay.close();
       simulators.closeAll();
-      watchdog.close();
-      folders.removeAll();
+      for (const each of [folders, dataFolders]) each.close();
     },
   };
 }
@@ -194,17 +197,32 @@ function createServerServices(
   };
 }
 
-function createFolders(watchdog: Watchdog): { readonly create: Programs['folder']; readonly removeAll: () => void } {
+function memoryOrTemporaryFolder(): string {
+  try {
+    accessSync(MEMORY_FOLDER, constants.W_OK);
+    const { bavail, bsize } = statfsSync(MEMORY_FOLDER);
+    return bavail * bsize >= MEMORY_FREE_BYTES_MIN ? MEMORY_FOLDER : tmpdir();
+  } catch {
+    return tmpdir();
+  }
+}
+
+/** Closing the folders closes their watchdog too. */
+function createFolders(
+  watchdog: Watchdog,
+  parent = tmpdir,
+): { readonly create: Programs['folder']; readonly close: () => void } {
   let root: string | undefined;
   return {
     create: (name) => {
       if (root === undefined) {
-        root = mkdtempSync(join(tmpdir(), 'quorate-test-'));
+        root = mkdtempSync(join(parent(), 'quorate-test-'));
         watchdog.notify('folder', root);
       }
       return mkdtempSync(join(root, `${name}-`));
     },
-    removeAll: () => {
+    close: () => {
+      watchdog.close();
       if (root !== undefined) rmSync(root, { recursive: true, force: true, maxRetries: 5 });
     },
   };

@@ -1,10 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
-import { listProc, readProcLink } from '../../../src/runtime/processes/services/proc-files.ts';
+import { descendantsOf } from '../../../src/runtime/processes/servers/process-tree.ts';
+import { readProcLink } from '../../../src/runtime/processes/services/proc-files.ts';
 import { CHARGE, callerIn, projectWith, run } from './testdata/project.ts';
 
 const KEYED = { ...CHARGE, actions: [{ post: '/charge/k' }], faults: ['error'] };
@@ -84,10 +85,14 @@ test('a confined call starts only files of its folder', async () => {
 test('a missing compiler or store is named with its package', async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   await run(KEYED);
+  // The folder of Node.js is searched too, and may be that of the store.
+  const { execPath } = process;
+  onTestFinished(() => void Object.assign(process, { execPath }));
+  process.execPath = `${projectWith({})}/node`;
   vi.stubEnv('PATH', projectWith({}));
-  expect(await errorOf(run({ ...KEYED, mysql: true }))).toContain('apt install mariadb-server');
+  expect(await errorOf(run({ ...KEYED, service: [execPath], redis: true }))).toContain('apt install redis-server');
   vi.stubEnv('XDG_CACHE_HOME', projectWith({}));
-  expect(await errorOf(run(KEYED))).toContain('apt install gcc');
+  expect(await errorOf(run({ ...KEYED, service: [execPath] }))).toContain('apt install gcc');
 });
 
 test('no process or file outlives a killed command', async () => {
@@ -97,16 +102,17 @@ test('no process or file outlives a killed command', async () => {
     redis: true,
     workers: { busy: 'touch started; while :; do :; done' },
   });
-  chmodSync(cwd, 0o755);
   const command = spawn(process.execPath, [`${await builtProgram()}/quorate.mjs`, 'test'], {
     cwd,
-    env: { ...process.env, TMPDIR: cwd },
+
     stdio: 'ignore',
   });
-  const processes = () => listProc('').filter((pid) => readProcLink(`${pid}/cwd`).startsWith(cwd));
   await expect.poll(() => readdirSync(cwd)).toContain('started');
-  expect(processes().length).toBeGreaterThan(5);
+  const folderOf = (pid: number) => readProcLink(`${pid}/cwd`);
+  const processes = descendantsOf(command.pid!);
+  const folders = processes.map(folderOf).filter((folder) => folder.includes('quorate-test-'));
+  expect(folders.length).toBeGreaterThan(3);
   command.kill('SIGKILL');
-  await expect.poll(processes).toEqual([]);
-  expect(readdirSync(cwd).filter((name) => name.startsWith('quorate-test-'))).toEqual([]);
+  await expect.poll(() => processes.filter(folderOf)).toEqual([]);
+  expect(folders.filter(existsSync)).toEqual([]);
 });

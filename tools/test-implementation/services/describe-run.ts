@@ -53,12 +53,11 @@ export function describeDeviation(
   if (kind === 'switch') return cause;
   const [jump] = later;
   if (kind === 'pause') return jump?.kind === 'clock' ? `${cause} for ${formatDuration(jump.ms)}` : cause;
+  // An equal statement to a store may belong to the next poll, so only a call to a stub counts as sent again.
   const repeat = exchanges
     .slice(1)
     .find((each) =>
-      each.role === 'request'
-        ? each.actor === actor && each.isRetry
-        : each.role === 'round-trip' && each.isSignificant && each.text === message.text,
+      each.role === 'request' ? each.actor === actor && each.isRetry : each.isStubCall && each.text === message.text,
     );
   if (repeat === undefined) return cause;
   return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${repeat.actor} sent it again`}`;
@@ -105,7 +104,12 @@ function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
     if (event.kind === 'clock' && last?.kind === 'clock') shown[shown.length - 1] = { ...last, ms: last.ms + event.ms };
     else if (event.kind === 'deviation') {
       if (['switch', 'pause'].includes(event.deviation.kind)) shown.push(event);
-    } else if (event.kind !== 'exchange' || event.isSignificant || (violation?.when === 'never' && event === events.at(-1))) shown.push(event);
+    } else if (
+      event.kind !== 'exchange' ||
+      event.isSignificant ||
+      (violation?.when === 'never' && event === events.at(-1))
+    )
+      shown.push(event);
   }
   return shown.filter((event) => event.kind !== 'clock' || event.ms >= 1_000);
 }

@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { Inconclusive } from '../../../kernel/testbed.ts';
+import { sendSignal } from '../servers/process-tree.ts';
 import { ThreadMonitor } from './thread-monitor.ts';
 
 const POLL_MS_MAX = 10;
@@ -14,7 +15,8 @@ export class Activity {
   readonly timeoutMs: number;
   /** Called repeatedly while the processes stay busy, with the number of calls so far. */
   onStall: ((stalls: number) => void) | undefined;
-  private readonly sockets = new Set<Socket>();
+  private readonly sockets = new Map<Socket, { readonly peer: string; bytesWritten: number }>();
+  private readonly woken = new Set<string>();
   private events = 0;
   private wake: (() => void) | undefined;
   private isClosed = false;
@@ -23,34 +25,48 @@ export class Activity {
     this.timeoutMs = timeoutMs;
   }
 
-  readonly notify = (): void => {
+  /** Records that the processes of an actor or store may have been woken. */
+  notify(owner: string): void {
+    this.woken.add(owner);
     this.events += 1;
     this.wake?.();
-  };
+  }
 
-  /** Counts the socket's events as activity, and closes it with the testbed. */
-  watch(socket: Socket): Socket {
-    this.sockets.add(socket);
-    for (const event of ['connect', 'data', 'drain', 'end', 'error', 'close']) socket.on(event, this.notify);
-    this.notify();
+  /** Counts the socket's traffic as activity of its peer, and closes it with the testbed. */
+  watch(socket: Socket, peer: string): Socket {
+    this.sockets.set(socket, { peer, bytesWritten: 0 });
+    for (const event of ['connect', 'data', 'drain', 'end', 'error', 'close'])
+      socket.on(event, () => this.notify(peer));
+    this.notify(peer);
     return socket.setNoDelay().on('close', () => this.sockets.delete(socket));
   }
 
+  /** A process or thread of the testbed must be signaled through this method, so that `idle` waits for it. */
+  signal(id: number, name: NodeJS.Signals): void {
+    const owner = this.monitor.threads.get(id)?.owner;
+    if (owner === undefined) return;
+    sendSignal(id, name);
+    this.notify(owner);
+  }
+
+  /** Scans only the owners that got a message or a signal, since no timer can wake the others. */
   async idle(): Promise<void> {
     const startMs = performance.now();
     for (let scans = 1; ; scans++) {
       this.throwIfClosed();
       if (scans % SCANS_PER_STALL === 0) this.onStall?.(scans / SCANS_PER_STALL);
+      this.noticeWrites();
       const { events } = this;
-      const runTimes = this.incomplete.size === 0 ? this.monitor.scan() : undefined;
+      const isStillIdle = this.incomplete.size === 0 ? this.monitor.scan(this.woken) : undefined;
       const waitedMs = performance.now() - startMs;
-      if (runTimes === undefined) await this.nextEvent(Math.min(POLL_MS_MAX, 1 + waitedMs / 20));
+      if (isStillIdle === undefined) await this.nextEvent(Math.min(POLL_MS_MAX, 1 + waitedMs / 20));
       else {
         // Only the second callback is certain to follow a poll of the sockets.
         await setImmediate();
         await setImmediate();
         this.throwIfClosed();
-        if (events === this.events && this.monitor.scan() === runTimes) return;
+        this.noticeWrites();
+        if (events === this.events && isStillIdle()) return this.woken.clear();
       }
       if (waitedMs > this.timeoutMs) {
         throw new Inconclusive(
@@ -79,8 +95,15 @@ export class Activity {
 
   close(): void {
     this.isClosed = true;
-    for (const socket of this.sockets) socket.destroy();
+    for (const socket of this.sockets.keys()) socket.destroy();
     this.monitor.close();
+  }
+
+  private noticeWrites(): void {
+    for (const [{ bytesWritten }, seen] of this.sockets) {
+      if (bytesWritten !== seen.bytesWritten) this.notify(seen.peer);
+      seen.bytesWritten = bytesWritten;
+    }
   }
 
   private nextEvent(timeoutMs: number): Promise<void> {

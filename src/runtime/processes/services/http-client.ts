@@ -1,8 +1,7 @@
 /** The client's side of an action. Each request has its own connection, so none meets one that the service has closed. */
 import { request } from 'node:http';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import type { HttpRequest, HttpResponse } from '../../../kernel/testbed.ts';
-import type { Activity } from './activity.ts';
 import { LOOPBACK } from './proxies/link.ts';
 
 const BODY_BYTES_MAX = 4_000_000;
@@ -24,7 +23,7 @@ export async function findListener(port: number): Promise<string | undefined> {
 export function sendRequest(
   address: { readonly host: string; readonly port: number },
   { method, path, headers, body }: HttpRequest,
-  activity: Activity,
+  watch: (socket: Socket) => Socket,
 ): Promise<HttpResponse | undefined> {
   return new Promise((resolve) => {
     const options = {
@@ -32,7 +31,7 @@ export function sendRequest(
       method,
       path: path.replaceAll(/[^\x21-\x7e]+/g, encodeURI),
       headers: { ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }), ...headers },
-      createConnection: () => activity.watch(connect(address)),
+      createConnection: () => watch(connect(address)),
     };
     const outgoing = request(options, (response) => {
       const { statusCode: status = 0, socket } = response;

@@ -16,6 +16,8 @@ export type Variables = Readonly<Record<string, string>>;
 export interface Host {
   readonly scope: ProgramScope;
   readonly folder: (name: string) => string;
+  /** Creates a folder in memory if there is room, because a database makes thousands of files. */
+  readonly dataFolder: (name: string) => string;
   readonly start: (spec: ProcessSpec, listener: ProgramListener) => RunningProgram;
 }
 
@@ -104,7 +106,7 @@ export class Launcher {
       const line = text.slice(0, LINE_LENGTH_MAX);
       for (const list of lists) if (list.push(line) > OUTPUT_LINES_MAX) list.shift();
       onLine?.(line);
-      activity.notify();
+      activity.notify(owner);
     };
     return new Promise((onExit) => {
       const program = this.host.start(spec, {
@@ -113,11 +115,12 @@ export class Launcher {
         ended: (reason) => {
           running.delete(program);
           if (program.pid !== undefined) activity.monitor.onExit(program.pid);
-          activity.notify();
+          activity.notify(owner);
           onExit({ reason, isSuccess: reason === 'exit code 0', stdout: stdout.join('\n'), output: both.join('\n') });
         },
       });
       running.add(program);
+      activity.notify(owner);
       if (program.pid !== undefined) activity.monitor.add(program.pid, owner);
     });
   }

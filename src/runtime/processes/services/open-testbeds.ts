@@ -1,7 +1,7 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
 import { chmodSync, copyFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { Inconclusive, type TestbedSpec, type Testbeds } from '../../../kernel/testbed.ts';
 import { isAllowed, isFile } from '../../files/find-program.ts';
@@ -26,7 +26,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Testb
   if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
   const readableFolder = (): string => {
     const folder = host.folder('clock');
-    chmodSync(folder, 0o711);
+    for (const each of [dirname(folder), folder]) chmodSync(each, 0o711);
     return folder;
   };
   const folder = readableFolder();

@@ -16,7 +16,6 @@ import type {
   TestbedSpec,
 } from '../../../kernel/testbed.ts';
 import { freePort } from '../relay.ts';
-import { sendSignal } from '../servers/process-tree.ts';
 import { Activity } from './activity.ts';
 import { findBypasses } from './bypasses.ts';
 import { ActorTimers, LEAD_MS } from './clock/actor-timers.ts';
@@ -27,7 +26,7 @@ import { type Link, LOOPBACK } from './proxies/link.ts';
 import { Proxies } from './proxies/proxies.ts';
 import { startPostgres } from './stores/postgres.ts';
 import { Redis } from './stores/redis.ts';
-import type { Database, Store, StoreContext } from './stores/store.ts';
+import { type Database, requireVirtualTime, type Store, type StoreContext } from './stores/store.ts';
 
 const DATABASES = {
   postgres: startPostgres,
@@ -109,8 +108,9 @@ export class ProcessTestbed implements Testbed {
         'It must set up the empty database at DATABASE_URL, without TLS; env maps other variable names.',
       );
     }
-    await activity.idle();
+    await this.idle(this.stores.map(({ name }) => name));
     for (const store of this.stores) await store.seal();
+    await requireVirtualTime(this.stores, this.clock);
   }
 
   async recreate(): Promise<void> {
@@ -150,7 +150,7 @@ export class ProcessTestbed implements Testbed {
     this.timers.advance(2 * periodMs - phaseMs + offsetMs, 0);
     if (this.blockedLinks().length > 0) {
       await this.redis?.unblock();
-      await this.activity.idle();
+      await this.idle(['redis']);
     }
     await this.fireTimers(periodMs);
     this.timers.suspended = [];
@@ -170,7 +170,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   kill(actor: string): void {
-    for (const pid of this.activity.monitor.processesOf(actor)) sendSignal(pid, 'SIGKILL');
+    for (const pid of this.activity.monitor.processesOf(actor)) this.activity.signal(pid, 'SIGKILL');
     this.proxies.disconnect(actor);
   }
 
@@ -178,16 +178,19 @@ export class ProcessTestbed implements Testbed {
     const endpoint = this.endpoint(actor);
     const host = await findListener(endpoint.port);
     endpoint.host = host ?? endpoint.host;
-    await this.activity.idle();
+    await this.idle([actor]);
     return host !== undefined;
   }
 
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void {
     const { host, port } = this.endpoint(actor);
-    void sendRequest({ host, port }, request, this.activity).then(onResponse, (error: Error) => {
-      this.lines.push({ actor, text: `The request could not be sent: ${error.message}` });
-      onResponse(undefined);
-    });
+    void sendRequest({ host, port }, request, (socket) => this.activity.watch(socket, actor)).then(
+      onResponse,
+      (error: Error) => {
+        this.lines.push({ actor, text: `The request could not be sent: ${error.message}` });
+        onResponse(undefined);
+      },
+    );
   }
 
   async settle(): Promise<void> {
@@ -288,11 +291,17 @@ export class ProcessTestbed implements Testbed {
     return endpoint;
   }
 
+  /** `woken` names the processes that something other than a proxy or a signal may have woken. */
+  private idle(woken: readonly string[]): Promise<void> {
+    for (const owner of woken) this.activity.notify(owner);
+    return this.activity.idle();
+  }
+
   private async fireTimers(jumpMs: number): Promise<void> {
     await this.timers.fireDue();
     if (this.timers.realTimePrograms().length > 0) {
       await setTimeout(Math.min(jumpMs, REAL_WAIT_MS_MAX));
-      await this.activity.idle();
+      await this.idle(this.spec.actors);
     }
     await this.finishStep();
   }
@@ -312,7 +321,7 @@ export class ProcessTestbed implements Testbed {
   private async checkTimeouts(links: readonly Link[]): Promise<void> {
     for (const { options } of links)
       await this.stores.find(({ name }) => name === options.target)?.checkTimeouts?.(options.protocol);
-    if (links.length > 0) await this.activity.idle();
+    if (links.length > 0) await this.idle(links.map(({ options }) => options.target));
   }
 
   /** The stores are idle too, so a request without a reply is waiting for a lock, for data or for time. */

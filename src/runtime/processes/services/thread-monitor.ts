@@ -1,8 +1,10 @@
 /**
  * Tracks the threads of a testbed's processes. A quiet period proves nothing on a busy machine, but the scheduler's
- * state does: if every thread sleeps in two scans, and none has run in between, then all slept at the same time.
+ * state does: if every thread sleeps when it is read, and none has run during the scan, then all slept at the same time.
  */
 import { listProc, ProcFile, readProc } from './proc-files.ts';
+
+const RECENT_THREADS = 6;
 
 interface Thread {
   readonly pid: number;
@@ -20,7 +22,10 @@ export class ThreadMonitor {
   private readonly roots = new Set<number>();
   private readonly lastPid = new ProcFile('sys/kernel/ns_last_pid');
   private discoveredAt = '';
-  private lastBusy: Thread | undefined;
+  private completeAt = '';
+  private discoveries = 0;
+  /** These threads are likely to be busy again, which saves a full scan. */
+  private recentlyBusy: readonly Thread[] = [];
 
   /** `pid` must lead a session. */
   add(pid: number, owner: string): void {
@@ -33,26 +38,36 @@ export class ThreadMonitor {
     this.roots.delete(pid);
   }
 
-  /** The owner of the thread that last kept a scan from succeeding. */
+  /** The owner of a thread that keeps scans from succeeding. */
   get busyOwner(): string | undefined {
-    return this.lastBusy?.owner;
+    return this.recentlyBusy.find((thread) => isBusy(stateOf(thread)))?.owner;
   }
 
-  /** Returns the run times of all threads, or undefined if one is busy. */
-  scan(): string | undefined {
-    if (this.lastBusy !== undefined && isBusy(stateOf(this.lastBusy))) return undefined;
+  /** Returns undefined if a thread of these owners is busy, and otherwise a test of whether none has run since. */
+  scan(owners: ReadonlySet<string>): (() => boolean) | undefined {
+    if (this.recentlyBusy.some((thread) => owners.has(thread.owner) && isBusy(stateOf(thread)))) return undefined;
     this.discover();
-    let runTimes = '';
-    for (const [id, thread] of this.threads) {
+    const { discoveries } = this;
+    const threads = [...this.threads].filter(([, { owner }]) => owners.has(owner));
+    // A kernel without scheduler statistics can only compare states.
+    const runTimes = (): string => threads.map(([, thread]) => thread.schedstat.read() || stateOf(thread)).join();
+    const before = runTimes();
+    for (const [id, thread] of threads) {
       const state = stateOf(thread);
+      if (state === '') this.forget(id, thread);
       if (isBusy(state) || (state === 'Z' && this.roots.has(id))) {
-        this.lastBusy = thread;
+        this.recentlyBusy = [...new Set([thread, ...this.recentlyBusy])].slice(0, RECENT_THREADS);
         return undefined;
       }
-      if (state === '') this.forget(id, thread);
-      else runTimes += thread.schedstat.read();
     }
-    return [...this.roots].every((pid) => this.threads.has(pid)) ? runTimes : undefined;
+    if (![...this.roots].every((pid) => this.threads.has(pid))) return undefined;
+    return () => {
+      // A fork assigns its id before the child appears, so only a listing of idle processes is complete.
+      this.discover(this.completeAt);
+      const isIdle = discoveries === this.discoveries && runTimes() === before;
+      if (isIdle) this.completeAt = this.discoveredAt;
+      return isIdle;
+    };
   }
 
   processesOf(owner: string): number[] {
@@ -66,10 +81,10 @@ export class ThreadMonitor {
     this.lastPid.close();
   }
 
-  /** Looks for new processes and threads, unless the kernel has assigned no id since the last time. */
-  private discover(): void {
+  /** Looks for new processes and threads, unless the kernel has assigned no id since `knownAt`. */
+  private discover(knownAt = this.discoveredAt): void {
     const lastPid = this.lastPid.read();
-    if (lastPid !== '' && lastPid === this.discoveredAt) return;
+    if (lastPid !== '' && lastPid === knownAt) return;
     this.discoveredAt = lastPid;
     const pids = listProc('');
     for (const pid of pids) this.classify(pid);
@@ -79,6 +94,7 @@ export class ThreadMonitor {
       if (ids.length === 0) this.owners.delete(pid);
       for (const id of ids.filter((each) => !this.threads.has(each))) {
         const open = (name: string): ProcFile => new ProcFile(`${pid}/task/${id}/${name}`);
+        this.discoveries += 1;
         this.threads.set(id, { pid, owner, stat: open('stat'), schedstat: open('schedstat') });
       }
     }

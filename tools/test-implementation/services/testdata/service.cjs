@@ -41,7 +41,7 @@ const routes = {
   increment: (lock) =>
     transaction(async (run) => {
       const [{ n }] = await run(`select n from counters where id = $1 ${lock ? 'for update' : ''}`, [1]);
-      await (isMysql ? sleep(50) : run('select pg_sleep(0.05)'));
+      await (isMysql ? sleep(50) : run('select pg_sleep(30)'));
       await run('update counters set n = $1 where id = 1', [n + 1]);
     }),
   both: (...ids) =>

@@ -75,18 +75,20 @@ export function* extensions(
   kinds: readonly DeviationKind[],
   actions: readonly Action[],
 ): Generator<ServiceSchedule> {
-  const hasKill = ({ schedule }: ServiceRun): number => Number(schedule.deviations.some(({ kind }) => kind === 'kill'));
-  const cheapFirst = parents.toSorted((a, b) => hasKill(a) - hasKill(b));
-  for (const kind of DEVIATION_KINDS.filter((each) => kinds.includes(each))) {
-    for (const { schedule, events } of cheapFirst) {
-      if (kind !== 'switch' && schedule.deviations.some(isFault)) continue;
-      const exchanges = exchangesOf(events);
-      const later = exchangesOf(events.slice(events.findLastIndex((event) => event.kind === 'deviation') + 1));
-      for (const exchange of later) {
-        const earlier = exchanges.slice(0, exchanges.indexOf(exchange));
-        for (const deviation of deviationsAt(exchange, earlier, kind, actions))
-          yield { ...schedule, deviations: [...schedule.deviations, deviation] };
-      }
+  const groups = DEVIATION_KINDS.filter((kind) => kinds.includes(kind)).flatMap((kind, kindIndex) =>
+    parents.map(({ schedule, events }, parentIndex) => {
+      const hasKill = [{ kind }, ...schedule.deviations].some((each) => each.kind === 'kill');
+      // Most bugs show in several orders, so the next kind begins after two parents. Kills are slow, and come last.
+      return { kind, schedule, events, hasKill, rank: 2 * kindIndex + parentIndex };
+    }),
+  );
+  groups.sort((a, b) => Number(a.hasKill) - Number(b.hasKill) || a.rank - b.rank);
+  for (const { kind, schedule, events } of groups) {
+    if (kind !== 'switch' && schedule.deviations.some(isFault)) continue;
+    const exchanges = exchangesOf(events);
+    for (const exchange of exchangesOf(events.slice(events.findLastIndex((event) => event.kind === 'deviation') + 1))) {
+      for (const deviation of deviationsAt(exchange, exchanges.slice(0, exchanges.indexOf(exchange)), kind, actions))
+        yield { ...schedule, deviations: [...schedule.deviations, deviation] };
     }
   }
 }

@@ -1,7 +1,7 @@
 /** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
 import { fail } from '../../../../kernel/failure.ts';
 import type { Testbed } from '../../../../kernel/testbed.ts';
-import { type BootOptions, runSetup, awaitStartup } from './boot.ts';
+import { awaitStartup, type BootOptions, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
 import { findViolation } from './run-checks.ts';
 import { runSchedule } from './run-schedule.ts';
@@ -61,7 +61,7 @@ export class Explorer {
     const { supervisor } = this.deployment;
     const isClean = (run.violation ?? run.pending ?? run.missed[0]) === undefined;
     if (!isClean || supervisor.exits.size + supervisor.starting.size > 0) return false;
-    for (const actor of unrecoveredActors(run, this.plan)) {
+    for (const actor of unrecoveredActors(run)) {
       await supervisor.restart(actor);
       await awaitStartup(supervisor, { ...this.options, isLazy: false });
     }
@@ -105,9 +105,9 @@ async function validateChecks({ checks }: ServicePlan, testbed: Testbed): Promis
 }
 
 /** A process that has not used a store again after a fault may have a broken connection to it. */
-function unrecoveredActors({ events }: ServiceRun, plan: ServicePlan): string[] {
-  return exchangesOf(events).flatMap(({ actor, target, role, fault }, index, all) => {
-    if (fault === undefined || fault === 'kill' || role !== 'round-trip' || target in plan.testbed.stubs) return [];
+function unrecoveredActors({ events }: ServiceRun): string[] {
+  return exchangesOf(events).flatMap(({ actor, target, role, fault, isStubCall }, index, all) => {
+    if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
     const last = all.slice(index + 1).findLast((each) => each.actor === actor && each.target === target);
     return last === undefined || last.reply?.startsWith('ERR') ? [actor] : [];
   });

@@ -4,6 +4,7 @@ import type { Session } from './build-request.ts';
 import { Client, type Point } from './client.ts';
 import { DEVIATIONS } from './deviations.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
+import { Restarts } from './restarts.ts';
 import { findViolation } from './run-checks.ts';
 import {
   type Deviation,
@@ -15,7 +16,6 @@ import {
   type ServiceSchedule,
   type Violation,
 } from './schedule.ts';
-import { Restarts } from './restarts.ts';
 import { Scheduler } from './scheduler.ts';
 import { readOutcome } from './serial-outcomes.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -121,10 +121,15 @@ class Execution {
 
   /** Until the first deviation, an action does not begin while another sleeps, or a serial order would not be serial. */
   private awaitsPredecessor({ actor, role }: Point): boolean {
-    const { clients, progress } = this.scheduler;
+    const { clients, progress, plan } = this.scheduler;
     const { deviations, isSpaced } = this.schedule;
-    if (role !== 'request' || clients.get(actor)?.state !== 'new' || this.unreached.size < deviations.length) return false;
-    return progress.quietMs < MINUTE_MS && [...clients.values()].some(({ state }) => state !== 'new' && (isSpaced || state !== 'done'));
+    if (role !== 'request' || clients.get(actor)?.state !== 'new' || this.unreached.size < deviations.length)
+      return false;
+    const states = [...clients.values()].map(({ state }) => state).filter((state) => state !== 'new');
+    const isEarly = progress.quietMs < MINUTE_MS;
+    // An action may be waiting for this one, but such a run cannot be the reference of a test without checks.
+    if (states.some((state) => state !== 'done')) return isEarly || plan.checks.length === 0;
+    return isSpaced === true && isEarly && states.length > 0;
   }
 
   private isAsleep(actor: string, runnable: readonly string[]): boolean {
@@ -227,7 +232,8 @@ class Execution {
     const problem = [...clients.values()].find((client) => client.problem !== undefined)?.problem;
     if (violation?.when === 'never') this.end = { violation };
     else if (quietMs >= (violation === undefined ? quiet.end : QUIET_MS_MAX)) {
-      const pending = problem ?? this.restarts.crashLoop() ?? (violation && this.whyUnfinished(violation, hasProgressed));
+      const pending =
+        problem ?? this.restarts.crashLoop() ?? (violation && this.whyUnfinished(violation, hasProgressed));
       this.end = pending === undefined ? { violation } : { pending };
     }
   }

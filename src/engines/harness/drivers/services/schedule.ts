@@ -56,7 +56,7 @@ export type ServiceEvent =
       | { readonly kind: 'clock'; readonly ms: number }
       | { readonly kind: 'deviation'; readonly deviation: Deviation; readonly message: Message }
       | { readonly kind: 'kill' | 'restart'; readonly actor: string }
- | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
+      | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
     ));
 
 export interface Violation {

@@ -1,9 +1,8 @@
 /** Fires the timers of the actors' processes, in the way that each runtime needs. */
 import { basename } from 'node:path';
 import { groupBy } from '../../../../kernel/group-by.ts';
-import { sendSignal } from '../../servers/process-tree.ts';
 import type { Activity } from '../activity.ts';
-import { openFilesOf, readProc, readProcLink } from '../proc-files.ts';
+import { openFilesOf, readProcLink } from '../proc-files.ts';
 import { attachGoClock, type CopyTime, isGoProgram } from './go-clock.ts';
 import type { Timer, VirtualClock } from './virtual-clock.ts';
 
@@ -33,7 +32,7 @@ export class ActorTimers {
     this.actors = actors;
     // Go waits for a timer in real time, so it spins while one is almost due.
     activity.onStall = (stalls) => {
-      for (const { copyTime } of this.processes.values()) copyTime?.(Math.min(stalls, GO_LEAD_MS_MAX));
+      for (const [, { copyTime }] of this.running()) copyTime?.(Math.min(stalls, GO_LEAD_MS_MAX));
     };
   }
 
@@ -57,7 +56,7 @@ export class ActorTimers {
       const stillDue = new Set(due().map(({ thread }) => thread));
       const next = [...queues.values()].flatMap((queue) => queue.splice(0, 1));
       if (next.length === 0) return;
-      for (const thread of next) if (stillDue.has(thread)) sendSignal(thread, 'SIGURG');
+      for (const thread of next) if (stillDue.has(thread)) this.activity.signal(thread, 'SIGURG');
       await this.activity.idle();
     }
   }
@@ -67,7 +66,7 @@ export class ActorTimers {
     const timer = this.timers().find(({ isBrief }) => isBrief);
     if (timer === undefined) return false;
     this.advance(Math.max(0, timer.remainingMs));
-    sendSignal(timer.thread, 'SIGURG');
+    this.activity.signal(timer.thread, 'SIGURG');
     await this.activity.idle();
     return true;
   }
@@ -85,7 +84,7 @@ export class ActorTimers {
     const processes = this.running().filter(([, { copyTime }]) => copyTime !== undefined);
     if (processes.length === 0) return;
     for (const signal of ['SIGSTOP', 'SIGCONT'] as const) {
-      for (const [pid] of processes) sendSignal(pid, signal);
+      for (const [pid] of processes) this.activity.signal(pid, signal);
       await this.activity.idle();
     }
   }
@@ -109,11 +108,9 @@ export class ActorTimers {
       // A wrapper script may have replaced itself by the program.
       const program = readProcLink(`${pid}/exe`);
       if (program === '' || program === this.processes.get(pid)?.program) continue;
-      const maps = readProc(`${pid}/maps`);
       const isGo = isGoProgram(pid);
-      const copyTime = isGo ? attachGoClock(pid, maps, this.clock) : undefined;
-      const isPreloaded =
-        maps.includes(basename(this.clock.path)) && !openFilesOf(pid).includes('anon_inode:[timerfd]');
+      const copyTime = isGo ? attachGoClock(pid, this.clock) : undefined;
+      const isPreloaded = this.clock.isMappedBy(pid) && !openFilesOf(pid).includes('anon_inode:[timerfd]');
       this.processes.set(pid, { owner, program, copyTime, isVirtual: isGo ? copyTime !== undefined : isPreloaded });
     }
   }

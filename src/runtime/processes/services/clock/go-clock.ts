@@ -3,6 +3,7 @@
  * `clock_gettime` in the process's private copy of the vDSO to a function that returns stored values. x86-64 only.
  */
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { readProc } from '../proc-files.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 
 const NS_PER_SECOND = 1_000_000_000n;
@@ -39,8 +40,8 @@ export function isGoProgram(pid: number): boolean {
  * The process must be idle. Returns a function that copies the current time into it, or undefined if the system does not
  * allow the change.
  */
-export function attachGoClock(pid: number, maps: string, clock: VirtualClock): CopyTime | undefined {
-  const [, from, to] = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(maps) ?? [];
+export function attachGoClock(pid: number, clock: VirtualClock): CopyTime | undefined {
+  const [, from, to] = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(readProc(`${pid}/maps`)) ?? [];
   if (process.arch !== 'x64' || from === undefined || to === undefined) return undefined;
   const start = Number.parseInt(from, 16);
   const size = Number.parseInt(to, 16) - start;

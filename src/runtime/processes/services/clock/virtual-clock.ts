@@ -1,5 +1,7 @@
 /** The controller's side of the file that preload.c maps: the virtual time, and the deadlines of sleeping threads. */
 import { closeSync, fchmodSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
+import { basename } from 'node:path';
+import { readProc } from '../proc-files.ts';
 
 const HEADER_BYTES = 32;
 const TIMERS_USED_OFFSET = 16;
@@ -59,6 +61,10 @@ export class VirtualClock {
       else writeSync(file, Int32Array.of(0), 0, 4, HEADER_BYTES + offset);
     }
     return timers;
+  }
+
+  isMappedBy(pid: number): boolean {
+    return readProc(`${pid}/maps`).includes(basename(this.path));
   }
 
   close(): void {

@@ -71,10 +71,10 @@ export class Link {
   private head: RoundTrip | undefined;
 
   constructor(client: Socket, options: LinkOptions) {
-    const { activity, port } = options;
+    const { activity, port, actor, target } = options;
     this.options = options;
-    this.client = activity.watch(client);
-    this.server = activity.watch(connect(port, LOOPBACK));
+    this.client = activity.watch(client, actor);
+    this.server = activity.watch(connect(port, LOOPBACK), target);
     client.on('data', (bytes: Buffer) => this.onClientData(bytes));
     client.on('close', () => {
       activity.incomplete.delete(this);

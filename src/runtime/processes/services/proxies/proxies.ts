@@ -60,7 +60,7 @@ export class Proxies {
       },
     );
     server.on('connection', (socket) =>
-      this.activity.watch(socket).once('data', (bytes: Buffer) => {
+      this.activity.watch(socket, actor).once('data', (bytes: Buffer) => {
         this.demandsTls ||= isTlsHandshake(bytes);
       }),
     );
@@ -90,6 +90,7 @@ export class Proxies {
       template: `${method} ${path.replace(/\?.*/, '')}`,
       text: [method, path, key && `(key ${key})`, body].filter(Boolean).join(' '),
       isRead: method === 'GET',
+      isStubCall: true,
       canFail: true,
       release: (fate, onReply) => {
         this.stubCalls.delete(call);

@@ -54,7 +54,7 @@ type Counter = Readonly<{ name: string; next: number }>;
 type Server = Readonly<{ folder: string; port: number; password: string }>;
 
 export async function startMariaDb(context: StoreContext): Promise<Database> {
-  const folder = context.launcher.host.folder('mysql');
+  const folder = context.launcher.host.dataFolder('mysql');
   const [port, password] = [await freePort(), randomBytes(12).toString('hex')];
   writeFileSync(
     join(folder, 'init.sql'),
@@ -126,6 +126,10 @@ class MariaDb implements Database {
 
   loadSchema(path: string): Promise<void> {
     return this.runClient('mariadb', [NAME], readFileSync(resolve(this.context.launcher.spec.directory, path), 'utf8'));
+  }
+
+  async time(): Promise<number> {
+    return Number((await this.run('select unix_timestamp() as seconds'))[0]?.seconds);
   }
 
   seal(): Promise<void> {

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { DatabaseError } from 'pg-protocol';
 import type { Observations, Row, Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../relay.ts';
-import { sendSignal } from '../../servers/process-tree.ts';
 import type { ProcessSpec } from '../../start-process.ts';
 import type { Variables } from '../launcher.ts';
 import { LOOPBACK, type Protocol } from '../proxies/link.ts';
@@ -43,7 +42,7 @@ const SETTINGS = {
   unix_socket_directories: '',
   max_connections: 300,
   shared_buffers: '32MB',
-  // Files in the data folder are removed with it, unlike those in /dev/shm.
+  // Files in the data folder are removed with it, unlike POSIX shared memory.
   dynamic_shared_memory_type: 'mmap',
   fsync: 'off',
   full_page_writes: 'off',
@@ -58,7 +57,7 @@ const SETTINGS = {
 
 export async function startPostgres(context: StoreContext): Promise<Database> {
   const { launcher } = context;
-  const folder = launcher.host.folder('postgres');
+  const folder = launcher.host.dataFolder('postgres');
   const credentials = { port: await freePort(), user: USER, password: randomBytes(12).toString('hex') };
   writeFileSync(join(folder, 'password'), credentials.password);
   const program = (name: string): ProcessSpec => installedProgram(context, INSTALLATION, [name], folder);
@@ -143,6 +142,10 @@ class Postgres implements Database {
     return launcher.prepare('The schema', { command, env, directory: launcher.spec.directory }, SCHEMA_REMEDY);
   }
 
+  async time(): Promise<number> {
+    return Number(await this.admin.query('select extract(epoch from now())'));
+  }
+
   async seal(): Promise<void> {
     await this.admin.query(`alter database ${DATABASE} rename to migrated`);
   }
@@ -151,6 +154,7 @@ class Postgres implements Database {
     this.client?.close();
     this.client = undefined;
     // A drop sleeps for 100 ms if a backend has not yet exited.
+    this.context.activity.notify(this.name);
     await this.context.activity.idle();
     await this.admin.query(`drop database if exists ${DATABASE} with (force)`);
     await this.admin.query(`create database ${DATABASE} template migrated`);
@@ -194,7 +198,7 @@ class Postgres implements Database {
   }
 
   async checkTimeouts({ backend }: Protocol): Promise<void> {
-    if (backend !== undefined) sendSignal(backend, 'SIGALRM');
+    if (backend !== undefined) this.context.activity.signal(backend, 'SIGALRM');
   }
 
   async canRestore(hasTransaction: boolean): Promise<boolean> {

@@ -90,6 +90,10 @@ export class Redis implements Store {
     return new RedisProtocol(this.scripts);
   }
 
+  async time(): Promise<number> {
+    return Number(toJson(await this.call(['TIME']))[0]);
+  }
+
   async seal(): Promise<void> {
     this.migrated = await this.dump();
     // The proxies have not seen the scripts that a migration loaded.

@@ -5,6 +5,7 @@ import type { Exit, Testbed } from '../../../../kernel/testbed.ts';
 import { prepareLaunch } from '../../servers/launch.ts';
 import type { ProcessSpec } from '../../start-process.ts';
 import type { Activity } from '../activity.ts';
+import type { VirtualClock } from '../clock/virtual-clock.ts';
 import { failOnExit, type Launcher, type Variables } from '../launcher.ts';
 import type { Protocol } from '../proxies/link.ts';
 
@@ -14,6 +15,8 @@ export interface Store {
   /** The environment of a client that connects to `port`. */
   variables(port: number): Variables;
   createProtocol(): Protocol;
+  /** The server's time of day, in seconds since 1970. */
+  time(): Promise<number>;
   /** Saves the state after the migration, to which `recreate` returns. */
   seal(): Promise<void>;
   /** No actor is connected during this call. */
@@ -45,6 +48,7 @@ interface Installation {
 }
 
 export const SCHEMA_REMEDY = 'Fix the statement, so that the file loads into an empty database.';
+const CLOCK_PROBE_MS = 600_000;
 const CONNECT_INTERVAL_MS = 5;
 
 /** Finds the first installed program of `names`. It runs in `folder`, and never as root. */
@@ -89,4 +93,20 @@ export function startServer<Client>(
     return failOnExit(name, exit, `Check the installation of ${spec.command[0]}.`);
   };
   return activity.limit(`The start of ${name}`, poll());
+}
+
+/** The dynamic linker ignores a library that it cannot preload, and then no lease would ever expire. */
+export async function requireVirtualTime(stores: readonly Store[], clock: VirtualClock): Promise<void> {
+  clock.setWallToPresent();
+  clock.advance(0, CLOCK_PROBE_MS);
+  for (const store of stores) {
+    if (1_000 * (await store.time()) > Date.now() + CLOCK_PROBE_MS / 2) continue;
+    fail('program/not_started', {
+      message: `${store.name} did not load the virtual clock`,
+      received: clock.path,
+      expected:
+        'a dynamically linked server, and a temporary folder that allows executable files and that every user can enter',
+      nextStep: 'Choose another folder, e.g. TMPDIR=/var/tmp quorate test',
+    });
+  }
 }
