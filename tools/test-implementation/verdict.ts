@@ -46,7 +46,8 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
   });
   if (verdict.verdict !== 'holds') return verdict;
   const { notes } = scenario === undefined ? driver : driver.scenarios;
-  if (checkedRun.history === 'holds') return withNotes(verdict, notes(checkedRun));
+  if (checkedRun.history === 'holds')
+    return withNotes(verdict, [...(checkedRun.plan.workload.notes?.(checkedRun) ?? []), ...notes(checkedRun)]);
   return unknown({
     ...evidence,
     summary: `The history checker reached no verdict. ${checkedRun.historyReport?.summary}`,

@@ -121,7 +121,8 @@ function interpret(request: Request, { body, verbatim = body }: NodeResponse): I
     const isMissingKey = body.code === KEY_DOES_NOT_EXIST && outputWithoutKey !== undefined;
     return isMissingKey ? { outcome: 'ok', output: outputWithoutKey } : failure;
   }
-  const output = body.type === `${request.body.type}_ok` ? outputOf(body) : undefined;
+  const fields = verbatim === body ? body : { ...verbatim, ...body };
+  const output = body.type === `${request.body.type}_ok` ? outputOf(fields) : undefined;
   return output === undefined ? { outcome: 'open', isInvalid: true } : { outcome: 'ok', output };
 }
 

@@ -6,12 +6,20 @@ import { nodeSource, simulate } from './testdata/simulate.ts';
 const STATE_MACHINE = `
   function apply(state, body) {
     const list = (key) => (state['list ' + key] ??= []);
+    const balances = () => (state.balances ??= [100, 100, 100, 100, 100]);
     switch (body.type) {
       case 'echo': return { echo: body.echo };
       case 'generate': return { id: (state.id = (state.id ?? 0) + 1) };
       case 'broadcast': return void list('set').push(body.message);
       case 'add': return void (body.delta === undefined ? list('set').push(body.element) : (state.sum = (state.sum ?? 0) + body.delta));
+      case 'enqueue': return void list('queue').push(body.value);
+      case 'dequeue': return { value: list('queue').shift() ?? null };
+      case 'transfer':
+        if (balances()[body.from] < body.amount) return { type: 'error', code: 22 };
+        balances()[body.from] -= body.amount;
+        return void (balances()[body.to] += body.amount);
       case 'read':
+        if (process.argv[2] === 'bank') return { value: balances() };
         if (body.key !== undefined) return { value: state[body.key] ?? null };
         return { messages: list('set'), value: process.argv[2].endsWith('counter') ? (state.sum ?? 0) : list('set') };
       case 'write': return void (state[body.key] = body.value);
@@ -46,6 +54,11 @@ const onService = (service: string): string =>
       }
     }`);
 const LOCAL = nodeSource(`${STATE_MACHINE} const state = {}; const handle = (body) => apply(state, body);`);
+/** For the workloads that local state satisfies. */
+const FAULTY: Readonly<Record<string, string>> = {
+  echo: nodeSource('const handle = () => ({ echo: id });'),
+  queue: LOCAL.replace('.shift()', '.splice(0)[0]'),
+};
 
 const inputOf = (workload: string) => ({
   workload,
@@ -63,7 +76,7 @@ describe.each(workloadNames(({ runsOn }) => runsOn.includes('nodes')))('%s', (wo
   });
 
   test('is violated by nodes that do not, and the scenario fails again', async () => {
-    const source = workload === 'echo' ? nodeSource('const handle = () => ({ echo: id });') : LOCAL;
+    const source = FAULTY[workload] ?? LOCAL;
     const { verdict, scenario, findings } = await simulate(source, inputOf(workload));
     expect(verdict).toBe('violated');
     expect(scenario?.steps.length).toBeLessThanOrEqual(2);

@@ -12,6 +12,7 @@ export const FINDING_KINDS = [
   'history-violated',
   'check-violated',
   'lost',
+  'duplicated',
   'diverged',
   'unreadable',
   'lock-shared',

@@ -1,4 +1,5 @@
 /** A correct node for every workload. All nodes use one state, as if it were in a database, and exchange no messages. */
+import { itemAt } from '../../../kernel/invariant.ts';
 import type { NodeProgram } from './simulated-programs.ts';
 
 interface Request {
@@ -18,6 +19,7 @@ export function createSharedStore(workload: string): NodeProgram {
     return listOf(key).length;
   };
   const committed: Record<string, number> = {};
+  const balances = [100, 100, 100, 100, 100];
   let counter = 0;
   const handlers: Record<string, (request: Request) => object | undefined> = {
     topology: () => undefined,
@@ -29,7 +31,17 @@ export function createSharedStore(workload: string): NodeProgram {
       else append('set', element);
       return undefined;
     },
+    enqueue: ({ value }) => void append('queue', value),
+    dequeue: () => ({ value: listOf('queue').shift() ?? null }),
+    transfer: (request) => {
+      const { from, to, amount } = request as unknown as Record<'from' | 'to' | 'amount', number>;
+      if (itemAt(balances, from) < amount) return { type: 'error', code: 22 };
+      balances[from] = itemAt(balances, from) - amount;
+      balances[to] = itemAt(balances, to) + amount;
+      return undefined;
+    },
     read: ({ key }) => {
+      if (workload === 'bank') return { value: [...balances] };
       if (workload === 'lin-kv') return { value: values.get(key) ?? null };
       return workload.endsWith('counter') ? { value: counter } : { value: listOf('set'), messages: listOf('set') };
     },

@@ -1,10 +1,12 @@
 /** The built-in workloads. Those that Maelstrom has too keep its names. */
+import { bank } from './bank.ts';
 import { log, set } from './collections.ts';
 import { gCounter, pnCounter } from './counters.ts';
 import { echo, uniqueIds } from './echo-and-ids.ts';
 import { kafka } from './kafka.ts';
 import { linKv } from './lin-kv.ts';
 import { lock } from './lock.ts';
+import { queue } from './queue.ts';
 import { broadcast, gSet } from './sets.ts';
 import { txnListAppend, txnRwRegister } from './transactions.ts';
 import type { Workload } from './workload.ts';
@@ -23,6 +25,8 @@ export const WORKLOADS = {
   set,
   log,
   lock,
+  queue,
+  bank,
 } as const satisfies Readonly<Record<string, Workload>>;
 
 export type WorkloadName = keyof typeof WORKLOADS;

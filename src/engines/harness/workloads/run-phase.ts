@@ -40,11 +40,18 @@ export function* runPhase(
   const script = source.script?.(phase);
   const operations: ClientOperation[] = [];
   const failed = (text: string): PhaseResult => ({ operations, failure: { phase, text } });
+  // Polling skips the nodes that gave no definite response, because every indeterminate request weakens the check.
+  const silent = new Set<number>();
   let turn = 0;
   let sent = 0;
   while (script?.next !== undefined) {
     const { request, delayMs } = script.next;
-    if (delayMs > 0) yield { sleepMs: delayMs };
+    if (delayMs > 0) {
+      yield { sleepMs: delayMs };
+      // A script that sleeps is polling, and another node may have what it waits for.
+      do turn++;
+      while (silent.size < nodes.length && silent.has(itemAt(nodes, turn % nodes.length)));
+    }
     const untilMs = nowMs() + retryMs;
     for (let attempt = 0; ; attempt++, turn++) {
       if (isOver() || nodes.length === 0) return failed(`the run ended before the workload's ${phase} did`);
@@ -53,8 +60,11 @@ export function* runPhase(
       const onResponse = (body: Body): void => {
         response = body;
       };
-      const operation = yield { node: itemAt(nodes, turn % nodes.length), request: { ...request, onResponse } };
+      const node = itemAt(nodes, turn % nodes.length);
+      const operation = yield { node, request: { ...request, onResponse } };
       invariant(operation !== undefined, 'the driver answers a request with its operation');
+      if (operation.outcome === 'open') silent.add(node);
+      else silent.delete(node);
       if (operation.outcome !== 'ok' && nowMs() < untilMs) {
         yield {
           sleepMs: Math.min(RETRY_INTERVAL_MAX_MS, RETRY_INTERVAL_MIN_MS * 2 ** Math.floor(attempt / nodes.length)),

@@ -199,6 +199,7 @@ class SessionTable implements Sessions {
       ...request,
       session: id,
       onSend: (operation) => {
+        request.onSend?.(operation);
         sent = operation;
         // The copy keeps its outcome if the response comes after the timeout.
         pending = { operation: { ...operation }, atMs: nowMs() + timeoutMs };

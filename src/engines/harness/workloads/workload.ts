@@ -47,6 +47,8 @@ export interface Workload {
   readonly runsOn: readonly ('nodes' | 'servers')[];
   readonly options: readonly WorkloadOption[];
   readonly check: WorkloadCheck;
+  /** Sentences for the summary of a real-time run that holds. */
+  readonly notes?: (run: RecordedRun) => string[];
   /** Completes "the clients …". */
   readonly activity: string;
   /** Completes "no violation of …". */
