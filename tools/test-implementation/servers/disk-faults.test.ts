@@ -57,6 +57,6 @@ describe('damage', () => {
 
 test('nodes and servers refuse the workloads and faults of the other', async () => {
   await expect(runSimulated({ faults: ['wipe'] })).rejects.toThrow('the fault wipe is not supported with real nodes');
-  await expect(runSimulated({ workload: 'lock' })).rejects.toThrow('the workload lock applies only to servers');
+  await expect(runSimulated({ workload: 'log' })).rejects.toThrow('the workload log applies only to servers');
   await expect(runModel({ workload: 'kafka' })).rejects.toThrow('the workload kafka needs Maelstrom nodes');
 });

@@ -15,6 +15,7 @@ import {
   preferredFaultName,
 } from '../../../src/engines/harness/faults/kinds.ts';
 import { errorCounts } from '../../../src/engines/harness/operation-log.ts';
+import { casNotes } from '../../../src/engines/harness/workloads/lin-kv.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { formatThousands } from '../../../src/kernel/format-time.ts';
 import { HOOK_NAMES } from '../../../src/kernel/sandbox.ts';
@@ -223,6 +224,7 @@ function coverageNotes(outcome: SimulationOutcome): string[] {
   const isDefault = faults !== undefined && !simulator.plan.expects.everyFault;
   return [
     ...conformanceNotes(outcome),
+    ...(faults === undefined ? [] : casNotes(tally.casAttempts ?? 0, tally.casSuccesses ?? 0)),
     ...(unused.length > 0 ? [`The ${faultNames(unused)} never took effect${causeOfUnused(outcome, unused)}.`] : []),
     ...(faults === undefined && exercisedBy(outcome).faults === 0 ? ['No fault took effect in the scenario.'] : []),
     ...(outcome.isCutShort ? ['The time limit of the call ended the search; quorate test has no such limit.'] : []),

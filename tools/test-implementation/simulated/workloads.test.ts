@@ -12,6 +12,11 @@ const STATE_MACHINE = `
       case 'generate': return { id: (state.id = (state.id ?? 0) + 1) };
       case 'broadcast': return void list('set').push(body.message);
       case 'add': return void (body.delta === undefined ? list('set').push(body.element) : (state.sum = (state.sum ?? 0) + body.delta));
+      case 'acquire':
+        if (state[body.key]?.until > Date.now()) return { type: 'error', code: 22 };
+        state[body.key] = { owner: body.value, until: Date.now() + 2000 };
+        return { value: (state.token = (state.token ?? 0) + 1) };
+      case 'release': return void (state[body.key]?.owner === body.value && delete state[body.key]);
       case 'enqueue': return void list('queue').push(body.value);
       case 'dequeue': return { value: list('queue').shift() ?? null };
       case 'transfer':

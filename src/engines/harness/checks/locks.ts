@@ -5,28 +5,30 @@
  * certainly holds a lock from the response to its acquisition until it sends the release or the minimum lease ends.
  */
 import { groupBy } from '../../../kernel/group-by.ts';
+import { isPlainObject } from '../../../kernel/javascript-values.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import type { Finding, RecordedRun } from './finding.ts';
 import { describeDelay, responderOf } from './write-text.ts';
 
 /** A lock must stay held for this long after it was requested, unless it is released. */
-const LEASE_MIN_MS = 2_000;
+export const LEASE_MIN_MS = 2_000;
 /** Half of the lease is a margin for stores that round it or count it from an earlier heartbeat. */
 const HELD_MS = LEASE_MIN_MS / 2;
 
 interface Grant {
   readonly operation: ClientOperation;
   readonly token: bigint;
+  readonly requestedMs: number;
   readonly fromMs: number;
-  readonly toMs: number;
+  toMs: number;
 }
 
 type Conflict = readonly [earlier: Grant, later: Grant];
 
 export function checkLocks(testRun: RecordedRun): Finding[] {
-  const locks = [...groupBy(grantsOf(testRun.record.operations), ({ operation }) => operation.key).values()];
+  const locks = [...groupBy(grantsOf(testRun.record.operations), ({ operation }) => keyOf(operation)).values()];
   const holder = ({ operation }: Grant): string => `${operation.process} from ${responderOf(testRun, operation)}`;
-  const lockOf = ({ operation }: Grant): string => `lock ${JSON.stringify(operation.key)}`;
+  const lockOf = ({ operation }: Grant): string => `lock ${JSON.stringify(keyOf(operation))}`;
   return [
     ...toFinding(
       'lock-shared',
@@ -43,20 +45,37 @@ export function checkLocks(testRun: RecordedRun): Finding[] {
   ];
 }
 
-/** The successful acquisitions, in the order of their responses. */
+/** The successful acquisitions, in the order of their responses. An owner's attempts until its release count as one. */
 function grantsOf(operations: readonly ClientOperation[]): Grant[] {
-  const releasedMs = new Map(
-    operations.flatMap(({ f, input, startMs }) => (f === 'release' ? [[input, startMs]] : [])),
-  );
-  return operations
-    .filter(({ f, outcome }) => f === 'acquire' && outcome === 'ok')
-    .map((operation) => ({
-      operation,
-      token: BigInt(operation.output as number | string),
-      fromMs: operation.endMs ?? 0,
-      toMs: Math.min(operation.startMs + HELD_MS, releasedMs.get(operation.input) ?? Infinity),
-    }))
-    .sort((a, b) => a.fromMs - b.fromMs);
+  const grants: Grant[] = [];
+  const owners = groupBy(operations, (operation) => JSON.stringify([keyOf(operation), unwrap(operation.input)]));
+  for (const requests of owners.values()) {
+    let requestedMs: number | undefined;
+    let grant: Grant | undefined;
+    for (const operation of requests) {
+      const { f, outcome, output, startMs, endMs: fromMs = 0 } = operation;
+      if (f === 'release') {
+        if (grant !== undefined) grant.toMs = Math.min(grant.toMs, startMs);
+        if (outcome === 'ok') [requestedMs, grant] = [undefined, undefined];
+      } else if (outcome !== 'failed') {
+        requestedMs ??= startMs;
+        if (outcome !== 'ok' || grant !== undefined) continue;
+        const token = BigInt(unwrap(output) as number | string);
+        grant = { operation, token, requestedMs, fromMs, toMs: requestedMs + HELD_MS };
+        grants.push(grant);
+      }
+    }
+  }
+  return grants.sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** The operations of sessions record the fields of their messages, and those of servers only `value`. */
+function unwrap(recorded: unknown): unknown {
+  return isPlainObject(recorded) ? recorded.value : recorded;
+}
+
+function keyOf({ key, input }: ClientOperation): unknown {
+  return isPlainObject(input) ? input.key : key;
 }
 
 function findOverlaps(grants: readonly Grant[]): Conflict[] {
@@ -75,8 +94,8 @@ function findTokenConflicts(grants: readonly Grant[]): Conflict[] {
   const byToken = new Map<bigint, Grant>();
   let highest: Grant | undefined;
   let completed = 0;
-  for (const grant of grants.toSorted((a, b) => a.operation.startMs - b.operation.startMs)) {
-    for (let next = grants[completed]; next && next.fromMs < grant.operation.startMs; next = grants[++completed]) {
+  for (const grant of grants.toSorted((a, b) => a.requestedMs - b.requestedMs)) {
+    for (let next = grants[completed]; next && next.fromMs < grant.requestedMs; next = grants[++completed]) {
       if (highest === undefined || next.token > highest.token) highest = next;
     }
     const earlier = byToken.get(grant.token) ?? (highest && highest.token > grant.token ? highest : undefined);

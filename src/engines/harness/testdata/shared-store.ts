@@ -21,7 +21,7 @@ export function createSharedStore(workload: string): NodeProgram {
   const committed: Record<string, number> = {};
   const balances = [100, 100, 100, 100, 100];
   let counter = 0;
-  const handlers: Record<string, (request: Request) => object | undefined> = {
+  const handlers: Record<string, (request: Request, after: Parameters<NodeProgram>[0]['after']) => object | undefined> = {
     topology: () => undefined,
     echo: ({ echo }) => ({ echo }),
     generate: () => ({ id: counter++ }),
@@ -31,6 +31,13 @@ export function createSharedStore(workload: string): NodeProgram {
       else append('set', element);
       return undefined;
     },
+    acquire: ({ key, value }, after) => {
+      if (values.has(key)) return { type: 'error', code: 22 };
+      values.set(key, value);
+      after(2_000, () => values.get(key) === value && values.delete(key));
+      return { value: ++counter };
+    },
+    release: ({ key, value }) => void (values.get(key) === value && values.delete(key)),
     enqueue: ({ value }) => void append('queue', value),
     dequeue: () => ({ value: listOf('queue').shift() ?? null }),
     transfer: (request) => {
@@ -42,7 +49,7 @@ export function createSharedStore(workload: string): NodeProgram {
     },
     read: ({ key }) => {
       if (workload === 'bank') return { value: [...balances] };
-      if (workload === 'lin-kv') return { value: values.get(key) ?? null };
+      if (workload.startsWith('lin-kv')) return { value: values.get(key) ?? null };
       return workload.endsWith('counter') ? { value: counter } : { value: listOf('set'), messages: listOf('set') };
     },
     write: ({ key, value }) => void values.set(key, value),
@@ -63,9 +70,9 @@ export function createSharedStore(workload: string): NodeProgram {
       }),
     }),
   };
-  return ({ send }) =>
+  return ({ send, after }) =>
     (from, request: Request) => {
       const handler = handlers[request.type];
-      if (handler) send(from, { type: `${request.type}_ok`, ...handler(request), in_reply_to: request.msg_id });
+      if (handler) send(from, { type: `${request.type}_ok`, ...handler(request, after), in_reply_to: request.msg_id });
     };
 }

@@ -4,7 +4,7 @@ import { log, set } from './collections.ts';
 import { gCounter, pnCounter } from './counters.ts';
 import { echo, uniqueIds } from './echo-and-ids.ts';
 import { kafka } from './kafka.ts';
-import { linKv } from './lin-kv.ts';
+import { linKv, linKvRw } from './lin-kv.ts';
 import { lock } from './lock.ts';
 import { queue } from './queue.ts';
 import { broadcast, gSet } from './sets.ts';
@@ -27,6 +27,7 @@ export const WORKLOADS = {
   lock,
   queue,
   bank,
+  'lin-kv-rw': linKvRw,
 } as const satisfies Readonly<Record<string, Workload>>;
 
 export type WorkloadName = keyof typeof WORKLOADS;

@@ -1,4 +1,4 @@
-/** Workloads for servers that store unique numbers in one collection: a set and an append-only log. */
+/** Workloads for servers that store unique numbers in a set or an append-only log. With `keys`, there are several sets. */
 
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../../histories/history.ts';
@@ -18,6 +18,7 @@ const PARTITION = '0';
 
 export const set: Workload = collection('add', {
   name: 'set',
+  options: ['keys'],
   check: { violations: findUnwritten },
   activity: 'add elements to a set and read it',
   property: 'set integrity (no lost or unwritten elements)',
@@ -25,24 +26,29 @@ export const set: Workload = collection('add', {
 
 export const log: Workload = collection('append', {
   name: 'log',
+  options: [],
   check: { history: { model: 'log', consistency: 'intact-log', rewrite: toLogCall } },
   activity: 'append to a log and read it',
   property: 'log integrity (no loss, duplication or reordering)',
 });
 
-function collection(write: string, description: Pick<Workload, 'name' | 'check' | 'activity' | 'property'>): Workload {
+function collection(
+  write: string,
+  description: Pick<Workload, 'name' | 'options' | 'check' | 'activity' | 'property'>,
+): Workload {
   return {
     ...description,
     runsOn: ['servers'],
-    options: [],
     clientValues: { read: 'a list, such as [3,7]' },
     example: { type: write, value: 1 },
     isWrite: ({ f }) => f === write,
     lists: {
-      added: ({ f, input }) => (f === write ? [{ key: undefined, value: input }] : []),
-      observed: ({ f, output }) => (f === 'read' ? [{ key: undefined, values: output as readonly Value[] }] : []),
+      added: ({ f, key, input }) => (f === write ? [{ key, value: input }] : []),
+      observed: ({ f, key, output }) => (f === 'read' ? [{ key, values: output as readonly Value[] }] : []),
     },
-    create: ({ rng, steps = [] }) => {
+    create: ({ rng, steps = [], keys }) => {
+      const hasKeys = keys !== undefined && description.options.includes('keys');
+      const atRandomKey = (request: Request): Request => (hasKeys ? atKey(request, rng.nextInt(keys)) : request);
       const reserved = new Set(steps.map(({ body }) => body?.value));
       let written = 0;
       let hasRead = false;
@@ -62,16 +68,26 @@ function collection(write: string, description: Pick<Workload, 'name' | 'check' 
         return add(written);
       };
       return {
-        next: () => (rng.nextInt(hasRead ? REQUESTS_PER_READ : REQUESTS_PER_FIRST_READ) === 0 ? read : addNext()),
-        requestFor: ({ type, value }) => {
-          if (type === 'read') return read;
-          return type === write && typeof value === 'number' && Number.isSafeInteger(value) ? add(value) : undefined;
+        next: () =>
+          atRandomKey(rng.nextInt(hasRead ? REQUESTS_PER_READ : REQUESTS_PER_FIRST_READ) === 0 ? read : addNext()),
+        requestFor: ({ type, value, key: named = 0 }) => {
+          if (typeof named === 'object') return undefined;
+          const key = hasKeys ? named : undefined;
+          if (type === 'read') return atKey(read, key);
+          return type === write && typeof value === 'number' && Number.isSafeInteger(value)
+            ? atKey(add(value), key)
+            : undefined;
         },
-        probe: addNext,
-        readAll: () => [read],
+        probe: () => atRandomKey(addNext()),
+        readAll: (operations) =>
+          hasKeys ? [...new Set(operations.map(({ key }) => key))].map((key) => atKey(read, key)) : [read],
       };
     },
   };
+}
+
+function atKey(request: Request, key: Value | undefined): Request {
+  return key === undefined ? request : { ...request, key, body: { ...request.body, key } };
 }
 
 /** Finds elements of a set that no client added, or whose addition failed. */

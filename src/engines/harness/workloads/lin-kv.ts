@@ -1,7 +1,8 @@
 /** Reads, writes and compare-and-sets on a few keys. Values are unique, so a read identifies the write that it saw. */
 
 import type { Value } from '../../histories/history.ts';
-import type { OperationSummary, Request } from './request.ts';
+import { successes } from '../operation-log.ts';
+import type { OperationSummary, Request, RequestSource, WorkloadOptions } from './request.ts';
 import { PROBE_KEY, plainRequest } from './request.ts';
 import type { Workload } from './workload.ts';
 
@@ -20,45 +21,66 @@ export const linKv: Workload = {
   example: { type: 'write', key: 1, value: 5 },
   isWrite: ({ f }) => f !== 'read',
   needsMajority: true,
-  create: ({ rng, keys = KEYS }) => {
-    let written = 0;
-    const lastSeen = new Map<Value, Value>();
-    const read = (key: Value): Request => ({
-      f: 'read',
-      key,
-      input: null,
-      outputWithoutKey: null,
-      body: { type: 'read', key },
-      outputOf: ({ value }) => {
-        if (value !== undefined) lastSeen.set(key, value);
-        return value;
-      },
-    });
-    return {
-      readBack: ({ f, key }) => (f === 'read' || typeof key !== 'number' ? undefined : read(key)),
-      next: () => {
-        const key = rng.nextInt(keys);
-        const from = lastSeen.get(key);
-        const choice = rng.nextInt(3);
-        if (choice === 0) return read(key);
-        written += 1;
-        return choice === 1 || from === undefined ? write(key, written) : cas(key, from, written);
-      },
-      requestFor: ({ type, key, value, from, to }) => {
-        if (key === undefined) return undefined;
-        if (type === 'read') return read(key);
-        if (type === 'write') return value === undefined ? undefined : write(key, value);
-        return type === 'cas' && from !== undefined && to !== undefined ? cas(key, from, to) : undefined;
-      },
-      probe: () => write(PROBE_KEY, ++written),
-      readAll: (operations) => usedKeys(operations).map(read),
-      closingRequests: (operations) => {
-        const used = usedKeys(operations);
-        return [...used.map(read), write(used[0] ?? 0, CLOSING_VALUE), read(used[0] ?? 0)];
-      },
-    };
+  hasCas: true,
+  notes: ({ record: { operations } }) => {
+    const attempts = operations.filter(({ f }) => f === 'cas');
+    return casNotes(attempts.length, successes(attempts).length);
   },
+  create: (options) => registerSource(options, true),
 };
+
+/** For stores without compare-and-set. */
+export const linKvRw: Workload = {
+  ...linKv,
+  name: 'lin-kv-rw',
+  activity: 'read and write keys',
+  hasCas: false,
+  create: (options) => registerSource(options, false),
+};
+
+export function casNotes(attempts: number, succeeded: number): string[] {
+  if (attempts === 0 || succeeded > 0) return [];
+  return ['No cas succeeded, so compare-and-set was not tested; the workload lin-kv-rw omits it.'];
+}
+
+function registerSource({ rng, keys = KEYS }: WorkloadOptions, hasCas: boolean): RequestSource {
+  let written = 0;
+  const lastSeen = new Map<Value, Value>();
+  const read = (key: Value): Request => ({
+    f: 'read',
+    key,
+    input: null,
+    outputWithoutKey: null,
+    body: { type: 'read', key },
+    outputOf: ({ value }) => {
+      if (value !== undefined) lastSeen.set(key, value);
+      return value;
+    },
+  });
+  return {
+    readBack: ({ f, key }) => (f === 'read' || typeof key !== 'number' ? undefined : read(key)),
+    next: () => {
+      const key = rng.nextInt(keys);
+      const from = lastSeen.get(key);
+      const choice = rng.nextInt(hasCas ? 3 : 2);
+      if (choice === 0) return read(key);
+      written += 1;
+      return choice === 1 || from === undefined ? write(key, written) : cas(key, from, written);
+    },
+    requestFor: ({ type, key, value, from, to }) => {
+      if (key === undefined) return undefined;
+      if (type === 'read') return read(key);
+      if (type === 'write') return value === undefined ? undefined : write(key, value);
+      return hasCas && type === 'cas' && from !== undefined && to !== undefined ? cas(key, from, to) : undefined;
+    },
+    probe: () => write(PROBE_KEY, ++written),
+    readAll: (operations) => usedKeys(operations).map(read),
+    closingRequests: (operations) => {
+      const used = usedKeys(operations);
+      return [...used.map(read), write(used[0] ?? 0, CLOSING_VALUE), read(used[0] ?? 0)];
+    },
+  };
+}
 
 function usedKeys(operations: readonly OperationSummary[]): Value[] {
   return [...new Set(operations.map(({ key = 0 }) => key))];

@@ -59,8 +59,10 @@ export interface Workload {
   readonly isWrite?: (operation: OperationSummary) => boolean;
   /** A request must reach a majority of the nodes before the response. */
   readonly needsMajority?: true;
-  /** The requests are `read`, `write` and `cas` on numbered keys, so that a search and the client probe can compose them. */
+  /** The requests are `read` and `write` on numbered keys, so that a search and the client probe can compose them. */
   readonly isRegister?: true;
+  /** The registers also have `cas`. */
+  readonly hasCas?: boolean;
   /** The nodes receive a topology message. */
   readonly hasTopology?: true;
   /** The `value` that the client program of a server must return, by request type. */

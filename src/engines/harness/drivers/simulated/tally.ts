@@ -20,6 +20,8 @@ export type Counter =
   | 'failed'
   | 'open'
   | 'acknowledgedWrites'
+  | 'casAttempts'
+  | 'casSuccesses'
   /** Requests that succeeded after the first fault and before recovery. */
   | 'answersDuringFaults'
   | keyof HookCalls
@@ -105,7 +107,9 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
     count(operation.outcome);
     if (run.record.conclusion !== undefined)
       count(`${operation.outcome === 'ok' ? 'served' : 'unserved'} ${operation.f}`);
+    if (operation.f === 'cas') count('casAttempts');
     if (operation.outcome !== 'ok') continue;
+    if (operation.f === 'cas') count('casSuccesses');
     if (isWrite?.(operation) === true) count('acknowledgedWrites');
     const isDuringFaults = operation.startMs * 1_000 >= firstFaultUs && (operation.endMs ?? 0) * 1_000 <= run.healedUs;
     if (isDuringFaults) count('answersDuringFaults');

@@ -38,7 +38,7 @@ export class Requests {
     this.nextValue += count;
     this.written.set(key, value + count - 1);
     if (count > 1) yield* this.operation({ do: 'write', key, value, count }, node);
-    else if (expected !== undefined && dice.chance(0.25))
+    else if (expected !== undefined && dice.chance(0.25) && this.world.plan.workload.hasCas === true)
       yield* this.operation({ do: 'cas', key, expected, value }, node);
     else yield* this.operation({ do: 'write', key, value }, node);
   }
