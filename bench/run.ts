@@ -4,6 +4,7 @@
  * npm run bench -- specifications [--models=FOLDER]
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
  * npm run bench -- test-bugs [--seed=SEED] [--schedules=COUNT]
+ * npm run bench -- test-apis [--seed=SEED] [--schedules=COUNT] [--rows=BUG,SYSTEM…]
  *
  * `--readme` records the targets and measurements in bench/README.md.
  * Exits with 1 if a topic could not be measured or missed a target.
@@ -23,6 +24,7 @@ import { retry } from './retry.ts';
 import { simulation } from './simulation.ts';
 import { specifications } from './specifications.ts';
 import { startUp } from './start-up.ts';
+import { testApis } from './test-apis.ts';
 import { testBugs } from './test-bugs.ts';
 import { testSpeed } from './test-speed.ts';
 import { type Comparison, type Measured, median, type Options, type Topic } from './topic.ts';
@@ -36,6 +38,7 @@ const TOPICS: readonly Topic[] = [
   simulation,
   testSpeed,
   testBugs,
+  testApis,
   knownBugs,
   knownBugChecks,
   modelChecking,

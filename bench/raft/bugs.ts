@@ -3,12 +3,12 @@
 export interface Bug {
   readonly name: string;
   readonly description: string;
-  /** Text that occurs exactly once in `raft.mjs`. */
+  /** Text that occurs exactly once in the program. */
   readonly find: string;
   readonly replace: string;
 }
 
-/** Returns `source`, the text of `raft.mjs`, with one bug applied. */
+/** Returns `source`, the text of the program, with one bug applied. */
 export function applyBug(source: string, bug: Bug): string {
   const parts = source.split(bug.find);
   if (parts.length !== 2) throw new Error(`The bug ${bug.name} matches ${parts.length - 1} places instead of one.`);

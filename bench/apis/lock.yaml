@@ -1,0 +1,3 @@
+workload: lock
+roles:
+  n: { program: node lock.mjs, count: 3 }
