@@ -30,6 +30,16 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
   },
   { name: 'counter', description: 'a counter with a bug, in Go', command: 'quorate test . --workload g-counter' },
   {
+    name: 'bank',
+    description: 'a workload module, and a bank with a bug as a node and as a server',
+    command: 'quorate test ./node.mjs --workload bank.ts --nodes 1',
+  },
+  {
+    name: 'lock',
+    description: 'a lock service with a fencing bug, in two roles, and its workload module',
+    command: 'quorate test',
+  },
+  {
     name: 'hashicorp-raft',
     description: 'the Go library hashicorp/raft behind an adapter, with a durable log',
     command: 'quorate test . --nodes 3 --schedules 10',
