@@ -162,6 +162,12 @@ test.each([
     /unknown field chek.*Rename it to check/s,
   ],
   ['has a misspelled export', `export function* sesion() {}\nexport function check() {}`, /Rename it to session/],
+  [
+    'has a misspelled export beside the default',
+    `${moduleOf(SESSION, CHECK)}\nexport function* setpu() {}`,
+    /as setup/,
+  ],
+  ['exports the workload by name', `export const mine = { ${SESSION} };`, /Make it the default export/],
   ['has a syntax error', 'export default {\n*session( }', /workload\.ts cannot be compiled.*\(2:/],
   ['throws while loading', '\nnull.x;', /workload\.ts:2: its top-level code threw TypeError/],
   [

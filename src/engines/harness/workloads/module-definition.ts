@@ -1,6 +1,6 @@
 /** Evaluates a workload module, and validates what it exports. `WorkloadDefinition` in `quorate/test` documents the fields. */
 
-import { closestName } from '../../../kernel/closest-name.ts';
+import { closestName, isMisspelling } from '../../../kernel/closest-name.ts';
 import { describeValue, isPlainObject } from '../../../kernel/javascript-values.ts';
 import type { Body } from '../message.ts';
 import type { ModuleGuard } from './module-guard.ts';
@@ -55,6 +55,7 @@ export function loadDefinition(guard: ModuleGuard): Definition {
   const stray = hasDefault ? NAMES.find((name) => name in named && named[name] !== main[name]) : undefined;
   if (stray !== undefined)
     guard.reject(`it exports ${stray} beside its default export`, `Move ${stray} into that object.`);
+  rejectMisplacedExports(named, main, guard);
   const fields = hasDefault ? main : named;
   rejectUnknown(fields, NAMES, 'it has', guard);
   for (const name of NAMES) {
@@ -70,6 +71,20 @@ export function loadDefinition(guard: ModuleGuard): Definition {
   if (model === undefined && key !== undefined) guard.reject('key has no effect without a model', 'Remove key.');
   if (model !== undefined) rejectUnknown(model, MODEL_NAMES, 'its model has', guard);
   return { ...definition, session };
+}
+
+function rejectMisplacedExports(named: Record<string, unknown>, main: object, guard: ModuleGuard): void {
+  const used: unknown[] = Object.values(main);
+  const absent = NAMES.filter((name) => !(name in main));
+  for (const [name, value] of Object.entries(named)) {
+    if (used.length === 0 && isPlainObject(value) && 'session' in value)
+      guard.reject(`it exports the workload as ${name}`, 'Make it the default export.');
+    if (used.length > 0 && typeof value === 'function' && !used.includes(value) && isMisspelling(name, absent))
+      guard.reject(
+        `it exports ${name}, which quorate does not call`,
+        `Move it into the default export as ${closestName(name, absent)}, or do not export it.`,
+      );
+  }
 }
 
 function rejectUnknown(fields: object, known: readonly string[], subject: string, guard: ModuleGuard): void {
