@@ -35,6 +35,7 @@ async function runStore(
   name: keyof typeof WORKLOADS,
   finalView: FinalView,
   timeLeftMs = Infinity,
+  keys?: number,
 ): Promise<CheckedRun> {
   const workload = WORKLOADS[name];
   const source = workload.create({
@@ -44,6 +45,7 @@ async function runStore(
     nowMs: () => 0,
     timeoutMs: 1_000,
     forServers: true,
+    keys,
   });
   const lists = new Map<Value, readonly Value[]>();
   let nowMs = 0;
@@ -54,8 +56,8 @@ async function runStore(
     if (f !== 'r' || (list.length === 0 && nowMs <= REQUESTS)) return null;
     return nowMs > REQUESTS ? finalView(list, node, nowMs - REQUESTS) : list;
   };
-  const respond = ({ type, value = null }: Body, node: number): Value | undefined => {
-    if (type !== 'txn') return apply([type === 'read' ? 'r' : 'append', 0, value], node);
+  const respond = ({ type, key = 0, value = null }: Body, node: number): Value | undefined => {
+    if (type !== 'txn') return apply([type === 'read' ? 'r' : 'append', key as number, value], node);
     const results = (value as readonly MicroOperation[]).map((micro) => [micro[0], micro[1], apply(micro, node)]);
     return results.flat().includes(undefined) ? undefined : (results as Value);
   };
@@ -172,4 +174,10 @@ describe('a violation of lin-kv', () => {
       /^Not linearizable: a stale read missed the acknowledged write of 536 to key 1: n0 /,
     );
   });
+});
+
+test('a set with keys is read on every shard', async () => {
+  expect((await runStore('set', (list) => list, Infinity, 4)).verdict).toBe('holds');
+  const { findings } = await runStore('set', (list) => list.slice(1), Infinity, 4);
+  expect(findings[0]?.text).toMatch(/write of \d+ to key \d was lost \(and 3 more\)/);
 });

@@ -61,10 +61,11 @@ function requirementsOf(testRun: TestRun): [Requirement, ...Requirement[]] {
     : scenarioRequirements(testRun, scenario);
 }
 
-function unservedRequests({ record: { operations, conclusion } }: TestRun): UnusedInput[] {
+function unservedRequests({ plan, record: { operations, conclusion } }: TestRun): UnusedInput[] {
   if (conclusion === undefined) return [];
   const served = new Set(successes(operations).map(({ f }) => f));
   return unservedTypes(
+    plan.workload,
     operations.map(({ f }) => f),
     served,
     operations,

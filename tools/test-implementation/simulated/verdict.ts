@@ -115,6 +115,7 @@ function unusedInput(outcome: SimulationOutcome): UnusedInput[] {
   if ((tally.schedules ?? 0) === 0) return [];
   // In a scenario, a request may be meant to fail.
   const unserved = unservedTypes(
+    run.plan.workload,
     namesCounted(tally, 'unserved'),
     new Set(namesCounted(tally, 'served')),
     run.record.operations,
@@ -178,7 +179,9 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
     {
       isMet: (tally.held ?? 0) > 0,
       missing: `No history tested the guarantee (${run.historyReport?.summary.replace(/\.$/, '')})`,
-      remedy: 'let a write succeed',
+      remedy: run.plan.workload.isModule
+        ? "let a write succeed, and make the model's step change the state and predict the response"
+        : 'let a write succeed',
     },
     ...(faults === undefined ? [] : searchRequirements(outcome)),
   ];

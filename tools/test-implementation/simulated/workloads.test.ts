@@ -124,3 +124,26 @@ test('ids from a nanosecond clock do not collide, although computation takes no 
   const source = nodeSource('const handle = () => ({ id: id + process.hrtime.bigint() });');
   expect((await simulate(source, { ...inputOf('unique-ids'), rate: 100_000 })).verdict).toBe('holds');
 });
+
+test('a store without compare-and-set gets none from lin-kv-rw, and a note from lin-kv', async () => {
+  const onCas = (code: string): string => LOCAL.replace("case 'cas':", `$& ${code};`);
+  const without = await simulate(onCas('process.exit(1)'), { ...inputOf('lin-kv-rw'), nodes: 1 });
+  expect(without.verdict, without.summary).toBe('holds');
+  const refusing = await simulate(onCas("return { type: 'error', code: 10 }"), { ...inputOf('lin-kv'), nodes: 1 });
+  expect(refusing.summary).toContain('No cas succeeded');
+});
+
+test.each([
+  ['has its messages on different nodes', LOCAL],
+  ['delivers after 20 s', LOCAL.replace("list('queue').push(body.value)", 'setTimeout(() => $&, 20000)')],
+  [
+    'marks its redeliveries',
+    LOCAL.replace('.push(body.value)', '.push(body.value, body.value)').replace(
+      '.shift() ?? null',
+      '$&, redelivered: true',
+    ),
+  ],
+])('a queue that %s holds', async (_, source) => {
+  const { verdict, summary } = await simulate(source, inputOf('queue'));
+  expect(verdict, summary).toBe('holds');
+});

@@ -119,7 +119,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('--network <kind>', 'between servers: auto, namespaces or relays; default auto')
     .option(
       '-w, --workload <name or file>',
-      'a JavaScript or TypeScript module for your own API, or lin-kv, broadcast, g-set, g-counter, pn-counter, kafka, unique-ids, echo, txn-…; for servers also set, log, lock',
+      'a JavaScript or TypeScript module for your own API, or lin-kv, lin-kv-rw, queue, bank, lock, broadcast, g-set, g-counter, pn-counter, kafka, unique-ids, echo, txn-…; for servers also set, log',
     )
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(

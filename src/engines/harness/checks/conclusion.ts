@@ -7,6 +7,7 @@ import { errorCounts, successes } from '../operation-log.ts';
 import type { Conclusion } from '../test-record.ts';
 import type { RequestSource } from '../workloads/request.ts';
 import type { PhaseResult } from '../workloads/run-phase.ts';
+import type { Workload } from '../workloads/workload.ts';
 import type { Finding, RecordedRun } from './finding.ts';
 
 interface Evidence {
@@ -17,6 +18,8 @@ interface Evidence {
   /** Whether this final request is known to be one that a healthy cluster serves. Otherwise the workload may be wrong. */
   readonly shouldSucceed: (operation: ClientOperation) => boolean;
 }
+
+const BUILT_IN_REMEDY = 'check the node logs, and compare the program with the protocol in docs/workloads.md';
 
 export function conclude({ source, operations, phase, shouldSucceed }: Evidence): Conclusion {
   const { failure, operations: final } = phase;
@@ -29,7 +32,9 @@ export function conclude({ source, operations, phase, shouldSucceed }: Evidence)
         violation: { kind: 'no-progress', text: `${text}, after all faults had healed`, operation },
       };
     const remedy =
-      "check the node logs, catch the error, or let the workload's outcome() return 'ok' for an expected one";
+      source.check === undefined
+        ? BUILT_IN_REMEDY
+        : "check the node logs, catch the error, or let the workload's outcome() return 'ok' for an expected one";
     return { final, isUnfinished: true, gap: { missing: `The history was not checked, because ${text}`, remedy } };
   }
   if (source.check === undefined || successes(operations).length === 0) return { final };
@@ -52,6 +57,7 @@ export function conclusionFindings({ record: { conclusion, operations } }: Recor
 
 /** The request types that were sent and never succeeded, so that no check saw their effect. */
 export function unservedTypes(
+  { isModule }: Workload,
   sent: Iterable<string>,
   served: ReadonlySet<string>,
   examples: readonly ClientOperation[],
@@ -61,7 +67,10 @@ export function unservedTypes(
   return [
     {
       what: `No ${formatList(types, 'or')} request succeeded${errorCounts(examples.filter(({ f }) => types.includes(f)))}`,
-      remedy: "correct the request or the program, or let the workload's outcome() return 'ok' for an expected error",
+      remedy:
+        isModule === undefined
+          ? BUILT_IN_REMEDY
+          : "correct the request or the program, or let the workload's outcome() return 'ok' for an expected error",
     },
   ];
 }

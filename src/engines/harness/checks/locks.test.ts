@@ -61,3 +61,13 @@ test('the sweeps agree with a comparison of all pairs', () => {
   }
   expect(results.size).toBe(4);
 });
+
+test('an owner that repeats its acquisition does not conflict with itself', () => {
+  const common = { process: 'c1', node: 0, key: undefined, f: 'acquire', outcome: 'ok', output: { value: 1 } } as const;
+  const kindsOf = (...owners: number[]): string[] => {
+    const operations = owners.map((value, at) => ({ ...common, input: { key: 0, value }, startMs: at, endMs: at + 5 }));
+    return checkLocks(recordedRun({ workload: 'lock', operations })).map(({ kind }) => kind);
+  };
+  expect(kindsOf(7, 7)).toEqual([]);
+  expect(kindsOf(7, 8)).toEqual(['lock-shared', 'token-not-increasing']);
+});

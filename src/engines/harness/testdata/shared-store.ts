@@ -20,8 +20,9 @@ export function createSharedStore(workload: string): NodeProgram {
   };
   const committed: Record<string, number> = {};
   const balances = [100, 100, 100, 100, 100];
+  const expiries = new Map<string, number>();
   let counter = 0;
-  const handlers: Record<string, (request: Request, after: Parameters<NodeProgram>[0]['after']) => object | undefined> = {
+  const handlers: Record<string, (request: Request, nowMs: number) => object | undefined> = {
     topology: () => undefined,
     echo: ({ echo }) => ({ echo }),
     generate: () => ({ id: counter++ }),
@@ -31,10 +32,10 @@ export function createSharedStore(workload: string): NodeProgram {
       else append('set', element);
       return undefined;
     },
-    acquire: ({ key, value }, after) => {
-      if (values.has(key)) return { type: 'error', code: 22 };
+    acquire: ({ key, value }, nowMs) => {
+      if (values.has(key) && nowMs < (expiries.get(key) ?? 0)) return { type: 'error', code: 22 };
       values.set(key, value);
-      after(2_000, () => values.get(key) === value && values.delete(key));
+      expiries.set(key, nowMs + 2_000);
       return { value: ++counter };
     },
     release: ({ key, value }) => void (values.get(key) === value && values.delete(key)),
@@ -70,9 +71,9 @@ export function createSharedStore(workload: string): NodeProgram {
       }),
     }),
   };
-  return ({ send, after }) =>
+  return ({ send, nowMs }) =>
     (from, request: Request) => {
       const handler = handlers[request.type];
-      if (handler) send(from, { type: `${request.type}_ok`, ...handler(request, after), in_reply_to: request.msg_id });
+      if (handler) send(from, { type: `${request.type}_ok`, ...handler(request, nowMs()), in_reply_to: request.msg_id });
     };
 }

@@ -10,6 +10,7 @@ interface NodeEnvironment {
   readonly ids: readonly string[];
   readonly send: (to: string, body: object) => void;
   readonly after: (delayMs: number, callback: () => void) => () => void;
+  readonly nowMs: () => number;
   readonly random: () => number;
   readonly disk: { readonly load: () => unknown; readonly save: (state: unknown) => void };
   readonly bug: string | undefined;
@@ -113,7 +114,7 @@ export class SimulatedPrograms implements Programs {
         save: (state: unknown) => void this.disks.set(dest, state),
       };
       const random = (): number => this.random.nextFloat();
-      receive = create({ id: dest, ids: body.node_ids, send, after, random, disk, bug });
+      receive = create({ id: dest, ids: body.node_ids, send, after, nowMs: () => this.timeMs, random, disk, bug });
       send(src, { type: 'init_ok', in_reply_to: body.msg_id });
     };
     return {

@@ -6,6 +6,7 @@ import { conclusionFindings } from '../checks/conclusion.ts';
 import type { Body } from '../message.ts';
 import { backoff, builtInSessions, CONVERGENCE_MS } from './built-in-sessions.ts';
 import { asNumberList } from './client-values.ts';
+import type { Instructions } from './script.ts';
 import type { Workload } from './workload.ts';
 
 const TRANSFER_SHARE = 0.6;
@@ -24,14 +25,14 @@ export const bank: Workload = {
     builtInSessions(
       {
         requests: { transfer: { fields: ['from', 'to', 'amount'] }, read: { fields: [], outputOf: balancesOf } },
-        *session({ random }) {
+        *session({ random }): Instructions {
           const from = random.int(0, ACCOUNTS - 1);
           const to = (from + random.int(1, ACCOUNTS - 1)) % ACCOUNTS;
           // Two concurrent transfers are often enough for an overdraft.
           const amount = random.int(1, INITIAL_BALANCE);
           yield random.chance(TRANSFER_SHARE) ? { type: 'transfer', from, to, amount } : { type: 'read' };
         },
-        *final(history) {
+        *final(history): Instructions {
           const untilMs = options.nowMs() + CONVERGENCE_MS;
           for (let attempt = 0; ; attempt++) {
             const { value } = yield { type: 'read' };

@@ -10,6 +10,7 @@ import type { Body } from '../message.ts';
 import { builtInSessions } from './built-in-sessions.ts';
 import type { Request, RequestSource, WorkloadOptions } from './request.ts';
 import { plainRequest } from './request.ts';
+import type { Instructions } from './script.ts';
 import type { Workload } from './workload.ts';
 
 const KEYS = 3;
@@ -62,14 +63,14 @@ function sessionLocks(options: WorkloadOptions): RequestSource {
   return builtInSessions(
     {
       requests: { acquire: { fields, outputOf }, release: { fields } },
-      *session({ id, random, sleep }) {
+      *session({ id, random, sleep }): Instructions {
         const key = random.int(0, keys - 1);
         yield { type: 'acquire', key, value: id };
         // Some holders outlast their lease, and then release a lock that has another owner.
         if (random.chance(SLOW_HOLDER_SHARE)) yield sleep(random.int(0, 2 * LEASE_MIN_MS));
         yield { type: 'release', key, value: id };
       },
-      *final() {
+      *final(): Instructions {
         for (let key = 0; key < keys; key++) yield { type: 'acquire', key, value: FINAL_OWNER + key };
       },
     },

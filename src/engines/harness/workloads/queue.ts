@@ -30,7 +30,7 @@ export const queue: Workload = {
     return builtInSessions(
       {
         requests: { enqueue: { fields: ['value'] }, dequeue: { fields: [], outputOf: deliveryOf } },
-        *session({ id, random }) {
+        *session({ id, random }): Instructions {
           if (random.chance(backlog < BACKLOG_MAX ? ENQUEUE_SHARE : 1 - ENQUEUE_SHARE)) {
             yield { type: 'enqueue', value: id };
             backlog += 1;
