@@ -13,6 +13,8 @@ import { responderOf } from './write-text.ts';
 export const ACCOUNTS = 5;
 export const INITIAL_BALANCE = 100;
 const TOTAL = ACCOUNTS * INITIAL_BALANCE;
+/** This many indeterminate transfers give an account about 64 possible balances. */
+const MASKING_TRANSFERS = 15;
 
 export function checkBank(run: RecordedRun): Finding[] {
   const reads = run.record.operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
@@ -32,6 +34,13 @@ export function checkBank(run: RecordedRun): Finding[] {
     ),
   ];
   return findings.length > 0 ? findings : findLost(run);
+}
+
+export function bankNotes({ record }: RecordedRun): string[] {
+  const count = record.operations.filter(({ f, outcome }) => f === 'transfer' && outcome === 'open').length;
+  return count < MASKING_TRANSFERS
+    ? []
+    : [`${count} transfers had an unknown outcome, which can hide a lost transfer.`];
 }
 
 /** Describes the first account whose balance the transfers cannot explain. */

@@ -1,7 +1,7 @@
 /** Transfers between a few accounts, and reads of all balances. */
 
 import type { Value } from '../../histories/history.ts';
-import { ACCOUNTS, checkBank, INITIAL_BALANCE, unexplainedBalance } from '../checks/bank.ts';
+import { ACCOUNTS, bankNotes, checkBank, INITIAL_BALANCE, unexplainedBalance } from '../checks/bank.ts';
 import { conclusionFindings } from '../checks/conclusion.ts';
 import type { Body } from '../message.ts';
 import { backoff, builtInSessions, CONVERGENCE_MS } from './built-in-sessions.ts';
@@ -16,21 +16,24 @@ export const bank: Workload = {
   runsOn: ['nodes', 'servers'],
   options: [],
   check: { violations: (run) => [...checkBank(run), ...conclusionFindings(run)] },
+  notes: bankNotes,
   clientValues: { read: `a list of the balances of the accounts 0 to ${ACCOUNTS - 1}, such as [100,70,130,100,100]` },
   activity: 'transfer money between accounts and read all balances',
-  property: 'bank integrity (a constant total, no overdraft, no lost transfer)',
+  property: 'bank integrity (a constant total, no overdraft)',
   example: { type: 'transfer', from: 0, to: 1, amount: 5 },
   isWrite: ({ f }) => f === 'transfer',
   create: (options) =>
     builtInSessions(
       {
         requests: { transfer: { fields: ['from', 'to', 'amount'] }, read: { fields: [], outputOf: balancesOf } },
-        *session({ random }): Instructions {
+        *session({ random }, isUnresponsive): Instructions {
           const from = random.int(0, ACCOUNTS - 1);
           const to = (from + random.int(1, ACCOUNTS - 1)) % ACCOUNTS;
           // Two concurrent transfers are often enough for an overdraft.
           const amount = random.int(1, INITIAL_BALANCE);
-          yield random.chance(TRANSFER_SHARE) ? { type: 'transfer', from, to, amount } : { type: 'read' };
+          yield !isUnresponsive && random.chance(TRANSFER_SHARE)
+            ? { type: 'transfer', from, to, amount }
+            : { type: 'read' };
         },
         *final(history): Instructions {
           const untilMs = options.nowMs() + CONVERGENCE_MS;

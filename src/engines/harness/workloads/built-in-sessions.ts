@@ -16,7 +16,11 @@ interface RequestType {
 
 interface BuiltInScripts {
   readonly requests: Readonly<Record<string, RequestType>>;
-  readonly session: (context: ScriptContext) => Instructions;
+  /**
+   * `isUnresponsive` says that the client's last request was indeterminate. The next one probably will be too, so it
+   * should be of a type that then does not weaken the check.
+   */
+  readonly session: (context: ScriptContext, isUnresponsive: boolean) => Instructions;
   /** `history` grows while the script runs. */
   readonly final: (history: readonly OperationSummary[]) => Instructions;
 }
@@ -37,8 +41,24 @@ export function builtInSessions({ requests, session, final }: BuiltInScripts, op
     Object.hasOwn(requests, body.type) &&
     requests[body.type]?.fields.every((field) => Number.isSafeInteger(body[field]) && Number(body[field]) >= 0) ===
       true;
+  const latest = new Map<number, OperationSummary>();
+  let isUnresponsive = false;
+  const source = sessionSource(
+    { session: (context) => session(context(), isUnresponsive), final: () => final(history), toRequest },
+    options,
+  );
   return {
-    ...sessionSource({ session: (context) => session(context()), final: () => final(history), toRequest }, options),
+    ...source,
+    next: (client) => {
+      isUnresponsive = latest.get(client)?.outcome === 'open';
+      const request = source.next(client);
+      isUnresponsive = false;
+      const onSend = (operation: OperationSummary): void => {
+        latest.set(client, operation);
+        request.onSend?.(operation);
+      };
+      return { ...request, onSend };
+    },
     requestFor: (body) => (isValid(body) ? toRequest(body) : undefined),
   };
 }

@@ -30,8 +30,8 @@ export const queue: Workload = {
     return builtInSessions(
       {
         requests: { enqueue: { fields: ['value'] }, dequeue: { fields: [], outputOf: deliveryOf } },
-        *session({ id, random }): Instructions {
-          if (random.chance(backlog < BACKLOG_MAX ? ENQUEUE_SHARE : 1 - ENQUEUE_SHARE)) {
+        *session({ id, random }, isUnresponsive): Instructions {
+          if (isUnresponsive || random.chance(backlog < BACKLOG_MAX ? ENQUEUE_SHARE : 1 - ENQUEUE_SHARE)) {
             yield { type: 'enqueue', value: id };
             backlog += 1;
           } else {
