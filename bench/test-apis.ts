@@ -7,7 +7,7 @@ import { ROOT, type RunTest, type TestMeasurement, withTestCommand } from './run
 import { type Check, median, type Topic } from './topic.ts';
 
 const SECONDS = 20;
-const SCHEDULES_DEFAULT = 5_000;
+const SCHEDULES_DEFAULT = 2_000;
 const FOUND_SHARE_MIN = 10 / 12;
 
 interface Bench {
