@@ -63,12 +63,13 @@ function shard(coordinatorId) {
   }
 
   function inquireLater(txn) {
-    setTimeout(async () => {
+    const inquire = async () => {
       if (!prepared.has(txn)) return;
       const response = await rpc(coordinatorId, { type: 'inquire', txn });
       decide({ txn, decision: response?.decision });
       inquireLater(txn);
-    }, INQUIRY_MS);
+    };
+    setTimeout(() => void inquire(), INQUIRY_MS);
   }
 
   function prepare({ txn, changes }) {

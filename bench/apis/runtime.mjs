@@ -34,7 +34,8 @@ export function rpc(dest, body) {
 /** `start` receives the init message and returns a handler for each message type. */
 export function serve(start) {
   let handlers = {};
-  createInterface({ input: process.stdin }).on('line', async (line) => {
+  createInterface({ input: process.stdin }).on('line', (line) => void handle(line));
+  async function handle(line) {
     const { src, dest, body } = JSON.parse(line);
     if (body.in_reply_to !== undefined) return pending.get(body.in_reply_to)?.(body);
     self = dest;
@@ -42,7 +43,7 @@ export function serve(start) {
     if (handlers[body.type] === undefined) return;
     const fields = await handlers[body.type](body);
     if (body.msg_id !== undefined) send(src, { type: `${body.type}_ok`, ...fields, in_reply_to: body.msg_id });
-  });
+  }
 }
 
 /** Replays the node's log through `apply`, and discards a torn tail. */

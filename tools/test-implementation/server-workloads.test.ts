@@ -57,7 +57,7 @@ async function runStore(
     return nowMs > REQUESTS ? finalView(list, node, nowMs - REQUESTS) : list;
   };
   const respond = ({ type, key = 0, value = null }: Body, node: number): Value | undefined => {
-    if (type !== 'txn') return apply([type === 'read' ? 'r' : 'append', key as number, value], node);
+    if (type !== 'txn') return apply([type === 'read' ? 'r' : 'append', key, value], node);
     const results = (value as readonly MicroOperation[]).map((micro) => [micro[0], micro[1], apply(micro, node)]);
     return results.flat().includes(undefined) ? undefined : (results as Value);
   };
