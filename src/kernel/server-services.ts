@@ -46,6 +46,8 @@ export interface NamespacesRequest {
   readonly names: readonly string[];
   /** For servers that listen on 127.0.0.1: the ports of each server, which all namespaces then forward to it. */
   readonly loopbackPorts?: readonly (readonly number[])[] | undefined;
+  /** The servers of each role, if `talkers` is needed. */
+  readonly roles?: readonly (readonly number[])[] | undefined;
   /** Samples the latency between servers; absent for no latency. */
   readonly latencyMs?: (() => number) | undefined;
 }
@@ -62,6 +64,10 @@ export interface Namespaces {
   /** The number of packets between servers, including dropped ones. */
   forwardedPackets(): number;
   droppedPackets(): number;
+  /** The servers of the roles that have sent a packet to another role, or were sent one. */
+  talkers(): number[];
+  /** Signals every process in a server's namespace, including daemons that have left its process tree. */
+  signal(node: number, signal: 'SIGSTOP' | 'SIGCONT' | 'SIGKILL'): void;
   /** Kills every process in the namespaces. */
   close(): void;
 }

@@ -3,7 +3,7 @@
 import { NODES_TRACKED_MAX } from '../../src/engines/harness/causality.ts';
 import { isOneGroup } from '../../src/engines/harness/deployment.ts';
 import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeholders.ts';
-import { allTemplates } from '../../src/engines/harness/drivers/servers/server-plan.ts';
+import { allTemplates } from '../../src/engines/harness/drivers/servers/server-roles.ts';
 import type { WorkloadOption } from '../../src/engines/harness/workloads/workload.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
@@ -88,6 +88,9 @@ export function argumentNotes(
   return [
     ...forSearch.map((name) => `${name} had no effect: it applies to a scenario only in simulation.`),
     ...(shrink && verdict !== 'violated' && plan.steps === undefined ? ['shrink had no effect: no run failed.'] : []),
+    ...(plan.roles !== undefined && 'server' in plan.command && provided.first_node !== 0
+      ? ['first_node had no effect: the test file has roles.']
+      : []),
     ...(latencyMs > 0 && !hasTraffic ? ['latency_ms had no effect: no traffic passed between the nodes.'] : []),
     ...(placeholders.length > 0 ? [`Not a placeholder, and passed on unchanged: ${formatList(placeholders)}.`] : []),
   ];

@@ -1,8 +1,9 @@
 /** Builds the test plan from the arguments of `test_implementation`, and rejects conflicting arguments. */
 
-import { faultTargets, isOneGroup, withRollout } from '../../src/engines/harness/deployment.ts';
+import { type DeployedCluster, faultTargets, isOneGroup, withRollout } from '../../src/engines/harness/deployment.ts';
 import type { Driver } from '../../src/engines/harness/drivers/driver.ts';
 import { minimalPlan, type ServerPlan } from '../../src/engines/harness/drivers/servers/server-plan.ts';
+import { isReplicaGroup } from '../../src/engines/harness/drivers/servers/server-roles.ts';
 import type { FaultKind } from '../../src/engines/harness/faults/kinds.ts';
 import { canInject, resolveFaultName } from '../../src/engines/harness/faults/kinds.ts';
 import { durationToFit, type PlannedFault } from '../../src/engines/harness/faults/schedule.ts';
@@ -13,6 +14,7 @@ import { fail } from '../../src/kernel/failure.ts';
 import { rejectConsistency, rejectUnsupportedFaults, rejectUnsupportedWorkload } from './driver-support.ts';
 import { SECONDS_MAX, type TestRequest } from './schema.ts';
 import { checkPlaceholders } from './servers/check-placeholders.ts';
+import { checkFaultTargets, scheduleFor } from './servers/load-faults.ts';
 import type { LoadedRequest } from './servers/load-test-file.ts';
 
 /** `spentMs` is the time since the call began. */
@@ -31,11 +33,13 @@ export function planOf(request: LoadedRequest, workload: Workload, driver: Drive
   // A test of servers lasts as long as its faults need in any case.
   const durationMinMs = Math.min(durationToFit(isProgram ? requested : [], true), SECONDS_MAX * 1_000);
   const addedMs = Math.max(0, durationMinMs - DURATION_DEFAULT_MS);
+  const cluster = request.nodeFile?.cluster ??
+    request.serverLayout ?? { nodes: Array.from({ length: nodes }, (_, index) => `n${index + first}`) };
+  if ('server' in command && request.scenario === undefined) checkFaultTargets(command, cluster);
   return {
     command,
     workload,
-    nodes: Array.from({ length: nodes }, (_, index) => `n${index + first}`),
-    ...request.nodeFile?.cluster,
+    ...cluster,
     clients: request.clients ?? (isProgram ? CLIENTS_DEFAULT : CLIENT_PROGRAMS_DEFAULT),
     ratePerSecond: request.rate,
     durationMs: seconds === undefined ? DURATION_DEFAULT_MS + addedMs : seconds * 1_000,
@@ -77,11 +81,12 @@ function expectationsOf(request: LoadedRequest, workload: Workload): Expectation
   const isSinglePrimary = program !== undefined && hasMajorityWaiver;
   // The faults of a recipe are defaults, and those of the user's own file are a request.
   const hasFileFaults = file !== undefined && servers?.schedule !== undefined;
+  const hasReplicas = servers?.roles?.some((role, _, roles) => isReplicaGroup(role, roles)) ?? true;
   return {
     everyFault: faults !== undefined || replay !== undefined || hasFileFaults,
     // A replay may repeat default faults, which need not affect nodes that exchange no messages.
     traffic: request.expect_traffic ?? (replay === undefined || program === undefined),
-    failover: request.expect_failover ?? (!isSinglePrimary && hasQuorums(request)),
+    failover: request.expect_failover ?? (!isSinglePrimary && hasQuorums(request) && hasReplicas),
   };
 }
 
@@ -93,10 +98,11 @@ function nodeFileFaults(request: LoadedRequest): FaultKind[] | undefined {
   const hasTargets = (kind: FaultKind): boolean => faultTargets(cluster, kind).length > 0;
   const rollout = (['start', 'upgrade'] as const).filter(hasTargets);
   if (faults === undefined && rollout.length === 0 && hasQuorums(request)) return undefined;
-  return withRollout(
-    cluster,
-    faults?.map(resolveFaultName) ?? (['cut', 'pause', ...rollout] as const).filter(hasTargets),
-  );
+  return withRollout(cluster, faults?.map(resolveFaultName) ?? defaultRoleFaults(cluster));
+}
+
+function defaultRoleFaults(cluster: DeployedCluster): FaultKind[] {
+  return (['cut', 'pause', 'start', 'upgrade'] as const).filter((kind) => faultTargets(cluster, kind).length > 0);
 }
 
 /** A majority of all nodes means nothing if they have several roles, or if their number changes. */
@@ -105,8 +111,9 @@ function hasQuorums({ nodeFile }: LoadedRequest): boolean {
 }
 
 /** Leader churn is best at exposing quorum bugs, but it needs to see the messages to identify the leader. */
-function defaultFaults({ program, servers }: LoadedRequest, workload: Workload): readonly FaultKind[] {
+function defaultFaults({ program, servers, serverLayout }: LoadedRequest, workload: Workload): readonly FaultKind[] {
   if (servers?.schedule !== undefined) return servers.schedule.flat().map(({ kind }) => kind);
+  if (serverLayout !== undefined) return defaultRoleFaults(serverLayout);
   const hasLeaders = program !== undefined && workload.needsMajority;
   return hasLeaders ? ['succession', 'pause', 'cut'] : ['cut', 'pause'];
 }
@@ -146,7 +153,7 @@ function serverPlanOf(request: LoadedRequest): ServerPlan {
   return {
     ...plan,
     network,
-    schedule: faults === undefined ? plan.schedule : undefined,
+    schedule: faults === undefined ? plan.schedule : scheduleFor(faults.map(resolveFaultName), plan),
     timeouts: {
       readyMs: toMs(timeouts.ready) ?? plan.timeouts.readyMs,
       failoverMs: toMs(timeouts.failover) ?? plan.timeouts.failoverMs,

@@ -1,4 +1,4 @@
-/** The commands and fault targets of Maelstrom nodes that a test file describes. */
+/** The commands and fault targets of the roles that a test file describes. */
 
 import { itemAt } from '../../kernel/invariant.ts';
 import type { FaultKind } from './faults/kinds.ts';
@@ -9,7 +9,7 @@ import { neighborsIn, type Topology } from './topology.ts';
 export interface Deployment {
   /** The working directory of every command, so that a relative data path survives an upgrade. */
   readonly directory: string;
-  /** The distinct commands. */
+  /** The distinct commands of Maelstrom nodes. Those of servers are templates in their `ServerPlan`. */
   readonly commands: readonly (readonly string[])[];
   readonly nodes: readonly DeployedNode[];
   /** The nodes to which the file restricts a fault. */

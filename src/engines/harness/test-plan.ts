@@ -19,7 +19,7 @@ export interface TestPlan extends Pick<WorkloadOptions, WorkloadOption> {
   readonly nodes: readonly string[];
   /** Absent if all nodes run the same command. */
   readonly roles?: readonly Role[] | undefined;
-  /** Present for Maelstrom nodes from a test file. `command` is then the first of its commands. */
+  /** Present with roles. For Maelstrom nodes, `command` is then the first of its commands. */
   readonly deployment?: Deployment | undefined;
   readonly clients: number;
   readonly ratePerSecond: number;

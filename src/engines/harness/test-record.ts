@@ -58,7 +58,7 @@ export interface TestRecord {
   readonly messages: number | undefined;
   /** Messages between nodes, or connections to the relays between servers. */
   readonly peerTraffic: number;
-  /** The Maelstrom nodes that sent a message or were sent one, apart from `init` and messages to themselves. */
+  /** The nodes that exchanged a message with another node, or the servers whose role had traffic with another role. */
   readonly talkers?: readonly number[];
   /** No request succeeded after the faults and the load had ended, although the run waited for one. */
   readonly isStalled?: boolean;
@@ -99,10 +99,14 @@ export interface Conclusion {
 
 export interface ServerRecord {
   readonly network: NetworkChoice | undefined;
-  /** The successive leaders according to the `leader` command. */
+  /** The successive leaders according to the `leader` commands of all roles. */
   readonly leaders: readonly number[];
   /** The servers that exited after their data was damaged. */
   readonly stoppedByDamage?: readonly number[];
+  /** The servers that were killed because their graceful shutdown timed out. */
+  readonly killedAtShutdown?: readonly number[];
+  /** The faults on a named role or server that never ran, such as `pause on etcd`. */
+  readonly omittedFaults?: readonly string[];
   /** The reason why the fault schedule was abandoned, as a sentence without a period. */
   readonly failure?: string | undefined;
 }

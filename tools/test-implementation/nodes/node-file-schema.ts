@@ -2,7 +2,8 @@
 
 import * as z from 'zod';
 import { FAULT_NAMES } from '../../../src/engines/harness/faults/kinds.ts';
-import { NODES_MAX, testRequestSchema } from '../schema.ts';
+import { roleFields } from '../roles/role-fields.ts';
+import { testRequestSchema } from '../schema.ts';
 
 const TEXT_LENGTH_MAX = 4_096;
 const ITEMS_MAX = 100;
@@ -49,11 +50,8 @@ const command = z.union([
 
 const role = z.strictObject({
   program: command.describe('The command of a Maelstrom node. Paths are relative to this file.'),
-  count: z.int().min(1).max(NODES_MAX).default(1).describe('The number of nodes, including spare ones.'),
   upgrade: command.optional().describe('The command after an upgrade, which keeps the disk.'),
-  spare: z.int().min(0).max(NODES_MAX).default(0).describe('The last nodes, which wait for a start fault or step.'),
-  clients: z.boolean().default(true).describe('false for no final read, and no request that names no receiver.'),
-  faults: z.boolean().default(true).describe('false to spare the role from faults that name no target.'),
+  ...roleFields,
 });
 
 const faultKind = z.enum(FAULT_NAMES);

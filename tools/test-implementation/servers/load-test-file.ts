@@ -1,30 +1,29 @@
 /** Loads a test file or a recipe, and merges it with the arguments of the call. */
 
-import type { Command, FaultStep, ServerPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
+import type { ServerPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
 import { minimalPlan } from '../../../src/engines/harness/drivers/servers/server-plan.ts';
-import { FAULTS, resolveFaultName } from '../../../src/engines/harness/faults/kinds.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import type { Programs } from '../../../src/kernel/programs.ts';
-import type { ServerServices, TestFile } from '../../../src/kernel/server-services.ts';
+import type { TestFile } from '../../../src/kernel/server-services.ts';
 import { shellQuote } from '../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
 import { workloadBeside } from '../load-workload.ts';
 import type { NodeRequest } from '../nodes/load-node-file.ts';
+import { type RoleLayout, rejectOtherSize } from '../roles/role-layout.ts';
 import type { TestRequest } from '../schema.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
-import {
-  FILE_ARGUMENTS,
-  type FileCommand,
-  type FileFault,
-  type TestFileContent,
-  testFileSchema,
-} from './test-file-schema.ts';
+import { loadFaults } from './load-faults.ts';
+import { loadRoles } from './load-roles.ts';
+import { type ReadTemplate, toCommand, toSpec } from './server-spec.ts';
+import { FILE_ARGUMENTS, plainFileSchema, type TestFileContent, testFileSchema } from './test-file-schema.ts';
 
 /** A request whose test file has been loaded. */
 export interface LoadedRequest extends NodeRequest {
   readonly servers?: ServerPlan;
+  /** Present if the servers have roles. */
+  readonly serverLayout?: RoleLayout | undefined;
 }
 
 const NODES_DEFAULT = 3;
@@ -47,23 +46,29 @@ export async function loadTestFile(
   const alias = Object.hasOwn(STORE_ALIASES, store) ? STORE_ALIASES[store] : undefined;
   const services = programs.servers ?? failNotAllowed();
   const source = await services.readTestFile(file === undefined ? { store: alias?.store ?? store } : { file });
-  const content = checkDocument(testFileSchema, source.document, {
+  const hasRoles = Object.hasOwn(source.document ?? {}, 'roles');
+  const content: TestFileContent = checkDocument(hasRoles ? testFileSchema : plainFileSchema, source.document, {
     name: source.name,
     nextStep: 'Compare it with quorate example stores/etcd. Inside [ ] or { }, YAML needs quotes around placeholders.',
   });
   const settings = resolveSettings(content, { ...alias?.settings, ...request.settings });
-  const plan = toPlan(content, settings, source, services);
+  const readTemplate: ReadTemplate = (path) => services.readTemplate(source.directory, path);
+  const { layout, roles } = loadRoles(content, source, readTemplate) ?? {};
+  const plan = { ...toPlan(content, settings, source, readTemplate), roles };
   checkPlaceholders(plan, source.name);
   const inherited = FILE_ARGUMENTS.filter(
     (name) => !providedArguments.includes(name) && !Object.hasOwn(defined(request.scenario ?? {}), name),
   );
   const workload = content.workload && workloadBeside(source, content.workload);
-  const withDefaults = { ...content, workload, nodes: content.nodes ?? NODES_DEFAULT };
+  const withDefaults = { ...content, workload, nodes: content.nodes ?? layout?.nodes.length ?? NODES_DEFAULT };
+  if (layout !== undefined)
+    rejectOtherSize(inherited.includes('nodes') ? withDefaults.nodes : request.nodes, layout.nodes.length, source.name);
   return {
     ...request,
     ...defined(Object.fromEntries(inherited.map((name) => [name, withDefaults[name]]))),
     timeouts: { ...content.timeouts, ...request.timeouts },
     servers: plan,
+    serverLayout: layout,
   };
 }
 
@@ -112,67 +117,15 @@ function toPlan(
   content: TestFileContent,
   settings: ServerPlan['settings'],
   { directory, name }: TestFile,
-  services: ServerServices,
+  readTemplate: ReadTemplate,
 ): ServerPlan {
-  const { server, init, setup, ready, leader, ports, path } = content;
-  const groups = content.faults?.map((entry) => [entry].flat());
-  const processes = typeof server === 'string' || Array.isArray(server) ? { server } : server;
   return {
-    ...minimalPlan([], toCommand(content.client)),
-    ...mapValues(defined({ init, setup, ready, leader }), toCommand),
-    server: mapValues(processes, toCommand),
-    files: mapValues(content.files, (file) =>
-      typeof file === 'string' ? file : services.readTemplate(directory, file.from),
-    ),
-    env: mapValues(content.env, String),
+    ...minimalPlan([], []),
+    ...toSpec(content, readTemplate),
+    ...loadFaults(content, name),
     settings,
-    ports,
-    path,
+    path: content.path,
     directory,
     requires: content.requires.map((each) => ('check' in each ? { ...each, check: toCommand(each.check) } : each)),
-    isNonRoot: content.non_root,
-    schedule: groups?.map((group) => group.map((fault) => toStep(fault, name))),
-    commandFaults: commandFaultsOf(groups?.flat() ?? [], name),
   };
-}
-
-function commandFaultsOf(faults: readonly FileFault[], fileName: string): ServerPlan['commandFaults'] {
-  const entries = faults.flatMap((fault) =>
-    typeof fault === 'object' && 'name' in fault
-      ? [[fault.name, { start: toCommand(fault.start), end: fault.end && toCommand(fault.end) }] as const]
-      : [],
-  );
-  const commands = Object.fromEntries(entries);
-  const [clash] = entries.find(([name, each]) => JSON.stringify(each) !== JSON.stringify(commands[name])) ?? [];
-  if (clash === undefined) return commands;
-  return fail('input/conflict', {
-    message: `${fileName} has two different faults with the same name`,
-    path: 'field faults',
-    received: renderReceived(clash),
-    nextStep: 'Rename one of them.',
-  });
-}
-
-function toStep(fault: FileFault, fileName: string): FaultStep {
-  if (typeof fault === 'string') return { kind: resolveFaultName(fault) };
-  const options = { target: fault.target, durationMinMs: fault.seconds && fault.seconds * 1_000 };
-  if ('name' in fault) return { kind: 'command', command: fault.name, ...options };
-  const kind = resolveFaultName(fault.kind);
-  const { targets } = FAULTS[kind];
-  if (fault.target === undefined || targets?.includes(fault.target) !== false) return { kind, ...options };
-  return fail('input/conflict', {
-    message: `${fileName} gives the fault ${fault.kind} a target that it cannot have`,
-    path: 'field faults',
-    received: fault.target,
-    expected: `one of ${targets.join(', ')}`,
-    nextStep: 'Remove the target.',
-  });
-}
-
-function toCommand(command: FileCommand): Command {
-  return typeof command === 'string' ? command : command.map(String);
-}
-
-function mapValues<From, To>(record: Readonly<Record<string, From>>, map: (value: From) => To): Record<string, To> {
-  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
 }

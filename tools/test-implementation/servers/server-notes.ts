@@ -2,28 +2,37 @@
 
 import { hasTakeover, writeRequests } from '../../../src/engines/harness/checks/coverage.ts';
 import { namesOf } from '../../../src/engines/harness/checks/finding.ts';
+import { type RoleHistory, roleHistories } from '../../../src/engines/harness/drivers/servers/role-coverage.ts';
 import { quoteLastLines } from '../../../src/engines/harness/drivers/servers/server-commands.ts';
 import { successes } from '../../../src/engines/harness/operation-log.ts';
 import type { TestRun } from '../../../src/engines/harness/test-plan.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { TestReport } from '../schema.ts';
 
-export function serverFields({ record: { servers } }: TestRun): Pick<TestReport, 'network' | 'leader_changes'> {
+export function serverFields(testRun: TestRun): Pick<TestReport, 'network' | 'leader_changes'> {
+  const { servers } = testRun.record;
+  const initialLeaders = roleHistories(testRun).filter(({ leaders }) => leaders.length > 0).length;
   return {
     ...(servers?.network !== undefined && { network: servers.network.kind }),
-    ...(servers !== undefined && servers.leaders.length > 0 && { leader_changes: servers.leaders.length - 1 }),
+    ...(servers !== undefined &&
+      servers.leaders.length > 0 && { leader_changes: servers.leaders.length - initialLeaders }),
   };
 }
 
 /** Sentences for the summary of any verdict. */
 export function serverNotes(testRun: TestRun): string[] {
-  const { network } = testRun.record.servers ?? {};
+  const { network, killedAtShutdown = [] } = testRun.record.servers ?? {};
   if (network === undefined) return [];
   const { kind, fallbackReason } = network;
   const cause = fallbackReason === undefined ? '' : `, because namespaces are not available (${fallbackReason})`;
   return [
     ...lastOutput(testRun),
     ...leaderNotes(testRun),
+    ...(killedAtShutdown.length > 0
+      ? [
+          `The graceful shutdown of ${namesOf(testRun, killedAtShutdown)} timed out and ended in SIGKILL: check stop_signal, or raise timeouts.recovery.`,
+        ]
+      : []),
     kind === 'namespaces' ? 'The servers ran in network namespaces.' : `The servers ran behind TCP relays${cause}.`,
   ];
 }
@@ -38,19 +47,24 @@ function lastOutput({ record: { operations, nodeErrors, log }, plan }: TestRun):
 
 function leaderNotes(testRun: TestRun): string[] {
   const { plan, record } = testRun;
-  const { leaders = [] } = record.servers ?? {};
   const [first] = record.faults;
   if (first === undefined || plan.nodes.length === 1 || record.scenario !== undefined) return [];
-  if (leaders.length > 1)
-    return [`The leader changed ${leaders.length === 2 ? 'once' : `${leaders.length - 1} times`}.`];
-  if (leaders.length === 1) return [`The leader never changed: it was always ${namesOf(testRun, leaders)}.`];
-  if ('server' in plan.command && plan.command.leader !== undefined)
-    return ['The leader command never succeeded for exactly one server, so the faults may have missed the leader.'];
+  const histories = roleHistories(testRun);
+  const withLeader = histories.filter(({ role, faults }) => role.leader !== undefined && faults.length > 0);
+  if (histories.length > 1 || withLeader.length > 0) return withLeader.map((each) => describeLeaders(each, testRun));
   const earlyWrites = successes(writeRequests(testRun)).filter(({ startMs }) => startMs < first.fromMs);
   if (new Set(earlyWrites.map(({ node }) => node)).size > 1)
     return ['Several servers accept writes, so only a leader command can show whether a leader changed.'];
   const takeovers = record.faults.filter((fault) => hasTakeover(fault, testRun)).length;
   return takeovers === 0 ? [] : [`Another server took over during ${plural(takeovers, 'fault')}.`];
+}
+
+function describeLeaders({ role, leaders }: RoleHistory, testRun: TestRun): string {
+  const ofRole = testRun.plan.roles === undefined ? '' : ` of ${role.name}`;
+  if (leaders.length > 1)
+    return `The leader${ofRole} changed ${leaders.length === 2 ? 'once' : `${leaders.length - 1} times`}.`;
+  if (leaders.length === 1) return `The leader${ofRole} never changed: it was always ${namesOf(testRun, leaders)}.`;
+  return `The leader command${ofRole} never succeeded for exactly one server, so the faults may have missed the leader.`;
 }
 
 export const STARTUP_STEPS = [

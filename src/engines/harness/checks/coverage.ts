@@ -6,6 +6,7 @@
 import { isNetworkFault } from '../faults/kinds.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import { successes } from '../operation-log.ts';
+import { clientNodes } from '../roles.ts';
 import type { TestPlan } from '../test-plan.ts';
 import type { InjectedFault, TestRecord } from '../test-record.ts';
 import { possibleSuccessors, successesDuring, tookEffect } from './fault-effects.ts';
@@ -70,7 +71,9 @@ export function toleratesOneFailure({ nodes, expects }: RunSnapshot['plan']): bo
 /** Whether a node that the fault separates from its target acknowledged a write during the fault. */
 export function hasTakeover(fault: InjectedFault, testRun: RunSnapshot): boolean {
   const successors = possibleSuccessors(fault, testRun.plan.nodes.length);
-  return successesDuring(fault, writeRequests(testRun)).some(({ node }) => successors.includes(node));
+  // Another role acknowledges the writes of a role without clients.
+  const isBackend = successors.length > 0 && !clientNodes(testRun.plan).includes(fault.target.targetNode);
+  return successesDuring(fault, writeRequests(testRun)).some(({ node }) => isBackend || successors.includes(node));
 }
 
 /** Nodes that are not expected to communicate, and did not, give a network fault nothing to affect. */

@@ -24,7 +24,8 @@ export function successesDuring(
 
 /** The nodes that the fault separates from its target, and that could therefore take over. */
 export function possibleSuccessors({ kind, target }: InjectedFault, nodes: number): number[] {
-  const others = Array.from({ length: nodes }, (_, node) => node).filter((node) => node !== target.targetNode);
+  const replicas = target.replicas ?? Array.from({ length: nodes }, (_, node) => node);
+  const others = replicas.filter((node) => node !== target.targetNode);
   if (FAULTS[kind].causesFailover !== true || target.isFollower === true) return [];
   if (!isNetworkFault(kind)) return others.filter((node) => !target.processes.includes(node));
   return others.filter((node) => target.links.some(([from, to]) => from === target.targetNode && to === node));

@@ -1,8 +1,10 @@
-/** The parts of a test file of Maelstrom nodes that a test did not exercise. */
+/** The parts of a test file with roles that a test did not exercise. */
 
 import type { UnusedInput } from '../../../kernel/verdict.ts';
 import { type DeployedCluster, deployedNode } from '../deployment.ts';
+import type { FaultKind } from '../faults/kinds.ts';
 import type { Role } from '../roles.ts';
+import type { TestRun } from '../test-plan.ts';
 import type { TestRecord } from '../test-record.ts';
 
 /** The names of the roles that got a request, or that sent or were sent a message. */
@@ -28,7 +30,21 @@ export interface RoleCoverage {
   readonly isScenario: boolean;
 }
 
-export function unusedRoles(cluster: DeployedCluster, coverage: RoleCoverage): UnusedInput[] {
+/** The unused parts in a run in real time. */
+export function unusedRolesInRun({ plan, record }: TestRun, describeIdle = idleNodes): UnusedInput[] {
+  const hadFault = (kind: FaultKind) => (role: string) =>
+    record.faults.some((fault) => fault.kind === kind && rolesOf(plan, fault.target.processes).includes(role));
+  const active = activeRoles(plan, record);
+  const coverage: RoleCoverage = {
+    isActive: (role) => active.includes(role),
+    wasUpgraded: hadFault('upgrade'),
+    wasExtended: hadFault('start'),
+    isScenario: record.scenario !== undefined,
+  };
+  return unusedRoles(plan, coverage, describeIdle);
+}
+
+export function unusedRoles(cluster: DeployedCluster, coverage: RoleCoverage, describeIdle = idleNodes): UnusedInput[] {
   const withoutFault = (what: string, kind: string): UnusedInput =>
     coverage.isScenario
       ? { what, harmlessBecause: 'the scenario determines the steps' }
@@ -41,7 +57,11 @@ export function unusedRoles(cluster: DeployedCluster, coverage: RoleCoverage): U
     if (deployed.some(({ upgrade }) => upgrade !== undefined) && !coverage.wasUpgraded(name))
       unused.push(withoutFault(`The upgrade command of the role ${name} never ran`, 'upgrade'));
     if (coverage.isActive(name) || (isUnstarted && deployed.every(({ isSpare }) => isSpare))) return unused;
-    const what = `The role ${name} got no request, and no message went to or from it`;
-    return [{ what, remedy: 'send to the node ids in the roles field of init, or remove the role' }, ...unused];
+    return [describeIdle(name), ...unused];
   });
+}
+
+function idleNodes(role: string): UnusedInput {
+  const what = `The role ${role} got no request, and no message went to or from it`;
+  return { what, remedy: 'send to the node ids in the roles field of init, or remove the role' };
 }

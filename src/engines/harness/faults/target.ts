@@ -19,6 +19,8 @@ export interface Target {
   readonly processes: readonly number[];
   /** The fault spares the leader on purpose, so `targetNode` is a follower. */
   readonly isFollower?: boolean | undefined;
+  /** The nodes that can take over from each other; by default, all nodes. */
+  readonly replicas?: readonly number[] | undefined;
   /** The name of a command fault. */
   readonly command?: string | undefined;
   /** Replaces the kind's description, for a scenario's rule that selects messages by their content. */

@@ -27,6 +27,8 @@ export function prepareLaunch(
     directory,
     env: { PATH: path, ...options.env },
     signals: 'tree',
+    // nsenter and the wrapper each fork once.
+    wrappers: Number(enter !== undefined) + Number(wrapper.length > 0),
   } as const;
   const [uid = 0, gid = 0] = [process.getuid?.(), process.getgid?.()];
   const dropsRoot = uid === 0 && nonRootFolders !== undefined;

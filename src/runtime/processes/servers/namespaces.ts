@@ -9,8 +9,11 @@
  * - Latency: many kernels lack netem. Packets between servers are routed through a next hop whose neighbor entry is
  *   `incomplete`, so the kernel queues them. Completing the entry for an instant releases the queue, in order and
  *   without loss.
+ * - Traffic between roles: a server reaches each other role through a separate gateway address of the router, so its ARP
+ *   cache lists the roles to which it has sent a packet.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
@@ -18,6 +21,7 @@ import type { Namespaces, NamespacesRequest } from '../../../kernel/server-servi
 import { findExecutable } from '../../files/find-program.ts';
 import type { ProcessSpec } from '../start-process.ts';
 import { openNamespaceRelay } from './namespace-relay.ts';
+import { processesInNetwork, sendSignal } from './process-tree.ts';
 
 export interface NamespacesEnvironment {
   /** An empty temporary folder. */
@@ -39,6 +43,7 @@ const ERROR_LINES_MAX = 3;
 
 const hostOf = (node: number): string => `10.77.0.${node + 1}`;
 const hopOf = (node: number): string => `10.77.1.${node + 1}`;
+const gatewayOf = (role: number): string => `10.77.3.${role + 1}`;
 const macOf = (node: number): string => `02:00:00:00:00:${(node + 1).toString(16).padStart(2, '0')}`;
 const release = (node: number): string =>
   `neigh replace ${hopOf(node)} dev v${node} lladdr ${macOf(node)} nud permanent`;
@@ -94,7 +99,7 @@ interface InitProcess {
 }
 
 function controlNamespaces(
-  { names, latencyMs }: NamespacesRequest,
+  { names, latencyMs, roles = [] }: NamespacesRequest,
   { pid, init, nextLine, hasEnded }: InitProcess,
   { folder, start }: NamespacesEnvironment,
 ): Namespaces {
@@ -115,15 +120,9 @@ function controlNamespaces(
   };
   void releasePackets(1);
   let rules: readonly string[] = [];
-  /** A number in a file of /proc/net; 0 once the namespace is gone. */
-  const counter = (file: string, pattern: RegExp): number => {
-    try {
-      return Number(pattern.exec(readFileSync(`/proc/${pid}/net/${file}`, 'utf8'))?.[1] ?? 0);
-    } catch {
-      return 0;
-    }
-  };
+  const counter = (file: string, pattern: RegExp): number => Number(pattern.exec(readNetFile(pid, file))?.[1] ?? 0);
   return {
+    ...watchServers(roles, (node) => (hasEnded() ? [] : processesIn(`/proc/${pid}/cwd/net${node}`))),
     hosts: names.map((_, node) => hostOf(node)),
     enter: (node) => [
       ...enterOuter,
@@ -155,14 +154,61 @@ function controlNamespaces(
   };
 }
 
+function watchServers(
+  roles: readonly (readonly number[])[],
+  processesOf: (node: number) => number[],
+): Pick<Namespaces, 'talkers' | 'signal'> {
+  const talking = new Set<number>();
+  const readArpCache = (node: number, [pid]: readonly number[]): void => {
+    const cache = pid === undefined ? '' : readNetFile(pid, 'arp');
+    for (const role of roles.keys()) {
+      if (cache.includes(`${gatewayOf(role)} `)) talking.add(role).add(roles.findIndex((each) => each.includes(node)));
+    }
+  };
+  return {
+    talkers: () => {
+      if (talking.size < roles.length) for (const node of roles.flat()) readArpCache(node, processesOf(node));
+      return roles.filter((_, role) => talking.has(role)).flat();
+    },
+    signal: (node, signal) => {
+      const processes = processesOf(node);
+      // The cache is readable only while the namespace has a process.
+      readArpCache(node, processes);
+      for (const pid of processes) sendSignal(pid, signal);
+    },
+  };
+}
+
+function processesIn(namespaceFile: string): number[] {
+  try {
+    return processesInNetwork(statSync(namespaceFile).ino);
+  } catch {
+    // The namespace is gone.
+    return [];
+  }
+}
+
+/** A file of /proc/net; empty once the process is gone. */
+function readNetFile(pid: string | number, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/net/${file}`, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
 function hostsFile(names: readonly string[]): string {
   const servers = names.map((name, node) => `${hostOf(node)} ${name}\n`);
   return `127.0.0.1 localhost\n${servers.join('')}${ROUTER} clients\n127.0.0.1 ${hostname()}\n`;
 }
 
 /** The script of the init process. It binds the servers' namespaces to files in its working directory. */
-function setupScript({ names, loopbackPorts }: NamespacesRequest): string {
+function setupScript({ names, loopbackPorts, roles = [] }: NamespacesRequest): string {
   const forwarding = (node?: number): string => (loopbackPorts ? forwardLoopback(loopbackPorts, node) : '');
+  const routes = (from: number): string[] =>
+    roles.flatMap((nodes, role) =>
+      nodes.includes(from) ? [] : nodes.map((to) => `route add ${hostOf(to)} via ${gatewayOf(role)} dev eth0 onlink`),
+    );
   return `set -e
 # The old /proc shows the process id that nsenter needs.
 read -r pid _ < /proc/self/stat
@@ -183,11 +229,12 @@ link set dev sink up
 link set dev drain up
 route add default via ${SINK_HOP} dev sink onlink table ${SINK_TABLE}
 neigh add ${SINK_HOP} dev sink lladdr 02:00:00:00:01:00 nud permanent
+${roles.map((_, role) => `route add local ${gatewayOf(role)} dev lo`).join('\n')}
 rule add pref 10 iif lo lookup main
 rule add pref 30 lookup ${DELAY_TABLE}
 END
 ${forwarding()}
-${names.map((name, node) => addServer(name, node, forwarding(node))).join('\n')}
+${names.map((name, node) => addServer(name, node, routes(node), forwarding(node))).join('\n')}
 exec 3<&0
 ip -oneline -force -batch - <&3 &
 echo "$pid"
@@ -200,7 +247,7 @@ const COMMON_SETTINGS = `echo 0 > /proc/sys/net/ipv4/conf/all/rp_filter
 echo 0 > /proc/sys/net/ipv4/conf/default/rp_filter
 echo 0 > /proc/sys/net/ipv4/ip_unprivileged_port_start`;
 
-function addServer(name: string, node: number, forwarding: string): string {
+function addServer(name: string, node: number, routes: readonly string[], forwarding: string): string {
   return `: > net${node}
 : > uts${node}
 unshare --net=net${node} --uts=uts${node} sh -c 'hostname ${name} 2>/dev/null || true'
@@ -220,6 +267,7 @@ link set dev lo up
 addr add ${hostOf(node)}/32 dev eth0
 link set dev eth0 up
 route add default via ${ROUTER} dev eth0 onlink
+${routes.join('\n')}
 END
 ${forwarding}
 SERVER`;

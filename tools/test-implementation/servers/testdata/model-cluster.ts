@@ -17,6 +17,9 @@ export interface Model {
   /** The reason why namespaces are unavailable. */
   readonly forbidden?: string;
   readonly deadlineMs?: number;
+  /** The servers whose role has traffic with another role; by default, all. */
+  readonly talkers?: readonly number[];
+  readonly ignoresSigterm?: boolean;
   /** Overrides fields of the supervisor's report. */
   readonly powerLoss?: Partial<PowerLossReport>;
   /** The behavior of a server whose data is damaged; by default it recovers. */
@@ -61,9 +64,9 @@ class ModelCluster extends SimulatedPrograms {
       isInstalled: (program) => program !== 'absent',
       writeFile: () => {},
       removeFolder: () => {},
-      openNamespaces: async () =>
+      openNamespaces: async ({ names }) =>
         model.forbidden ?? {
-          hosts: NODES.map(String),
+          hosts: [...names.keys()].map(String),
           enter: () => [],
           block: async (links) => {
             this.blocked = links;
@@ -71,6 +74,8 @@ class ModelCluster extends SimulatedPrograms {
           relay: async () => undefined,
           forwardedPackets: () => 1,
           droppedPackets: () => this.dropped,
+          talkers: () => [...(model.talkers ?? names.keys())],
+          signal: () => {},
           close: () => {},
         },
     };
@@ -121,7 +126,9 @@ class ModelCluster extends SimulatedPrograms {
       return { ...idle, write: (line) => void this.after(1, () => respond(JSON.parse(line))) };
     }
     this.events.push({ text: `${name} ${index}`, atMs: this.nowMs() });
-    if (name === 'server') {
+    // A sidecar runs until it is killed, and the store does not depend on it.
+    if (name === 'sidecar') return { ...idle, kill: () => listener.ended('exit code 1') };
+    if (name === 'server' || name === 'server-v2') {
       const whenDamaged = this.damaged.has(node) ? this.model.whenDamaged : undefined;
       this.servesFromMs[node] = whenDamaged === undefined ? this.nowMs() + (this.model.startMs ?? 0) : Infinity;
       const kill = (): void => {
@@ -137,7 +144,10 @@ class ModelCluster extends SimulatedPrograms {
         listener.log(`quorate: power-loss: ${JSON.stringify(report)}`);
         kill();
       };
-      return { write, kill, pause: () => void this.paused.add(node), resume: () => void this.paused.delete(node) };
+      const signal = (sent?: string): void => {
+        if (sent !== 'SIGTERM' || this.model.ignoresSigterm !== true) kill();
+      };
+      return { write, kill: signal, pause: () => void this.paused.add(node), resume: () => void this.paused.delete(node) };
     }
     if (name === 'remove') this.exits.get(node)?.();
     const results: Partial<Record<string, boolean>> = { ready: this.isUp(node), leader: node === this.leader, false: false };

@@ -2,6 +2,7 @@
 
 import { invariant } from '../../../../kernel/invariant.ts';
 import { createPrng } from '../../../../kernel/prng.ts';
+import { unusedRolesInRun } from '../../checks/unused-roles.ts';
 import { isOneGroup } from '../../deployment.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import { LiveRun } from '../real-time/live-run.ts';
@@ -10,7 +11,7 @@ import { NODE_CHECKS } from './checks.ts';
 import { NODE_FAULTS } from './fault-actions.ts';
 import { NodeNemesis } from './nemesis.ts';
 import { NodeGroup } from './node-group.ts';
-import { nodeNotes, nodeRequirements, unusedNodeInput } from './requirements.ts';
+import { nodeNotes, nodeRequirements } from './requirements.ts';
 import { NODE_SCENARIOS } from './scenario-support.ts';
 
 export const NODES: RealTimeDriver = {
@@ -19,7 +20,7 @@ export const NODES: RealTimeDriver = {
   faults: NODE_FAULTS,
   checks: NODE_CHECKS,
   requirements: nodeRequirements,
-  unused: unusedNodeInput,
+  unused: unusedRolesInRun,
   notes: nodeNotes,
   scenarios: NODE_SCENARIOS,
   open: (plan, services) => {

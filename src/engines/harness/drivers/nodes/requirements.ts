@@ -1,6 +1,6 @@
 /** The requirements for `holds` on real Maelstrom nodes. A fault is extended until it has met its share of them. */
 
-import type { Requirement, UnusedInput } from '../../../../kernel/verdict.ts';
+import type { Requirement } from '../../../../kernel/verdict.ts';
 import type { RunSnapshot } from '../../checks/coverage.ts';
 import { awaitsFirstSuccess, expectsService, isTrafficExpected } from '../../checks/coverage.ts';
 import { hasKindTakenEffect, tookEffect } from '../../checks/fault-effects.ts';
@@ -16,7 +16,6 @@ import {
   trafficRequirement,
   writeRequirement,
 } from '../../checks/requirements.ts';
-import { activeRoles, rolesOf, unusedRoles } from '../../checks/unused-roles.ts';
 import type { TestRun } from '../../test-plan.ts';
 import type { InjectedFault } from '../../test-record.ts';
 
@@ -32,18 +31,6 @@ export function nodeRequirements(testRun: TestRun): [Requirement, ...Requirement
     successRequirement(testRun),
     serviceDuringFaultsRequirement(testRun, failoverRemedy('seconds')),
   ];
-}
-
-export function unusedNodeInput({ plan, record }: TestRun): UnusedInput[] {
-  const hadFault = (kind: InjectedFault['kind']) => (role: string) =>
-    record.faults.some((fault) => fault.kind === kind && rolesOf(plan, fault.target.processes).includes(role));
-  const active = activeRoles(plan, record);
-  return unusedRoles(plan, {
-    isActive: (role) => active.includes(role),
-    wasUpgraded: hadFault('upgrade'),
-    wasExtended: hadFault('start'),
-    isScenario: record.scenario !== undefined,
-  });
 }
 
 export function nodeNotes(testRun: TestRun): string[] {

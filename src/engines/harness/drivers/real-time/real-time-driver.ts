@@ -54,6 +54,8 @@ export interface Stage {
   readonly isOneGroup: boolean;
   /** Absent if the harness does not route the messages. */
   readonly messages?: MessageControl;
+  /** The replica group of a node, or else the group that `leader` and `follower` refer to. Default: all nodes. */
+  readonly replicasOf?: (node?: number) => readonly number[];
   /** Whether the node is spare and has not been started. */
   isSpare(node: number): boolean;
   /** Whether the node has an upgrade command that it does not run yet. */

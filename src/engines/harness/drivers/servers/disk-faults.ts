@@ -69,10 +69,12 @@ export async function damageData(
   return { text: changes.join('; ') || 'no data', hasData: changes.length > 0 };
 }
 
-/** Keeps the damage of a whole run within one minority, since a damaged server may never regain its data. */
-export function limitToMinority(target: Target, earlier: readonly InjectedFault[], nodes: number): Target {
+/** Keeps the damage of a whole run within a minority of `members`, since a damaged server may never regain its data. */
+export function limitToMinority(target: Target, earlier: readonly InjectedFault[], members: readonly number[]): Target {
   const damaged = earlier.flatMap((fault) => (isDamage(fault.kind) ? fault.target.processes : []));
-  const minority = [...new Set([...damaged, ...target.processes])].slice(0, Math.floor((nodes - 1) / 2));
+  const minority = [...new Set([...damaged, ...target.processes])]
+    .filter((node) => members.includes(node))
+    .slice(0, Math.floor((members.length - 1) / 2));
   const allowed = target.processes.filter((node) => minority.includes(node));
   const processes = allowed.length > 0 ? allowed : minority.slice(0, 1);
   if (processes.includes(target.targetNode)) return { ...target, processes };

@@ -13,6 +13,7 @@ import { checkFinalState } from './check-final-state.ts';
 import { SERVER_FAULTS } from './fault-actions.ts';
 import { ServerNemesis } from './nemesis.ts';
 import { serverGapNotes, serverRequirements } from './requirements.ts';
+import { unusedServerInput } from './role-coverage.ts';
 import { SERVER_SCENARIOS } from './scenario-support.ts';
 import { ServerGroup } from './server-group.ts';
 import type { ServerPlan } from './server-plan.ts';
@@ -32,6 +33,7 @@ export const SERVERS: RealTimeDriver = {
     explainRegister: explainRegisterViolation,
   },
   requirements: serverRequirements,
+  unused: unusedServerInput,
   notes: serverGapNotes,
   scenarios: SERVER_SCENARIOS,
   open: (plan, services) => {

@@ -27,7 +27,6 @@ interface FaultEnvironment {
 
 type StartFault = (target: Target, environment: FaultEnvironment) => Promise<ActiveFault>;
 
-const NEEDS_ROLES = { unsupported: 'the driver has no roles' };
 const BYTE_STREAMS = { unsupported: 'servers exchange byte streams, not individual messages' };
 
 export const SERVER_FAULTS: FaultTable<StartFault> = {
@@ -50,9 +49,15 @@ export const SERVER_FAULTS: FaultTable<StartFault> = {
     await Promise.all(processes.map((node) => group.killAndWait(node)));
     return { end: () => restart(processes, group) };
   },
-  stop: NEEDS_ROLES,
-  start: NEEDS_ROLES,
-  upgrade: NEEDS_ROLES,
+  stop: shutDown,
+  start: async ({ targetNode }, environment) => {
+    await startSpare(targetNode, environment);
+    return { end: () => Promise.resolve() };
+  },
+  upgrade: (target, environment) => {
+    for (const node of target.processes) environment.group.upgraded.add(node);
+    return shutDown(target, environment);
+  },
   'power-loss': async ({ processes }, { group, programs }) => ({
     disk: await losePower(processes, group, programs),
     end: () => restart(processes, group),
@@ -78,6 +83,30 @@ function onData(
     disk: await damageData(kind, processes, environment),
     end: () => recover(processes, environment),
   });
+}
+
+async function shutDown({ processes }: Target, { group, stepDeadlineMs }: FaultEnvironment): Promise<ActiveFault> {
+  await Promise.all(processes.map((node) => group.stop(node, stepDeadlineMs())));
+  return { end: () => restart(processes, group) };
+}
+
+async function startSpare(node: number, { group, stepDeadlineMs, onFailure }: FaultEnvironment): Promise<void> {
+  const join = async (phase: 'before' | 'after'): Promise<void> => {
+    const command = group.roleOf(node).join?.[phase];
+    const attempts = { label: 'join', untilMs: stepDeadlineMs(), isHopeless: () => group.hasExited() };
+    const failure = command && (await group.commands.repeat(command, { node }, attempts));
+    if (failure !== undefined) throw new NodeNotReady(node, `join.${phase} did not succeed (${failure})`);
+  };
+  group.commands.markStarted(node);
+  try {
+    await group.initNode(node, stepDeadlineMs());
+    await join('before');
+    await group.startNode(node);
+    await join('after');
+  } catch (error) {
+    if (!(error instanceof NodeNotReady)) throw error;
+    onFailure(`A spare server could not join, because ${error.message}`);
+  }
 }
 
 /** An overlapping fault may have restarted some of the servers already. */

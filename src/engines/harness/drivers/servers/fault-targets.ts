@@ -1,85 +1,78 @@
-/** The fault schedule for real servers: the steps of a plan, and the servers that each step targets. */
+/** Chooses the servers and links of a fault. A fault is aimed within one role, as if that role were the whole cluster. */
 
 import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
-import { canInject, chooseTarget, isNetworkFault } from '../../faults/kinds.ts';
-import type { PlannedFault } from '../../faults/schedule.ts';
-import type { Target } from '../../faults/target.ts';
-import { retarget } from '../../faults/target.ts';
-import type { TestPlan } from '../../test-plan.ts';
+import { chooseTarget, type FaultKind, isNetworkFault } from '../../faults/kinds.ts';
+import type { Link, Target } from '../../faults/target.ts';
+import { allLinks, retarget } from '../../faults/target.ts';
 import type { InjectedFault } from '../../test-record.ts';
-import type { FaultStep, ServerPlan } from './server-plan.ts';
-
-export interface Schedule {
-  /** The faults of an inner list overlap. */
-  readonly groups: readonly (readonly FaultStep[])[];
-  /** A replay runs once; other schedules repeat until the run's duration has passed. */
-  readonly isReplay: boolean;
-}
-
-export function scheduleOf({ faults, nodes }: Pick<TestPlan, 'faults' | 'nodes'>, { schedule }: ServerPlan): Schedule {
-  const kinds = faults.filter((fault) => typeof fault === 'string');
-  if (kinds.length === 0)
-    return { groups: replayedGroups(faults.filter((fault) => typeof fault !== 'string')), isReplay: true };
-  const groups = (schedule ?? kinds.map((kind) => [{ kind }]))
-    .map((group) => group.filter(({ kind }) => canInject(kind, nodes.length)))
-    .filter((group) => group.length > 0);
-  return { groups, isReplay: false };
-}
-
-/** A fault that began before the previous one ended joins its group. */
-function replayedGroups(faults: readonly PlannedFault[]): FaultStep[][] {
-  const groups: FaultStep[][] = [];
-  let isOverlapping = false;
-  for (const [index, { kind, afterMs, forMs, target }] of faults.entries()) {
-    const untilNextMs = (faults[index + 1]?.afterMs ?? Infinity) - afterMs;
-    if (!isOverlapping) groups.push([]);
-    groups.at(-1)?.push({ kind, replayed: target, durationMinMs: Math.min(forMs, untilNextMs) });
-    isOverlapping = untilNextMs < forMs;
-  }
-  return groups;
-}
+import type { FaultStep } from './server-plan.ts';
 
 export interface Aim {
+  /** The number of servers in all roles. */
   readonly nodes: number;
+  /** The servers among which the fault chooses. */
+  readonly members: readonly number[];
+  /** The server that the fault must hit, whichever one leads. */
+  readonly pinned: number | undefined;
   readonly leader: number | undefined;
-  /** The servers that no active fault affects. */
+  /** The members that no active fault affects. */
   readonly healthy: readonly number[];
-  /** The number of earlier faults of this kind. */
+  /** The number of earlier faults of this kind on the members. */
   readonly before: number;
   readonly rng: Prng;
 }
 
-export function targetOf({ kind, target: name, command, replayed }: FaultStep, aim: Aim): Target {
-  const { nodes, leader, healthy, rng } = aim;
-  const all = Array.from({ length: nodes }, (_, node) => node);
+export function targetOf(step: FaultStep, aim: Aim): Target {
+  const { kind, command, replayed } = step;
+  const { members, pinned, leader, healthy, rng } = aim;
   const pick = (candidates: readonly number[]): number => itemAt(candidates, rng.nextInt(candidates.length));
-  const isFollower = (name === 'follower' || replayed?.isFollower === true) && nodes > 1;
-  const followers = [healthy, all]
+  const wantsFollower = (step.target === 'follower' || replayed?.isFollower === true) && members.length > 1;
+  const isFollower = pinned === undefined ? wantsFollower : leader !== undefined && leader !== pinned;
+  const followers = [healthy, members]
     .map((each) => each.filter((node) => node !== leader))
     .find(({ length }) => length > 0);
   const isLeaderHit = !isFollower && leader !== undefined && (healthy.includes(leader) || healthy.length === 0);
-  const at = isLeaderHit ? leader : pick(followers ?? all);
-  if (replayed !== undefined) return retarget(replayed, at);
+  const at = pinned ?? (isLeaderHit ? leader : pick(followers ?? members));
+  if (replayed !== undefined) return { ...retarget(replayed, at), isFollower };
   const labels = { ...(isFollower && { isFollower }), ...(command !== undefined && { command }) };
-  if (name === undefined && command === undefined) return chooseTarget(kind, { ...aim, at });
+  // A pinned server is hit alone, as a leader is.
+  const name = pinned === undefined ? step.target : 'leader';
+  if (name === undefined && command === undefined) return chooseInRole(kind, at, aim);
   // An even count makes a partition isolate the largest minority, and an odd count the target alone.
   if (isNetworkFault(kind)) {
     const before = kind === 'cut' ? Number(name !== 'minority') : aim.before;
-    return { ...chooseTarget(kind, { ...aim, at, before }), ...labels };
+    return { ...chooseInRole(kind, at, { ...aim, before }), ...labels };
   }
-  const count = name === 'all' ? nodes : name === 'minority' ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
-  const processes = all.slice(0, count).map((offset) => (at + offset) % nodes);
+  const { length } = members;
+  const count = name === 'all' ? length : name === 'minority' ? Math.max(1, Math.floor((length - 1) / 2)) : 1;
+  const processes = members
+    .slice(0, count)
+    .map((_, offset) => itemAt(members, (members.indexOf(at) + offset) % length));
   return { targetNode: at, links: [], processes, ...labels };
 }
 
+/** Whether the fault also separates its target from the other roles, so that it can hit a role of one server. */
+export function crossesRoles(kind: FaultKind): boolean {
+  return kind === 'cut' || kind === 'one-way';
+}
+
+function chooseInRole(kind: FaultKind, at: number, aim: Aim): Target {
+  const { nodes, members } = aim;
+  if (kind === 'one-way') return chooseTarget(kind, { ...aim, at });
+  const chosen = chooseTarget(kind, { ...aim, nodes: members.length, at: members.indexOf(at) });
+  const links = chosen.links.map(([from, to]): Link => [itemAt(members, from), itemAt(members, to)]);
+  const target = { targetNode: at, links, processes: chosen.processes.map((index) => itemAt(members, index)) };
+  if (!crossesRoles(kind)) return target;
+  const side = members.filter((node) => !links.some(([from, to]) => from === at && to === node));
+  return { ...target, links: allLinks(nodes).filter(([from, to]) => side.includes(from) !== side.includes(to)) };
+}
+
 /** The servers that none of the faults stops, or separates together with its target from the rest. */
-export function unaffectedNodes(faults: readonly InjectedFault[], nodes: number): number[] {
+export function unaffectedNodes(faults: readonly InjectedFault[], nodes: readonly number[]): number[] {
   const isAffected = ({ kind, target: { targetNode, links, processes } }: InjectedFault, node: number): boolean =>
     node === targetNode ||
     processes.includes(node) ||
     (kind === 'cut' && !links.some(([from, to]) => from === targetNode && to === node));
-  return Array.from({ length: nodes }, (_, node) => node).filter(
-    (node) => !faults.some((fault) => isAffected(fault, node)),
-  );
+  return nodes.filter((node) => !faults.some((fault) => isAffected(fault, node)));
 }

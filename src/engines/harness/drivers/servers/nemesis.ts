@@ -7,24 +7,29 @@
  */
 
 import { itemAt } from '../../../../kernel/invariant.ts';
+import type { Prng } from '../../../../kernel/prng.ts';
 import { hasAcknowledgedWrite, hasTakeover, writeRequests } from '../../checks/coverage.ts';
 import { possibleSuccessors, tookEffect } from '../../checks/fault-effects.ts';
 import type { ClientBug } from '../../client-probe.ts';
 import { handlerOf } from '../../faults/fault-table.ts';
-import { describeFault, FAULTS } from '../../faults/kinds.ts';
+import { describeFault, FAULTS, preferredFaultName } from '../../faults/kinds.ts';
 import { QUIET_AFTER_MS, QUIET_BEFORE_MS } from '../../faults/schedule.ts';
+import type { Target } from '../../faults/target.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import { successes } from '../../operation-log.ts';
+import { clientNodes } from '../../roles.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import type { LiveRun } from '../real-time/live-run.ts';
 import type { ActiveFault, Nemesis, RecoveryLimits } from '../real-time/real-time-driver.ts';
 import { isDamage, limitToMinority, prepareDiskFaults } from './disk-faults.ts';
 import { SERVER_FAULTS } from './fault-actions.ts';
-import { scheduleOf, targetOf, unaffectedNodes } from './fault-targets.ts';
+import { candidatesOf, isRollout, scheduleOf } from './fault-schedule.ts';
+import { targetOf, unaffectedNodes } from './fault-targets.ts';
 import { readFinalState } from './final-state.ts';
 import { needsMoreTime } from './requirements.ts';
 import type { ServerGroup } from './server-group.ts';
-import type { FaultStep } from './server-plan.ts';
+import type { FaultStep, ServerRole } from './server-plan.ts';
+import { isReplicaGroup } from './server-roles.ts';
 
 /** If reads succeed, or the clients only crash, a longer wait rarely changes anything. */
 const FIRST_WRITE_MAX_MS = 10_000;
@@ -44,13 +49,14 @@ const RECOVERY_MIN_MS = 1_000;
 export class ServerNemesis implements Nemesis {
   readonly run: LiveRun;
   private readonly group: ServerGroup;
-  private readonly nodes: readonly number[];
-  /** The results of the `leader` command, without consecutive repetitions. */
+  /** The steps of the schedule that have not run yet. */
+  private pending = new Set<FaultStep>();
+  /** The results of the `leader` commands, without consecutive repetitions within a role. */
   private readonly leaders: number[] = [];
   /** Whether every server served requests before the first fault, and so must serve them again after each fault. */
   private isEveryNodeServing = false;
-  /** A cluster that never fails over is given the failover timeout only once. */
-  private hasFailoverTimedOut = false;
+  /** A role that never fails over is given the failover timeout only once. */
+  private readonly rolesWithoutFailover = new Set<ServerRole>();
   private failure: string | undefined;
   private clientBug: Promise<ClientBug | undefined> | undefined;
   private startMs = 0;
@@ -58,7 +64,6 @@ export class ServerNemesis implements Nemesis {
   constructor(run: LiveRun, group: ServerGroup) {
     this.run = run;
     this.group = group;
-    this.nodes = [...run.plan.nodes.keys()];
   }
 
   async start(): Promise<void> {
@@ -107,7 +112,7 @@ export class ServerNemesis implements Nemesis {
       workload: run.plan.workload,
       requests: run.source.readAll?.(operations) ?? [],
       operations,
-      nodes: run.runningNodes(),
+      nodes: clientNodes(run.plan).filter((node) => this.group.isRunning(node)),
       send: (node, request) => run.sendFinal(node, request),
       nowMs: () => run.nowMs(),
       sleep: (forMs) => run.until(() => false, forMs, 'reading the final state'),
@@ -120,27 +125,36 @@ export class ServerNemesis implements Nemesis {
     const { group, leaders, failure } = this;
     const clientBug = await this.clientBug;
     const stoppedByDamage = [...group.mayExit].filter((node) => !group.isRunning(node));
-    return { clientBug, servers: { network: group.networkChoice, leaders, stoppedByDamage, failure } };
+    const omittedFaults = [...this.pending].flatMap(({ kind, command = preferredFaultName(kind), scope }) =>
+      scope === undefined ? [] : `${command} on ${scope}`,
+    );
+    const gaps = { stoppedByDamage, omittedFaults, killedAtShutdown: [...group.killedAtShutdown] };
+    return { clientBug, talkers: group.talkers, servers: { network: group.networkChoice, leaders, failure, ...gaps } };
   }
 
   private async injectFaults(): Promise<void> {
     const { run, group } = this;
     const { plan } = run;
-    const { groups, isReplay } = scheduleOf(plan, group.plan);
+    const { groups, isReplay } = scheduleOf(plan, group);
     this.startMs = this.nowMs();
     if (groups.length === 0 || !hasAcknowledgedWrite(run.snapshot())) return;
     await run.until(() => this.silentNodes(0).length === 0, FOLLOWER_WAIT_MS, 'waiting for all servers');
     this.isEveryNodeServing = this.silentNodes(0).length === 0;
     await run.until(() => false, QUIET_BEFORE_MS, 'no fault');
-    for (let index = 0; !this.isOver(); index++) {
+    this.pending = new Set(groups.flat());
+    const canRun = (step: FaultStep): boolean => candidatesOf(step, group).length > 0;
+    // A rollout continues until it has changed all of its servers.
+    const isDue = (step: FaultStep): boolean => (this.pending.has(step) || isRollout(step.kind)) && canRun(step);
+    let isTimeUp = isReplay;
+    for (let index = 0; !this.isOver() && groups.flat().some(isTimeUp ? isDue : canRun); index++) {
       const steps = itemAt(groups, index % groups.length);
       const neededMs = steps.reduce((sum, step) => sum + durationMinMs(step), 0);
-      const isTimeUp = isReplay || this.nowMs() + neededMs > this.startMs + plan.durationMs;
-      if ((index >= groups.length && isTimeUp) || (index > 0 && neededMs + RECOVERY_RESERVED_MS > this.timeLeftMs()))
-        break;
+      isTimeUp ||= index >= groups.length && this.nowMs() + neededMs > this.startMs + plan.durationMs;
+      if (!steps.some(isTimeUp ? isDue : canRun)) continue;
+      if (index > 0 && neededMs + RECOVERY_RESERVED_MS > this.timeLeftMs()) break;
       await this.runGroup(steps);
     }
-    if (!this.isOver()) await this.findLeader(this.nodes);
+    for (const { nodes } of group.roles) if (!this.isOver()) await this.findLeader(nodes);
   }
 
   /** Each fault starts when the previous one has had its effect. They end in reverse order. */
@@ -149,6 +163,8 @@ export class ServerNemesis implements Nemesis {
     const active: { readonly fault: InjectedFault; readonly action: ActiveFault }[] = [];
     for (const step of steps) {
       if (this.isOver()) break;
+      if (candidatesOf(step, group).length === 0) continue;
+      this.pending.delete(step);
       const earlier = active.map(({ fault }) => fault);
       const started = await this.startFault(step, earlier);
       active.push(started);
@@ -177,18 +193,15 @@ export class ServerNemesis implements Nemesis {
     const { faults } = run;
     const { programs } = run.services;
     const { kind } = step;
-    const healthy = unaffectedNodes(active, this.nodes.length);
-    const leader = (await this.awaitLeader(healthy, active.length === 0)) ?? group.currentLeader();
-    const rng = this.run.rng.fork(`fault ${faults.length}`);
-    const before = faults.filter((fault) => fault.kind === kind).length;
-    const aimed = targetOf(step, { nodes: this.nodes.length, leader, healthy, before, rng });
-    const target = isDamage(kind) ? limitToMinority(aimed, faults, this.nodes.length) : aimed;
+    const rng = run.rng.fork(`fault ${faults.length}`);
+    const target = await this.aim(step, active, rng);
+    const churn = run.churnEnvironment(this.nowMs() + durationMinMs(step));
     const acknowledgedBefore = group.lastAcknowledged;
     const action = await handlerOf(SERVER_FAULTS, kind)(target, {
       group,
       programs,
       rng,
-      churn: run.churnEnvironment(this.nowMs() + durationMinMs(step)),
+      churn: { ...churn, currentLeader: () => this.lastWriter(group.roleOf(target.targetNode)) ?? target.targetNode },
       stepDeadlineMs: () => this.nowMs() + this.recoveryLimitMs(),
       onFailure: (text) => {
         this.failure ??= text;
@@ -209,6 +222,33 @@ export class ServerNemesis implements Nemesis {
     return { fault, action };
   }
 
+  private async aim(step: FaultStep, active: readonly InjectedFault[], rng: Prng): Promise<Target> {
+    const { group } = this;
+    const { plan, faults } = this.run;
+    const { kind, scope = '' } = step;
+    const candidates = candidatesOf(step, group);
+    const isPinned = isRollout(kind) || plan.nodes.includes(scope);
+    const pinned = isPinned ? itemAt(candidates, rng.nextInt(candidates.length)) : undefined;
+    const role = group.roleOf(pinned ?? itemAt(candidates, 0));
+    const peers = group.membersOf(role);
+    const members = kind === 'start' || step.target === 'all' ? candidates : peers;
+    const replicas = isReplicaGroup(role, group.roles) ? peers : [];
+    const healthy = unaffectedNodes(active, peers);
+    const mayWait = active.length === 0 && role.leader !== undefined;
+    const leader =
+      replicas.length === 0 ? undefined : ((await this.awaitLeader(healthy, mayWait)) ?? this.lastWriter(role));
+    const before = faults.filter((fault) => fault.kind === kind && peers.includes(fault.target.targetNode)).length;
+    const aimed = targetOf(step, { nodes: plan.nodes.length, members, pinned, leader, healthy, before, rng });
+    // Shrinking may have removed the fault that started a spare server.
+    const processes = aimed.processes.filter((node) => kind === 'start' || !group.isSpare(node));
+    const target = { ...aimed, processes, replicas };
+    return isDamage(kind) ? limitToMinority(target, faults, peers) : target;
+  }
+
+  private lastWriter({ nodes }: ServerRole): number | undefined {
+    return nodes.find((node) => node === this.group.lastAcknowledged);
+  }
+
   /** Keeps the fault active for its minimum duration, and then until it has had its effect or times out. */
   private async hold(
     fault: InjectedFault,
@@ -220,19 +260,23 @@ export class ServerNemesis implements Nemesis {
     const { plan, faults } = run;
     const activity = describeFault(fault.kind, fault.target, plan.nodes);
     await run.until(() => this.isOver(), minMs, activity);
-    const healthy = unaffectedNodes([...earlier, fault], this.nodes.length);
+    const role = group.roleOf(fault.target.targetNode);
+    const members = group.membersOf(role);
+    const healthy = unaffectedNodes([...earlier, fault], members);
     // A damaged server that refuses to run is lost to the majority too.
     const running = healthy.filter((node) => group.isRunning(node));
-    if ((earlier.length > 0 || running.length < healthy.length) && 2 * running.length <= this.nodes.length) return;
+    if ((earlier.length > 0 || running.length < healthy.length) && 2 * running.length <= members.length) return;
     let checkedMs = this.nowMs();
     while (!this.isOver()) {
       fault.toMs = this.nowMs();
       fault.messagesAffected = action.affected?.() ?? 0;
       const isWaiting = needsMoreTime(fault, run.snapshot()) || (await this.lacksNewLeader(fault, healthy));
       if (!isWaiting || this.nowMs() + RESERVED_MS + RECOVERY_RESERVED_MS > (plan.deadlineMs ?? Infinity)) return;
-      const failoverMs = this.hasFailoverTimedOut ? 0 : group.plan.timeouts.failoverMs;
+      const failoverMs = this.rolesWithoutFailover.has(role) ? 0 : group.plan.timeouts.failoverMs;
       if (this.nowMs() - fault.fromMs >= (tookEffect(fault) ? failoverMs : TRAFFIC_MAX_MS)) {
-        this.hasFailoverTimedOut ||= tookEffect(fault) && !faults.some((each) => hasTakeover(each, run.snapshot()));
+        const own = faults.filter(({ target }) => members.includes(target.targetNode));
+        if (tookEffect(fault) && !own.some((each) => hasTakeover(each, run.snapshot())))
+          this.rolesWithoutFailover.add(role);
         return;
       }
       await run.until(() => false, POLL_INTERVAL_MS, `${activity}, waiting for a failover`);
@@ -244,13 +288,11 @@ export class ServerNemesis implements Nemesis {
 
   /** A client may reach the old leader through any server, so a write alone does not prove a failover. */
   private async lacksNewLeader(fault: InjectedFault, healthy: readonly number[]): Promise<boolean> {
-    const { run, group } = this;
-    const { plan } = run;
-    const isExpected = plan.expects.failover && possibleSuccessors(fault, this.nodes.length).length > 0;
+    const { plan } = this.run;
+    const isExpected = plan.expects.failover && possibleSuccessors(fault, plan.nodes.length).length > 0;
     // Leader churn moves the partition, so its target says nothing about the next leader.
-    if (!isExpected || !tookEffect(fault) || fault.kind === 'succession' || group.plan.leader === undefined)
-      return false;
-    return this.leaders.length > 0 && (await this.findLeader(healthy)) === undefined;
+    if (!isExpected || !tookEffect(fault) || fault.kind === 'succession') return false;
+    return this.lastLeader(fault.target.targetNode) !== undefined && (await this.findLeader(healthy)) === undefined;
   }
 
   /** Waits until `ready` succeeds, a new write is acknowledged, and the servers that served requests do so again. */
@@ -290,13 +332,15 @@ export class ServerNemesis implements Nemesis {
     const { plan } = run;
     const recent = successes(run.snapshot().record.operations).filter(({ startMs }) => startMs > sinceMs);
     const serving = new Set(recent.map(({ node }) => node));
-    return this.nodes.filter((node) => node < plan.clients && group.isRunning(node) && !serving.has(node));
+    return clientNodes(plan).filter(
+      (node, index) => index < plan.clients && group.isRunning(node) && !serving.has(node),
+    );
   }
 
   /** After a recovery, two servers may both claim to lead for a moment. */
   private async awaitLeader(candidates: readonly number[], mayWait: boolean): Promise<number | undefined> {
-    const { run, group } = this;
-    const untilMs = this.nowMs() + (mayWait && group.plan.leader !== undefined ? LEADER_WAIT_MAX_MS : 0);
+    const { run } = this;
+    const untilMs = this.nowMs() + (mayWait ? LEADER_WAIT_MAX_MS : 0);
     for (;;) {
       const leader = await this.findLeader(candidates);
       if (leader !== undefined || this.nowMs() >= untilMs || this.isOver()) return leader;
@@ -306,8 +350,13 @@ export class ServerNemesis implements Nemesis {
 
   private async findLeader(candidates: readonly number[]): Promise<number | undefined> {
     const leader = await this.group.askForLeader(candidates);
-    if (leader !== undefined && leader !== this.leaders.at(-1)) this.leaders.push(leader);
+    if (leader !== undefined && leader !== this.lastLeader(leader)) this.leaders.push(leader);
     return leader;
+  }
+
+  /** The last known leader of the server's role. */
+  private lastLeader(node: number): number | undefined {
+    return this.leaders.findLast((leader) => this.group.roleOf(node).nodes.includes(leader));
   }
 
   private isOver(): boolean {

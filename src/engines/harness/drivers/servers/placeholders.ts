@@ -2,7 +2,8 @@
  * Expands the placeholders in commands and configuration templates.
  *
  * A value, such as `{port:peer}`, belongs to one server. A block, such as `{each:{name}={host}}`, repeats its body for
- * some of the servers. Braces that form neither are kept, so that JSON and shell syntax need no escaping.
+ * some servers of that server's role, and `{role(etcd):{hosts}}` switches to another role.
+ * Braces that form neither are kept, so that JSON and shell syntax need no escaping.
  */
 import { splitShellWords } from '../../../../kernel/shell-words.ts';
 import type { Command } from './server-plan.ts';
@@ -17,6 +18,9 @@ export interface ServerConfig extends Endpoint {
   readonly name: string;
   readonly folder: string;
   readonly configFolder: string;
+  readonly role?: string;
+  /** The state of a spare server. */
+  readonly spare?: 'waiting' | 'started' | undefined;
 }
 
 export interface Scope {
@@ -43,10 +47,10 @@ const peerPortName = ({ ports }: ServerConfig): string => (ports.has(PEER_PORT) 
 const VALUES: Readonly<Record<string, Value>> = {
   ...PORT_VALUES,
   name: ({ name }) => name,
-  index: (_, { node }) => node,
-  id: (_, { node }) => node + 1,
-  nodes: (_, { servers }) => servers.length,
-  majority: (_, { servers }) => Math.floor(servers.length / 2) + 1,
+  index: (_, scope) => roleNodes(scope).indexOf(scope.node),
+  id: (_, scope) => roleNodes(scope).indexOf(scope.node) + 1,
+  nodes: (_, scope) => roleNodes(scope).length,
+  majority: (_, scope) => Math.floor(roleNodes(scope).length / 2) + 1,
   folder: ({ folder }) => folder,
   config: ({ configFolder }) => configFolder,
   host: ({ host }) => host,
@@ -57,20 +61,30 @@ const VALUES: Readonly<Record<string, Value>> = {
   setting: (_, { settings }, name = '') => settings[name],
 };
 
+interface Candidate extends Pick<ServerConfig, 'spare'> {
+  readonly isSelf: boolean;
+  readonly isFirst: boolean;
+}
+
 /** Each block selects the servers for which its body is expanded. */
-const BLOCKS: Readonly<Record<string, (candidate: number, node: number) => boolean>> = {
+const BLOCKS: Readonly<Record<string, (candidate: Candidate) => boolean>> = {
   each: () => true,
-  others: (candidate, node) => candidate !== node,
-  first: (candidate) => candidate === 0,
-  if_first: (candidate, node) => candidate === node && node === 0,
-  unless_first: (candidate, node) => candidate === node && node !== 0,
+  each_started: ({ spare }) => spare !== 'waiting',
+  others: ({ isSelf }) => !isSelf,
+  first: ({ isFirst }) => isFirst,
+  if_first: ({ isSelf, isFirst }) => isSelf && isFirst,
+  unless_first: ({ isSelf, isFirst }) => isSelf && !isFirst,
+  if_spare: ({ isSelf, spare }) => isSelf && spare !== undefined,
+  unless_spare: ({ isSelf, spare }) => isSelf && spare === undefined,
 };
+/** This block needs its parentheses, because `{role:"root"}` is JavaScript. */
+const ROLE_BLOCK = 'role';
 
 export const PLACEHOLDER_NAMES = [...Object.keys(VALUES), ...Object.keys(BLOCKS)];
 
 /** `${name}` is shell syntax. */
 const VALUE = /(?<!\$)\{([a-z_]\w*)(?::([\w-]+))?\}/gi;
-const BLOCK_START = new RegExp(`(?<!\\$)\\{(${Object.keys(BLOCKS).join('|')})(?:\\(([^)]*)\\))?:`);
+const BLOCK_START = new RegExp(`(?<!\\$)\\{(${Object.keys(BLOCKS).join('|')}|${ROLE_BLOCK}(?=\\())(?:\\(([^)]*)\\))?:`);
 /** Private-use characters enclose the index of a value while a command is split into words. */
 const VALUE_MARKER = /\uE000(\d+)\uE001/g;
 
@@ -101,15 +115,40 @@ function expand(template: string, scope: Scope, emit: (value: string) => string)
   let result = '';
   let rest = template;
   for (let block = findBlock(rest); block?.end !== undefined; block = findBlock(rest)) {
-    const { name, separator, start, bodyStart, end } = block;
+    const { argument, start, bodyStart, end } = block;
     const body = rest.slice(bodyStart, end);
-    const parts = scope.servers.flatMap((_, node) =>
-      BLOCKS[name]?.(node, scope.node) === true ? [expand(body, { ...scope, node }, emit)] : [],
-    );
-    result += expandValues(rest.slice(0, start)) + parts.join(separator);
+    const parts = selectedNodes(block, scope).map((node) => expand(body, { ...scope, node }, emit));
+    result += expandValues(rest.slice(0, start)) + parts.join(argument);
     rest = rest.slice(end + 1);
   }
   return result + expandValues(rest);
+}
+
+function selectedNodes({ name, argument }: Block, scope: Scope): number[] {
+  const { servers } = scope;
+  if (name === ROLE_BLOCK) return [servers.findIndex((server) => server.role === argument || server.name === argument)];
+  return roleNodes(scope).filter((node, index) =>
+    BLOCKS[name]?.({ isSelf: node === scope.node, isFirst: index === 0, spare: servers[node]?.spare }),
+  );
+}
+
+function roleNodes({ servers, node }: Scope): number[] {
+  return servers.flatMap(({ role }, each) => (role === servers[node]?.role ? each : []));
+}
+
+/** Splits a template into parts, each with the name of the role or server to which its placeholders refer. */
+export function splitByRole(template: string, name: string): { readonly name: string; readonly text: string }[] {
+  const parts: ReturnType<typeof splitByRole> = [];
+  let rest = template;
+  for (let block = findBlock(rest); block?.end !== undefined; block = findBlock(rest)) {
+    const inner = splitByRole(
+      rest.slice(block.bodyStart, block.end),
+      block.name === ROLE_BLOCK ? block.argument : name,
+    );
+    parts.push({ name, text: rest.slice(0, block.start) }, ...inner);
+    rest = rest.slice(block.end + 1);
+  }
+  return [...parts, { name, text: rest }];
 }
 
 function isValue(name: string, argument: string | undefined): boolean {
@@ -119,7 +158,8 @@ function isValue(name: string, argument: string | undefined): boolean {
 
 interface Block {
   readonly name: string;
-  readonly separator: string;
+  /** The text in parentheses: a separator, or the name of a role. */
+  readonly argument: string;
   readonly start: number;
   readonly bodyStart: number;
   /** The index of the closing brace, if there is one. */
@@ -129,9 +169,9 @@ interface Block {
 function findBlock(text: string): Block | undefined {
   const match = BLOCK_START.exec(text);
   if (match === null) return undefined;
-  const [head, name = '', separator = ','] = match;
+  const [head, name = '', argument = ','] = match;
   const bodyStart = match.index + head.length;
-  const block = { name, separator: separator.replaceAll('\\n', '\n'), start: match.index, bodyStart };
+  const block = { name, argument: argument.replaceAll('\\n', '\n'), start: match.index, bodyStart };
   for (let index = bodyStart, depth = 1; index < text.length; index++) {
     if (text[index] === '{') depth += 1;
     if (text[index] === '}' && --depth === 0) return { ...block, end: index };

@@ -30,6 +30,7 @@ import { successes } from '../../operation-log.ts';
 import type { TestRun } from '../../test-plan.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import { dataNotes, dataRequirements } from './data-coverage.ts';
+import { roleHistories, roleNotes } from './role-coverage.ts';
 
 /** A fault continues this long after a failover, so that both sides of the partition can diverge. */
 const AFTER_TAKEOVER_MS = 500;
@@ -58,6 +59,7 @@ export function serverGapNotes(testRun: TestRun): string[] {
   return [
     ...faultNotes(testRun, moreTime),
     ...(lacksTakeover(testRun) ? ['No other server took over during a fault, so failover was not tested.'] : []),
+    ...roleNotes(testRun),
     ...dataNotes(testRun),
   ];
 }
@@ -88,14 +90,15 @@ export function relayRequirement(testRun: TestRun): Requirement {
 function failoverRequirement(testRun: TestRun): Requirement {
   const isExpected = toleratesOneFailure(testRun.plan);
   const remedy = failoverRemedy('timeouts.failover');
-  const { leaders = [] } = testRun.record.servers ?? {};
-  if (leaders.length === 1 && isolatingFaults(testRun).length > 0) {
+  const isolating = isolatingFaults(testRun);
+  for (const { leaders, faults } of roleHistories(testRun)) {
+    if (leaders.length !== 1 || !faults.some((fault) => isolating.includes(fault))) continue;
     const missing = `Failover was not tested, because ${namesOf(testRun, leaders)} remained the leader`;
     return { isMet: !isExpected, missing, remedy };
   }
   const writers = [...new Set(successes(writeRequests(testRun)).map(({ node }) => node))];
   if (writers.length !== 1 || !lacksTakeover(testRun)) return serviceDuringFaultsRequirement(testRun, remedy);
-  const longestMs = Math.max(...isolatingFaults(testRun).map(({ fromMs, toMs }) => toMs - fromMs));
+  const longestMs = Math.max(...isolating.map(({ fromMs, toMs }) => toMs - fromMs));
   return {
     isMet: !isExpected,
     missing:

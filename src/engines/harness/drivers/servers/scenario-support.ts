@@ -1,6 +1,7 @@
 /** Runs scenarios on real servers. Their traffic is opaque, so steps act on links and processes only. */
 
 import { invariant } from '../../../../kernel/invariant.ts';
+import { isOneGroup } from '../../deployment.ts';
 import { handlerOf, whyUnsupported } from '../../faults/fault-table.ts';
 import { isCrashAfterSend } from '../../scenario.ts';
 import type { LiveRun } from '../real-time/live-run.ts';
@@ -9,6 +10,7 @@ import { dataNotes, dataRequirements } from './data-coverage.ts';
 import { SERVER_FAULTS } from './fault-actions.ts';
 import { relayRequirement } from './requirements.ts';
 import { ServerGroup } from './server-group.ts';
+import { firstClientRole } from './server-roles.ts';
 
 const movesClock = (): string | undefined => whyUnsupported(SERVER_FAULTS, 'clock-jump');
 const needsMessages = (): string | undefined => whyUnsupported(SERVER_FAULTS, 'loss');
@@ -33,9 +35,9 @@ export const SERVER_SCENARIOS: ScenarioSupport = {
     wait_for_message: needsMessages,
     crash: (step) => (isCrashAfterSend(step) ? needsMessages() : undefined),
     restart: PERFORMED,
-    stop: () => whyUnsupported(SERVER_FAULTS, 'stop'),
-    start: () => whyUnsupported(SERVER_FAULTS, 'start'),
-    upgrade: () => whyUnsupported(SERVER_FAULTS, 'upgrade'),
+    stop: PERFORMED,
+    start: PERFORMED,
+    upgrade: PERFORMED,
     pause: PERFORMED,
     resume: PERFORMED,
     advance: PERFORMED,
@@ -53,14 +55,18 @@ export const SERVER_SCENARIOS: ScenarioSupport = {
 function openStage(run: LiveRun): Stage {
   const { cluster: group } = run;
   invariant(group instanceof ServerGroup, 'the run has servers');
-  const { timeouts, ready, leader } = group.plan;
+  const { roles } = group;
+  const { timeouts } = group.plan;
+  const withLeader = roles.filter(({ leader }) => leader !== undefined);
+  const mainRole = withLeader.find(({ servesClients }) => servesClients) ?? withLeader[0] ?? firstClientRole(roles);
   const afterMs = (limitMs: number): number => Math.min(run.nowMs() + limitMs, run.plan.deadlineMs ?? Infinity);
   return {
     timeouts,
-    mayBeStarting: ready === undefined,
-    isOneGroup: true,
-    isSpare: () => false,
-    canUpgrade: () => false,
+    mayBeStarting: roles.some(({ ready }) => ready === undefined),
+    isOneGroup: isOneGroup(run.plan),
+    replicasOf: (node) => group.membersOf(node === undefined ? mainRole : group.roleOf(node)),
+    isSpare: (node) => group.isSpare(node),
+    canUpgrade: (node) => group.canUpgrade(node),
     startFault: (kind, target) =>
       handlerOf(SERVER_FAULTS, kind)(target, {
         group,
@@ -72,7 +78,7 @@ function openStage(run: LiveRun): Stage {
       }),
     identifyLeader: () =>
       Promise.resolve(
-        leader === undefined
+        mainRole.leader === undefined
           ? 'the writes do not identify a leader, and the test file has no leader command'
           : (candidates) => group.askForLeader(candidates),
       ),

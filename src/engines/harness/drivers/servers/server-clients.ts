@@ -90,7 +90,7 @@ function processName(client: string, node: number): string {
   return `${client.split('.')[0]} ${node}`;
 }
 
-const TEMPORARILY_UNAVAILABLE = 11;
+export const TEMPORARILY_UNAVAILABLE = 11;
 const CRASH = 13;
 
 /** Translates a client's outcome line to a Maelstrom response body. */

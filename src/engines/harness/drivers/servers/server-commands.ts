@@ -7,7 +7,8 @@ import type { ClientRelay } from '../../../../kernel/relay.ts';
 import type { Journal } from '../../cluster.ts';
 import { CLIENT_PORT, expandCommand, expandText, type Scope, type ServerConfig } from './placeholders.ts';
 import type { ServerNetwork } from './server-network.ts';
-import type { Command, ServerPlan } from './server-plan.ts';
+import type { Command, ServerPlan, ServerRole } from './server-plan.ts';
+import { roleOf, serverRoles } from './server-roles.ts';
 
 export interface CommandEnvironment {
   readonly programs: Programs;
@@ -36,6 +37,8 @@ export interface Attempts {
   readonly isHopeless?: () => boolean;
 }
 
+const INSTALL_ADVICE =
+  'Install the program, add its folder to path in the test file, or give its path relative to that file. A script needs chmod +x and a shebang.';
 const RETRY_INTERVAL_MS = 300;
 const POLL_INTERVAL_MS = 100;
 const CHECK_TIMEOUT_MS = 30_000;
@@ -43,7 +46,8 @@ const QUOTED_LINES_MAX = 3;
 const QUOTED_LINE_LENGTH_MAX = 300;
 
 export class ServerCommands {
-  readonly servers: readonly ServerConfig[];
+  readonly servers: ServerConfig[];
+  private readonly roles: readonly ServerRole[];
   private readonly environment: CommandEnvironment;
   private readonly network: ServerNetwork;
 
@@ -52,13 +56,48 @@ export class ServerCommands {
     const { programs, plan } = environment;
     this.environment = environment;
     this.network = network;
+    this.roles = serverRoles(plan, names);
     this.servers = network.endpoints.map((endpoint, node) => {
       const name = itemAt(names, node);
-      return { ...endpoint, name, folder: programs.folder(name), configFolder: programs.folder(`${name}-config`) };
+      const role = roleOf(this.roles, node);
+      const folders = { folder: programs.folder(name), configFolder: programs.folder(`${name}-config`) };
+      return {
+        ...endpoint,
+        ...folders,
+        name,
+        role: role.name,
+        spare: role.spareNodes.includes(node) ? 'waiting' : undefined,
+      };
     });
-    for (const [node, { configFolder }] of this.servers.entries()) {
-      for (const [name, template] of Object.entries(plan.files))
-        programs.servers?.writeFile(configFolder, name, expandText(template, this.scopeOf({ node })));
+    for (const node of names.keys()) this.renderFiles(node);
+  }
+
+  /** Adds a spare server to `{each_started:…}`, also in its own files. */
+  markStarted(node: number): void {
+    this.servers[node] = { ...itemAt(this.servers, node), spare: 'started' };
+    this.renderFiles(node);
+  }
+
+  private renderFiles(node: number): void {
+    const { configFolder } = itemAt(this.servers, node);
+    for (const [name, template] of Object.entries(roleOf(this.roles, node).files))
+      this.environment.programs.servers?.writeFile(configFolder, name, expandText(template, this.scopeOf({ node })));
+  }
+
+  /** A missing upgrade command would otherwise fail only in the middle of the run. */
+  requireUpgradePrograms(): void {
+    const { programs, plan } = this.environment;
+    for (const { name, nodes, upgrade = {} } of this.roles) {
+      for (const command of Object.values(upgrade)) {
+        const [program = ''] = expandCommand(command, this.scopeOf({ node: itemAt(nodes, 0) }));
+        if (programs.servers?.isInstalled(program, { directory: plan.directory, path: plan.path }) === true) continue;
+        fail('program/not_started', {
+          message: 'the upgrade program does not exist, is not executable or is not allowed',
+          path: `field roles.${name}.upgrade`,
+          received: JSON.stringify(program),
+          nextStep: INSTALL_ADVICE,
+        });
+      }
     }
   }
 
@@ -66,16 +105,17 @@ export class ServerCommands {
     const { programs, plan } = this.environment;
     const { node, isOnServer = false, wrapper = [] } = placement;
     const scope = this.scopeOf(placement);
+    const { env, isNonRoot } = roleOf(this.roles, node);
     const { folder = '', configFolder = '' } = this.servers[node] ?? {};
     // Temporary files stay out of the data folder of a test file, which some servers require to be empty.
     const temporaryFolder = plan.directory === undefined && isOnServer ? folder : configFolder;
     const options = {
       directory: plan.directory,
       path: plan.path,
-      env: Object.fromEntries(Object.entries(plan.env).map(([name, value]) => [name, expandText(value, scope)])),
+      env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, expandText(value, scope)])),
       enter: this.network.enter(isOnServer ? node : undefined),
       wrapper,
-      nonRootFolders: plan.isNonRoot && isOnServer ? [folder, configFolder] : undefined,
+      nonRootFolders: isNonRoot && isOnServer ? [folder, configFolder] : undefined,
     };
     const started = attempt(() => programs.start(expandCommand(command, scope), listener, temporaryFolder, 1, options));
     if (started.ok) return started.value;
@@ -130,10 +170,7 @@ export class ServerCommands {
 /** The usual advice is about the argument `program`, which a test file does not have. */
 function asTestFileFailure(failure: Failure): Failure {
   if (failure.path !== 'program') return failure;
-  const nextStep =
-    failure.code === 'program/not_started'
-      ? 'Install the program, add its folder to path in the test file, or give its path relative to that file. A script needs chmod +x and a shebang.'
-      : failure.nextStep;
+  const nextStep = failure.code === 'program/not_started' ? INSTALL_ADVICE : failure.nextStep;
   return { ...failure, path: 'file', nextStep };
 }
 

@@ -1,18 +1,19 @@
-/** Runs the servers of a store: starts them until they are ready, and pauses, kills and partitions them. */
+/** Runs the servers of a store: starts them until they are ready, and pauses, stops, kills and partitions them. */
 
-import { invariant } from '../../../../kernel/invariant.ts';
+import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { Relay } from '../../../../kernel/relay.ts';
 import { type ClientBug, probeClient } from '../../client-probe.ts';
 import { type Cluster, Journal, NodeNotReady, type NodeResponse } from '../../cluster.ts';
 import { allLinks } from '../../faults/target.ts';
-import type { Body } from '../../message.ts';
+import { type Body, errorBody } from '../../message.ts';
 import { type NetworkFault, type NetworkOptions, sampleLatencyMs } from '../../network.ts';
 import { CLIENT_PORT } from './placeholders.ts';
-import { ServerClients } from './server-clients.ts';
+import { ServerClients, TEMPORARILY_UNAVAILABLE } from './server-clients.ts';
 import { type CommandEnvironment, checkRequiredPrograms, quoteLastLines, ServerCommands } from './server-commands.ts';
 import { type NetworkChoice, openServerNetwork, type ServerNetwork } from './server-network.ts';
-import type { Command, ServerPlan } from './server-plan.ts';
+import type { Command, ServerPlan, ServerRole } from './server-plan.ts';
+import { firstClientRole, roleOf, serverRoles } from './server-roles.ts';
 
 export interface ServerGroupOptions extends Pick<NetworkOptions, 'latency' | 'rng'> {
   readonly programs: Programs;
@@ -34,12 +35,18 @@ const READY_ATTEMPT_MS = 10_000;
 const LEADER_TIMEOUT_MS = 5_000;
 /** The startup ends this long before the caller's deadline, so that its failure can be reported. */
 const REPORT_MS = 2_000;
+const EXIT_POLL_MS = 50;
 const OUTPUT_LINES_MAX = 10;
 
 export class ServerGroup implements Cluster {
   readonly journal: Journal;
   readonly messages = undefined;
   readonly plan: ServerPlan;
+  readonly roles: readonly ServerRole[];
+  /** The servers whose next start uses the upgrade command. */
+  readonly upgraded = new Set<number>();
+  /** The servers that were killed because their graceful shutdown timed out. */
+  readonly killedAtShutdown = new Set<number>();
   readonly clients: ServerClients;
   /** The servers whose exit is the expected effect of a fault. */
   readonly mayExit = new Set<number>();
@@ -51,6 +58,8 @@ export class ServerGroup implements Cluster {
   private readonly options: ServerGroupOptions;
   private readonly environment: CommandEnvironment;
   private readonly processes: (readonly ServerProcess[] | undefined)[];
+  /** The servers that are shutting down gracefully. */
+  private readonly stopping = new Set<number>();
   /** The last lines that each server printed. */
   private readonly output: string[][];
   /** The active network faults, each with the amount of traffic that had been blocked before it. */
@@ -64,17 +73,18 @@ export class ServerGroup implements Cluster {
     const { programs, command: plan, names, signal } = options;
     this.options = options;
     this.plan = plan;
+    this.roles = serverRoles(plan, names);
     this.journal = new Journal(programs);
     this.environment = { programs, plan, signal, journal: this.journal };
     this.processes = names.map(() => undefined);
     this.output = names.map(() => []);
     this.clients = new ServerClients(this.journal, (node, listener, via) =>
-      this.commands.start(plan.client, { node, via }, listener),
+      this.commands.start(this.roleOf(node).client ?? [], { node, via }, listener),
     );
   }
 
   async start(): Promise<void> {
-    const { programs, names, latency, rng, onStep } = this.options;
+    const { programs, names, latency, rng } = this.options;
     const { plan } = this;
     await checkRequiredPrograms(this.environment);
     const network = await openServerNetwork({
@@ -87,25 +97,44 @@ export class ServerGroup implements Cluster {
     this.started = { network, commands: new ServerCommands(this.environment, network, names) };
     const deadlineMs = (programs.deadlineMs ?? Infinity) - REPORT_MS;
     this.readyByMs = Math.min(programs.nowMs() + plan.timeouts.readyMs, deadlineMs);
-    onStep?.('starting the servers');
-    await Promise.all(names.map((_, node) => this.initNode(node, this.readyByMs)));
-    await Promise.all(names.map((_, node) => this.startNode(node)));
-    if (plan.setup !== undefined) {
-      onStep?.('running setup');
-      const attempts = { label: 'setup', untilMs: this.readyByMs, isHopeless: () => this.hasExited() };
-      const failure = await this.commands.repeat(plan.setup, { node: 0 }, attempts);
-      if (failure !== undefined) this.failStartup(0, `setup did not succeed (${failure})`);
+    this.commands.requireUpgradePrograms();
+    const firstNode = itemAt(firstClientRole(this.roles).nodes, 0);
+    const lastOrder = Math.max(...this.roles.map(({ startOrder }) => startOrder));
+    for (let order = 0; order <= lastOrder; order++) {
+      const roles = this.roles.filter((role) => role.startOrder === order && this.membersOf(role).length > 0);
+      await this.startRoles(roles);
+      if (order === lastOrder) await this.runSetup(plan.setup, firstNode);
+      this.options.onStep?.('waiting until the servers are ready');
+      const unready = await this.awaitReady(this.readyByMs, () => this.hasExited());
+      if (unready !== undefined) this.failStartup(unready.node, `ready did not succeed (${unready.failure})`);
     }
-    onStep?.('waiting until the servers are ready');
-    const unready = await this.awaitReady(this.readyByMs, () => this.hasExited());
-    if (unready !== undefined) this.failStartup(unready.node, `ready did not succeed (${unready.failure})`);
-    // Fail early if the client program does not exist.
-    this.clients.start('c1', 0);
+    // Fail early if a client program does not exist. Roles that inherit one share the check.
+    this.clients.start('c1', firstNode);
+    for (const { client, nodes } of this.roles) {
+      if (client !== undefined && String(client) !== String(this.roleOf(firstNode).client))
+        this.clients.start('c1', itemAt(nodes, 0));
+    }
+  }
+
+  private async startRoles(roles: readonly ServerRole[]): Promise<void> {
+    const nodes = roles.flatMap((role) => this.membersOf(role));
+    this.options.onStep?.('starting the servers');
+    await Promise.all(nodes.map((node) => this.initNode(node, this.readyByMs)));
+    await Promise.all(nodes.map((node) => this.startNode(node)));
+    for (const role of roles) await this.runSetup(role.setup, itemAt(role.nodes, 0));
+  }
+
+  private async runSetup(setup: Command | undefined, node: number): Promise<void> {
+    if (setup === undefined) return;
+    this.options.onStep?.('running setup');
+    const attempts = { label: 'setup', untilMs: this.readyByMs, isHopeless: () => this.hasExited() };
+    const failure = await this.commands.repeat(setup, { node }, attempts);
+    if (failure !== undefined) this.failStartup(node, `setup did not succeed (${failure})`);
   }
 
   /** Runs `init` on a server whose data folder is empty. Rejects with `NodeNotReady`. */
   async initNode(node: number, untilMs = this.options.programs.nowMs() + this.plan.timeouts.readyMs): Promise<void> {
-    const { init } = this.plan;
+    const { init } = this.roleOf(node);
     if (init === undefined) return;
     const failure = await this.commands.run(init, { node, isOnServer: true }, { label: 'init', untilMs });
     if (failure !== undefined) this.failNotReady(node, `init failed (${failure})`);
@@ -113,7 +142,8 @@ export class ServerGroup implements Cluster {
 
   /** Starts the processes of a server, without waiting until it is ready. */
   startNode(node: number): Promise<void> {
-    const entries = Object.entries(this.plan.server);
+    const { server, upgrade = server } = this.roleOf(node);
+    const entries = Object.entries(this.upgraded.has(node) ? upgrade : server);
     const wrapper = this.wrapperOf(node, this.folderOf(node));
     const processes = entries.map(([name, command]) =>
       this.startProcess(node, command, wrapper, entries.length === 1 ? '' : `${name}: `),
@@ -135,7 +165,8 @@ export class ServerGroup implements Cluster {
     });
     const handleExit = (reason: string): void => {
       onEnd();
-      if (this.isClosed || this.processes[node]?.some((each) => each.program === program) !== true) return;
+      if (this.isClosed || this.stopping.has(node)) return;
+      if (this.processes[node]?.some((each) => each.program === program) !== true) return;
       this.kill(node);
       const hint = reason === 'exit code 0' ? ', though a server has to stay in the foreground' : '';
       if (!this.mayExit.has(node)) this.journal.recordError('node-ended', node, `${label}${reason}${hint}`);
@@ -150,10 +181,10 @@ export class ServerGroup implements Cluster {
     untilMs: number,
     isHopeless: () => boolean = () => false,
   ): Promise<{ readonly node: number; readonly failure: string } | undefined> {
-    const { ready } = this.plan;
-    if (ready === undefined) return undefined;
     const results = await Promise.all(
       this.options.names.map(async (_, node) => {
+        const { ready } = this.roleOf(node);
+        if (ready === undefined) return [];
         const hasEnded = (): boolean => isHopeless() || !this.isRunning(node);
         // A damaged server may never become ready, so it gets a short wait and cannot fail.
         const isOptional = this.mayExit.has(node);
@@ -189,12 +220,14 @@ export class ServerGroup implements Cluster {
 
   /** The only one of `candidates` for which the `leader` command succeeds. */
   async askForLeader(candidates: readonly number[]): Promise<number | undefined> {
-    const { leader } = this.plan;
-    if (leader === undefined) return undefined;
     const attempts = { label: 'leader', untilMs: this.options.programs.nowMs() + LEADER_TIMEOUT_MS };
-    const running = candidates.filter((node) => this.isRunning(node));
-    const failures = await Promise.all(running.map((node) => this.commands.run(leader, { node }, attempts)));
-    const leaders = running.filter((_, index) => failures[index] === undefined);
+    const isLeader = async (node: number): Promise<boolean> => {
+      const { leader } = this.roleOf(node);
+      if (leader === undefined || !this.isRunning(node)) return false;
+      return (await this.commands.run(leader, { node }, attempts)) === undefined;
+    };
+    const results = await Promise.all(candidates.map(isLeader));
+    const leaders = candidates.filter((_, index) => results[index]);
     return leaders.length === 1 ? leaders[0] : undefined;
   }
 
@@ -207,6 +240,27 @@ export class ServerGroup implements Cluster {
     return this.started?.network.choice;
   }
 
+  get talkers(): number[] {
+    return this.started?.network.talkers() ?? [];
+  }
+
+  roleOf(node: number): ServerRole {
+    return roleOf(this.roles, node);
+  }
+
+  /** The servers of a role, without the spare ones that have not been started. */
+  membersOf({ nodes }: ServerRole): number[] {
+    return nodes.filter((node) => !this.isSpare(node));
+  }
+
+  isSpare(node: number): boolean {
+    return this.commands.servers[node]?.spare === 'waiting';
+  }
+
+  canUpgrade(node: number): boolean {
+    return this.roleOf(node).upgrade !== undefined && !this.upgraded.has(node) && !this.isSpare(node);
+  }
+
   folderOf(node: number): string {
     return this.commands.servers[node]?.folder ?? '';
   }
@@ -217,9 +271,11 @@ export class ServerGroup implements Cluster {
 
   pause(node: number): void {
     for (const { program } of this.processes[node] ?? []) program.pause();
+    this.started?.network.signal(node, 'SIGSTOP');
   }
 
   resume(node: number): void {
+    this.started?.network.signal(node, 'SIGCONT');
     for (const { program } of this.processes[node] ?? []) program.resume();
   }
 
@@ -227,14 +283,40 @@ export class ServerGroup implements Cluster {
     void this.killAndWait(node);
   }
 
-  /** Resolves when all processes of the server are gone. `stop` makes one of them exit. */
-  async killAndWait(node: number, stop = (program: RunningProgram): void => program.kill()): Promise<void> {
+  /** Resolves when all processes of the server are gone. `stop` replaces SIGKILL, and must also end any daemons. */
+  async killAndWait(node: number, stop?: (program: RunningProgram) => void): Promise<void> {
     const processes = this.processes[node] ?? [];
     this.started?.network.whileKilling(node, () => {
       this.processes[node] = undefined;
-      for (const { program } of processes) stop(program);
+      for (const { program } of processes) {
+        if (stop === undefined) program.kill();
+        else stop(program);
+      }
+      if (stop === undefined) this.started?.network.signal(node, 'SIGKILL');
     });
     await Promise.all(processes.map(({ ended }) => ended));
+  }
+
+  /** Shuts a server down gracefully, and kills it if it still runs at `untilMs`. */
+  async stop(node: number, untilMs: number): Promise<void> {
+    const { programs, signal } = this.options;
+    const running = new Set(this.processes[node]);
+    this.stopping.add(node);
+    this.resume(node);
+    for (const process of running) {
+      void process.ended.then(() => running.delete(process));
+      process.program.kill(this.roleOf(node).stopSignal ?? 'SIGTERM');
+    }
+    while (running.size > 0 && programs.nowMs() < untilMs && !signal.aborted) await this.sleep(EXIT_POLL_MS);
+    if (running.size > 0) this.killedAtShutdown.add(node);
+    await this.killAndWait(node);
+    this.stopping.delete(node);
+  }
+
+  private sleep(forMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      this.options.programs.after(forMs, resolve);
+    });
   }
 
   close(): void {
@@ -280,7 +362,10 @@ export class ServerGroup implements Cluster {
   }
 
   request(client: string, node: number, body: Body, onResponse: (response: NodeResponse) => void): void {
-    this.clients.request(client, node, body, onResponse);
+    const role = this.roleOf(node);
+    const error = `the role ${role.name} has no client command`;
+    if (role.client === undefined) onResponse({ node, error, body: errorBody(TEMPORARILY_UNAVAILABLE, error) });
+    else this.clients.request(client, node, body, onResponse);
   }
 
   /** Probes how the client program handles a lost response. */
@@ -304,10 +389,7 @@ export class ServerGroup implements Cluster {
             resolve(response.body);
           });
         }),
-      sleep: (forMs) =>
-        new Promise((resolve) => {
-          programs.after(forMs, resolve);
-        }),
+      sleep: (forMs) => this.sleep(forMs),
     });
   }
 }

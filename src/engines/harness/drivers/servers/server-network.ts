@@ -6,9 +6,11 @@
 import { fail } from '../../../../kernel/failure.ts';
 import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { ClientRelay } from '../../../../kernel/relay.ts';
+import type { Namespaces } from '../../../../kernel/server-services.ts';
 import type { Link } from '../../faults/target.ts';
 import { CLIENT_PORT, type Endpoint, placeholdersIn, portsIn } from './placeholders.ts';
-import { allTemplates, type ServerPlan, serverTemplates } from './server-plan.ts';
+import type { ServerPlan } from './server-plan.ts';
+import { allTemplates, roleOf, serverRoles, serverTemplates, templatesAbout } from './server-roles.ts';
 
 export interface NetworkChoice {
   readonly kind: 'namespaces' | 'relays';
@@ -16,7 +18,7 @@ export interface NetworkChoice {
   readonly fallbackReason?: string;
 }
 
-export interface ServerNetwork {
+export interface ServerNetwork extends Pick<Namespaces, 'talkers' | 'signal'> {
   readonly choice: NetworkChoice;
   readonly endpoints: readonly Endpoint[];
   /** The command prefix for a server or, without one, for a client; undefined with relays. */
@@ -77,32 +79,43 @@ export async function openServerNetwork(request: NetworkRequest): Promise<Server
 /** Servers that are never told their host are assumed to listen on 127.0.0.1, unless a test file gives them no port either. */
 function listensOnLoopback(plan: ServerPlan): boolean {
   const usesHost = placeholdersIn(allTemplates(plan)).some(({ name }) => name === 'host' || name === 'hosts');
-  const hasOwnPorts = plan.directory === undefined || portsIn(serverTemplates(plan)).length > 0;
-  return !usesHost && Object.keys(plan.ports).length === 0 && hasOwnPorts;
+  const roles = serverRoles(plan);
+  const hasOwnPorts = plan.directory === undefined || portsIn(roles.flatMap(serverTemplates)).length > 0;
+  return !usesHost && roles.every(({ ports }) => Object.keys(ports).length === 0) && hasOwnPorts;
 }
 
 /** On its default port, a server would collide with its peers, or its clients would reach a real local instance. */
 function takesEveryPort(plan: ServerPlan): boolean {
-  const taken = portsIn(serverTemplates(plan));
-  return [CLIENT_PORT, ...Object.keys(plan.ports)].every((name) => taken.includes(name));
+  return serverRoles(plan).every((role) => {
+    const taken = portsIn(serverTemplates(role));
+    const needsClientPort = role.servesClients || portsIn(templatesAbout(plan, role)).includes(CLIENT_PORT);
+    return [...(needsClientPort ? [CLIENT_PORT] : []), ...Object.keys(role.ports)].every((name) =>
+      taken.includes(name),
+    );
+  });
 }
 
-/** The listening ports of each server, by name. Ports without a number in `fixed` get an unused one. */
-async function allocatePorts(
+/** The listening ports of each server, by name. Only namespaces can use the numbers of the test file. */
+function allocatePorts(
   { programs, plan, names }: NetworkRequest,
-  fixed: ServerPlan['ports'],
+  kind: NetworkChoice['kind'],
 ): Promise<ReadonlyMap<string, number>[]> {
-  const portNames = [...new Set([CLIENT_PORT, ...Object.keys(plan.ports), ...portsIn(allTemplates(plan))])];
-  const allocate = async (name: string) => [name, fixed[name] ?? (await programs.freePort())] as const;
-  return Promise.all(names.map(async () => new Map(await Promise.all(portNames.map(allocate)))));
+  const ports = serverRoles(plan, names).flatMap((role) => {
+    const fixed = kind === 'namespaces' ? role.ports : {};
+    const portNames = [...new Set([CLIENT_PORT, ...Object.keys(role.ports), ...portsIn(templatesAbout(plan, role))])];
+    const allocate = async (name: string) => [name, fixed[name] ?? (await programs.freePort())] as const;
+    return role.nodes.map(async () => new Map(await Promise.all(portNames.map(allocate))));
+  });
+  return Promise.all(ports);
 }
 
 async function openNamespaces(request: NetworkRequest): Promise<ServerNetwork | string> {
   const { programs, plan, names, latencyMs } = request;
   const isLoopback = listensOnLoopback(plan);
-  const ports = await allocatePorts(request, plan.ports);
+  const ports = await allocatePorts(request, 'namespaces');
   const loopbackPorts = isLoopback ? ports.map((each) => [...each.values()]) : undefined;
-  const namespaces = await programs.servers?.openNamespaces({ names, loopbackPorts, latencyMs });
+  const roles = plan.roles?.map(({ nodes }) => nodes);
+  const namespaces = await programs.servers?.openNamespaces({ names, roles, loopbackPorts, latencyMs });
   if (typeof namespaces !== 'object') return namespaces ?? 'programs may not be started';
   return {
     choice: { kind: 'namespaces' },
@@ -116,6 +129,8 @@ async function openNamespaces(request: NetworkRequest): Promise<ServerNetwork | 
     relayTo: (node, port) => namespaces.relay(node, port),
     traffic: () => namespaces.forwardedPackets(),
     blockedTraffic: () => namespaces.droppedPackets(),
+    talkers: () => namespaces.talkers(),
+    signal: (node, signal) => namespaces.signal(node, signal),
     close: () => namespaces.close(),
   };
 }
@@ -124,8 +139,10 @@ async function openRelays(request: NetworkRequest, choice: NetworkChoice): Promi
   const { programs, names, nodeOf, latencyMs = () => 0 } = request;
   let blockedLinks: readonly Link[] = [];
   let dying: number | undefined;
+  const talkers = new Set<number>();
   /** If the sender of a connection cannot be identified, a server with any blocked link is isolated from all peers. */
   const isOpen = (owner: () => RunningProgram | undefined, to: number): boolean => {
+    recordTalkers(request, talkers, owner, to);
     if (to === dying) return false;
     const senders = blockedLinks.flatMap((link) => (link[1] === to ? [link[0]] : []));
     // Finding the owner is slow, so it is skipped where it cannot change the result.
@@ -135,7 +152,7 @@ async function openRelays(request: NetworkRequest, choice: NetworkChoice): Promi
     const from = nodeOf(program);
     return from !== dying && !senders.includes(from);
   };
-  const ports = await allocatePorts(request, {});
+  const ports = await allocatePorts(request, 'relays');
   const relaysByNode = await Promise.all(
     ports.map((each, to) =>
       Promise.all(
@@ -177,8 +194,26 @@ async function openRelays(request: NetworkRequest, choice: NetworkChoice): Promi
     },
     traffic: () => relays.reduce((sum, { accepted }) => sum + accepted, 0),
     blockedTraffic: () => relays.reduce((sum, { blackholed }) => sum + blackholed, 0),
+    talkers: () => [...talkers],
+    // Without a namespace, nothing identifies the daemons of a server.
+    signal: () => {},
     close: () => {
       for (const relay of relays) relay.close();
     },
   };
+}
+
+/** Adds the roles at both ends of a connection, if they differ. Finding the owner is slow, so this ends once all have talked. */
+function recordTalkers(
+  { plan: { roles = [] }, names, nodeOf }: NetworkRequest,
+  talkers: Set<number>,
+  owner: () => RunningProgram | undefined,
+  to: number,
+): void {
+  if (roles.length < 2 || talkers.size === names.length) return;
+  const program = owner();
+  const from = program === undefined ? -1 : nodeOf(program);
+  const { nodes } = roleOf(roles, to);
+  if (nodes.includes(from)) return;
+  for (const node of [...nodes, ...(from < 0 ? [] : roleOf(roles, from).nodes)]) talkers.add(node);
 }

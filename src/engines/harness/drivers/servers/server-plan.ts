@@ -1,16 +1,19 @@
 /** The description of a cluster of real servers, from a test file, a recipe or the arguments `server` and `client`. */
+import type { StopSignal } from '../../../../kernel/programs.ts';
 import type { FaultKind } from '../../faults/kinds.ts';
 import type { Target, TargetName } from '../../faults/target.ts';
+import type { Role } from '../../roles.ts';
 
 /** A command with placeholders: a string that is split like shell words, or a list of arguments. */
 export type Command = string | readonly string[];
 
 export const NETWORK_MODES = ['auto', 'namespaces', 'relays'] as const;
 
-export interface ServerPlan {
+/** The commands and the configuration that each role can set for itself. */
+export interface ServerSpec {
   /** The processes of one server, by name. */
   readonly server: Readonly<Record<string, Command>>;
-  readonly client: Command;
+  readonly client?: Command | undefined;
   /** Prepares the data folder of a server. */
   readonly init?: Command | undefined;
   /** Forms the cluster, once. */
@@ -20,14 +23,32 @@ export interface ServerPlan {
   /** Templates by file name. */
   readonly files: Readonly<Record<string, string>>;
   readonly env: Readonly<Record<string, string>>;
-  readonly settings: Readonly<Record<string, string>>;
   /** The port numbers to use in namespaces, by name. */
   readonly ports: Readonly<Record<string, number>>;
+  readonly isNonRoot: boolean;
+  readonly stopSignal?: StopSignal | undefined;
+}
+
+export interface ServerRole extends ServerSpec, Role {
+  /** The names of its servers. */
+  readonly names: readonly string[];
+  readonly spareNodes: readonly number[];
+  /** The role starts when all roles with a lower number are ready. */
+  readonly startOrder: number;
+  /** Replaces `server` after an upgrade. */
+  readonly upgrade?: ServerSpec['server'] | undefined;
+  /** The commands that add a spare server to the cluster, before and after its first start. */
+  readonly join?: { readonly before?: Command; readonly after?: Command } | undefined;
+}
+
+export interface ServerPlan extends ServerSpec {
+  /** The roles have inherited the plan's own `ServerSpec`, of which only `setup` then applies. */
+  readonly roles?: readonly ServerRole[] | undefined;
+  readonly settings: Readonly<Record<string, string>>;
   readonly requires: readonly RequiredProgram[];
   /** The working directory of the commands; absent without a test file. */
   readonly directory?: string;
   readonly path: readonly string[];
-  readonly isNonRoot: boolean;
   readonly network: (typeof NETWORK_MODES)[number];
   readonly timeouts: Timeouts;
   /** The fault schedule of a test file. The faults of an inner list overlap. */
@@ -58,6 +79,8 @@ export interface FaultStep {
   /** The name of a command fault. */
   readonly command?: string | undefined;
   readonly target?: TargetName | undefined;
+  /** The name of the role or the server to which the fault is restricted. */
+  readonly scope?: string | undefined;
   readonly durationMinMs?: number | undefined;
   /** The target in an earlier run. */
   readonly replayed?: Target | undefined;
@@ -66,6 +89,8 @@ export interface FaultStep {
 export interface CommandFault {
   readonly start: Command;
   readonly end?: Command | undefined;
+  /** The `scope` of each of its steps in the test file. */
+  readonly scopes: readonly (string | undefined)[];
 }
 
 const TIMEOUTS_DEFAULT: Timeouts = { readyMs: 60_000, failoverMs: 30_000, recoveryMs: 30_000 };
@@ -86,15 +111,4 @@ export function minimalPlan(server: Command, client: Command): ServerPlan {
     timeouts: TIMEOUTS_DEFAULT,
     commandFaults: {},
   };
-}
-
-/** The templates that determine how a server runs. */
-export function serverTemplates({ server, init = [], files, env }: ServerPlan): string[] {
-  return [...Object.values(server), init, ...Object.values(files), ...Object.values(env)].flat();
-}
-
-export function allTemplates(plan: ServerPlan): string[] {
-  const { client, setup = [], ready = [], leader = [], commandFaults } = plan;
-  const faults = Object.values(commandFaults).flatMap(({ start, end = [] }) => [start, end]);
-  return [...serverTemplates(plan), client, setup, ready, leader, ...faults].flat();
 }

@@ -81,7 +81,7 @@ export class Interpreter {
   private async operate(record: LiveStepRecord): Promise<void> {
     const { names, requests, stage } = this.scenario;
     const { step } = record;
-    const node = await names.resolve(step.node);
+    const node = await names.receiver(step.node);
     record.nodes.push(node);
     const waitMs = step.ms ?? (step.outcome === 'ok' ? stage.timeouts.failoverMs : requests.responseMs);
     for (let index = 0; index < (step.count ?? 1); index++) {

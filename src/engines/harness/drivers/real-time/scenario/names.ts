@@ -7,7 +7,7 @@ import { clientNodes, nodesNamed } from '../../../roles.ts';
 import { FOLLOWER, LEADER } from '../../../scenario.ts';
 import { ImpossibleStep } from '../../simulated/node-names.ts';
 import { type LiveRun, STEP_MS } from '../live-run.ts';
-import type { FindLeader } from '../real-time-driver.ts';
+import type { FindLeader, Stage } from '../real-time-driver.ts';
 import type { ScenarioClock } from './clock.ts';
 import type { ScenarioFaults } from './faults.ts';
 
@@ -17,6 +17,7 @@ interface NamesOptions {
   readonly faults: ScenarioFaults;
   /** A clause that says why, if the leader cannot be identified. */
   readonly findLeader: FindLeader | string;
+  readonly replicasOf: NonNullable<Stage['replicasOf']>;
   readonly failoverMs: number;
 }
 
@@ -45,7 +46,7 @@ export class ScenarioNames {
       return this.bound.get(name) ?? impossible(`an earlier step did not name ${name}`);
     const leader = await this.currentLeader();
     if (name === LEADER) return leader;
-    const followers = this.options.run.runningNodes().filter((node) => node !== leader);
+    const followers = this.replicasAmong(this.options.run.runningNodes()).filter((node) => node !== leader);
     return shuffle(followers, this.rng)[0] ?? impossible('no follower was running');
   }
 
@@ -65,10 +66,12 @@ export class ScenarioNames {
     if (typeof findLeader === 'string') return impossible(findLeader);
     const candidates = (): number[] =>
       nodes === undefined
-        ? (faults.connectedMajority() ?? faults.responsiveNodes()).filter((node) => node !== this.awaitedLeader)
+        ? this.replicasAmong(faults.connectedMajority() ?? faults.responsiveNodes()).filter(
+            (node) => node !== this.awaitedLeader,
+          )
         : faults.responsiveNodes().filter((node) => nodes.includes(node));
     const leader = await this.poll(() => findLeader(candidates()), limitMs);
-    this.awaitedLeader = leader ?? this.awaitedLeader;
+    this.awaitedLeader = this.replicasAmong([leader])[0] ?? this.awaitedLeader;
     return leader ?? impossible(`no such leader was elected within ${Math.round(limitMs)} ms`);
   }
 
@@ -84,7 +87,8 @@ export class ScenarioNames {
 
   /** Names the nodes other than the leader in random order, beginning with those that have no name yet. */
   bindFollowers(names: readonly string[], leader: number): void {
-    const others = [...this.options.run.plan.nodes.keys()].filter((node) => node !== leader);
+    const others = this.options.replicasOf(leader).filter((node) => node !== leader);
+    if (others.length < names.length) impossible(`the leader had fewer than ${names.length} followers`);
     const ranked = shuffle(others, this.rng).sort((a, b) => Number(this.named.has(a)) - Number(this.named.has(b)));
     for (const [index, name] of names.entries()) this.bind(name, itemAt(ranked, index));
   }
@@ -94,8 +98,8 @@ export class ScenarioNames {
     const { run, findLeader, faults, failoverMs } = this.options;
     if (typeof findLeader === 'string') return run.cluster.lastAcknowledged ?? itemAt(clientNodes(run.plan), 0);
     const find = async (): Promise<number | undefined> => {
-      const majority = faults.connectedMajority() ?? [];
-      const others = faults.responsiveNodes().filter((node) => !majority.includes(node));
+      const majority = this.replicasAmong(faults.connectedMajority() ?? []);
+      const others = this.replicasAmong(faults.responsiveNodes()).filter((node) => !majority.includes(node));
       const leader = (await findLeader(majority)) ?? (await findLeader(others));
       // A leader that cannot show that it leads keeps the name until it has a successor.
       const { lastLeader } = this;
@@ -105,12 +109,24 @@ export class ScenarioNames {
     return (await this.poll(find, failoverMs)) ?? impossible('there was no leader');
   }
 
+  private replicasAmong(nodes: readonly (number | undefined)[]): number[] {
+    return this.options.replicasOf().filter((node) => nodes.includes(node));
+  }
+
+  /** A request that names no receiver goes to the leader, unless its role serves no clients. */
+  async receiver(name: string | undefined): Promise<number> {
+    const { run } = this.options;
+    const nodes = clientNodes(run.plan);
+    if (name !== undefined || this.replicasAmong(nodes).length > 0) return this.resolve(name);
+    return nodes.find((node) => run.cluster.isRunning(node)) ?? itemAt(nodes, 0);
+  }
+
   private async poll(find: () => Promise<number | undefined>, limitMs: number): Promise<number | undefined> {
     const { run, clock } = this.options;
     const untilMs = run.nowMs() + limitMs;
     for (;;) {
       const leader = await find();
-      this.lastLeader = leader ?? this.lastLeader;
+      this.lastLeader = this.replicasAmong([leader])[0] ?? this.lastLeader;
       if (leader !== undefined || run.nowMs() >= untilMs) return leader;
       await clock.sleep(STEP_MS);
     }

@@ -92,7 +92,15 @@ async function warmUp(
   requests.calibrate();
   await clock.sleep(roundMs(run));
   const findLeader = await identifyLeader(parts, steps, servingNodes);
-  const names = new ScenarioNames({ run, clock, faults, findLeader, failoverMs: stage.timeouts.failoverMs });
+  const { replicasOf = () => [...run.plan.nodes.keys()] } = stage;
+  const names = new ScenarioNames({
+    run,
+    clock,
+    faults,
+    findLeader,
+    replicasOf,
+    failoverMs: stage.timeouts.failoverMs,
+  });
   const pending = { armedCrashes: new Set<() => void>(), scheduledRestarts: new Set<() => void>() };
   return { ...parts, ...pending, faults, names, electionMs, servingNodes };
 }
