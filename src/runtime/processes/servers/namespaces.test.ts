@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import type { RunningProgram } from '../../../kernel/programs.ts';
-import type { LaunchOptions, Namespaces } from '../../../kernel/server-services.ts';
+import type { LaunchOptions, Namespaces, NamespacesRequest } from '../../../kernel/server-services.ts';
 import { createPrograms } from '../programs.ts';
 import { HAS_NAMESPACES } from './testdata/has-namespaces.ts';
 
@@ -24,8 +24,8 @@ require('node:readline').createInterface({ input: process.stdin }).on('line', (l
   socket.send(count, 7, host);
 });`;
 
-async function open(latencyMs?: () => number): Promise<Namespaces> {
-  const namespaces = await programs.servers?.openNamespaces({ names: ['n0', 'n1'], latencyMs });
+async function open(request: Partial<NamespacesRequest> = {}): Promise<Namespaces> {
+  const namespaces = await programs.servers?.openNamespaces({ names: ['n0', 'n1'], ...request });
   if (typeof namespaces !== 'object') throw new Error(namespaces);
   return namespaces;
 }
@@ -55,7 +55,7 @@ function statesOf(mark: string): string[] {
 test.runIf(HAS_NAMESPACES)(
   'servers share a port, exchange UDP with latency, and lose it in one direction',
   async () => {
-    const namespaces = await open(() => LATENCY_MS);
+    const namespaces = await open({ latencyMs: () => LATENCY_MS });
     const peer = (node: number) => start(['node', '--eval', PEER], { enter: namespaces.enter(node) });
     const [a, b] = [peer(0), peer(1)];
     await expect.poll(() => [a.lines, b.lines]).toEqual([['listening'], ['listening']]);
@@ -104,6 +104,35 @@ test.runIf(HAS_NAMESPACES)('pause and kill reach a child that left the process g
     await ended;
     await expect.poll(() => statesOf(mark)).toEqual([]);
   }
+  namespaces.close();
+});
+
+test.runIf(HAS_NAMESPACES)('only traffic between roles makes talkers', async () => {
+  const namespaces = await open({ names: ['a0', 'a1', 'b0', 'c0'], roles: [[0, 1], [2], [3]] });
+  const peer = (node: number) => start(['node', '--eval', PEER], { enter: namespaces.enter(node) });
+  const [a0, a1] = [peer(0), peer(1)];
+  await expect.poll(() => [a0.lines, a1.lines]).toEqual([['listening'], ['listening']]);
+  a0.program.write('a1 1');
+  await expect.poll(() => a0.lines).toContain('10.77.0.2 0');
+  expect(namespaces.talkers()).toEqual([]);
+  a1.program.write('c0 0');
+  await expect.poll(() => namespaces.talkers()).toEqual([0, 1, 3]);
+  namespaces.close();
+});
+
+test.runIf(HAS_NAMESPACES)('SIGTERM reaches only the main process, and the namespace reaches its daemons', async () => {
+  const namespaces = await open();
+  const mark = `602.${process.pid}`;
+  const script = `trap 'exit 7' TERM; setsid -f sleep ${mark} >/dev/null 2>&1; sleep 600 & wait`;
+  const { program, ended } = start(['sh', '-c', script], { enter: namespaces.enter(0), nonRootFolders: [] });
+  await expect.poll(() => statesOf(mark)).toEqual(['S']);
+  program.kill('SIGTERM');
+  expect(await ended).toBe('exit code 7');
+  namespaces.signal(1, 'SIGKILL');
+  namespaces.signal(0, 'SIGSTOP');
+  await expect.poll(() => statesOf(mark)).toEqual(['T']);
+  namespaces.signal(0, 'SIGKILL');
+  await expect.poll(() => statesOf(mark)).toEqual([]);
   namespaces.close();
 });
 

@@ -26,6 +26,7 @@ test.each([
   ['{each(\\n):server.{id}={host}}', 'server.1=h0\nserver.2=h1\nserver.3=h2'],
   ['[{others:{"_id":{index},"host":"{host}"}}]', '[{"_id":0,"host":"h0"},{"_id":2,"host":"h2"}]'],
   ['{if_first:primary}{unless_first:{name} follows {first:{name}}}', 'n1 follows n0'],
+  ['{role(n2):{host}} {role:"root",db:"{name}"}', 'h2 {role:"root",db:"n1"}'],
   ['{setting:tricky}', '{host} $&'],
   ['{constructor} {id:1} {print $1} $'.concat('{host}'), '{constructor} {id:1} {print $1} $'.concat('{host}')],
 ])('%s', (template, text) => {
