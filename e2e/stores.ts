@@ -9,10 +9,10 @@ import { PROGRAM_FOLDERS } from './recovery/program-folders.ts';
 import { runProgram, runToSuccess } from './run-program.ts';
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
-const BUG_RUNS = 5;
-const BUG_RUNS_FOUND_MIN = 4;
-const BUG_SECONDS_MAX = 90;
-const CORRECT_RUNS = 10;
+const LIMITS = { bugRuns: 5, foundMin: 4, bugSecondsMax: 90, correctRuns: 10 };
+/** These stores take minutes to start and to fail over. */
+const SLOW_STORES = /^(?:patroni|rabbitmq)\b/;
+const SLOW_LIMITS = { bugRuns: 2, foundMin: 2, bugSecondsMax: 400, correctRuns: 2 };
 const RUN_TIMEOUT_MS = 600_000;
 
 /** The arguments after `--store`, and the expected finding. */
@@ -23,6 +23,8 @@ const BUGS: readonly (readonly [args: string, finding: RegExp])[] = [
   ['nats --faults power-loss', /lost/],
   ['postgresql --setting isolation=repeatable-read', /write skew/],
   ['zookeeper --setting reads=local', /stale read/],
+  ['patroni --setting synchronous_mode=off', /acknowledged write of \d+ was lost/],
+  ['rabbitmq --setting queue=mirrored --setting partition_handling=autoheal', /message \d+ was lost/],
 ];
 const CORRECT: readonly string[] = [
   'etcd --faults partition,one-way,bridge,leader-churn,pause,kill,power-loss',
@@ -30,6 +32,8 @@ const CORRECT: readonly string[] = [
   'mongodb --workload lin-kv --faults partition,pause,kill',
   'mongodb --workload set',
   'postgresql --faults pause,kill,power-loss',
+  'patroni',
+  'rabbitmq',
 ];
 
 interface Run {
@@ -51,13 +55,17 @@ export function storeChecks(scratch: string, ownEnv: Record<string, string>): re
   return [
     ...BUGS.map(([args, finding]) => ({
       name: `stores: bug, ${args}`,
-      run: async () => judgeBug(await runAll(args, BUG_RUNS), finding),
+      run: async () => judgeBug(await runAll(args, limitsOf(args).bugRuns), finding, limitsOf(args)),
     })),
     ...CORRECT.map((args) => ({
       name: `stores: correct, ${args}`,
-      run: async () => judgeCorrect(await runAll(args, CORRECT_RUNS)),
+      run: async () => judgeCorrect(await runAll(args, limitsOf(args).correctRuns)),
     })),
   ];
+}
+
+function limitsOf(args: string): typeof LIMITS {
+  return SLOW_STORES.test(args) ? SLOW_LIMITS : LIMITS;
 }
 
 async function runOnce(args: string, cwd: string, env: Record<string, string>): Promise<Run> {
@@ -73,11 +81,11 @@ async function runOnce(args: string, cwd: string, env: Record<string, string>): 
   return { verdict, summary, seconds: Math.round((performance.now() - startMs) / 1_000) };
 }
 
-function judgeBug(runs: readonly Run[], finding: RegExp): string {
+function judgeBug(runs: readonly Run[], finding: RegExp, { foundMin, bugSecondsMax }: typeof LIMITS): string {
   const isFound = ({ verdict, summary, seconds }: Run): boolean =>
-    verdict === 'violated' && finding.test(summary) && seconds <= BUG_SECONDS_MAX;
-  const outcome = describe(runs, isFound, `found within ${BUG_SECONDS_MAX} s`);
-  expectThat(runs.filter(isFound).length >= BUG_RUNS_FOUND_MIN, outcome);
+    verdict === 'violated' && finding.test(summary) && seconds <= bugSecondsMax;
+  const outcome = describe(runs, isFound, `found within ${bugSecondsMax} s`);
+  expectThat(runs.filter(isFound).length >= foundMin, outcome);
   return outcome;
 }
 

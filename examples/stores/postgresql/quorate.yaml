@@ -19,6 +19,8 @@ init: sh -c 'initdb --no-sync -U test -A trust -D "$0" && echo "host all all all
 server: >-
   postgres -D {folder} -h {host} -p {port} -c unix_socket_directories= -c shared_buffers=32MB
   -c synchronous_commit={setting:synchronous_commit}
+# SIGTERM would wait for the clients to disconnect.
+stop_signal: SIGINT
 setup: python3 client.py {address} create
 client: python3 client.py {address} {setting:isolation}
 workload: txn-list-append
