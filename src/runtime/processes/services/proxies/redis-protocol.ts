@@ -32,7 +32,7 @@ export class RedisProtocol implements Protocol {
         .trim()
         .split(/\s+/)
         .map((word) => Buffer.from(word));
-    const words = Array.isArray(parsed.value) ? parsed.value.filter(Buffer.isBuffer) : inline();
+    const words = Array.isArray(parsed.value) ? parsed.value.filter((word) => Buffer.isBuffer(word)) : inline();
     const [first = '', ...args] = words.map(printable);
     const name = first.toUpperCase();
     // The confirmations of a subscription look like its messages, so they are not awaited.

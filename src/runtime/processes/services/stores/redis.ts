@@ -58,7 +58,7 @@ export class Redis implements Store {
     return startServer(context, 'redis', withArguments(program, args), async () => {
       const redis = new Redis(port);
       // Another server may have taken the port, and its data must never be flushed.
-      if (String(toJson(await redis.call(['CONFIG', 'GET', 'pidfile']))).includes(pidFile)) return redis;
+      if (toJson(await redis.call(['CONFIG', 'GET', 'pidfile']))[1] === pidFile) return redis;
       redis.socket.destroy();
       throw new Error('the port belongs to another server');
     });
@@ -119,7 +119,7 @@ export class Redis implements Store {
 
   /** Ends every blocking command as if it had timed out. */
   async unblock(): Promise<void> {
-    const clients = String(toJson(await this.call(['CLIENT', 'LIST'])));
+    const clients = ((await this.call(['CLIENT', 'LIST'])) as Buffer).toString();
     for (const [, id = ''] of clients.matchAll(/^id=(\d+) .* flags=\w*b/gm)) await this.call(['CLIENT', 'UNBLOCK', id]);
   }
 
