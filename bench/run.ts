@@ -5,6 +5,7 @@
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
  * npm run bench -- test-bugs [--seed=SEED] [--schedules=COUNT]
  * npm run bench -- test-apis [--seed=SEED] [--schedules=COUNT] [--rows=BUG,SYSTEM…]
+ * npm run bench -- services [--rows=ROW,ROW…] [--stress-seconds=SECONDS]
  *
  * `--readme` records the targets and measurements in bench/README.md.
  * Exits with 1 if a topic could not be measured or missed a target.
@@ -21,6 +22,7 @@ import { modelChecking } from './model-checking.ts';
 import { partitioning } from './partitioning.ts';
 import { quorum } from './quorum.ts';
 import { retry } from './retry.ts';
+import { services } from './services.ts';
 import { simulation } from './simulation.ts';
 import { specifications } from './specifications.ts';
 import { startUp } from './start-up.ts';
@@ -39,6 +41,7 @@ const TOPICS: readonly Topic[] = [
   testSpeed,
   testBugs,
   testApis,
+  services,
   knownBugs,
   knownBugChecks,
   modelChecking,
