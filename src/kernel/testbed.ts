@@ -55,13 +55,16 @@ export interface Statement {
   readonly canFail: boolean;
 }
 
+/** `isTransient` says that the statement would leave no trace if its connection closed now. */
+export type OnReply = (reply: string, isTransient?: boolean) => void;
+
 /** A request that a proxy holds. */
 export interface RoundTrip extends Statement {
   readonly actor: string;
   /** The name of a store or a stub. */
   readonly target: string;
   /** `onReply` is called before the actor can see the end of the reply, or the loss of its connection. */
-  release(fate: Fate, onReply: (reply: string) => void): void;
+  release(fate: Fate, onReply: OnReply): void;
 }
 
 export interface HttpRequest {

@@ -61,7 +61,7 @@ roles:
             superuser: { username: test }
             replication: { username: replicator }
           pg_hba: [host all all all trust, host replication all all trust]
-          parameters: { unix_socket_directories: "", shared_buffers: 32MB }
+          parameters: { unix_socket_directories: "", shared_buffers: 32MB, dynamic_shared_memory_type: mmap }
     server: patroni {config}/patroni.yaml
     setup: python3 client.py {hosts} create
     ready: python3 client.py {host} is-replicating

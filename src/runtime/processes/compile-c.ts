@@ -1,10 +1,10 @@
 /** Compiles the C sources that the bundle embeds, once per user and version. */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { isAbsolute, join } from 'node:path';
+import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { writableCache } from './user-cache.ts';
 
 const TIMEOUT_MS = 120_000;
 const OUTPUT_LINES_MAX = 5;
@@ -43,17 +43,6 @@ export async function compileC(
     return result;
   } finally {
     rmSync(folder, { recursive: true, force: true });
-  }
-}
-
-function writableCache({ XDG_CACHE_HOME: xdg = '', HOME: home }: NodeJS.ProcessEnv): string | undefined {
-  try {
-    const cache = join(isAbsolute(xdg) ? xdg : join(home || homedir(), '.cache'), 'quorate');
-    mkdirSync(cache, { recursive: true, mode: 0o700 });
-    accessSync(cache, constants.W_OK);
-    return cache;
-  } catch {
-    return undefined;
   }
 }
 

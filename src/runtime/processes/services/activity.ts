@@ -13,8 +13,8 @@ export class Activity {
   /** Messages that have arrived in part. Nagle's algorithm can delay the rest while the sender sleeps. */
   readonly incomplete = new Set<object>();
   readonly timeoutMs: number;
-  /** Called repeatedly while the processes stay busy, with the number of calls so far. */
-  onStall: ((stalls: number) => void) | undefined;
+  /** Called repeatedly while one of these owners stays busy. */
+  onStall: ((owners: ReadonlySet<string>) => void) | undefined;
   private readonly sockets = new Map<Socket, { readonly peer: string; bytesWritten: number }>();
   private readonly woken = new Set<string>();
   private events = 0;
@@ -54,7 +54,7 @@ export class Activity {
     const startMs = performance.now();
     for (let scans = 1; ; scans++) {
       this.throwIfClosed();
-      if (scans % SCANS_PER_STALL === 0) this.onStall?.(scans / SCANS_PER_STALL);
+      if (scans % SCANS_PER_STALL === 0) this.onStall?.(this.woken);
       this.noticeWrites();
       const { events } = this;
       const isStillIdle = this.incomplete.size === 0 ? this.monitor.scan(this.woken) : undefined;

@@ -332,7 +332,8 @@ export class ProcessTestbed implements Testbed {
   private hasTransaction(): boolean {
     return [...this.proxies.links].some(
       ({ options, unanswered }) =>
-        options.target === this.database?.name && (options.protocol.isInTransaction || unanswered),
+        options.target === this.database?.name &&
+        (options.protocol.isInTransaction || options.protocol.hasTableLocks || unanswered),
     );
   }
 }

@@ -76,7 +76,7 @@ export async function runSetup(supervisor: Supervisor): Promise<Session> {
     const point = scheduler.runnable().find((each) => each.actor === actor || progress.quietMs >= REAL_WAIT.afterMs);
     if (point !== undefined) await scheduler.release(point);
     else if (client.state === 'done') break;
-    else await scheduler.advance(progress.jump());
+    else await scheduler.advance(progress.jump('working'));
   }
   if (client.state === 'done' && client.problem === undefined && responses.every(({ ok }) => ok)) return client.session;
   const last = exchangesOf(events).findLast(({ role }) => role !== 'round-trip');

@@ -102,6 +102,7 @@ function deviationsAt(
   const { actor, role, rivals, reply, fault, isSignificant } = exchange;
   if (!isSignificant || fault !== undefined || !DEVIATIONS[kind].appliesTo(exchange)) return [];
   if (role === 'round-trip' && reply === undefined && (kind === 'kill' || kind === 'lose-response')) return [];
+  if (isRedundant(kind, exchange, earlier.at(-1))) return [];
   const point = { actor, at: labelOf(exchange).slice(0, LABEL_LENGTH_MAX) };
   const deviation = { kind, ...point, occurrence: 1 + earlier.filter((each) => isMatch(point, each)).length };
   if (kind !== 'switch') return [deviation];
@@ -113,4 +114,17 @@ function deviationsAt(
   return rivals
     .filter((rival) => rivals.find((each) => classOf(each) === classOf(rival)) === rival)
     .map((rival) => ({ ...deviation, first: [rival] }));
+}
+
+/**
+ * If closing the connection undoes a statement, then losing its request equals losing its response, and a kill after it
+ * equals a kill after the preceding round trip.
+ */
+function isRedundant(kind: DeviationKind, exchange: Exchange, previous: Exchange | undefined): boolean {
+  if (!exchange.isTransient || exchange.wasBlocked) return false;
+  const isConsecutive = previous?.actor === exchange.actor && previous.atMs === exchange.atMs;
+  return (
+    kind === 'lose-request' ||
+    (kind === 'kill' && isConsecutive && previous.reply !== undefined && !previous.wasBlocked)
+  );
 }

@@ -26,6 +26,8 @@ export class Explorer {
   private readonly plan: ServicePlan;
   private readonly options: BootOptions;
   private deployment: Deployment;
+  /** The combinations of a command, a store and a fault from which a process has recovered. */
+  private readonly recoveries = new Set<string>();
 
   static async open(plan: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']): Promise<Explorer> {
     await testbed.recreate();
@@ -61,11 +63,25 @@ export class Explorer {
     const { supervisor } = this.deployment;
     const isClean = (run.violation ?? run.pending ?? run.missed[0]) === undefined;
     if (!isClean || supervisor.exits.size + supervisor.starting.size > 0) return false;
-    for (const actor of unrecoveredActors(run)) {
+    for (const actor of this.unrecoveredActors(run)) {
       await supervisor.restart(actor);
       await awaitStartup(supervisor, { ...this.options, isLazy: false });
     }
     return this.testbed.restore();
+  }
+
+  /** A process may have a broken connection after a fault, unless its program is known to use the store again. */
+  private unrecoveredActors({ events }: ServiceRun): string[] {
+    return exchangesOf(events).flatMap(({ actor, target, role, fault, isStubCall }, index, all) => {
+      if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
+      const key = JSON.stringify([this.plan.processes.get(actor), target, fault === 'error']);
+      const last = all.slice(index + 1).findLast((each) => each.actor === actor && each.target === target);
+      // A worker would have polled again.
+      if (last === undefined) return this.recoveries.has(key) && !this.plan.workers.includes(actor) ? [] : [actor];
+      if (last.reply?.startsWith('ERR')) return [actor];
+      this.recoveries.add(key);
+      return [];
+    });
   }
 }
 
@@ -102,13 +118,4 @@ async function validateChecks({ checks }: ServicePlan, testbed: Testbed): Promis
         'Select the rows that must not exist. If the condition is required only at the end, move it to finally.',
     });
   }
-}
-
-/** A process that has not used a store again after a fault may have a broken connection to it. */
-function unrecoveredActors({ events }: ServiceRun): string[] {
-  return exchangesOf(events).flatMap(({ actor, target, role, fault, isStubCall }, index, all) => {
-    if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
-    const last = all.slice(index + 1).findLast((each) => each.actor === actor && each.target === target);
-    return last === undefined || last.reply?.startsWith('ERR') ? [actor] : [];
-  });
 }

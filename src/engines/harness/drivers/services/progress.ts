@@ -8,23 +8,18 @@ import type { Exchange } from './schedule.ts';
 export const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 export const QUIET_MS_MAX = 25 * HOUR_MS;
-/** The lengths of a quiet period after each jump. Small steps come first, so that a short sleep expires no lease. */
-const QUIET_STEPS_MS = [
-  10,
-  100,
-  500,
-  1_000,
-  2_000,
-  5_000,
-  15_000,
-  MINUTE_MS,
-  5 * MINUTE_MS,
-  15 * MINUTE_MS,
-  HOUR_MS,
-  5 * HOUR_MS,
-  10 * HOUR_MS,
-  QUIET_MS_MAX,
-];
+/**
+ * The lengths of a quiet period after each jump. While an actor sleeps in the middle of its work, small steps keep its
+ * leases from expiring early. Otherwise large steps save rounds of polling.
+ */
+const LONG_STEPS_MS = [15 * MINUTE_MS, 2 * HOUR_MS, 7 * HOUR_MS, 12 * HOUR_MS, QUIET_MS_MAX];
+const QUIET_STEPS_MS = {
+  working: [
+    ...[0.01, 0.1, 0.5, 1, 2, 3, 5, 10, 20, 30, 60, 120, 300].map((seconds) => 1_000 * seconds),
+    ...LONG_STEPS_MS,
+  ],
+  idle: [1_000, 10_000, MINUTE_MS, ...LONG_STEPS_MS],
+};
 /** A job that is delivered again has a known reply. A reply that keeps alternating is periodic. */
 const RECURRENCES_MAX = 3;
 /** A heartbeat with a counter is always new, so one statement can end only this many quiet periods. */
@@ -70,9 +65,9 @@ export class Progress {
   }
 
   /** Returns the length of the next jump. */
-  jump(): number {
+  jump(state: keyof typeof QUIET_STEPS_MS): number {
     const before = this.quietMs;
-    this.quietMs = QUIET_STEPS_MS.find((ms) => ms > before) ?? before;
+    this.quietMs = QUIET_STEPS_MS[state].find((ms) => ms > before) ?? before;
     this.repeats.clear();
     this.activeActors.clear();
     this.recent = [];

@@ -75,12 +75,14 @@ class Execution {
   }
 
   async run(): Promise<ServiceRun> {
-    const { events, responses, testbed } = this.scheduler;
+    const { events, responses, testbed, progress } = this.scheduler;
     while (this.end === undefined) {
+      const { version } = progress;
       await this.step();
       if (this.end === undefined) await this.restarts.restartDue();
       await this.checkSafety();
-      if (this.isInspected) for (const bypass of testbed.bypasses()) this.bypasses.set(bypass.address, bypass);
+      if (this.isInspected && (version === 0 || version !== progress.version))
+        for (const bypass of testbed.bypasses()) this.bypasses.set(bypass.address, bypass);
       if (events.length > EVENTS_MAX)
         this.end ??= { pending: `the actors were still working after ${EVENTS_MAX} steps` };
     }
@@ -109,7 +111,7 @@ class Execution {
       this.startupSteps++ < STARTUP.stepsMax
     )
       return this.advance(STARTUP.stepMs);
-    if (this.keepsTurn(runnable)) return this.advance(scheduler.progress.jump());
+    if (this.keepsTurn(runnable)) return this.advance(scheduler.progress.jump('working'));
     const point = points.find((each) => !this.paused.includes(each.actor) && !this.awaitsPredecessor(each));
     return point === undefined
       ? this.onIdle()
@@ -209,7 +211,20 @@ class Execution {
     } else if (unfinished.length === 0) await this.checkCompletion();
     else if (progress.quietMs >= QUIET_MS_MAX)
       this.end = { pending: `${formatList(unfinished)} had not responded after a day` };
-    return this.end === undefined ? this.advance(progress.jump()) : undefined;
+    return this.end === undefined
+      ? this.advance(progress.jump(this.isAnyoneWorking() ? 'working' : 'idle'))
+      : undefined;
+  }
+
+  /** A worker counts as working until it blocks, or polls without finding anything new. */
+  private isAnyoneWorking(): boolean {
+    const { order, clients, events, testbed } = this.scheduler;
+    const exchanges = exchangesOf(events);
+    return order.some((actor) => {
+      if (this.paused.includes(actor) || (testbed.isBlocked(actor) && !clients.has(actor))) return false;
+      const last = exchanges.findLast((each) => each.actor === actor);
+      return clients.get(actor)?.state === 'waiting' || (last?.role === 'round-trip' && last.isSignificant);
+    });
   }
 
   /** A failed `finally` check is evaluated again only after an actor has done something, so expiry alone cannot fix it. */

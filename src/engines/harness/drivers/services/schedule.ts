@@ -45,6 +45,7 @@ export interface Exchange extends Message {
   readonly rivals: readonly string[];
   readonly fault: DeviationKind | undefined;
   reply?: string;
+  isTransient?: boolean;
   wasBlocked?: boolean;
   /** False for polling that found nothing new. */
   isSignificant: boolean;

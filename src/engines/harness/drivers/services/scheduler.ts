@@ -63,7 +63,8 @@ export class Scheduler implements ClientContext {
     this.progress.onRelease(exchange);
     this.prefer([point.actor]);
     if (!point.isRead) this.writes += 1;
-    release(fate, (reply) => {
+    release(fate, (reply, isTransient = false) => {
+      exchange.isTransient = isTransient;
       exchange.reply = reply;
       this.progress.onReply(exchange, reply);
       onDone?.();

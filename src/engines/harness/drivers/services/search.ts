@@ -22,6 +22,8 @@ import { SerialOutcomes } from './serial-outcomes.ts';
 import type { ServicePlan } from './service-plan.ts';
 
 const DEVIATIONS_MAX = 2;
+/** Most failures come early, and starting more testbeds would only delay them. */
+const HEAD_START_MS = 1_000;
 const FRESH_ATTEMPTS = 2;
 /** Processes are no longer reused after this many results that fresh ones contradicted. */
 const CONTRADICTIONS_MAX = 3;
@@ -100,10 +102,13 @@ class Search {
 
   /** A service with a fixed port or lock file cannot run twice, and then the first testbed does all the work. */
   private openAdditional(): Promise<Explorer | undefined> {
-    const opening = this.open().catch((error: unknown) => {
-      if (error instanceof FailureError || error instanceof Inconclusive) return undefined;
-      throw error;
-    });
+    const opening = this.options
+      .sleep(HEAD_START_MS)
+      .then(() => this.open())
+      .catch((error: unknown) => {
+        if (error instanceof FailureError || error instanceof Inconclusive) return undefined;
+        throw error;
+      });
     // The search may end before it awaits this testbed.
     opening.catch(() => {});
     return opening;

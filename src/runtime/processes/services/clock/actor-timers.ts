@@ -8,7 +8,6 @@ import type { Timer, VirtualClock } from './virtual-clock.ts';
 
 /** A process that has read the clock is slightly ahead of it, and so are its deadlines. */
 export const LEAD_MS = 3;
-const GO_LEAD_MS_MAX = 8;
 
 interface ProcessClock {
   readonly owner: string;
@@ -31,8 +30,8 @@ export class ActorTimers {
     this.activity = activity;
     this.actors = actors;
     // Go waits for a timer in real time, so it spins while one is almost due.
-    activity.onStall = (stalls) => {
-      for (const [, { copyTime }] of this.running()) copyTime?.(Math.min(stalls, GO_LEAD_MS_MAX));
+    activity.onStall = (owners) => {
+      for (const { owner, copyTime } of this.processes.values()) if (owners.has(owner)) copyTime?.(1);
     };
   }
 

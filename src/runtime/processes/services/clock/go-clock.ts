@@ -29,8 +29,8 @@ const CLOCK_GETTIME = Buffer.from(
   'hex',
 );
 
-/** `leadMs` puts the process ahead of the virtual clock, until that catches up. */
-export type CopyTime = (leadMs?: number) => void;
+/** The process moves by at least `minimumMs`, even if that puts it ahead of the virtual clock. */
+export type CopyTime = (minimumMs?: number) => void;
 
 export function isGoProgram(pid: number): boolean {
   return withFile(`/proc/${pid}/exe`, 'r', (file) => read(file, 0, ELF_HEAD_BYTES).includes(GO_NOTE)) === true;
@@ -50,9 +50,9 @@ export function attachGoClock(pid: number, clock: VirtualClock): CopyTime | unde
   // The process has already read the real monotonic clock, which must not go back.
   const offsetNs = process.hrtime.bigint() - clock.monotonicNs;
   let copiedNs = 0n;
-  const writeTimes = (memory: number, leadMs = 0): number => {
-    const targetNs = clock.monotonicNs + BigInt(leadMs * 1e6);
-    if (targetNs > copiedNs) copiedNs = targetNs;
+  const writeTimes = (memory: number, minimumMs = 0): number => {
+    copiedNs += BigInt(minimumMs * 1e6);
+    if (clock.monotonicNs > copiedNs) copiedNs = clock.monotonicNs;
     const fields = [clock.wallNs, copiedNs + offsetNs].flatMap((ns) => [ns / NS_PER_SECOND, ns % NS_PER_SECOND]);
     return writeSync(memory, BigInt64Array.from(fields), 0, TIMES_BYTES, start + times);
   };
@@ -66,7 +66,7 @@ export function attachGoClock(pid: number, clock: VirtualClock): CopyTime | unde
     writeTimes(memory);
     writeSync(memory, CLOCK_GETTIME, 0, CLOCK_GETTIME.length, start + code);
     writeSync(memory, jump, 0, jump.length, start + entry);
-    return (leadMs) => void withFile(path, 'r+', (file) => writeTimes(file, leadMs));
+    return (minimumMs) => void withFile(path, 'r+', (file) => writeTimes(file, minimumMs));
   });
 }
 

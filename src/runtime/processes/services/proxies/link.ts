@@ -1,6 +1,6 @@
 /** One proxied connection from an actor to a store. It holds each statement, and forwards the rest of the protocol. */
 import { connect, type Socket } from 'node:net';
-import type { Fate, RoundTrip, Statement } from '../../../../kernel/testbed.ts';
+import type { Fate, OnReply, RoundTrip, Statement } from '../../../../kernel/testbed.ts';
 import type { Activity } from '../activity.ts';
 
 export const LOOPBACK = '127.0.0.1';
@@ -36,6 +36,7 @@ export interface Protocol {
   /** The server process of the connection. */
   readonly backend?: number | undefined;
   readonly isInTransaction?: boolean;
+  readonly hasTableLocks?: boolean;
   /** The client asked for TLS, and has not continued without it. */
   readonly wantsTls?: boolean;
 }
@@ -44,7 +45,7 @@ interface Forwarded {
   readonly request: Request;
   readonly replies: string[];
   readonly isLost?: boolean;
-  readonly onReply?: (reply: string) => void;
+  readonly onReply?: OnReply;
 }
 
 interface LinkOptions {
@@ -110,7 +111,7 @@ export class Link {
     this.options.onClose(wantedTls);
   }
 
-  private release(request: Request, fate: Fate, onReply: (reply: string) => void): void {
+  private release(request: Request, fate: Fate, onReply: OnReply): void {
     if (fate === 'lose-request') {
       this.cut();
       return;
@@ -181,7 +182,10 @@ export class Link {
       this.queue.unshift(entry.request);
       return false;
     }
-    entry.onReply?.(entry.replies.filter((each) => each !== '').join('; '));
+    const { canFail, isRead } = entry.request.statement ?? {};
+    // A SELECT may call a function that writes, so in SQL only an open transaction counts.
+    const isTransient = canFail && (this.options.protocol.isInTransaction ?? isRead);
+    entry.onReply?.(entry.replies.filter((each) => each !== '').join('; '), isTransient);
     if (entry.isLost) this.cut();
     return !entry.isLost;
   }

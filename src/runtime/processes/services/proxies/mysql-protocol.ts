@@ -17,15 +17,15 @@ const FAILING =
 type ReplyReader = Generator<undefined, string, Buffer>;
 
 export class MysqlProtocol implements Protocol {
+  hasTableLocks = false;
   private status = 0;
-  private hasTableLocks = false;
   private hasGreeted = false;
   /** One reader per command that the server has not answered. */
   private readonly readers: ReplyReader[] = [];
   private readonly prepared = new Map<number, { readonly sql: string; types: readonly number[] }>();
 
   get isInTransaction(): boolean {
-    return this.hasTableLocks || (this.status & STATUS.inTransaction) !== 0;
+    return (this.status & STATUS.inTransaction) !== 0;
   }
 
   readRequest(bytes: Buffer): Request | undefined {

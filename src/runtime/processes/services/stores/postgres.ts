@@ -1,8 +1,8 @@
 /** A private PostgreSQL server in a temporary folder. */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { DatabaseError } from 'pg-protocol';
 import type { Observations, Row, Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../relay.ts';
@@ -11,6 +11,7 @@ import type { Variables } from '../launcher.ts';
 import { LOOPBACK, type Protocol } from '../proxies/link.ts';
 import { PostgresProtocol } from '../proxies/postgres-protocol.ts';
 import { type Credentials, PostgresClient } from './postgres-client.ts';
+import { createCluster, postgresProgram, USER } from './postgres-cluster.ts';
 import {
   CREATE_VIEWS,
   DESCRIBE_TABLES,
@@ -20,22 +21,9 @@ import {
   TABLE_LOCKS,
   type TableDescription,
 } from './postgres-sql.ts';
-import {
-  type Database,
-  installedProgram,
-  SCHEMA_REMEDY,
-  type StoreContext,
-  startServer,
-  withArguments,
-} from './store.ts';
+import { type Database, SCHEMA_REMEDY, type StoreContext, startServer, withArguments } from './store.ts';
 import { ROWS_MAX } from './views.ts';
 
-const INSTALLATION = {
-  product: 'PostgreSQL 13 or newer',
-  folders: ['/usr/lib/postgresql/*/bin', '/usr/local/pgsql/bin', '/usr/*/bin'],
-  install: 'Debian: apt install postgresql; Fedora: dnf install postgresql-server; conda install postgresql',
-};
-const USER = 'postgres';
 const DATABASE = 'app';
 const SETTINGS = {
   listen_addresses: LOOPBACK,
@@ -56,31 +44,19 @@ const SETTINGS = {
 };
 
 export async function startPostgres(context: StoreContext): Promise<Database> {
-  const { launcher } = context;
-  const folder = launcher.host.dataFolder('postgres');
-  const credentials = { port: await freePort(), user: USER, password: randomBytes(12).toString('hex') };
-  writeFileSync(join(folder, 'password'), credentials.password);
-  const program = (name: string): ProcessSpec => installedProgram(context, INSTALLATION, [name], folder);
-  const initdb = [
-    '-D',
-    'data',
-    '-U',
-    USER,
-    '--pwfile=password',
-    '--auth=password',
-    '--encoding=UTF8',
-    '--locale=C',
-    '--no-sync',
-    '--wal-segsize=1',
-  ];
-  await launcher.prepare(
-    'initdb',
-    withArguments(program('initdb'), initdb),
-    'As root, quorate runs it as the user nobody, who needs access to the installation and to TMPDIR.',
-  );
+  const { folder, password } = await createCluster(context);
+  const initial = { port: await freePort(), user: USER, password };
+  const credentials = { ...initial, password: randomBytes(12).toString('hex') };
+  const program = (name: string): ProcessSpec => postgresProgram(context, name, folder);
   const settings = Object.entries({ ...SETTINGS, port: credentials.port }).map(([name, value]) => `--${name}=${value}`);
   const server = withArguments(program('postgres'), ['-D', 'data', ...settings]);
-  const admin = await startServer(context, 'postgres', server, () => PostgresClient.connect(credentials, 'postgres'));
+  const admin = await startServer(context, 'postgres', server, async () => {
+    const client = await PostgresClient.connect(initial, 'postgres');
+    // Another server may have taken the port, and must never be changed.
+    if ((await client.query('show data_directory'))[0]?.includes(basename(folder))) return client;
+    client.close();
+    throw new Error('the port belongs to another server');
+  });
   releaseSharedMemory(join(folder, 'data'));
   // Verifying a SCRAM secret would cost each new connection several milliseconds.
   await admin.query(`set password_encryption = md5; alter user ${USER} password '${credentials.password}'`);
