@@ -185,7 +185,7 @@ describe('definitions', () => {
     '%s has no definition, and the result explains why',
     async (pattern) => {
       const { definitions, next_steps: next } = await resultOf({ steps: [RESERVE, CHARGE], pattern });
-      expect([definitions, next.at(-1)]).toEqual([[], expect.stringMatching(/^There (is|are) no definition/)]);
+      expect([definitions, next.at(-2)]).toEqual([[], expect.stringMatching(/^There (is|are) no definition/)]);
     },
   );
 

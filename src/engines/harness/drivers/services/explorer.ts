@@ -1,5 +1,5 @@
 /** Runs schedules on one testbed. It keeps the processes between schedules unless their memory could affect the next. */
-import { fail } from '../../../../kernel/failure.ts';
+import { FailureError, fail } from '../../../../kernel/failure.ts';
 import type { Testbed } from '../../../../kernel/testbed.ts';
 import { awaitStartup, type BootOptions, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
@@ -65,7 +65,13 @@ export class Explorer {
     if (!isClean || supervisor.exits.size + supervisor.starting.size > 0) return false;
     for (const actor of this.unrecoveredActors(run)) {
       await supervisor.restart(actor);
-      await awaitStartup(supervisor, { ...this.options, isLazy: false });
+      try {
+        await awaitStartup(supervisor, { ...this.options, isLazy: false });
+      } catch (error) {
+        // The data that the fault left behind may keep the process from starting.
+        if (error instanceof FailureError) return false;
+        throw error;
+      }
     }
     return this.testbed.restore();
   }
