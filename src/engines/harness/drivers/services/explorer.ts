@@ -81,9 +81,14 @@ export class Explorer {
     return exchangesOf(events).flatMap(({ actor, target, role, fault, isStubCall }, index, all) => {
       if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
       const key = JSON.stringify([this.plan.processes.get(actor), target, fault === 'error']);
-      const last = all.slice(index + 1).findLast((each) => each.actor === actor && each.target === target);
-      // A worker would have polled again.
-      if (last === undefined) return this.recoveries.has(key) && !this.plan.workers.includes(actor) ? [] : [actor];
+      const later = all.slice(index + 1).filter((each) => each.actor === actor);
+      const last = later.findLast((each) => each.target === target);
+      if (this.plan.workers.includes(actor)) {
+        // A worker's first statement is its poll. Its maintenance may continue although that loop has died.
+        const poll = all.find((each) => each.actor === actor);
+        if (last === undefined || !later.some(({ name }) => name === poll?.name)) return [actor];
+      }
+      if (last === undefined) return this.recoveries.has(key) ? [] : [actor];
       if (last.reply?.startsWith('ERR')) return [actor];
       this.recoveries.add(key);
       return [];
