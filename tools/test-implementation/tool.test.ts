@@ -125,7 +125,8 @@ describe('servers with a client program', REAL_TIME, () => {
     async ({ onTestFinished }) => {
       vi.stubEnv('XDG_CACHE_HOME', directory);
       onTestFinished(() => void vi.unstubAllEnvs());
-      const input = { ...commands, nodes: 1, clients: 2, rate: 50, faults: ['power-loss'] };
+      // With few keys, new writes can overwrite every lost value before it is read.
+      const input = { ...commands, nodes: 1, clients: 2, rate: 50, keys: 20, faults: ['power-loss'] };
       expect(await tryProgram(undefined, input)).toMatchObject({
         value: { verdict: 'violated', faults: [{ what: expect.stringMatching(/unsynced bytes of 1 file dropped/) }] },
       });
