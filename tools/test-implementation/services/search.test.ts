@@ -48,7 +48,7 @@ test('the statement that closes a lock cycle is the victim', async () => {
 });
 
 test('two preemptions reach every interleaving of two calls with two others', async () => {
-  // Of the six interleavings, only ABAB and BABA need two preemptions.
+  // ABAB and BABA are the only interleavings that need two preemptions.
   const check =
     "export default ({ calls }) => (calls.map(({ actor }) => actor).join('') === 'ABAB' ? 'found' : undefined);";
   const result = await run(
