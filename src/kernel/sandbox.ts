@@ -30,6 +30,8 @@ export interface NodeHost {
   /** A 32-bit seed for all randomness in the process, including thread scheduling. */
   readonly seed: number;
   readonly files: FileSystem;
+  /** The error of the wall clock, read at the start of each step. It may be negative. Monotonic clocks and timers ignore it. */
+  readonly wallOffsetUs?: () => number;
   /** Receives a line of standard output, without the newline. */
   readonly send: (line: string) => void;
   /** Receives a line of standard error. */

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { NotSimulatable, type Sandbox, SHUTDOWN } from '../../../kernel/sandbox.ts';
 import { createDisk } from '../disk.ts';
+import { failingFiles } from '../testdata/failing-disk.ts';
 import { type GoBuild, go } from './go.ts';
 import { BUILD_TIMEOUT_MS, launchIn, SKIP_GO } from './testdata/toolchain.ts';
 
@@ -28,12 +29,12 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
 
   afterAll(() => rmSync(root, { recursive: true }));
 
-  function start({ seed = 1, index = 0, disk = createDisk([]), within = sandbox } = {}) {
+  function start({ seed = 1, index = 0, disk = createDisk([]), within = sandbox, host = {} } = {}) {
     const [stdout, stderr]: [string[], string[]] = [[], []];
     const exited = vi.fn();
     const send = (line: string): number => stdout.push(line);
     const log = (line: string): number => stderr.push(line);
-    const node = within.start({ index, seed, files: disk.mount(), send, log, exited, hung: vi.fn() });
+    const node = within.start({ index, seed, files: disk.mount(), send, log, exited, hung: vi.fn(), ...host });
     let nowUs = 0;
     let wakeUs = node.step(nowUs);
     /** Sends each line, and then runs the timers of the next `durationUs`. */
@@ -96,6 +97,19 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
 
   it('fires timers in virtual time', () => {
     expect(start().run(['after 1h30m0.25s'], 2 * 3600e6)).toEqual(['2025-01-01T01:30:00.25']);
+  });
+
+  it('offsets the wall clock, but not timers', () => {
+    let offsetUs = 7e6;
+    const node = start({ host: { wallOffsetUs: () => offsetUs } });
+    expect(node.run(['after 0.5s', 'after 1.5s'])).toEqual(['2025-01-01T00:00:07.50']);
+    offsetUs = -5e6;
+    expect(node.run(['count'])).toEqual(['1', '2024-12-31T23:59:57.50']);
+  });
+
+  it('reports disk errors as their errno', () => {
+    expect(start({ host: { files: failingFiles('write', 'ENOSPC') } }).run(['save a synced'])).toEqual(['true false']);
+    expect(start({ host: { files: failingFiles('sync', 'EIO') } }).run(['save a synced'])).toEqual(['false true']);
   });
 
   it('passes fsync to the disk', () => {

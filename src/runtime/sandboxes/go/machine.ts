@@ -68,6 +68,7 @@ class Process {
   readonly stderr: LineSplitter;
   /** The last reading of the clock, which may be ahead of the step's time. */
   clockUs = -1;
+  wallOffsetUs = 0;
   wakeUs = 0;
   poll: Poll | undefined;
 
@@ -120,6 +121,7 @@ export class Machine {
   step(nowUs: number, input: NodeInput | undefined): number {
     const { process, exports } = this;
     process.clockUs = Math.max(process.clockUs, nowUs - 1);
+    process.wallOffsetUs = Math.round(process.host.wallOffsetUs?.() ?? 0);
     if (input === SHUTDOWN) process.stdin.isClosed = true;
     else if (input !== undefined) process.stdin.pushLine(input);
     process.preemption.beginStep();
@@ -178,7 +180,8 @@ export class Machine {
     const nowUs = ++process.clockUs;
     if (clock === REALTIME_CLOCK) {
       // Programs derive seeds and IDs from `UnixNano`, which practically never coincides between real processes.
-      memory.view.setBigUint64(result, EPOCH_NS + BigInt(nowUs * 1000 + process.drawDistinct(1000)), true);
+      const sinceEpochNs = (nowUs + process.wallOffsetUs) * 1000 + process.drawDistinct(1000);
+      memory.view.setBigUint64(result, EPOCH_NS + BigInt(sinceEpochNs), true);
     } else {
       memory.setUint64(result, (BOOT_US + nowUs) * 1000);
     }

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { createPrng } from '../../../kernel/prng.ts';
 import { NotSimulatable, VIRTUAL_EPOCH_MS } from '../../../kernel/sandbox.ts';
 import { createDisk } from '../disk.ts';
+import { failingFiles } from '../testdata/failing-disk.ts';
 import { javascript } from './javascript.ts';
 import { type Files, loadProgram, type Outcome, runSimulated, writeProgram } from './testdata/driver.ts';
 
@@ -204,5 +205,29 @@ describe('features that are not simulated', () => {
       Reflect.deleteProperty(Map.prototype, 'added');
       Reflect.deleteProperty(Map, 'counter');
     }
+  });
+});
+
+describe('faults of the host', () => {
+  it('offsets the wall clock, but neither timers nor monotonic clocks', async () => {
+    const source = `const print = () => console.log(Date.now() - ${VIRTUAL_EPOCH_MS}, Math.round(performance.now()));
+      print(); setTimeout(print, 1000);`;
+    const offsets = [7e6, -5e6];
+    const host = { wallOffsetUs: () => offsets.shift() ?? 0 };
+    const { stdout } = await runSimulated(await loadProgram(writeProgram({ 'a.js': source })), { host });
+    expect(stdout).toEqual(['7000 0', '-4000 1000']);
+  });
+
+  it.each([
+    ['write', 'ENOSPC', 'ENOSPC: no space left on device, write'],
+    ['sync', 'EIO', 'EIO: i/o error, fsync'],
+  ] as const)('reports a failed %s as %s', async (operation, code, message) => {
+    const source = `const fs = require('fs'), print = (error) => console.log(error.code, error.message);
+      try { const file = fs.openSync('a', 'w'); fs.writeSync(file, 'x'); fs.fsyncSync(file); } catch (error) { print(error); }
+      fs.promises.open('b', 'w').then((file) => file.write('x').then(() => file.sync())).catch(print);
+      fs.writeFile('c', 'x', { flush: true }, print);`;
+    const host = { files: failingFiles(operation, code) };
+    const { stdout } = await runSimulated(await loadProgram(writeProgram({ 'a.js': source })), { host });
+    expect(stdout).toEqual(Array(3).fill(`${code} ${message}`));
   });
 });

@@ -101,7 +101,9 @@ export class SimulatedProcess implements SandboxedNode {
   /** The `process` object, once the program has used it. */
   events: (EventEmitter & { exitCode?: number | string | undefined }) | undefined;
   clockUs = 0;
+  wallOffsetUs = 0;
   startedUs = -1;
+  startedWallUs = 0;
   isAlive = true;
   private isExiting = false;
   private immediateRounds = 0;
@@ -129,6 +131,7 @@ export class SimulatedProcess implements SandboxedNode {
   step(nowUs: number, input?: NodeInput): number {
     if (!this.isAlive) return Number.POSITIVE_INFINITY;
     if (nowUs > this.clockUs) this.clockUs = nowUs;
+    this.wallOffsetUs = this.host.wallOffsetUs?.() ?? 0;
     const isFirstStep = this.startedUs < 0;
     enter(this);
     try {
@@ -224,6 +227,7 @@ export class SimulatedProcess implements SandboxedNode {
 
   private runMain(nowUs: number): void {
     this.startedUs = nowUs;
+    this.startedWallUs = nowUs + this.wallOffsetUs;
     this.runTask({
       fire: () => {
         const result = this.modules.run(this.program.entry);

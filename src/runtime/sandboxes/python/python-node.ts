@@ -22,7 +22,7 @@ export class PythonNode implements SandboxedNode {
   readonly #host: NodeHost;
   readonly #stdout: LineSplitter;
   readonly #stderr: LineSplitter;
-  readonly #time = Buffer.alloc(8);
+  readonly #time = Buffer.alloc(16);
   #channel: Channel | undefined;
   #isStopped = false;
 
@@ -40,6 +40,7 @@ export class PythonNode implements SandboxedNode {
     try {
       this.#channel ??= this.#server.fork(this.#host.seed);
       this.#time.writeDoubleLE(nowUs);
+      this.#time.writeDoubleLE(this.#host.wallOffsetUs?.() ?? 0, 8);
       this.#channel.send(this.#time, input === SHUTDOWN ? SIGTERM_MARKER : input === undefined ? '' : `${input}\n`);
       return this.#serve(this.#channel);
     } catch (error) {

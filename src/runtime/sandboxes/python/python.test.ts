@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import { NotSimulatable, type Sandbox } from '../../../kernel/sandbox.ts';
 import { createDisk } from '../disk.ts';
+import { failingFiles } from '../testdata/failing-disk.ts';
 import { python } from './python.ts';
 import { directoryWith, launchOf, load, type Run, type RunOptions, run } from './testdata/run-python.ts';
 
@@ -84,6 +85,24 @@ test('races, file operations and exceptions reach the host', async () => {
     'exit code 1',
   ]);
   expect(stderr).toContain('    raise KeyError("term")');
+});
+
+test('clock offsets and disk errors reach the program', async () => {
+  const source = `import datetime, os, time
+start = time.monotonic()
+for _ in range(2):
+    print(round(time.time()) - 1735689600, datetime.datetime.now().year, round(time.monotonic() - start))
+    time.sleep(1)
+with open("log", "w") as file:
+    print("x", file=file, flush=True)
+    os.fsync(file.fileno())`;
+  const sandbox = await load(launchOf([PYTHON, 'a.py'], directoryWith({ 'a.py': source })));
+  const offsets = [7e6, -5e6];
+  expect(run(sandbox, { wallOffsetUs: () => offsets.shift() ?? 0 }).stdout).toEqual(['7 2025 0', '-4 2024 1']);
+  expect(run(sandbox, { files: failingFiles('write', 'ENOSPC') }).stderr.at(-1)).toMatch(
+    /^OSError: .Errno 28. No space/,
+  );
+  expect(run(sandbox, { files: failingFiles('sync', 'EIO') }).stderr.at(-1)).toMatch(/^OSError: .Errno 5. Input/);
 });
 
 test('an endless loop is reported with its line', async () => {

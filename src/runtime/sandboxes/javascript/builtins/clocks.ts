@@ -7,7 +7,8 @@ import { unsupported } from './unsupported.ts';
 const BOOT_OFFSET_US = 1_000_000_000;
 
 function now(): number {
-  return VIRTUAL_EPOCH_MS + Math.floor(running().readClockUs() / 1000);
+  const owner = running();
+  return VIRTUAL_EPOCH_MS + Math.floor((owner.readClockUs() + owner.wallOffsetUs) / 1000);
 }
 
 /** Creates a constructor of real dates, so that Node's modules recognize them. */
@@ -44,5 +45,5 @@ const PERFORMANCE_TIMELINE = Object.fromEntries(
 export const virtualPerformance = perProcess((owner) => ({
   ...PERFORMANCE_TIMELINE,
   now: uptimeMs,
-  timeOrigin: VIRTUAL_EPOCH_MS + owner.startedUs / 1000,
+  timeOrigin: VIRTUAL_EPOCH_MS + owner.startedWallUs / 1000,
 }));

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { Sandbox } from '../../../../kernel/sandbox.ts';
+import type { NodeHost, Sandbox } from '../../../../kernel/sandbox.ts';
 import type { SimulatedDisk } from '../../../../kernel/simulated-disk.ts';
 import { createDisk } from '../../disk.ts';
 import type { Launch } from '../../language.ts';
@@ -26,6 +26,7 @@ export interface RunOptions {
   readonly seed?: number;
   readonly disk?: SimulatedDisk;
   readonly untilUs?: number;
+  readonly host?: Partial<NodeHost>;
 }
 
 const LINE_INTERVAL_US = 10_000;
@@ -70,6 +71,7 @@ function runSteps(sandbox: Sandbox, options: RunOptions): Outcome {
       outcome.exit = reason;
     },
     hung: () => {},
+    ...options.host,
   });
   let wakeUs = 0;
   const runUntil = (endUs: number): void => {

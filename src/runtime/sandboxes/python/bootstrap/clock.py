@@ -13,8 +13,12 @@ UPTIME = 100_000_000_000
 YIELD_WEIGHT = 25
 
 
+def read_wall_clock():
+    return scheduler.read_clock() + scheduler.wall_offset
+
+
 def wall_seconds():
-    return (EPOCH + scheduler.read_clock()) / 1e6
+    return (EPOCH + read_wall_clock()) / 1e6
 
 
 def sleep(seconds):
@@ -27,13 +31,13 @@ def sleep(seconds):
         scheduler.sleep(seconds)
 
 
-def define_clock(name, origin):
-    setattr(time, name, as_builtin(lambda: (origin + scheduler.read_clock()) / 1e6))
-    setattr(time, name + "_ns", as_builtin(lambda: (origin + scheduler.read_clock()) * 1000))
+def define_clock(name, origin, read=scheduler.read_clock):
+    setattr(time, name, as_builtin(lambda: (origin + read()) / 1e6))
+    setattr(time, name + "_ns", as_builtin(lambda: (origin + read()) * 1000))
 
 
 def install():
-    define_clock("time", EPOCH)
+    define_clock("time", EPOCH, read_wall_clock)
     for name in ("monotonic", "perf_counter"):
         define_clock(name, UPTIME)
     for name in ("process_time", "thread_time"):

@@ -14,6 +14,8 @@ from struct import Struct
 from . import channel, watchdog
 
 TIME = Struct("<d")
+# The time of a step and the offset of the wall clock. The input follows.
+STEP = Struct("<dd")
 WAITS_PER_COLLECTION = 2000
 # Each process draws one pair: the probability of a thread switch at a preemption point, and that of a stall. A stall
 # lets later input overtake the thread, which a switch alone cannot, since computation takes no time.
@@ -56,6 +58,7 @@ deadlines = {}
 backed_off = {}
 # `now` is the time of the step. `clock` is ahead of it by one microsecond for each clock read.
 now = clock = last_input = last_send = 0
+wall_offset = 0
 waits = 0
 switch_rate = stall_rate = 0
 random = None
@@ -75,18 +78,18 @@ def start(seed, on_input):
 
 
 def receive_step():
-    global now, clock, last_input
+    global now, clock, last_input, wall_offset
     request = channel.receive()
     watchdog.arm()
-    now = int(TIME.unpack_from(request)[0])
+    now, wall_offset = map(int, STEP.unpack_from(request))
     if clock < now:
         clock = now
-    if len(request) > TIME.size:
+    if len(request) > STEP.size:
         last_input = now
-        deliver_input(request[TIME.size :])
+        deliver_input(request[STEP.size :])
     for thread in [thread for thread, deadline in deadlines.items() if deadline <= now]:
         wake(thread)
-    return len(request) > TIME.size
+    return len(request) > STEP.size
 
 
 def next_thread():

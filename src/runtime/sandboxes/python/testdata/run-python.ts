@@ -24,6 +24,7 @@ export interface RunOptions {
   /** Each line with its time in microseconds. */
   readonly input?: readonly (readonly [number, NodeInput])[];
   readonly files?: FileSystem;
+  readonly wallOffsetUs?: () => number;
   readonly onSend?: (line: string) => void;
 }
 
@@ -52,9 +53,10 @@ export async function load(launch: Launch, overrides: Partial<PythonBuild> = {})
 }
 
 /** Steps a new process until it ends, or has neither timers nor input left. */
-export function run(sandbox: Sandbox, { seed = 1, input = [], files, onSend }: RunOptions = {}): Run {
+export function run(sandbox: Sandbox, { seed = 1, input = [], files, onSend, ...host }: RunOptions = {}): Run {
   const result: Run = { stdout: [], stderr: [], steps: 0 };
   const node = sandbox.start({
+    ...host,
     index: 0,
     seed,
     files: files ?? createDisk([]).mount(),

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 )
 
@@ -41,9 +42,12 @@ var commands = map[string]func(argument string){
 	"save": func(text string) {
 		name, mode, _ := strings.Cut(text, " ")
 		file, _ := os.Create(filepath.Join(os.TempDir(), name))
-		file.WriteString(name)
-		if mode == "synced" {
-			file.Sync()
+		_, err := file.WriteString(name)
+		if err == nil && mode == "synced" {
+			err = file.Sync()
+		}
+		if err != nil {
+			fmt.Println(errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EIO))
 		}
 	},
 	"after": func(text string) {
