@@ -218,7 +218,9 @@ function nextSteps(
   { history, plan, input }: ObjectCase,
 ): string[] {
   const { operations } = history;
-  const failedCasCount = operations.filter(({ f, outcome }) => f === 'cas' && outcome === 'failed').length;
+  const failedCasCount = operations.filter(
+    ({ f, outcome, isMismatch }) => f === 'cas' && outcome === 'failed' && !isMismatch,
+  ).length;
   const steps: string[] = [];
   if (unknown !== undefined) steps.push(`${unknown.advice}.`);
   if (verdict !== 'violated' && failedCasCount > 0 && !input.observe_failed_cas && plan.model !== 'register') {

@@ -35,7 +35,7 @@ async function perform({ f, key, value, from, to }) {
     compare: [{ key: encode(key), target: 'VALUE', result: 'EQUAL', value: encode(from) }],
     success: [{ requestPut: { key: encode(key), value: encode(to) } }],
   });
-  return succeeded ? { outcome: 'ok' } : { outcome: 'failed', error: 'value mismatch' };
+  return succeeded ? { outcome: 'ok' } : { outcome: 'failed', error: 'precondition-failed' };
 }
 
 /** Only a refused connection proves that the operation had no effect. */

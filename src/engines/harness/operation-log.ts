@@ -22,6 +22,8 @@ export interface ClientOperation {
   error?: string;
   /** The node processed the request and rejected it, e.g. a compare-and-set that found another value. */
   isRejected?: true;
+  /** The rejection shows that the value differed from the expected one. */
+  isMismatch?: true;
   /** The responding node, which differs from `node` if the request was forwarded. */
   respondedBy?: number;
   /** The nodes that the request could have reached before the response was sent. */
@@ -51,7 +53,8 @@ export class OperationLog {
     this.nowMs = nowMs;
   }
 
-  invoke(client: number, node: number, { f, key, input, session, onSend }: Request): ClientOperation {
+  invoke(client: number, node: number, { f, key, input, session, onSend, startsProcess }: Request): ClientOperation {
+    if (startsProcess) this.abandon(client);
     const lost = this.lostSessions.get(client) ?? 0;
     const process = lost === 0 ? `c${client + 1}` : `c${client + 1}.${lost}`;
     const startMs = this.nextTimestampMs();
@@ -75,6 +78,7 @@ export class OperationLog {
     } else operation.error = (error ?? describeResponse(body)).slice(0, QUOTED_LENGTH_MAX);
     if (outcome === 'failed')
       Object.assign(operation, { outcome, endMs: this.nextTimestampMs(), ...(isRejected && { isRejected }) });
+    if (outcome === 'failed' && request.mismatchCodes?.includes(Number(body.code))) operation.isMismatch = true;
     if (isInvalid && this.invalidResponses.length < INVALID_RESPONSES_MAX)
       this.invalidResponses.push({ operation, text: operation.error ?? '' });
     request.onResponse?.(response.verbatim ?? body);

@@ -25,6 +25,9 @@ export interface History {
  */
 export type Outcome = 'ok' | 'failed' | 'open';
 
+/** Maelstrom's name for its error 22. Other errors of a compare-and-set say nothing about the value. */
+export const MISMATCH_ERROR = 'precondition-failed';
+
 export interface Operation {
   /** Index in `History.operations`. */
   readonly id: number;
@@ -39,6 +42,8 @@ export interface Operation {
   /** The return value; null unless the outcome is `ok`. */
   readonly output: Value;
   readonly outcome: Outcome;
+  /** The operation failed, and its error says that the value differed from the expected one. */
+  readonly isMismatch?: true;
   /** Index of the invocation event. */
   readonly invoked: number;
   /** Index of the completion event; Infinity for an open operation. */

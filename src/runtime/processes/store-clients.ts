@@ -118,7 +118,7 @@ async function callEtcd(
     compare: [{ key: name, target: 'VALUE', result: 'EQUAL', value: toBase64(from) }],
     success: [{ requestPut: { key: name, value: toBase64(to) } }],
   });
-  return succeeded === true ? { outcome: 'ok' } : { outcome: 'failed', error: 'value mismatch' };
+  return succeeded === true ? { outcome: 'ok' } : { outcome: 'failed', error: 'precondition-failed' };
 }
 
 interface EtcdResponse {

@@ -1,7 +1,7 @@
 /** The operations of a run in the form that the history checkers take. */
 
 import { itemAt } from '../../../kernel/invariant.ts';
-import type { History, Operation } from '../../histories/history.ts';
+import { type History, MISMATCH_ERROR, type Operation } from '../../histories/history.ts';
 import type { ParsedHistory } from '../../histories/readers/read-history.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import type { Workload } from '../workloads/workload.ts';
@@ -39,7 +39,7 @@ export function toHistory(recorded: readonly ClientOperation[], zeroMs: number):
   const positions = new Map(order.map((event, position) => [event, position]));
   const invocations = order.filter((event) => event % 2 === 0);
   const operations = invocations.map((event, id): Operation => {
-    const { process, f, key, input, output = null, outcome, startMs, endMs } = itemAt(recorded, event / 2);
+    const { process, f, key, input, output = null, outcome, isMismatch, startMs, endMs } = itemAt(recorded, event / 2);
     const line = event / 2 + 1;
     return {
       id,
@@ -53,6 +53,7 @@ export function toHistory(recorded: readonly ClientOperation[], zeroMs: number):
       completed: positions.get(event + 1) ?? Infinity,
       invokedLine: line,
       invokedNs: inNs(startMs),
+      ...(isMismatch && { isMismatch }),
       ...(endMs !== undefined && { completedLine: line, completedNs: inNs(endMs) }),
     };
   });
@@ -61,7 +62,7 @@ export function toHistory(recorded: readonly ClientOperation[], zeroMs: number):
 
 /** One operation per line, in a format that `check_history` reads. */
 export function toJsonLines({ operations, processes }: History): string {
-  const lineOf = ({ process, f, key, input, output, outcome, invokedNs, completedNs }: Operation): string =>
+  const lineOf = ({ process, f, key, input, output, outcome, isMismatch, invokedNs, completedNs }: Operation): string =>
     JSON.stringify({
       process: processes[process],
       f,
@@ -70,6 +71,7 @@ export function toJsonLines({ operations, processes }: History): string {
       outcome,
       start_ns: invokedNs,
       ...(outcome === 'ok' && { output }),
+      ...(isMismatch && { error: MISMATCH_ERROR }),
       end_ns: completedNs,
     });
   return operations.map(lineOf).join('\n');

@@ -64,7 +64,7 @@ export const kafka: Workload = {
           return typeof key === 'string' && logs.includes(key) && typeof msg === 'number' ? send(key, msg) : undefined;
         if (!isRecord(offsets) || !Object.values(offsets).every((offset) => typeof offset === 'number'))
           return undefined;
-        if (type === 'poll') return poll(new Map(Object.entries(offsets as Offsets)));
+        if (type === 'poll') return { ...poll(new Map(Object.entries(offsets as Offsets))), startsProcess: true };
         return type === 'commit_offsets' ? commit(offsets as Offsets) : undefined;
       },
       isPaged: true,

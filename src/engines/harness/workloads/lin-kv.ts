@@ -1,6 +1,7 @@
 /** Reads, writes and compare-and-sets on a few keys. Values are unique, so a read identifies the write that it saw. */
 
 import type { Value } from '../../histories/history.ts';
+import { KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from '../message.ts';
 import { successes } from '../operation-log.ts';
 import type { OperationSummary, Request, RequestSource, WorkloadOptions } from './request.ts';
 import { PROBE_KEY, plainRequest } from './request.ts';
@@ -91,5 +92,7 @@ function write(key: Value, value: Value): Request {
 }
 
 function cas(key: Value, from: Value, to: Value): Request {
-  return { ...plainRequest('cas', [from, to], { type: 'cas', key, from, to }), key };
+  // The history represents a missing key as null, which a program may distinguish from it.
+  const mismatchCodes = from === null ? [] : [PRECONDITION_FAILED, KEY_DOES_NOT_EXIST];
+  return { ...plainRequest('cas', [from, to], { type: 'cas', key, from, to }), key, mismatchCodes };
 }

@@ -17,6 +17,10 @@ export interface Request {
   readonly outputOf: (response: Body) => Value | undefined;
   /** The output for a key-does-not-exist error. If absent, that error is a rejection. */
   readonly outputWithoutKey?: Value;
+  /** The error codes that show that the value differed from the expected one. */
+  readonly mismatchCodes?: readonly number[];
+  /** The request does not continue the earlier ones of its client, so the history gives it a new process. */
+  readonly startsProcess?: true;
   /** Classifies a response, instead of Maelstrom's conventions. `usual` is the outcome by those conventions. */
   readonly classify?: (response: Body, usual: Outcome) => { readonly outcome: Outcome; readonly isRejected: boolean };
   /** Maps the node that a client would use to the receiver that the request names. */

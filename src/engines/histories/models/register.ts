@@ -1,7 +1,7 @@
 /**
  * Register models. Each key is a separate register, and a read returns the last value written. A successful
- * compare-and-set observed its expected value. A failed one carries no information, unless the store is known to fail
- * only on a mismatch.
+ * compare-and-set observed its expected value. A failed one carries no information, unless its error reports a
+ * mismatch, or the store is known to fail only on one.
  *
  * The key-value model adds delete and append, which concatenates strings or adds an element to a list. Its values can
  * therefore grow, whereas a register's value changes only by being overwritten.
@@ -96,7 +96,7 @@ function interpret(model: string, verbs: Verbs, operation: Operation, failedCasO
   if (verb === 'cas') {
     const [expected] = casPair(operation);
     if (outcome !== 'failed') return updateAction('cas', input, touches);
-    return failedCasObserves ? readAction('cas_failed', expected, null, touches) : undefined;
+    return failedCasObserves || operation.isMismatch ? readAction('cas_failed', expected, null, touches) : undefined;
   }
   if (outcome === 'failed') return undefined;
   if (verb === 'read') return outcome === 'ok' ? readAction('read', null, output, touches) : undefined;

@@ -37,6 +37,7 @@ export function jepsenEvent(
     value: value.value ?? null,
     timeNs: timeIn(line, record, names, notes),
     index: numberOf(line, 'index', index),
+    error: value.error,
   });
 }
 

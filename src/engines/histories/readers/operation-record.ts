@@ -102,7 +102,7 @@ export class OperationReader {
     const base = { line, process: processOf(line, fieldValue('process')), f, key: fieldValue('key') };
     this.#processes.add(base.process);
     if (outcome === 'ok') this.#watchUnused(line, f, fields, columns);
-    const completed = { ...base, type, value: output, timeNs: endNs };
+    const completed = { ...base, type, value: output, timeNs: endNs, error: fieldValue('error') };
     const derivesArgument = input === undefined && !WITHOUT_ARGUMENT.test(normalizeFunctionName(f));
     const argument = derivesArgument ? invocationOf(clientEvent(completed)).value : (input ?? null);
     const invocation = {

@@ -18,7 +18,7 @@ import { renderReceived } from '../../../kernel/failure.ts';
 import type { Operation, Treatment, Value } from '../history.ts';
 import { isList } from '../values.ts';
 import { completesTransaction, sameJson } from './micro-operations.ts';
-import type { SourceEvent, SourceNotes } from './source-event.ts';
+import { reportsMismatch, type SourceEvent, type SourceNotes } from './source-event.ts';
 import { failAt, failUnreadable } from './source-failure.ts';
 
 /** `invoked` carries the operation as open. `completed` carries its final outcome, which stays open after `info`. */
@@ -194,6 +194,7 @@ function completedOperation(pairing: Pairing, event: SourceEvent, open: Operatio
   };
   if (open.invokedNs !== undefined) completed.invokedNs = open.invokedNs;
   if (timeNs !== undefined) completed.completedNs = timeNs;
+  if (reportsMismatch(event)) completed.isMismatch = true;
   return completed;
 }
 

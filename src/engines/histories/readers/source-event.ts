@@ -1,5 +1,6 @@
 /** The common output of all format readers: process events, in order. */
-import type { Remark, Treatment, Value } from '../history.ts';
+import { MISMATCH_ERROR, type Remark, type Treatment, type Value } from '../history.ts';
+import { isList } from '../values.ts';
 import type { SourceLocation } from './source-failure.ts';
 
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
@@ -15,6 +16,12 @@ export interface SourceEvent {
   readonly timeNs?: number | undefined;
   /** The event's index as recorded in the source. */
   readonly index?: number | undefined;
+  readonly error?: Value | undefined;
+}
+
+/** Maelstrom records an error as its name and its text. */
+export function reportsMismatch({ type, error = null }: SourceEvent): boolean {
+  return type === 'fail' && (isList(error) ? error[0] : error) === MISMATCH_ERROR;
 }
 
 /** Collects the remarks that a reader makes while parsing. */

@@ -6,9 +6,9 @@
  */
 import type { ProgramListener, RunningProgram } from '../../../../kernel/programs.ts';
 import type { ClientRelay } from '../../../../kernel/relay.ts';
-import type { Value } from '../../../histories/history.ts';
+import { MISMATCH_ERROR, type Value } from '../../../histories/history.ts';
 import type { Journal, NodeResponse } from '../../cluster.ts';
-import { type Body, errorBody } from '../../message.ts';
+import { type Body, errorBody, PRECONDITION_FAILED } from '../../message.ts';
 
 /** Starts a client that connects to a server directly, or through a relay. */
 type ClientStarter = (node: number, listener: ProgramListener, via?: ClientRelay) => RunningProgram;
@@ -101,7 +101,8 @@ function outcomeOf(
     const { id, outcome, error = '', ...fields } = JSON.parse(text) as Record<string, Value>;
     if (typeof id !== 'number') return undefined;
     if (outcome === 'ok') return { id, fields, body: { type: 'ok', value: fields.value ?? null } };
-    const code = outcome === 'failed' ? TEMPORARILY_UNAVAILABLE : CRASH;
+    const refusal = error === MISMATCH_ERROR ? PRECONDITION_FAILED : TEMPORARILY_UNAVAILABLE;
+    const code = outcome === 'failed' ? refusal : CRASH;
     const message = error === '' ? `outcome ${asText(outcome)}` : asText(error);
     return { id, fields, body: errorBody(code, message), error: message };
   } catch {
