@@ -12,7 +12,26 @@ export interface SimulatedDisk {
    * changes are lost, except for any that the generator chooses to keep.
    */
   crash(powerLoss?: Prng): void;
+  /** Replaces the injected error. Without an argument, the disk works again. */
+  inject(error?: InjectedError): void;
+  /** Durably flips a bit in a file that a process wrote. Call it between mounts. Undefined if there is no such file. */
+  corrupt(prng: Prng): Corruption | undefined;
   readonly usage: DiskUsage;
+}
+
+/** `EIO` fails the syncs of files with unsynced changes, and `ENOSPC` the writes that extend a file. */
+export interface InjectedError {
+  readonly code: 'EIO' | 'ENOSPC';
+  readonly count: number;
+  /** The number of calls that have failed. */
+  affected: number;
+}
+
+export interface Corruption {
+  readonly path: string;
+  readonly position: number;
+  /** Restores the byte, unless it has changed since. */
+  readonly repair: () => void;
 }
 
 export interface DiskUsage {
@@ -22,6 +41,7 @@ export interface DiskUsage {
   readonly read: ReadonlySet<string>;
   /** Bytes read from files that an earlier mount wrote. */
   readonly recoveredBytes: number;
+  readonly writtenBytes: number;
   readonly syncs: number;
   /** The unsynced writes, truncations, renames and removals that power failures have discarded. */
   readonly lostChanges: number;

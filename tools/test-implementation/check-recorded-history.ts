@@ -1,6 +1,5 @@
 /** Runs the history checker on the recorded history, for workloads that have a consistency model. */
 
-import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
 import { checkedHistory, checkedOperations } from '../../src/engines/harness/checks/recorded-history.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
@@ -84,7 +83,6 @@ export function violationDetector(
   // An error in a user's model must not be thrown in the middle of a run.
   if (!PREFIX_CLOSED_MODELS.has(consistency) || plan.workload.isModule) return undefined;
   return (operations) => {
-    if (findMinorityResponses(plan, operations).length > 0) return true;
     const record = { operations, startMs: operations[0]?.startMs ?? 0 };
     const limited = { ...context, budget: stepBudget(STEPS_PER_CHECK), progress: () => {} };
     return checkRecordedHistory({ plan, record }, consistency, limited)?.report.verdict === 'violated';

@@ -1,7 +1,7 @@
 /** Checks one test run: the history, the message causality and the behavior of the processes. */
 
 import { blameOf, type Finding } from '../../src/engines/harness/checks/finding.ts';
-import { findMinorityResponses } from '../../src/engines/harness/checks/minority-responses.ts';
+import { findMinorityResponses, isSuspicion } from '../../src/engines/harness/checks/minority-responses.ts';
 import { findNodeErrors, findUnavailability } from '../../src/engines/harness/checks/progress.ts';
 import { checkedOperations } from '../../src/engines/harness/checks/recorded-history.ts';
 import type { DriverChecks } from '../../src/engines/harness/drivers/driver.ts';
@@ -52,17 +52,19 @@ export function checkRun(testRun: TestRun, checkOptions: CheckOptions, context: 
     ...responseFindings.filter(precedesHistory),
     ...(clientBugFindings(testRun, report, checkOptions, context) ?? violationFindings(testRun, report, checks)),
     ...responseFindings.filter((finding) => !precedesHistory(finding)),
-    ...findMinorityResponses(testRun.plan, testRun.record.operations),
     ...nodeErrors.filter(({ kind }) => !ROOT_CAUSES.has(kind)),
     // The driver's checks assume a continuous workload and one fault at a time.
     ...(testRun.record.scenario?.stalls.map((stall): Finding => ({ ...stall, kind: 'no-progress', others: 0 })) ??
       checks.liveness(testRun)),
     ...findUnavailability(testRun, checkOptions.availability),
+    ...findMinorityResponses(testRun.plan, testRun.record.operations),
   ];
   const hasSuccess = testRun.record.operations.some(({ outcome }) => outcome === 'ok');
   const verdictFor = (subset: readonly Finding[], otherwise: VerdictStatus): VerdictStatus => {
     if (subset.length === 0) return otherwise;
-    return subset.some((finding) => blameOf(finding, testRun.record) === 'program') ? 'violated' : 'unknown';
+    return subset.some((finding) => !isSuspicion(finding) && blameOf(finding, testRun.record) === 'program')
+      ? 'violated'
+      : 'unknown';
   };
   const isChecked = hasSuccess && testRun.record.conclusion?.gap === undefined;
   const history = verdictFor(

@@ -40,14 +40,27 @@ function findIgnored(request: NodeRequest): IgnoredArgument[] {
   const hasNoFaults = (realReplay?.faults ?? request.faults)?.length === 0;
   return [
     ...when(replay !== undefined, ['faults', 'seed'], 'replay supplies the faults and the seed'),
-    ...when(scenario !== undefined, ['faults', 'rate', 'nodes_min'], 'the scenario determines the run'),
+    ...when(
+      scenario !== undefined,
+      ['faults', 'skip_faults', 'clock_drift', 'rate', 'nodes_min'],
+      'the scenario determines the run',
+    ),
     ...when(scenario?.seed !== undefined, ['seed'], OVERRIDDEN),
     ...when(
       true,
       SCENARIO_SETTINGS.filter((name) => (scenario?.[name] ?? request[name]) !== request[name]),
       OVERRIDDEN,
     ),
-    ...when(isReal, ['nodes_min', 'threads', 'builtin_invariants'], 'the test is not simulated'),
+    ...when(
+      isReal,
+      ['nodes_min', 'threads', 'builtin_invariants', 'max_crashed', 'clock_skew_ms', 'clock_drift'],
+      'the test is not simulated',
+    ),
+    ...when(
+      request.faults !== undefined || program === undefined,
+      ['skip_faults'],
+      'it applies to the default faults of nodes',
+    ),
     ...when(request.spec === undefined, ['spec_config', 'unlogged_actions'], 'spec is not given'),
     ...when(request.spec !== undefined, ['nodes_min'], 'the specification has one cluster size'),
     ...when(program !== undefined, ['network', 'timeouts'], 'the test has no servers'),

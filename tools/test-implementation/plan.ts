@@ -5,7 +5,7 @@ import type { Driver } from '../../src/engines/harness/drivers/driver.ts';
 import { minimalPlan, type ServerPlan } from '../../src/engines/harness/drivers/servers/server-plan.ts';
 import { isReplicaGroup } from '../../src/engines/harness/drivers/servers/server-roles.ts';
 import type { FaultKind } from '../../src/engines/harness/faults/kinds.ts';
-import { canInject, resolveFaultName } from '../../src/engines/harness/faults/kinds.ts';
+import { canInject, resolveFaultName, withoutSkipped } from '../../src/engines/harness/faults/kinds.ts';
 import { durationToFit, type PlannedFault } from '../../src/engines/harness/faults/schedule.ts';
 import type { Link } from '../../src/engines/harness/faults/target.ts';
 import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan.ts';
@@ -27,7 +27,10 @@ export function planOf(request: LoadedRequest, workload: Workload, driver: Drive
   // A scenario has its own faults.
   const faults =
     request.scenario === undefined ? (nodeFileFaults(request) ?? request.faults?.map(resolveFaultName)) : [];
-  const kinds = replay?.faults.map(({ kind }) => kind) ?? faults ?? defaultFaults(request, workload);
+  const kinds =
+    replay?.faults.map(({ kind }) => kind) ??
+    faults ??
+    withoutSkipped(defaultFaults(request, workload), isProgram ? request.skip_faults : []);
   rejectUnsupportedFaults(driver, kinds, replay === undefined ? 'faults' : 'replay');
   const requested = replay === undefined ? (faults ?? []).filter((kind) => canInject(kind, nodes)) : [];
   // A test of servers lasts as long as its faults need in any case.
@@ -52,6 +55,7 @@ export function planOf(request: LoadedRequest, workload: Workload, driver: Drive
       distribution: request.latency_distribution,
     },
     majorityFor: hasQuorums(request) ? request.majority_for : 'none',
+    bounds: { crashed: request.max_crashed, skewMs: request.clock_skew_ms, drift: request.clock_drift },
     topology: request.topology,
     seed: replay?.seed ?? request.seed,
     keys: request.keys,
@@ -98,7 +102,10 @@ function nodeFileFaults(request: LoadedRequest): FaultKind[] | undefined {
   const hasTargets = (kind: FaultKind): boolean => faultTargets(cluster, kind).length > 0;
   const rollout = (['start', 'upgrade'] as const).filter(hasTargets);
   if (faults === undefined && rollout.length === 0 && hasQuorums(request)) return undefined;
-  return withRollout(cluster, faults?.map(resolveFaultName) ?? defaultRoleFaults(cluster));
+  return withRollout(
+    cluster,
+    faults?.map(resolveFaultName) ?? withoutSkipped(defaultRoleFaults(cluster), request.skip_faults),
+  );
 }
 
 function defaultRoleFaults(cluster: DeployedCluster): FaultKind[] {

@@ -17,7 +17,7 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { copied, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
-import { SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './simulated/step-schema.ts';
+import { DRIFT_MAX, OFFSET_MS_MAX, SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './simulated/step-schema.ts';
 
 export const NODES_MAX = 100;
 const CLIENTS_MAX = 1_000;
@@ -123,6 +123,31 @@ const setup = z.strictObject({
   faults: faultNames
     .optional()
     .describe('E.g. partition, pause; each must take effect. Default: those that the program should tolerate.'),
+  skip_faults: terse(
+    faultNames.optional().describe('Default faults that the nodes need not tolerate, e.g. ["duplicate"].'),
+  ),
+  max_crashed: terse(
+    z
+      .union([z.int().min(0).max(NODES_MAX), z.literal('minority')])
+      .optional()
+      .describe('Simulated nodes that may be down or recovering at once, e.g. 1; default all.'),
+  ),
+  clock_skew_ms: terse(
+    z
+      .number()
+      .min(0)
+      .max(OFFSET_MS_MAX)
+      .optional()
+      .describe('The largest difference between wall clocks that the program assumes; default 100.'),
+  ),
+  clock_drift: terse(
+    z
+      .number()
+      .min(0)
+      .max(DRIFT_MAX)
+      .optional()
+      .describe("The largest error of a clock's rate that the program assumes; default 0.01."),
+  ),
   seconds: z.number().min(1).max(SECONDS_MAX).optional().describe('Search budget, or real run time; default about 7.'),
   clients: terse(
     z
@@ -211,6 +236,8 @@ export const SCENARIO_SETTINGS = [
   'writes_per_key_max',
   'first_node',
   'builtin_invariants',
+  'max_crashed',
+  'clock_skew_ms',
 ] as const;
 
 type Setting = (typeof SCENARIO_SETTINGS)[number];
@@ -381,6 +408,7 @@ export const testResultSchema = z.object({
     .object({
       events: z.array(z.string()).describe('Messages and log lines, in order.'),
       total: count.describe('Events that match the query.'),
+      offset: count.optional().describe('The matching events before this page.'),
       next_offset: count.optional().describe('The offset of the next page.'),
     })
     .optional()

@@ -6,6 +6,7 @@ import { unservedTypes } from '../../src/engines/harness/checks/conclusion.ts';
 import { writeRequests } from '../../src/engines/harness/checks/coverage.ts';
 import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
 import { blameOf, type Finding } from '../../src/engines/harness/checks/finding.ts';
+import { isSuspicion, majorityWaiver } from '../../src/engines/harness/checks/minority-responses.ts';
 import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
 import { describeFault } from '../../src/engines/harness/faults/kinds.ts';
 import { successes } from '../../src/engines/harness/operation-log.ts';
@@ -29,7 +30,11 @@ export function verdictOfRun(checkedRun: CheckedRun): Verdict {
   const [first] = checkedRun.findings;
   if (first !== undefined) {
     const construct = checkedRun.verdict === 'violated' ? violated : unknown;
-    return construct({ ...evidence, summary: findingsSummary(first, checkedRun) });
+    const doubt = `The history of this run does not confirm it. Test for longer; ${majorityWaiver(first.kind === 'acknowledged-by-few')}.`;
+    return withNotes(
+      construct({ ...evidence, summary: findingsSummary(first, checkedRun) }),
+      isSuspicion(first) ? [doubt] : [],
+    );
   }
   const { gap } = checkedRun.record.conclusion ?? {};
   const driver = realTimeDriverOf(checkedRun.plan);

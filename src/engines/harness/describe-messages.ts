@@ -3,7 +3,7 @@ import { formatNumber } from '../../kernel/format.ts';
 import type { Step } from './scenario.ts';
 
 /** The messages that a step selects, e.g. `2 vote messages from n0`. */
-export function describeMessages({ count, probability, type, from, to, where }: Step): string {
+export function describeMessages({ count, probability, skip = 0, type, from, to, where }: Step): string {
   const share = probability === undefined ? [] : [`${formatNumber(100 * probability)}% of`];
   return [
     ...share,
@@ -13,5 +13,6 @@ export function describeMessages({ count, probability, type, from, to, where }: 
     ...(from === undefined ? [] : [`from ${from}`]),
     ...(to === undefined ? [] : [`to ${to}`]),
     ...(where === undefined ? [] : [`with ${canonicalJson(where)}`]),
+    ...(skip === 0 ? [] : [`after the next ${skip}`]),
   ].join(' ');
 }

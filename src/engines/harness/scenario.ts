@@ -7,6 +7,9 @@ import type { Latency } from './network.ts';
 
 export type Scalar = string | number | boolean | null;
 
+export const STEP_COUNT_MAX = 10_000;
+export const DISK_FAULTS = ['EIO', 'ENOSPC', 'corrupt'] as const;
+
 export interface Step {
   readonly do: Action;
   readonly node?: string | undefined;
@@ -26,6 +29,10 @@ export interface Step {
   readonly where?: Readonly<Record<string, Scalar>> | undefined;
   readonly count?: number | undefined;
   readonly probability?: number | undefined;
+  readonly skip?: number | undefined;
+  readonly offset_ms?: number | undefined;
+  readonly drift?: number | undefined;
+  readonly error?: (typeof DISK_FAULTS)[number] | undefined;
   readonly copy?: boolean | undefined;
   readonly power_loss?: boolean | undefined;
   readonly ms?: number | undefined;
@@ -35,7 +42,7 @@ export interface Step {
 export type StepField = Exclude<keyof Step, 'do' | 'optional'>;
 
 const MATCH = ['from', 'to', 'type', 'where'] as const;
-const RULE = [...MATCH, 'count', 'probability'] as const;
+const RULE = [...MATCH, 'count', 'probability', 'skip'] as const;
 const OPERATION = ['node', 'ms', 'outcome'] as const;
 
 /** The fields that each action accepts. Every action also accepts `optional`. */
@@ -65,6 +72,8 @@ export const ACTION_FIELDS = {
   resume: ['node'],
   advance: ['ms'],
   expect_progress: [],
+  clock: ['node', 'offset_ms', 'drift'],
+  disk: ['node', 'error', 'count'],
 } as const;
 
 export type Action = keyof typeof ACTION_FIELDS;
@@ -87,6 +96,10 @@ export interface Setup {
 /** A scenario with a seed: it determines one run exactly. */
 export interface Schedule extends Setup {
   readonly steps: readonly Step[];
+}
+
+export function sendsRequests({ do: action }: Step): boolean {
+  return ['write', 'read', 'cas', 'request', 'load', 'expect_progress'].includes(action);
 }
 
 /** Whether the crash happens right after a matching send, instead of immediately. */

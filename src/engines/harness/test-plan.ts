@@ -40,9 +40,20 @@ export interface TestPlan extends Pick<WorkloadOptions, WorkloadOption> {
   readonly steps?: readonly Step[] | undefined;
   readonly latency: Latency;
   readonly majorityFor: MajorityFor;
+  readonly bounds?: FaultBounds;
   /** The topology sent to the nodes, if the workload has one. Defaults to a grid. */
   readonly topology?: Topology;
   readonly seed: number;
+}
+
+/** The limits on faults that the caller says the program assumes. They apply in simulation. */
+export interface FaultBounds {
+  /** The number of nodes that may be down or recovering at once. */
+  readonly crashed?: number | 'minority' | undefined;
+  /** The difference between any two wall clocks. */
+  readonly skewMs?: number | undefined;
+  /** The relative error of a clock's rate. */
+  readonly drift?: number | undefined;
 }
 
 export interface Expectations {

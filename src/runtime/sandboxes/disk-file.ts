@@ -2,7 +2,7 @@
 import type { Prng } from '../../kernel/prng.ts';
 
 /** A write or truncation of the range from `start` to `end`. */
-interface Change {
+export interface Change {
   readonly isWrite: boolean;
   readonly start: number;
   readonly end: number;
@@ -54,6 +54,10 @@ export class FileContent {
     this.reserve(size);
     if (size > this.size) this.bytes.fill(0, this.size, size);
     this.size = size;
+  }
+
+  get unsyncedWrites(): Change[] {
+    return this.changes.filter(({ isWrite }) => isWrite);
   }
 
   sync(): void {

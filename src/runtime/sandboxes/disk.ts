@@ -6,12 +6,14 @@ import {
   type OpenFlags,
   type SimulatedDisk,
 } from '../../kernel/simulated-disk.ts';
+import { DiskFaults } from './disk-faults.ts';
 import { Directory, File, type Inode, type Link, NULL_DEVICE, Volume } from './disk-volume.ts';
 
 interface Usage {
   readonly written: Set<string>;
   readonly read: Set<string>;
   recoveredBytes: number;
+  writtenBytes: number;
   syncs: number;
   lostChanges: number;
 }
@@ -29,33 +31,46 @@ const DIRECTORY_STATUS: FileStatus = { isDirectory: true, size: 4096 };
 /** See `SimulatorContext.createDisk`. The `hidden` paths are absolute and normalized. */
 export function createDisk(hidden: readonly string[]): SimulatedDisk {
   const volume = new Volume(hidden);
-  const usage: Usage = { written: new Set(), read: new Set(), recoveredBytes: 0, syncs: 0, lostChanges: 0 };
+  const usage: Usage = {
+    written: new Set(),
+    read: new Set(),
+    recoveredBytes: 0,
+    writtenBytes: 0,
+    syncs: 0,
+    lostChanges: 0,
+  };
+  const faults = new DiskFaults(volume);
   let current: Mount | undefined;
   let mounts = 0;
   return {
     usage,
     mount: () => {
       current?.end();
-      current = new Mount(volume, usage, ++mounts);
+      current = new Mount(volume, usage, faults, ++mounts);
       return current;
     },
     crash: (powerLoss) => {
       current?.end();
       if (powerLoss !== undefined) usage.lostChanges += volume.losePower(powerLoss);
+      faults.evictCache();
     },
+    inject: (error) => faults.inject(error),
+    corrupt: (prng) => faults.corrupt(usage.written, prng),
   };
 }
 
 class Mount implements FileSystem {
   private readonly volume: Volume;
   private readonly usage: Usage;
+  private readonly faults: DiskFaults;
   private readonly number: number;
   private readonly openFiles: (OpenFile | undefined)[] = [];
   private hasEnded = false;
 
-  constructor(volume: Volume, usage: Usage, number: number) {
+  constructor(volume: Volume, usage: Usage, faults: DiskFaults, number: number) {
     this.volume = volume;
     this.usage = usage;
+    this.faults = faults;
     this.number = number;
   }
 
@@ -102,7 +117,9 @@ class Mount implements FileSystem {
     if (bytes.length === 0 || path === NULL_DEVICE) return;
     // Linux appends even if a position is given.
     const start = flags.append ? inode.size : checkedOffset(position ?? file.offset);
+    this.faults.beforeWrite(inode, start, start + bytes.length);
     this.volume.write(inode, bytes, start);
+    this.usage.writtenBytes += bytes.length;
     if (position === undefined) file.offset = start + bytes.length;
     if (inode.firstWriter > this.number) inode.firstWriter = this.number;
     this.usage.written.add(path);
@@ -123,7 +140,9 @@ class Mount implements FileSystem {
   }
 
   sync(descriptor: number): void {
-    this.volume.sync(this.openFile(descriptor).inode);
+    const { inode } = this.openFile(descriptor);
+    this.faults.beforeSync(inode);
+    this.volume.sync(inode);
     this.usage.syncs += 1;
   }
 

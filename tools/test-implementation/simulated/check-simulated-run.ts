@@ -1,5 +1,6 @@
 /** Checks a simulated run like a real one, and adds the violations that the simulation itself observed. */
 
+import { isSuspicion } from '../../../src/engines/harness/checks/minority-responses.ts';
 import { isClearlyLinearizable } from '../../../src/engines/harness/checks/quick-linearizability.ts';
 import { SIMULATED } from '../../../src/engines/harness/drivers/simulated/driver.ts';
 import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
@@ -36,7 +37,9 @@ export function checkSimulatedRun(run: SimulatedRun, consistency: CheckOptions['
     { consistency, availability: 0, skipsHistory, checks: SIMULATED.checks, locate },
     context,
   );
-  const findings = [...checked.findings, ...run.violations];
+  // A missing majority may explain a failing history. Otherwise the verdict only warns of it.
+  const confirmed = checked.findings.filter((finding) => checked.history === 'violated' || !isSuspicion(finding));
+  const findings = [...confirmed, ...run.violations];
   const unfinished = run.record.conclusion?.isUnfinished;
   const isUndecided =
     findings.length === 0 &&

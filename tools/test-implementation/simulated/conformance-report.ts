@@ -1,5 +1,5 @@
 /** The parts of a simulated test's result that concern its specification. */
-import { namesCounted } from '../../../src/engines/harness/drivers/simulated/tally.ts';
+import { namesCounted, type Tally } from '../../../src/engines/harness/drivers/simulated/tally.ts';
 import { EXAMPLE_LINE } from '../../../src/engines/tla/trace/events.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import type { Requirement, UnusedInput } from '../../../src/kernel/verdict.ts';
@@ -15,7 +15,7 @@ export function nameOf({ validator }: PreparedSpecification): string {
 }
 
 export function conformanceRequirements(
-  { simulator, tally }: SimulationOutcome,
+  { simulator, tally, faults }: SimulationOutcome,
   undecidedShareMax: number,
 ): Requirement[] {
   if (simulator.specification === undefined) return [];
@@ -23,6 +23,8 @@ export function conformanceRequirements(
   const { schedules = 0, matchedSteps = 0 } = tally;
   const limits = Object.entries(tally).filter(([counter]) => counter.startsWith(LIMIT));
   const undecided = limits.reduce((sum, [, count = 0]) => sum + count, 0);
+  const { unlogged_actions: waived = [] } = simulator.specification.sources.request;
+  const untaken = untakenActions(simulator.specification, tally).filter((action) => !waived.includes(action));
   const reasons = formatList(limits.map(([counter]) => counter.slice(LIMIT.length)).sort());
   return [
     {
@@ -35,7 +37,17 @@ export function conformanceRequirements(
       missing: `The nodes logged no step of ${name}`,
       remedy: 'write each step to standard error as one line, e.g. {"action": "Vote", "args": ["n1"]}',
     },
+    {
+      // A scenario aims at one behavior, and need not take every action.
+      isMet: untaken.length === 0 || matchedSteps === 0 || faults === undefined,
+      missing: `No schedule took ${truncate(formatList(untaken, 'or'))} of ${name}`,
+      remedy: 'log each action, enable the faults that lead to it, or list it in unlogged_actions',
+    },
   ];
+}
+
+function untakenActions({ validator }: PreparedSpecification, tally: Tally): string[] {
+  return validator.actionsOutside(new Set(namesCounted(tally, 'action'))).map(({ name }) => name);
 }
 
 export function unusedLogInput({ tally, run }: SimulationOutcome): UnusedInput[] {
@@ -57,8 +69,7 @@ export function unusedLogInput({ tally, run }: SimulationOutcome): UnusedInput[]
 export function conformanceNotes({ simulator: { specification }, tally }: SimulationOutcome): string[] {
   if (specification === undefined) return [];
   const { validator } = specification;
-  const actions = validator.actionsOutside(new Set()).map(({ name }) => name);
-  const unused = actions.filter((name) => tally[`action ${name}`] === undefined);
+  const unused = untakenActions(specification, tally);
   const unchecked = validator.uncheckedProperties();
   return [
     `${plural(tally.matchedSteps ?? 0, 'logged step')} matched ${nameOf(specification)}.`,

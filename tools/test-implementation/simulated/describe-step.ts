@@ -17,6 +17,7 @@ const EFFECTS: Partial<Record<Step['do'], string>> = {
   drop: ' dropped',
   duplicate: ' duplicated',
   delay: ' delayed',
+  disk: ' failed',
 };
 
 /** A run in simulation or in real time. Only a simulated run has a trace. */
@@ -71,6 +72,10 @@ export function describeStep({ step, nodes, operations }: StepOutcome, { plan }:
       return 'heal the network';
     case 'crash':
       return describeCrash(step);
+    case 'clock':
+      return describeClock(step, node);
+    case 'disk':
+      return describeDisk(step, node);
     case 'pause':
     case 'start':
       return `${step.do} ${node}`;
@@ -121,6 +126,22 @@ function describeCrash(step: Step): string {
   return `${isPowerLoss === true ? 'cut the power of' : 'crash'} ${target}${when}${describeRestart(ms)}`;
 }
 
+function describeClock({ offset_ms: offsetMs, drift }: Step, node: string): string {
+  return formatList([
+    ...(offsetMs === undefined
+      ? []
+      : [`set the wall clock of ${node} ${formatNumber(Math.abs(offsetMs))} ms ${offsetMs < 0 ? 'behind' : 'ahead'}`]),
+    ...(drift === undefined
+      ? []
+      : [`run the clocks of ${node} ${formatNumber(100 * Math.abs(drift))}% ${drift < 0 ? 'slow' : 'fast'}`]),
+  ]);
+}
+
+function describeDisk({ error, count = 1 }: Step, node: string): string {
+  if (error === 'corrupt') return `flip a bit on the disk of ${node}, and restart it`;
+  return `fail ${plural(count, error === 'EIO' ? 'sync' : 'write')} of ${node} with ${error}`;
+}
+
 function describeRestart(ms: number | undefined): string {
   return ms === undefined ? '' : `, and restart ${ms === 0 ? 'at once' : `after ${formatNumber(ms)} ms`}`;
 }
@@ -130,7 +151,7 @@ function outcomeOf(record: StepOutcome, { trace, plan }: DescribedRun, number: n
   const elections = (trace?.events ?? []).flatMap((event) =>
     event.kind === 'leader' && event.step === number ? `${plan.nodes[event.node]} ${event.text}` : [],
   );
-  const messages = `${plural(effect?.affected ?? 0, 'message')}${EFFECTS[step.do] ?? ''}`;
+  const messages = `${plural(effect?.affected ?? 0, step.do === 'disk' ? 'call' : 'message')}${EFFECTS[step.do] ?? ''}`;
   const affected = step.do === 'crash' ? nodes.map((node) => `${plan.nodes[node]} crashed`) : [messages];
   const wasLeader = step.do === 'elect' && impossible === undefined && elections.length === 0;
   const parts = [

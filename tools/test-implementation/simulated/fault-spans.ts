@@ -14,7 +14,8 @@ export function faultSpans({ steps, healedUs }: SimulatedRun): FaultSpan[] {
     const { step, startUs, endUs } = record;
     const kind = faultKindOf(step);
     if (kind === undefined) return [];
-    if (kind === 'clock-jump' || kind === 'start' || kind === 'upgrade') return { record, untilUs: endUs };
+    if (kind === 'clock-jump' || kind === 'corrupt' || kind === 'start' || kind === 'upgrade')
+      return { record, untilUs: endUs };
     if (step.do === 'stop' && step.ms !== undefined) return { record, untilUs: endUs + 1_000 * step.ms };
     if (step.do === 'crash' && step.ms !== undefined) return { record, untilUs: startUs + 1_000 * step.ms };
     return { record, untilUs: steps.slice(index + 1).find((later) => ends(later.step, step))?.startUs ?? healedUs };
@@ -29,6 +30,8 @@ function ends(later: Step, fault: Step): boolean {
       return ['restart', 'start', 'upgrade'].includes(later.do) && isSameNode;
     case 'pause':
       return later.do === 'resume' && isSameNode;
+    case 'clock':
+      return faultKindOf(later) === faultKindOf(fault) && isSameNode;
     case 'hold':
       return later.do === 'release';
     default:

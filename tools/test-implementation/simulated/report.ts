@@ -10,6 +10,7 @@ import type { TestReport, TestRequest } from '../schema.ts';
 import type { CheckedSimulation } from './check-simulated-run.ts';
 import { conformanceAssumptions, conformanceNextSteps } from './conformance-report.ts';
 import { describeStep, describeSteps } from './describe-step.ts';
+import { clockAssumptions } from './fault-model-notes.ts';
 import { faultSpans } from './fault-spans.ts';
 import type { SimulationOutcome } from './outcome.ts';
 import { renderSimulationPage } from './render-page.ts';
@@ -42,7 +43,7 @@ export function reportSimulation(outcome: SimulationOutcome, request: TestReques
     repeats,
     ...(hasScenario && { steps: describeSteps(run, first?.atMs) }),
     ...(outcome.shrinking !== undefined || (hasScenario && request.scenario === undefined) ? { scenario } : {}),
-    ...(request.trace !== undefined && { trace: tracePage(run, request.trace) }),
+    ...(request.trace !== undefined && { trace: tracePage(run, request.trace, first?.atMs) }),
     replay: { seed: request.seed, faults: [], simulation: hasScenario ? { scenario } : search },
     evidence: [
       {
@@ -75,26 +76,31 @@ function faultsOf(run: CheckedSimulation): TestReport['faults'] {
       what: describeStep(record, run),
       from_ms: Math.round(span.fromMs),
       to_ms: Math.round(span.toMs),
-      messages_struck: record.step.do === 'crash' ? 0 : (record.effect?.affected ?? 0),
+      messages_struck: ['crash', 'disk'].includes(record.step.do) ? 0 : (record.effect?.affected ?? 0),
       answers: successesDuring(span, run.record.operations).length,
       acknowledged_by: [],
     };
   });
 }
 
-function assumptionsOf({ simulator, run, tally }: SimulationOutcome): string[] {
+function assumptionsOf(outcome: SimulationOutcome): string[] {
+  const { simulator, run, tally } = outcome;
   const invariants = raftInvariantNames(simulator.profile);
+  const { groups } = simulator.profile;
   const isViolated = run.findings.length > 0;
   const jumpsClock = isViolated && run.steps.some(({ step }) => faultKindOf(step) === 'clock-jump');
   return [
     'computation takes no simulated time, and each node has its own disk',
+    ...clockAssumptions(outcome),
     ...simulator.pool.assumptions,
     ...((tally.stop ?? tally.upgrade) !== undefined && simulator.pool.language.includes('Go')
       ? ['a Go node is stopped by the end of its input, because WebAssembly has no signals']
       : []),
     ...conformanceAssumptions(simulator),
     ...(invariants.length > 0
-      ? [`the messages look like Raft's, so they were checked for ${formatList(invariants)}`]
+      ? [
+          `the messages look like Raft's, so they were checked for ${formatList(invariants)}${groups === undefined ? '' : `, for each ${groups.field}`}`,
+        ]
       : []),
     ...(jumpsClock
       ? ["elect and timeout move one node's clock ahead, which a design with leases need not tolerate"]
@@ -105,7 +111,9 @@ function assumptionsOf({ simulator, run, tally }: SimulationOutcome): string[] {
 function nextSteps(verdict: TestReport['verdict'], { scenario, trace }: TestRequest): string[] {
   const inspect =
     trace === undefined
-      ? ['See the messages and logs: pass the scenario with its seed, and trace {} or trace {"step":2}.']
+      ? [
+          'See the messages and logs: pass the scenario with its seed, and trace {"at_violation":true} or trace {"step":2}.',
+        ]
       : [];
   if (verdict === 'violated')
     return [...inspect, 'After a fix, run the same scenario again, and then a search without it.'];

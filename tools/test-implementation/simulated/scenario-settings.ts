@@ -1,5 +1,6 @@
 /** A scenario carries the arguments that its run depends on, so that a saved one reproduces the run by itself. */
 
+import { isExercise } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import type { Schedule } from '../../../src/engines/harness/scenario.ts';
 import type { Workload } from '../../../src/engines/harness/workloads/workload.ts';
 import { defined } from '../../../src/kernel/defined.ts';
@@ -38,6 +39,7 @@ export function scenarioOf(
     latency_ms: latency.meanMs,
     latency_distribution: latency.distribution,
     ...(keys !== undefined && (hasLoad || !workload.isRegister) && { keys }),
-    steps,
+    // A node that fails at startup ends the run before its first request.
+    steps: request.scenario !== undefined || steps.some(isExercise) ? steps : [...steps, { do: 'load' }],
   };
 }

@@ -39,7 +39,7 @@ export function runIndex(subject: Subject, space: ScheduleSpace, index: number, 
     const setup = { seed, nodes: plan.nodes.length, latency, keys: plan.keys };
     return runSteps(subject, setup, 'steps' in space ? () => space.steps : baselineSteps, trace);
   }
-  const { setup, source } = generateSchedule({ ...space, plan }, seed);
+  const { setup, source } = generateSchedule({ ...space, plan }, seed, index);
   return runSteps(subject, setup, source, trace);
 }
 

@@ -83,9 +83,9 @@ function spaceOf(simulator: Simulator, request: TestRequest, run: number): Sched
 }
 
 function faultsOf({ plan, profile }: Simulator, request: TestRequest): FaultSelection {
-  if (request.faults === undefined) return defaultFaults(plan, profile);
+  if (request.faults === undefined) return defaultFaults(plan, profile, request.skip_faults);
   const requested = requestedFaults(request);
-  return { kinds: SIMULATED_FAULT_KINDS.filter((kind) => requested.includes(kind)), duplicatesAll: true };
+  return { kinds: SIMULATED_FAULT_KINDS.filter((kind) => requested.includes(kind)) };
 }
 
 function searchOnce(

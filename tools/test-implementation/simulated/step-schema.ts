@@ -1,15 +1,16 @@
 /** The schemas of a scenario step and of a trace query. */
 
 import * as z from 'zod';
-import { ACTIONS } from '../../../src/engines/harness/scenario.ts';
+import { ACTIONS, STEP_COUNT_MAX as COUNT_MAX, DISK_FAULTS } from '../../../src/engines/harness/scenario.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
 import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
 
 const NAME_LENGTH_MAX = 200;
 const NODES_MAX = 100;
 const SESSION_MAX = 1_000_000_000;
-const COUNT_MAX = 10_000;
 const MS_MAX = 3_600_000;
+export const OFFSET_MS_MAX = 366 * 24 * MS_MAX;
+export const DRIFT_MAX = 0.9;
 const TRACE_PAGE_MAX = 500;
 
 const name = z.string().max(NAME_LENGTH_MAX);
@@ -29,7 +30,7 @@ export const SCENARIO_LANGUAGE = [
   'partition(groups, or one-way from/to) also cuts messages in flight, and replaces the last groups;',
   'hold(copy), drop, duplicate(ms), delay(ms): for the next count (default all) messages that match from, to, type, where {field: value};',
   'release(same) delivers held messages now; heal ends all but holds; wait_for_message(same);',
-  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, stop (graceful), start, upgrade, pause, resume, advance(ms), expect_progress (of a connected majority).',
+  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, stop (graceful), start, upgrade, pause, resume, advance(ms), clock(node, offset_ms, drift), disk(node, error), expect_progress (of a connected majority).',
   'A step that cannot happen gives unknown, unless optional. Afterwards all faults heal and everything is read back.',
   'For a service, with actors A, B, … and at (part of a statement; count: the nth): start(nodes), hold(node, at), drop(to: the response, or from; at), crash, pause(node, at).',
 ].join(' ');
@@ -83,6 +84,23 @@ export const stepSchema = z.strictObject({
   where: z.record(name, scalar).optional().describe('Body fields, e.g. {"term":2,"entries.length":0}.'),
   count: z.int().min(1).max(COUNT_MAX).optional().describe('Messages (rules: default all), or writes.'),
   probability: z.number().gt(0).max(1).optional().describe('The share of matching messages that a rule affects.'),
+  skip: z.int().min(0).max(SESSION_MAX).optional().describe('Matching messages that pass before a rule applies.'),
+  offset_ms: z
+    .number()
+    .min(-OFFSET_MS_MAX)
+    .max(OFFSET_MS_MAX)
+    .optional()
+    .describe('clock: the wall clock is ahead of true time by this much, e.g. -50.'),
+  drift: z
+    .number()
+    .min(-DRIFT_MAX)
+    .max(DRIFT_MAX)
+    .optional()
+    .describe("clock: the error of the clocks' rate, e.g. -0.01 for 1% slow."),
+  error: z
+    .enum(DISK_FAULTS)
+    .optional()
+    .describe('disk: EIO fails count syncs, ENOSPC count writes; corrupt flips a bit and restarts the node.'),
   copy: z.boolean().optional().describe('hold: deliver the message, and hold a duplicate.'),
   power_loss: z.boolean().optional().describe('crash: unsynced writes are lost.'),
   ms: milliseconds
@@ -99,6 +117,10 @@ export const traceQuerySchema = z.strictObject({
   from_ms: milliseconds.optional().describe('Start of the period.'),
   to_ms: milliseconds.optional().describe('End of the period.'),
   offset: z.int().min(0).max(1_000_000).default(0).describe('Events to skip.'),
+  at_violation: z
+    .boolean()
+    .optional()
+    .describe('Instead of offset: the page that ends at the violation, if there is one.'),
   limit: z.int().min(1).max(TRACE_PAGE_MAX).default(25).describe('Events per page.'),
 });
 

@@ -9,8 +9,12 @@ import type { TraceQuery } from './step-schema.ts';
 const LINE_LENGTH_MAX = 300;
 const ACTIVITIES_MAX = 6;
 
-export function tracePage({ trace, plan }: SimulatedRun, query: TraceQuery): NonNullable<TestReport['trace']> {
-  const { step, node, type, contains = '', from_ms: fromMs = 0, to_ms: toMs = Infinity, offset, limit } = query;
+export function tracePage(
+  { trace, plan }: SimulatedRun,
+  query: TraceQuery,
+  violationMs: number | undefined,
+): NonNullable<TestReport['trace']> {
+  const { step, node, type, contains = '', from_ms: fromMs = 0, to_ms: toMs = Infinity, limit } = query;
   const involves = (event: TraceEvent): boolean =>
     event.kind === 'message' ? event.src === node || event.dest === node : plan.nodes[event.node] === node;
   const selected = (trace?.events ?? []).filter(
@@ -22,9 +26,13 @@ export function tracePage({ trace, plan }: SimulatedRun, query: TraceQuery): Non
       event.atUs <= toMs * 1_000 &&
       event.text.includes(contains),
   );
+  const endUs = query.at_violation === true && violationMs !== undefined ? Math.ceil(1_000 * violationMs) : undefined;
+  const offset =
+    endUs === undefined ? query.offset : Math.max(0, selected.findLastIndex(({ atUs }) => atUs <= endUs) + 1 - limit);
   return {
     events: selected.slice(offset, offset + limit).map((event) => formatEvent(event, plan.nodes)),
     total: selected.length,
+    ...(offset > 0 && { offset }),
     ...(offset + limit < selected.length && { next_offset: offset + limit }),
   };
 }

@@ -38,7 +38,8 @@ export function unusedSteps(outcome: SimulationOutcome): UnusedInput[] {
   for (const [index, record] of run.steps.entries()) {
     const { step, effect, impossible } = record;
     const name = `Step ${index + 1} (${describeStep(record, run)})`;
-    const isUnmatched = effect !== undefined && step.do !== 'partition' && tally[`step ${index}`] === undefined;
+    const isUnmatched =
+      effect !== undefined && step.do !== 'partition' && step.do !== 'disk' && tally[`step ${index}`] === undefined;
     const mismatch = isUnmatched ? mismatchOf(step, run.plan.nodes, sent, simulator.profile.messageTypes) : undefined;
     const unmatched = `${name} matched no message with any of ${seeds}`;
     if (mismatch !== undefined && !(mismatch.isPlausible && step.optional === true))
@@ -72,12 +73,12 @@ export function mismatchOf(
   step: Step,
   nodes: readonly string[],
   sent: readonly SentMessage[],
-  known: readonly { readonly type: string }[],
+  known: readonly string[],
 ): Mismatch | undefined {
   const { type, where = {} } = step;
   const seesAll = step.do === 'crash' || step.do === 'wait_for_message';
   const visible = sent.filter(({ src, dest }) => seesAll || (dest !== src && nodes.includes(dest)));
-  const types = [...new Set([...known, ...visible].map((each) => each.type))];
+  const types = [...new Set([...known, ...visible.map((each) => each.type)])];
   if (type !== undefined && !types.includes(type)) {
     if (!sent.some((each) => each.type === type)) return unknownType(type, types);
     const cause = `no node sent the type ${renderReceived(type)} to another node`;

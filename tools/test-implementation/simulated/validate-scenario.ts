@@ -25,6 +25,8 @@ const REQUIRED: Partial<Record<Action, { readonly fields: readonly StepField[]; 
   stop: { fields: ['node'], example: { node: 'n0' } },
   start: { fields: ['node'], example: { node: 'n0' } },
   upgrade: { fields: ['node'], example: { node: 'n0' } },
+  clock: { fields: ['offset_ms', 'drift'], example: { node: 'n0', offset_ms: -50 } },
+  disk: { fields: ['error'], example: { node: 'n0', error: 'EIO' } },
   cas: { fields: ['expected'], example: { key: 1, expected: 5, value: 6 } },
   request: { fields: ['body', 'session'], example: { body: { type: 'read' } } },
   partition: { fields: ['groups', 'from', 'to'], example: { groups: [['n0']] } },
@@ -78,7 +80,8 @@ function validateFields(step: Step, path: string): void {
 }
 
 /** Whether another field of the step overrides this one. */
-function isExcluded({ groups, nodes }: Step, field: string): boolean {
+function isExcluded({ groups, nodes, error }: Step, field: string): boolean {
+  if (error === 'corrupt') return field === 'count';
   return (groups !== undefined && (field === 'from' || field === 'to')) || (nodes !== undefined && field === 'node');
 }
 

@@ -15,6 +15,7 @@ import {
   preferredFaultName,
 } from '../../../src/engines/harness/faults/kinds.ts';
 import { errorCounts } from '../../../src/engines/harness/operation-log.ts';
+import { sendsRequests } from '../../../src/engines/harness/scenario.ts';
 import { casNotes } from '../../../src/engines/harness/workloads/lin-kv.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { formatThousands } from '../../../src/kernel/format-time.ts';
@@ -30,6 +31,7 @@ import {
 } from '../../../src/kernel/verdict.ts';
 import { asSentence, checkedProperty } from '../verdict.ts';
 import { conformanceNotes, conformanceRequirements, nameOf, unusedLogInput } from './conformance-report.ts';
+import { minorityWarnings, reachNotes, waiverNotes } from './fault-model-notes.ts';
 import type { SimulationOutcome } from './outcome.ts';
 import { unusedSteps } from './unused-steps.ts';
 
@@ -46,7 +48,8 @@ const HOOK_REMEDIES = {
 
 export function simulationVerdict(outcome: SimulationOutcome): Verdict {
   const evidence = { basis: 'sampled', exercised: exercisedBy(outcome) } as const;
-  if (outcome.run.findings.length > 0) return violated({ ...evidence, summary: violationSummary(outcome) });
+  if (outcome.run.findings.length > 0)
+    return withNotes(violated({ ...evidence, summary: violationSummary(outcome) }), waiverNotes(outcome));
   const verdict = holdsIfExercised({
     ...evidence,
     summary: holdsSummary(outcome),
@@ -65,6 +68,7 @@ function exercisedBy({ tally }: SimulationOutcome): Exercised {
     simulated_seconds: Math.round((tally.simulatedMs ?? 0) / 1_000),
     elections: tally.elections ?? 0,
     answers: tally.ok ?? 0,
+    longest_schedule_answers: tally.longest ?? 0,
     acknowledged_writes: tally.acknowledgedWrites ?? 0,
     answers_during_faults: tally.answersDuringFaults ?? 0,
     ...(tally.matchedSteps !== undefined && { logged_steps: tally.matchedSteps }),
@@ -183,8 +187,16 @@ function requirementsOf(outcome: SimulationOutcome): [Requirement, ...Requiremen
         ? "let a write succeed, and make the model's step change the state and predict the response"
         : 'let a write succeed',
     },
-    ...(faults === undefined ? [] : searchRequirements(outcome)),
+    ...(faults === undefined ? [scenarioRequirement(outcome)] : searchRequirements(outcome)),
   ];
+}
+
+function scenarioRequirement(outcome: SimulationOutcome): Requirement {
+  return {
+    isMet: outcome.run.schedule.steps.some(sendsRequests) || exercisedBy(outcome).faults !== 0,
+    missing: 'The scenario tested nothing, because it sent no request and no fault took effect',
+    remedy: 'add a step such as {"do":"load"}',
+  };
 }
 
 function searchRequirements(outcome: SimulationOutcome): Requirement[] {
@@ -221,34 +233,18 @@ function searchRequirements(outcome: SimulationOutcome): Requirement[] {
 }
 
 function coverageNotes(outcome: SimulationOutcome): string[] {
-  const { tally, faults, simulator } = outcome;
+  const { tally, faults } = outcome;
   const unused = unusedFaults(outcome);
-  const { isDurable, syncsDisk } = simulator.profile;
-  const isDefault = faults !== undefined && !simulator.plan.expects.everyFault;
   return [
+    ...minorityWarnings(outcome),
     ...conformanceNotes(outcome),
     ...(faults === undefined ? [] : casNotes(tally.casAttempts ?? 0, tally.casSuccesses ?? 0)),
     ...(unused.length > 0 ? [`The ${faultNames(unused)} never took effect${causeOfUnused(outcome, unused)}.`] : []),
     ...(faults === undefined && exercisedBy(outcome).faults === 0 ? ['No fault took effect in the scenario.'] : []),
     ...(outcome.isCutShort ? ['The time limit of the call ended the search; quorate test has no such limit.'] : []),
-    ...(isDefault && !isDurable ? ['No node was crashed, because the program keeps no state on disk.'] : []),
-    ...(isDefault && isDurable && !syncsDisk
-      ? ['Power loss was not tested, because the program never syncs its files.']
-      : []),
-    ...(isDefault && isDurable ? sparedRoleNotes(simulator) : []),
+    ...reachNotes(outcome),
     ...((tally.undecided ?? 0) > 0 ? [`${count(tally.undecided, 'schedule')} had no verdict.`] : []),
   ];
-}
-
-function sparedRoleNotes({ plan, profile }: SimulationOutcome['simulator']): string[] {
-  const { durable, syncing } = profile.roles;
-  return (plan.roles ?? []).flatMap(({ name, isFaultTarget }) => {
-    if (!isFaultTarget) return [];
-    if (!durable.includes(name)) return `The role ${name} was not crashed, because it keeps no state on disk.`;
-    return profile.syncsDisk && !syncing.includes(name)
-      ? `The role ${name} never lost power, because it never syncs its files.`
-      : [];
-  });
 }
 
 function unusedFaults({ faults, tally, simulator: { plan } }: SimulationOutcome): SimulatedFaultKind[] {

@@ -37,6 +37,9 @@ const FIELDS = {
   rate: 'rate',
   consistency: 'consistency',
   majorityFor: 'majority_for',
+  maxCrashed: 'max_crashed',
+  clockSkew: 'clock_skew_ms',
+  clockDrift: 'clock_drift',
   speed: 'clock_speed',
   runs: 'runs',
   seed: 'seed',
@@ -54,6 +57,7 @@ interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
   readonly server?: string;
   readonly client?: string;
   readonly faults?: string;
+  readonly skipFaults?: string;
   readonly replay?: string;
   readonly scenario?: string;
   readonly save?: string;
@@ -102,7 +106,14 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     calls: {
       tool: 'test_implementation',
       argument: 'program',
-      fields: { ...FIELDS, server: 'server', client: 'client', faults: 'faults', trace: 'trace' },
+      fields: {
+        ...FIELDS,
+        server: 'server',
+        client: 'client',
+        faults: 'faults',
+        skipFaults: 'skip_faults',
+        trace: 'trace',
+      },
     },
     summary: 'test your own service or node with fault injection',
     description: DESCRIPTION,
@@ -124,7 +135,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     .option('-n, --nodes <count>', 'number of nodes; default 5')
     .option(
       '--faults <kinds>',
-      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,stop,start,upgrade,power-loss,truncate,corrupt,wipe,clock-jump,error; each must take effect',
+      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,stop,start,upgrade,power-loss,truncate,corrupt,wipe,clock-jump,clock-skew,clock-drift,disk-error,disk-full,error; each must take effect',
     )
     .option(
       '--seconds <count>',
@@ -175,8 +186,12 @@ function addSimulationOptions(command: Command): Command {
     )
     .option(
       '--trace [filters]',
-      'show the messages and logs of the simulated run, e.g. step=3,node=n1,type=vote,offset=40',
+      'show the messages and logs before the violation, or e.g. step=3,node=n1,type=vote,offset=40',
     )
+    .option('--skip-faults <kinds>', 'default faults that the nodes need not tolerate, e.g. duplicate,power-loss')
+    .option('--max-crashed <count>', 'nodes that may be down or recovering at once, or minority; default all')
+    .option('--clock-skew <ms>', 'the largest difference between wall clocks that the program assumes; default 100')
+    .option('--clock-drift <rate>', "the largest error of a clock's rate that the program assumes; default 0.01")
     .option('--invariants <file>', 'a JavaScript or TypeScript file that checks every message and logged state')
     .option('--spec <file>', 'a TLA+ specification; the steps that the nodes log must be one of its behaviors')
     .option('--spec-config <file>', 'the configuration of --spec; default: the .cfg file beside it')
@@ -245,6 +260,7 @@ function inputOf(
     ...(flags.server !== undefined && { server: splitShellWords(flags.server).map(shippedPath) }),
     ...(flags.client !== undefined && { client: splitShellWords(flags.client).map(shippedPath) }),
     ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
+    ...(flags.skipFaults !== undefined && { skip_faults: faultsOf(flags.skipFaults) }),
     ...(flags.workload !== undefined && { workload: shippedPath(flags.workload) }),
     ...(flags.invariants !== undefined && { invariants: shippedPath(flags.invariants) }),
     ...(flags.spec !== undefined && { spec: shippedPath(flags.spec) }),
@@ -279,7 +295,9 @@ function specificationFolders({
 
 function traceAssignments({ trace }: TestFlags): string[] {
   if (trace === undefined) return [];
-  return trace === true ? ['trace={}'] : trace.split(',').map((filter) => `trace.${filter.trim()}`);
+  const filters = trace === true ? [] : trace.split(',').map((filter) => filter.trim());
+  const hasStart = filters.some((filter) => /^(?:step|from_ms|offset|at_violation)=/.test(filter));
+  return [...filters, ...(hasStart ? [] : ['at_violation=true'])].map((filter) => `trace.${filter}`);
 }
 
 function faultsOf(text: string): readonly string[] {

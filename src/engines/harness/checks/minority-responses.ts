@@ -1,20 +1,15 @@
 /**
- * Finds responses that were sent before the request could have reached a majority. A write on a minority can be lost,
- * and a local read can be stale, even if this history does not show it.
+ * Finds responses that were sent before the request could have reached a majority. Such a finding is a suspicion, not a
+ * violation: leases, shards and flexible quorums are correct without a majority of all nodes.
  */
 import type { ClientOperation } from '../operation-log.ts';
 import type { TestPlan } from '../test-plan.ts';
 import { type Finding, namesOf } from './finding.ts';
 
 export function findMinorityResponses(plan: TestPlan, operations: readonly ClientOperation[]): Finding[] {
-  const { majorityFor } = plan;
-  if (majorityFor === 'none' || !plan.workload.needsMajority) return [];
-  const majority = Math.floor(plan.nodes.length / 2) + 1;
-  const unsafe = operations.filter(
-    ({ outcome, reachedNodes }) => outcome === 'ok' && reachedNodes !== undefined && reachedNodes.length < majority,
-  );
+  const unsafe = operations.filter((operation) => lacksMajority(plan, operation));
   const writes = unsafe.filter(({ f }) => f !== 'read');
-  const reads = majorityFor === 'writes' ? [] : unsafe.filter(({ f }) => f === 'read');
+  const reads = unsafe.filter(({ f }) => f === 'read');
   return [
     ...minorityFinding(
       plan,
@@ -29,6 +24,25 @@ export function findMinorityResponses(plan: TestPlan, operations: readonly Clien
       'a read can be stale: NODE answered it when it had reached REACHED',
     ),
   ];
+}
+
+export function lacksMajority(
+  { majorityFor, workload, nodes }: TestPlan,
+  { f, outcome, reachedNodes }: ClientOperation,
+): boolean {
+  if (outcome !== 'ok' || reachedNodes === undefined || 2 * reachedNodes.length > nodes.length) return false;
+  return workload.needsMajority === true && (majorityFor === 'all' || (majorityFor === 'writes' && f !== 'read'));
+}
+
+export function isSuspicion({ kind }: Finding): boolean {
+  return kind === 'acknowledged-by-few' || kind === 'answered-alone';
+}
+
+/** A clause that names the option for a design that needs no majority. */
+export function majorityWaiver(hasWrites: boolean): string {
+  return hasWrites
+    ? 'if shards, flexible quorums or a single primary explain that, set majority_for=none'
+    : 'if leases explain that, set majority_for=writes';
 }
 
 function minorityFinding(

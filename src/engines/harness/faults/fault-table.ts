@@ -9,6 +9,8 @@ export interface Unsupported {
   readonly unsupported: string;
 }
 
+export const NEEDS_SIMULATED_DISK: Unsupported = { unsupported: 'only a simulated disk can fail on request' };
+
 export type FaultTable<Handler> = Readonly<Record<FaultKind, Handler | Unsupported>>;
 
 /** The kinds for which the table has a handler. */

@@ -33,6 +33,7 @@ interface Fault {
 const PARTITION = { affects: 'network', durationMs: 3_500, nodesMin: 2, describe: describePartition } as const;
 const ON_MESSAGES = { affects: 'network', durationMs: 2_500, nodesMin: 2, aim: everyLink } as const;
 const ON_PROCESSES = { affects: 'process', durationMs: 1_000, nodesMin: 1, causesFailover: true } as const;
+const ON_CLOCKS = { affects: 'clock', durationMs: 0, nodesMin: 1, aim: leaderProcess } as const;
 /** Damage is limited to a minority. */
 const DAMAGE = { affects: 'disk', durationMs: 1_000, nodesMin: 3, aim: leaderProcess, causesFailover: true } as const;
 
@@ -100,14 +101,11 @@ const RECORDS = {
     aim: allThenLeader,
     describe: processes('lost power and restarted'),
   },
-  'clock-jump': {
-    names: ['clock-jump'],
-    affects: 'clock',
-    durationMs: 0,
-    nodesMin: 1,
-    aim: leaderProcess,
-    describe: processes('moved its clock ahead'),
-  },
+  'clock-jump': { ...ON_CLOCKS, names: ['clock-jump'], describe: processes('moved its clock ahead') },
+  'clock-skew': { ...ON_CLOCKS, names: ['clock-skew'], describe: processes('had its wall clock offset') },
+  'clock-drift': { ...ON_CLOCKS, names: ['clock-drift'], describe: processes('had a drifting clock') },
+  'disk-error': { ...DAMAGE, nodesMin: 1, names: ['disk-error'], describe: processes('got EIO from a sync') },
+  'disk-full': { ...DAMAGE, nodesMin: 1, names: ['disk-full'], describe: processes('got ENOSPC from a write') },
   truncate: { ...DAMAGE, names: ['truncate'], describe: processes('restarted with a truncated file') },
   corrupt: { ...DAMAGE, names: ['corrupt'], describe: processes('restarted with a corrupted file') },
   wipe: { ...DAMAGE, names: ['wipe'], describe: processes('restarted with an empty data folder') },
@@ -137,6 +135,16 @@ export function resolveFaultName(name: FaultName): FaultKind {
   const kind = FAULT_KINDS.find((each) => FAULTS[each].names.includes(name));
   invariant(kind !== undefined, 'every fault name belongs to a kind');
   return kind;
+}
+
+/** Skipping a kind also skips the kind that consists of it. */
+export function withoutSkipped<Kind extends FaultKind>(
+  kinds: readonly Kind[],
+  names: readonly FaultName[] = [],
+): Kind[] {
+  const skipped = names.map(resolveFaultName);
+  const parts: Partial<Record<FaultKind, FaultKind>> = { 'power-loss': 'kill', succession: 'cut' };
+  return kinds.filter((kind) => !skipped.some((each) => each === kind || each === parts[kind]));
 }
 
 export function preferredFaultName(kind: FaultKind): string {

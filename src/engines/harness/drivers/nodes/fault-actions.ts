@@ -4,6 +4,7 @@ import type { Prng } from '../../../../kernel/prng.ts';
 import { NodeNotReady } from '../../cluster.ts';
 import { topologyBody } from '../../deployment.ts';
 import type { FaultTable } from '../../faults/fault-table.ts';
+import { NEEDS_SIMULATED_DISK } from '../../faults/fault-table.ts';
 import type { CreateInjection } from '../../faults/network-faults.ts';
 import {
   blockLinks,
@@ -63,6 +64,10 @@ export const NODE_FAULTS: FaultTable<StartFault> = {
   'power-loss': { unsupported: 'the writes of real nodes are not intercepted' },
   error: { unsupported: 'only a service test has proxies that can answer with an error' },
   'clock-jump': { unsupported: "real nodes use the machine's clock" },
+  'clock-skew': { unsupported: "real nodes use the machine's clock" },
+  'clock-drift': { unsupported: "real nodes use the machine's clock" },
+  'disk-error': NEEDS_SIMULATED_DISK,
+  'disk-full': NEEDS_SIMULATED_DISK,
   truncate: NO_DATA_FOLDER,
   corrupt: NO_DATA_FOLDER,
   wipe: NO_DATA_FOLDER,

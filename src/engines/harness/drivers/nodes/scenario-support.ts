@@ -26,6 +26,8 @@ export const NODE_SCENARIOS: ScenarioSupport = {
     wait_for_leader: PERFORMED,
     elect: movesClock,
     timeout: movesClock,
+    clock: movesClock,
+    disk: () => whyUnsupported(NODE_FAULTS, 'disk-error'),
     write: PERFORMED,
     read: PERFORMED,
     cas: PERFORMED,

@@ -4,7 +4,6 @@
  */
 
 import { hasEnoughOperations } from '../../checks/coverage.ts';
-import { findMinorityResponses } from '../../checks/minority-responses.ts';
 import { NodeNotReady } from '../../cluster.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { TestRecord } from '../../test-record.ts';
@@ -81,7 +80,7 @@ async function runWorkload(nemesis: Nemesis): Promise<boolean> {
  */
 async function awaitRecovery(run: LiveRun, { limitMs, hasFailed, isFutile }: RecoveryLimits): Promise<boolean> {
   const { operations } = run.clients.log;
-  if (run.isViolated || findMinorityResponses(run.plan, operations).length > 0) return true;
+  if (run.isViolated) return true;
   const healedMs = Math.max(0, ...run.faults.map(({ toMs }) => toMs));
   const endMs = run.nowMs();
   const isResponding = (): boolean =>

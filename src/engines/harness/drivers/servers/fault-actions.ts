@@ -5,6 +5,7 @@ import type { Prng } from '../../../../kernel/prng.ts';
 import type { Programs } from '../../../../kernel/programs.ts';
 import { NodeNotReady } from '../../cluster.ts';
 import type { FaultTable } from '../../faults/fault-table.ts';
+import { NEEDS_SIMULATED_DISK } from '../../faults/fault-table.ts';
 import type { ChurnEnvironment } from '../../faults/leader-churn.ts';
 import type { CreateInjection, Injection } from '../../faults/network-faults.ts';
 import { blockLinks, churnLeaders } from '../../faults/network-faults.ts';
@@ -64,6 +65,10 @@ export const SERVER_FAULTS: FaultTable<StartFault> = {
   }),
   error: { unsupported: 'only a service test has proxies that can answer with an error' },
   'clock-jump': { unsupported: "servers use the machine's clock" },
+  'clock-skew': { unsupported: "servers use the machine's clock" },
+  'clock-drift': { unsupported: "servers use the machine's clock" },
+  'disk-error': NEEDS_SIMULATED_DISK,
+  'disk-full': NEEDS_SIMULATED_DISK,
   truncate: onData('truncate', (nodes, { group }) => restart(nodes, group)),
   corrupt: onData('corrupt', (nodes, { group }) => restart(nodes, group)),
   wipe: onData('wipe', reinitialize),

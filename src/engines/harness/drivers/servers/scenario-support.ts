@@ -20,6 +20,8 @@ export const SERVER_SCENARIOS: ScenarioSupport = {
     wait_for_leader: PERFORMED,
     elect: movesClock,
     timeout: movesClock,
+    clock: movesClock,
+    disk: () => whyUnsupported(SERVER_FAULTS, 'disk-error'),
     write: PERFORMED,
     read: PERFORMED,
     cas: PERFORMED,

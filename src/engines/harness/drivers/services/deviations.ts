@@ -1,6 +1,7 @@
 /** The deviations of a service test, and the enumeration of schedules by their number (iterative context bounding). */
 import type { Fate } from '../../../../kernel/testbed.ts';
 import type { FaultTable } from '../../faults/fault-table.ts';
+import { NEEDS_SIMULATED_DISK } from '../../faults/fault-table.ts';
 import {
   type Deviation,
   type DeviationKind,
@@ -47,6 +48,10 @@ export const SERVICE_FAULTS: FaultTable<{ readonly deviations: readonly Deviatio
   delay: { unsupported: 'every search already delays each round trip' },
   duplicate: { unsupported: 'duplicates come from retries after a loss, and from times in an action' },
   'clock-jump': { unsupported: 'the clock jumps with the fault pause, and whenever all actors are idle' },
+  'clock-skew': { unsupported: 'the processes of a service share one clock' },
+  'clock-drift': { unsupported: 'the processes of a service share one clock' },
+  'disk-error': NEEDS_SIMULATED_DISK,
+  'disk-full': NEEDS_SIMULATED_DISK,
   cut: NO_PEERS,
   'one-way': NO_PEERS,
   bridge: NO_PEERS,

@@ -3,7 +3,8 @@
 import { faultTargets } from '../../deployment.ts';
 import type { FaultTable, SupportedKind } from '../../faults/fault-table.ts';
 import { handlerOf, supportedKinds } from '../../faults/fault-table.ts';
-import type { Action, Step } from '../../scenario.ts';
+import { type FaultName, withoutSkipped } from '../../faults/kinds.ts';
+import { type Action, type Step, sendsRequests } from '../../scenario.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { Profile } from './profile.ts';
 
@@ -13,9 +14,14 @@ interface SimulatedFault {
 }
 
 const ALWAYS = { isDefault: () => true };
-const NO_DAMAGE = { unsupported: 'simulated disks are not damaged' };
+const ON_REQUEST = { isDefault: () => false };
+/** A node that fails to sync or to read its files has a bug, so neither is a condition. */
+const IF_STATEFUL: SimulatedFault = {
+  isDefault: ({ writesFiles }, { bounds: { crashed } = {} }) => (crashed === undefined ? writesFiles : crashed !== 0),
+};
+const NO_DAMAGE = { unsupported: 'the simulation damages files only with the fault corrupt' };
 
-/** The search has moves for each supported kind, in `strategies/strategies.ts`. */
+/** The search has moves for each supported kind, in `strategies/moves.ts`. */
 export const SIMULATED_FAULTS = {
   cut: ALWAYS,
   'one-way': ALWAYS,
@@ -23,21 +29,29 @@ export const SIMULATED_FAULTS = {
   succession: { isDefault: ({ leaderTypes }) => leaderTypes.length > 0 },
   loss: ALWAYS,
   delay: ALWAYS,
-  duplicate: { isDefault: ({ epochField }) => epochField !== undefined },
+  duplicate: ALWAYS,
   pause: ALWAYS,
-  kill: { isDefault: ({ isDurable }) => isDurable },
-  stop: { isDefault: () => false },
+  kill: IF_STATEFUL,
+  stop: ON_REQUEST,
   start: { isDefault: (_, plan) => faultTargets(plan, 'start').length > 0 },
   upgrade: { isDefault: (_, plan) => faultTargets(plan, 'upgrade').length > 0 },
-  'power-loss': { isDefault: ({ isDurable, syncsDisk }) => isDurable && syncsDisk },
+  'power-loss': IF_STATEFUL,
   'clock-jump': {
-    // Leases depend on clocks, and `majorityFor` is how a program declares them.
-    isDefault: ({ leaderTypes }, { workload, majorityFor }) =>
-      leaderTypes.length > 0 && workload.needsMajority === true && majorityFor === 'all',
+    // A jump exceeds every bound on clocks. Local reads either rely on such a bound, or go stale without a jump.
+    isDefault: ({ leaderTypes, readsLocally }, { workload, majorityFor, bounds: { skewMs, drift } = {} }) =>
+      leaderTypes.length > 0 &&
+      workload.needsMajority === true &&
+      majorityFor === 'all' &&
+      !readsLocally &&
+      (skewMs ?? drift) === undefined,
   },
+  'clock-skew': { isDefault: (_, { bounds }) => bounds?.skewMs !== 0 },
+  'clock-drift': { isDefault: (_, { bounds }) => bounds?.drift !== 0 },
+  'disk-error': ON_REQUEST,
+  'disk-full': ON_REQUEST,
   error: { unsupported: 'only a service test has proxies that can answer with an error' },
   truncate: NO_DAMAGE,
-  corrupt: NO_DAMAGE,
+  corrupt: ON_REQUEST,
   wipe: NO_DAMAGE,
   command: { unsupported: 'only a test file of servers can define a fault' },
 } as const satisfies FaultTable<SimulatedFault>;
@@ -47,18 +61,21 @@ export const SIMULATED_FAULT_KINDS = supportedKinds(SIMULATED_FAULTS);
 
 export interface FaultSelection {
   readonly kinds: readonly SimulatedFaultKind[];
-  /** Whether messages without a term, such as forwarded requests, may be duplicated too. */
-  readonly duplicatesAll: boolean;
   /** The only roles that tolerate a fault, judging by what they do without faults. */
   readonly tolerantRoles?: Readonly<Partial<Record<SimulatedFaultKind, readonly string[]>>>;
 }
 
-export function defaultFaults(plan: TestPlan, profile: Profile): FaultSelection {
+export function defaultFaults(plan: TestPlan, profile: Profile, skipped?: readonly FaultName[]): FaultSelection {
   const isDefault = (kind: SimulatedFaultKind): boolean =>
     handlerOf<SimulatedFault>(SIMULATED_FAULTS, kind).isDefault(profile, plan);
-  const { durable, syncing } = profile.roles;
-  const tolerantRoles = { kill: durable, 'power-loss': durable.filter((role) => syncing.includes(role)) };
-  return { kinds: SIMULATED_FAULT_KINDS.filter(isDefault), duplicatesAll: false, tolerantRoles };
+  const { writing } = profile.roles;
+  const tolerantRoles = plan.bounds?.crashed === undefined ? { kill: writing, 'power-loss': writing } : {};
+  return { kinds: withoutSkipped(SIMULATED_FAULT_KINDS.filter(isDefault), skipped), tolerantRoles };
+}
+
+/** The bounds on clocks that a search respects. */
+export function clockBounds({ bounds }: TestPlan): { readonly skewMs: number; readonly drift: number } {
+  return { skewMs: bounds?.skewMs ?? 100, drift: bounds?.drift ?? 0.01 };
 }
 
 const NO_FAULT = (): undefined => undefined;
@@ -79,6 +96,8 @@ const FAULT_OF_ACTION: Readonly<Record<Action, (step: Step) => SimulatedFaultKin
   upgrade: () => 'upgrade',
   elect: () => 'clock-jump',
   timeout: () => 'clock-jump',
+  clock: ({ drift }) => (drift === undefined ? 'clock-skew' : 'clock-drift'),
+  disk: ({ error = 'EIO' }) => (({ EIO: 'disk-error', ENOSPC: 'disk-full', corrupt: 'corrupt' }) as const)[error],
   wait_for_leader: NO_FAULT,
   wait_for_message: NO_FAULT,
   write: NO_FAULT,
@@ -93,6 +112,11 @@ const FAULT_OF_ACTION: Readonly<Record<Action, (step: Step) => SimulatedFaultKin
   advance: NO_FAULT,
   expect_progress: NO_FAULT,
 };
+
+/** Whether the step sends a request or injects a fault, whatever the program does. */
+export function isExercise(step: Step): boolean {
+  return sendsRequests(step) || (step.optional !== true && step.do !== 'partition' && faultKindOf(step) !== undefined);
+}
 
 export function faultKindOf(step: Step): SimulatedFaultKind | undefined {
   return FAULT_OF_ACTION[step.do](step);

@@ -20,7 +20,15 @@ export interface MessageRule extends Effect {
   /** The rule ends after this many messages. */
   readonly count: number;
   readonly probability: number;
+  /** The number of matching messages that still pass before the rule applies. */
+  skip: number;
   readonly delayUs: number;
+  /** If present, records the random choice for each matching message. */
+  readonly draws?: Draw[] | undefined;
+}
+
+export interface Draw extends Pick<Packet, 'from' | 'to' | 'type'> {
+  readonly isAffected: boolean;
 }
 
 export interface NetworkHost {
@@ -128,13 +136,18 @@ export class FaultyNetwork {
   /** Applies the matching rules in order, until one takes the message. Returns whether one did. */
   private intercept(packet: Packet): boolean {
     for (const rule of this.rules) {
-      if (!matches(rule.pattern, packet) || (rule.probability < 1 && this.rng.nextFloat() >= rule.probability))
-        continue;
+      if (!matches(rule.pattern, packet) || !this.selects(rule, packet)) continue;
       rule.affected += 1;
       if (rule.affected >= rule.count) this.rules = this.rules.filter((each) => each !== rule);
       if (this.apply(rule, packet)) return true;
     }
     return false;
+  }
+
+  private selects(rule: MessageRule, { from, to, type }: Packet): boolean {
+    const isAffected = rule.skip-- <= 0 && (rule.probability === 1 || this.rng.nextFloat() < rule.probability);
+    rule.draws?.push({ from, to, type, isAffected });
+    return isAffected;
   }
 
   private apply({ action, delayUs }: MessageRule, packet: Packet): boolean {

@@ -1,6 +1,6 @@
 /** Follows the leadership of a simulated cluster, from the messages that only a leader sends. */
 import type { Packet } from './packet.ts';
-import type { Profile } from './profile.ts';
+import { isFollowed, type Profile } from './profile.ts';
 
 export interface Election {
   readonly node: number;
@@ -24,13 +24,15 @@ export class LeaderTracker {
   private readonly acting: (Election | undefined)[];
   private readonly leaderTypes: ReadonlySet<string>;
   private readonly epochField: string | undefined;
+  private readonly profile: Profile;
   private readonly listener: LeadershipListener;
 
-  constructor(nodes: number, { leaderTypes, epochField }: Profile, listener: LeadershipListener) {
+  constructor(nodes: number, profile: Profile, listener: LeadershipListener) {
     this.leaderMessages = Array.from({ length: nodes }, () => 0);
     this.acting = Array.from({ length: nodes }, () => undefined);
-    this.leaderTypes = new Set(leaderTypes);
-    this.epochField = epochField;
+    this.leaderTypes = new Set(profile.leaderTypes);
+    this.epochField = profile.epochField;
+    this.profile = profile;
     this.listener = listener;
   }
 
@@ -46,12 +48,12 @@ export class LeaderTracker {
 
   epochOf({ body }: Packet): number | undefined {
     const epoch = this.epochField === undefined ? undefined : body[this.epochField];
-    return typeof epoch === 'number' ? epoch : undefined;
+    return typeof epoch === 'number' && isFollowed(this.profile, body) ? epoch : undefined;
   }
 
   sent(packet: Packet): void {
     const { from, to, type } = packet;
-    if (to < 0) return;
+    if (to < 0 || !isFollowed(this.profile, packet.body)) return;
     const epoch = this.epochOf(packet);
     const election = this.acting[from];
     if (!this.leaderTypes.has(type)) {

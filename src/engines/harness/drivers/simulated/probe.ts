@@ -3,10 +3,12 @@
 import { itemAt } from '../../../../kernel/invariant.ts';
 import { NotSimulatable } from '../../../../kernel/sandbox.ts';
 import { type DiskUsage, SIMULATED_TMPDIR } from '../../../../kernel/simulated-disk.ts';
+import { lacksMajority } from '../../checks/minority-responses.ts';
 import { activeRoles, rolesOf } from '../../checks/unused-roles.ts';
+import type { ClientOperation } from '../../operation-log.ts';
 import type { Packet } from './packet.ts';
 import { simulatePhase } from './phases.ts';
-import { type MessageType, type Profile, UNKNOWN_PROFILE } from './profile.ts';
+import { isFollowed, type Profile, UNKNOWN_PROFILE } from './profile.ts';
 import { recognizeProtocol } from './recognize-protocol.ts';
 import { awaitReady, retry } from './recovery.ts';
 import { startNodes } from './run-schedule.ts';
@@ -23,6 +25,7 @@ const LATENCY_MS = 0.01;
 const REQUESTS_MIN = 12;
 const CATCH_UP_REQUESTS = 60;
 const RESPONSE_TIMEOUT_US = 2_000_000;
+const FAILOVER_MAX_US = 8_000_000;
 const SCALE_MIN_MS = 100;
 /** Long enough for several heartbeats, and for a periodic flush to disk. */
 const IDLE_MIN_US = 1_200_000;
@@ -52,26 +55,24 @@ function probeWith(
   try {
     const profile = { ...unknown, ...observe(world) };
     const isHealthy = profile.isResponsive && cluster.halt === undefined;
-    const rareTypes = isHealthy ? findCatchUpTypes(world, profile) : [];
+    const behavior = isHealthy ? { ...observeQuorums(world), ...observePartitions(world, profile) } : {};
     const usages = (): DiskUsage[] => cluster.nodes.map(({ disk }) => disk.usage);
     if (isHealthy) startSpares(world);
     if (isHealthy && usages().some(({ written }) => written.size > 0)) restartAll(world);
     const isDurable = usages().some(({ recoveredBytes }) => recoveredBytes > 0);
     const syncsDisk = usages().some(({ syncs }) => syncs > 0);
-    const messageTypes = [...profile.messageTypes, ...rareTypes];
-    const rolesWith = (isMatch: (usage: DiskUsage) => boolean): string[] =>
-      rolesOf(
-        plan,
-        usages().flatMap((usage, node) => (isMatch(usage) ? node : [])),
-      );
+    const writers = stateWriters(usages());
     const roles = {
-      durable: rolesWith(({ recoveredBytes }) => recoveredBytes > 0),
-      syncing: rolesWith(({ syncs }) => syncs > 0),
+      writing: rolesOf(plan, writers),
       active: activeRoles(plan, { operations: clients.log.operations, talkers: [...world.talkers] }),
     };
     if (isHealthy) upgradeAll(world);
     if (cluster.halt === 'overdue') throw new NotSimulatable('a run without faults took too long to simulate');
-    return { profile: { ...profile, messageTypes, isDurable, syncsDisk, roles }, isHealthy, usages: usages() };
+    return {
+      profile: { ...profile, ...behavior, writesFiles: writers.length > 0, isDurable, syncsDisk, roles },
+      isHealthy,
+      usages: usages(),
+    };
   } finally {
     cluster.close();
   }
@@ -107,24 +108,52 @@ function observe(world: World): Partial<Profile> {
   return { ...protocol, completesFinal, isResponsive: true, electionMs, responseMs: Math.ceil(responseMs) };
 }
 
-/** The types that a leader sends only to a follower that has fallen far behind, such as a snapshot. */
-function findCatchUpTypes(world: World, { leaderTypes, messageTypes, epochField, electionMs }: Profile): MessageType[] {
-  const { cluster, clients } = world;
-  if (leaderTypes.length === 0 || cluster.nodes.length < 3) return [];
-  const types = new Map(messageTypes.map((each) => [each.type, each]));
+/** Sends a write and two reads to each node of a register, and sees how many nodes they reach. */
+function observeQuorums({ cluster, clients, plan }: World): Partial<Profile> {
+  if (!plan.workload.isRegister) return {};
+  const send = (node: number, type: string): ClientOperation[] => {
+    const request = clients.source.requestFor({ type, key: 0, value: 0 });
+    const sent = request === undefined ? [] : [clients.send(node, request)];
+    cluster.runUntil(() => !sent.some(isPending), RESPONSE_TIMEOUT_US);
+    return sent;
+  };
+  const writes = cluster.clientNodes.flatMap((node) => send(node, 'write'));
+  const reads = cluster.clientNodes.map((node) => [...send(node, 'read'), ...send(node, 'read')]);
+  const isLocal = (read: ClientOperation): boolean => lacksMajority(plan, read) && read.reachedNodes?.length === 1;
+  return {
+    hasSmallQuorums: writes.some((write) => lacksMajority(plan, write)),
+    readsLocally: reads.some((atNode) => atNode.every(isLocal)),
+  };
+}
+
+/** Isolates a follower and then the leader, which shows the messages of catch-up and failover, such as a snapshot. */
+function observePartitions({ cluster, clients }: World, profile: Profile): Partial<Profile> {
+  const { leaderTypes, electionMs } = profile;
+  if (leaderTypes.length === 0 || cluster.nodes.length < 3) return {};
+  const types = new Set(profile.messageTypes);
   let leader = 0;
   cluster.packetObservers.push(({ from, to, type, body }) => {
-    if (leaderTypes.includes(type)) leader = from;
-    if (to >= 0 && !types.has(type)) types.set(type, { type, hasEpoch: typeof body[epochField ?? ''] === 'number' });
+    if (leaderTypes.includes(type) && isFollowed(profile, body)) leader = from;
+    if (to >= 0) types.add(type);
   });
-  cluster.advance(500 * electionMs);
-  const follower = (leader + 1) % cluster.nodes.length;
-  cluster.network.block((from, to) => from === follower || to === follower);
+  const isolate = (node: number): unknown => cluster.network.block((from, to) => from === node || to === node);
+  cluster.advance(Math.max(IDLE_MIN_US, 500 * electionMs));
+  isolate((leader + 1) % cluster.nodes.length);
   clients.startLoad(CATCH_UP_REQUESTS, 500 * electionMs, leader);
   cluster.advance(500 * electionMs);
   cluster.network.heal();
   cluster.advance(500 * electionMs);
-  return [...types.values()].slice(messageTypes.length);
+  const [isolated, isolatedUs] = [leader, cluster.nowUs];
+  isolate(isolated);
+  const isReplaced = cluster.runUntil(() => leader !== isolated, FAILOVER_MAX_US);
+  cluster.network.heal();
+  return { messageTypes: [...types], failoverMs: isReplaced ? Math.ceil((cluster.nowUs - isolatedUs) / 1_000) : 0 };
+}
+
+/** The nodes that sync, or write a file of their own. A file that several nodes write is a log, not a node's state. */
+function stateWriters(usages: readonly DiskUsage[]): number[] {
+  const isPrivate = (path: string): boolean => usages.filter(({ written }) => written.has(path)).length === 1;
+  return usages.flatMap(({ written, syncs }, node) => (syncs > 0 || [...written].some(isPrivate) ? node : []));
 }
 
 function restartAll(world: World): void {

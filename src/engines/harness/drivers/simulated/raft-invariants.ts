@@ -17,7 +17,27 @@ export function raftInvariantNames({ raftFields: { term, vote, log } }: Profile)
   return term === undefined ? [] : [ONE_LEADER, ...(vote ? [ONE_VOTE] : []), ...(log ? [COMMITTED_ENTRIES] : [])];
 }
 
+/** Each group has its own terms and its own log. */
 export function watchRaftInvariants(
+  profile: Profile,
+  names: readonly string[],
+  report: ReportViolation,
+): PacketObserver | undefined {
+  if (profile.groups === undefined) return watchGroup(profile, names, report);
+  const { field } = profile.groups;
+  const observers = new Map<unknown, PacketObserver | undefined>();
+  return (packet) => {
+    const group = packet.body[field];
+    if (!observers.has(group)) {
+      const reportInGroup: ReportViolation = (invariant, text, nodes) =>
+        report(invariant, `${text}, in ${field} ${JSON.stringify(group)}`, nodes);
+      observers.set(group, watchGroup(profile, names, reportInGroup));
+    }
+    observers.get(group)?.(packet);
+  };
+}
+
+function watchGroup(
   { raftFields, leaderTypes }: Profile,
   names: readonly string[],
   report: ReportViolation,

@@ -5,7 +5,7 @@
 import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Value } from '../../../histories/history.ts';
 import type { Packet } from './packet.ts';
-import type { LogFields, Profile, RaftFields } from './profile.ts';
+import { isFollowed, type LogFields, type Profile, type RaftFields } from './profile.ts';
 
 /** The messages between nodes: all of them, those after the first success, and those after the last request. */
 export interface Traffic {
@@ -14,7 +14,7 @@ export interface Traffic {
   readonly idle: readonly Packet[];
 }
 
-type Protocol = Pick<Profile, 'messageTypes' | 'leaderTypes' | 'epochField' | 'raftFields'>;
+type Protocol = Pick<Profile, 'messageTypes' | 'leaderTypes' | 'epochField' | 'raftFields' | 'groups'>;
 
 const TERM = /^(?:current_?|leader_?)?term$/i;
 const EPOCH = /^(?:current_?|leader_?)?(?:term|epoch|view|ballot)(?:_?(?:number|num|id))?$/i;
@@ -27,20 +27,49 @@ const ENTRIES = /^(?:log_?)?entries$/i;
 const COMMIT = /^(?:leader_?)?commit(?:_?(?:index|idx))?$/i;
 
 /** `isLeaderless` is for gossip along a topology, for example, which has no leader even if one node is its hub. */
-export function recognizeProtocol(traffic: Traffic, nodes: number, isLeaderless: boolean): Protocol {
+export function recognizeProtocol(whole: Traffic, clusterSize: number, isLeaderless: boolean): Protocol {
+  const groups = findGroups(whole);
+  const followed = (packets: readonly Packet[]): Packet[] => packets.filter(({ body }) => isFollowed({ groups }, body));
+  const traffic = { all: followed(whole.all), steady: followed(whole.steady), idle: followed(whole.idle) };
+  const nodes = groups === undefined ? clusterSize : new Set(traffic.idle.flatMap(({ from, to }) => [from, to])).size;
   const leaderPackets = isLeaderless ? [] : findLeaderPackets(traffic, nodes);
   const epochField = fieldOf(leaderPackets, EPOCH, 'number');
   const term = fieldOf(leaderPackets, TERM, 'number');
   return {
-    messageTypes: [...groupBy(traffic.all, ({ type }) => type)].map(([type, packets]) => ({
-      type,
-      hasEpoch: epochField !== undefined && packets.every(({ body }) => typeof body[epochField] === 'number'),
-    })),
+    groups,
+    messageTypes: [...new Set(whole.all.map(({ type }) => type))],
     leaderTypes: [...new Set(leaderPackets.map(({ type }) => type))],
     epochField,
     raftFields:
       term === undefined ? {} : { term, vote: findVote(traffic.all, term), log: findLogFields(leaderPackets) },
   };
+}
+
+/**
+ * A field names a group if every message with an epoch has it, the same values occur under load and while idle,
+ * and neither the sender, the receiver nor the type determines it. Counters and node names fail these tests.
+ */
+function findGroups(traffic: Traffic): Profile['groups'] {
+  const epochField = fieldOf(traffic.idle, EPOCH, 'number') ?? '';
+  const [all = [], idle = []] = [traffic.all, traffic.idle].map((packets) =>
+    packets.filter(({ body }) => typeof body[epochField] === 'number'),
+  );
+  for (const field of Object.keys(idle[0]?.body ?? {})) {
+    const valuesIn = (packets: readonly Packet[]): Set<unknown> => new Set(packets.map(({ body }) => body[field]));
+    const values = [...valuesIn(all)];
+    const varies = (part: 'from' | 'to' | 'type'): boolean =>
+      [...groupBy(idle, (packet) => packet[part]).values()].some((packets) => valuesIn(packets).size > 1);
+    const isConstant = [all.slice(0, -idle.length), idle].every((packets) => valuesIn(packets).size === values.length);
+    if (field === epochField || !isConstant) continue;
+    if (
+      values.every((value) => typeof value === 'string' || typeof value === 'number') &&
+      varies('from') &&
+      varies('to') &&
+      varies('type')
+    )
+      return { field, followed: values.reduce((least, value) => (value < least ? value : least)) };
+  }
+  return undefined;
 }
 
 /** Heartbeats and log replication: one node sends them to all others, either while idle or with entries. */

@@ -42,7 +42,8 @@ export function awaitReady({ cluster }: World): void {
 export function recover(world: World): Recovery {
   const { cluster, clients } = world;
   if (cluster.halt !== undefined) return { finalReads: [], stall: undefined };
-  cluster.network.heal();
+  cluster.heal();
+  for (const process of cluster.nodes) process.setDrift(cluster.nowUs, 0);
   for (let node = 0; node < cluster.nodes.length; node++) cluster.resume(node);
   awaitReady(world);
   cluster.network.release({});

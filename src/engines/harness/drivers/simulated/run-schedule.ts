@@ -8,6 +8,7 @@ import type { Election } from './leader-tracker.ts';
 import { type Conformance, recordLoggedSteps } from './logged-steps.ts';
 import { concludeSimulation, simulatePhase } from './phases.ts';
 import { awaitReady, recover } from './recovery.ts';
+import type { LoadRequest } from './simulated-clients.ts';
 import type { Halt } from './simulated-cluster.ts';
 import { type StepRecord, StepRunner } from './step-runner.ts';
 import type { Trace } from './trace.ts';
@@ -21,6 +22,9 @@ export interface SimulatedRun extends TestRun {
   /** Departures from the specification, and violations of invariants and of liveness. */
   readonly violations: readonly Finding[];
   readonly elections: readonly Election[];
+  readonly load: readonly LoadRequest[];
+  /** The largest number of nodes that were down or recovering at once. */
+  readonly crashedMax: number;
   readonly hookCalls: HookCalls;
   /** Absent if the test has no specification. */
   readonly conformance: Conformance | undefined;
@@ -87,6 +91,8 @@ export function runSteps(subject: Subject, setup: Setup, source: StepSource, tra
       ),
       conformance,
       elections: world.leaders.elections,
+      load: clients.load,
+      crashedMax: world.crashes.peak,
       hookCalls,
       halt: cluster.halt,
       healedUs,

@@ -6,7 +6,9 @@
  * effort is counted in runs, not in time, so the result does not depend on the machine.
  */
 import { chunksToRemove } from '../../../../kernel/delta-debugging.ts';
-import type { Schedule, Step } from '../../scenario.ts';
+import { type Schedule, STEP_COUNT_MAX, type Step } from '../../scenario.ts';
+import { withExplicitMessages, withExplicitRequests } from './explicit-steps.ts';
+import { isExercise } from './fault-kinds.ts';
 import type { SimulatedRun } from './run-schedule.ts';
 import { tookEffect } from './tally.ts';
 
@@ -19,6 +21,8 @@ export interface ShrinkOptions {
 }
 
 const RUNS_MAX = 4_000;
+/** A long schedule counts as several runs. */
+const OPERATIONS_PER_RUN = 25;
 /** The number of seeds per candidate in each pass. */
 const SEEDS_PER_PASS = [1, 4, 12];
 
@@ -50,8 +54,12 @@ class Shrinker {
     if (effective.length < this.steps.length) this.attempt({ steps: effective });
     this.simplifySetup();
     this.removeSteps();
-    this.mergeWaits();
+    this.mergeSteps();
     for (let index = 0; index < this.steps.length; index++) this.simplifyStep(index);
+    for (const expand of [withExplicitRequests, withExplicitMessages]) {
+      const steps = expand(this.best);
+      if (steps !== undefined && this.attempt({ steps })) return;
+    }
     if (this.seeds === 1) this.removePairs();
   }
 
@@ -76,13 +84,11 @@ class Shrinker {
     }
   }
 
-  private mergeWaits(): void {
+  private mergeSteps(): void {
     for (let index = this.steps.length - 1; index > 0; index--) {
       const [first, second] = this.steps.slice(index - 1);
-      if (first?.do !== 'advance' || second?.do !== 'advance' || first.ms === undefined || second.ms === undefined)
-        continue;
-      const ms = Math.round(1_000 * (first.ms + second.ms)) / 1_000;
-      this.attempt({ steps: this.steps.toSpliced(index - 1, 2, { do: 'advance', ms }) });
+      const step = first && second && merged(first, second);
+      if (step !== undefined) this.attempt({ steps: this.steps.toSpliced(index - 1, 2, step) });
     }
   }
 
@@ -101,14 +107,18 @@ class Shrinker {
       const record = this.best.steps[index];
       isSimpler =
         record !== undefined &&
-        simplerSteps(record.step).some((step) => this.attempt({ steps: this.steps.with(index, step) }));
+        simplerSteps(record.step, this.best.plan.nodes).some((step) =>
+          this.attempt({ steps: this.steps.with(index, step) }),
+        );
     }
   }
 
   private attempt(change: Partial<Schedule>): boolean {
     const candidate = { ...this.best.schedule, ...change };
+    // Without a request or a fault, the saved scenario would test nothing once the bug is fixed.
+    if (!candidate.steps.some(isExercise) && this.steps.some(isExercise)) return false;
     for (let offset = 0; offset < this.seeds && this.runs < RUNS_MAX && !this.options.isOverdue(); offset++) {
-      this.runs += 1;
+      this.runs += Math.max(1, this.best.record.operations.length / OPERATIONS_PER_RUN);
       const run = this.options.failingRun({ ...candidate, seed: candidate.seed + offset });
       if (run === undefined) continue;
       this.best = run;
@@ -121,7 +131,7 @@ class Shrinker {
 const PAIRS_STEPS_MAX = 24;
 
 /** Each result has a smaller count, fewer fields or a simpler action, so repeated simplification ends. */
-function simplerSteps(step: Step): Step[] {
+function simplerSteps(step: Step, names: readonly string[]): Step[] {
   const without = (...fields: (keyof Step)[]): Step[] =>
     fields.some((field) => field in step)
       ? [
@@ -148,15 +158,40 @@ function simplerSteps(step: Step): Step[] {
     case 'load':
       return smaller;
     case 'crash':
-      return [...without('power_loss'), ...((step.ms ?? 0) > 0 ? [{ ...step, ms: 0 }] : [])];
+      return [
+        ...without('power_loss'),
+        ...fewerVictims(step, names),
+        ...((step.ms ?? 0) > 0 ? [{ ...step, ms: 0 }] : []),
+      ];
     case 'hold':
     case 'drop':
     case 'delay':
     case 'duplicate':
-      return without('probability');
+      return [...without('probability'), ...without('skip')];
+    case 'disk':
+      return without('count');
     default:
       return [];
   }
+}
+
+/** A violation that a minority of crashes causes is within the fault model of more protocols. */
+function fewerVictims(step: Step, names: readonly string[]): Step[] {
+  const { nodes = names, ...crash } = step;
+  if (step.node !== undefined) return [];
+  const singles = nodes.map((node) => ({ ...crash, node }));
+  return nodes.length <= 2
+    ? singles
+    : [...singles, ...nodes.map((_, index) => ({ ...crash, nodes: nodes.toSpliced(index, 1) }))];
+}
+
+function merged(first: Step, second: Step): Step | undefined {
+  if (first.do !== second.do) return undefined;
+  if (first.do === 'advance' && first.ms !== undefined && second.ms !== undefined)
+    return { do: 'advance', ms: Math.round(1_000 * (first.ms + second.ms)) / 1_000 };
+  const count = (first.count ?? Infinity) + (second.count ?? Infinity);
+  const isSeries = first.do === 'write' && first.node === second.node && first.key === second.key;
+  return isSeries && count <= STEP_COUNT_MAX ? { ...first, count } : undefined;
 }
 
 /** Renames the nodes that the steps use to the first `size` names. Returns undefined if they use more. */

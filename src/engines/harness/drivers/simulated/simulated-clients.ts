@@ -2,6 +2,7 @@
 
 import { itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
+import type { Body } from '../../message.ts';
 import { type ClientOperation, OperationLog } from '../../operation-log.ts';
 import type { Request, RequestSource } from '../../workloads/request.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
@@ -14,6 +15,12 @@ export interface SimulatedClientsOptions {
   readonly rng: Prng;
 }
 
+export interface LoadRequest {
+  readonly atUs: number;
+  readonly node: number;
+  readonly body: Body;
+}
+
 export class SimulatedClients {
   readonly log: OperationLog;
   readonly source: RequestSource;
@@ -22,6 +29,8 @@ export class SimulatedClients {
   lastAcknowledged: number | undefined;
   /** The simulated time of the last scheduled request of the background load. */
   loadEndUs = 0;
+  /** The requests that the background load has sent, in order. */
+  readonly load: LoadRequest[] = [];
   /** The last operation of each client. */
   private readonly latest: (ClientOperation | undefined)[] = [];
   private readonly options: SimulatedClientsOptions;
@@ -54,15 +63,19 @@ export class SimulatedClients {
   startLoad(count: number, durationUs: number, node: number | undefined): void {
     const { cluster, rng, clients, source } = this.options;
     const anyNode = (): number => itemAt(cluster.clientNodes, rng.nextInt(cluster.clientNodes.length));
+    const send: SimulatedClients['send'] = (to, request, ...rest) => {
+      this.load.push({ atUs: cluster.nowUs, node: to, body: request.body });
+      return this.send(to, request, ...rest);
+    };
     // A read at another node right after a write exposes stale local reads.
     const readBack = (write: ClientOperation): void => {
       const read = source.readBack?.(write);
-      if (read !== undefined && rng.nextInt(2) === 0) cluster.after(0, () => this.send(anyNode(), read));
+      if (read !== undefined && rng.nextInt(2) === 0) cluster.after(0, () => send(anyNode(), read));
     };
     for (let index = 0; index < count; index++) {
       cluster.after(Math.floor(rng.nextFloat() * durationUs), () => {
         const client = this.idleClient(rng.nextInt(clients));
-        this.send(node ?? anyNode(), source.next(client), client, readBack);
+        send(node ?? anyNode(), source.next(client), client, readBack);
       });
     }
     this.loadEndUs = Math.max(this.loadEndUs, cluster.nowUs + durationUs);

@@ -13,6 +13,7 @@ import type { Latency } from '../../network.ts';
 import { clientNodes } from '../../roles.ts';
 import { callService, createServices, type Service } from '../../services.ts';
 import { FaultyNetwork, type NetworkHost } from './faulty-network.ts';
+import { NodeClock } from './node-clock.ts';
 import { NodeProcess } from './node-process.ts';
 import { type Packet, type PacketObserver, TO_CLIENT, TO_SERVICE } from './packet.ts';
 import { setFate, type Trace, type TracedMessage } from './trace.ts';
@@ -23,6 +24,7 @@ export interface ClusterOptions {
   readonly createDisk: () => SimulatedDisk;
   readonly latency: Latency;
   readonly rng: Prng;
+  readonly skewMaxMs: number | undefined;
   readonly tracksCausality: boolean;
   readonly keepsReadersStale?: boolean | undefined;
   /** A request that each node that serves clients receives after `init`, such as the topology. */
@@ -47,6 +49,8 @@ export class SimulatedCluster implements NetworkHost {
   /** Messages between nodes, and between nodes and services. */
   messages = 0;
   peerMessages = 0;
+  /** The total length of the lines that the nodes have printed. */
+  outputLength = 0;
   /** The nodes that receive the requests that name no receiver. A spare node is added when it joins. */
   clientNodes: readonly number[];
   readonly names: readonly string[];
@@ -83,18 +87,21 @@ export class SimulatedCluster implements NetworkHost {
       tracksCausality && names.length <= NODES_TRACKED_MAX ? new CausalityTracker(names.length) : undefined;
     this.nodes = names.map(
       (_, node) =>
-        new NodeProcess(node, deployedNode(plan, node), sandbox, createDisk(), {
-          send: (line) => this.route(node, line),
-          log: (line) => this.log(node, line),
-          lostLog: (line) => {
-            for (const observer of this.lostLogObservers) observer(node, line);
+        new NodeProcess(
+          node,
+          deployedNode(plan, node),
+          sandbox,
+          { disk: createDisk(), clock: new NodeClock(options.skewMaxMs) },
+          {
+            send: (line) => this.route(node, line),
+            log: (line) => this.log(node, line),
+            lostLog: (line) => {
+              for (const observer of this.lostLogObservers) observer(node, line);
+            },
+            exited: (reason) => this.handleExit(node, reason),
+            hung: (reason) => this.fail('node-hung', node, reason),
           },
-          exited: (reason) =>
-            this.processAt(node).isStopping
-              ? this.endProcess(node, `stops (${reason})`)
-              : this.fail('node-ended', node, reason),
-          hung: (reason) => this.fail('node-hung', node, reason),
-        }),
+        ),
     );
     this.clientNodes = this.withoutSpares(clientNodes(plan));
   }
@@ -171,6 +178,12 @@ export class SimulatedCluster implements NetworkHost {
       this.endProcess(node, `is killed, because it did not exit within ${SHUTDOWN_MS / 1_000} s`);
   }
 
+  /** Ends the partitions, the message rules except holds, and the disk errors. */
+  heal(): void {
+    this.network.heal();
+    for (const { disk } of this.nodes) disk.inject();
+  }
+
   resume(node: number): void {
     this.processAt(node).isPaused = false;
     this.drainInbox(node);
@@ -195,6 +208,18 @@ export class SimulatedCluster implements NetworkHost {
 
   close(): void {
     for (const process of this.nodes) process.stop();
+  }
+
+  /** Exiting is a correct response to a disk fault. An operator then repairs the disk and restarts the node. */
+  private handleExit(node: number, reason: string): void {
+    const process = this.processAt(node);
+    if (process.isStopping) this.endProcess(node, `stops (${reason})`);
+    else if (!process.hasDiskFault) this.fail('node-ended', node, reason);
+    else {
+      this.endProcess(node, `exits after a disk fault (${reason}), and its disk is repaired`);
+      process.repairDisk();
+      this.after(0, () => this.start(node));
+    }
   }
 
   private endProcess(node: number, text: string, powerLoss?: Prng): void {
@@ -274,6 +299,7 @@ export class SimulatedCluster implements NetworkHost {
     const process = this.processAt(from);
     if (!process.hasPrinted) this.after(0, () => this.drainInbox(from));
     process.hasPrinted = true;
+    this.outputLength += text.length;
     const message = parseUnchecked(text);
     const to = this.indexes.get(message?.dest ?? '');
     if (message === undefined || to === undefined) {

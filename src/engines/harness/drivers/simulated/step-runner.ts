@@ -12,7 +12,7 @@ import type { Request } from '../../workloads/request.ts';
 import { PROBE_KEY } from '../../workloads/request.ts';
 import { sessionRequest } from '../../workloads/session-step.ts';
 import { elect, explainDefeat, forceTimeout } from './elections.ts';
-import type { MessageRule } from './faulty-network.ts';
+import type { Draw, MessageRule } from './faulty-network.ts';
 import { ImpossibleStep, NodeNames } from './node-names.ts';
 import type { NodeProcess } from './node-process.ts';
 import { type MessagePattern, matches, type Packet, TO_CLIENT } from './packet.ts';
@@ -22,6 +22,8 @@ import type { World } from './world.ts';
 
 export interface StepRecord extends StepOutcome {
   stall?: Finding;
+  /** The choices of a rule with a probability. */
+  draws?: Draw[];
 }
 
 type IsSuitable = (process: NodeProcess) => boolean;
@@ -51,7 +53,7 @@ export class StepRunner {
     request: (step, record) => this.operate(step, record),
     load: (step, record) => this.startLoad(step, record),
     partition: (step, record) => this.partition(step, record),
-    heal: () => this.world.cluster.network.heal(),
+    heal: () => this.world.cluster.heal(),
     hold: (step, record) => this.addRule(step.copy === true ? 'hold-copy' : 'hold', step, record),
     drop: (step, record) => this.addRule('drop', step, record),
     duplicate: (step, record) => this.addRule('duplicate', step, record),
@@ -65,6 +67,8 @@ export class StepRunner {
     upgrade: (step, record) => this.upgrade(step, record),
     pause: (step, record) => this.runningProcess(this.resolve(step.node, record)).pause(),
     resume: (step, record) => this.resume(step, record),
+    clock: (step, record) => this.setClock(step, record),
+    disk: (step, record) => this.failDisk(step, record),
     expect_progress: (_, record) => this.expectProgress(record),
     advance: (step) => this.world.cluster.advance(microseconds(step, this.world.timing.electionUs)),
   };
@@ -86,6 +90,7 @@ export class StepRunner {
       record.impossible = error.message;
     }
     record.endUs = cluster.nowUs;
+    this.world.crashes.update();
     return record;
   }
 
@@ -96,7 +101,8 @@ export class StepRunner {
     this.armed.clear();
     if (trace !== undefined) trace.step = this.records.length + 1;
     for (const record of this.records) {
-      if (record.effect?.affected === 0 && !isPrecaution(record.step)) record.impossible ??= 'no message matched';
+      if (record.effect?.affected !== 0 || isPrecaution(record.step)) continue;
+      record.impossible ??= record.step.do === 'disk' ? 'the node made no such disk call' : 'no message matched';
     }
   }
 
@@ -191,9 +197,19 @@ export class StepRunner {
   }
 
   private addRule(action: MessageRule['action'], step: Step, record: StepRecord): void {
-    const { count = Infinity, probability = 1 } = step;
+    const { count = Infinity, probability = 1, skip = 0 } = step;
+    if (probability < 1) record.draws = [];
     const delayUs = microseconds(step, action === 'delay' ? this.world.timing.electionUs : 0);
-    const rule = { action, pattern: this.patternOf(step, record), count, probability, delayUs, affected: 0 };
+    const rule = {
+      action,
+      pattern: this.patternOf(step, record),
+      count,
+      probability,
+      skip,
+      delayUs,
+      draws: record.draws,
+      affected: 0,
+    };
     record.effect = rule;
     this.world.cluster.network.addRule(rule);
   }
@@ -235,6 +251,7 @@ export class StepRunner {
       if (step.ms !== undefined) cluster.after(microseconds(step, 0), () => cluster.start(node));
     };
     if (!isCrashAfterSend(step)) {
+      this.requireCrashBudget(nodes);
       for (const node of nodes) crashNode(node);
       if (step.ms === 0) cluster.advance(0);
       return;
@@ -245,6 +262,7 @@ export class StepRunner {
     this.armed.add(record);
     cluster.packetObservers.push((packet) => {
       if (!this.armed.has(record) || !nodes.includes(packet.from) || !matches(pattern, packet)) return;
+      if (this.world.crashes.admit([packet.from]).length === 0) return;
       this.armed.delete(record);
       effect.affected = 1;
       crashNode(packet.from);
@@ -268,6 +286,7 @@ export class StepRunner {
     const { cluster } = this.world;
     const node = this.resolve(step.node, record);
     this.runningProcess(node);
+    this.requireCrashBudget([node]);
     cluster.stop(node);
     if (step.ms !== undefined) cluster.after(microseconds(step, 0), () => cluster.start(node));
     if (step.ms === 0) cluster.advance(0);
@@ -303,6 +322,35 @@ export class StepRunner {
 
   private resume(step: Step, record: StepRecord): void {
     for (const node of this.nodeOrAll(step, record, ({ isPaused }) => isPaused)) this.world.cluster.resume(node);
+  }
+
+  private setClock(step: Step, record: StepRecord): void {
+    const { cluster } = this.world;
+    const process = cluster.processAt(this.resolve(step.node, record));
+    if (step.offset_ms !== undefined) process.clock.skewUs = Math.round(1_000 * step.offset_ms);
+    if (step.drift !== undefined) process.setDrift(cluster.nowUs, step.drift);
+  }
+
+  private failDisk({ node: name, error: code = 'EIO', count = 1 }: Step, record: StepRecord): void {
+    const { cluster, rng } = this.world;
+    const node = this.resolve(name, record);
+    if (code !== 'corrupt') {
+      const error = { code, count, affected: 0 };
+      record.effect = error;
+      cluster.processAt(node).injectDiskError(error);
+      return;
+    }
+    this.requireCrashBudget([node]);
+    cluster.crash(node, false);
+    const corruption = cluster.processAt(node).corruptDisk(rng);
+    cluster.start(node);
+    if (corruption === undefined) throw new ImpossibleStep(`${cluster.names[node]} had written no file`);
+    record.result = `byte ${corruption.position} of ${corruption.path.split('/').at(-1)}`;
+  }
+
+  private requireCrashBudget(nodes: readonly number[]): void {
+    if (this.world.crashes.admit(nodes).length < nodes.length)
+      throw new ImpossibleStep('more nodes than max_crashed would have been down or recovering');
   }
 
   private expectProgress(record: StepRecord): void {

@@ -1,3 +1,4 @@
+import { lacksMajority } from '../../checks/minority-responses.ts';
 import { activeRoles, rolesOf } from '../../checks/unused-roles.ts';
 import { deployedNode } from '../../deployment.ts';
 import { faultKindOf, type SimulatedFaultKind } from './fault-kinds.ts';
@@ -20,6 +21,11 @@ export type Counter =
   | 'failed'
   | 'open'
   | 'acknowledgedWrites'
+  /** The successful requests of the schedule that had the most: a maximum, not a sum. */
+  | 'longest'
+  /** Requests that succeeded before they had reached a majority. */
+  | 'minorityReads'
+  | 'minorityWrites'
   | 'casAttempts'
   | 'casSuccesses'
   /** Requests that succeeded after the first fault and before recovery. */
@@ -49,11 +55,15 @@ export type Counter =
 export type Tally = Partial<Record<Counter, number>>;
 
 export function addTally(total: Tally, added: Tally): void {
-  for (const [name, count] of Object.entries(added) as [Counter, number][]) total[name] = (total[name] ?? 0) + count;
+  for (const [name, count] of Object.entries(added) as [Counter, number][])
+    total[name] = name === 'longest' ? Math.max(total[name] ?? 0, count) : (total[name] ?? 0) + count;
 }
 
 /** The names in the counters of one kind, in sorted order: `Vote` for `action Vote`. */
-export function namesCounted(tally: Tally, kind: 'export' | 'field' | 'unread' | 'unserved' | 'served'): string[] {
+export function namesCounted(
+  tally: Tally,
+  kind: 'action' | 'export' | 'field' | 'unread' | 'unserved' | 'served',
+): string[] {
   return Object.keys(tally)
     .flatMap((counter) => (counter.startsWith(`${kind} `) ? counter.slice(kind.length + 1) : []))
     .sort();
@@ -110,6 +120,8 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
     if (operation.f === 'cas') count('casAttempts');
     if (operation.outcome !== 'ok') continue;
     if (operation.f === 'cas') count('casSuccesses');
+    count('longest');
+    if (lacksMajority(run.plan, operation)) count(operation.f === 'read' ? 'minorityReads' : 'minorityWrites');
     if (isWrite?.(operation) === true) count('acknowledgedWrites');
     const isDuringFaults = operation.startMs * 1_000 >= firstFaultUs && (operation.endMs ?? 0) * 1_000 <= run.healedUs;
     if (isDuringFaults) count('answersDuringFaults');

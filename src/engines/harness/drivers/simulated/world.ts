@@ -5,6 +5,7 @@ import type { Finding } from '../../checks/finding.ts';
 import { topologyBody } from '../../deployment.ts';
 import type { Setup } from '../../scenario.ts';
 import type { TestPlan } from '../../test-plan.ts';
+import { CrashBudget } from './crash-budget.ts';
 import { LeaderTracker } from './leader-tracker.ts';
 import type { CheckConformance } from './logged-steps.ts';
 import type { Profile } from './profile.ts';
@@ -31,6 +32,8 @@ export interface Timing {
   /** Enough for a request to complete in a healthy cluster. */
   readonly responseUs: number;
   readonly electionUs: number;
+  /** The time until a silent leader is replaced. A protocol whose first leader is fixed starts much faster than that. */
+  readonly failoverUs: number;
   /** The limit for waiting on an event that should happen by itself. */
   readonly waitTimeoutUs: number;
 }
@@ -43,6 +46,7 @@ export interface World {
   readonly cluster: SimulatedCluster;
   readonly clients: SimulatedClients;
   readonly leaders: LeaderTracker;
+  readonly crashes: CrashBudget;
   readonly trace: Trace | undefined;
   /** For the choices that a step leaves open. */
   readonly rng: Prng;
@@ -56,6 +60,7 @@ export interface World {
 const ROUND_LATENCIES = 8;
 const WAIT_TIMEOUT_ELECTIONS = 10;
 const WAIT_TIMEOUT_MIN_US = 2_000_000;
+const CRASH_RECOVERY_FAILOVERS = 4;
 const CLIENT_TIMEOUT_MIN_US = 1_000_000;
 
 export function createWorld(subject: Subject, setup: Setup, profile: Profile, trace?: Trace): World {
@@ -72,6 +77,7 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
     trace,
     sandbox: subject.sandbox,
     createDisk: () => subject.createDisk(profile.hiddenPaths),
+    skewMaxMs: plan.bounds?.skewMs,
     tracksCausality: workload.needsMajority === true && plan.majorityFor !== 'none',
     keepsReadersStale: workload.keepsReadersStale,
     afterInit: workload.hasTopology ? topologyBody(plan) : undefined,
@@ -110,7 +116,9 @@ export function createWorld(subject: Subject, setup: Setup, profile: Profile, tr
       if (from !== to) talkers.add(from).add(to);
     });
   }
-  const parts = { cluster, clients, leaders, trace, violations, invariants, talkers };
+  const recoveryUs = Math.max(WAIT_TIMEOUT_MIN_US, CRASH_RECOVERY_FAILOVERS * timing.failoverUs);
+  const crashes = new CrashBudget(cluster, plan.bounds?.crashed, recoveryUs);
+  const parts = { cluster, clients, leaders, crashes, trace, violations, invariants, talkers };
   return { ...parts, plan, profile, timing, rng: rng.fork('steps') };
 }
 
@@ -133,7 +141,7 @@ function trackLeaders(cluster: SimulatedCluster, profile: Profile, trace: Trace 
   return leaders;
 }
 
-function timingOf({ electionMs, responseMs }: Profile, latencyMs: number): Timing {
+function timingOf({ electionMs, failoverMs, responseMs }: Profile, latencyMs: number): Timing {
   const roundUs = Math.ceil(1_000 * (ROUND_LATENCIES * latencyMs + 1));
   const responseUs = Math.ceil(2_000 * responseMs) + 2 * roundUs;
   const electionUs = Math.ceil(1_000 * electionMs) + roundUs;
@@ -141,6 +149,7 @@ function timingOf({ electionMs, responseMs }: Profile, latencyMs: number): Timin
     roundUs,
     responseUs,
     electionUs,
+    failoverUs: Math.max(electionUs, 1_000 * failoverMs),
     waitTimeoutUs: Math.max(WAIT_TIMEOUT_MIN_US, WAIT_TIMEOUT_ELECTIONS * electionUs),
   };
 }

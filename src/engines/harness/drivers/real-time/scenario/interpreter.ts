@@ -31,8 +31,10 @@ export class Interpreter {
     Record<Action, (scenario: LiveScenario, record: LiveStepRecord) => Promise<void>>
   > = {
     wait_for_leader: waitForLeader,
-    elect: needsSimulatedClock,
-    timeout: needsSimulatedClock,
+    elect: needsSimulation,
+    timeout: needsSimulation,
+    clock: needsSimulation,
+    disk: needsSimulation,
     write: (_, record) => this.operate(record),
     read: (_, record) => this.operate(record),
     cas: (_, record) => this.operate(record),
@@ -137,8 +139,8 @@ function hasOutcome(operation: ClientOperation, expected: NonNullable<Step['outc
   return operation.outcome === (expected === 'ok' ? 'ok' : 'open');
 }
 
-function needsSimulatedClock(): never {
-  invariant(false, 'no real-time driver can move the clock of a node');
+function needsSimulation(): never {
+  invariant(false, 'no real-time driver performs steps on the clock or the disk of a node');
 }
 
 async function waitForLeader({ run, names, stage }: LiveScenario, record: LiveStepRecord): Promise<void> {

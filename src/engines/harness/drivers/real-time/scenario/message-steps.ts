@@ -24,9 +24,9 @@ export async function addRule(
   record: LiveStepRecord,
 ): Promise<void> {
   const { step } = record;
-  const { count = Infinity, probability = 1, ms = action === 'delay' ? scenario.electionMs : 0 } = step;
+  const { count = Infinity, probability = 1, skip = 0, ms = action === 'delay' ? scenario.electionMs : 0 } = step;
   const pattern = await patternOf(scenario, step);
-  const rule = { action, pattern, count, probability, delayUs: 1_000 * ms, affected: 0 };
+  const rule = { action, pattern, count, probability, skip, delayUs: 1_000 * ms, affected: 0 };
   const kind = faultKindOf(step);
   invariant(kind !== undefined, 'a rule is a fault');
   const description = `${describeMessages(step)} ${EFFECTS[action]}`;

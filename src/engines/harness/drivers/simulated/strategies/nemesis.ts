@@ -2,17 +2,21 @@
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import { faultTargets } from '../../../deployment.ts';
 import { CLIENT, type Step } from '../../../scenario.ts';
-import type { FaultSelection, SimulatedFaultKind } from '../fault-kinds.ts';
+import { largestMinority } from '../crash-budget.ts';
+import { clockBounds, type FaultSelection, type SimulatedFaultKind } from '../fault-kinds.ts';
 import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 
 export type Steps = Generator<Step, void>;
 
+const TIMEOUT_MAX_MS = 6_000;
+
 export class Nemesis {
   readonly all: readonly number[];
   readonly majority: number;
   /** The types of the messages between nodes that this run has shown, in addition to those of the profile. */
-  private readonly types: Map<string, boolean>;
+  private readonly types: Set<string>;
+  private readonly corrupted = new Set<number>();
   private readonly world: World;
   private readonly dice: Dice;
   private readonly faults: FaultSelection;
@@ -23,7 +27,7 @@ export class Nemesis {
     this.faults = faults;
     this.all = world.cluster.names.map((_, node) => node);
     this.majority = Math.floor(this.all.length / 2) + 1;
-    this.types = new Map(world.profile.messageTypes.map(({ type, hasEpoch }) => [type, hasEpoch]));
+    this.types = new Set(world.profile.messageTypes);
   }
 
   allows(kind: SimulatedFaultKind): boolean {
@@ -36,6 +40,10 @@ export class Nemesis {
 
   anyNode(): number {
     return this.dice.between(0, this.all.length - 1);
+  }
+
+  anyType(): string | undefined {
+    return this.dice.pick([...this.types]);
   }
 
   /** The leader, or else the node that is most likely to act as one. */
@@ -60,11 +68,14 @@ export class Nemesis {
         yield { do: 'elect', node: this.name(node), ...(this.dice.chance(0.7) && { ms: 0 }), optional: true };
         if (leaders.leader === node) return;
       }
+      // A protocol may choose the successor itself, or refuse votes until the other nodes have timed out too.
+      if (candidates.length >= this.majority && this.reachable(this.leader()) < this.majority)
+        yield* this.awaitLeader(candidates);
     }
   }
 
   *awaitLeader(candidates: readonly number[]): Steps {
-    const ms = Math.round((3 * this.world.timing.electionUs) / 1_000);
+    const ms = Math.round((3 * this.world.timing.failoverUs) / 1_000);
     yield { do: 'wait_for_leader', nodes: candidates.map((node) => this.name(node)), ms, optional: true };
   }
 
@@ -111,7 +122,7 @@ export class Nemesis {
   /** Holds the next message that the node sends, or the next few. */
   *holdNext(node: number): Steps {
     const { dice } = this;
-    const type = dice.chance(0.4) ? dice.pick([...this.types.keys()]) : undefined;
+    const type = dice.chance(0.4) ? this.anyType() : undefined;
     yield {
       do: 'hold',
       from: this.name(node),
@@ -126,11 +137,8 @@ export class Nemesis {
   }
 
   *duplicate(): Steps {
-    const { dice, faults } = this;
-    const types = [...this.types].flatMap(([type, hasEpoch]) => (hasEpoch ? [type] : []));
-    const pattern = faults.duplicatesAll ? this.pattern() : { ...this.pattern(), type: dice.pick(types) };
-    if (!faults.duplicatesAll && pattern.type === undefined) return;
-    const rule = { ...pattern, ...this.extent(), optional: true };
+    const { dice } = this;
+    const rule = { ...this.pattern(), ...this.extent(), optional: true };
     yield dice.chance(0.5) ? { do: 'hold', copy: true, ...rule } : { do: 'duplicate', ...rule, ms: this.duration() };
   }
 
@@ -162,15 +170,58 @@ export class Nemesis {
     yield { ...this.crashStep(), ...(node !== undefined && { node: this.name(node) }) };
   }
 
+  *restart(nodes: readonly number[]): Steps {
+    const names = nodes.map((node) => this.name(node));
+    if (names.length > 0)
+      yield { ...this.crashStep(), ...(names.length === 1 ? { node: names[0] } : { nodes: names }), ms: 0 };
+  }
+
   /** A node's unsynced writes are most exposed between a send and the end of that step. */
   *crashAfterSend(node: number | undefined): Steps {
     const { dice, world } = this;
     const isLeader = node !== undefined && node === world.leaders.leader;
-    const type = dice.chance(0.85)
-      ? dice.pick(isLeader ? world.profile.leaderTypes : [...this.types.keys()])
-      : undefined;
+    const type = dice.chance(0.85) ? dice.pick(isLeader ? world.profile.leaderTypes : [...this.types]) : undefined;
     const trigger = type === undefined ? { to: CLIENT } : { type };
     yield { ...this.crashStep(), ...(node !== undefined && { node: this.name(node) }), ...trigger, optional: true };
+  }
+
+  /** Ends all faults of the network and of processes. */
+  *healAll(): Steps {
+    const { nodes, network } = this.world.cluster;
+    if (nodes.some(({ isPaused }) => isPaused)) yield { do: 'resume' };
+    if (nodes.some(({ isRunning, isSpare }) => !isRunning && !isSpare)) yield { do: 'restart', optional: true };
+    if (network.hasFaults) yield { do: 'heal' };
+    if (network.hasRules || network.heldPackets.length > 0) yield { do: 'release', optional: true };
+  }
+
+  /** Bugs need a large error, so the offset is usually at the bound. `sign` is negative for a clock that is behind. */
+  *skewClock(node = this.target(), sign = this.dice.pick([-1, -1, 1, 1, 0.1, -0.1]) ?? 1): Steps {
+    yield { do: 'clock', node: this.name(node), offset_ms: (sign * clockBounds(this.world.plan).skewMs) / 2 };
+  }
+
+  *driftClock(node = this.target(), sign = this.dice.chance(0.5) ? 1 : -1): Steps {
+    yield { do: 'clock', node: this.name(node), drift: sign * clockBounds(this.world.plan).drift };
+  }
+
+  *failDisk(error: 'EIO' | 'ENOSPC'): Steps {
+    const { dice } = this;
+    for (const node of dice.chance(0.7) ? [this.target()] : this.all)
+      yield {
+        do: 'disk',
+        node: this.name(node),
+        error,
+        ...(dice.chance(0.3) && { count: dice.between(2, 10) }),
+        optional: true,
+      };
+  }
+
+  /** No protocol survives the corruption of a majority. */
+  *corrupt(): Steps {
+    const node =
+      this.corrupted.size < largestMinority(this.all.length) ? this.target() : this.dice.pick([...this.corrupted]);
+    if (node === undefined) return;
+    this.corrupted.add(node);
+    yield { do: 'disk', node: this.name(node), error: 'corrupt', optional: true };
   }
 
   /** Shuts a node down gracefully. Most stopped nodes restart at once. */
@@ -207,18 +258,17 @@ export class Nemesis {
     yield { do: 'advance', ms: dice.logUniform(world.timing.roundUs / 8_000, world.timing.roundUs / 1_000) };
   }
 
-  /** From one message delay to several elections. */
+  /** From one message delay to several failovers, and sometimes beyond timeouts that the profile does not show. */
   duration(): number {
-    const { roundUs, electionUs } = this.world.timing;
-    return this.dice.logUniform(roundUs / 8_000, (2 * electionUs) / 1_000);
+    const { roundUs, failoverUs } = this.world.timing;
+    if (this.dice.chance(0.1)) return this.dice.logUniform(failoverUs / 1_000, TIMEOUT_MAX_MS);
+    return this.dice.logUniform(roundUs / 8_000, (2 * failoverUs) / 1_000);
   }
 
   /** Makes the rare types, such as a snapshot, available to later rules. */
   watchTypes(): void {
-    const { cluster, leaders } = this.world;
-    cluster.packetObservers.push((packet) => {
-      if (packet.to >= 0 && !this.types.has(packet.type))
-        this.types.set(packet.type, leaders.epochOf(packet) !== undefined);
+    this.world.cluster.packetObservers.push(({ to, type }) => {
+      if (to >= 0) this.types.add(type);
     });
   }
 
@@ -229,13 +279,13 @@ export class Nemesis {
     return { do: 'crash', ...(isPowerLoss && { power_loss: true }), ms: dice.chance(0.7) ? 0 : this.duration() };
   }
 
-  private target(): number {
+  target(): number {
     return this.dice.chance(0.5) ? this.leader() : this.anyNode();
   }
 
   private pattern(): Pick<Step, 'from' | 'to' | 'type'> {
     const { dice } = this;
-    const type = dice.chance(0.8) ? dice.pick([...this.types.keys()]) : undefined;
+    const type = dice.chance(0.8) ? this.anyType() : undefined;
     const end = dice.between(0, 2);
     const node = this.name(this.target());
     return { ...(end === 0 && { from: node }), ...(end === 1 && { to: node }), ...(type !== undefined && { type }) };
@@ -244,7 +294,9 @@ export class Nemesis {
   private extent(): Pick<Step, 'count' | 'probability'> {
     const { dice } = this;
     const extent = dice.between(0, 3);
-    if (extent === 0) return { probability: dice.between(1, 5) / 10 };
+    // Shrinking can replace a probability by specific messages only if no latency depends on its random numbers.
+    if (extent === 0 && this.world.plan.latency.distribution === 'constant')
+      return { probability: dice.between(1, 5) / 10 };
     return extent === 1 ? {} : { count: dice.between(1, this.all.length) };
   }
 
