@@ -45,3 +45,27 @@ describe.each<[string, FastPathAlgorithm]>([
     expect(violated).toBeGreaterThan(HISTORIES / 20);
   });
 });
+
+it('zones agrees with brute force on failed compare-and-sets, and decides nearly all linearizable histories', () => {
+  const object = RANDOM_OBJECTS.find(({ name }) => name === 'register of unique values with compare-and-sets')!;
+  const model = modelOf({ name: 'cas-register', failedCasObserves: true });
+  const orders = new BruteForceChecker(model);
+  const rng = createPrng(7);
+  const outcomes = { decided: 0, undecided: 0, wrong: 0, violatedByFailure: 0 };
+  for (let count = 0; count < HISTORIES; count++) {
+    const { operations } = randomHistory(rng, object, { operations: 7, processes: 3, openOneIn: 5, faultyOneIn: 3 });
+    const failing = operations.map((each) =>
+      each.f === 'cas' && each.outcome === 'ok' && rng.nextInt(2) === 0
+        ? { ...each, outcome: 'failed' as const }
+        : each,
+    );
+    const actions = interpretAll(failing, model);
+    if (!actions.some(({ action }) => action.f === 'cas_failed')) continue;
+    const [result, isLegal] = [checkByFastPath(actions, model), orders.hasLegalOrder(actions)];
+    if (result === undefined) outcomes[isLegal ? 'undecided' : 'violatedByFailure'] += 1;
+    else outcomes[isLegal === (result.conflict === undefined) ? 'decided' : 'wrong'] += 1;
+  }
+  expect(outcomes.wrong).toBe(0);
+  expect(outcomes.violatedByFailure).toBeGreaterThan(HISTORIES / 100);
+  expect(outcomes.undecided).toBeLessThan(outcomes.decided / 100);
+});

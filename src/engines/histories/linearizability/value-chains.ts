@@ -6,7 +6,7 @@
 import type { ActionEntry } from '../models/model.ts';
 import type { Zone } from './zones.ts';
 
-type ValueZone = Zone<ActionEntry>;
+export type ValueZone = Zone<ActionEntry>;
 
 /** A compare-and-set, with the zones of its expected value (undefined if never written) and of its new value. */
 export interface Replacement {
