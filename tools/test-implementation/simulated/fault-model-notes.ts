@@ -24,11 +24,13 @@ export function waiverNotes({ run, faults, simulator: { profile, plan } }: Simul
   const used = new Set(steps.filter(tookEffect).map(({ step }) => faultKindOf(step)));
   const hasDefault = (kind: SimulatedFaultKind): boolean => used.has(kind) && !plan.expects.everyFault;
   const { crashed, skewMs, drift } = plan.bounds ?? {};
+  const exceedsMinority = nodes > 2 && crashedMax > largestMinority(nodes);
+  const isStalled = steps.some(({ stall }) => stall !== undefined);
   const isVolatile = !profile.isDurable && crashed === undefined && (hasDefault('kill') || hasDefault('power-loss'));
   return [
     ...onInvariants,
     ...when(
-      nodes > 2 && crashed === undefined && crashedMax > largestMinority(nodes),
+      exceedsMinority && crashed === undefined,
       `It crashes ${crashedMax} of ${nodes} nodes; if the design tolerates only a minority, set max_crashed=minority.`,
     ),
     ...when(
@@ -56,9 +58,10 @@ export function waiverNotes({ run, faults, simulator: { profile, plan } }: Simul
       'It moves a clock ahead; if reads rely on leases, set majority_for=writes.',
     ),
     ...when(
-      steps.some(({ stall }) => stall !== undefined),
-      'If the design needs more than a majority of the nodes, set expect_failover=false.',
+      isStalled && crashed === undefined && crashedMax > 0 && !exceedsMinority,
+      'If a restarted node needs its peers to recover, set max_crashed=minority.',
     ),
+    ...when(isStalled, 'If the design needs more than a majority of the nodes, set expect_failover=false.'),
   ];
 }
 

@@ -24,6 +24,11 @@ export class CrashBudget {
     });
   }
 
+  /** Without a limit, the program must recover from its own disk, so a restarted node is expected to serve at once. */
+  get isRecovering(): boolean {
+    return this.limit < Infinity && [...this.crashed].some((node) => this.cluster.processAt(node).isRunning);
+  }
+
   /** As many of the nodes as may crash together now. */
   admit(nodes: readonly number[]): number[] {
     let free = this.limit - this.crashed.size;

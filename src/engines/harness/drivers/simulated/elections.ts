@@ -6,12 +6,14 @@ import type { Packet } from './packet.ts';
 import type { World } from './world.ts';
 
 const JUMP_MAX_US = 120_000_000;
+/** A node that has not campaigned by then cannot, and would only flood the network with its retries. */
+const JUMP_MAX_FAILOVERS = 16;
 const TIMERS_MAX = 10_000;
 /** A node may need one attempt to learn the current term, one to win, and one for a timer to send its first heartbeat. */
 const ATTEMPTS = 3;
 
 /** Fires the node's timers early until it sends a protocol message to another node. Returns whether it did. */
-export function forceTimeout({ cluster, leaders, profile }: World, node: number): boolean {
+export function forceTimeout({ cluster, leaders, profile, timing }: World, node: number): boolean {
   const process = cluster.processAt(node);
   let hasSent = false;
   const observer = (packet: Packet): void => {
@@ -19,9 +21,10 @@ export function forceTimeout({ cluster, leaders, profile }: World, node: number)
     hasSent ||= packet.to >= 0 && packet.to !== node && isProtocol;
   };
   cluster.packetObservers.push(observer);
+  const jumpMaxUs = profile.failoverMs === 0 ? JUMP_MAX_US : JUMP_MAX_FAILOVERS * timing.failoverUs;
   let jumpedUs = 0;
   for (let timers = 0; timers < TIMERS_MAX && !hasSent && cluster.halt === undefined; timers++) {
-    if (jumpedUs + process.wakeUs - cluster.nowUs > JUMP_MAX_US) break;
+    if (jumpedUs + process.wakeUs - cluster.nowUs > jumpMaxUs) break;
     jumpedUs += process.jumpToTimer(cluster.nowUs);
   }
   cluster.packetObservers.splice(cluster.packetObservers.indexOf(observer), 1);

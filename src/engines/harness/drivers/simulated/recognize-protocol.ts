@@ -38,7 +38,12 @@ export function recognizeProtocol(whole: Traffic, clusterSize: number, isLeaderl
   return {
     groups,
     messageTypes: [...new Set(whole.all.map(({ type }) => type))],
-    leaderTypes: [...new Set(leaderPackets.map(({ type }) => type))],
+    // A leader's other messages, such as responses to forwarded requests, do not show in which epoch it leads.
+    leaderTypes: [
+      ...new Set(
+        leaderPackets.filter(({ body }) => epochField === undefined || epochField in body).map(({ type }) => type),
+      ),
+    ],
     epochField,
     raftFields:
       term === undefined ? {} : { term, vote: findVote(traffic.all, term), log: findLogFields(leaderPackets) },

@@ -88,9 +88,9 @@ export function requireProgress(
  * partition or a message rule, even a correct protocol may make no progress. The quorums of a cluster with several roles
  * or spare nodes are unknown, so it needs all of its members.
  */
-export function healthyMajority({ cluster, plan }: World): number[] | undefined {
+export function healthyMajority({ cluster, plan, crashes }: World): number[] | undefined {
   const { network, nodes } = cluster;
-  if (network.hasRules) return undefined;
+  if (network.hasRules || (crashes.isRecovering && network.hasFaults)) return undefined;
   const up = nodes.flatMap(({ isRunning, isPaused }, node) => (isRunning && !isPaused ? [node] : []));
   const quorum = isOneGroup(plan) ? (nodes.length >> 1) + 1 : cluster.members.length;
   return separateQuorum(up, quorum, (from, to) => network.isBlocked(from, to));

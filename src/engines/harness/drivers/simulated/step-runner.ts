@@ -372,7 +372,11 @@ export class StepRunner {
       `while ${names} were running and connected`,
     );
     record.nodes.push(...majority);
-    if (stall !== undefined) record.stall = stall;
+    if (stall === undefined) return;
+    // An earlier step may have crashed one of the nodes at a send.
+    if (world.crashes.isRecovering && cluster.network.hasFaults)
+      throw new ImpossibleStep('a node was recovering from a crash');
+    record.stall = stall;
   }
 
   private patternOf({ from, to, type, where }: Step, record?: StepRecord): MessagePattern {

@@ -25,10 +25,12 @@ export function* episodes(tools: Tools): Steps {
 }
 
 export function* episode(tools: Tools): Steps {
-  const { dice, nemesis } = tools;
+  const { world, dice, nemesis } = tools;
   yield* play(dice, [
     [() => splitBrain(tools, nemesis.minorityWith(nemesis.leader())), 1],
-    [() => duel(tools), 1],
+    [() => earlyCandidate(tools), world.profile.leaderTypes.length > 0 ? 0.4 : 0],
+    [() => repeatedCrashes(tools), nemesis.allows('kill') || nemesis.allows('power-loss') ? 0.6 : 0],
+    [() => duel(tools), world.profile.leaderTypes.length > 0 ? 0.6 : 1.5],
     [() => staleMessages(tools), 1],
     [() => interruptedExchange(tools), 1],
   ]);
@@ -86,6 +88,22 @@ function* splitBrain(tools: Tools, side: readonly number[]): Steps {
   if (dice.chance(0.3)) yield* requests.write(node);
 }
 
+/** A follower times out while the others still hear the leader. Its campaign reaches them right after they lose the leader. */
+function* earlyCandidate({ world, dice, nemesis, requests }: Tools): Steps {
+  const leader = nemesis.leader();
+  const [candidate = leader, ...voters] = nemesis.others(leader);
+  const from = nemesis.name(candidate);
+  yield* nemesis.isolate([leader, ...voters], [candidate, ...voters]);
+  yield { do: 'hold', from, optional: true };
+  yield { do: 'wait_for_message', from, ms: Math.ceil(world.timing.failoverUs / 300), optional: true };
+  yield { do: 'advance', ms: requests.latencies(3) };
+  yield* nemesis.isolate([leader]);
+  if (dice.chance(0.6)) yield* nemesis.restart(voters);
+  yield { do: 'release', from, optional: true };
+  yield* requests.retry('write', [candidate]);
+  yield* requests.read(leader);
+}
+
 /** The node's wall clock starts ahead, so that it can later step back by the whole bound. */
 function* slowClock({ nemesis, requests }: Tools, node: number): Steps {
   for (const each of nemesis.all) yield* nemesis.driftClock(each, each === node ? -1 : 1);
@@ -102,19 +120,27 @@ function* duel(tools: Tools): Steps {
   const first = nemesis.leader();
   const [second = first, shared = first, ...rest] = nemesis.others(first);
   const half = rest.length >> 1;
-  const hold = (node: number): Step => ({ do: 'hold', from: nemesis.name(node), optional: true });
+  const sent = (yield* requests.rehearse(first)).filter(({ from }) => from === first);
+  // A later phase relies on more promises.
+  const type = dice.weighted(sent.map((packet, index) => [packet.type, index + 1]));
+  if (type === undefined) return;
   if (dice.chance(0.8))
     yield* nemesis.isolate([first, shared, ...rest.slice(0, half)], [second, shared, ...rest.slice(half)]);
   for (const node of [first, second]) {
+    const pattern = { from: nemesis.name(node), type, optional: true };
+    yield { do: 'hold', ...pattern };
     if (node === second && world.profile.leaderTypes.length > 0) yield* nemesis.changeLeader([second]);
-    if (dice.chance(0.8)) yield* requests.any(node, messageDelays(tools));
-    yield hold(node);
-    yield { do: 'advance', ms: requests.latencies(3) };
+    const ms = requests.latencies(5);
+    // A second write would hide the loss of the first.
+    yield* node === first || dice.chance(0.3) ? requests.write(node, { ms }) : requests.read(node, ms);
+    // The second coordinator may have to retry with a higher ballot.
+    if (!world.cluster.network.heldPackets.some(({ from }) => from === node))
+      yield { do: 'wait_for_message', ...pattern, ms: Math.ceil(world.timing.failoverUs / 1_000) };
   }
   if (dice.chance(0.7)) yield* nemesis.restart([shared]);
   for (const node of dice.chance(0.75) ? [first, second] : [second, first]) {
     yield { do: 'release', from: nemesis.name(node), optional: true };
-    if (dice.chance(0.5)) yield* requests.any(node);
+    if (dice.chance(0.25)) yield* requests.any(node);
     else yield { do: 'advance', ms: requests.latencies(4) };
   }
   yield* requests.read(second);
@@ -164,17 +190,19 @@ function* interruptedExchange(tools: Tools): Steps {
     yield* requests.retry('write', nemesis.all);
     if (dice.chance(0.5)) yield { do: 'heal' };
   }
-  const isTimed = dice.chance(0.35);
-  if (isTimed) yield* requests.write(node, { ms: messageDelays(tools) });
-  if (dice.chance(0.25)) yield* nemesis.crashAfterSend(dice.chance(0.5) ? node : undefined);
-  else yield { do: dice.chance(0.6) ? 'drop' : 'hold', ...linksOf(tools, node, isTimed ? 0 : 1), optional: true };
-  if (!isTimed) yield* requests.write(node);
+  const packet = dice.chance(hasLeader ? 0.4 : 0.8) ? dice.pick(yield* requests.rehearse(node)) : undefined;
+  const pattern =
+    packet === undefined ? linksOf(tools, node, 1) : { from: nemesis.name(packet.from), type: packet.type };
+  if (dice.chance(0.25)) yield* nemesis.crashAfterSend(packet?.from, pattern.type);
+  else
+    yield { do: dice.chance(0.6) ? 'drop' : 'hold', ...pattern, ...(dice.chance(0.3) && { skip: 1 }), optional: true };
+  yield* requests.write(node);
   if (hasLeader && dice.chance(0.5)) yield* nemesis.changeLeader();
   yield { do: 'advance', ms: nemesis.duration() };
   if (dice.chance(0.4)) yield* nemesis.restart([dice.chance(0.6) ? node : nemesis.anyNode()]);
   if (dice.chance(0.5)) yield { do: 'heal' };
   for (let count = dice.between(1, 3); count > 0; count--) {
-    const observer = dice.chance(0.6) ? node : nemesis.target();
+    const observer = dice.chance(0.6) ? node : nemesis.anyNode();
     yield* dice.chance(0.7) ? requests.read(observer) : requests.write(observer);
     yield* nemesis.isolate([observer]);
     if (hasLeader) yield* nemesis.changeLeader(nemesis.others(observer));
@@ -182,14 +210,26 @@ function* interruptedExchange(tools: Tools): Steps {
   }
 }
 
+/** A recovery must leave a state from which the next one works. Nodes crash during writes, serve again, and all restart. */
+function* repeatedCrashes({ world, dice, nemesis, requests }: Tools): Steps {
+  for (let count = dice.between(1, 4); count > 0; count--) {
+    yield* nemesis.crashAfterSend(nemesis.target());
+    yield* requests.write(nemesis.leader());
+    if (world.leaders.leader === undefined) yield* nemesis.changeLeader();
+  }
+  const leader = nemesis.leader();
+  if (dice.chance(0.7)) yield* nemesis.isolate(nemesis.others(leader).slice(nemesis.majority - 1));
+  yield* requests.retry('write', [leader]);
+  yield* nemesis.restart(nemesis.all);
+  const absent = nemesis.target();
+  yield* nemesis.isolate([absent]);
+  yield* nemesis.changeLeader(nemesis.others(absent));
+  yield* requests.retry('read', nemesis.others(absent));
+}
+
 /** The messages from or to the node, and with the given probability only those of one type. */
 function linksOf({ dice, nemesis }: Tools, node: number, typeChance: number): Pick<Step, 'from' | 'to' | 'type'> {
   const type = dice.chance(typeChance) ? nemesis.anyType() : undefined;
   if (type !== undefined && dice.chance(0.3)) return { type };
   return { [dice.chance(0.5) ? 'from' : 'to']: nemesis.name(node), ...(type !== undefined && { type }) };
-}
-
-/** A time at which a request has completed no, one or two rounds of messages. */
-function messageDelays({ dice, requests }: Tools): number {
-  return requests.latencies(dice.pick([0, 1.5, 2.5, 2.5, 3.5]) ?? 0);
 }

@@ -21,10 +21,7 @@ function* fitCrash({ node, nodes, ...crash }: Step, { world, dice, nemesis }: To
   const wanted = dice
     .shuffle(node === undefined ? (nodes ?? cluster.names) : [node])
     .map((name) => cluster.names.indexOf(name));
-  if (crashes.admit(wanted).length === 0 && dice.chance(0.4)) {
-    yield* nemesis.healAll();
-    yield { do: 'advance', ms: Math.ceil(crashes.recoveryUs / 1_000) };
-  }
+  if (crashes.admit(wanted).length === 0 && dice.chance(0.4)) yield* nemesis.awaitRecovery();
   const admitted = crashes.admit(wanted).map((each) => nemesis.name(each));
   if (admitted.length > 0) yield { ...crash, nodes: admitted, optional: true };
 }

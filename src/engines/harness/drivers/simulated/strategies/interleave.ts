@@ -48,6 +48,5 @@ export function* interleave(tools: Tools): Steps {
   for (let count = dice.between(15, 70); count > 0; count--) yield* play(dice, moves);
   packetObservers.splice(packetObservers.indexOf(observer), 1);
   yield* nemesis.healAll();
-  yield* requests.read();
   yield* inspect(tools);
 }

@@ -37,6 +37,7 @@ export function* longRun(tools: Tools, length: number): Steps {
   const [laggard = leader] = nemesis.others(leader);
   const mayLag = nemesis.all.length > 2 && world.plan.workload.needsMajority === true && world.plan.expects.failover;
   if (mayLag && dice.chance(0.5)) yield* nemesis.isolate([laggard]);
+  if (dice.chance(0.7)) yield* requests.retry('write', [leader]);
   requests.focus(1);
   yield* fill(tools, leader, length);
   requests.focus(0);

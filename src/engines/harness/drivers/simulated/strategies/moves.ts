@@ -121,7 +121,7 @@ export function* inspect(tools: Tools): Steps {
   const hasCrashed = mayCrash && cluster.nodes.some(({ starts }) => starts > 1);
   if (!plan.workload.isRegister || profile.leaderTypes.length === 0 || !nemesis.allows('clock-jump')) {
     if (hasCrashed && dice.chance(0.5)) yield* nemesis.crashNode(undefined);
-    if (plan.workload.isRegister && dice.chance(0.4)) yield* readWithoutLeader(tools);
+    if (plan.workload.isRegister && dice.chance(0.6)) yield* readWithoutOne(tools);
     return;
   }
   const leader = nemesis.leader();
@@ -138,18 +138,19 @@ export function* inspect(tools: Tools): Steps {
   }
 }
 
-function* readWithoutLeader({ nemesis, requests }: Tools): Steps {
-  const leader = nemesis.leader();
-  yield* nemesis.healAll();
-  yield* requests.readAll(leader);
-  yield* nemesis.isolate([leader]);
-  yield* nemesis.changeLeader(nemesis.others(leader));
-  yield* requests.retry('read', nemesis.others(leader));
+/** A read may repair the replicas, so the one without a node often comes first. */
+function* readWithoutOne({ dice, nemesis, requests }: Tools): Steps {
+  const node = nemesis.target();
+  if (dice.chance(0.6)) yield* nemesis.healAll();
+  if (dice.chance(0.4)) yield* requests.read(node);
+  yield* nemesis.isolate([node]);
+  yield* nemesis.changeLeader(nemesis.others(node));
+  yield* requests.retry('read', nemesis.others(node));
 }
 
 /** Liveness with a bare majority: healing everything would hide a node that can never catch up, or a quorum too large. */
 function* loseMinority({ dice, nemesis }: Tools): Steps {
-  yield* nemesis.healAll();
+  yield* nemesis.awaitRecovery();
   yield* nemesis.isolate(dice.shuffle(nemesis.all).slice(nemesis.majority));
   yield { do: 'expect_progress', optional: true };
 }

@@ -64,12 +64,14 @@ export class Nemesis {
     if (profile.leaderTypes.length === 0) yield { do: 'advance', ms: Math.round(timing.electionUs / 500) };
     else if (!this.allows('clock-jump')) yield* this.awaitLeader(candidates);
     else {
+      const before = leaders.leader;
       for (const node of candidates) {
         yield { do: 'elect', node: this.name(node), ...(this.dice.chance(0.7) && { ms: 0 }), optional: true };
-        if (leaders.leader === node) return;
+        if (leaders.leader === node || (leaders.leader !== before && candidates.includes(leaders.leader ?? -1))) return;
       }
       // A protocol may choose the successor itself, or refuse votes until the other nodes have timed out too.
-      if (candidates.length >= this.majority && this.reachable(this.leader()) < this.majority)
+      const isVacant = candidates.length >= this.majority && this.reachable(this.leader()) < this.majority;
+      if (isVacant && (!this.world.cluster.network.hasRules || this.dice.chance(0.3)))
         yield* this.awaitLeader(candidates);
     }
   }
@@ -177,10 +179,11 @@ export class Nemesis {
   }
 
   /** A node's unsynced writes are most exposed between a send and the end of that step. */
-  *crashAfterSend(node: number | undefined): Steps {
+  *crashAfterSend(node: number | undefined, chosenType?: string): Steps {
     const { dice, world } = this;
     const isLeader = node !== undefined && node === world.leaders.leader;
-    const type = dice.chance(0.85) ? dice.pick(isLeader ? world.profile.leaderTypes : [...this.types]) : undefined;
+    const types = isLeader ? world.profile.leaderTypes : [...this.types];
+    const type = chosenType ?? (dice.chance(0.85) ? dice.pick(types) : undefined);
     const trigger = type === undefined ? { to: CLIENT } : { type };
     yield { ...this.crashStep(), ...(node !== undefined && { node: this.name(node) }), ...trigger, optional: true };
   }
@@ -192,6 +195,13 @@ export class Nemesis {
     if (nodes.some(({ isRunning, isSpare }) => !isRunning && !isSpare)) yield { do: 'restart', optional: true };
     if (network.hasFaults) yield { do: 'heal' };
     if (network.hasRules || network.heldPackets.length > 0) yield { do: 'release', optional: true };
+  }
+
+  /** Heals all faults, and waits until no node counts against the crash budget. */
+  *awaitRecovery(): Steps {
+    const { crashes } = this.world;
+    yield* this.healAll();
+    if (crashes.isRecovering) yield { do: 'advance', ms: Math.ceil(crashes.recoveryUs / 1_000) };
   }
 
   /** Bugs need a large error, so the offset is usually at the bound. `sign` is negative for a clock that is behind. */

@@ -1,6 +1,7 @@
 /** Generates the client steps of a schedule. For registers and sessions they are explicit, so that a shrunk scenario reads as a story. */
 
 import type { Step } from '../../../scenario.ts';
+import type { Packet } from '../packet.ts';
 import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 import type { Nemesis, Steps } from './nemesis.ts';
@@ -17,6 +18,7 @@ export class Requests {
   private readonly written = new Map<number, number>();
   /** The value before that one, with which a compare-and-set usually fails. */
   private readonly overwritten = new Map<number, number>();
+  private readonly casShare: number;
   private focusedKey: number | undefined;
   private readonly world: World;
   private readonly dice: Dice;
@@ -26,6 +28,7 @@ export class Requests {
     this.world = world;
     this.dice = dice;
     this.nemesis = nemesis;
+    this.casShare = dice.pick([0, 0.1, 0.5]) ?? 0;
   }
 
   /** The leader, a node that may still consider itself leader, or any node. */
@@ -59,12 +62,25 @@ export class Requests {
   *read(node = this.target(), ms?: number): Steps {
     const key = this.key();
     const expected = this.overwritten.get(key);
-    const isCas = expected !== undefined && this.world.plan.workload.hasCas === true && this.dice.chance(0.15);
+    const isCas = expected !== undefined && this.world.plan.workload.hasCas === true && this.dice.chance(this.casShare);
     yield* this.operation(
       isCas ? { do: 'cas', key, expected, value: this.nextValue++ } : { do: 'read', key },
       node,
       ms,
     );
+  }
+
+  /** Writes at the node, and returns the messages between nodes that followed, so that a fault can aim at one of them. */
+  *rehearse(node: number): Generator<Step, Packet[]> {
+    const { cluster, timing } = this.world;
+    const packets: Packet[] = [];
+    const observer = (packet: Packet): void => {
+      if (packet.to >= 0 && packet.to !== packet.from) packets.push(packet);
+    };
+    cluster.packetObservers.push(observer);
+    yield* this.write(node, { ms: Math.ceil(timing.responseUs / 1_000) });
+    cluster.packetObservers.splice(cluster.packetObservers.indexOf(observer), 1);
+    return packets;
   }
 
   /** A read or a write. */

@@ -10,6 +10,7 @@ import type { TestPlan } from '../../../test-plan.ts';
 import type { FaultSelection } from '../fault-kinds.ts';
 import type { StepSource } from '../run-schedule.ts';
 import type { World } from '../world.ts';
+import { bareQuorums } from './bare-quorums.ts';
 import { Dice } from './dice.ts';
 import { confirmingMinorities, episodes } from './episodes.ts';
 import { withinFaultModel } from './fault-model.ts';
@@ -67,10 +68,18 @@ function anyStrategy(tools: Tools): Steps {
   const hasLeader = world.profile.leaderTypes.length > 0;
   const hasPeers = world.profile.messageTypes.length > 0 && nemesis.all.length > 1;
   const strategy = dice.weighted([
-    [stepwise, hasLeader ? 5 : 3],
+    [stepwise, hasLeader ? 4.5 : 3],
     [underLoad, hasLeader ? 1 : 2],
-    [leaderChurn, nemesis.allows('succession') ? 4 : 0],
+    [leaderChurn, nemesis.allows('succession') ? 3.5 : 0],
     [rollout, nemesis.allows('upgrade') || nemesis.allows('start') ? 7 : 0],
+    [
+      bareQuorums,
+      hasPeers && nemesis.all.length > 2 && nemesis.allows('cut')
+        ? world.plan.workload.needsMajority || hasLeader
+          ? 3
+          : 1
+        : 0,
+    ],
     [episodes, hasPeers ? 5 : 0],
     [interleave, hasPeers && nemesis.allows('delay') ? 1.5 : 0],
   ]);
