@@ -1,93 +1,176 @@
-/** Measures how many of the reference Raft's seeded bugs `quorate test` finds with its default faults. */
-import { readFile, writeFile } from 'node:fs/promises';
+/** Measures how many seeded bugs in the reference nodes `quorate test` finds with its default faults. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { applyBug, BUGS, type Bug } from './raft/bugs.ts';
-import { HELD_OUT_BUGS } from './raft/held-out-bugs.ts';
+import { TUNING_BUGS } from './protocols/bugs.ts';
+import { HELD_OUT_BUGS } from './protocols/held-out-bugs.ts';
+import { PROTOCOLS, writeNode } from './protocols/protocols.ts';
+import { applyBug, type Bug, BUGS as RAFT_BUGS } from './raft/bugs.ts';
+import { HELD_OUT_BUGS as RAFT_HELD_OUT_BUGS } from './raft/held-out-bugs.ts';
 import { ROOT, type RunTest, withTestCommand } from './run-test-command.ts';
-import { type Check, median, type Topic } from './topic.ts';
+import { type Check, median, type Options, type Topic } from './topic.ts';
 
-const SECONDS = 20;
-const SCHEDULES_DEFAULT = 50_000;
-const CAUGHT_SHARE_MIN = 0.85;
+const SECONDS_DEFAULT = 20;
+const RAFT_SCHEDULES = 50_000;
+const PROTOCOL_SCHEDULES = 3_000;
 const STEPS_MEDIAN_MAX = 12;
-const RAFT = join(ROOT, 'bench/raft/raft.mjs');
 
-interface Detection {
-  /** The length of the shrunk scenario. */
-  readonly steps: number;
-  readonly failsAgain: boolean;
+const BUG_SETS = [
+  { set: 'raft', title: 'the Raft bugs', percentMin: 85 },
+  { set: 'tuning', title: 'the tuning bugs in other protocols', percentMin: 90 },
+  { set: 'held-out', title: 'the held-out bugs in other protocols', percentMin: 90 },
+] as const;
+
+/** A node to test: the correct one, or one with a bug. */
+interface Subject {
+  readonly set: (typeof BUG_SETS)[number]['set'] | 'correct';
+  readonly protocol: string;
+  readonly bug: Bug | undefined;
+  readonly parameters: readonly string[];
+  /** Writes the program to `node.mjs` in the folder. */
+  readonly write: (folder: string) => void;
+}
+
+interface Search {
+  readonly subject: Subject;
+  /** Absent if the bug was missed. `steps` is the length of the shrunk scenario. */
+  readonly detection?: { readonly steps: number; readonly failsAgain: boolean };
+}
+
+interface Context {
+  readonly run: RunTest;
+  readonly note: (line: string) => void;
+  readonly seed: string;
 }
 
 export const testBugs: Topic = {
   name: 'test-bugs',
-  compares: `the seeded bugs of the reference Raft that a simulated search finds in ${SECONDS} s each`,
-  options: ['seed', 'schedules'],
-  run: (note, options) =>
-    withTestCommand(async (run, folder) => {
-      const seed = options.get('seed') ?? '1';
-      const detections = new Map<Bug, Detection>();
-      for (const bug of [...BUGS, ...HELD_OUT_BUGS]) {
-        const detection = await detect(run, folder, bug, seed, note);
-        if (detection !== undefined) detections.set(bug, detection);
+  compares: 'the seeded bugs of the reference nodes that a simulated search finds',
+  options: ['seed', 'schedules', 'seconds', 'sets', 'protocols', 'bugs'],
+  run: (note, options) => {
+    const subjects = select(allSubjects(), options);
+    const seed = options.get('seed') ?? '1';
+    const seconds = options.get('seconds') ?? `${SECONDS_DEFAULT}`;
+    return withTestCommand(async (run, folder) => {
+      const context = { run, note, seed };
+      const searches: Search[] = [];
+      const correct: Check[] = [];
+      for (const subject of subjects) {
+        subject.write(folder);
+        if (subject.set === 'correct') correct.push(await checkCorrect(context, subject, options.get('schedules')));
+        else searches.push(await search(context, subject, seconds));
       }
-      const schedules = options.get('schedules') ?? `${SCHEDULES_DEFAULT}`;
-      note(`the correct node: ${schedules} schedules`);
-      const correct = await run(RAFT, '--schedules', schedules, '--seed', seed);
-      const missed = [...BUGS, ...HELD_OUT_BUGS].filter((bug) => !detections.has(bug));
+      const missed = searches.filter(({ detection }) => detection === undefined);
       return {
         rows: [],
-        context: { seed, missed: missed.map(({ name }) => name).join(', ') || 'none' },
-        checks: [
-          ...detectionChecks(detections),
-          {
-            claim: `the correct node holds in ${schedules} schedules`,
-            measured: correct.verdict === 'holds' ? 'holds' : correct.summary,
-            holds: correct.verdict === 'holds',
-          },
-        ],
+        context: { seed, missed: missed.map(({ subject }) => nameOf(subject)).join(', ') || 'none' },
+        checks: [...detectionChecks(searches, seconds), ...scenarioChecks(searches), ...correct],
       };
-    }),
+    });
+  },
 };
 
-async function detect(
-  run: RunTest,
-  folder: string,
-  bug: Bug,
-  seed: string,
-  note: (line: string) => void,
-): Promise<Detection | undefined> {
-  await writeFile(join(folder, 'node.mjs'), applyBug(await readFile(RAFT, 'utf8'), bug));
-  const found = await run(
-    './node.mjs',
-    '--mode',
-    'simulated',
-    '--seconds',
-    `${SECONDS}`,
-    '--seed',
-    seed,
-    '--save',
-    'found.yaml',
+function allSubjects(): Subject[] {
+  const source = readFileSync(join(ROOT, 'bench/raft/raft.mjs'), 'utf8');
+  const raft = [...RAFT_BUGS, ...RAFT_HELD_OUT_BUGS, undefined].map(
+    (bug): Subject => ({
+      set: bug === undefined ? 'correct' : 'raft',
+      protocol: 'raft',
+      bug,
+      parameters: [],
+      write: (folder) => writeFileSync(join(folder, 'node.mjs'), bug === undefined ? source : applyBug(source, bug)),
+    }),
   );
-  const steps = found.scenario?.steps.length;
-  const outcome = steps === undefined ? 'missed' : `${found.findings[0]?.kind} in ${steps} steps`;
-  note(`${bug.name}: ${outcome} after ${found.exercised.schedules} schedules, ${(found.wallMs / 1_000).toFixed(1)} s`);
-  if (steps === undefined) return undefined;
-  const again = await run('--scenario', 'found.yaml', '--schedules', '1');
-  return { steps, failsAgain: again.verdict === 'violated' };
+  const others = PROTOCOLS.flatMap(({ name, parameters }) => {
+    const subject = (set: Subject['set'], bug?: Bug): Subject => ({
+      set,
+      protocol: name,
+      bug,
+      parameters,
+      write: (folder) => writeNode(folder, name, bug),
+    });
+    return [
+      ...TUNING_BUGS[name].map((bug) => subject('tuning', bug)),
+      ...HELD_OUT_BUGS[name].map((bug) => subject('held-out', bug)),
+      subject('correct'),
+    ];
+  });
+  return [...raft, ...others];
 }
 
-function detectionChecks(detections: ReadonlyMap<Bug, Detection>): Check[] {
-  const total = BUGS.length + HELD_OUT_BUGS.length;
-  const heldOut = HELD_OUT_BUGS.filter((bug) => detections.has(bug)).length;
-  const found = [...detections.values()];
+/** Each option narrows the result of the previous one, so an error lists only names that are still selected. */
+function select(subjects: readonly Subject[], options: Options): readonly Subject[] {
+  const filters: Readonly<Record<string, (subject: Subject) => string | undefined>> = {
+    sets: ({ set }) => set,
+    protocols: ({ protocol }) => protocol,
+    bugs: ({ bug }) => bug?.name,
+  };
+  let selected = subjects;
+  for (const [option, keyOf] of Object.entries(filters)) {
+    const wanted = options.get(option)?.split(',');
+    if (wanted === undefined) continue;
+    const known = new Set(selected.flatMap((subject) => keyOf(subject) ?? []));
+    const unknown = wanted.filter((name) => !known.has(name));
+    if (unknown.length > 0)
+      throw new Error(`--${option} received ${unknown.join(', ')}; expected some of: ${[...known].join(', ')}`);
+    selected = selected.filter((subject) => wanted.some((name) => name === keyOf(subject)));
+  }
+  return selected;
+}
+
+async function checkCorrect(
+  { run, note, seed }: Context,
+  { protocol, parameters }: Subject,
+  count: string | undefined,
+): Promise<Check> {
+  const schedules = count ?? `${protocol === 'raft' ? RAFT_SCHEDULES : PROTOCOL_SCHEDULES}`;
+  note(`the correct ${protocol} node: ${schedules} schedules`);
+  const { verdict, summary } = await run('./node.mjs', ...parameters, '--schedules', schedules, '--seed', seed);
+  return {
+    claim: `the correct ${protocol} node holds in ${schedules} schedules`,
+    measured: verdict === 'holds' ? 'holds' : summary,
+    holds: verdict === 'holds',
+  };
+}
+
+async function search({ run, note, seed }: Context, subject: Subject, seconds: string): Promise<Search> {
+  const common = ['--mode', 'simulated', '--seconds', seconds, '--seed', seed, '--save', 'found.yaml'];
+  const found = await run('./node.mjs', ...subject.parameters, ...common);
+  const steps = found.verdict === 'violated' ? found.scenario?.steps.length : undefined;
+  const effort = `after ${found.exercised.schedules} schedules, ${(found.wallMs / 1_000).toFixed(1)} s`;
+  if (steps === undefined) {
+    note(`${nameOf(subject)}: missed ${effort}\n  ${found.summary}`);
+    return { subject };
+  }
+  note(`${nameOf(subject)}: ${found.findings[0]?.kind} in ${steps} steps ${effort}`);
+  const again = await run('--scenario', 'found.yaml', '--schedules', '1');
+  return { subject, detection: { steps, failsAgain: again.verdict === 'violated' } };
+}
+
+function nameOf({ protocol, bug }: Subject): string {
+  return `${protocol}/${bug?.name}`;
+}
+
+function detectionChecks(searches: readonly Search[], seconds: string): Check[] {
+  const found = (some: readonly Search[]): number => some.filter(({ detection }) => detection !== undefined).length;
+  return BUG_SETS.flatMap(({ set, title, percentMin }) => {
+    const all = searches.filter(({ subject }) => subject.set === set);
+    if (all.length === 0) return [];
+    const heldOut = all.filter(({ subject }) => RAFT_HELD_OUT_BUGS.some((bug) => bug === subject.bug));
+    const detail = heldOut.length === 0 ? '' : `; ${found(heldOut)} of the ${heldOut.length} held out from tuning`;
+    return {
+      claim: `at least ${percentMin}% of ${title} are found in ${seconds} s each`,
+      measured: `${found(all)} of ${all.length}${detail}`,
+      holds: 100 * found(all) >= percentMin * all.length,
+    };
+  });
+}
+
+function scenarioChecks(searches: readonly Search[]): Check[] {
+  const found = searches.flatMap(({ detection }) => detection ?? []);
+  if (found.length === 0) return [];
   const repeated = found.filter(({ failsAgain }) => failsAgain).length;
   const steps = found.map((each) => each.steps);
   return [
-    {
-      claim: `at least ${100 * CAUGHT_SHARE_MIN}% of the bugs are found`,
-      measured: `${found.length} of ${total}; ${heldOut} of the ${HELD_OUT_BUGS.length} held out from tuning`,
-      holds: found.length >= CAUGHT_SHARE_MIN * total,
-    },
     {
       claim: 'every saved scenario fails again',
       measured: `${repeated} of ${found.length}`,

@@ -66,9 +66,9 @@ export const TUNING_BUGS: BugsByProtocol = {
     // The replica drops a write that it acknowledged, and joins a view change before the new state arrives.
     {
       name: 'truncates-before-state-transfer',
-      description: 'A replica truncates its log to the commit number when it requests the state of a new view.',
+      description: 'A replica adopts a new view and truncates its log before the state transfer, as in the paper.',
       find: "send(primary, { type: 'get_state', view, after });",
-      replace: "log.length = after;\n  send(primary, { type: 'get_state', view, after });",
+      replace: "log.length = after;\n  lastNormalView = view;\n  send(primary, { type: 'get_state', view, after });",
     },
     // A retried or duplicated write runs again, which undoes a later write.
     {

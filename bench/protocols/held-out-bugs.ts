@@ -3,7 +3,7 @@ import type { BugsByProtocol } from './protocols.ts';
 
 export const HELD_OUT_BUGS: BugsByProtocol = {
   'multi-paxos': [
-    // An acceptor that missed the prepare completes the quorums of both the new and the old leader for one slot.
+    // A delayed accept replaces the chosen value at an acceptor that missed the prepare, and a third leader adopts it.
     {
       name: 'accept-keeps-old-promise',
       description: 'An acceptor does not raise its promise when it accepts a higher ballot.',
