@@ -97,6 +97,7 @@ async function measureRecorded(porcupine: Porcupine, note: (line: string) => voi
       },
       speedupCheck('all etcd histories', ETCD_RATIO_MIN, etcd.row),
       speedupCheck('key-value store (Porcupine partitioned by key)', KV_RATIO_MIN, ok.row),
+      speedupCheck('key-value store with a stale read, including the explanation', 1, bad.row),
     ],
     context: {
       'key-value store, Porcupine not partitioned by key': describePeerOutcome(unpartitioned),

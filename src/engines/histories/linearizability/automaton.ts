@@ -16,8 +16,9 @@ export class Automaton {
   private stateBytes = 0;
   private readonly stateIds = new Map<Value, number>();
   private readonly kindIds = new Map<string, number>();
-  private readonly transitionCache = new PairCache();
+  private transitionCache = new PairCache();
   private readonly lookAheadCache = new PairCache();
+  private merge: ((state: Value) => Value) | undefined;
 
   constructor(model: Model) {
     this.model = model;
@@ -26,6 +27,13 @@ export class Automaton {
 
   get bytes(): number {
     return this.stateBytes + this.transitionCache.bytes + this.lookAheadCache.bytes;
+  }
+
+  /** Sets the function that maps the result of each later step to its representative; see `Model.merge`. */
+  setMerge(merge: ((state: Value) => Value) | undefined): void {
+    if (merge === this.merge) return;
+    this.merge = merge;
+    this.transitionCache = new PairCache();
   }
 
   internKind(action: Action): number {
@@ -41,7 +49,7 @@ export class Automaton {
     const cached = this.transitionCache.get(state, kind);
     if (cached !== CACHE_MISS) return cached;
     const after = this.model.step(this.states[state] as Value, this.kinds[kind] as Action);
-    const next = after === undefined ? IMPOSSIBLE : this.internState(after);
+    const next = after === undefined ? IMPOSSIBLE : this.internState(this.merge ? this.merge(after) : after);
     this.transitionCache.set(state, kind, next);
     return next;
   }

@@ -69,11 +69,12 @@ export function dovetail(
     undecided.push(...tasks.map(({ problem, peaks }) => ({ problem, cause, peaks })));
   };
   for (let sliceSteps = FIRST_SLICE_STEPS; ; sliceSteps = Math.min(2 * sliceSteps, SLICE_STEPS_MAX)) {
-    while (active.length < ACTIVE_PARTITIONS_MAX && admitted < partitions.length)
-      active.push(createTask(partitions[admitted++] ?? [], model));
-    if (active.length === 0) return { decided, undecided, peakConfigurations };
+    const taskCount = Math.min(ACTIVE_PARTITIONS_MAX, active.length + partitions.length - admitted);
+    if (taskCount === 0) return { decided, undecided, peakConfigurations };
     const unfinished: SearchTask[] = [];
-    for (const task of active) {
+    for (let index = 0; index < taskCount; index++) {
+      // A task is created at its first slice, so that an early violation saves the setup of the other partitions.
+      const task = active[index] ?? createTask(partitions[admitted++] ?? [], model);
       const result = runSlice(task, sliceSteps, budget);
       peakConfigurations = Math.max(peakConfigurations, task.peaks.configurations);
       if (result === undefined) {

@@ -11,7 +11,7 @@ import { DepthFirstSearch } from './depth-first-search.ts';
 import { dovetail } from './dovetail.ts';
 import { FrontierSearch } from './frontier-search.ts';
 import type { PossibleState, Violation } from './result.ts';
-import { decisionProblem, searchProblem } from './search-problem.ts';
+import { decisionProblem, type SearchProblem } from './search-problem.ts';
 
 const LISTED_STATES_MAX = 4;
 /** Possible states and a linearization are not computed for longer prefixes. */
@@ -124,10 +124,12 @@ function possibleStates(
   model: Model,
   budget: Budget,
 ): readonly PossibleState[] {
-  const problem = searchProblem(before, model);
+  const problem = decisionProblem(before, model);
   const search = new FrontierSearch(problem);
   const steps = stepLimit(before.length);
-  if (!budget.spend() || search.advance(steps) !== 'holds') return [];
+  if (!budget.spend() || search.advance(steps, lastObservation(problem)) !== 'holds') return [];
+  problem.automaton.setMerge(undefined);
+  if (search.advance(search.unusedSteps) !== 'holds') return [];
   const states = search.finalStates(steps) ?? [];
   budget.spend(steps - Math.max(0, search.unusedSteps));
   return states.map((stateId) => {
@@ -143,13 +145,21 @@ function possibleStates(
   });
 }
 
+/**
+ * The index of the last invocation of a completed operation that requires a particular state, or 0. That operation
+ * determines the state, so merging earlier states does not change the final ones. Without merging, the search
+ * enumerates every order of the updates that were overwritten unread.
+ */
+function lastObservation({ providers, invokedAt }: SearchProblem): number {
+  return invokedAt[providers.requiresState.lastIndexOf(1)] ?? 0;
+}
+
 /** Whether the action may produce the state. Skipped for large state spaces, where almost any action could. */
 function mayProduce(action: ActionEntry['action'], state: Value, states: readonly Value[], model: Model): boolean {
-  const text = model.describeState(state);
   if (states.length > 200) return false;
   return states.some((from) => {
     const after = model.step(from, action);
-    return after !== undefined && model.describeState(from) !== text && model.describeState(after) === text;
+    return after !== undefined && sameValue(after, state) && !sameValue(from, state);
   });
 }
 

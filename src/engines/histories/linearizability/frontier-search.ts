@@ -47,15 +47,15 @@ export class FrontierSearch {
     this.frontier.add(this.row);
   }
 
-  /** Runs for about `steps` steps. Returns undefined if the search is not finished. */
-  advance(steps: number): Decision | undefined {
+  /** Runs for about `steps` steps, on the events before index `end`. Returns undefined if they are not finished. */
+  advance(steps: number, end = this.problem.events.length): Decision | undefined {
     const { events } = this.problem;
     this.stepsLeft = steps;
     while (this.stepsLeft > 0) {
       if (this.completing !== NO_OPERATION) {
         const outcome = this.complete();
         if (outcome !== undefined) return outcome;
-      } else if (this.eventAt === events.length) {
+      } else if (this.eventAt === end) {
         return 'holds';
       } else {
         this.begin(events[this.eventAt] as number);

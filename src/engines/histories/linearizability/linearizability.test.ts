@@ -46,6 +46,23 @@ describe('the result', () => {
     });
   });
 
+  it('lists the possible states after concurrent appends that were overwritten unread', () => {
+    const appends = Array.from(
+      { length: 10 },
+      (_, index): Call => [index, 'append', `${index}`, null, index, 10 + index],
+    );
+    const history = historyOf(
+      ...appends,
+      [0, 'put', 'a', null, 20, 21],
+      [0, 'get', null, 'a', 22, 23],
+      [0, 'append', 'b', null, 24, 26],
+      [1, 'append', 'c', null, 25, 27],
+      [0, 'get', null, 'a', 28, 29],
+    );
+    const { violation } = check(history, { name: 'kv', initial: '' });
+    expect(violation?.states.map(({ state }) => state).sort()).toEqual(['abc', 'acb']);
+  });
+
   it('holds for an empty history', () => {
     expect(check(historyOf(), REGISTER)).toMatchObject({ verdict: 'holds', partitions: 0 });
   });

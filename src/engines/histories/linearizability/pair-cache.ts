@@ -47,7 +47,7 @@ export class PairCache {
       const first = old[at] as number;
       if (first === 0) continue;
       const to = this.cellOf(first - 1, old[at + 1] as number);
-      this.cells.set(old.subarray(at, at + 3), to);
+      for (let word = 0; word < 3; word++) this.cells[to + word] = old[at + word] as number;
     }
   }
 }

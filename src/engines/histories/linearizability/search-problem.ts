@@ -39,22 +39,18 @@ export function searchProblem(actions: readonly ActionEntry[], model: Model): Se
     else completedAt[~event] = at;
   }
   const indexed = { actions, automaton, kinds, isRead, isOpen, events, invokedAt, completedAt };
-  return {
-    ...indexed,
+  // In V8, a spread with added fields does not keep one hidden class, which deoptimizes the searches' inner loops.
+  return Object.assign(indexed, {
     previousEquivalent: findPreviousEquivalents(indexed),
     providers: findProviders(indexed, model.lookAhead),
-  };
+  });
 }
 
 /** Like `searchProblem`, but merges states that no operation can distinguish. Valid for the verdict only. */
 export function decisionProblem(actions: readonly ActionEntry[], model: Model): SearchProblem {
-  const merge = model.merge?.(actions.map(({ action }) => action));
-  if (merge === undefined) return searchProblem(actions, model);
-  const step: Model['step'] = (state, action) => {
-    const after = model.step(state, action);
-    return after === undefined ? undefined : merge(after);
-  };
-  return searchProblem(actions, { ...model, step });
+  const problem = searchProblem(actions, model);
+  problem.automaton.setMerge(model.merge?.(actions.map(({ action }) => action)));
+  return problem;
 }
 
 /** On ties, invocations sort before completions, so operations whose intervals touch are concurrent. */

@@ -14,6 +14,7 @@ import { FrontierSearch } from './frontier-search.ts';
 import { checkLinearizability } from './linearizability.ts';
 import { LinearizabilityStream } from './linearizability-stream.ts';
 import { interpretAll, partitionHistory } from './partition.ts';
+import { possibleFinalStates } from './possible-outcomes.ts';
 import type { LinearizabilityResult } from './result.ts';
 import { decisionProblem } from './search-problem.ts';
 import { BruteForceChecker } from './testdata/brute-force.ts';
@@ -57,6 +58,26 @@ describe.each(RANDOM_OBJECTS)('$name', (object) => {
     expect(violated).toBeGreaterThan(count / 50);
     expect(violated).toBeLessThan(count * 0.9);
   });
+});
+
+it('an explanation lists the same states as a search that merges none', () => {
+  const object = RANDOM_OBJECTS.find(({ name }) => name === 'kv')!;
+  const model = modelOf(object.spec);
+  const rng = createPrng(12);
+  let compared = 0;
+  for (let index = 0; index < HISTORIES / 2; index++) {
+    const history = randomHistory(rng, object, { ...SHAPE, operations: 14 });
+    const { violation } = checkLinearizability(history, object.spec, {}, stepBudget(1e7));
+    if (violation === undefined) continue;
+    const operations = prefixOf(interpretAll(violation.operations, model), model, violation.culprit.completed)
+      .map(({ operation }) => operation)
+      .filter(({ id }) => id !== violation.culprit.id);
+    const [exact] = possibleFinalStates({ ...history, operations }, object.spec, stepBudget(1e7));
+    if (exact === undefined) continue;
+    expect(violation.states.map(({ state }) => state).sort()).toEqual(exact.states.map(({ text }) => text).sort());
+    compared++;
+  }
+  expect(compared).toBeGreaterThan(HISTORIES / 50);
 });
 
 function checkWith(checker: Checker, history: History, object: RandomObject, orders: BruteForceChecker): string {

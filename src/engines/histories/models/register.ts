@@ -52,7 +52,7 @@ export function casRegisterModel(options: RegisterOptions): Model {
 }
 
 export function kvModel(options: RegisterOptions): Model {
-  return { ...createModel('kv', KV_VERBS, options, mayGrowInto), merge: mergeUnobservable };
+  return Object.assign(createModel('kv', KV_VERBS, options, mayGrowInto), { merge: mergeUnobservable });
 }
 
 /** `mayBecome` tests whether a value can turn into another without being overwritten. */
