@@ -83,6 +83,7 @@ const LONG = [
   'tools/test-implementation/real-scenario/roles.test.ts',
   'tools/test-implementation/seeded-bugs.test.ts',
   'tools/test-implementation/simulated/reference-raft.test.ts',
+  'bench/protocols/scenarios.test.ts',
   'tools/test-implementation/simulated/{search,workloads}.test.ts',
   'tools/test-implementation/tool.test.ts',
 ];
