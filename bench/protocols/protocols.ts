@@ -7,7 +7,7 @@ import { applyBug, type Bug } from '../raft/bugs.ts';
 export const PROTOCOLS = [
   { name: 'multi-paxos', parameters: [] },
   { name: 'caspaxos', parameters: [] },
-  { name: 'viewstamped', parameters: [] },
+  { name: 'viewstamped', parameters: ['--max-crashed', 'minority'] },
   { name: 'leases', parameters: ['--majority-for', 'writes'] },
   { name: 'two-phase-commit', parameters: ['--workload', 'txn-list-append'] },
 ] as const;
