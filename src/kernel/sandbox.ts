@@ -3,6 +3,7 @@
  * user's unchanged program (`src/runtime/sandboxes`). A node's behavior depends only on its seed, its disk, and the
  * times and lines of its steps.
  */
+import type { FileCoverage } from './code-coverage.ts';
 import type { FileSystem } from './simulated-disk.ts';
 
 /** The wall-clock time at virtual time 0: 2025-01-01T00:00:00Z. */
@@ -18,6 +19,13 @@ export type NodeInput = string | typeof SHUTDOWN;
 export interface Sandbox {
   /** Creates a new process, which shares no state with earlier ones. No code runs before its first step. */
   start(host: NodeHost): SandboxedNode;
+  /**
+   * Returns the sites of the user's files that any process ran since the previous call, even a killed one. A file in which
+   * nothing ran may be absent. Never called during a step.
+   */
+  takeCoverage?(): readonly FileCoverage[];
+  /** Returns the deviations from a real process since the previous call, as clauses for a result's `assumptions`. */
+  takeAssumptions?(): readonly string[];
   close(): void;
 }
 

@@ -1,6 +1,7 @@
 /** The simulated languages. Each is loaded on demand, and a simulator thread loads only those of its programs. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
+import { mergeCoverage } from '../../kernel/code-coverage.ts';
 import { invariant, itemAt } from '../../kernel/invariant.ts';
 import { NotSimulatable, type Sandbox } from '../../kernel/sandbox.ts';
 import type { Build, Language, Launch } from './language.ts';
@@ -38,7 +39,12 @@ export async function loadPrograms(programs: readonly PreparedProgram[]): Promis
     close();
     throw error;
   }
-  return { start: (host) => itemAt(sandboxes, host.program ?? 0).start(host), close };
+  return {
+    start: (host) => itemAt(sandboxes, host.program ?? 0).start(host),
+    takeCoverage: () => mergeCoverage(sandboxes.flatMap((sandbox) => sandbox.takeCoverage?.() ?? [])),
+    takeAssumptions: () => [...new Set(sandboxes.flatMap((sandbox) => sandbox.takeAssumptions?.() ?? []))],
+    close,
+  };
 }
 
 /** Throws `NotSimulatable` if no language accepts the command. */

@@ -54,6 +54,8 @@ export class WatchedJob {
           stop: () => node.stop(),
         };
       },
+      takeCoverage: () => sandbox.takeCoverage?.() ?? [],
+      takeAssumptions: () => sandbox.takeAssumptions?.() ?? [],
       close: () => sandbox.close(),
     };
   }

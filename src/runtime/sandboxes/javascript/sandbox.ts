@@ -1,4 +1,5 @@
 /** Compiles a program, and starts its processes in the current thread. */
+import { relative, sep } from 'node:path';
 import { NotSimulatable, type Sandbox } from '../../../kernel/sandbox.ts';
 import { createGlobal } from './builtins/globals.ts';
 import { createBuiltin } from './builtins/modules.ts';
@@ -11,7 +12,10 @@ const ISOLATION_CHECK_STARTS_MAX = 4096;
 
 /** Throws `NotSimulatable` if the entry point or one of its static imports cannot be compiled. */
 export function createSandbox(build: Pick<Program, 'argv' | 'directory' | 'environment'> & { entry: string }): Sandbox {
-  const compiler = new Compiler();
+  // The path is relative, because the program itself may be installed in `node_modules`.
+  const compiler = new Compiler({
+    isCovered: (path) => !relative(build.entry, path).split(sep).includes('node_modules'),
+  });
   const entry = compiler.compileEntry(build.entry);
   const program: Program = {
     argv: build.argv,
@@ -24,7 +28,11 @@ export function createSandbox(build: Pick<Program, 'argv' | 'directory' | 'envir
     prepareStackTrace: (error, frames) =>
       [Error.prototype.toString.call(error), ...frames.flatMap((frame) => formatFrame(frame, compiler))].join('\n'),
   };
-  return { start: (host) => new SimulatedProcess(program, host), close: () => {} };
+  return {
+    start: (host) => new SimulatedProcess(program, host),
+    takeCoverage: () => compiler.takeCoverage(),
+    close: () => {},
+  };
 }
 
 function refuse(error: NotSimulatable): never {

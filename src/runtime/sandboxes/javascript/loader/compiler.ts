@@ -2,6 +2,7 @@
 import { isBuiltin } from 'node:module';
 import { basename, dirname } from 'node:path';
 import { runInThisContext } from 'node:vm';
+import type { FileCoverage } from '../../../../kernel/code-coverage.ts';
 import { NotSimulatable } from '../../../../kernel/sandbox.ts';
 import { type ImportKind, isTypeScript, Resolver, readText } from './resolve.ts';
 import { type TransformedModule, transformModule } from './transform.ts';
@@ -13,7 +14,7 @@ export interface Importer {
   readonly resolved: Record<ImportKind, Map<string, Resolved>>;
 }
 
-export interface CompiledModule extends Importer, Omit<TransformedModule, 'code'> {
+export interface CompiledModule extends Importer, Omit<TransformedModule, 'code' | 'sites'> {
   readonly directory: string;
   readonly evaluate: (this: unknown, ...parameters: unknown[]) => unknown;
 }
@@ -26,6 +27,8 @@ interface CompilerOptions {
   readonly provided?: readonly string[];
   /** See `transformModule`. */
   readonly isInstrumented?: boolean;
+  /** Selects the files whose coverage is recorded. */
+  readonly isCovered?: (path: string) => boolean;
 }
 
 export class Compiler {
@@ -33,6 +36,7 @@ export class Compiler {
   private readonly resolver = new Resolver();
   private readonly modules = new Map<string, CompiledModule>();
   private readonly asynchronous = new Map<CompiledModule, boolean>();
+  private readonly coverage: FileCoverage[] = [];
 
   constructor(options: CompilerOptions = {}) {
     this.options = options;
@@ -57,6 +61,13 @@ export class Compiler {
   /** Whether the file is part of the program. */
   has(path: string): boolean {
     return this.modules.has(path);
+  }
+
+  /** See `Sandbox.takeCoverage`. */
+  takeCoverage(): FileCoverage[] {
+    const files = this.coverage.flatMap((file) => (file.ran.includes(1) ? { ...file, ran: file.ran.slice() } : []));
+    for (const { ran } of this.coverage) ran.fill(0);
+    return files;
   }
 
   importerAt(path: string): Importer {
@@ -97,7 +108,13 @@ export class Compiler {
     if (cached !== undefined) return cached;
     if (path.endsWith('.node')) throw new NotSimulatable(`it loads the native add-on ${basename(path)}`);
     try {
-      const { code, ...properties } = this.transform(path);
+      const flags = this.options.isCovered?.(path) === true ? unusedGlobalName() : undefined;
+      const { code, sites, ...properties } = this.transform(path, flags);
+      if (sites.length > 0) {
+        // A global constant is also visible to a function that the program rebuilds from its source text.
+        const ran = runInThisContext(`const ${flags}=new Uint8Array(${sites.length});${flags}`) as Uint8Array;
+        this.coverage.push({ path, sites, ran });
+      }
       const evaluate = runInThisContext(code, { filename: path }) as CompiledModule['evaluate'];
       const compiled = { ...properties, ...this.importerAt(path), directory: dirname(path), evaluate };
       this.modules.set(path, compiled);
@@ -107,12 +124,22 @@ export class Compiler {
     }
   }
 
-  private transform(path: string): TransformedModule {
+  private transform(path: string, flags: string | undefined): TransformedModule {
     const text = readText(path);
     if (path.endsWith('.json')) return transformModule(`module.exports=JSON.parse(${JSON.stringify(text)})`, false);
     const source = isTypeScript(path)
       ? compileTypeScript(text, this.resolver.tsconfig(path)?.config.compilerOptions)
       : text;
-    return transformModule(source, this.resolver.isDeclaredModule(path), this.options.isInstrumented);
+    return transformModule(source, this.resolver.isDeclaredModule(path), { ...this.options, flags });
+  }
+}
+
+let globalNames = 0;
+
+/** Another copy of this module may have declared names in the same realm. */
+function unusedGlobalName(): string {
+  for (;;) {
+    const name = `$quorateRan${globalNames++}`;
+    if (runInThisContext(`typeof ${name}`) === 'undefined') return name;
   }
 }

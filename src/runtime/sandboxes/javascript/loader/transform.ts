@@ -15,12 +15,14 @@ import {
   type Identifier,
   type ImportDeclaration,
   type Literal,
-  type Node,
   type Program,
   parse,
   type WhileStatement,
 } from 'acorn';
 import { analyze, type Reference, type ScopeManager } from 'eslint-scope';
+import type { CoverageSite } from '../../../../kernel/code-coverage.ts';
+import { findProbes, type Probes } from './coverage-probes.ts';
+import { childrenOf, type Edit } from './syntax-tree.ts';
 
 export interface TransformedModule {
   /** A function expression with the parameters `$global`, `$module` and `COMMONJS_VARIABLES`. */
@@ -31,6 +33,13 @@ export interface TransformedModule {
   readonly imports: readonly string[];
   /** The string literals that are passed to `require` or `import()`. */
   readonly lazyImports: readonly { readonly specifier: string; readonly kind: 'import' | 'require' }[];
+  readonly sites: readonly CoverageSite[];
+}
+
+interface TransformOptions {
+  readonly isInstrumented?: boolean | undefined;
+  /** Enables coverage; see `findProbes`. */
+  readonly flags?: string | undefined;
 }
 
 const COMMONJS_VARIABLES = ['exports', 'require', 'module', '__filename', '__dirname'];
@@ -50,13 +59,19 @@ export const SHARED_GLOBALS: ReadonlySet<string> = new Set(
  * Unless `isDeclaredModule`, the syntax decides the module kind, and CommonJS variables are available in both. An
  * instrumented module calls `$global.$loop()` in each iteration, and `$global.$yield(value, path, line)` before a yield.
  */
-export function transformModule(source: string, isDeclaredModule: boolean, isInstrumented = false): TransformedModule {
+export function transformModule(
+  source: string,
+  isDeclaredModule: boolean,
+  { isInstrumented = false, flags }: TransformOptions = {},
+): TransformedModule {
   const text = source.replace(/^#!/, '//');
-  return new ModuleRewriter(text, parseModule(text, isDeclaredModule), isDeclaredModule, isInstrumented).rewrite();
+  const program = parseModule(text, isDeclaredModule, flags !== undefined);
+  const probes = flags === undefined ? { sites: [], edits: [] } : findProbes(program, flags);
+  return new ModuleRewriter(text, program, isDeclaredModule, isInstrumented).rewrite(probes);
 }
 
-function parseModule(source: string, isDeclaredModule: boolean): Program {
-  const options = { ecmaVersion: 'latest', ranges: true } as const;
+function parseModule(source: string, isDeclaredModule: boolean, locations: boolean): Program {
+  const options = { ecmaVersion: 'latest', ranges: true, locations } as const;
   if (isDeclaredModule) return parse(source, { ...options, sourceType: 'module' });
   try {
     return parse(source, { ...options, sourceType: 'script', allowReturnOutsideFunction: true });
@@ -71,7 +86,7 @@ class ModuleRewriter {
   private readonly isDeclaredModule: boolean;
   private readonly isInstrumented: boolean;
   private readonly scopes: ScopeManager;
-  private readonly edits: { start: number; end: number; text: string }[] = [];
+  private edits: Edit[] = [];
   private readonly imports: string[] = [];
   private readonly lazyImports: TransformedModule['lazyImports'][number][] = [];
   /** The expression that replaces each imported name. */
@@ -97,7 +112,8 @@ class ModuleRewriter {
     });
   }
 
-  rewrite(): TransformedModule {
+  rewrite({ sites, edits }: Probes): TransformedModule {
+    this.edits = [...edits];
     const isEsm = this.program.sourceType === 'module';
     this.visit(this.program, true);
     for (const scope of this.scopes.scopes) {
@@ -108,7 +124,7 @@ class ModuleRewriter {
     const head = `${this.hasTopLevelAwait ? 'async ' : ''}()=>{${isEsm ? this.prologue() : ''}`;
     const code = `(function(${parameters}){${isEsm ? `"use strict";return(${head}` : ''}${this.applyEdits()}\n${isEsm ? '})()' : ''}})`;
     const { hasTopLevelAwait, imports, lazyImports } = this;
-    return { code, isEsm, hasTopLevelAwait, imports, lazyImports };
+    return { code, isEsm, hasTopLevelAwait, imports, lazyImports, sites };
   }
 
   /** Defines the exports before it evaluates the imports, so that import cycles can see hoisted functions. */
@@ -127,11 +143,7 @@ class ModuleRewriter {
     this.inspect(node, isTopLevel);
     if (this.isInstrumented) this.instrument(node);
     const childIsTopLevel = isTopLevel && !node.type.includes('Function');
-    for (const value of Object.values(node)) {
-      if (Array.isArray(value)) {
-        for (const child of value) if (isNode(child)) this.visit(child, childIsTopLevel);
-      } else if (isNode(value)) this.visit(value, childIsTopLevel);
-    }
+    for (const child of childrenOf(node)) this.visit(child, childIsTopLevel);
   }
 
   private inspect(node: AnyNode, isTopLevel: boolean): void {
@@ -288,10 +300,6 @@ class ModuleRewriter {
 /** Globals that always exist, so that reading them needs no check for a ReferenceError. */
 const COMMON_GLOBAL =
   /^(?:process|console|Date|Math|Buffer|performance|global|globalThis|structuredClone|queueMicrotask|(?:set|clear)(?:Timeout|Interval|Immediate))$/;
-
-function isNode(value: unknown): value is AnyNode {
-  return typeof (value as Partial<Node> | null | undefined)?.type === 'string';
-}
 
 function nameOf(node: Identifier | Literal): string {
   return node.type === 'Identifier' ? node.name : String(node.value);
