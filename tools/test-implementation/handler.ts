@@ -98,6 +98,7 @@ function argumentsForSimulation(request: TestRequest): string[] {
   return [
     ...(request.mode === 'simulated' ? ['mode simulated'] : []),
     ...fields,
+    ...(request.include.includes('coverage') ? ['coverage'] : []),
     ...faults.map((kind) => `the fault ${preferredFaultName(kind)}`),
   ];
 }
@@ -150,7 +151,7 @@ async function simulate(input: NodeRequest, context: TestContext, isAutomatic: b
         'it worked as a real process but failed in simulation without any fault; mode simulated shows how',
       );
     }
-    const report = await runSimulatedTest(simulator, request, context);
+    const report = simulator.coverage.annotate(await runSimulatedTest(simulator, request, context), request);
     if (smoke === undefined || report.verdict === 'violated') return report;
     if (smoke.verdict === 'violated') return reportSmokeTest(smoke, request);
     return hasSuccess(smoke) ? await supplementShortSearch(report, request, context) : report;

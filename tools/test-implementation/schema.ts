@@ -205,8 +205,8 @@ const setup = z.strictObject({
   shrink: z.boolean().default(false).describe('Minimize a failing real run or scenario.'),
   include: unlisted(
     z
-      .array(z.enum(['history', 'log', 'page_html', 'timeline_svg']))
-      .max(4)
+      .array(z.enum(['history', 'log', 'page_html', 'timeline_svg', 'coverage']))
+      .max(5)
       .default([])
       .describe('Additional output.'),
   ),
@@ -414,6 +414,11 @@ export const testResultSchema = z.object({
     .optional()
     .describe('The requested page of the trace.'),
   replay: replaySchema.describe('Pass this as `replay` to inject the same faults again.'),
+  never_ran: z
+    .array(z.string())
+    .optional()
+    .describe("The program's functions and error branches that a passing simulation never ran, longest first."),
+  lcov: z.string().optional().describe("The coverage of the simulated program's own files, as an lcov tracefile."),
   recorded: z.string().optional().describe('The history, as JSON lines for check_history.'),
   log: z.string().optional().describe("The nodes' standard error."),
   timeline_svg: z.string().optional().describe('The verdict and the history as an SVG timeline.'),

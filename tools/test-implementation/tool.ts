@@ -3,7 +3,7 @@ import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { handleTestImplementation } from './handler.ts';
 import { ignoredArguments } from './ignored-arguments.ts';
 import { testRequestSchema, testResultSchema } from './schema.ts';
-import { runJob } from './simulated/jobs.ts';
+import { runCoveredJob } from './simulated/coverage.ts';
 
 export const testImplementation = defineTool({
   name: 'test_implementation',
@@ -31,7 +31,7 @@ export const testImplementation = defineTool({
     },
   ],
   run: (request, context) => handleTestImplementation(request, context),
-  simulate: runJob,
+  simulate: runCoveredJob,
   ignored: ignoredArguments,
   brief: ({
     mode,
@@ -46,6 +46,8 @@ export const testImplementation = defineTool({
     trace,
     statistics,
     repeats,
+    never_ran,
+    lcov,
     recorded,
     log,
     timeline_svg,
@@ -74,7 +76,9 @@ export const testImplementation = defineTool({
     trace,
     statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },
     repeats,
+    never_ran: never_ran?.slice(0, 10),
     // Present only if `include` names them.
+    lcov,
     recorded,
     log,
     timeline_svg,

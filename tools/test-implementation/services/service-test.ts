@@ -105,7 +105,7 @@ function argumentNotes(
   const refused = [
     ...provided.filter((name) => ARGUMENTS.refused.includes(name)),
     ...(mode === 'simulated' ? ['mode simulated'] : []),
-    ...(include.includes('history') ? ['history'] : []),
+    ...include.filter((name) => name === 'history' || name === 'coverage'),
   ];
   if (refused.length > 0) {
     fail('input/conflict', {

@@ -7,6 +7,7 @@ import type { TestPlan } from '../../../src/engines/harness/test-plan.ts';
 import { NotSimulatable } from '../../../src/kernel/sandbox.ts';
 import type { SimulatorPool } from '../../../src/kernel/simulator-pool.ts';
 import type { TestRequest } from '../schema.ts';
+import { CoverageCollector, type CoveredResult } from './coverage.ts';
 import type { JobInput, JobKind, JobResult } from './jobs.ts';
 import { toPortablePlan } from './jobs.ts';
 import type { ScheduleSpace } from './schedule-space.ts';
@@ -18,6 +19,7 @@ const SMALLER_SIZES_MAX = 3;
 
 export class Simulator {
   readonly pool: SimulatorPool;
+  readonly coverage = new CoverageCollector();
   readonly plan: TestPlan;
   readonly specification: PreparedSpecification | undefined;
   /** Whether the requested cluster worked without faults. */
@@ -42,7 +44,7 @@ export class Simulator {
     return this.profiles[this.plan.nodes.length] as Profile;
   }
 
-  run<Kind extends JobKind>(kind: Kind, input: JobInput<Kind>, deadlineMs: number): Promise<JobResult<Kind>> {
+  async run<Kind extends JobKind>(kind: Kind, input: JobInput<Kind>, deadlineMs: number): Promise<JobResult<Kind>> {
     const { plan, profiles, request } = this;
     const sources = this.specification?.sources;
     const job = {
@@ -54,7 +56,9 @@ export class Simulator {
       consistency: request.consistency,
       deadlineMs,
     };
-    return this.pool.run(job) as Promise<JobResult<Kind>>;
+    const covered = (await this.pool.run(job)) as CoveredResult;
+    this.coverage.add(kind, covered);
+    return covered.result as JobResult<Kind>;
   }
 
   /** Runs one schedule with tracing. */

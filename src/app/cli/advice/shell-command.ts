@@ -51,6 +51,7 @@ function argumentsOf(command: Command, path: string, value: unknown): (string | 
 const FILE_NAMES: ReadonlyMap<unknown, string> = new Map([
   ['log', 'nodes.log'],
   ['history', 'history.jsonl'],
+  ['coverage', 'lcov.info'],
   ['shiviz', 'shiviz.log'],
 ]);
 

@@ -30,6 +30,33 @@ function writeNode(source: string): string {
   return './node.mjs';
 }
 
+test('a passing search names the code that never ran, and writes the same lcov on one thread and on two', () => {
+  const source = nodeSource(`const installSnapshot = () => id;
+    const rare = (echo) => echo;
+    const handle = ({ echo }) => ({ echo: echo.endsWith(' 12') && id === 'n1' ? rare(echo) : echo });`);
+  const line = source.split('\n').findIndex((each) => each.includes('installSnapshot')) + 2;
+  const search = [
+    writeNode(source),
+    '-w',
+    'echo',
+    '-n',
+    '2',
+    '--schedules',
+    '150',
+    '--coverage',
+    'lcov.info',
+    '--json',
+  ];
+  const [one, two] = ['1', '2'].map((threads) => {
+    const { summary, never_ran: sites } = JSON.parse(quorateTest(...search, '--threads', threads).stdout);
+    return { summary, sites, lcov: readFileSync(join(folder, 'lcov.info'), 'utf8') };
+  });
+  expect(one?.sites).toContain(`installSnapshot (node.mjs:${line})`);
+  expect(one?.summary).toMatch(/Never ran: .*installSnapshot/);
+  expect(one?.lcov).toContain('FNDA:0,installSnapshot\nFNDA:1,rare\n');
+  expect(two).toEqual(one);
+});
+
 test('a failure is the same on one thread and on three, and its saved scenario fails again', () => {
   const source = nodeSource(
     "const handle = ({ echo }) => ({ echo: echo.endsWith(' 12') && id === 'n1' ? '' : echo });",

@@ -47,8 +47,8 @@ const FIELDS = {
 } as const;
 
 /** `FILES` maps each output flag to its result field; `INCLUDED` has the `include` values that differ from it. */
-const FILES = { html: 'page_html', svg: 'timeline_svg', history: 'recorded', log: 'log' } as const;
-const INCLUDED: Readonly<Record<string, string>> = { recorded: 'history' };
+const FILES = { html: 'page_html', svg: 'timeline_svg', history: 'recorded', log: 'log', coverage: 'lcov' } as const;
+const INCLUDED: Readonly<Record<string, string>> = { recorded: 'history', lcov: 'coverage' };
 
 interface TestFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> {
   readonly workload?: string;
@@ -200,6 +200,7 @@ function addSimulationOptions(command: Command): Command {
       '--schedules <count>',
       'search this many schedules instead of for a time, which makes the result repeatable',
     )
+    .option('--coverage <file>', 'write the code coverage of the simulated program, in lcov format')
     .option('--threads <count>', 'simulation threads, or copies of a service; default one per core');
 }
 

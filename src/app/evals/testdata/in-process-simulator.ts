@@ -1,7 +1,7 @@
 /** Simulates JavaScript nodes on the current thread, because starting a simulator thread from source takes seconds. */
 import { dirname } from 'node:path';
 import { registry } from '../../../../tools/index.ts';
-import { runJob } from '../../../../tools/test-implementation/simulated/jobs.ts';
+import { runCoveredJob } from '../../../../tools/test-implementation/simulated/coverage.ts';
 import type { Sandbox } from '../../../kernel/sandbox.ts';
 import { SIMULATED_TMPDIR } from '../../../kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../../kernel/simulator-pool.ts';
@@ -23,7 +23,7 @@ async function openSimulator({ command }: SimulatorRequest): Promise<SimulatorPo
   const launch = { command, directory, environment, scratchDirectory: directory, isConfined: true };
   const { languageId, build } = await prepareProgram(launch);
   const sandbox: Sandbox = await (await loadLanguage(languageId)).load(build);
-  const simulate = async (job: unknown): Promise<unknown> => runJob(job, { sandbox, createDisk, nowMs: () => 0 });
+  const simulate = async (job: unknown): Promise<unknown> => runCoveredJob(job, { sandbox, createDisk, nowMs: () => 0 });
   return {
     ...build,
     directory,

@@ -10,7 +10,7 @@ import { createDisk } from '../../../../src/runtime/sandboxes/disk.ts';
 import { loadPrograms, prepareProgram } from '../../../../src/runtime/sandboxes/languages.ts';
 import { type ToolCaller, toolCaller } from '../../../testdata/tool-caller.ts';
 import type { TestReport } from '../../schema.ts';
-import { runJob } from '../../simulated/jobs.ts';
+import { runCoveredJob } from '../../simulated/coverage.ts';
 
 /** Returns a folder whose subfolder `cluster` has the programs, the test file `test.yaml` and the other files. */
 export function projectWith(document: object, files: Readonly<Record<string, string>> = {}): string {
@@ -35,7 +35,7 @@ async function openSimulator({ command, otherCommands = [], directory = '' }: Si
     [command, ...otherCommands].map((each) => prepareProgram({ ...launch, command: each.with(0, join(directory, each[0] ?? '')) })),
   );
   const sandbox = await loadPrograms(programs);
-  const run = async (job: unknown): Promise<unknown> => runJob(job, { sandbox, createDisk, nowMs: () => 0 });
+  const run = async (job: unknown): Promise<unknown> => runCoveredJob(job, { sandbox, createDisk, nowMs: () => 0 });
   return {
     language: 'JavaScript',
     assumptions: [],

@@ -14,7 +14,7 @@ import { createTextFiles } from '../../../../src/runtime/files/text-files.ts';
 import { toolCaller } from '../../../testdata/tool-caller.ts';
 import type { Failure } from '../../../../src/kernel/failure.ts';
 import type { TestReport } from '../../schema.ts';
-import { runJob } from '../jobs.ts';
+import { runCoveredJob } from '../coverage.ts';
 
 export function readRaftFile(path: string): string {
   return readFileSync(new URL(`../../../../bench/raft/${path}`, import.meta.url), 'utf8');
@@ -71,7 +71,7 @@ async function openSimulator(directory: string, { command, invariants, workload:
   const sandbox = await (await loadLanguage(languageId)).load(build);
   const loadInvariants = invariants === undefined ? undefined : await loadInvariantFile(join(directory, invariants));
   const workload = path === undefined ? undefined : loadUserModule(join(directory, path));
-  const run = async (job: unknown): Promise<unknown> => runJob(job, { sandbox, createDisk, loadInvariants, workload, nowMs: () => 0 });
+  const run = async (job: unknown): Promise<unknown> => runCoveredJob(job, { sandbox, createDisk, loadInvariants, workload, nowMs: () => 0 });
   return {
     ...build,
     directory,
