@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
+import type { FileCoverage } from '../../../kernel/code-coverage.ts';
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
 import { BOOTSTRAP_MODULES } from './bootstrap.generated.ts';
 import type { PythonBuild } from './build.ts';
@@ -13,8 +14,15 @@ export const STEP_BLOCKED_SECONDS = 25;
 export interface ForkServer {
   /** Returns the connection to a new process, which waits for its first step. */
   fork(seed: number): Channel;
+  /** See `Sandbox.takeCoverage`. */
+  takeCoverage(): FileCoverage[];
   /** Kills the server and all of its processes. */
   close(): void;
+}
+
+interface CoveredFile extends Omit<FileCoverage, 'ran'> {
+  /** The index of the file's first flag. */
+  readonly offset: number;
 }
 
 export async function startForkServer(build: PythonBuild): Promise<ForkServer> {
@@ -61,9 +69,16 @@ export async function startForkServer(build: PythonBuild): Promise<ForkServer> {
     throw error;
   });
   control.markConnected();
+  const covered = JSON.parse(call(control, 's').toString()) as CoveredFile[];
 
   return {
     fork: (seed) => fork(control, paths, seed),
+    takeCoverage(): FileCoverage[] {
+      const flags = new Uint8Array(call(control, 't'));
+      return covered
+        .map(({ path, sites, offset }) => ({ path, sites, ran: flags.slice(offset, offset + sites.length) }))
+        .filter(({ ran }) => ran.includes(1));
+    },
     close(): void {
       control.close();
       server.stdin.destroy();
@@ -72,18 +87,21 @@ export async function startForkServer(build: PythonBuild): Promise<ForkServer> {
 }
 
 function fork(control: Channel, paths: FifoPaths, seed: number): Channel {
-  const call = (command: string): void => {
-    control.send(new Uint8Array(), command);
-    if (typeof control.receive() === 'string') throw new NotSimulatable('the Python interpreter ended unexpectedly');
-  };
-  call('c');
+  call(control, 'c');
   const channel = new Channel(paths);
   try {
-    call(`f${seed}`);
+    call(control, `f${seed}`);
   } catch (error) {
     channel.close();
     throw error;
   }
   channel.markConnected();
   return channel;
+}
+
+function call(control: Channel, command: string): Buffer {
+  control.send(new Uint8Array(), command);
+  const reply = control.receive();
+  if (typeof reply === 'string') throw new NotSimulatable('the Python interpreter ended unexpectedly');
+  return reply.payload;
 }

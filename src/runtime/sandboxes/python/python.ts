@@ -17,6 +17,10 @@ export const python: Language<PythonBuild> = {
 
   async load(build) {
     const server = await startForkServer(build);
-    return { start: (host) => new PythonNode(server, build, host), close: () => server.close() };
+    return {
+      start: (host) => new PythonNode(server, build, host),
+      takeCoverage: () => server.takeCoverage(),
+      close: () => server.close(),
+    };
   },
 };

@@ -5,11 +5,12 @@ import os
 import posix
 import sys
 from _signal import SIGKILL
+from json import dumps
 from select import select
 
-from . import addresses, channel, clock, entropy, files, polling, preload, program, restrictions, streams, threads
+from . import addresses, channel, clock, coverage, entropy, files, polling, preload, program, restrictions, streams, threads
 
-CREATE_FIFOS, FORK = b"c", b"f"
+CREATE_FIFOS, FORK, LIST_SITES, TAKE_COVERAGE = b"c", b"f", b"s", b"t"
 
 
 def main(settings, startup_modules):
@@ -44,7 +45,7 @@ def serve(*paths):
         # Both descriptors reach end of file when the simulator's thread or process ends, however it ends.
         while 0 not in select([0, requests], [], [])[0]:
             request = posix.read(requests, 64)[channel.HEADER.size :]
-            command = request[:1]
+            command, reply = request[:1], b""
             if command == CREATE_FIFOS:
                 create_fifos(paths)
             elif command == FORK:
@@ -58,9 +59,13 @@ def serve(*paths):
                     return int(request[1:])
                 children.add(pid)
                 children -= {each for each in children if posix.waitpid(each, os.WNOHANG)[0]}
+            elif command == LIST_SITES:
+                reply = dumps(coverage.files).encode()
+            elif command == TAKE_COVERAGE:
+                reply = coverage.take()
             else:
                 break
-            posix.write(responses, channel.HEADER.pack(channel.WAIT, 0))
+            posix.write(responses, channel.HEADER.pack(channel.WAIT, len(reply)) + reply)
         return None
     finally:
         if not is_child:

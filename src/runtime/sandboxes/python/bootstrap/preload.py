@@ -9,6 +9,7 @@ import sys
 import warnings
 from importlib.machinery import PathFinder, SourceFileLoader
 
+from . import coverage
 from .patching import is_standard
 
 FILES_MAX = 300
@@ -37,6 +38,7 @@ def preload(settings, startup_modules):
         scan.add_module(settings["module"] + ".__main__")
     if scan.has_dynamic_import:
         scan.add_directory(sys.path[0])
+    coverage.allocate()
     SourceFileLoader.get_code = lambda loader, name: compiled.get(loader.path) or load_code(loader, name)
 
     sys.path[:] = [entry for entry in program_path if is_standard(entry + "/") or entry.endswith("-packages")]
@@ -95,10 +97,13 @@ class Scan:
             with warnings.catch_warnings():
                 warnings.simplefilter("ignore")
                 tree = ast.parse(SourceFileLoader("", path).get_data(path), path)
+                nodes = list(ast.walk(tree))
+                if "-packages/" not in path:
+                    coverage.instrument(tree, path)
                 compiled[path] = compile(tree, path, "exec", dont_inherit=True)
         except (OSError, SyntaxError, ValueError, RecursionError):
             return
-        for node in ast.walk(tree):
+        for node in nodes:
             if isinstance(node, ast.Import):
                 for alias in node.names:
                     self.add_module(alias.name)
