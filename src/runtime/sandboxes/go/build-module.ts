@@ -2,8 +2,9 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
-import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { BuildTimeout, NotSimulatable } from '../../../kernel/sandbox.ts';
 import type { Launch } from '../language.ts';
+import { type CoveredFile, type InstrumentedFile, instrumentPackage } from './coverage.ts';
 import { patchModule, SUPPORT_SOURCE, UNINLINED_PACKAGES } from './patch-module.ts';
 import { checkConfinement, type Target } from './target.ts';
 import { runGo } from './toolchain.ts';
@@ -39,6 +40,8 @@ const FIELDS: readonly (keyof Package)[] = [
 
 export interface BuiltModule {
   readonly modulePath: string;
+  /** Undefined if the module was built without coverage. */
+  readonly covered: readonly CoveredFile[] | undefined;
   /** The directory of the main package, relative to the working directory. */
   readonly sourceDirectory: string;
 }
@@ -97,13 +100,22 @@ function checkUpToDate(binary: string, packages: readonly Package[], launch: Lau
 }
 
 /** Builds the module into the scratch directory, and returns its path. */
-async function compile(target: Target, launch: Launch, mainDirectory: string): Promise<string> {
-  // The overlay adds the support file without writing to the user's directory.
-  const supportPath = join(launch.scratchDirectory, SUPPORT_FILE);
+async function compile(
+  target: Target,
+  launch: Launch,
+  mainDirectory: string,
+  instrumented: readonly InstrumentedFile[],
+): Promise<string> {
+  // The overlay adds the support file and the probes without writing to the user's directory.
+  const files = [{ path: join(mainDirectory, SUPPORT_FILE), code: SUPPORT_SOURCE }, ...instrumented];
   const overlayPath = join(launch.scratchDirectory, 'go-overlay.json');
   const modulePath = join(launch.scratchDirectory, 'program.wasm');
-  await writeFile(supportPath, SUPPORT_SOURCE);
-  await writeFile(overlayPath, JSON.stringify({ Replace: { [join(mainDirectory, SUPPORT_FILE)]: supportPath } }));
+  const replacements: Record<string, string> = {};
+  for (const [index, { path, code }] of files.entries()) {
+    replacements[path] = join(launch.scratchDirectory, `overlay-${index}`);
+    await writeFile(replacements[path], code);
+  }
+  await writeFile(overlayPath, JSON.stringify({ Replace: replacements }));
   const [first = ''] = target.packages;
   const supportFile = first.endsWith('.go') ? [first.slice(0, -basename(first).length) + SUPPORT_FILE] : [];
   const flags = [
@@ -115,6 +127,28 @@ async function compile(target: Target, launch: Launch, mainDirectory: string): P
   const failure = 'it does not build with GOOS=wasip1, which needs Go 1.21 or later';
   await runGo(launch, target, ['build', ...flags, ...target.packages, ...supportFile], failure);
   return modulePath;
+}
+
+async function compileWithCoverage(
+  target: Target,
+  launch: Launch,
+  mainDirectory: string,
+  packages: readonly Package[],
+): Promise<Omit<BuiltModule, 'sourceDirectory'>> {
+  const files = packages.flatMap(({ Dir = '', GoFiles = [] }, index) =>
+    instrumentPackage(
+      GoFiles.map((file) => join(Dir, file)),
+      index,
+    ),
+  );
+  const covered = files.filter(({ sites }) => sites.length > 0).map(({ code: _, ...file }) => file);
+  try {
+    return { modulePath: await compile(target, launch, mainDirectory, files), covered };
+  } catch (error) {
+    if (error instanceof BuildTimeout) throw error;
+    // The compiler's errors must describe the user's own source.
+    return { modulePath: await compile(target, launch, mainDirectory, []), covered: undefined };
+  }
 }
 
 /** Returns the target with the settings for `wasip1`, and the packages of that build. */
@@ -146,7 +180,7 @@ export async function buildModule(target: Target, launch: Launch): Promise<Built
   const [wasmTarget, wasm] = await forWasip1(target, launch);
   checkPortable(native, wasm);
 
-  const modulePath = await compile(wasmTarget, launch, main.Dir);
+  const { modulePath, covered } = await compileWithCoverage(wasmTarget, launch, main.Dir, wasm.filter(isLocal));
   await writeFile(modulePath, patchModule(await readFile(modulePath)));
-  return { modulePath, sourceDirectory: relative(realpathSync(launch.directory), realpathSync(main.Dir)) };
+  return { modulePath, covered, sourceDirectory: relative(realpathSync(launch.directory), realpathSync(main.Dir)) };
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { neverRan } from '../../../kernel/code-coverage.ts';
 import { NotSimulatable, type Sandbox, SHUTDOWN } from '../../../kernel/sandbox.ts';
 import { createDisk } from '../disk.ts';
 import { failingFiles } from '../testdata/failing-disk.ts';
@@ -89,6 +90,17 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
     expect(node.stderr[0] ?? '').toBe(native.stderr[0]);
     const location = (lines: readonly string[]): string | undefined => /main\.go:\d+/.exec(lines.join())?.[0];
     expect(location(node.stderr)).toBe(location(native.stderr));
+  });
+
+  it('records the functions and error branches of replaced and failed processes', () => {
+    const missed = (): string[] => neverRan(sandbox.takeCoverage?.() ?? []).map(({ name }) => name);
+    missed();
+    for (const line of ['files', 'panic', 'save a synced']) start().run([line]);
+    const first = missed();
+    expect(first).toEqual(expect.arrayContaining(['race', '"after"', 'if err != nil in "save"']));
+    expect(first).not.toContain('go func');
+    start().run([]);
+    expect(missed().filter((name) => !first.includes(name))).toEqual(['files', '"save"', '"panic"']);
   });
 
   it('names the source directory relative to the working directory', () => {

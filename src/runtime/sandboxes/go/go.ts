@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Sandbox } from '../../../kernel/sandbox.ts';
 import type { Build, Language } from '../language.ts';
 import { buildModule } from './build-module.ts';
+import { CoverageRecorder, type CoveredFile } from './coverage.ts';
 import { findTarget } from './find-target.ts';
 import { Machine, type Program } from './machine.ts';
 import { webAssembly } from './webassembly.ts';
@@ -10,6 +11,7 @@ import { webAssembly } from './webassembly.ts';
 export interface GoBuild extends Build {
   /** The path of the patched WebAssembly module. */
   readonly modulePath: string;
+  readonly covered: readonly CoveredFile[];
   readonly argv: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
 }
@@ -17,11 +19,12 @@ export interface GoBuild extends Build {
 /** An instance whose memory has grown beyond this size is not reused, so that the memory is freed. */
 const MAX_REUSED_BYTES = 64 * 2 ** 20;
 
-function createSandbox(program: Program): Sandbox {
+function createSandbox(coverage: CoverageRecorder, program: Program): Sandbox {
   const machines = new Map<number, Machine>();
   return {
     start(host) {
       let machine = machines.get(host.index);
+      if (machine !== undefined) coverage.collect(machine.memory.bytes);
       if (machine === undefined || machine.memory.bytes.length > MAX_REUSED_BYTES) {
         machine = new Machine(program, host);
         machines.set(host.index, machine);
@@ -31,6 +34,10 @@ function createSandbox(program: Program): Sandbox {
       // A process runs only during its steps, so there is nothing to stop.
       return { step: machine.step.bind(machine), stop: () => {} };
     },
+    takeCoverage() {
+      for (const { memory } of machines.values()) coverage.collect(memory.bytes);
+      return coverage.take();
+    },
     close: () => machines.clear(),
   };
 }
@@ -39,17 +46,21 @@ export const go: Language<GoBuild> = {
   async prepare(launch) {
     const target = await findTarget(launch);
     if (target === undefined) return undefined;
-    const { modulePath, sourceDirectory } = await buildModule(target, launch);
+    const { modulePath, covered, sourceDirectory } = await buildModule(target, launch);
     return {
       language: 'Go',
       assumptions: [
         `the Go source in ${sourceDirectory || 'the working directory'} behaves the same when built for WebAssembly (GOOS=wasip1)`,
         ...target.assumptions,
+        ...(covered === undefined
+          ? ['coverage was not recorded, because the source does not build with its probes']
+          : []),
         'goroutines run one at a time and switch only at blocking calls, locks, atomic operations, select and clock reads, so data races are not found',
       ],
       endlessStepClause:
         'a goroutine loops without blocking, locking or using select or sync/atomic, where WebAssembly cannot preempt it',
       modulePath,
+      covered: covered ?? [],
       argv: target.argv,
       // On `wasip1`, Go takes the working directory from PWD, and crashes if it is told to start a second thread.
       environment: { ...launch.environment, PWD: launch.directory, GOMAXPROCS: '1' },
@@ -58,7 +69,7 @@ export const go: Language<GoBuild> = {
 
   async load(build) {
     const terminated = (text: string): Buffer => Buffer.from(`${text}\0`);
-    return createSandbox({
+    return createSandbox(new CoverageRecorder(build.covered), {
       module: new webAssembly.Module(await readFile(build.modulePath)),
       argv: build.argv.map(terminated),
       environment: Object.entries(build.environment).map(([name, value]) => terminated(`${name}=${value}`)),
