@@ -4,7 +4,16 @@
  */
 import { closeSync, constants, openSync, readSync, writeSync } from 'node:fs';
 
-export const FrameKind = { stdout: 1, stderr: 2, wait: 3, fileCall: 4, exited: 5, hung: 6, refused: 7 } as const;
+export const FrameKind = {
+  stdout: 1,
+  stderr: 2,
+  wait: 3,
+  fileCall: 4,
+  exited: 5,
+  hung: 6,
+  assumed: 7,
+  refused: 8,
+} as const;
 
 export interface Frame {
   readonly kind: number;

@@ -20,13 +20,15 @@ export class PythonNode implements SandboxedNode {
   readonly #server: ForkServer;
   readonly #build: PythonBuild;
   readonly #host: NodeHost;
+  readonly #assumptions: Set<string>;
   readonly #stdout: LineSplitter;
   readonly #stderr: LineSplitter;
   readonly #time = Buffer.alloc(16);
   #channel: Channel | undefined;
   #isStopped = false;
 
-  constructor(server: ForkServer, build: PythonBuild, host: NodeHost) {
+  constructor(server: ForkServer, build: PythonBuild, host: NodeHost, assumptions: Set<string>) {
+    this.#assumptions = assumptions;
     this.#server = server;
     this.#build = build;
     this.#host = host;
@@ -65,6 +67,7 @@ export class PythonNode implements SandboxedNode {
       if (kind === FrameKind.stdout) this.#stdout.write(payload);
       else if (kind === FrameKind.stderr) this.#stderr.write(payload);
       else if (kind === FrameKind.fileCall) channel.send(answerFileCall(this.#host.files, payload));
+      else if (kind === FrameKind.assumed) this.#assumptions.add(payload.toString());
       else if (kind === FrameKind.refused) throw new NotSimulatable(payload.toString());
       else return this.#end(kind === FrameKind.exited ? this.#host.exited : this.#host.hung, payload.toString());
     }

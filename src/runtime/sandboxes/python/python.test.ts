@@ -135,6 +135,26 @@ test('what is not simulated is refused, even if the program catches exceptions',
   expect(readdirSync(launch.directory)).toEqual([]);
 });
 
+test('a native import fails, which is a refusal only if the program dies of it', async () => {
+  const main = 'import asyncio, json, sys, threading\nexec(json.loads(input()))';
+  const sandbox = await load(launchOf([PYTHON, 'a.py'], directoryWith({ 'a.py': main })));
+  const execute = (source: string): Run => run(sandbox, { input: [[0, JSON.stringify(source)]] });
+  const attempt = 'try: import _gdbm\nexcept ImportError:';
+  const ready = 'print("ready", flush=True)\n';
+  expect(execute(`${attempt} ${ready}1 / 0`)).toMatchObject({ stdout: ['ready'], end: 'exit code 1' });
+  expect(sandbox.takeAssumptions?.()).toEqual([expect.stringContaining('without the native module _gdbm')]);
+  expect(sandbox.takeAssumptions?.()).toEqual([]);
+  for (const source of [
+    `${ready}import _gdbm`,
+    `${ready}${attempt} raise RuntimeError("install it")`,
+    `${ready}${attempt} sys.exit("install it")`,
+    `${attempt} pass\nsys.exit(1)`,
+    `${ready}threading.Thread(target=__import__, args=["_gdbm"]).start()`,
+    `${ready}async def f(): import _gdbm\nasync def g(): asyncio.create_task(f()); await asyncio.sleep(1)\nasyncio.run(g())`,
+  ])
+    expect(() => execute(source), source).toThrow('it uses the native module _gdbm');
+});
+
 test('a killed process fails the step, and closing leaves no process or FIFO', async () => {
   const launch = launchOf([PYTHON, BEHAVIORS]);
   const sandbox = await load(launch);

@@ -17,8 +17,14 @@ export const python: Language<PythonBuild> = {
 
   async load(build) {
     const server = await startForkServer(build);
+    const assumptions = new Set<string>();
     return {
-      start: (host) => new PythonNode(server, build, host),
+      start: (host) => new PythonNode(server, build, host, assumptions),
+      takeAssumptions() {
+        const taken = [...assumptions];
+        assumptions.clear();
+        return taken;
+      },
       takeCoverage: () => server.takeCoverage(),
       close: () => server.close(),
     };

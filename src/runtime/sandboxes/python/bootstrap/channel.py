@@ -8,7 +8,7 @@ with the next frame that needs a reply, so that a step without file operations i
 from posix import _exit, read, write
 from struct import Struct
 
-STDOUT, STDERR, WAIT, FILE_CALL, EXITED, HUNG, REFUSED = range(1, 8)
+STDOUT, STDERR, WAIT, FILE_CALL, EXITED, HUNG, ASSUMED, REFUSED = range(1, 9)
 HEADER = Struct("<BI")
 
 requests = responses = None

@@ -8,7 +8,8 @@ from _signal import SIGKILL
 from json import dumps
 from select import select
 
-from . import addresses, channel, clock, coverage, entropy, files, polling, preload, program, restrictions, streams, threads
+from . import addresses, channel, clock, coverage, entropy, files, native_imports, polling, preload, program
+from . import restrictions, streams, threads
 
 CREATE_FIFOS, FORK, LIST_SITES, TAKE_COVERAGE = b"c", b"f", b"s", b"t"
 
@@ -16,7 +17,7 @@ CREATE_FIFOS, FORK, LIST_SITES, TAKE_COVERAGE = b"c", b"f", b"s", b"t"
 def main(settings, startup_modules):
     sys.dont_write_bytecode = True
     # The order matters: a standard module must be imported after the functions that it copies have been replaced.
-    for part in (addresses, clock, threads, streams, files, entropy, polling, restrictions):
+    for part in (addresses, clock, threads, streams, files, entropy, polling, restrictions, native_imports):
         part.install()
     program.prepare(settings)
     preload.preload(settings, startup_modules)

@@ -9,7 +9,7 @@ import traceback
 from importlib.machinery import SourceFileLoader
 from types import ModuleType
 
-from . import channel, entropy, files, restrictions, scheduler, streams, watchdog
+from . import channel, entropy, files, native_imports, restrictions, scheduler, streams, watchdog
 from .patching import patch_module
 
 SIGTERM_MARKER = b"\0"
@@ -64,10 +64,13 @@ def exit_code_of(function):
         function()
         return 0
     except SystemExit as request:
+        if request.code:
+            native_imports.refuse_if_caused(request)
         if request.code is None or isinstance(request.code, int):
             return request.code or 0
         print(request.code, file=sys.stderr)
-    except BaseException:
+    except BaseException as error:
+        native_imports.refuse_if_caused(error)
         try:
             sys.excepthook(*sys.exc_info())
         except SystemExit as request:
@@ -84,4 +87,7 @@ def print_exception(kind, error, trace):
 
 
 def exit_now(code):
+    # A program that ends before its first message has probably checked for a module that it needs.
+    if scheduler.last_send < 0:
+        native_imports.refuse_if_caused(native_imports.last_error)
     channel.finish(channel.EXITED, f"exit code {code & 0xFF}")

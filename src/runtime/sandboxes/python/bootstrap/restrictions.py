@@ -5,10 +5,9 @@ import _signal
 import fcntl
 import os
 import sys
-from importlib.machinery import ExtensionFileLoader
 
 from . import channel, scheduler, streams
-from .patching import after_import, is_standard, patch_module
+from .patching import after_import, patch_module
 
 AUDITED_OS_FUNCTIONS = (
     *("chflags", "chmod", "chown", "exec", "forkpty", "kill", "killpg", "link", "mkdir", "posix_spawn", "remove"),
@@ -33,11 +32,7 @@ REFUSED_OS_FUNCTIONS = (
     *("posix_fallocate", "preadv", "pwritev", "readinto", "readv", "splice", "sync", "timerfd_create"),
 )
 REFUSED_SIGNAL_FUNCTIONS = ("alarm", "pause", "pthread_kill", "raise_signal", "setitimer", "sigtimedwait", "sigwait")
-REFUSED_MODULES = ("_dbm", "_gdbm", "_tkinter")
-# Native packages that only encode, decode or validate data.
-ALLOWED_EXTENSIONS = ("msgpack", "msgspec", "orjson", "pydantic_core", "rapidjson", "simplejson", "ujson", "yaml")
 
-create_extension = ExtensionFileLoader.create_module
 signal_handlers = {}
 wakeup_descriptor = -1
 
@@ -49,12 +44,6 @@ def audit(event, arguments):
         channel.refuse(f"a native function to write {arguments[0]}")
 
 
-class RefusingFinder:
-    def find_spec(self, name, path=None, target=None):
-        if name in REFUSED_MODULES:
-            channel.refuse(f"the module {name[1:]}")
-
-
 def patch_multiprocessing(module):
     """Named semaphores and shared memory are real files, and are created before the first process is."""
     import _multiprocessing
@@ -62,12 +51,6 @@ def patch_multiprocessing(module):
 
     _posixshmem.shm_open = _multiprocessing.SemLock = channel.refusing("multiprocessing")
     _multiprocessing.SemLock.SEM_VALUE_MAX = 1
-
-
-def create_allowed_extension(loader, spec):
-    if not is_standard(spec.origin) and spec.name.partition(".")[0] not in ALLOWED_EXTENSIONS:
-        channel.refuse(f"the native extension {spec.name}")
-    return create_extension(loader, spec)
 
 
 def set_signal_handler(number, handler):
@@ -95,9 +78,7 @@ def deliver_sigterm():
 
 
 def install():
-    sys.meta_path.insert(0, RefusingFinder())
     after_import("multiprocessing", patch_multiprocessing)
-    ExtensionFileLoader.create_module = create_allowed_extension
     for module, prefix, names in ((os, "os", REFUSED_OS_FUNCTIONS), (_signal, "signal", REFUSED_SIGNAL_FUNCTIONS)):
         patch_module(module, **{name: channel.refusing(f"{prefix}.{name}") for name in names if hasattr(module, name)})
     patch_module(fcntl, ioctl=channel.refusing("fcntl.ioctl"))

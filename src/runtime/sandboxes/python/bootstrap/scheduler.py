@@ -57,7 +57,8 @@ deadlines = {}
 # The threads whose sleep was inserted or extended by backoff, each with the earliest time at which it may resume.
 backed_off = {}
 # `now` is the time of the step. `clock` is ahead of it by one microsecond for each clock read.
-now = clock = last_input = last_send = 0
+now = clock = last_input = 0
+last_send = -1
 wall_offset = 0
 waits = 0
 switch_rate = stall_rate = 0
