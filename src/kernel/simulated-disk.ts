@@ -37,7 +37,7 @@ export interface Corruption {
 export interface DiskUsage {
   /** The files that were created, written or renamed to. */
   readonly written: ReadonlySet<string>;
-  /** The paths that a process tried to open for reading, or to stat. A file in append mode counts once it is read. */
+  /** The paths that a process tried to open for reading, or to stat. A file opened for output too counts once it is read. */
   readonly read: ReadonlySet<string>;
   /** Bytes read from files that an earlier mount wrote. */
   readonly recoveredBytes: number;

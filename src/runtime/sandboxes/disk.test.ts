@@ -158,10 +158,10 @@ describe.skipIf(process.platform === 'win32')('a simulated disk', () => {
     expect(readText(files, LOG)).toBe('x');
   });
 
-  it('counts a file in append mode as read only once it is read', () => {
+  it.each([true, false])('counts a log file (append: %s) as read only once it is read', (append) => {
     const disk = createDisk([]);
     const files = disk.mount();
-    const descriptor = files.open(STATE, { read: true, write: true, append: true, create: true });
+    const descriptor = files.open(STATE, { read: true, write: true, append, create: true });
     expect(disk.usage.read).toEqual(new Set());
     files.read(descriptor, new Uint8Array(1));
     expect(disk.usage.read).toEqual(new Set([STATE]));

@@ -79,8 +79,7 @@ class Mount implements FileSystem {
   }
 
   open(path: string, flags: OpenFlags): number {
-    // A log file is often opened for reading too, but never read.
-    if (isReadable(flags) && !flags.append) this.noteRead(path);
+    if (isReadable(flags) && !mayBeLog(flags)) this.noteRead(path);
     const link = this.resolve(path);
     if (link.inode !== undefined && flags.create && flags.exclusive) throw new DiskError('EEXIST');
     const file: OpenFile = { path, inode: link.inode ?? this.createFile(path, link, flags), flags, offset: 0 };
@@ -103,7 +102,7 @@ class Mount implements FileSystem {
     const file = this.openFile(descriptor);
     if (!isReadable(file.flags)) throw new DiskError('EBADF');
     if (file.inode instanceof Directory) throw new DiskError('EISDIR');
-    if (file.flags.append) this.noteRead(file.path);
+    if (mayBeLog(file.flags)) this.noteRead(file.path);
     const count = file.inode.content.read(into, checkedOffset(position ?? file.offset));
     if (position === undefined) file.offset += count;
     if (file.inode.firstWriter < this.number) this.usage.recoveredBytes += count;
@@ -234,6 +233,11 @@ function isWritable({ write, append }: OpenFlags): boolean {
 /** As with `O_RDONLY`, reading is the default. */
 function isReadable(flags: OpenFlags): boolean {
   return flags.read === true || !isWritable(flags);
+}
+
+/** A log file is often opened for reading too, but never read. */
+function mayBeLog({ write, append, create, exclusive }: OpenFlags): boolean {
+  return append === true || (write === true && create === true && exclusive !== true);
 }
 
 function existing({ inode }: Link): Inode {
