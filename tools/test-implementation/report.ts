@@ -10,6 +10,7 @@ import { plural } from '../../src/kernel/format.ts';
 import { itemAt } from '../../src/kernel/invariant.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
+import { condenseTraces } from './log-excerpt.ts';
 import type { TestReport, TestRequest } from './schema.ts';
 import { STARTUP_STEPS, serverFields } from './servers/server-notes.ts';
 
@@ -129,12 +130,9 @@ function faultAt(faults: readonly InjectedFault[], atMs: number): { readonly fau
 }
 
 const LOG_LINES_MAX = 5;
-/** Indented lines continue the previous entry, as in a stack trace, whose first line has the error message. */
-const BEGINS_ENTRY = /^\S/;
 
 function logLines({ record, plan }: CheckedRun, { nodes, atMs }: Finding): string[] {
-  return record.log
-    .filter(({ node, text, atMs: at }) => nodes.includes(node) && at <= atMs && BEGINS_ENTRY.test(text))
+  return condenseTraces(record.log.filter(({ node, atMs: at }) => nodes.includes(node) && at <= atMs))
     .slice(-LOG_LINES_MAX)
     .map(({ node, text }) => `${plan.nodes[node]}: ${text}`);
 }

@@ -231,3 +231,7 @@ describe('faults of the host', () => {
     expect(stdout).toEqual(Array(3).fill(`${code} ${message}`));
   });
 });
+
+it.each(['a.js', 'a.ts'])('quotes the line of a syntax error in %s', async (name) => {
+  await expect(simulate({ [name]: 'let a;\n  a = (1 +;\n' })).rejects.toThrow(/\(2:\d+\) in `a = \(1 \+;`$/);
+});

@@ -120,7 +120,7 @@ export class Compiler {
       this.modules.set(path, compiled);
       return compiled;
     } catch (error) {
-      throw new NotSimulatable(`${path} cannot be compiled: ${(error as Error).message}`);
+      throw new NotSimulatable(`${path} cannot be compiled: ${(error as Error).message}${quoteLine(path, error)}`);
     }
   }
 
@@ -132,6 +132,15 @@ export class Compiler {
       : text;
     return transformModule(source, this.resolver.isDeclaredModule(path), { ...this.options, flags });
   }
+}
+
+const QUOTED_LENGTH_MAX = 120;
+
+/** Acorn and Sucrase both give a syntax error a `loc`. */
+function quoteLine(path: string, error: unknown): string {
+  const { loc } = error as { readonly loc?: { readonly line: number } };
+  const text = loc && readText(path).split('\n')[loc.line - 1]?.trim();
+  return text ? ` in \`${text.slice(0, QUOTED_LENGTH_MAX)}\`` : '';
 }
 
 let globalNames = 0;
