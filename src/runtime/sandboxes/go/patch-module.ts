@@ -7,6 +7,7 @@
  * the address below SP, unless the global PAUSE is set.
  */
 import { NotSimulatable } from '../../../kernel/sandbox.ts';
+import { useDirectJumps } from './direct-jumps.ts';
 import { CALL, signedLeb128, unsignedLeb128, WasmModule } from './wasm-module.ts';
 
 /** A file that is added to the main package. It declares the imports and the function that the patches call. */
@@ -223,6 +224,7 @@ function patchSystemInterface(module: WasmModule): void {
 
 export function patchModule(bytes: Buffer): Buffer {
   const module = new WasmModule(bytes);
+  useDirectJumps(module);
   patchSuspension(module);
   patchMemorySize(module);
   patchPreemption(module);

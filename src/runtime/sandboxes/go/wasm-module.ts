@@ -18,7 +18,7 @@ export function signedLeb128(value: number): number[] {
   return value < 0x40 ? [value] : [(value % 0x80) | 0x80, ...signedLeb128(Math.floor(value / 0x80))];
 }
 
-class Reader {
+export class Reader {
   offset = 0;
   private readonly bytes: Buffer;
 
@@ -33,7 +33,7 @@ class Reader {
   integer(): number {
     let value = 0;
     for (let scale = 1; ; scale *= 0x80) {
-      const byte = this.bytes.readUInt8(this.offset++);
+      const byte = this.bytes[this.offset++] ?? 0;
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) return value;
     }
@@ -113,7 +113,7 @@ export class WasmModule {
   }
 
   setCode(index: number, ...parts: readonly (Buffer | readonly number[])[]): void {
-    const code = parts.map((part) => Buffer.from(part));
+    const code = parts.map((part) => (part instanceof Uint8Array ? part : Buffer.from(part)));
     this.bodies[index - this.imports.length] = Buffer.concat([this.split(index)[0], ...code]);
   }
 
