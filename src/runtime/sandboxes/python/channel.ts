@@ -27,6 +27,9 @@ export interface FifoPaths {
 }
 
 const HEADER_BYTES = 5;
+const REQUEST_HEADER_BYTES = 20;
+const SCRATCH = Buffer.alloc(65_536);
+const SCRATCH_VIEW = new DataView(SCRATCH.buffer);
 
 export class Channel {
   readonly #requests: number;
@@ -50,16 +53,19 @@ export class Channel {
     this.#placeholders = [];
   }
 
-  /** Sends a frame. If the process is dead, the next `receive` says so. */
-  send(head: Uint8Array, text = ''): void {
-    const length = head.length + Buffer.byteLength(text);
-    const frame = Buffer.allocUnsafe(HEADER_BYTES + length);
-    frame[0] = 0;
-    frame.writeUInt32LE(length, 1);
-    frame.set(head, HEADER_BYTES);
-    frame.write(text, HEADER_BYTES + head.length);
+  /** Sends a request. If the process is dead, the next `receive` says so. */
+  send(first: number, second: number, data: string | Uint8Array = ''): void {
+    const sizeMax = REQUEST_HEADER_BYTES + (typeof data === 'string' ? 3 : 1) * data.length;
+    const request = sizeMax > SCRATCH.length ? Buffer.allocUnsafe(sizeMax) : SCRATCH;
+    let size = REQUEST_HEADER_BYTES + data.length;
+    if (typeof data !== 'string') request.set(data, REQUEST_HEADER_BYTES);
+    else if (data !== '') size = REQUEST_HEADER_BYTES + request.write(data, REQUEST_HEADER_BYTES);
+    const header = request === SCRATCH ? SCRATCH_VIEW : new DataView(request.buffer, request.byteOffset);
+    header.setUint32(0, size, true);
+    header.setFloat64(4, first, true);
+    header.setFloat64(12, second, true);
     try {
-      for (let offset = 0; offset < frame.length; ) offset += writeSync(this.#requests, frame, offset);
+      for (let offset = 0; offset < size; ) offset += writeSync(this.#requests, request, offset, size - offset);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EPIPE') throw error;
     }
@@ -93,7 +99,7 @@ export class Channel {
   #fill(size: number): boolean {
     if (this.#end - this.#start >= size) return true;
     const target = size > this.#buffer.length ? Buffer.allocUnsafe(2 * size) : this.#buffer;
-    this.#end = this.#buffer.copy(target, 0, this.#start, this.#end);
+    this.#end = this.#start === this.#end ? 0 : this.#buffer.copy(target, 0, this.#start, this.#end);
     this.#start = 0;
     this.#buffer = target;
     while (this.#end < size) {

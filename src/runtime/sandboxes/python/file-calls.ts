@@ -1,54 +1,89 @@
-/** Executes the file operations of `bootstrap/files.py` on the node's simulated disk. */
-import { DiskError, type FileSystem, type OpenFlags } from '../../../kernel/simulated-disk.ts';
+/** Executes the file operations of `bootstrap/files.py` on the node's simulated disk. Its function `call` describes the format. */
+import { constants } from 'node:os';
+import { itemAt } from '../../../kernel/invariant.ts';
+import { DiskError, type FileSystem } from '../../../kernel/simulated-disk.ts';
+import type { Channel } from './channel.ts';
 
-type FileCall =
-  | readonly ['open', path: string, flags: OpenFlags]
-  | readonly ['read', descriptor: number, size: number, position: number | null]
-  | readonly ['write', descriptor: number, position: number | null]
-  | readonly ['seek', descriptor: number, offset: number, whence: 'start' | 'current' | 'end']
-  | readonly ['truncate', descriptor: number, size: number]
-  | readonly ['close' | 'sync', descriptor: number]
-  | readonly ['stat', pathOrDescriptor: string | number]
-  | readonly ['rename', from: string, to: string]
-  | readonly ['unlink' | 'makeDirectory' | 'removeDirectory' | 'list', path: string];
+const OPERATIONS = [
+  'open',
+  'close',
+  'read',
+  'write',
+  'seek',
+  'truncate',
+  'sync',
+  'stat',
+  'rename',
+  'unlink',
+  'makeDirectory',
+  'removeDirectory',
+  'list',
+] as const;
+const WHENCE = ['start', 'current', 'end'] as const;
+const DATA_OFFSET = 21;
 
-const NEWLINE = 10;
+type Reply = readonly [first: number, second: number, data?: string | Uint8Array];
 
-/** Returns the reply: a line with the error code and the result, followed by the bytes that were read. */
-export function answerFileCall(files: FileSystem, request: Buffer): Buffer {
-  const end = request.indexOf(NEWLINE);
+export function answerFileCall(files: FileSystem, request: Buffer, channel: Channel): void {
+  const operation = itemAt(OPERATIONS, request.readUInt8(0));
+  let reply: Reply;
   try {
-    const result = execute(files, JSON.parse(request.toString('utf8', 0, end)) as FileCall, request.subarray(end + 1));
-    if (result instanceof Uint8Array) return Buffer.concat([Buffer.from('[null,null]\n'), result]);
-    return Buffer.from(`${JSON.stringify([null, result])}\n`);
+    reply = execute(files, operation, request) ?? [0, 0];
   } catch (error) {
     if (!(error instanceof DiskError)) throw error;
-    return Buffer.from(`${JSON.stringify([error.code, null])}\n`);
+    reply = [-constants.errno[error.code], 0];
+  }
+  if (operation !== 'close') channel.send(...reply);
+}
+
+function execute(files: FileSystem, operation: (typeof OPERATIONS)[number], request: Buffer): Reply | undefined {
+  const descriptor = request.readInt32LE(1);
+  const argument = request.readDoubleLE(5);
+  const offset = request.readDoubleLE(13);
+  const position = Number.isNaN(offset) ? undefined : offset;
+  const path = descriptor === 0 ? request.toString('utf8', DATA_OFFSET) : '';
+  switch (operation) {
+    case 'open':
+      return open(files, path, argument);
+    case 'read': {
+      const into = Buffer.allocUnsafe(argument);
+      return [0, 0, into.subarray(0, files.read(descriptor, into, position))];
+    }
+    case 'write':
+      return void files.write(descriptor, request.subarray(DATA_OFFSET), position);
+    case 'seek':
+      return [files.seek(descriptor, offset, itemAt(WHENCE, argument)), 0];
+    case 'truncate':
+      return void files.truncate(descriptor, argument);
+    case 'close':
+    case 'sync':
+      return void files[operation](descriptor);
+    case 'stat': {
+      const { size, isDirectory } = files.stat(descriptor || path);
+      return [size, Number(isDirectory)];
+    }
+    case 'rename': {
+      const [from = '', to = ''] = path.split('\0');
+      return void files.rename(from, to);
+    }
+    case 'list':
+      return [0, 0, files.list(path).join('\0')];
+    default:
+      return void files[operation](path);
   }
 }
 
-function execute(files: FileSystem, call: FileCall, data: Uint8Array): unknown {
-  switch (call[0]) {
-    case 'open':
-      return files.open(call[1], call[2]);
-    case 'read': {
-      const into = Buffer.allocUnsafe(call[2]);
-      return into.subarray(0, files.read(call[1], into, call[3] ?? undefined));
-    }
-    case 'write':
-      return files.write(call[1], data, call[2] ?? undefined);
-    case 'seek':
-      return files.seek(call[1], call[2], call[3]);
-    case 'truncate':
-      return files.truncate(call[1], call[2]);
-    case 'close':
-    case 'sync':
-      return files[call[0]](call[1]);
-    case 'stat':
-      return files.stat(call[1]);
-    case 'rename':
-      return files.rename(call[1], call[2]);
-    default:
-      return files[call[0]](call[1]);
-  }
+/** Returns the descriptor and its offset. `encode_flags` defines the bits. */
+function open(files: FileSystem, path: string, bits: number): Reply {
+  const has = (bit: number): boolean => (bits & (1 << bit)) !== 0;
+  const descriptor = files.open(path, {
+    read: has(0),
+    write: has(1),
+    append: has(2),
+    create: has(3),
+    exclusive: has(4),
+    truncate: has(5),
+    sync: has(6),
+  });
+  return [descriptor, has(7) ? files.seek(descriptor, 0, 'end') : 0];
 }

@@ -100,7 +100,7 @@ function fork(control: Channel, paths: FifoPaths, seed: number): Channel {
 }
 
 function call(control: Channel, command: string): Buffer {
-  control.send(new Uint8Array(), command);
+  control.send(0, 0, command);
   const reply = control.receive();
   if (typeof reply === 'string') throw new NotSimulatable('the Python interpreter ended unexpectedly');
   return reply.payload;

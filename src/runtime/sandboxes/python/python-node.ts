@@ -23,7 +23,6 @@ export class PythonNode implements SandboxedNode {
   readonly #assumptions: Set<string>;
   readonly #stdout: LineSplitter;
   readonly #stderr: LineSplitter;
-  readonly #time = Buffer.alloc(16);
   #channel: Channel | undefined;
   #isStopped = false;
 
@@ -41,9 +40,8 @@ export class PythonNode implements SandboxedNode {
     if (this.#isStopped) return Infinity;
     try {
       this.#channel ??= this.#server.fork(this.#host.seed);
-      this.#time.writeDoubleLE(nowUs);
-      this.#time.writeDoubleLE(this.#host.wallOffsetUs?.() ?? 0, 8);
-      this.#channel.send(this.#time, input === SHUTDOWN ? SIGTERM_MARKER : input === undefined ? '' : `${input}\n`);
+      const text = input === SHUTDOWN ? SIGTERM_MARKER : input === undefined ? '' : `${input}\n`;
+      this.#channel.send(nowUs, this.#host.wallOffsetUs?.() ?? 0, text);
       return this.#serve(this.#channel);
     } catch (error) {
       this.stop();
@@ -58,7 +56,7 @@ export class PythonNode implements SandboxedNode {
 
   /** Handles the frames of one step, and returns the time of the next timer. */
   #serve(channel: Channel): number {
-    const startMs = performance.now();
+    const startMs = Date.now();
     for (;;) {
       const frame = channel.receive();
       if (typeof frame === 'string') return this.#end(this.#host.hung, this.#explainDeath(frame, startMs));
@@ -66,7 +64,7 @@ export class PythonNode implements SandboxedNode {
       if (kind === FrameKind.wait) return payload.readDoubleLE();
       if (kind === FrameKind.stdout) this.#stdout.write(payload);
       else if (kind === FrameKind.stderr) this.#stderr.write(payload);
-      else if (kind === FrameKind.fileCall) channel.send(answerFileCall(this.#host.files, payload));
+      else if (kind === FrameKind.fileCall) answerFileCall(this.#host.files, payload, channel);
       else if (kind === FrameKind.assumed) this.#assumptions.add(payload.toString());
       else if (kind === FrameKind.refused) throw new NotSimulatable(payload.toString());
       else return this.#end(kind === FrameKind.exited ? this.#host.exited : this.#host.hung, payload.toString());
@@ -86,7 +84,7 @@ export class PythonNode implements SandboxedNode {
     const running = dump.split('\n\n').find((stack) => !/^.*\n *File "<quorate\/.* in (?:switch|carry)\n/.test(stack));
     const [, path, line] = /File "(?!<|.*\/lib\/python3)(.*)", line (\d+)/.exec(running ?? '') ?? [];
     const place = path === undefined ? '' : ` at ${relative(this.#build.directory, path)}:${line}`;
-    if (performance.now() - startMs >= STEP_BLOCKED_SECONDS * 1000)
+    if (Date.now() - startMs >= STEP_BLOCKED_SECONDS * 1000)
       throw new NotSimulatable(`it blocks${place} in a native call that is not simulated`);
     return `ran for ${this.#build.stepCpuSeconds} s without waiting${place}`;
   }
@@ -102,10 +100,14 @@ class LineSplitter {
   }
 
   write(bytes: Buffer): void {
-    const lines = this.#decoder.write(bytes).split('\n');
-    lines[0] = this.#partial + lines[0];
-    this.#partial = lines.pop() ?? '';
-    for (const line of lines) this.#onLine(line);
+    const text = this.#decoder.write(bytes);
+    let start = 0;
+    for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+      this.#onLine(this.#partial + text.slice(start, end));
+      this.#partial = '';
+      start = end + 1;
+    }
+    this.#partial += text.slice(start);
   }
 
   flush(): void {

@@ -3,6 +3,7 @@ The connection of one process to the simulator. `channel.ts` is the other end.
 
 A frame is a kind (1 byte), the length of its payload (4 bytes) and the payload. Output is queued, and written together
 with the next frame that needs a reply, so that a step without file operations is a single round trip.
+The simulator sends requests instead: their total size (4 bytes), two numbers and data.
 """
 
 from posix import _exit, read, write
@@ -10,6 +11,8 @@ from struct import Struct
 
 STDOUT, STDERR, WAIT, FILE_CALL, EXITED, HUNG, ASSUMED, REFUSED = range(1, 9)
 HEADER = Struct("<BI")
+REQUEST = Struct("<Idd")
+REQUEST_BYTES = REQUEST.size
 
 requests = responses = None
 queued = []
@@ -32,9 +35,10 @@ def queue(kind, payload):
 def send(kind, payload):
     if responses is None:
         raise NotConnected()
-    queue(kind, payload)
-    data = b"".join(queued)
-    queued.clear()
+    data = HEADER.pack(kind, len(payload)) + payload
+    if queued:
+        data = b"".join(queued) + data
+        queued.clear()
     try:
         while data:
             data = data[write(responses, data) :]
@@ -43,14 +47,13 @@ def send(kind, payload):
 
 
 def receive():
-    """Returns the payload of the next frame. End of file means that the simulator has stopped this process."""
-    data = b""
-    while len(data) < HEADER.size or len(data) < HEADER.size + HEADER.unpack_from(data)[1]:
-        chunk = read(requests, 65536)
-        if not chunk:
-            _exit(0)
-        data += chunk
-    return data[HEADER.size :]
+    """Returns the two numbers and the data of the next request. End of file means that this process was stopped."""
+    # The interpreter's fast allocator serves a buffer of this size. A pipe never splits the header of a request.
+    data = read(requests, 448) or _exit(0)
+    size, first, second = REQUEST.unpack_from(data)
+    while len(data) < size:
+        data += read(requests, size - len(data)) or _exit(0)
+    return int(first), int(second), data[REQUEST_BYTES:]
 
 
 def finish(kind, reason):

@@ -9,15 +9,21 @@ import stat
 import sys
 import tokenize
 from binascii import crc32
+from functools import lru_cache
 from itertools import count
-from json import dumps, loads
+from math import nan
+from struct import Struct
 from weakref import WeakValueDictionary
 
 from . import channel, entropy, streams
 from .patching import patch_module
 from .streams import os_error
 
-WHENCE = ("start", "current", "end")
+OPEN, CLOSE, READ, WRITE, SEEK, TRUNCATE, SYNC, STAT, RENAME, UNLINK, MAKE_DIRECTORY, REMOVE_DIRECTORY, LIST = range(13)
+CALL = Struct("<Bidd")
+# An additional flag of `open`, which saves the round trip of a seek to the end.
+AT_END = 1 << 32
+CREATION_FLAGS = {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "x": os.O_CREAT | os.O_EXCL, "a": os.O_CREAT | os.O_APPEND}
 
 directory = posix.getcwd()
 # The files that the interpreter would flush at exit.
@@ -25,61 +31,85 @@ open_files = WeakValueDictionary()
 serial_numbers = count()
 
 
-def call(operation, *arguments, data=b"", paths=()):
-    """Calls a method of `FileSystem`. The call and its reply are a line of JSON followed by the file's bytes."""
-    channel.send(channel.FILE_CALL, dumps([operation, *arguments]).encode() + b"\n" + data)
-    reply, _, data = channel.receive().partition(b"\n")
-    code, result = loads(reply)
-    if code:
+def call(operation, handle=0, argument=0, position=None, data=b"", paths=()):
+    """
+    Calls a method of `FileSystem`, and returns two numbers and data. Without a handle, `data` has the paths, separated by
+    NUL. A negative first number is an errno, and `paths` are the names for its error.
+    """
+    channel.send(channel.FILE_CALL, CALL.pack(operation, handle, argument, nan if position is None else position) + data)
+    reply = channel.receive()
+    if reply[0] < 0:
         names = [os.fspath(path) for path in paths]
         # The argument between the two file names is a Windows error code.
-        raise os_error(getattr(errno, code), *(names if len(names) < 2 else (names[0], None, names[1])))
-    return data if operation == "read" else result
+        raise os_error(-reply[0], *(names if len(names) < 2 else (names[0], None, names[1])))
+    return reply
+
+
+def encode(path):
+    return path.encode("utf-8", "surrogateescape")
+
+
+def change_entry(operation, path, dir_fd):
+    call(operation, data=encode(resolve(path, dir_fd)), paths=[path])
 
 
 def resolve(path, dir_fd=None):
+    return normalize(directory if dir_fd is None else streams.lookup(dir_fd).path, os.fspath(path))
+
+
+@lru_cache(256)
+def normalize(base, path):
     path = os.fsdecode(path)
     if not path:
         raise os_error(errno.ENOENT, path)
-    base = directory if dir_fd is None else streams.lookup(dir_fd).path
+    if "\0" in path:
+        raise ValueError("embedded null byte")
     return "/" + os.path.normpath(os.path.join(base, path)).lstrip("/")
 
 
-def to_status(result, path):
-    mode = stat.S_IFDIR | 0o755 if result["isDirectory"] else stat.S_IFREG | 0o644
-    return streams.make_status(mode, result["size"], crc32(os.fsencode(path)))
+def to_status(reply, path):
+    size, is_directory, _ = reply
+    return streams.make_status(stat.S_IFDIR | 0o755 if is_directory else stat.S_IFREG | 0o644, size, crc32(encode(path)))
 
 
 class DiskFile(streams.Description):
     is_writable = True
 
-    def __init__(self, handle, path):
+    def __init__(self, handle, path, offset):
         super().__init__()
-        self.handle, self.path = handle, path
+        # Each layer of a new stream asks for the offset, so it is cached until a read or a write.
+        self.handle, self.path, self.offset = handle, path, offset
 
     def is_readable(self):
         return True
 
     def read(self, size, position=None):
-        return call("read", self.handle, size, position)
+        self.offset = None
+        return call(READ, self.handle, size, position)[2]
 
     def write(self, data, position=None):
-        call("write", self.handle, position, data=data)
+        self.offset = None
+        call(WRITE, self.handle, 0, position, data)
 
     def seek(self, offset, whence):
-        return call("seek", self.handle, offset, WHENCE[whence])
+        if whence not in (0, 1, 2):
+            raise os_error(errno.EINVAL)
+        if offset or whence != os.SEEK_CUR or self.offset is None:
+            self.offset = call(SEEK, self.handle, whence, offset)[0]
+        return self.offset
 
     def truncate(self, size):
-        call("truncate", self.handle, size)
+        call(TRUNCATE, self.handle, size)
 
     def sync(self):
-        call("sync", self.handle)
+        call(SYNC, self.handle)
 
     def status(self):
-        return to_status(call("stat", self.handle), self.path)
+        return to_status(call(STAT, self.handle), self.path)
 
     def close(self):
-        call("close", self.handle)
+        """Closing cannot fail, so it gets no reply."""
+        channel.queue(channel.FILE_CALL, CALL.pack(CLOSE, self.handle, 0, 0))
 
 
 class RandomDevice(streams.Description):
@@ -101,38 +131,42 @@ def open_descriptor(path, flags, mode=0o777, *, dir_fd=None):
         return streams.register(open_device(absolute))
     if flags & os.O_DIRECTORY and not stat.S_ISDIR(status(path, dir_fd=dir_fd).st_mode):
         raise os_error(errno.ENOTDIR, os.fspath(path))
-    options = {
-        "read": flags & os.O_ACCMODE != os.O_WRONLY,
-        "write": flags & os.O_ACCMODE != os.O_RDONLY,
-        "append": bool(flags & os.O_APPEND),
-        "create": bool(flags & os.O_CREAT),
-        "exclusive": bool(flags & os.O_EXCL),
-        "truncate": bool(flags & os.O_TRUNC),
-        "sync": bool(flags & (os.O_SYNC | os.O_DSYNC)),
-    }
-    return streams.register(DiskFile(call("open", absolute, options, paths=[path]), absolute))
+    handle, offset, _ = call(OPEN, 0, encode_flags(flags), None, encode(absolute), [path])
+    return streams.register(DiskFile(handle, absolute, offset))
 
 
-def open_raw(file, mode="r", closefd=True, opener=None):
+@lru_cache(None)
+def encode_flags(flags):
+    access = flags & os.O_ACCMODE
+    masks = (os.O_APPEND, os.O_CREAT, os.O_EXCL, os.O_TRUNC, os.O_SYNC | os.O_DSYNC, AT_END)
+    options = [access != os.O_WRONLY, access != os.O_RDONLY, *(flags & mask for mask in masks)]
+    return sum(1 << bit for bit, is_set in enumerate(options) if is_set)
+
+
+@lru_cache(None)
+def parse_mode(mode):
+    """Returns the kind of access, the flags of `open`, and the mode of the raw file."""
     kinds = [kind for kind in "rwxa" if kind in mode]
     if len(kinds) != 1 or set(mode) - set("rwxabt+"):
         raise ValueError(f"invalid mode: {mode!r}")
     kind = kinds[0]
+    access = os.O_RDWR if "+" in mode else os.O_RDONLY if kind == "r" else os.O_WRONLY
+    return kind, access | CREATION_FLAGS[kind], kind + "b" + "+" * ("+" in mode)
+
+
+def open_raw(file, mode="r", closefd=True, opener=None):
+    kind, flags, raw_mode = parse_mode(mode)
     if isinstance(file, int):
         descriptor = file
         streams.lookup(descriptor)
     else:
         file = os.fspath(file)
-        flags = os.O_RDWR if "+" in mode else os.O_RDONLY if kind == "r" else os.O_WRONLY
-        flags |= {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "x": os.O_CREAT | os.O_EXCL, "a": os.O_CREAT | os.O_APPEND}[
-            kind
-        ]
-        descriptor = (opener or open_descriptor)(file, flags)
-    raw = streams.RawFile(descriptor, file, kind + "b" + "+" * ("+" in mode), closefd)
+        descriptor = opener(file, flags) if opener else open_descriptor(file, flags | AT_END if kind == "a" else flags)
+    raw = streams.RawFile(descriptor, file, raw_mode, closefd)
     if kind == "r" and stat.S_ISDIR(streams.lookup(descriptor).status().st_mode):
         raw.close()
         raise os_error(errno.EISDIR, file)
-    if kind == "a" and raw.seekable():
+    if kind == "a" and (opener or isinstance(file, int)) and raw.seekable():
         raw.seek(0, os.SEEK_END)
     return raw
 
@@ -169,12 +203,13 @@ def status(path, *, dir_fd=None, follow_symlinks=True):
     if sys._getframe(1).f_globals.get("__name__") == "linecache":
         return posix.stat(path)
     absolute = resolve(path, dir_fd)
-    return to_status(call("stat", absolute, paths=[path]), absolute)
+    return to_status(call(STAT, data=encode(absolute), paths=[path]), absolute)
 
 
 def list_directory(path="."):
     absolute = streams.lookup(path).path if isinstance(path, int) else resolve("." if path is None else path)
-    names = call("list", absolute, paths=[absolute if isinstance(path, int) else path or "."])
+    listing = call(LIST, data=encode(absolute), paths=[absolute if isinstance(path, int) else path or "."])[2]
+    names = listing.decode().split("\0") if listing else []
     return [os.fsencode(name) for name in names] if isinstance(path, bytes) else names
 
 
@@ -220,11 +255,11 @@ class DirectoryScan:
 
 
 def rename(src, dst, *, src_dir_fd=None, dst_dir_fd=None):
-    call("rename", resolve(src, src_dir_fd), resolve(dst, dst_dir_fd), paths=[src, dst])
+    call(RENAME, data=encode(resolve(src, src_dir_fd) + "\0" + resolve(dst, dst_dir_fd)), paths=[src, dst])
 
 
 def unlink(path, *, dir_fd=None):
-    call("unlink", resolve(path, dir_fd), paths=[path])
+    change_entry(UNLINK, path, dir_fd)
 
 
 def truncate(path, length):
@@ -272,13 +307,13 @@ def install():
         getcwd=lambda: directory,
         listdir=list_directory,
         lstat=status,
-        mkdir=lambda path, mode=0o777, *, dir_fd=None: call("makeDirectory", resolve(path, dir_fd), paths=[path]),
+        mkdir=lambda path, mode=0o777, *, dir_fd=None: change_entry(MAKE_DIRECTORY, path, dir_fd),
         open=open_descriptor,
         readlink=read_link,
         remove=unlink,
         rename=rename,
         replace=rename,
-        rmdir=lambda path, *, dir_fd=None: call("removeDirectory", resolve(path, dir_fd), paths=[path]),
+        rmdir=lambda path, *, dir_fd=None: change_entry(REMOVE_DIRECTORY, path, dir_fd),
         scandir=DirectoryScan,
         stat=status,
         truncate=truncate,

@@ -45,7 +45,7 @@ def serve(*paths):
         posix.dup2(null, 2)
         # Both descriptors reach end of file when the simulator's thread or process ends, however it ends.
         while 0 not in select([0, requests], [], [])[0]:
-            request = posix.read(requests, 64)[channel.HEADER.size :]
+            request = posix.read(requests, 64)[channel.REQUEST_BYTES :]
             command, reply = request[:1], b""
             if command == CREATE_FIFOS:
                 create_fifos(paths)

@@ -16,11 +16,15 @@ def wait_until_ready(readers, writers, timeout, is_event_loop=False):
         scheduler.poll(EVENT_LOOP_POLL_WEIGHT if is_event_loop else streams.EMPTY_READ_WEIGHT)
     deadline = scheduler.deadline_after(timeout)
     while True:
-        readable = [each for each in readers if streams.lookup(each).is_readable()]
-        writable = [each for each in writers if streams.lookup(each).is_writable]
+        readable, wait_lists = [], []
+        for each in readers:
+            description = streams.lookup(each)
+            wait_lists.append(description.waiters)
+            if description.is_readable():
+                readable.append(each)
+        writable = [each for each in writers if streams.lookup(each).is_writable] if writers else []
         if readable or writable or timeout == 0 or scheduler.now >= deadline:
             return readable, writable
-        wait_lists = [streams.lookup(each).waiters for each in readers]
         if is_event_loop or timeout is None:
             scheduler.wait(deadline, *wait_lists)
         else:

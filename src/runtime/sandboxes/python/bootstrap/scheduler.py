@@ -14,8 +14,6 @@ from struct import Struct
 from . import channel, watchdog
 
 TIME = Struct("<d")
-# The time of a step and the offset of the wall clock. The input follows.
-STEP = Struct("<dd")
 WAITS_PER_COLLECTION = 2000
 # Each process draws one pair: the probability of a thread switch at a preemption point, and that of a stall. A stall
 # lets later input overtake the thread, which a switch alone cannot, since computation takes no time.
@@ -80,24 +78,24 @@ def start(seed, on_input):
 
 def receive_step():
     global now, clock, last_input, wall_offset
-    request = channel.receive()
+    now, wall_offset, data = channel.receive()
     watchdog.arm()
-    now, wall_offset = map(int, STEP.unpack_from(request))
     if clock < now:
         clock = now
-    if len(request) > STEP.size:
+    if data:
         last_input = now
-        deliver_input(request[STEP.size :])
-    for thread in [thread for thread, deadline in deadlines.items() if deadline <= now]:
-        wake(thread)
-    return len(request) > STEP.size
+        deliver_input(data)
+    if deadlines:
+        for thread in [thread for thread, deadline in deadlines.items() if deadline <= now]:
+            wake(thread)
+    return data
 
 
 def next_thread():
     """Chooses a runnable thread, after as many steps as it takes to have one."""
     while not runnable:
         watchdog.disarm()
-        channel.send(channel.WAIT, TIME.pack(min(deadlines.values(), default=inf)))
+        channel.send(channel.WAIT, TIME.pack(min(deadlines.values()) if deadlines else inf))
         if receive_step() and backed_off:
             end_backoff()
     return runnable.pop(int(random() * len(runnable)) if len(runnable) > 1 else 0)
@@ -193,7 +191,9 @@ def deadline_after(seconds):
 def read_clock():
     global clock
     current.has_read_clock = True
-    poll()
+    current.polls += 1
+    if current.polls >= POLL_BUDGET:
+        poll(0)
     clock += 1
     return clock
 

@@ -6,7 +6,6 @@ import io
 import os
 import stat
 import sys
-from itertools import count
 from math import inf
 
 from . import channel, scheduler
@@ -142,7 +141,9 @@ stdin = PipeReader()
 
 def register(description, descriptor=None):
     if descriptor is None:
-        descriptor = next(each for each in count(FIRST_DESCRIPTOR) if each not in table)
+        descriptor = FIRST_DESCRIPTOR
+        while descriptor in table:
+            descriptor += 1
     description.references += 1
     if descriptor in table:
         close(descriptor)
@@ -233,10 +234,16 @@ class RawFile(io.RawIOBase):
         return len(data)
 
     def write(self, data):
-        return write(self.fileno(), data)
+        # `memoryview` rejects an integer, which `bytes` would take for a length.
+        data = (data if type(data) is memoryview else memoryview(data)).tobytes()
+        lookup(self.fileno()).write(data)
+        return len(data)
 
     def seek(self, offset, whence=os.SEEK_SET):
-        return lookup(self).seek(offset, whence)
+        return lookup(self.fileno()).seek(offset, whence)
+
+    def tell(self):
+        return lookup(self.fileno()).seek(0, os.SEEK_CUR)
 
     def truncate(self, size=None):
         size = self.tell() if size is None else size
@@ -278,7 +285,7 @@ class TextOutput(io.TextIOWrapper):
 
     def write(self, text):
         length = io.TextIOWrapper.write(self, text)
-        if text[-1:] == "\n":
+        if scheduler.thread_count > 1 and text[-1:] == "\n":
             scheduler.preempt()
         return length
 

@@ -6,16 +6,19 @@ import linecache
 import sys
 from _signal import ITIMER_PROF, ITIMER_REAL, ITIMER_VIRTUAL, SIGALRM, SIGPROF, SIGVTALRM, setitimer, signal
 from os.path import relpath
+from time import monotonic
 
 from . import channel
 from .patching import is_standard
 
 SAMPLE_INTERVAL_SECONDS = 0.01
 SAMPLE_COUNT = 12
+# The CPU timers are restarted at most this often, so earlier steps count toward a step's limit by no more than this.
+REARM_SECONDS = 0.05
 # An endless loop may have queued any amount of output.
 QUEUED_FRAMES_KEPT = 200
 
-cpu_seconds = blocked_seconds = 0
+cpu_seconds = blocked_seconds = rearm_at = 0
 samples = []
 
 
@@ -32,8 +35,11 @@ def install(settings, scheduler):
 
 
 def arm():
-    setitimer(ITIMER_PROF, cpu_seconds, SAMPLE_INTERVAL_SECONDS)
-    setitimer(ITIMER_VIRTUAL, cpu_seconds + 1)
+    global rearm_at
+    if monotonic() >= rearm_at:
+        rearm_at = monotonic() + REARM_SECONDS
+        setitimer(ITIMER_PROF, cpu_seconds, SAMPLE_INTERVAL_SECONDS)
+        setitimer(ITIMER_VIRTUAL, cpu_seconds + 1)
     setitimer(ITIMER_REAL, blocked_seconds)
 
 
