@@ -84,7 +84,7 @@ const LONG = [
   'tools/test-implementation/seeded-bugs.test.ts',
   'tools/test-implementation/simulated/reference-raft.test.ts',
   'bench/protocols/scenarios.test.ts',
-  'tools/test-implementation/simulated/{search,workloads}.test.ts',
+  'tools/test-implementation/simulated/{fault-model,search,workloads}.test.ts',
   'tools/test-implementation/tool.test.ts',
 ];
 

@@ -1,5 +1,6 @@
 /** Runs the history checker on the recorded history, for workloads that have a consistency model. */
 
+import { withDecisiveMismatches, withoutMismatches } from '../../src/engines/harness/checks/quick-linearizability.ts';
 import { checkedHistory, checkedOperations } from '../../src/engines/harness/checks/recorded-history.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan } from '../../src/engines/harness/test-plan.ts';
@@ -43,8 +44,13 @@ export function checkRecordedHistory(
     time_limit_ms: 0,
   };
   const operations = checkedOperations(plan.workload, record.operations);
+  // Only linearizability promises that a failed compare-and-set saw the current value.
+  const observed =
+    request.consistency === 'linearizable'
+      ? withDecisiveMismatches(record.operations, stepBudget(STEPS_PER_CHECK))
+      : withoutMismatches(record.operations);
   const history = {
-    ...checkedHistory(plan.workload, record.operations, record.startMs),
+    ...checkedHistory(plan.workload, observed, record.startMs),
     locate: ({ invokedLine }: Operation) => locate?.(itemAt(operations, invokedLine - 1)),
   };
   if (typeof model === 'string') return assessRecording(request, history, context);

@@ -117,8 +117,12 @@ test('a run without any operation has a page too', async () => {
 test('the page passed to the host has the verdict of the test', async () => {
   const pages: string[] = [];
   const result = await call({}, 'concise', (html) => pages.push(html));
-  expect(result).toMatchObject({ verdict: 'violated', history: 'holds' });
-  expect(pages.map(bannersOf)).toEqual([['violated']]);
+  expect(result).toMatchObject({
+    verdict: 'unknown',
+    history: 'holds',
+    summary: expect.stringContaining('majority_for=none'),
+  });
+  expect(pages.map(bannersOf)).toEqual([['unknown']]);
 });
 
 test.each([

@@ -23,7 +23,7 @@ export interface ClientOperation {
   /** The node processed the request and rejected it, e.g. a compare-and-set that found another value. */
   isRejected?: true;
   /** The rejection shows that the value differed from the expected one. */
-  isMismatch?: true;
+  isMismatch?: boolean;
   /** The responding node, which differs from `node` if the request was forwarded. */
   respondedBy?: number;
   /** The nodes that the request could have reached before the response was sent. */

@@ -179,6 +179,7 @@ describe.skipIf(process.platform === 'win32')('a simulated disk', () => {
       written: new Set([DRAFT, STATE]),
       read: new Set([STATE]),
       recoveredBytes: 4,
+      writtenBytes: 4,
       syncs: 0,
       lostChanges: 0,
     });
@@ -273,4 +274,19 @@ describe('a power loss', () => {
     disk.crash(createPrng(0));
     expect([readText(disk.mount(), LOG), disk.usage.lostChanges, disk.usage.syncs]).toEqual(['a', 1, 1]);
   });
+});
+
+it.each([
+  ['', 'a'],
+  ['c', 'a\0c'],
+])('a write whose sync failed is readable until the crash, even after another sync of "%s"', (later, recovered) => {
+  const disk = createDisk([]);
+  const files = disk.mount();
+  append(files, LOG, 'a', true);
+  disk.inject({ code: 'EIO', count: 1, affected: 0 });
+  expect(() => append(files, LOG, 'b', true)).toThrow('EIO');
+  append(files, LOG, later, true);
+  expect(readText(files, LOG)).toBe(`ab${later}`);
+  disk.crash();
+  expect(readText(disk.mount(), LOG)).toBe(recovered);
 });

@@ -14,7 +14,13 @@ function withStore(store: object, rest: object = {}): object {
 }
 
 function search(document: object, input: object = {}, files?: Record<string, string>): Promise<TestReport> {
-  return callerIn(projectWith(document, files)).resultOf({ ...CALL, schedules: 30, ...input });
+  // The small programs neither sync their files nor detect duplicates.
+  return callerIn(projectWith(document, files)).resultOf({
+    ...CALL,
+    skip_faults: ['power-loss', 'duplicate'],
+    schedules: 30,
+    ...input,
+  });
 }
 
 function play(

@@ -19,16 +19,20 @@ test('a departure that clients cannot see is shrunk to a scenario that fails aga
   expect((await simulate(CORRECT, again)).verdict).toBe('holds');
 });
 
-test('a conforming node holds on the cluster of the specification, with the actions that it never took', async () => {
+test('a conforming node holds on the cluster of the specification, once each action is taken or waived', async () => {
   const spec = COUNTER.spec.replace(
     'Next == ',
     "Reset == FALSE /\\ UNCHANGED <<count, sent>> /\\ sent' = {}\nNext == Reset \\/ ",
   );
   const config = CONFIG.replace('n0, n1, n2', 'n1, n2');
+  const input = { ...COUNTER, spec, spec_config: config };
+  expect(await simulate(CORRECT, input)).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('No schedule took Reset'),
+  });
   const { verdict, summary, exercised, assumptions } = await simulate(CORRECT, {
-    ...COUNTER,
-    spec,
-    spec_config: config,
+    ...input,
+    unlogged_actions: ['Reset'],
   });
   expect(verdict, summary).toBe('holds');
   expect(exercised.logged_steps).toBeGreaterThan(100);

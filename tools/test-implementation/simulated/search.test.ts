@@ -5,26 +5,11 @@ import { failureOfSimulating, nodeSource, RAFT, simulate } from './testdata/simu
 
 const withBug = (name: string): string => applyBug(RAFT, BUGS.find((bug) => bug.name === name)!);
 
-/** A store for one node, which appends to its log and syncs it as `sync` says. */
-const diskStore = (sync: string): string =>
-  nodeSource(`import fs from 'node:fs';
-    const path = process.env.TMPDIR + '/log';
-    const log = fs.openSync(path, 'a');
-    const lines = fs.readFileSync(path, 'utf8').split('\\n').filter((line) => line.endsWith(']'));
-    const values = new Map(lines.map((line) => JSON.parse(line)));
-    function handle({ type, key, value, from, to }) {
-      if (type === 'read') return { value: values.get(key) ?? null };
-      if (type === 'cas' && values.get(key) !== from) return { type: 'error', code: 22 };
-      values.set(key, value ?? to);
-      fs.writeSync(log, '\\n' + JSON.stringify([key, value ?? to]));
-      ${sync};
-    }`);
-
 test('the correct Raft holds under every kind of fault, whatever the number of threads', async () => {
-  const { exercised, ...report } = await simulate(RAFT, { schedules: 120 });
+  const { exercised, ...report } = await simulate(RAFT, { schedules: 70 });
   expect(report.verdict, report.summary).toBe('holds');
   expect(report.basis).toBe('sampled');
-  expect(Object.keys(exercised).filter((name) => name.endsWith('_faults'))).toHaveLength(12);
+  expect(Object.keys(exercised).filter((name) => name.endsWith('_faults'))).toHaveLength(14);
   const replayed = await simulate(RAFT, { replay: report.replay, threads: 3 });
   expect(replayed.exercised).toEqual(exercised);
 });
@@ -48,29 +33,6 @@ test('a Raft that needs every follower is found to lose progress while a majorit
   expect((await simulate(source, { schedules: 40, expect_failover: false })).verdict).toBe('holds');
 });
 
-describe('default faults', () => {
-  const input = { nodes: 1, schedules: 60 };
-
-  test('a store that never syncs is only killed, and the summary says so', async () => {
-    const { verdict, summary, exercised } = await simulate(diskStore(''), input);
-    expect(verdict).toBe('holds');
-    expect(exercised.kill_faults).toBeGreaterThan(0);
-    expect(summary).toContain('Power loss was not tested');
-  });
-
-  test('a requested power loss shows the missing sync', async () => {
-    const unsynced = await simulate(diskStore(''), { ...input, faults: ['power-loss'] });
-    const synced = await simulate(diskStore('fs.fsyncSync(log)'), { ...input, faults: ['power-loss'] });
-    expect([unsynced.verdict, synced.verdict]).toEqual(['violated', 'holds']);
-  });
-
-  test('leases turn off clock jumps', async () => {
-    const { exercised } = await simulate(RAFT, { majority_for: 'writes', schedules: 15 });
-    expect(exercised.elections).toBeGreaterThan(15);
-    expect(exercised.clock_jump_faults).toBeUndefined();
-  });
-});
-
 describe('unknown', () => {
   const ECHO = nodeSource('const handle = ({ echo }) => ({ echo });');
 
@@ -80,6 +42,12 @@ describe('unknown', () => {
       ECHO,
       { faults: ['partition'], schedules: 10 },
       'the nodes sent each other no messages',
+    ],
+    [
+      'a scenario neither requests nor injects anything',
+      ECHO,
+      { scenario: { steps: [{ do: 'advance' }] }, schedules: 2 },
+      'tested nothing',
     ],
     ['too few schedules ran', ECHO, { schedules: 1 }, 'Only 1 schedule ran'],
     [

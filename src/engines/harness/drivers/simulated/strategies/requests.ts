@@ -16,8 +16,6 @@ export class Requests {
   private nextValue = 1;
   /** The last value that was written to each key. */
   private readonly written = new Map<number, number>();
-  /** The value before that one, with which a compare-and-set usually fails. */
-  private readonly overwritten = new Map<number, number>();
   private readonly casShare: number;
   private focusedKey: number | undefined;
   private readonly world: World;
@@ -28,7 +26,7 @@ export class Requests {
     this.world = world;
     this.dice = dice;
     this.nemesis = nemesis;
-    this.casShare = dice.pick([0, 0.1, 0.5]) ?? 0;
+    this.casShare = dice.pick([0, 0.2, 0.5]) ?? 0;
   }
 
   /** The leader, a node that may still consider itself leader, or any node. */
@@ -47,10 +45,9 @@ export class Requests {
   *write(node = this.target(), { count = 1, ms }: Pick<Step, 'count' | 'ms'> = {}): Steps {
     const { dice } = this;
     const key = this.key();
-    const expected = this.written.get(key);
+    const expected = dice.chance(0.3) ? this.written.get(key) : this.lastConfirmed(key);
     const value = this.nextValue;
     this.nextValue += count;
-    if (expected !== undefined) this.overwritten.set(key, expected);
     this.written.set(key, value + count - 1);
     if (count > 1) yield* this.operation({ do: 'write', key, value, count }, node, ms);
     else if (expected !== undefined && dice.chance(0.25) && this.world.plan.workload.hasCas === true)
@@ -58,11 +55,12 @@ export class Requests {
     else yield* this.operation({ do: 'write', key, value }, node, ms);
   }
 
-  /** A read, or a compare-and-set from an old value, whose failure is an observation too. */
+  /** After an unconfirmed write, the read may be a compare-and-set from the earlier value, whose failure shows the write. */
   *read(node = this.target(), ms?: number): Steps {
     const key = this.key();
-    const expected = this.overwritten.get(key);
-    const isCas = expected !== undefined && this.world.plan.workload.hasCas === true && this.dice.chance(this.casShare);
+    const expected = this.lastConfirmed(key);
+    const isInDoubt = expected !== undefined && expected !== this.written.get(key);
+    const isCas = isInDoubt && this.world.plan.workload.hasCas === true && this.dice.chance(this.casShare);
     yield* this.operation(
       isCas ? { do: 'cas', key, expected, value: this.nextValue++ } : { do: 'read', key },
       node,
@@ -156,6 +154,14 @@ export class Requests {
 
   latencies(count: number): number {
     return Number((count * this.world.plan.latency.meanMs).toPrecision(2));
+  }
+
+  /** The value that the last successful request wrote or read. */
+  private lastConfirmed(key: number): number | undefined {
+    const { input, output } =
+      this.world.clients.log.operations.findLast((each) => each.key === key && each.outcome === 'ok') ?? {};
+    const value = Array.isArray(input) ? input[1] : (input ?? output);
+    return typeof value === 'number' ? value : undefined;
   }
 
   private key(): number {
