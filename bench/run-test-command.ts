@@ -22,13 +22,22 @@ export interface TestMeasurement {
   /** All threads of the process, but not its child processes. */
   readonly cpuMs: number;
   readonly peakMb: number;
+  /** The messages between nodes and the client requests of a simulated search. */
+  readonly messages: number;
 }
 
 export type RunTest = (...parameters: readonly string[]) => Promise<TestMeasurement>;
 
 const USAGE_FILE = 'usage.json';
+/** A result does not count the messages of all schedules, so they are summed from the replies of the simulator threads. */
 const REPORT_USAGE = `data:text/javascript,import fs from 'node:fs'; import { isMainThread } from 'node:worker_threads';
-  if (isMainThread) process.on('exit', () => fs.writeFileSync('${USAGE_FILE}', JSON.stringify(process.resourceUsage())));`;
+  let messages = 0;
+  process.on('worker', (worker) => worker.on('message', (reply) => {
+    while (reply && reply.result) reply = reply.result;
+    const { peerMessages = 0, ok = 0, failed = 0, open = 0 } = (reply && reply.tally) || {};
+    messages += peerMessages + ok + failed + open;
+  }));
+  if (isMainThread) process.on('exit', () => fs.writeFileSync('${USAGE_FILE}', JSON.stringify({ ...process.resourceUsage(), messages })));`;
 
 /** The commands run in `folder`, which is removed afterwards. */
 export async function withTestCommand<Result>(
@@ -44,9 +53,14 @@ export async function withTestCommand<Result>(
   }
 }
 
-async function runTest(folder: string, command: string, parameters: readonly string[]): Promise<TestMeasurement> {
+export async function runTest(
+  folder: string,
+  command: string,
+  parameters: readonly string[],
+  build = 'quorate.mjs',
+): Promise<TestMeasurement> {
   const startMs = performance.now();
-  const child = spawn(process.execPath, ['--import', REPORT_USAGE, 'quorate.mjs', command, '--json', ...parameters], {
+  const child = spawn(process.execPath, ['--import', REPORT_USAGE, build, command, '--json', ...parameters], {
     cwd: folder,
     env: { ...process.env, QUORATE_STATE_DIR: join(folder, 'state') },
   });
@@ -59,7 +73,16 @@ async function runTest(folder: string, command: string, parameters: readonly str
   if (!output.includes('"verdict"'))
     throw new Error(`quorate ${command} ${parameters.join(' ')} failed: ${output}${errors}`);
   const { reproduce: _, ...result } = JSON.parse(output) as TestMeasurement & { readonly reproduce: string };
-  const usage = JSON.parse(await readFile(join(folder, USAGE_FILE), 'utf8')) as NodeJS.ResourceUsage;
+  const usage = JSON.parse(await readFile(join(folder, USAGE_FILE), 'utf8')) as NodeJS.ResourceUsage & {
+    readonly messages: number;
+  };
   const cpuMs = (usage.userCPUTime + usage.systemCPUTime) / 1_000;
-  return { ...result, output: JSON.stringify(result), wallMs, cpuMs, peakMb: usage.maxRSS / 1_024 };
+  return {
+    ...result,
+    output: JSON.stringify(result),
+    wallMs,
+    cpuMs,
+    peakMb: usage.maxRSS / 1_024,
+    messages: usage.messages,
+  };
 }

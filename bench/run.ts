@@ -3,6 +3,7 @@
  * npm run bench -- model-checking [--rows=ROW,ROW…]
  * npm run bench -- specifications [--models=FOLDER]
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
+ * npm run bench -- test [--baseline=OTHER/dist/quorate.mjs] [--seconds=SECONDS]
  * npm run bench -- test-bugs [--seed=SEED] [--schedules=COUNT] [--seconds=SECONDS]
  *   [--sets=raft,tuning,held-out,correct] [--protocols=NAME,NAME…] [--bugs=BUG,BUG…]
  * npm run bench -- test-apis [--seed=SEED] [--schedules=COUNT] [--rows=BUG,SYSTEM…]

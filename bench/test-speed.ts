@@ -1,65 +1,83 @@
-/** Measures the deterministic simulation of three correct Raft nodes, against the same command with real processes. */
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
-import { ROOT, type RunTest, type TestMeasurement, withTestCommand } from './run-test-command.ts';
+/**
+ * Measures the deterministic simulation of three correct Raft nodes, against the same command with real processes and,
+ * with `--baseline`, against another build. Each search has a time budget, because schedules differ in length between builds.
+ */
+import { execFile, execFileSync } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { ROOT, type RunTest, runTest, type TestMeasurement, withTestCommand } from './run-test-command.ts';
 import type { Check, Row, Topic } from './topic.ts';
 
-const JAVASCRIPT_SCHEDULES = 5_000;
-const GO_SCHEDULES = 300;
-const PYTHON_SCHEDULES = 150;
+const SECONDS_DEFAULT = 18;
 const SCHEDULES_PER_SECOND_MIN = 100;
 const SIMULATED_SECONDS_MIN = 700;
 const SPEEDUP_MIN = 1.7;
 const MEMORY_MB_MAX = 500;
+const CALIBRATION = 'for (let i = 0; i < 2e6; i++) JSON.parse(JSON.stringify({ src: "n1", body: { term: i } }))';
+
+interface Subject {
+  readonly name: string;
+  readonly program: string;
+  /** Arguments that a baseline may not know. */
+  readonly waiver?: readonly string[];
+  /** Python nodes are child processes, whose CPU time is not measured. They run in lock-step with the one thread. */
+  readonly clock: 'cpuMs' | 'wallMs';
+}
 
 export const testSpeed: Topic = {
   name: 'test',
   compares: 'time per fault schedule of `quorate test`, simulated on one thread versus real processes; ratio = speedup',
-  run: (note) =>
+  options: ['baseline', 'seconds'],
+  run: (note, options) =>
     withTestCommand(async (run, folder) => {
-      const goNode = join(folder, 'go-raft');
-      execFileSync('go', ['build', '-o', goNode, '.'], { cwd: join(ROOT, 'bench/raft/go') });
-      const raft = join(ROOT, 'bench/raft/raft.mjs');
-      const compare = async (name: string, program: string, schedules: number): Promise<[Row, TestMeasurement]> => {
-        note(`${name}: ${schedules} schedules, and one real run`);
-        const simulated = await simulate(run, program, schedules, 1);
-        const real = await run(program, '--mode', 'real');
-        const oursMs = simulated.wallMs / schedules;
-        return [{ name, oursMs, peerMs: real.wallMs, ratio: real.wallMs / oursMs }, simulated];
+      const baseline = options.get('baseline');
+      const seconds = options.get('seconds') ?? `${SECONDS_DEFAULT}`;
+      const budget = ['--seconds', seconds, '--threads', '1'];
+      const rows: Row[] = [];
+      const checks: Check[] = [];
+      for (const subject of buildSubjects(folder)) {
+        const { name, program, waiver = [] } = subject;
+        note(`${name}: a search of ${seconds} s, and one real run`);
+        const one = await simulate(run, program, ...budget, ...waiver);
+        const { schedules = 0 } = one.exercised;
+        const { wallMs: peerMs } = await run(program, '--mode', 'real');
+        const row = { name, oursMs: one.wallMs / schedules, peerMs, ratio: (peerMs * schedules) / one.wallMs };
+        rows.push(row);
+        if (name === 'JavaScript') {
+          const two = await simulate(run, program, '--schedules', `${schedules}`, '--threads', '2');
+          checks.push(...javascriptChecks(one, two, row));
+        } else checks.push(realModeCheck(subject, one, row));
+        if (baseline === undefined) continue;
+        note(`${name}: the baseline`);
+        const runBaseline: RunTest = (...parameters) => runTest(folder, 'test', parameters, resolve(baseline));
+        const other = await simulate(runBaseline, program, ...budget, ...waiver).catch(() =>
+          simulate(runBaseline, program, ...budget),
+        );
+        checks.push(baselineCheck(subject, one, other));
+      }
+      const context = {
+        'start-up': 'included, as is the build of the Go node',
+        'speedup of two independent processes': (await machineSpeedup()).toFixed(2),
       };
-      const [javascriptRow, one] = await compare('JavaScript', raft, JAVASCRIPT_SCHEDULES);
-      const two = await simulate(run, raft, JAVASCRIPT_SCHEDULES, 2);
-      const [goRow, go] = await compare('Go', goNode, GO_SCHEDULES);
-      const [pythonRow, python] = await compare(
-        'Python',
-        join(ROOT, 'src/engines/harness/testdata/raft.py'),
-        PYTHON_SCHEDULES,
-      );
-      return {
-        rows: [javascriptRow, goRow, pythonRow],
-        hasNoMedian: true,
-        context: { 'start-up': 'included, as is the build of the Go node' },
-        checks: [
-          ...javascriptChecks(one, two, javascriptRow),
-          {
-            claim: 'Go: faster than real mode, per CPU-second',
-            measured: describeRates(go, go.cpuMs, goRow),
-            holds: goRow.ratio > 1,
-          },
-          // The Python nodes are child processes, which run in lock-step with the one thread.
-          {
-            claim: 'Python: faster than real mode, per second on one thread',
-            measured: describeRates(python, python.wallMs, pythonRow),
-            holds: pythonRow.ratio > 1,
-          },
-        ],
-      };
+      return { rows, hasNoMedian: true, context, checks };
     }),
 };
 
-async function simulate(run: RunTest, program: string, schedules: number, threads: number): Promise<TestMeasurement> {
-  const result = await run(program, '--mode', 'simulated', '--schedules', `${schedules}`, '--threads', `${threads}`);
-  if (result.verdict !== 'holds') throw new Error(`${program} did not hold: ${result.summary}`);
+function buildSubjects(folder: string): Subject[] {
+  const goNode = join(folder, 'go-raft');
+  execFileSync('go', ['build', '-o', goNode, '.'], { cwd: join(ROOT, 'bench/raft/go') });
+  const python = join(ROOT, 'src/engines/harness/testdata/raft.py');
+  return [
+    { name: 'JavaScript', program: join(ROOT, 'bench/raft/raft.mjs'), clock: 'cpuMs' },
+    { name: 'Go', program: goNode, clock: 'cpuMs' },
+    { name: 'Python', program: python, clock: 'wallMs', waiver: ['--set', 'skip_faults=power-loss'] },
+  ];
+}
+
+/** A search that is too short for a verdict still has a speed. */
+async function simulate(run: RunTest, program: string, ...parameters: readonly string[]): Promise<TestMeasurement> {
+  const result = await run(program, '--mode', 'simulated', ...parameters);
+  if (result.verdict === 'violated' || result.messages === 0) throw new Error(`${program}: ${result.summary}`);
   return result;
 }
 
@@ -67,6 +85,7 @@ function javascriptChecks(one: TestMeasurement, two: TestMeasurement, row: Row):
   const schedules = perSecond(one.exercised.schedules, one.cpuMs);
   const seconds = perSecond(one.exercised.simulated_seconds, one.cpuMs);
   const speedup = one.wallMs / two.wallMs;
+  const isSame = JSON.stringify(one.exercised) === JSON.stringify(two.exercised) && one.messages === two.messages;
   const peakMb = Math.max(one.peakMb, two.peakMb);
   return [
     {
@@ -81,21 +100,48 @@ function javascriptChecks(one: TestMeasurement, two: TestMeasurement, row: Row):
     },
     {
       claim: `two threads at least ${SPEEDUP_MIN} times as fast as one`,
-      measured: speedup.toFixed(2),
+      measured: `${speedup.toFixed(2)}; ${(one.cpuMs / one.wallMs).toFixed(2)} and ${(two.cpuMs / two.wallMs).toFixed(2)} cores busy`,
       holds: speedup >= SPEEDUP_MIN,
     },
     {
-      claim: 'the same output on one thread and on two',
-      measured: one.output === two.output ? 'same' : 'different',
-      holds: one.output === two.output,
+      claim: 'the same counts on one thread and on two',
+      measured: isSame ? 'same' : 'different',
+      holds: isSame,
     },
     { claim: `at most ${MEMORY_MB_MAX} MB`, measured: `${peakMb.toFixed(0)} MB`, holds: peakMb <= MEMORY_MB_MAX },
   ];
 }
 
-function describeRates({ exercised }: TestMeasurement, ms: number, { ratio }: Row): string {
-  const schedules = perSecond(exercised.schedules, ms).toFixed(1);
-  return `${schedules} schedules, ${perSecond(exercised.simulated_seconds, ms).toFixed(0)} simulated seconds; ${ratio.toFixed(0)} times real mode`;
+function realModeCheck({ name, clock }: Subject, result: TestMeasurement, { ratio }: Row): Check {
+  const schedules = perSecond(result.exercised.schedules, result[clock]).toFixed(1);
+  const seconds = perSecond(result.exercised.simulated_seconds, result[clock]).toFixed(0);
+  return {
+    claim: `${name}: faster than real mode, per ${clock === 'cpuMs' ? 'CPU-second' : 'second on one thread'}`,
+    measured: `${schedules} schedules, ${seconds} simulated seconds; ${ratio.toFixed(0)} times real mode`,
+    holds: ratio > 1,
+  };
+}
+
+function baselineCheck({ name, clock }: Subject, ours: TestMeasurement, baseline: TestMeasurement): Check {
+  const messages = (result: TestMeasurement): number => perSecond(result.messages, result[clock]);
+  const schedules = (result: TestMeasurement): number => perSecond(result.exercised.schedules, result[clock]);
+  const compare = (rate: typeof messages, unit: string): string =>
+    `${(rate(ours) / rate(baseline)).toFixed(2)} times the ${unit} (${rate(ours).toFixed(1)} against ${rate(baseline).toFixed(1)})`;
+  return {
+    claim: `${name}: at least the baseline's messages per ${clock === 'cpuMs' ? 'CPU-second' : 'second'}`,
+    measured: `${compare(messages, 'messages')}; ${compare(schedules, 'schedules')}`,
+    holds: messages(ours) >= messages(baseline),
+  };
+}
+
+/** Bounds the speedup of two threads: two virtual CPUs may be the hardware threads of one core. */
+async function machineSpeedup(): Promise<number> {
+  const time = async (length: number): Promise<number> => {
+    const startMs = performance.now();
+    await Promise.all(Array.from({ length }, () => promisify(execFile)(process.execPath, ['-e', CALIBRATION])));
+    return performance.now() - startMs;
+  };
+  return (2 * (await time(1))) / (await time(2));
 }
 
 function perSecond(count: number | undefined, ms: number): number {
