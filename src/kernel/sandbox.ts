@@ -21,9 +21,14 @@ export interface Sandbox {
   start(host: NodeHost): SandboxedNode;
   /**
    * Returns the sites of the user's files that any process ran since the previous call, even a killed one. A file in which
-   * nothing ran may be absent. Never called during a step.
+   * nothing ran may be absent.
    */
   takeCoverage?(): readonly FileCoverage[];
+  /**
+   * Ignores the code that runs until the returned function is called. A process that crashes during a step finishes it
+   * with a disk that fails every call, which must not count as a test of its error handling.
+   */
+  suspendCoverage?(): () => void;
   /** Returns the deviations from a real process since the previous call, as clauses for a result's `assumptions`. */
   takeAssumptions?(): readonly string[];
   close(): void;

@@ -1,7 +1,7 @@
 /** The simulated languages. Each is loaded on demand, and a simulator thread loads only those of its programs. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
-import { mergeCoverage } from '../../kernel/code-coverage.ts';
+import { type FileCoverage, mergeCoverage } from '../../kernel/code-coverage.ts';
 import { invariant, itemAt } from '../../kernel/invariant.ts';
 import { NotSimulatable, type Sandbox } from '../../kernel/sandbox.ts';
 import type { Build, Language, Launch } from './language.ts';
@@ -39,9 +39,19 @@ export async function loadPrograms(programs: readonly PreparedProgram[]): Promis
     close();
     throw error;
   }
+  const kept: FileCoverage[] = [];
+  const takeCoverage = (): FileCoverage[] =>
+    mergeCoverage([...kept.splice(0), ...sandboxes.flatMap((sandbox) => sandbox.takeCoverage?.() ?? [])]);
   return {
     start: (host) => itemAt(sandboxes, host.program ?? 0).start(host),
-    takeCoverage: () => mergeCoverage(sandboxes.flatMap((sandbox) => sandbox.takeCoverage?.() ?? [])),
+    takeCoverage,
+    suspendCoverage: () => {
+      const before = takeCoverage();
+      return () => {
+        takeCoverage();
+        kept.push(...before);
+      };
+    },
     takeAssumptions: () => [...new Set(sandboxes.flatMap((sandbox) => sandbox.takeAssumptions?.() ?? []))],
     close,
   };

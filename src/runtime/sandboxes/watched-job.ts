@@ -55,6 +55,7 @@ export class WatchedJob {
         };
       },
       takeCoverage: () => sandbox.takeCoverage?.() ?? [],
+      suspendCoverage: () => sandbox.suspendCoverage?.() ?? (() => {}),
       takeAssumptions: () => sandbox.takeAssumptions?.() ?? [],
       close: () => sandbox.close(),
     };

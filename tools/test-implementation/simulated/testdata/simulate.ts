@@ -8,7 +8,7 @@ import type { SimulatorPool, SimulatorRequest } from '../../../../src/kernel/sim
 import { createDisk } from '../../../../src/runtime/sandboxes/disk.ts';
 import { loadInvariantFile } from '../../../../src/runtime/sandboxes/javascript/invariants.ts';
 import { loadUserModule } from '../../../../src/runtime/sandboxes/javascript/user-module.ts';
-import { loadLanguage, prepareProgram } from '../../../../src/runtime/sandboxes/languages.ts';
+import { loadPrograms, prepareProgram } from '../../../../src/runtime/sandboxes/languages.ts';
 import { NO_PROGRAMS, type StartedPrograms } from '../../../../src/runtime/processes/programs.ts';
 import { createTextFiles } from '../../../../src/runtime/files/text-files.ts';
 import { toolCaller } from '../../../testdata/tool-caller.ts';
@@ -68,7 +68,7 @@ async function openSimulator(directory: string, { command, invariants, workload:
     scratchDirectory: directory,
     isConfined: false,
   });
-  const sandbox = await (await loadLanguage(languageId)).load(build);
+  const sandbox = await loadPrograms([{ languageId, build }]);
   const loadInvariants = invariants === undefined ? undefined : await loadInvariantFile(join(directory, invariants));
   const workload = path === undefined ? undefined : loadUserModule(join(directory, path));
   const run = async (job: unknown): Promise<unknown> => runCoveredJob(job, { sandbox, createDisk, loadInvariants, workload, nowMs: () => 0 });

@@ -40,6 +40,7 @@ export class NodeProcess {
   private readonly corruptions: Corruption[] = [];
   private localUs = 0;
   private isStepping = false;
+  private resumeCoverage: (() => void) | undefined;
   private readonly index: number;
   private readonly sandbox: Sandbox;
   private readonly listener: ProcessListener;
@@ -110,6 +111,8 @@ export class NodeProcess {
     } finally {
       this.isStepping = false;
       if (this.process !== process) process.stop();
+      this.resumeCoverage?.();
+      this.resumeCoverage = undefined;
     }
   }
 
@@ -159,6 +162,7 @@ export class NodeProcess {
 
   /** During a step, the rest of the step has no effect. */
   crash(powerLoss?: Prng): void {
+    if (this.isStepping) this.resumeCoverage ??= this.sandbox.suspendCoverage?.();
     this.disk.crash(powerLoss);
     this.stop();
   }
