@@ -141,7 +141,9 @@ async function compileWithCoverage(
       index,
     ),
   );
-  const covered = files.filter(({ sites }) => sites.length > 0).map(({ code: _, ...file }) => file);
+  const covered = files
+    .filter(({ sites }) => sites.length > 0)
+    .map(({ path, sites, marker, offset }) => ({ path, sites, marker, offset }));
   try {
     return { modulePath: await compile(target, launch, mainDirectory, files), covered };
   } catch (error) {

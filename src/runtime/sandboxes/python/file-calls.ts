@@ -24,11 +24,13 @@ const DATA_OFFSET = 21;
 
 type Reply = readonly [first: number, second: number, data?: string | Uint8Array];
 
+const DONE: Reply = [0, 0];
+
 export function answerFileCall(files: FileSystem, request: Buffer, channel: Channel): void {
   const operation = itemAt(OPERATIONS, request.readUInt8(0));
   let reply: Reply;
   try {
-    reply = execute(files, operation, request) ?? [0, 0];
+    reply = execute(files, operation, request);
   } catch (error) {
     if (!(error instanceof DiskError)) throw error;
     reply = [-constants.errno[error.code], 0];
@@ -36,7 +38,7 @@ export function answerFileCall(files: FileSystem, request: Buffer, channel: Chan
   if (operation !== 'close') channel.send(...reply);
 }
 
-function execute(files: FileSystem, operation: (typeof OPERATIONS)[number], request: Buffer): Reply | undefined {
+function execute(files: FileSystem, operation: (typeof OPERATIONS)[number], request: Buffer): Reply {
   const descriptor = request.readInt32LE(1);
   const argument = request.readDoubleLE(5);
   const offset = request.readDoubleLE(13);
@@ -50,26 +52,31 @@ function execute(files: FileSystem, operation: (typeof OPERATIONS)[number], requ
       return [0, 0, into.subarray(0, files.read(descriptor, into, position))];
     }
     case 'write':
-      return void files.write(descriptor, request.subarray(DATA_OFFSET), position);
+      files.write(descriptor, request.subarray(DATA_OFFSET), position);
+      return DONE;
     case 'seek':
       return [files.seek(descriptor, offset, itemAt(WHENCE, argument)), 0];
     case 'truncate':
-      return void files.truncate(descriptor, argument);
+      files.truncate(descriptor, argument);
+      return DONE;
     case 'close':
     case 'sync':
-      return void files[operation](descriptor);
+      files[operation](descriptor);
+      return DONE;
     case 'stat': {
       const { size, isDirectory } = files.stat(descriptor || path);
       return [size, Number(isDirectory)];
     }
     case 'rename': {
       const [from = '', to = ''] = path.split('\0');
-      return void files.rename(from, to);
+      files.rename(from, to);
+      return DONE;
     }
     case 'list':
       return [0, 0, files.list(path).join('\0')];
     default:
-      return void files[operation](path);
+      files[operation](path);
+      return DONE;
   }
 }
 
