@@ -49,6 +49,7 @@ function coordinator(shards) {
 function shard(coordinatorId) {
   const balances = ACCOUNTS.map(() => 100);
   const prepared = new Map();
+  const finished = new Set();
   const log = openLog(apply);
   for (const txn of prepared.keys()) inquireLater(txn);
 
@@ -56,6 +57,7 @@ function shard(coordinatorId) {
     if (op === 'prepare') return prepared.set(txn, changes);
     if (op === 'commit') for (const { account, delta } of prepared.get(txn)) balances[account] += delta;
     prepared.delete(txn);
+    finished.add(txn);
   }
 
   function decide({ txn, decision }) {
@@ -73,6 +75,8 @@ function shard(coordinatorId) {
   }
 
   function prepare({ txn, changes }) {
+    // A late duplicate must not prepare the transaction again.
+    if (finished.has(txn)) return { refused: true };
     const locked = [...prepared.values()].flat().map(({ account }) => account);
     const refused = changes.some(({ account, delta }) => locked.includes(account) || balances[account] + delta < 0);
     if (!refused) {
