@@ -28,6 +28,7 @@ export function* episode(tools: Tools): Steps {
   const { world, dice, nemesis } = tools;
   yield* play(dice, [
     [() => splitBrain(tools, nemesis.minorityWith(nemesis.leader())), 1],
+    [() => rejoin(tools), world.profile.leaderTypes.length > 0 ? 1.5 : 0],
     [() => earlyCandidate(tools), world.profile.leaderTypes.length > 0 ? 0.4 : 0],
     [() => repeatedCrashes(tools), nemesis.allows('kill') || nemesis.allows('power-loss') ? 0.6 : 0],
     [() => duel(tools), world.profile.leaderTypes.length > 0 ? 0.6 : 1.5],
@@ -102,6 +103,37 @@ function* earlyCandidate({ world, dice, nemesis, requests }: Tools): Steps {
   yield { do: 'release', from, optional: true };
   yield* requests.retry('write', [candidate]);
   yield* requests.read(leader);
+}
+
+/**
+ * Diverged replicas must be reconciled. A leader is cut off with writes that only it has, and returns as a follower or as
+ * the leader. The repair may stop halfway, and then the other nodes must serve without that leader.
+ */
+function* rejoin({ world, dice, nemesis, requests }: Tools): Steps {
+  const old = nemesis.leader();
+  const someWrites = (node: number): Steps => (dice.chance(0.6) ? requests.burst(node, 8) : requests.write(node));
+  yield* someWrites(old);
+  yield* nemesis.isolate(nemesis.minorityWith(old));
+  yield* someWrites(old);
+  if (dice.chance(0.4)) yield* nemesis.restart([old]);
+  yield* nemesis.changeLeader();
+  const successor = nemesis.leader();
+  if (dice.chance(0.35)) {
+    yield* nemesis.isolate([successor]);
+    yield* nemesis.changeLeader([old]);
+  } else {
+    if (dice.chance(0.6)) yield* someWrites(successor);
+    yield { do: 'heal' };
+  }
+  const leader = nemesis.leader();
+  const ms = Math.ceil(world.timing.failoverUs / 3_000);
+  if (dice.chance(0.6))
+    yield { do: 'wait_for_message', to: nemesis.name(leader), count: dice.between(2, 6), ms, optional: true };
+  yield { do: 'advance', ms: dice.chance(0.6) ? requests.latencies(1.5) : ms };
+  yield* nemesis.isolate([leader]);
+  if (dice.chance(0.4)) yield* requests.write(leader);
+  yield* nemesis.changeLeader([...new Set([old, successor, ...nemesis.others(leader)])]);
+  yield* requests.readAll(nemesis.leader());
 }
 
 /** The node's wall clock starts ahead, so that it can later step back by the whole bound. */
