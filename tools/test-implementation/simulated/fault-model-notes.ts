@@ -18,7 +18,7 @@ import type { SimulationOutcome } from './outcome.ts';
 export function waiverNotes({ run, faults, simulator: { profile, plan } }: SimulationOutcome): string[] {
   const { crashedMax, findings, steps } = run;
   const isBuiltIn = findings.every(({ invariant = '' }) => raftInvariantNames(profile).includes(invariant));
-  const onInvariants = when(isBuiltIn, 'If the protocol is not Raft, set builtin_invariants=false.');
+  const onInvariants = when(isBuiltIn, 'If the protocol is not Raft, pass builtin_invariants=false.');
   if (faults === undefined) return onInvariants;
   const nodes = run.plan.nodes.length;
   const used = new Set(steps.filter(tookEffect).map(({ step }) => faultKindOf(step)));
@@ -31,19 +31,19 @@ export function waiverNotes({ run, faults, simulator: { profile, plan } }: Simul
     ...onInvariants,
     ...when(
       exceedsMinority && crashed === undefined,
-      `It crashes ${crashedMax} of ${nodes} nodes; if the design tolerates only a minority, set max_crashed=minority.`,
+      `It crashes ${crashedMax} of ${nodes} nodes; if the design tolerates only a minority, pass max_crashed=minority.`,
     ),
     ...when(
       isVolatile,
-      'A restarted node does not read the files that it wrote; if it need not survive a crash, set skip_faults=kill.',
+      'A restarted node does not read the files that it wrote; if it need not survive a crash, pass skip_faults=kill.',
     ),
     ...when(
       !isVolatile && !profile.syncsDisk && hasDefault('power-loss'),
-      'The program never syncs its files; if it need not survive a power loss, set skip_faults=power-loss.',
+      'The program never syncs its files; if it need not survive a power loss, pass skip_faults=power-loss.',
     ),
     ...when(
       hasDefault('duplicate'),
-      'It duplicates a message; if the transport never does, set skip_faults=duplicate.',
+      'It duplicates a message; if the transport never does, pass skip_faults=duplicate.',
     ),
     ...when(
       used.has('clock-skew') && skewMs === undefined,
@@ -55,13 +55,13 @@ export function waiverNotes({ run, faults, simulator: { profile, plan } }: Simul
     ),
     ...when(
       hasDefault('clock-jump') && findings.some(({ kind }) => kind === 'answered-alone'),
-      'It moves a clock ahead; if reads rely on leases, set majority_for=writes.',
+      'It moves a clock ahead; if reads rely on leases, pass majority_for=writes.',
     ),
     ...when(
       isStalled && crashed === undefined && crashedMax > 0 && !exceedsMinority,
-      'If a restarted node needs its peers to recover, set max_crashed=minority.',
+      'If a restarted node needs its peers to recover, pass max_crashed=minority.',
     ),
-    ...when(isStalled, 'If the design needs more than a majority of the nodes, set expect_failover=false.'),
+    ...when(isStalled, 'If the design needs more than a majority of the nodes, pass expect_failover=false.'),
   ];
 }
 
@@ -91,7 +91,7 @@ export function reachNotes({ faults, tally, simulator: { plan, profile } }: Simu
     ...when(unselected.length > 0, `Faults not used: ${unselected.map(preferredFaultName).join(', ')}.`),
     ...when(
       crashedRoles !== undefined && !profile.writesFiles,
-      'No node was crashed, because the program keeps no state on disk; if it recovers from its peers, set max_crashed=minority.',
+      'No node was crashed, because the program keeps no state on disk; if it recovers from its peers, pass max_crashed=minority.',
     ),
     ...spared.map(({ name }) => `The role ${name} was not crashed, because it keeps no state on disk.`),
   ];

@@ -41,8 +41,8 @@ export function isSuspicion({ kind }: Finding): boolean {
 /** A clause that names the option for a design that needs no majority. */
 export function majorityWaiver(hasWrites: boolean): string {
   return hasWrites
-    ? 'if shards, flexible quorums or a single primary explain that, set majority_for=none'
-    : 'if leases explain that, set majority_for=writes';
+    ? 'if shards, flexible quorums or a single primary explain that, pass majority_for=none'
+    : 'if leases explain that, pass majority_for=writes';
 }
 
 function minorityFinding(

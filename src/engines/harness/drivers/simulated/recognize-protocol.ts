@@ -51,7 +51,7 @@ export function recognizeProtocol(whole: Traffic, clusterSize: number, isLeaderl
 }
 
 /**
- * A field names a group if every message with an epoch has it, the same values occur under load and while idle,
+ * A field names a group if every message with an epoch has it, all of its values still occur late in the idle period,
  * and neither the sender, the receiver nor the type determines it. Counters and node names fail these tests.
  */
 function findGroups(traffic: Traffic): Profile['groups'] {
@@ -64,8 +64,7 @@ function findGroups(traffic: Traffic): Profile['groups'] {
     const values = [...valuesIn(all)];
     const varies = (part: 'from' | 'to' | 'type'): boolean =>
       [...groupBy(idle, (packet) => packet[part]).values()].some((packets) => valuesIn(packets).size > 1);
-    const isConstant = [all.slice(0, -idle.length), idle].every((packets) => valuesIn(packets).size === values.length);
-    if (field === epochField || !isConstant) continue;
+    if (field === epochField || valuesIn(idle.slice(idle.length >> 1)).size !== values.length) continue;
     if (
       values.every((value) => typeof value === 'string' || typeof value === 'number') &&
       varies('from') &&

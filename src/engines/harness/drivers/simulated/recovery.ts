@@ -24,6 +24,8 @@ const RECOVERY_WAIT_TIMEOUTS = 3;
 const INIT_TIMEOUT_US = 20_000_000;
 const FINAL_READ_TIMEOUT_US = 10_000_000;
 const CONVERGENCE_POLL_US = 50_000;
+/** A program may spread or return the backlog of a long run in small batches. */
+const CONVERGENCE_PER_REQUEST_US = 400_000;
 /** The number of the first client that sends only final reads. */
 const FIRST_READER = 1_000;
 const RETRY_BACKOFF = 1.5;
@@ -126,7 +128,7 @@ function awaitConvergence(world: World, finalRead: (node: number) => Request): r
   const { cluster, clients, timing } = world;
   const { isComplete, isPaged } = clients.source;
   cluster.advance(timing.responseUs);
-  const endUs = cluster.nowUs + limitUs(world);
+  const endUs = cluster.nowUs + Math.max(limitUs(world), CONVERGENCE_PER_REQUEST_US * clients.log.operations.length);
   for (
     let pollUs = CONVERGENCE_POLL_US;
     cluster.halt === undefined;
