@@ -91,6 +91,9 @@ function assumptionsOf(outcome: SimulationOutcome): string[] {
   const jumpsClock = isViolated && run.steps.some(({ step }) => faultKindOf(step) === 'clock-jump');
   return [
     'computation takes no simulated time, and each node has its own disk',
+    ...(isViolated && run.plan.latency.distribution !== 'constant'
+      ? ['each message has a random latency, so messages may arrive out of order']
+      : []),
     ...clockAssumptions(outcome),
     ...simulator.pool.assumptions,
     ...((tally.stop ?? tally.upgrade) !== undefined && simulator.pool.language.includes('Go')
