@@ -27,7 +27,7 @@ const NODES = 3;
 export function generateSystemsTable(read: ReadSource): GeneratedFile {
   const rows = productsWith('replication').map((system) => [
     `\`${system.id}\``,
-    `[${releaseOf(system)}](${system.source})`,
+    `[${releaseOf(system)}](${system.facts[0]?.url})`,
     system.settings
       .map((setting) => `\`${setting.name}\` ${expectedOf(setting)}; default ${String(setting.default)}`)
       .join('<br>'),

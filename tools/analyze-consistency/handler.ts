@@ -4,6 +4,7 @@
  */
 
 import { mainCaveatOf, readBehaviorOf, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
+import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { analyzeGuarantees, type Guarantees } from '../../src/engines/consistency/guarantees/analyze-guarantees.ts';
 import { cheapestConfigs, type PricedConfig } from '../../src/engines/consistency/guarantees/cheapest-config.ts';
 import { quorumsIntersect } from '../../src/engines/consistency/guarantees/hazards.ts';
@@ -12,6 +13,7 @@ import { describeSteps, SHORT_HISTORIES } from '../../src/engines/consistency/gu
 import { tradeOffOf } from '../../src/engines/consistency/guarantees/trade-off.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import type { Fact } from '../../src/kernel/fact.ts';
 import { ignoredWhen, withIgnored } from '../../src/kernel/ignored-when.ts';
 import { holdsIfExercised, type Verdict, violated, withNotes } from '../../src/kernel/verdict.ts';
 import { ignoredSettingNotes } from '../analyze-quorum/ignored-settings.ts';
@@ -62,7 +64,7 @@ export function handleAnalyzeConsistency(
   ];
   const stated = [
     ...(isReadPathOpen(input, config) || isWaitAssumed(input, config) ? outcome.toReversed() : outcome),
-    sessionBoundaryOf(config, product),
+    sessionBoundaryOf(config),
     caveatOf(input, config),
   ]
     .filter((text) => text !== '')
@@ -77,6 +79,7 @@ export function handleAnalyzeConsistency(
     ...timing?.fields,
     ...(rows.length === 0 ? {} : { cheapest: rows }),
     ...(generic.length === 0 ? {} : { generic_fields: generic }),
+    ...defined({ premises: premisesOf(input, config) }),
     evidence: evidenceOf(findings),
     assumptions: [
       ...(isTimingGeneric ? [GENERIC_NOTES.timing] : []),
@@ -130,11 +133,25 @@ function caveatOf({ system, settings, replicas }: ConsistencyRequest, config: Re
   // The caveats of a leader-based product concern its followers.
   if (config.replication !== 'leaderless' && config.replicas === 1) return '';
   const product = resolveProduct(system, 'replication');
-  return (
-    (config.reads === 'any' ? product.replicaReads : undefined) ??
-    readBehaviorOf(product, settings) ??
-    mainCaveatOf(system, settings, replicas)
-  );
+  // A fixed read behavior does not depend on the input, so it is only a premise.
+  const row = readFactOf(product, settings, config);
+  return row === product.readBehavior && row !== undefined
+    ? ''
+    : (row?.text ?? mainCaveatOf(system, settings, replicas));
+}
+
+function readFactOf(
+  product: ProductFacet<'replication'>,
+  settings: ConsistencyRequest['settings'],
+  { reads }: ReplicationConfig,
+): Fact | undefined {
+  return (reads === 'any' ? product.replicaReads : undefined) ?? readBehaviorOf(product, settings);
+}
+
+function premisesOf({ system, settings }: ConsistencyRequest, config: ReplicationConfig): Fact[] | undefined {
+  if (system === undefined) return undefined;
+  const product = resolveProduct(system, 'replication');
+  return product.facts.concat(readFactOf(product, settings, config) ?? []);
 }
 
 function productOf(input: ConsistencyRequest): Findings['product'] {

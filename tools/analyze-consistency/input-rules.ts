@@ -1,6 +1,5 @@
 /** Adjusts requests about products and settings that have no consistency model. */
-import { findProduct, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
-import { CORE_NATS, documentedReadsOf } from '../../src/catalog/products/documented-reads.ts';
+import { findProduct, managersOf, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
 import { isModeled, translateSettings } from '../../src/catalog/products/settings.ts';
 import { findSetting } from '../../src/engines/protocols/settings.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
@@ -40,10 +39,7 @@ const MODEL_RULES: readonly Rule[] = [
 ];
 
 /** A report without a model does not depend on the other arguments, so they need no adjustment. */
-export const CONSISTENCY_INPUT_RULES = [
-  ...skipWhen(({ system = '' }) => documentedReadsOf(system) !== undefined, SETTING_RULES),
-  ...skipWhen(lacksConsistencyModel, MODEL_RULES),
-];
+export const CONSISTENCY_INPUT_RULES = [...SETTING_RULES, ...skipWhen(lacksConsistencyModel, MODEL_RULES)];
 
 function skipWhen(isSkipped: (request: ConsistencyRequest) => boolean, rules: readonly Rule[]): Rule[] {
   return rules.map((rule) => (request) => (isSkipped(request) ? undefined : rule(request)));
@@ -85,16 +81,11 @@ function discloseUnmodeledSettings(request: ConsistencyRequest): Adjusted {
   return { change: isDecisive ? {} : change, note: unmodeledSentence(omittedSettings) };
 }
 
-/** Replication layers whose users often name only the database. */
-const LAYERS: Readonly<Record<string, readonly string[]>> = {
-  mysql: ['mysql-group-replication', 'galera'],
-  postgresql: ['patroni'],
-};
-
+/** The users of a cluster manager often name only the database. */
 function useProductOfSettings({ system = '', settings = {} }: ConsistencyRequest): Adjusted {
   const named = findProduct(system, 'replication');
   if (named === undefined) return undefined;
-  for (const id of LAYERS[named.id] ?? []) {
+  for (const id of managersOf(named.id)) {
     const layer = resolveProduct(id, 'replication');
     const name = Object.keys(settings).find((each) => !isModeled(named, each) && findSetting(layer.settings, each));
     if (name !== undefined)
@@ -148,7 +139,7 @@ function flagKubernetesCaches({ system = '' }: ConsistencyRequest): Adjusted {
   if (findProduct(system, 'replication')?.id !== 'etcd' || /etcd/i.test(system)) return undefined;
   return {
     change: {},
-    note: 'Kubernetes reads from an informer cache, or with resourceVersion=0, can be stale. For reads that bypass those caches, pass system=etcd.',
+    note: 'The caches of Kubernetes are not modeled. For reads that bypass those caches, pass system=etcd.',
     isUndecided: true,
   };
 }
@@ -156,7 +147,10 @@ function flagKubernetesCaches({ system = '' }: ConsistencyRequest): Adjusted {
 function distinguishCoreNats({ system = '', settings = {} }: ConsistencyRequest): Adjusted {
   const namesJetStream = /stream|kv/i.test(system) || Object.keys(settings).length > 0;
   if (findProduct(system, 'replication')?.id !== 'nats' || namesJetStream) return undefined;
-  return { change: {}, note: `${CORE_NATS} The rest is about reads from a JetStream stream or key-value bucket.` };
+  return {
+    change: {},
+    note: 'Core NATS is not modeled: the rest is about reads from a JetStream stream or key-value bucket.',
+  };
 }
 
 function useStreamReplicas({ system = '', settings = {}, replicas }: ConsistencyRequest): Adjusted {

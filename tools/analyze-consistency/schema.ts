@@ -1,4 +1,5 @@
 /** Input and output schemas of `analyze_consistency`. */
+
 import * as z from 'zod';
 import {
   READ_PATHS,
@@ -11,6 +12,7 @@ import { OBJECT_MODELS } from '../../src/engines/histories/object-consistency/ob
 import type { WithOptionalVerdict } from '../../src/kernel/verdict.ts';
 import { chartRequestFields, chartResultFields } from '../../src/runtime/schemas/chart-fields.ts';
 import {
+  adviceFields,
   basisFields,
   responseFormatField,
   seedField,
@@ -191,6 +193,7 @@ export const consistencyReportSchema = z.object({
     .optional()
     .describe('SVG charts, if requested or in the detailed format.'),
   ...chartResultFields,
+  ...adviceFields,
   ...trailingFields,
 });
 

@@ -130,7 +130,7 @@ function stalenessConditions({ replication, replicas, writeQuorum, readsSkipLead
 }
 
 /** States where the guarantees end, if any of them depends on the session. */
-export function sessionBoundaryOf(config: ReplicationConfig, product: Findings['product']): string {
+export function sessionBoundaryOf(config: ReplicationConfig): string {
   if (!config.stickySessions) return '';
   const inSession = analyzeGuarantees(config);
   const outside = analyzeGuarantees({ ...config, stickySessions: false });
@@ -138,7 +138,7 @@ export function sessionBoundaryOf(config: ReplicationConfig, product: Findings['
     inSession.guarantees.length > outside.guarantees.length ||
     inSession.guaranteesWithoutFaults.length > outside.guaranteesWithoutFaults.length;
   if (!dependsOnSession) return '';
-  return `The guarantees end with the session: ${product?.newSessionRemedy ?? NEW_SESSION_REMEDY}.`;
+  return `The guarantees end with the session: ${NEW_SESSION_REMEDY}.`;
 }
 
 const NEW_SESSION_REMEDY =

@@ -3,15 +3,16 @@
  * decide the answer. It states no computed outcome, not even a conditional one, because that can be the opposite of the
  * product's behavior.
  */
-import { findProduct, isUnmodeledProduct, mainCaveatOf, readBehaviorOf } from '../../src/catalog/products/catalog.ts';
-import { documentedReadsOf } from '../../src/catalog/products/documented-reads.ts';
+
+import { findProduct, isUnmodeledProduct, readBehaviorOf } from '../../src/catalog/products/catalog.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { decisiveSettings, splitSettings } from '../../src/catalog/products/settings.ts';
-import { attempt } from '../../src/kernel/failure.ts';
+import { defined } from '../../src/kernel/defined.ts';
+import type { Fact } from '../../src/kernel/fact.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { unknown } from '../../src/kernel/verdict.ts';
 import { productConfig } from './configuration.ts';
-import { type ConsistencyReport, type ConsistencyRequest, REPLICAS_MAX } from './schema.ts';
+import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
 
 type Product = ProductFacet<'replication'>;
 type Mode = NonNullable<ConsistencyRequest['replication']>;
@@ -57,7 +58,7 @@ export function decisiveSettingsOf({ system = '', settings = {} }: ConsistencyRe
 export function lacksConsistencyModel(request: ConsistencyRequest): boolean {
   const { system } = request;
   if (system === undefined) return false;
-  if (documentedReadsOf(system) !== undefined || decisiveSettingsOf(request).length > 0) return true;
+  if (decisiveSettingsOf(request).length > 0) return true;
   const product = findProduct(system, 'replication');
   return product === undefined ? isUnmodeledProduct(system, 'replication') : product.consistency === undefined;
 }
@@ -70,7 +71,7 @@ export function decidingFactOf(product: Product, request: ConsistencyRequest): s
 }
 
 export function unmodeledReport(system: string, input: ConsistencyRequest): ConsistencyReport {
-  const product = documentedReadsOf(system) === undefined ? findProduct(system, 'replication') : undefined;
+  const product = findProduct(system, 'replication');
   const { sentences, steps } =
     product?.consistency === undefined ? describeProduct(system, product, input) : describeSettings(product, input);
   const summary = sentences.filter((sentence) => sentence !== '').join(' ');
@@ -79,11 +80,27 @@ export function unmodeledReport(system: string, input: ConsistencyRequest): Cons
     guarantees: [],
     guarantees_without_faults: [],
     violates: [],
+    ...(product && {
+      premises: [documentedReads(product, input) ?? [], product.facts].flat(),
+      next_calls: [
+        {
+          purpose: 'The outages that these settings survive',
+          tool: 'analyze_quorum',
+          arguments: defined({ system, settings: input.settings }),
+        },
+      ],
+    }),
     evidence: [],
     assumptions: [],
     references: [],
     next_steps: [...steps],
   };
+}
+
+/** An unmodeled setting may void the documented behavior. */
+function documentedReads(product: Product, input: ConsistencyRequest): Fact | undefined {
+  if (decisiveSettingsOf(input).length > 0) return undefined;
+  return readBehaviorOf(product, splitSettings(product, input.settings ?? {}).modeled);
 }
 
 function decisivePaths(input: ConsistencyRequest): string {
@@ -105,26 +122,18 @@ function describeSettings(product: Product, input: ConsistencyRequest): Prose {
 }
 
 function describeProduct(system: string, product: Product | undefined, input: ConsistencyRequest): Prose {
-  const { settings = {}, read_quorum: reads, write_quorum: writes } = input;
-  const store = documentedReadsOf(system);
-  const title = store?.title ?? product?.title ?? system;
-  const behavior = store?.behavior ?? (product && readBehaviorOf(product, splitSettings(product, settings).modeled));
+  const { read_quorum: reads, write_quorum: writes } = input;
+  const title = product?.title ?? system;
   const paths = decisivePaths(input);
-  // A read behavior that depends on the settings already describes them, and an unmodeled setting may void the caveat.
-  const needsCaveat =
-    product !== undefined &&
-    Object.keys(settings).length > 0 &&
-    typeof product.readBehavior !== 'function' &&
-    paths === '';
+  const behavior = product && documentedReads(product, input)?.text;
   const ignored = (['settings', 'replication', 'reads', 'read_quorum', 'write_quorum'] as const).filter(
-    (name) => input[name] !== undefined && (name !== 'settings' || product === undefined),
+    (name) => input[name] !== undefined,
   );
   const mode = input.replication ?? (reads === undefined || writes === undefined ? 'asynchronous' : 'leaderless');
   return {
     sentences: [
       behavior === undefined ? '' : `From the documentation of ${title}: ${behavior}`,
       paths === '' ? '' : `Check your value of ${paths} in the product's documentation.`,
-      needsCaveat ? sizeIndependentCaveat(system, input) : '',
       `The consistency of ${title} is not modeled, so no guarantee was confirmed or refuted.`,
       behavior === undefined ? DECIDING_FACTS[mode] : '',
       ignored.length > 0 ? `${formatList(ignored)} had no effect on this answer.` : '',
@@ -134,16 +143,6 @@ function describeProduct(system: string, product: Product | undefined, input: Co
       ...(behavior === undefined
         ? ["Describe the product's behavior with replication, reads or the quorums, and omit system."]
         : []),
-      ...(product === undefined ? [] : ['For the outages that these settings survive, call analyze_quorum.']),
     ],
   };
-}
-
-/** The request gives no node count, so a caveat such as "too few nodes for 5 replicas" may not apply. */
-function sizeIndependentCaveat(system: string, { settings, replicas }: ConsistencyRequest): string {
-  const [small = '', large] = [replicas, REPLICAS_MAX].map((nodes) => {
-    const caveat = attempt(() => mainCaveatOf(system, settings, nodes));
-    return caveat.ok ? caveat.value : '';
-  });
-  return small === large ? small : '';
 }

@@ -196,7 +196,7 @@ function modelOfMembershipChange(
         ? {}
         : { disjoint_majorities: { old: [...disjointMajorities.old], new: [...disjointMajorities.new] } }),
       joint_quorum: jointQuorum,
-      rule: product?.procedure ?? rule,
+      rule: product === undefined ? rule : `Follow the manual of ${product.title} for adding and removing members.`,
     },
     references: ['ongaro2014dissertation'],
   };

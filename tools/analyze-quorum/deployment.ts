@@ -15,6 +15,13 @@ export interface DeploymentAnalysis {
   /** True if writes succeed during the given outage; undefined if nothing is down. */
   readonly isWritable: boolean | undefined;
   readonly nodesDown: number;
+  /** A smallest set of nodes whose loss stops reads or writes. */
+  readonly fatalNodes: readonly string[];
+  readonly writeQuorum: number;
+  readonly readQuorum: number;
+  /** The replicas of one item, if fewer than the nodes. */
+  readonly replicas: number | undefined;
+  readonly formula: string;
   /** The product's replica count and acknowledgement levels, as a phrase. */
   readonly layout: string | undefined;
   /** An assumption about the product that decides these figures, such as its replication factor. */
@@ -63,6 +70,11 @@ export function analyzeDeployment(
     failuresSurvived: structure.failure_tolerance,
     isWritable: now?.writes,
     nodesDown: now?.down.length ?? 0,
+    fatalNodes: structure.resilience.fatal,
+    writeQuorum: structure.write_quorums.smallest,
+    readQuorum: structure.read_quorums.smallest,
+    replicas: model.product?.rules.groups[0]?.conditions.find(({ placement }) => placement)?.placement?.replicas,
+    formula: model.product?.rules.formula ?? model.formula,
     layout: model.product?.rules.layout,
     scope,
     sentences: [outageSentence(request, findings), siteSentence(request, findings)].filter(

@@ -1,6 +1,7 @@
 /** Handler for `analyze_quorum`: builds the quorum system of a request, analyzes it and assembles the report. */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
+import { replicationPremises } from '../../src/catalog/products/catalog.ts';
 import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { type Budget, type Progress, stepBudget, subBudget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -88,6 +89,7 @@ function assemble(request: QuorumRequest, findings: QuorumFindings, isUndecided:
     ...structure,
     ...defined({ now, restart: restartOf(model, request), membership, search, durability }),
     ...defined({ availability: availability && describeAvailability(availability) }),
+    ...defined({ premises: replicationPremises(request.system) }),
     evidence: gatherQuorumEvidence(findings),
     assumptions: assumptionsOf(request, findings),
     references: [...new Set(model.references)].map((id) => reference(id)),

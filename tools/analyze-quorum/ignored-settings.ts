@@ -27,10 +27,10 @@ export function ignoredSettingNotes(choice: ProductChoice, outcomeOf: OutcomeOf,
   if (Object.keys(choice.settings ?? {}).length === 0) return [];
   if (choice.system === undefined) return ['settings had no effect: no system is given.'];
   const unused = ignoredSettings(choice, outcomeOf);
-  const paths = unused.filter(({ effect }) => effect === undefined).map(({ path }) => path);
+  const paths = unused.filter(({ hasEffect }) => !hasEffect).map(({ path }) => path);
   return [
-    ...unused.flatMap(({ path, effect }) =>
-      effect === undefined ? [] : [`${path} is not modeled here, but can affect availability: ${effect}.`],
+    ...unused.flatMap(({ path, hasEffect }) =>
+      hasEffect ? [`${path} is not modeled here, but can affect availability.`] : [],
     ),
     ...(paths.length === 0
       ? []
@@ -54,11 +54,11 @@ function ignoredSettings({ system, settings = {} }: ProductChoice, outcomeOf: Ou
   return Object.keys(settings).flatMap((name) => {
     const setting = findSetting(product.settings, name);
     if (setting === undefined) return [];
-    const effect = product.unmodeledEffects?.[setting.name];
-    if (mustMatter && (effect === undefined || String(settings[name]) === String(setting.default))) return [];
+    const hasEffect = product.unmodeledEffects?.includes(setting.name) === true;
+    if (mustMatter && (!hasEffect || String(settings[name]) === String(setting.default))) return [];
     actual ??= outcomeText(settings);
     const isSame = (value: SettingValue): boolean => outcomeText({ ...settings, [name]: value }) === actual;
-    return valuesOf(setting).every(isSame) ? [{ path: `settings.${name}`, effect }] : [];
+    return valuesOf(setting).every(isSame) ? [{ path: `settings.${name}`, hasEffect }] : [];
   });
 }
 

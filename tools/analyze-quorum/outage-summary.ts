@@ -50,7 +50,10 @@ export function outageSentence(request: QuorumRequest, { now, model }: OutageFin
     );
   }
   const hasReader = model.product?.members.some(({ name, holdsData }) => holdsData && !now.down.includes(name));
-  const staleReads = !now.reads && hasReader === true ? rules?.staleReads : undefined;
+  const staleReads =
+    !now.reads && hasReader === true && rules?.servesStaleReads
+      ? 'A remaining node can still serve stale reads.'
+      : undefined;
   const where = extent ?? (model.isPlaced === true ? `for some ${groups[0]?.kind}s` : '');
   const stop = `${isWorstCase ? 'can stop' : 'stop'} ${where}`.trim();
   const stopped = now.reads

@@ -1,7 +1,7 @@
 /** Applies a product's own reconfiguration rules to a membership change. */
 
 import { findProduct } from '../../src/catalog/products/catalog.ts';
-import { MEMBERSHIP_PROCEDURES, type Reconfiguration } from '../../src/catalog/products/membership-procedures.ts';
+import type { Reconfiguration } from '../../src/catalog/products/replication.ts';
 import { majorityOf } from '../../src/catalog/products/voting.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { listNames } from '../audit-cluster/wording.ts';
@@ -17,7 +17,6 @@ export interface ProductChange {
   /** Undefined if the product's rules are not modeled, which rules out a verdict. */
   readonly reconfiguration: Reconfiguration | undefined;
   readonly isOneStep: boolean;
-  readonly procedure: string;
 }
 
 const LISTED_STEPS_MAX = 10;
@@ -26,16 +25,10 @@ const LISTED_STEPS_MAX = 10;
 export function productChangeOf({ system, membership_change: change }: QuorumRequest): ProductChange | undefined {
   const product = system === undefined ? undefined : findProduct(system, 'replication');
   if (product === undefined || change === undefined) return undefined;
-  const { id, title, votersMax = Number.POSITIVE_INFINITY } = product;
+  const { title, reconfiguration, votersMax = Number.POSITIVE_INFINITY } = product;
   const { from, to } = change;
   const added = to.filter((member) => !from.includes(member));
   const removed = from.filter((member) => !to.includes(member));
-  const known = MEMBERSHIP_PROCEDURES[id];
-  const reconfiguration = known?.reconfiguration;
-  const procedure =
-    known === undefined
-      ? `Follow the manual of ${title} for adding and removing nodes.`
-      : [...(added.length > 0 ? [known.add] : []), ...(removed.length > 0 ? [known.remove] : [])].join(' ');
   const isOneStep = added.length + removed.length <= 1 || reconfiguration?.changesSeveral === true;
   return {
     title,
@@ -46,7 +39,6 @@ export function productChangeOf({ system, membership_change: change }: QuorumReq
     votersMax,
     reconfiguration,
     isOneStep,
-    procedure: procedure || 'Nothing changes.',
   };
 }
 
@@ -79,11 +71,11 @@ export function obstacleOf(change: ProductChange, now: QuorumReport['now']): str
 }
 
 export function describeProductChange(change: ProductChange, now: QuorumReport['now']): string {
-  const { title, to, reconfiguration, isOneStep, procedure } = change;
+  const { title, to, reconfiguration, isOneStep } = change;
   if (reconfiguration === undefined)
-    return `A membership change of ${title} is not modeled, so there is no verdict. ${procedure} The figures are for plain majorities of the members, and may not apply to ${title}.`;
+    return `A membership change of ${title} is not modeled, so there is no verdict. The figures are for plain majorities of the members, and may not apply to ${title}.`;
   const obstacle = obstacleOf(change, now);
-  if (obstacle !== undefined) return `${obstacle} Procedure: ${procedure}`;
+  if (obstacle !== undefined) return obstacle;
   const outcome = isOneStep
     ? `${title} can make this change in one step.`
     : `The change is NOT possible in one step: ${title} changes one voter at a time. ${describeOrder(change, unavailableIn(now))}`;
@@ -91,7 +83,7 @@ export function describeProductChange(change: ProductChange, now: QuorumReport['
   const spare = to.length - missing.length - majorityOf(to.length);
   const margin =
     missing.length === 0 ? '' : `; without ${listNames(missing)}, it survives ${plural(spare, 'more failure')}`;
-  return `${outcome} ${procedure} Afterward, the quorum is ${majorityOf(to.length)} of ${plural(to.length, 'voter')}${margin}.`;
+  return `${outcome}${reconfiguration.catchesUpFirst && change.added.length > 0 ? ' Assumed: a new member votes only after it has caught up.' : ''} Afterward, the quorum is ${majorityOf(to.length)} of ${plural(to.length, 'voter')}${margin}.`;
 }
 
 function unavailableIn(now: QuorumReport['now']): readonly string[] {

@@ -37,7 +37,7 @@ const MAJORITY_GROUPS: Product = {
   id: 'majority groups',
   title: 'Majority groups',
   versions: [],
-  source: '',
+  facts: [],
   settings: [integer(FACTOR, DEFAULT_NODE_COUNT, [1, SYSTEM_NODES_MAX])('is the number of replicas per item')],
   rules: (members, settings) => {
     const replicas = Number(settings[FACTOR]);

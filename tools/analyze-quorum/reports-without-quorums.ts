@@ -1,12 +1,10 @@
 /** Reports without a quorum system: for an unmodeled product or setting, or settings that need missing replicas. */
-import { findProduct } from '../../src/catalog/products/catalog.ts';
+import { findProduct, replicationPremises } from '../../src/catalog/products/catalog.ts';
 import { decisiveSettings, splitSettings } from '../../src/catalog/products/settings.ts';
-import { majorityOf } from '../../src/catalog/products/voting.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { unknown, type Verdict, violated, type WithVerdict } from '../../src/kernel/verdict.ts';
 import { listNames } from '../audit-cluster/wording.ts';
 import { modelOf } from './build-model.ts';
-import { statesOf } from './current-state.ts';
 import { nodesOfRequest } from './nodes.ts';
 import { DEFAULT_NODE_COUNT } from './product-model.ts';
 import { baseOfVariant, isOutsideModel } from './product-rules.ts';
@@ -19,7 +17,6 @@ export function unmodeledReport(request: QuorumRequest): Report | undefined {
   const { system, replication_factor: factor } = request;
   if (system === undefined || !isOutsideModel(system)) return undefined;
   const nodes = nodesOfRequest(request)?.length ?? factor ?? DEFAULT_NODE_COUNT;
-  const replicas = factor ?? nodes;
   const base = baseOfVariant(system);
   const summary = [
     `${system} is not modeled, so there is no verdict, and nothing was computed for it.`,
@@ -27,7 +24,6 @@ export function unmodeledReport(request: QuorumRequest): Report | undefined {
       ? []
       : [`If it replicates and fails over like plain ${base.title}, repeat the call with system=${base.id}.`]),
     'Its manual must say how many replicas each item has, which members vote, how many replicas a read and a write need, and whether failover depends on a coordination service.',
-    `Products differ: of ${replicas} replicas, some need a majority (${majorityOf(replicas)}), some any one, and some all.`,
     'For a majority, repeat the call without system and settings; otherwise add the rule as reads and writes, e.g. "n1 + n2" for either node or "n1 * n2" for both.',
   ].join(' ');
   return emptyReport(unknown({ summary, basis: 'proof', exercised: { nodes: 0 } }), nodes, 'not modeled');
@@ -42,15 +38,10 @@ export function unmodeledSettingsReport(request: QuorumRequest): Report | undefi
   const model = attempt(() => modelOf(request));
   // The handler reports invalid input.
   if (!model.ok && model.failure.code !== 'quorum/infeasible') return undefined;
-  const rules = model.ok ? model.value.product?.rulesWith(statesOf(model.value.system, request)) : undefined;
-  const facts = [rules?.outageNote ?? '', ...(rules?.remarks ?? [])].filter((fact) =>
-    fact.split(/[\s,;:]+/).some((word) => word.includes('_') && names.includes(word)),
-  );
   const [verb, pronoun] = names.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const modeled = product.settings.map(({ name }) => name);
   const summary = [
     `${listNames(names.map((name) => `settings.${name}`))} ${verb} not modeled for ${product.title} and may decide the outcome, so there is no verdict, and nothing was computed.`,
-    ...facts,
     `Repeat the call without ${pronoun} if the manual shows no effect on which nodes a read, a write or a failover needs.`,
     ...(modeled.length === 0 ? [] : [`The modeled settings are: ${modeled.join(', ')}.`]),
   ].join(' ');
@@ -71,6 +62,7 @@ export function unavailableReport(request: QuorumRequest): Report | undefined {
     ...emptyReport(violated({ summary, basis: 'proof', exercised: { nodes } }), nodes, formula),
     checks: { available_now: false },
     failure_tolerance: 0,
+    premises: replicationPremises(request.system),
   };
 }
 

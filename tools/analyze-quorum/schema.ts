@@ -1,10 +1,12 @@
 /** Input and output schemas of `analyze_quorum`. */
+
 import * as z from 'zod';
 import { DOMAIN_KINDS } from '../../src/engines/audit/impact.ts';
 import { CONSTRUCTIONS } from '../../src/engines/quorum/constructions/constructions.ts';
 import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { SYSTEM_NODES_MAX as NODES_MAX } from '../../src/kernel/limits.ts';
 import {
+  adviceFields,
   basisFields,
   responseFormatField,
   summaryField,
@@ -376,6 +378,7 @@ export const quorumReportSchema = z.object({
     .describe('Search statistics.'),
   availability: availabilitySchema.optional().describe('Availability, when probabilities are given.'),
   durability: durabilitySchema.optional().describe('Durability, if requested.'),
+  ...adviceFields,
   ...trailingFields,
 });
 

@@ -54,7 +54,7 @@ export function summarize(request: QuorumRequest, findings: QuorumFindings): str
     findings.model.scope ?? '',
     unmodeledSentence(findings.model.product?.unmodeledSettings ?? []),
     // A general remark would read as a second explanation of the outage; it remains in the assumptions.
-    isStopped && promotion !== undefined ? '' : (findings.model.remarks?.[0] ?? ''),
+    isStopped ? '' : (findings.model.remarks?.[0] ?? ''),
     strategySentence(request, findings),
     availabilitySentence(findings),
   ]

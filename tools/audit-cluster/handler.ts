@@ -54,6 +54,7 @@ export function handleAuditCluster(
     evidence: [],
     assumptions: result.assumptions,
     references: [],
+    premises: [...result.premises],
     next_steps: [
       ...(result.now.groups.stops_writes.length > 0
         ? ['For recovery commands, call plan_recovery with the product and the failed nodes.']

@@ -1,10 +1,12 @@
 /** Input and output schemas of `audit_cluster`. */
+
 import * as z from 'zod';
 import { NODE_STATES } from '../../src/engines/audit/cluster.ts';
 import { DOMAIN_KINDS, OUTCOMES } from '../../src/engines/audit/impact.ts';
 import { SYSTEM_NODES_MAX } from '../../src/kernel/limits.ts';
 import {
   basisFields,
+  premisesField,
   responseFormatField,
   summaryField,
   timeLimitField,
@@ -115,6 +117,7 @@ export const auditReportSchema = z.object({
     'Why the input is incomplete or contradictory. If there is any reason, no loss is safe.',
   ),
   unread: sentences.describe('Lines that were not understood, as file:first-last.'),
+  premises: premisesField,
   ...trailingFields,
 });
 

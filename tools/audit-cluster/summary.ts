@@ -42,7 +42,7 @@ export function describeAudit(audit: Audit, kinds: readonly DomainKind[], gaps: 
     ...kinds.map((kind) => describeLosses(kind, furtherLosses(audit, kind), noEffect, hasPlaceholder)),
     // During an outage a restart may be the remedy, so the summary does not advise against one.
     isStopped ? '' : describeRestart(audit),
-    ...(isDecided ? limits : []),
+    ...(isDecided ? limits.slice(-1) : []),
     ...audit.caveats,
     unmodeledSentence(audit.unmodeledSettings),
   ];

@@ -23,9 +23,10 @@ import { precomputedExploration } from './solution/explore.ts';
 import { designRequirements } from './solution/feasibility.ts';
 import { findingsOf, type SolutionFindings } from './solution/findings.ts';
 import { groupEvidence } from './solution/group-evidence.ts';
-import { nextSteps } from './solution/next-steps.ts';
+import { nextCalls, nextSteps } from './solution/next-steps.ts';
 import { estimatePerformance } from './solution/performance.ts';
 import type { Plan, SolveContext } from './solution/plan.ts';
+import { productSolution } from './solution/product-solution.ts';
 import { formalProof, proofText } from './solution/proof.ts';
 import type { ReplicaGroup } from './solution/replica-group.ts';
 import type { Requirements } from './solution/requirements.ts';
@@ -39,6 +40,8 @@ import { writeDiagram } from './solution/write-diagram.ts';
 export interface SolveResult {
   /** The solution, without the command that reproduces it. */
   readonly solution: Omit<DistributedSolution, 'reproduce'>;
+  /** The generic design, which differs from the solution if the problem names a product. */
+  readonly design: SolveResult['solution'];
   /** All runs and explorations. */
   readonly findings: SolutionFindings;
 }
@@ -97,8 +100,16 @@ export function solve(problem: DistributedProblem, context: SolveContext): Solve
     ],
     references: [...new Set([...group.card.references, ...(layer?.references ?? [])])].map((id) => reference(id)),
     next_steps: [...(layer?.nextSteps ?? []), ...nextSteps(group, requirements)],
+    next_calls: nextCalls(group, requirements),
   };
-  return { solution, findings: findingsOf([...allObservations, ...(plan.compared ?? [])], explorations) };
+  return {
+    solution:
+      problem.system === undefined || situation === undefined
+        ? solution
+        : productSolution(solution, problem, plan, situation),
+    design: solution,
+    findings: findingsOf([...allObservations, ...(plan.compared ?? [])], explorations),
+  };
 }
 
 function defaultsUsed(group: ReplicaGroup, { nodes, defaults }: Requirements): string[] {

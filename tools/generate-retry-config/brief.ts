@@ -53,8 +53,11 @@ export function briefReport(report: RetryReport, request: RetryRequest): BriefRe
 }
 
 /** Omits the warnings that the summary already states. */
-function briefConfigs({ summary }: RetryReport, request: RetryRequest): RetryReport['configs'] {
-  const { policy, operation } = readRequest(request);
+function briefConfigs(
+  { summary, policy: { max_delay_ms } }: RetryReport,
+  request: RetryRequest,
+): RetryReport['configs'] {
+  const { policy, operation } = readRequest({ ...request, max_delay_ms });
   return targetConfigs(request.targets, policy, operation).map(({ row, retryDifferences }) => ({
     ...row,
     warnings: row.warnings.filter((text) => !retryDifferences.includes(text) && !summary.includes(text)),

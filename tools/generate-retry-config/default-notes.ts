@@ -3,7 +3,7 @@
  * default decides the answer if another value would change it.
  */
 
-import { ALL_ERRORS, type RetryPolicy } from '../../src/engines/retry/policy.ts';
+import { ALL_ERRORS, DEFAULT_POLICY, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { isCloseWait } from '../../src/engines/retry/targets/differences.ts';
 import type { TargetOperation } from '../../src/engines/retry/targets/target.ts';
 import { policyWait, type WaitRange } from '../../src/engines/retry/wait-range.ts';
@@ -21,6 +21,7 @@ export interface DefaultsContext {
 
 /** A year, which stands for no cap; a longer total is not a plausible intent. */
 const UNCAPPED_MS = 31_536_000_000;
+const LONG_WAIT_MS = 60_000;
 /** Attempts that use less than this fraction of the deadline make the deadline irrelevant. */
 const DEADLINE_USE_MIN = 0.5;
 
@@ -57,6 +58,7 @@ export function backoffDefaultNotes(context: DefaultsContext): string[] {
 /** Gives the waits under the default cap of the target, or without a cap, if they differ from those reported. */
 export function capDefaultNotes(context: DefaultsContext): string[] {
   const { policy, configs, isOmitted } = context;
+  if (isOmitted('max_delay_ms') && policy.maxDelayMs > DEFAULT_POLICY.maxDelayMs) return longWaitNotes(context);
   const { defaultMaxDelayMs: targetCapMs = 0, title } = onlyTarget(context) ?? {};
   // Libraries differ in whether their cap applies to a constant wait, or to a first wait above it.
   const hasTargetDefault = policy.multiplier > 1 && targetCapMs > policy.initialDelayMs;
@@ -75,6 +77,12 @@ export function capDefaultNotes(context: DefaultsContext): string[] {
   return [origin, `${premise}, the waits would be ${formatWaits(waits, totalMs)}${overrun}.`];
 }
 
+function longWaitNotes(context: DefaultsContext): string[] {
+  const longestMs = waitsOf(context).at(-1)?.maxMs ?? 0;
+  if (longestMs < LONG_WAIT_MS || context.policy.multiplier === 1) return [];
+  return [`The waits grow to ${formatTime(longestMs)}: set max_delay_ms if that is too long.`];
+}
+
 /** A caller who gives a deadline and no attempt count may expect retries until the deadline. */
 export function unusedDeadlineNotes(context: DefaultsContext): string[] {
   const { attemptTimeoutMs = 0, deadlineMs, hedgeAfterMs, maxAttempts, maxDelayMs } = context.policy;
@@ -89,7 +97,7 @@ export function unusedDeadlineNotes(context: DefaultsContext): string[] {
   const extended = { ...context, policy: { ...context.policy, maxAttempts: attempts } };
   const cap =
     context.isOmitted('max_delay_ms') && changesWaits(extended, { maxDelayMs: UNCAPPED_MS })
-      ? ` with quorate’s default max_delay_ms of ${maxDelayMs}`
+      ? ` with a max_delay_ms of ${maxDelayMs}`
       : '';
   const count = onlyTarget(context)?.hasDeadline === false ? `about ${attempts}` : `${attempts} or more`;
   const remedy =

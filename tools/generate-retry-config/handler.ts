@@ -32,7 +32,7 @@ import { summarize } from './summary.ts';
 import { targetConfigs, targetNames } from './target-configs.ts';
 
 export function handleGenerateRetryConfig(request: RetryRequest, providedArguments?: readonly string[]): RetryReport {
-  const parsed = readRequest(request);
+  const parsed = readRequest(request, providedArguments);
   const { policy, operation, latency, timeoutRate } = parsed;
   const { layers, clients = CLIENTS_DEFAULT, utilization = UTILIZATION_DEFAULT } = request;
   const configs = targetConfigs(request.targets, policy, operation);

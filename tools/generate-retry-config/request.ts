@@ -21,12 +21,12 @@ export interface ParsedRequest {
 /** The budget used for comparison if none was requested: retries are limited to 10% of successes. */
 export const DEFAULT_BUDGET: RetryBudget = { ratio: 0.1, burst: 10 };
 
-export function readRequest(request: RetryRequest): ParsedRequest {
+export function readRequest(request: RetryRequest, providedArguments: readonly string[] = []): ParsedRequest {
   const { retry_budget: ratio, retry_on: retryOn = DEFAULT_POLICY.retryOn } = request;
   const policy: RetryPolicy = {
     maxAttempts: request.max_attempts,
     initialDelayMs: request.initial_delay_ms,
-    maxDelayMs: request.max_delay_ms ?? defaultMaxDelayMs(request.initial_delay_ms),
+    maxDelayMs: request.max_delay_ms ?? defaultMaxDelayMs(request, providedArguments),
     multiplier: request.multiplier,
     jitterMode: request.jitter_mode,
     jitter: request.jitter,
@@ -43,11 +43,18 @@ export function readRequest(request: RetryRequest): ParsedRequest {
   return { policy, operation: readOperation(request), ...latencies };
 }
 
-/** A first wait above the default cap would conflict with it, so the cap then keeps its default ratio to that wait. */
-function defaultMaxDelayMs(initialDelayMs: number): number {
-  const { maxDelayMs, initialDelayMs: defaultInitialMs } = DEFAULT_POLICY;
-  return initialDelayMs <= maxDelayMs ? maxDelayMs : Math.min(DAY_MS, (initialDelayMs * maxDelayMs) / defaultInitialMs);
+/** Most targets need a cap. If the caller gave the delays, it is the longest of them, so that it shortens none. */
+function defaultMaxDelayMs(request: RetryRequest, providedArguments: readonly string[]): number {
+  const { initial_delay_ms: firstMs, multiplier, max_attempts: attempts, jitter, jitter_mode: mode } = request;
+  const hasDelays = providedArguments.some((name) => name === 'initial_delay_ms' || name === 'multiplier');
+  const growth =
+    mode === 'decorrelated' ? DECORRELATED_GROWTH ** (attempts - 1) : multiplier ** Math.max(0, attempts - 2);
+  const longestMs = hasDelays ? Math.ceil(firstMs * growth * (mode === 'proportional' ? 1 + jitter : 1)) : firstMs;
+  return Math.min(DAY_MS, Math.max(DEFAULT_POLICY.maxDelayMs, longestMs || 0));
 }
+
+/** With decorrelated jitter, a wait is at most three times the previous one. */
+const DECORRELATED_GROWTH = 3;
 
 function readOperation(request: RetryRequest): TargetOperation {
   const { operation: name, idempotent, retry_on: retryOn, hedge_after_ms: hedgeAfterMs } = request;

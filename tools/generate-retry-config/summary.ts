@@ -58,12 +58,10 @@ export function summarize(
   ].join(' ');
 }
 
-/** A caveat does not name its target, so with several targets it stays in that target's warnings. */
+/** The fixed caveats of a target are in its warnings. */
 function caveats({ configs }: Outcome, request: RetryRequest): string[] {
   return [
     ...(request.retry_on?.includes('rate_limited') ? [RATE_LIMIT_NOTE] : []),
-    ...(configs.length > 1
-      ? ['If one call passes through several of these targets, their attempts multiply.']
-      : configs.flatMap((config) => config.caveats)),
+    ...(configs.length > 1 ? ['If one call passes through several of these targets, their attempts multiply.'] : []),
   ];
 }

@@ -1,6 +1,6 @@
 /**
- * Selects advice for a certain finding: the steps for its message, or else the product's own steps, or else the general steps of
- * the failure mode if they fit the product. If data may have diverged, the first step is to determine which side is
+ * Selects advice for a certain finding: the general steps of its failure mode, if they fit the product and the
+ * message. If data may have diverged, the first step is to determine which side is
  * authoritative, because a node rejected for its identity may hold the only copy.
  */
 
@@ -21,6 +21,13 @@ export interface Advice {
 }
 
 const NONE: Advice = { resolution: [], recovery: [] };
+
+const SEE_MANUAL: Advice = {
+  resolution: [],
+  recovery: [
+    "Look up the cited message in the product's manual. Back up the data before you delete, reset or repair anything.",
+  ],
+};
 
 const BACK_UP_FIRST =
   'First determine which side has the authoritative data, and back up the data directories of both. Delete nothing before that.';
@@ -115,8 +122,7 @@ export function adviceFor(finding: Diagnosis, situation: Situation): Advice {
   const { mode, certainty, isInjected } = finding;
   if (certainty === 'possible' || isInjected === true || mode === 'healthy' || mode === 'insufficient_evidence')
     return NONE;
-  const explained = explainedSteps(finding);
-  if (explained !== undefined) return { resolution: [], recovery: explained };
+  if (isExplained(finding)) return SEE_MANUAL;
   const card = failureMode(mode.replaceAll('_', '-') as FailureModeId);
   const formats = formatsOf(finding, situation);
   const fits =
@@ -126,18 +132,19 @@ export function adviceFor(finding: Diagnosis, situation: Situation): Advice {
     const check = `${formatNodes(finding.nodes, situation.names)} restarted: check that every node has rejoined and caught up before another is taken down.`;
     return { resolution, recovery: [check] };
   }
-  const tables = [...formats.map(({ advice }) => advice ?? {}), COMMON_STEPS];
-  const stepsFor = (key: string) => tables.find((table) => Object.hasOwn(table, key))?.[key];
-  const specific = [...statedKinds(finding), mode].map(stepsFor).find((steps) => steps !== undefined);
+  const keys = [...statedKinds(finding), mode];
+  const isOwn = (key: string): boolean => formats.some(({ needsOwnProcedure }) => needsOwnProcedure?.includes(key));
+  const key = keys.find((each) => isOwn(each) || Object.hasOwn(COMMON_STEPS, each));
+  if (key !== undefined && isOwn(key)) return SEE_MANUAL;
+  const specific = key === undefined ? undefined : COMMON_STEPS[key];
   if (specific !== undefined)
     return { resolution: specific === COMMON_STEPS[mode] ? resolution : [], recovery: specific };
   const general = DATA_RISK_MODES.has(mode) ? [BACK_UP_FIRST, ...card.recovery] : card.recovery;
   return { resolution, recovery: fits ? general : (STEPS_WITHOUT_ELECTIONS[mode] ?? []) };
 }
 
-function explainedSteps({ mode, basis, evidence: [line] }: Diagnosis): readonly string[] | undefined {
-  const explanation = basis === 'line' && line !== undefined && isEvent(line) ? line.details.explanation : undefined;
-  return explanation?.mode === mode ? explanation.recovery : undefined;
+function isExplained({ mode, basis, evidence: [line] }: Diagnosis): boolean {
+  return basis === 'line' && line !== undefined && isEvent(line) && line.details.explanation?.mode === mode;
 }
 
 /** A standalone server names no peer and holds no election. */

@@ -53,7 +53,7 @@ export function summaryOf(findings: readonly Diagnosis[], interpretation: Interp
     if (line === undefined) return statement;
     const explanation = isEvent(line) ? line.details.explanation : undefined;
     const check = explanation?.mode === mode ? explanation.confirmWith : undefined;
-    return `${statement} Start with ${locations(first, 1)}.${check === undefined ? '' : ` Check ${check}.`}`;
+    return `Start with ${locations(first, 2)}. ${statement}${check === undefined ? '' : ` Check ${check}.`}`;
   }
   if (BENIGN.has(mode)) return `No failure was found; ${cause} (${mode}).`;
   const risk = first.dataRisk;

@@ -3,10 +3,7 @@
  * information that the commands depend on.
  */
 
-import { runbookSummary } from '../../src/catalog/products/other-situations.ts';
-import { scenarioNote } from '../../src/catalog/products/recovery-notes.ts';
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
-import { singleNodeRepair } from '../../src/catalog/products/single-node.ts';
 import type { NodeSpec, Topology } from '../../src/engines/recovery/cluster.ts';
 import { fillTemplate } from '../../src/engines/recovery/fill-template.ts';
 import {
@@ -18,18 +15,15 @@ import {
 import { ALL_SCENARIOS, OUTAGES, SCENARIO_CONDITIONS, type Scenario } from '../../src/engines/recovery/scenarios.ts';
 import { wrapCommand } from '../../src/engines/recovery/wrap-command.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { type Fact, fact } from '../../src/kernel/fact.ts';
 import { attempt, fail } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { unresolvedReport } from './fixed-outlines.ts';
 import { lacksSingleNodeRunbook, outlineReport, rebuildsEveryNode } from './outline.ts';
 import { CORRUPT_NODE, readScenario } from './read-scenario.ts';
 import type { RecoveryReport, RecoveryRequest } from './schema.ts';
+import { manualSentence, scenarioPreconditions } from './scope.ts';
 import { unusedArgumentNotes } from './unused-arguments.ts';
-
-/** The product notes of these scenarios also hold for a single node. */
-const NOTES_WITHOUT_PEERS: readonly Scenario[] = ['all-down', 'disk-full', 'addresses-changed', 'transaction-blocked'];
-
-const HAS_PEER = 'Another node has a healthy copy. For a standalone server, run no step; set deployment to standalone.';
 
 export function handlePlanRecovery({ topology, ...given }: RecoveryRequest): RecoveryReport {
   const request = { ...given, topology: topology && topologyOf(topology) };
@@ -37,15 +31,14 @@ export function handlePlanRecovery({ topology, ...given }: RecoveryRequest): Rec
   if (reading.scenario === undefined) return unresolvedReport(request, reading);
   const planRequest = { ...request, scenario: reading.scenario };
   const { basis } = reading;
-  const advice = basis === 'name' ? reading.advice : withSingleNodeRepair(reading.advice, planRequest);
   const planned = attempt(() => outlineReport(planRequest) ?? runbookReport(planRequest, topology));
-  const unconfirmed = (candidates: readonly Scenario[], warning = advice): RecoveryReport =>
-    unresolvedReport(request, { reason: 'unconfirmed', candidates: [...new Set(candidates)], advice: warning });
+  const unconfirmed = (candidates: readonly Scenario[], advice?: string): RecoveryReport =>
+    unresolvedReport(request, { reason: 'unconfirmed', candidates: [...new Set(candidates)], advice });
   if (!planned.ok) {
     // A topology that contradicts a guess is not the caller's error.
     const isWrongGuess = basis !== 'name' && basis !== 'topology' && planned.failure.path === 'topology.affected';
     if (!isWrongGuess) return fail(planned.failure.code, planned.failure);
-    return unconfirmed([reading.scenario, ...OUTAGES], basis === 'symptom' ? (advice ?? CORRUPT_NODE) : advice);
+    return unconfirmed([reading.scenario, ...OUTAGES], basis === 'symptom' ? CORRUPT_NODE : undefined);
   }
   const report = planned.value;
   const scenario = report.scenario as Scenario;
@@ -55,28 +48,11 @@ export function handlePlanRecovery({ topology, ...given }: RecoveryRequest): Rec
   const lacksPeer = lacksSingleNodeRunbook(planRequest) || rebuildsEveryNode(planRequest);
   const isAssumed = basis !== 'name' && !lacksPeer;
   const assumed = isAssumed ? [`Assumed scenario: ${scenario}. It applies if ${SCENARIO_CONDITIONS[scenario]}.`] : [];
-  const notes = [
-    advice,
-    ...assumed,
-    lacksPeer && !NOTES_WITHOUT_PEERS.includes(scenario) ? undefined : scenarioNote(request, scenario),
-  ];
   return {
     ...report,
-    summary: [...notes, report.summary].filter((sentence) => sentence !== undefined).join(' '),
-    preconditions: [
-      ...(isAssumed ? [otherScenariosNote(scenario)] : []),
-      ...(advice === reading.advice ? [] : [HAS_PEER]),
-      ...report.preconditions,
-    ],
+    summary: [...assumed, report.summary].join(' '),
+    preconditions: [...(isAssumed ? [otherScenariosNote(scenario)] : []), ...report.preconditions],
   };
-}
-
-/** Without a topology, the description may be that of a standalone server, which a rebuild does not fit. */
-function withSingleNodeRepair(advice: string | undefined, request: PlanRequest): string | undefined {
-  const repair = request.topology === undefined ? singleNodeRepair(request.system, request.scenario) : undefined;
-  if (repair === undefined) return advice;
-  const hint = `A standalone server cannot be rebuilt: copy its data directory, then repair it. ${repair} The rest applies to a cluster.`;
-  return advice === undefined ? hint : `${advice} ${hint}`;
 }
 
 function isDestructive({ loses, purpose }: RecoveryReport['steps'][number]): boolean {
@@ -102,7 +78,7 @@ function runbookReport(planRequest: PlanRequest, topology: TopologyInput | undef
     survivor === undefined ? text : fillTemplate(text, survivor, system, cluster);
   return {
     summary: [
-      summaryOf(plan, planRequest),
+      summaryOf(plan),
       deploymentNote(plan),
       ...decisionNotes(plan),
       executionNote(plan),
@@ -111,10 +87,15 @@ function runbookReport(planRequest: PlanRequest, topology: TopologyInput | undef
     ].join(' '),
     scenario,
     deployment: plan.deployed.name,
-    preconditions: [...assumedPreconditions(plan), ...runbook.preconditions].map(fill),
+    preconditions: [
+      ...assumedPreconditions(plan),
+      ...scenarioPreconditions(system.id, scenario),
+      ...runbook.preconditions,
+    ].map(fill),
     never: runbook.never.map(fill),
     data_loss: fill(runbook.dataLoss),
     steps: plan.steps.map(stepRow),
+    premises: premisesOf(plan),
     evidence: [
       {
         kind: 'reference',
@@ -129,6 +110,13 @@ function runbookReport(planRequest: PlanRequest, topology: TopologyInput | undef
     }),
     next_steps: nextSteps(plan),
   };
+}
+
+function premisesOf({ runbook, sources, execution }: RecoveryPlan): Fact[] {
+  return sources.slice(0, 1).map(({ url }) => ({
+    ...fact(url, runbook.summary),
+    ...(execution && { versions: execution.servers, verified: 'executed' }),
+  }));
 }
 
 type TopologyInput = NonNullable<RecoveryRequest['topology']>;
@@ -163,12 +151,14 @@ function unknownStateNotes(topology: TopologyInput | undefined): readonly string
   return [`No effect: ${formatList(unknown)}; name lost nodes in topology.affected and the leader in topology.leader.`];
 }
 
-function summaryOf(plan: RecoveryPlan, request: PlanRequest): string {
+function summaryOf(plan: RecoveryPlan): string {
   const { system, needsVersion, isGeneric } = plan;
   const versionPrompt = needsVersion ? `Which version of ${system.title}? Version-specific steps are labeled. ` : '';
   const origin =
-    isGeneric && system.id !== 'generic' ? ` This is the generic runbook, with the commands of ${system.title}.` : '';
-  return `${versionPrompt}${runbookSummary(plan, request)}${origin}`;
+    isGeneric && system.id !== 'generic'
+      ? ` ${system.title} has no runbook of its own for this: these are generic steps with its commands.`
+      : '';
+  return `${versionPrompt}${plan.runbook.summary}${origin}`;
 }
 
 function deploymentNote({ deployed: { deployment, isGuessed } }: RecoveryPlan): string {
@@ -255,7 +245,7 @@ function assumptionsOf({ system, cluster, isNewerThanKnown }: RecoveryPlan): str
   ];
 }
 
-function nextSteps({ system, scenario, cluster, needsVersion }: RecoveryPlan): string[] {
+function nextSteps({ system, scenario, cluster, needsVersion, isGeneric }: RecoveryPlan): string[] {
   const names = cluster.groups.members.map(({ name }) => name);
   return [
     ...(needsVersion
@@ -266,6 +256,7 @@ function nextSteps({ system, scenario, cluster, needsVersion }: RecoveryPlan): s
       : [
           `Call it again with the real nodes, e.g. topology={"nodes":${JSON.stringify(names)},"affected":${JSON.stringify(names.slice(-1))}}.`,
         ]),
+    ...(isGeneric && system.id !== 'generic' ? [manualSentence(system.id)] : []),
     `Rehearse ${scenario} on a copy of the cluster before it is needed.`,
   ];
 }

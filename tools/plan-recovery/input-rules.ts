@@ -3,17 +3,11 @@
 import {
   findBaseProduct,
   findProduct,
+  productById,
   substitutionNote,
   unrecognizedWords,
 } from '../../src/catalog/products/catalog.ts';
-import {
-  IMPLIED_PRODUCTS,
-  managedServiceAdvice,
-  SUBSTITUTION_LIMITS,
-  variantNote,
-} from '../../src/catalog/products/recovery-notes.ts';
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
-import { describesSingleNode } from '../../src/catalog/products/single-node.ts';
 import { resolveDeployment } from '../../src/engines/recovery/deployments.ts';
 import { VOLATILE_DIRECTORY } from '../../src/engines/recovery/shell-value.ts';
 import { isMisspelling } from '../../src/kernel/closest-name.ts';
@@ -24,11 +18,12 @@ import { slugify } from '../../src/kernel/slugify.ts';
 import { listNames } from '../audit-cluster/wording.ts';
 import { isSingleNode, readScenario } from './read-scenario.ts';
 import { NODES_MAX, type RecoveryRequest } from './schema.ts';
+import { describesSingleNode, isExcluded, isManagedService, runbookScopeOf } from './scope.ts';
 
 type Adjusted = Adjustment<RecoveryRequest> | undefined;
 
 export const RECOVERY_INPUT_RULES: readonly InputRule<RecoveryRequest>[] = [
-  distinguishGaleraFromChart,
+  distinguishNameFromDeployment,
   selectImpliedProduct,
   assumeSingleNode,
   stateSubstitution,
@@ -41,19 +36,22 @@ export const RECOVERY_INPUT_RULES: readonly InputRule<RecoveryRequest>[] = [
   keepBackupSteps,
 ];
 
-/** `MariaDB Galera` is the product, but has the same slug as the Helm chart `mariadb-galera`. */
-function distinguishGaleraFromChart({ system }: RecoveryRequest): Adjusted {
-  return { change: { system: system.replace(/mariadb\s+(?=galera)/i, '') }, note: '' };
+function distinguishNameFromDeployment({ system }: RecoveryRequest): Adjusted {
+  const { ignoredInName } = runbookScopeOf(system);
+  return ignoredInName && { change: { system: system.replace(ignoredInName, '') }, note: '' };
 }
 
 /** `redis` is several products, and the deployment or the description can say which. */
 function selectImpliedProduct({ system, scenario, deployment }: RecoveryRequest): Adjusted {
   const id = findProduct(system, 'recovery')?.id;
   const text = slugify(`${system} ${scenario} ${deployment ?? ''}`);
-  const implied = IMPLIED_PRODUCTS.find(({ from, pattern }) => from === id && pattern.test(text));
+  const implied = RUNBOOK_LIBRARY.products.find((each) => {
+    const rule = productById(each.id).runbookScope?.impliedBy;
+    return rule !== undefined && rule.from === id && rule.pattern.test(text);
+  });
   const asDeployment = [`${system} ${deployment}`, deployment ?? ''].find((name) => isOnlyProductName(name));
   const named = asDeployment === undefined ? undefined : findProduct(`${system} ${deployment}`, 'recovery');
-  const product = named ?? (implied && findProduct(implied.to, 'recovery'));
+  const product = named ?? implied;
   if (product === undefined) return undefined;
   return {
     change: { system: product.id, ...(named === undefined ? {} : { deployment: undefined }) },
@@ -63,15 +61,21 @@ function selectImpliedProduct({ system, scenario, deployment }: RecoveryRequest)
 
 /** Matches cluster managers and cluster modes, which say nothing about how the servers are started. */
 function isOnlyProductName(text: string): boolean {
-  return /^(?:(?:redis|valkey)-cluster|(?:redis-)?sentinel|patroni|galera|group-replication|innodb-cluster)$/.test(
-    slugify(text),
+  const product = findProduct(text, 'recovery');
+  if (product === undefined) return false;
+  const { manages, runbookScope, aliases = [] } = productById(product.id);
+  const deployed = attempt(() => resolveDeployment(RUNBOOK_LIBRARY, text, undefined));
+  const isPlain =
+    deployed.ok && deployed.value.name === Object.keys(product.deployments)[0] && !isExcluded({ system: text });
+  return (
+    isPlain && (manages ?? runbookScope?.impliedBy) !== undefined && [product.id, ...aliases].includes(slugify(text))
   );
 }
 
 /** Without a topology, the runbook would be planned for three example nodes. */
 function assumeSingleNode({ system, deployment = '', scenario, topology }: RecoveryRequest): Adjusted {
   if (topology !== undefined || !describesSingleNode(system, deployment, scenario)) return undefined;
-  if (managedServiceAdvice(`${system} ${deployment}`) !== undefined) return undefined;
+  if (isManagedService({ system, deployment })) return undefined;
   return {
     change: {
       system: system.replace(/(?<=\w)[\s-]+stand-?alone\b|^stand-?alone[\s-]+(?=\w)/i, ''),
@@ -83,17 +87,20 @@ function assumeSingleNode({ system, deployment = '', scenario, topology }: Recov
 
 function stateSubstitution({ system, topology }: RecoveryRequest): Adjusted {
   const base = findBaseProduct(system, 'recovery');
-  if (base === undefined || managedServiceAdvice(system) !== undefined) return undefined;
+  if (base === undefined || isManagedService({ system })) return undefined;
   const note = substitutionNote(system, 'recovery');
   const words = unrecognizedWords(system, 'recovery');
   if (words.length > 0) {
     const gap = `The runbooks of ${base.title} (system=${base.id}) do not cover "${words.join(' ')}".`;
     return note === '' ? { change: {}, note: gap } : undefined;
   }
-  const limit = SUBSTITUTION_LIMITS[base.id];
+  const isManager = productById(base.id).manages !== undefined;
   // A single Redis or MySQL server runs no cluster manager.
-  if (limit !== undefined && isSingleNode({ topology })) return undefined;
-  return { change: {}, note: note === '' || limit === undefined ? note : `${note} ${limit}` };
+  if (isManager && isSingleNode({ topology })) return undefined;
+  return {
+    change: {},
+    note: note === '' || !isManager ? note : `${note} Run no step if the servers replicate in another way.`,
+  };
 }
 
 /** The version must follow the product's own name, because distributions have their own numbers. */
@@ -192,7 +199,7 @@ function omitUnusedSettings({ system, deployment, topology }: RecoveryRequest): 
   const known = [product, ...Object.values(product.deployments)].flatMap(({ settings }) => Object.keys(settings));
   const deployed = attempt(() => resolveDeployment(RUNBOOK_LIBRARY, system, deployment));
   // An outline is planned for the default deployment.
-  const isOutline = !deployed.ok || variantNote(product.id, `${system} ${deployment ?? ''}`) !== undefined;
+  const isOutline = !deployed.ok || isExcluded({ system, deployment });
   const { settings } = (isOutline ? resolveDeployment(RUNBOOK_LIBRARY, product.id, undefined) : deployed.value).system;
   const omitted = omitSettings(
     topology,

@@ -1,14 +1,13 @@
 /** Resolves the `scenario` argument: a name, a failure mode of `interpret_logs`, a known symptom or a description. */
+
 import { findProduct } from '../../src/catalog/products/catalog.ts';
-import { describedProcedure, type Procedure } from '../../src/catalog/products/manual-procedures.ts';
-import { managedServiceAdvice, recoveredProductId } from '../../src/catalog/products/recovery-notes.ts';
-import { findSymptom } from '../../src/catalog/products/recovery-symptoms.ts';
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import type { Topology } from '../../src/engines/recovery/cluster.ts';
 import { inferScenarios } from '../../src/engines/recovery/infer-scenario.ts';
 import { parseStatement } from '../../src/engines/recovery/parse-statement.ts';
 import { namedScenario, OUTAGES, REBUILDS, type Scenario } from '../../src/engines/recovery/scenarios.ts';
 import { slugify } from '../../src/kernel/slugify.ts';
+import { findSymptom, isManagedService } from './scope.ts';
 
 interface Request {
   readonly system: string;
@@ -23,7 +22,6 @@ interface ResolvedScenario {
   readonly scenario: Scenario;
   /** Keywords alone are a guess, and must not select a runbook that can lose data. */
   readonly basis: 'name' | 'topology' | 'symptom' | 'statement' | 'keywords';
-  readonly advice?: string | undefined;
 }
 
 export interface UnresolvedScenario {
@@ -32,8 +30,6 @@ export interface UnresolvedScenario {
   readonly reason: 'managed-service' | 'read-only' | 'known-problem' | 'unconfirmed';
   readonly candidates: readonly Scenario[];
   readonly advice?: string | undefined;
-  /** The procedure for a known problem that is not a scenario. */
-  readonly procedure?: Procedure;
 }
 
 const READ_ONLY_CAUSES: readonly Scenario[] = ['quorum-lost', 'disk-full', 'partition', 'split-brain'];
@@ -48,26 +44,21 @@ export function isSingleNode({ topology }: Pick<Request, 'topology'>): boolean {
 }
 
 export function readScenario(request: Request): ResolvedScenario | UnresolvedScenario {
-  const { system, scenario: text, deployment = '' } = request;
-  const managed = managedServiceAdvice(`${system} ${deployment}`);
-  if (managed !== undefined) return { reason: 'managed-service', candidates: [], advice: managed };
+  const { system, scenario: text } = request;
+  if (isManagedService(request)) return { reason: 'managed-service', candidates: [] };
   const slug = slugify(text);
   const named = namedScenario(text, RUNBOOK_LIBRARY.failureModeScenarios);
-  const procedure = named === undefined ? describedProcedure(`${system} ${deployment}`, text) : undefined;
-  if (procedure !== undefined) return { reason: 'known-problem', candidates: [], procedure };
-  const symptom = findSymptom(recoveredProductId(system), slug, named !== undefined);
-  const advice = symptom?.advice;
-  if (symptom !== undefined && symptom.scenario === undefined)
-    return { reason: 'known-problem', candidates: [], advice };
+  const symptom = findSymptom(system, slug, named !== undefined);
+  if (symptom !== undefined && symptom.scenario === undefined) return { reason: 'known-problem', candidates: [] };
   if (named !== undefined) return { scenario: named, basis: 'name' };
   if (symptom?.conclusive?.test(slug) && symptom.scenario !== undefined) {
     return symptom.scenario === 'replica-diverged' && isLeaderAffected(request) && !isSingleNode(request)
       ? { reason: 'unconfirmed', candidates: ['leader-corrupted', 'member-lost'], advice: CORRUPT_NODE }
-      : { scenario: symptom.scenario, basis: 'symptom', advice };
+      : { scenario: symptom.scenario, basis: 'symptom' };
   }
-  if (symptom?.scenario !== undefined) return chooseCandidate(request, [symptom.scenario], advice);
+  if (symptom?.scenario !== undefined) return chooseCandidate(request, [symptom.scenario]);
   const candidates = keywordCandidates(request);
-  const chosen = chooseCandidate(request, candidates, advice);
+  const chosen = chooseCandidate(request, candidates);
   const isGuess = chosen.scenario === undefined ? chosen.reason === 'unconfirmed' : chosen.basis === 'keywords';
   const stated = isGuess && !isSingleNode(request) ? statedScenario(request, candidates) : undefined;
   return stated === undefined ? chosen : { scenario: stated, basis: 'statement' };
@@ -93,26 +84,22 @@ function statedScenario(request: Request, candidates: readonly Scenario[]): Scen
   return candidates.find((each) => each === outage);
 }
 
-function chooseCandidate(
-  request: Request,
-  candidates: readonly Scenario[],
-  advice: string | undefined,
-): ResolvedScenario | UnresolvedScenario {
+function chooseCandidate(request: Request, candidates: readonly Scenario[]): ResolvedScenario | UnresolvedScenario {
   if (/read-?only/.test(slugify(request.scenario)) && !candidates.some((each) => READ_ONLY_CAUSES.includes(each)))
     return { reason: 'read-only', candidates };
   const [first, ...others] = candidates;
   const namesNoCause = first !== undefined && OUTAGES.includes(first);
   const counted = outageOf(request.system, new Set(request.topology?.affected).size, request.topology?.nodes.length);
   if (namesNoCause && counted !== undefined && candidates.includes(counted))
-    return { scenario: counted, basis: 'topology', advice };
+    return { scenario: counted, basis: 'topology' };
   // A single node has the same procedure for every outage and every rebuild.
   const isNodeFailure = candidates.every((each) => OUTAGES.includes(each) || REBUILDS.includes(each));
   if (first !== undefined && isSingleNode(request) && isNodeFailure)
-    return { scenario: candidates.find((each) => REBUILDS.includes(each)) ?? 'all-down', basis: 'keywords', advice };
+    return { scenario: candidates.find((each) => REBUILDS.includes(each)) ?? 'all-down', basis: 'keywords' };
   const isCorruptMember = first === 'leader-corrupted' && !isSingleNode(request);
   return first === undefined || others.length > 0
     ? { reason: 'unconfirmed', candidates, advice: isCorruptMember ? CORRUPT_NODE : undefined }
-    : { scenario: first, basis: 'keywords', advice };
+    : { scenario: first, basis: 'keywords' };
 }
 
 function keywordCandidates(request: Request): readonly Scenario[] {

@@ -1,9 +1,6 @@
 /** Lists a product's scenarios when a description selects no runbook, so that the next call can name one. */
-import { findProduct } from '../../src/catalog/products/catalog.ts';
-import { scenarioProcedure } from '../../src/catalog/products/manual-procedures.ts';
-import { scenarioNote, variantNote } from '../../src/catalog/products/recovery-notes.ts';
+
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
-import { hasSingleNodeRunbook } from '../../src/catalog/products/single-node.ts';
 import { resolveDeployment } from '../../src/engines/recovery/deployments.ts';
 import type { PlanRequest } from '../../src/engines/recovery/plan-recovery.ts';
 import { ALL_SCENARIOS, SCENARIO_CONDITIONS, type Scenario } from '../../src/engines/recovery/scenarios.ts';
@@ -11,6 +8,7 @@ import { type SelectedRunbook, selectRunbook } from '../../src/engines/recovery/
 import { attempt } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { isSingleNode, type UnresolvedScenario } from './read-scenario.ts';
+import { hasSingleNodeRunbook, isExcluded, manualSentence } from './scope.ts';
 
 type Request = Pick<PlanRequest, 'system' | 'deployment' | 'topology'>;
 
@@ -26,26 +24,20 @@ export function scenarioChoices(
   request: Request,
   { reason, candidates, advice }: UnresolvedScenario,
 ): { readonly summary: string; readonly outline: readonly string[] } {
-  const { system, deployment = '' } = request;
-  const variant = variantNote(findProduct(system, 'recovery')?.id ?? '', `${system} ${deployment}`, candidates);
+  const { system } = request;
   const choiceOf = (scenario: Scenario): Choice => ({
     scenario,
     selected:
-      variant === undefined && (!isSingleNode(request) || hasSingleNodeRunbook(system, scenario))
+      !isExcluded(request) && (!isSingleNode(request) || hasSingleNodeRunbook(system, scenario))
         ? runbookOf(request, scenario)
         : undefined,
   });
   const suggested = candidates.map(choiceOf);
   const others = ALL_SCENARIOS.filter((scenario) => !candidates.includes(scenario));
   // The summaries of runbooks assume a cluster.
-  const procedureOf = ({ scenario, selected }: Choice) =>
-    isSingleNode(request)
-      ? []
-      : [
-          scenarioNote(request, scenario),
-          (scenarioProcedure(`${system} ${deployment}`, scenario) ?? selected?.runbook)?.summary,
-        ];
-  const question = reason === 'known-problem' ? undefined : questionOf(candidates);
+  const procedureOf = ({ selected }: Choice) => (isSingleNode(request) ? [] : [selected?.runbook.summary]);
+  const question =
+    reason === 'known-problem' ? `No runbook covers this problem. ${manualSentence(system)}` : questionOf(candidates);
   const [only] = suggested.length === 1 ? suggested : [];
   const isUnmatched = reason !== 'known-problem' && candidates.length === 0;
   // Numbered lines for unrelated scenarios would read as the steps of the advice.
@@ -56,7 +48,7 @@ export function scenarioChoices(
         .map(lineOf)
     : [`For another problem, set scenario to ${formatList(others, 'or')}.`];
   return {
-    summary: joinSentences([variant, advice, question, ...(only === undefined ? [] : procedureOf(only))]),
+    summary: joinSentences([advice, question, ...(only === undefined ? [] : procedureOf(only))]),
     outline: [
       ...suggested.map((choice) => joinSentences([lineOf(choice), ...(only === undefined ? procedureOf(choice) : [])])),
       ...otherLines,

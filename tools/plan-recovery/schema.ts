@@ -1,7 +1,13 @@
 /** Input and output schemas of `plan_recovery`. */
+
 import * as z from 'zod';
 import { PURPOSES } from '../../src/engines/recovery/runbook.ts';
-import { responseFormatField, summaryField, trailingFields } from '../../src/runtime/schemas/common-fields.ts';
+import {
+  premisesField,
+  responseFormatField,
+  summaryField,
+  trailingFields,
+} from '../../src/runtime/schemas/common-fields.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { normalizeTopology } from './normalize-topology.ts';
 
@@ -86,7 +92,8 @@ export const recoveryReportSchema = z.object({
   outline: z
     .array(z.string())
     .optional()
-    .describe('The steps without commands, if no runbook covers the product, deployment, version or topology.'),
+    .describe('Precautions or choices, if no runbook covers the product, deployment, version or topology.'),
+  premises: premisesField,
   ...trailingFields,
 });
 

@@ -23,7 +23,7 @@ export function briefTransaction(
     ...defined({ pattern_condition: report.pattern_condition }),
     unmet,
     gives_up,
-    lint: lint.filter(({ severity }) => severity !== 'advice'),
+    lint: lint.filter(({ severity, rule }) => severity !== 'advice' || rule === 'exactly-once'),
     blocking: { ...blocking, when: blocking.when.slice(0, ROWS_MAX) },
     ...(blocked.length === 0
       ? {}

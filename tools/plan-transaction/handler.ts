@@ -14,7 +14,7 @@ import { parseRequest } from './parsing/parse-request.ts';
 import { isOutboxConditional, patternCondition, withCondition } from './pattern-condition.ts';
 import { assumptionsOf, evidenceOf, nextStepsOf, referencesOf } from './report.ts';
 import type { TransactionReport, TransactionRequest } from './schema.ts';
-import { summaryOf } from './summary.ts';
+import { allCaveats, summaryOf } from './summary.ts';
 
 export function handlePlanTransaction(request: TransactionRequest): TransactionReport {
   const parsed = parseRequest(request);
@@ -27,8 +27,9 @@ export function handlePlanTransaction(request: TransactionRequest): TransactionR
   const lint = isOpen ? openChoiceLint(findings) : findings;
   const plan = planTransaction('transaction', pattern, situation.steps);
   const analysis = { ...parsed, choice, matrix, lint, plan, isOpen };
+  const summary = summaryOf(analysis);
   const report = {
-    summary: summaryOf(analysis),
+    summary,
     pattern,
     unmet: isOutboxConditional(parsed, choice.chosen) ? [] : [...objections],
     gives_up: givesUp,
@@ -43,7 +44,7 @@ export function handlePlanTransaction(request: TransactionRequest): TransactionR
       why_not: [...each.objections],
     })),
     evidence: evidenceOf(analysis),
-    assumptions: assumptionsOf(analysis),
+    assumptions: [...allCaveats(analysis).filter((caveat) => !summary.includes(caveat)), ...assumptionsOf(analysis)],
     references: referencesOf(pattern),
     next_steps: nextStepsOf(analysis),
   };

@@ -37,9 +37,8 @@ export function separateDelivery({ steps, participants, pattern }: TransactionRe
     early !== undefined &&
       `In this order, a crash after ${nameOf(early)} loses the remaining work, unless it is already recorded.`,
     acknowledgementAdvice(delivery, work, participants),
-    'a message only after the work is durable, which makes delivery at least once; an earlier or automatic acknowledgement can lose it.',
-    'With ACID transactions, insert the message ID into an inbox table in the transaction of the first write, and skip known IDs; without them, the write itself must be idempotent.',
-    'Deduplication does not reject a late, older message: check a version or the current state for that.',
+    'a message only after the work is durable, which makes delivery at least once.',
+    'Record message IDs in an inbox table, or make the writes idempotent.',
     work.length > 1 &&
       'A skipped redelivery does not finish steps in other systems, so that transaction must also record them (an outbox or saga log).',
     isXaPossible && 'With XA, the receive can join the transaction instead: check that with pattern 2pc.',

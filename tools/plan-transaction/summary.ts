@@ -26,11 +26,8 @@ const ONE_TRANSACTION_MANAGER =
 export function summaryOf(analysis: Analysis): string {
   const { choice, lint, unread, situation, isOpen } = analysis;
   const { pattern } = choice.chosen;
-  const exactlyOnce =
-    lint.find(({ why }) => why === EXTERNAL_DUPLICATE.why) ?? lint.find(({ rule }) => rule === 'exactly-once');
-  const caveats = choice.chosen.isPossible ? caveatsOf : impossiblePatternCaveats;
   const assumed = assumedFieldNotes(pattern, analysis, isOpen || isOutboxConditional(analysis, choice.chosen));
-  const summary = [
+  return [
     analysis.replacesDualWrite && DUAL_WRITE,
     ...describeEventualAtomicity(analysis),
     unread.length > 0 && `Not checked: ${unread.map((path) => path.replace(/^requirements\./, '')).join(', ')}.`,
@@ -43,21 +40,35 @@ export function summaryOf(analysis: Analysis): string {
     isSeparationAssumed(analysis) &&
       'Steps that use one database belong in one local transaction. The rest assumes a separate system for each step: set participant on each step to correct this.',
     ...(isOpen
-      ? [...describeOpenChoice(situation), ...firstError(lint), ...assumed, ...providerCaveats(situation)]
+      ? [...describeOpenChoice(situation), ...firstError(lint), ...assumed]
       : [
           describeFit(analysis),
           ...retriableCondition(pattern, situation.steps),
           ...describeChecks(analysis),
           ...assumed,
-          ...caveats(pattern, situation),
         ]),
+    ...mainCaveat(analysis),
     ...unusedInputNotes(analysis, analysis.plan),
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');
-  return exactlyOnce === undefined || summary.includes(exactlyOnce.why)
-    ? summary
-    : `${summary} ${exactlyOnce.why} ${exactlyOnce.fix}`;
+}
+
+/** The conditions of the result, most important first. The assumptions list those that the summary omits. */
+export function allCaveats({ choice: { chosen }, situation, isOpen }: Analysis): string[] {
+  if (isOpen) return providerCaveats(situation);
+  return (chosen.isPossible ? caveatsOf : impossiblePatternCaveats)(chosen.pattern, situation);
+}
+
+function mainCaveat(analysis: Analysis): string[] {
+  const { lint } = analysis;
+  const error = lint.find(({ severity }) => severity === 'error');
+  const duplicate = lint.find(({ why }) => why === EXTERNAL_DUPLICATE.why);
+  if (duplicate !== undefined && duplicate !== error) return [`${duplicate.why} ${duplicate.fix}`];
+  if (error !== undefined) return [];
+  return lint.some(({ rule }) => rule === 'exactly-once')
+    ? ['Exactly-once has conditions: see lint.']
+    : allCaveats(analysis).slice(0, 1);
 }
 
 /** A requested pattern can fit although it is unnecessary. */

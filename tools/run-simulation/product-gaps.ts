@@ -36,7 +36,7 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
     ...unpersistedRestart(findings, model),
     ...majorityRestart(findings, model),
     ...missedFailover(findings, title, model),
-    ...emptyRestart(findings, title, model),
+    ...emptyRestart(findings, title),
     ...restart.unmodeled,
     ...(model.unmodeled === undefined ? [] : [model.unmodeled]),
   ];
@@ -71,7 +71,9 @@ function staleReads({ prepared, product, example }: Findings, settings: SettingV
 }
 
 function clockFault({ prepared }: Findings, { clockSkew }: SimulationModel): string[] {
-  return clockSkew !== undefined && requestedFaults(prepared).some(({ kind }) => kind === 'clock') ? [clockSkew] : [];
+  return clockSkew !== undefined && requestedFaults(prepared).some(({ kind }) => kind === 'clock')
+    ? ['Clock skew can affect the product in ways that the simulation does not model.']
+    : [];
 }
 
 /** The first node is the initial leader. */
@@ -84,7 +86,8 @@ function slowLeaderDisk({ prepared }: Findings, title: string, model: Simulation
     (fault) => fault.kind === 'slow-disk' && fault.nodes.some(includesLeader),
   );
   if (!isRequested) return [];
-  if (model.slowLeaderDisk !== undefined) return [model.slowLeaderDisk];
+  if (model.slowLeaderDisk !== undefined)
+    return [`The simulation does not model how a slow disk affects the leader of ${title}.`];
   return model.protocol === 'raft'
     ? [`The simulated leader keeps committing while its own disk stalls, whereas writes to ${title} may stall.`]
     : [];
@@ -99,12 +102,16 @@ function unpersistedRestart({ prepared, example }: Findings, model: SimulationMo
     (fault) =>
       fault.kind === 'crash' && fault.untilMs !== undefined && !fault.losesDisk && fault.nodes.some(losesState),
   );
-  return isRequested ? [model.unpersistedRestart] : [];
+  return isRequested
+    ? ['The simulated nodes persist every write, so the simulation does not model what the product loses in a restart.']
+    : [];
 }
 
-function majorityRestart({ prepared }: Findings, { majorityRestart: behavior }: SimulationModel): string[] {
+function majorityRestart({ prepared }: Findings, model: SimulationModel): string[] {
   const hasRestart = requestedFaults(prepared).some((fault) => fault.kind === 'crash' && fault.untilMs !== undefined);
-  return behavior !== undefined && hasRestart && crashesMajority(prepared) ? [behavior] : [];
+  return model.majorityRestart && hasRestart && crashesMajority(prepared)
+    ? ['The simulated nodes recover from a crashed majority by themselves, whereas the product may need an operator.']
+    : [];
 }
 
 /** The fault of a named scenario lasts a share of the run, so a short run can end it before the failover. */
@@ -118,32 +125,31 @@ function missedFailover({ prepared, runs }: Findings, title: string, { settings 
     : [];
 }
 
-function silentFollower({ prepared }: Findings, { silentFollower: behavior }: SimulationModel): string[] {
+function silentFollower({ prepared }: Findings, model: SimulationModel): string[] {
   const isRequested = requestedFaults(prepared).some(
     (fault) =>
       (fault.kind === 'crash' || fault.kind === 'pause' || fault.kind === 'partition') &&
       fault.atMs > 0 &&
       !fault.nodes.some(includesLeader),
   );
-  return behavior !== undefined && isRequested ? [behavior] : [];
+  return model.silentFollower && isRequested
+    ? ['An unresponsive follower can delay the writes of the product for much longer than in the simulation.']
+    : [];
 }
 
 /** A node's behavior after a restart with an empty disk depends on the product's code, not on its protocol. */
-function emptyRestart({ prepared }: Findings, title: string, model: SimulationModel): string[] {
+function emptyRestart({ prepared }: Findings, title: string): string[] {
   if (
     !requestedFaults(prepared).some((fault) => fault.kind === 'crash' && fault.losesDisk && fault.untilMs !== undefined)
   )
     return [];
-  return [
-    `The simulation does not model what ${title} does when a node restarts with an empty disk.`,
-    ...(model.emptyRestart === undefined ? [] : [model.emptyRestart]),
-  ];
+  return [`The simulation does not model what ${title} does when a node restarts with an empty disk.`];
 }
 
 /** The simulator's timeouts are short, so it fails over during a restart that the product would wait for. */
 function shortRestart({ prepared, metrics }: Findings, title: string, model: SimulationModel): ProductGaps {
   if (model.shortRestart === undefined || metrics.failoverMs === undefined) return NO_GAPS;
-  const { withinMs, behavior } = model.shortRestart;
+  const { withinMs } = model.shortRestart;
   const isShort = prepared.request.faults.some(
     (fault) =>
       fault.kind === 'crash' &&
@@ -156,7 +162,7 @@ function shortRestart({ prepared, metrics }: Findings, title: string, model: Sim
   const crashes = prepared.request.scenario === 'none' ? onlyCrashes(prepared) : [];
   const downtimeMs = crashes.reduce((sum, { atMs, untilMs = Infinity }) => sum + untilMs - atMs, 0);
   return {
-    unmodeled: [`The simulation fails over sooner than ${title}, which may not fail over at all.`, behavior],
+    unmodeled: [`The simulation fails over sooner than ${title}, which may not fail over at all.`],
     notes: [],
     mayNotFailOver: crashes.length > 0 && downtimeMs < withinMs,
   };

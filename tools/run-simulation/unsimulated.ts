@@ -1,7 +1,6 @@
 /** Answers for a system that the simulator does not model, with the facts that other tools have about it. */
-import { findProduct, isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
+import { findProduct, findTimeoutGuide, isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
 import { splitSettings } from '../../src/catalog/products/settings.ts';
-import { findTimeoutGuide } from '../../src/catalog/products/timeout-guides.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { unknown, type Verdict } from '../../src/kernel/verdict.ts';
 import { analyzeDeployment } from '../analyze-quorum/deployment.ts';

@@ -68,15 +68,16 @@ export const solveProblem = defineTool({
   inputRules: [omitUnmodeledProduct, partitionRedisAsCluster, normalizeProduct, completeRedisCluster],
   run: async (request, { budget, progress, runs }) => {
     const { response_format: _, include, ...problem } = request;
-    const { solution, findings } = solve(problem, { budget, progress });
+    const { solution, design, findings } = solve(problem, { budget, progress });
     const reproduce = reproduceCommand('solve_problem', { ...problem, ...defined({ include }) });
     const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
     const stored = await trySaveRun(runs, content, 'the explorations and simulations behind the evidence');
     const result = stored.run === undefined ? withNotice(solution, stored.notice) : withRun(solution, stored.run.id);
     const handoff = handoffOf(problem, result, reproduce);
     const specification =
-      include?.includes('specification') === true ? startingSpecification(problem, result) : undefined;
-    return { ...result, ...defined({ handoff, specification }) };
+      include?.includes('specification') === true ? startingSpecification(problem, design) : undefined;
+    const genericFields = specification && result.generic_fields?.concat('specification');
+    return { ...result, ...defined({ handoff, specification, generic_fields: genericFields }) };
   },
   brief: (solution) => ({
     ...briefSolution(solution),

@@ -5,6 +5,7 @@
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { resolveProduct } from '../../src/catalog/products/catalog.ts';
+import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import type { TimedWindow } from '../../src/engines/elections/failover-window.ts';
 import { falseSuspicionProbability } from '../../src/engines/elections/failure-detectors.ts';
@@ -12,6 +13,7 @@ import { longestSafeLeaseMs, toleratedDriftPpm } from '../../src/engines/electio
 import { measuredRoundTrips, type RoundTrips, roundTrips } from '../../src/engines/elections/round-trips.ts';
 import { diskWrites, WRITE_P99_TO_MEDIAN } from '../../src/engines/elections/stalls.ts';
 import {
+  configuredTimeoutMs,
   type RequestedTimeouts,
   ROUND_TRIPS_PER_TIMEOUT,
   TUNED_TIMEOUT_MAX_MS,
@@ -20,9 +22,11 @@ import {
 } from '../../src/engines/elections/tune.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { type Fact, fact } from '../../src/kernel/fact.ts';
 import { attempt, fail } from '../../src/kernel/failure.ts';
-import { formatNumber } from '../../src/kernel/format.ts';
+import { formatList, formatNumber } from '../../src/kernel/format.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
+import type { Evidence, NextCall } from '../../src/runtime/schemas/common-fields.ts';
 import { failoverChart, falseElectionChart } from './charts.ts';
 import { timeFailover, WRITE_P99_MS_ASSUMED } from './failover.ts';
 import { adjustedTimeoutNotes } from './ignored.ts';
@@ -36,10 +40,17 @@ import {
   UNMEASURED_NOTE,
 } from './recommendation.ts';
 import type { TimeoutReport, TimeoutRequest, UnmodeledReport } from './schema.ts';
-import { findModel, findRelatedModel, isUnmodeled } from './scope.ts';
-import { describeFailover, diskNotes, NEGLIGIBLE_PER_DAY, otherCauseNotes, otherTimeoutNotes } from './summary.ts';
+import { findModel, findRelatedModel, isUnmodeled, otherTimeoutCalls } from './scope.ts';
+import { settingValuesOf } from './settings.ts';
+import { describeFailover, diskNotes, NEGLIGIBLE_PER_DAY, otherCauseNotes } from './summary.ts';
 import { unmodeledReport, withRelatedFigures } from './unmodeled.ts';
-import { differenceWarnings, networkWarnings, timeoutWarnings, unfinishedElectionWarnings } from './warnings.ts';
+import {
+  differenceWarnings,
+  networkWarnings,
+  ruleText,
+  timeoutWarnings,
+  unfinishedElectionWarnings,
+} from './warnings.ts';
 
 /** Default ratio of p99 to median, typical of a quiet local network. */
 const P99_TO_MEDIAN = 2;
@@ -51,8 +62,8 @@ export function handleTuneTimeouts(
   providedArguments: readonly string[],
 ): TimeoutReport | UnmodeledReport {
   if (isUnmodeled(request.system)) {
-    // No released call has setting_ms, so such a call needs no fields of a related product, which could be misapplied.
-    return providedArguments.includes('setting_ms')
+    // No released call has these arguments, so such a call needs no fields of a related product.
+    return providedArguments.includes('setting_ms') || request.settings !== undefined
       ? unmodeledReport(request, tripsOf(request))
       : reportWithoutModel(request, budget);
   }
@@ -82,7 +93,7 @@ function reportWithoutModel(request: TimeoutRequest, budget: Budget): TimeoutRep
 }
 
 function modeledReport(
-  system: ElectionSystem,
+  system: ProductFacet<'elections'>,
   request: TimeoutRequest,
   budget: Budget,
   providedArguments: readonly string[],
@@ -92,41 +103,33 @@ function modeledReport(
   const { nodes, fsync_p99_ms: writeMs } = request;
   const { pauseMs, notes: pauseNotes, configLine } = interpretPause(system, request.pause_ms);
   const stalls = defined({ disk: writeMs === undefined ? undefined : diskWrites(writeMs), pauseMs });
-  const tuned = tuneTimeouts(system, trips, nodes, requestedTimeouts(request), stalls);
+  const values = settingValuesOf(system, request);
+  const tuned = tuneTimeouts(system, trips, nodes, { ...requestedTimeouts(request), values }, stalls);
   const failover = timeFailover(system, tuned, trips, request, budget);
   const { splitRate } = failover;
   const lease = leaseOf(system, tuned, request.clock_drift_ppm);
-  const { heartbeatMs, falseSuspicionsPerDay: falseRate } = tuned;
+  const { falseSuspicionsPerDay: falseRate } = tuned;
   const { judgment, recommendation } = judgmentOf({ system, tuned, trips, stalls, splitRate: splitRate ?? 0 }, request);
   const isUnmeasured = !isNetworkMeasured && (writeMs ?? request.pause_ms) === undefined && !hasTimeout(request);
+  const [caveat, ...otherCaveats] = [
+    ...diskNotes(system, writeMs),
+    ...networkWarnings(system, trips),
+    ...belowDefaultNotes(system, recommendation, stalls, isNetworkMeasured),
+    ...(isUnmeasured ? [UNMEASURED_NOTE] : []),
+    // An assumed round trip rules out nothing.
+    ...(isNetworkMeasured && !hasTimeout(request) ? otherCauseNotes(system, tuned, trips, request) : []),
+  ];
+  const outcome = describeFailover(system, tuned, failover, recommendation.checkedName, values !== undefined);
+  const adjusted = adjustedTimeoutNotes(system, request, tuned);
   return {
-    summary: [
-      ...(system.scope === undefined ? [] : [system.scope]),
-      ...belowDefaultNotes(system, recommendation, stalls, isNetworkMeasured),
-      ...pauseNotes,
-      ...diskNotes(system, writeMs),
-      ...judgment,
-      ...(providedArguments.includes('setting_ms') && hasTimeout(request) ? otherTimeoutNotes(system) : []),
-      ...recommendation.notes,
-      ...(isUnmeasured ? [UNMEASURED_NOTE] : []),
-      ...networkWarnings(system, trips),
-      describeFailover(system, tuned, failover, recommendation.checkedName),
-      ...(system.caveat === undefined ? [] : [system.caveat]),
-      // An assumed round trip rules out nothing.
-      ...(isNetworkMeasured ? otherCauseNotes(system, tuned, trips, request) : []),
-      ...adjustedTimeoutNotes(system, request, tuned),
-    ].join(' '),
+    summary: [...pauseNotes, ...judgment, ...recommendation.notes, outcome, ...adjusted, caveat ?? ''].join(' ').trim(),
     recommended: recommendedRow(system, recommendation),
     config: { file: system.config.file, content: configOf(system, recommendation.timeouts) + configLine },
     failover_ms: failover.percentiles,
     failover_windows: failover.windows.map(windowRow),
     ...defined({ split_vote_rate: splitRate === undefined ? undefined : rounded(splitRate) }),
     false_election_rate: falseRate < NEGLIGIBLE_PER_DAY ? 0 : Number(falseRate.toPrecision(2)),
-    failure_detector: {
-      kind: system.detector,
-      phi: rounded(Math.max(0, -Math.log10(Math.max(Number.MIN_VALUE, falseSuspicionProbability(tuned, trips))))),
-      phi_8_after_ms: rounded(heartbeatMs + trips.quantile(1 - 10 ** -ACCRUAL_THRESHOLD) / 2),
-    },
+    failure_detector: detectorRow(system, tuned, trips),
     ...defined({ lease }),
     ...defined({
       charts: request.charts
@@ -137,23 +140,50 @@ function modeledReport(
         : undefined,
     }),
     warnings: [
-      ...unfinishedElectionWarnings(failover),
-      ...differenceWarnings(request, tuned),
-      ...timeoutWarnings({ system, tuned, splitRate, trips, pauseMs, isLeaseSafe: lease?.safe ?? true }),
+      ...new Set([
+        ...otherCaveats,
+        ...unfinishedElectionWarnings(failover),
+        ...differenceWarnings(request, tuned),
+        ...timeoutWarnings({ system, tuned, splitRate, trips, pauseMs, isLeaseSafe: lease?.safe ?? true }),
+      ]),
     ],
-    evidence: [
-      {
-        kind: 'reference',
-        claim: `Names, defaults and limits of the settings of ${system.title}.`,
-        method: 'taken from the product’s documentation or source code',
-        result: system.source,
-      },
-      ...failover.evidence,
-      suspicionEvidence(falseRate, nodes - 1),
-    ],
+    premises: premisesOf(system),
+    evidence: [sourceEvidence(system), ...failover.evidence, suspicionEvidence(falseRate, nodes - 1)],
     assumptions: assumptionsOf(system, request, trips),
     references: furtherReading(system),
-    next_steps: nextStepsOf(system, request),
+    next_steps: nextStepsOf(request),
+    next_calls: [...otherTimeoutCalls(system.id), ...simulationCalls(system, nodes)],
+  };
+}
+
+function premisesOf(system: ElectionSystem): Fact[] {
+  const { title, source, settings, rules, facts = [] } = system;
+  const values = formatList(settings.map(({ name, defaultValue }) => `${name}=${defaultValue}`));
+  return [
+    fact(source, `${title}: failure detection depends on these settings, whose standard values are ${values}.`),
+    ...rules.map((rule) => fact(rule.source, `${ruleText(system, rule)}.`)),
+    ...facts,
+  ];
+}
+
+function sourceEvidence({ title, source }: ElectionSystem): Evidence {
+  return {
+    kind: 'reference',
+    claim: `Names, defaults and limits of the settings of ${title}.`,
+    method: 'taken from the product’s documentation or source code',
+    result: source,
+  };
+}
+
+function detectorRow(
+  { detector }: ElectionSystem,
+  tuned: TunedTimeouts,
+  trips: RoundTrips,
+): TimeoutReport['failure_detector'] {
+  return {
+    kind: detector,
+    phi: rounded(Math.max(0, -Math.log10(Math.max(Number.MIN_VALUE, falseSuspicionProbability(tuned, trips))))),
+    phi_8_after_ms: rounded(tuned.heartbeatMs + trips.quantile(1 - 10 ** -ACCRUAL_THRESHOLD) / 2),
   };
 }
 
@@ -188,7 +218,9 @@ function judgmentOf(
   request: TimeoutRequest,
 ): { readonly judgment: readonly string[]; readonly recommendation: Recommendation } {
   const { system, tuned, trips, stalls } = fitted;
-  const { election_timeout_min_ms: minMs, setting_ms: settingMs, nodes } = request;
+  const { election_timeout_min_ms: minMs, nodes } = request;
+  const hasSettings = request.settings !== undefined;
+  const settingMs = hasSettings ? configuredTimeoutMs(system, tuned.settings) : request.setting_ms;
   if (request.node_timeouts_ms !== undefined) {
     return { judgment: differenceWarnings(request, tuned), recommendation: recommendationFromInput(tuned) };
   }
@@ -204,13 +236,14 @@ function judgmentOf(
     ...fitted,
     requestedMs: settingMs ?? minMs ?? tuned.timeoutMinMs,
     isSetting: settingMs !== undefined,
+    hasSettings,
     recommended: recommended.ok ? recommended.value : tuned,
   };
   return { judgment: [judgeTimeout(checked)], recommendation: recommendationFor(checked) };
 }
 
 function hasTimeout(request: TimeoutRequest): boolean {
-  return Object.values(requestedTimeouts(request)).some((ms) => ms !== undefined);
+  return request.settings !== undefined || Object.values(requestedTimeouts(request)).some((ms) => ms !== undefined);
 }
 
 function suspicionEvidence(perDay: number, followers: number): TimeoutReport['evidence'][number] {
@@ -287,7 +320,7 @@ function assumptionsOf({ heartbeatsBypassDisk }: ElectionSystem, request: Timeou
       : [
           `The timeout is the vendor’s value, raised to at least ${ROUND_TRIPS_PER_TIMEOUT} round trips, and further if a live leader would be suspected more than once a month (for round trips, only up to ${TUNED_TIMEOUT_MAX_MS / 1000} s).`,
         ]),
-    'One member fails; the others are up, up to date and reachable.',
+    'One member fails, and only the timeout detects it; the others are up, up to date and reachable.',
   ];
 }
 
@@ -299,22 +332,16 @@ function furtherReading({ detector, lease, election }: ElectionSystem): TimeoutR
   ];
 }
 
-function nextStepsOf(
-  { election }: ElectionSystem,
-  { rtt_p99_ms: p99Ms, rtt_samples_ms: samplesMs, nodes }: TimeoutRequest,
-): string[] {
+function nextStepsOf({ rtt_p99_ms: p99Ms, rtt_samples_ms: samplesMs }: TimeoutRequest): string[] {
+  if ((p99Ms ?? samplesMs) !== undefined) return [];
   return [
-    ...(p99Ms === undefined && samplesMs === undefined
-      ? [
-          'Measure the 99th percentile of round trips under load and pass it as rtt_p99_ms: false elections depend on it.',
-        ]
-      : []),
-    ...(election === undefined
-      ? []
-      : [
-          `To see what clients experience during a failover, add these timeouts as settings to run_simulation ${JSON.stringify({ protocol: 'raft', nodes })}.`,
-        ]),
+    'Measure the 99th percentile of round trips under load and pass it as rtt_p99_ms: false elections depend on it.',
   ];
+}
+
+function simulationCalls({ election }: ElectionSystem, nodes: number): NextCall[] {
+  const purpose = 'The effect of a Raft failover on clients';
+  return election === undefined ? [] : [{ purpose, tool: 'run_simulation', arguments: { protocol: 'raft', nodes } }];
 }
 
 /** Six digits: more would only be noise. */

@@ -13,7 +13,7 @@ import { findModel } from './scope.ts';
 export function ignoredTimeoutArguments(request: TimeoutRequest): IgnoredArgument[] {
   const model = findModel(request.system);
   if (model === undefined) {
-    const unused = ['nodes', 'election_timeout_max_ms', 'node_timeouts_ms', 'clock_drift_ppm', 'charts'];
+    const unused = ['settings', 'nodes', 'election_timeout_max_ms', 'node_timeouts_ms', 'clock_drift_ppm', 'charts'];
     return ignoredWhen(true, unused, 'the elections of this system are not modeled');
   }
   const { title, lease, election, heartbeatsBypassDisk } = model;

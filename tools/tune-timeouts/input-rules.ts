@@ -1,6 +1,5 @@
 /** Adjusts requests that lack a measurement, or whose product, cluster size or timeout cannot be tuned. */
 
-import { findUsualTimeout } from '../../src/catalog/products/timeout-guides.ts';
 import { timeoutSettingOf } from '../../src/engines/elections/election-system.ts';
 import { defaultSettings } from '../../src/engines/elections/fitted-settings.ts';
 import { P99_TO_MEDIAN_MAX, samplePercentiles } from '../../src/engines/elections/round-trips.ts';
@@ -8,8 +7,10 @@ import { configuredTimeoutMs } from '../../src/engines/elections/tune.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
+import { slugify } from '../../src/kernel/slugify.ts';
 import type { TimeoutRequest } from './schema.ts';
 import { findModel, findNamedSetting, isTextbookRaft, scopeNote } from './scope.ts';
+import { omitUnmodeledSettings } from './settings.ts';
 
 type Adjusted = Adjustment<TimeoutRequest> | undefined;
 
@@ -17,6 +18,7 @@ export const TIMEOUT_INPUT_RULES: readonly InputRule<TimeoutRequest>[] = [
   assumeUsualTimeout,
   resolveSettingName,
   describeScope,
+  omitUnmodeledSettings,
   convertSettingUnit,
   resolveSetting,
   questionLongSetting,
@@ -33,8 +35,11 @@ const LOOPBACK_RTT_MS = 0.1;
 
 /** Runs before `resolveSettingName`, which reduces `zookeeper syncLimit` to the bare product name. */
 function assumeUsualTimeout({ system, setting_ms: settingMs }: TimeoutRequest): Adjusted {
-  const usual = settingMs === undefined ? undefined : findUsualTimeout(system);
-  return usual && { change: { system: usual.system }, note: usual.note };
+  const isBareName = /^(?:apache-)?[a-z]+(?:-v?\d+)*$/.test(slugify(system));
+  const usual = settingMs !== undefined && isBareName ? findModel(system)?.usualTimeout : undefined;
+  return usual === undefined
+    ? undefined
+    : { change: { system: usual }, note: `Assumed: setting_ms is the timeout of ${usual}.` };
 }
 
 function resolveSettingName({ system, setting_ms: settingMs }: TimeoutRequest): Adjusted {
@@ -151,16 +156,19 @@ function treatOutlierAsPause({
 function addThirdVoter({ system, nodes }: TimeoutRequest): Adjusted {
   const product = findModel(system);
   if (product === undefined || nodes > 2) return undefined;
-  const { title, hasExternalCoordinator, withTwoMembers } = product;
+  const { title, hasExternalCoordinator, hasOwnQuorumRule } = product;
   if (nodes === 1) {
     const note = hasExternalCoordinator
       ? 'A single member has no standby, but an expired timeout still interrupts it. The failover time is for two.'
       : 'A single member cannot fail over, and a longer election timeout does not help it. The rest is for three.';
     return { change: { nodes: hasExternalCoordinator ? 2 : 3 }, note };
   }
-  if (hasExternalCoordinator) return { change: {}, note: withTwoMembers ?? '' };
+  if (hasExternalCoordinator) return undefined;
   const noMajority = `${title} cannot fail over with two voters, whatever the timeouts: the survivor is not a majority.`;
-  return { change: { nodes: 3 }, note: `${withTwoMembers ?? noMajority} The rest is for three.` };
+  return {
+    change: { nodes: 3 },
+    note: `${hasOwnQuorumRule ? `Whether two nodes of ${title} can fail over is not modeled here.` : noMajority} The rest is for three.`,
+  };
 }
 
 function omitDerivedMaximum({

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { productsWith } from '../../src/catalog/products/catalog.ts';
-import { findTimeoutGuide } from '../../src/catalog/products/timeout-guides.ts';
+import { findTimeoutGuide, productsWith } from '../../src/catalog/products/catalog.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import { handleTuneTimeouts } from './handler.ts';

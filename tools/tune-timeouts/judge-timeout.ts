@@ -21,6 +21,8 @@ export interface CheckedTimeout {
   readonly requestedMs: number;
   /** True if `requestedMs` is the value of the main setting, and false if it is the time without a heartbeat. */
   readonly isSetting: boolean;
+  /** True if the caller gave the settings, so that none was derived. */
+  readonly hasSettings?: boolean;
   /** The settings closest to the requested timeout that the product accepts. */
   readonly tuned: TunedTimeouts;
   /** The settings that quorate computes when the caller gives no timeout. */
@@ -46,18 +48,10 @@ function describeVerdict(checked: CheckedTimeout): string {
   const fittedMs = comparableMs(checked, tuned.settings);
   const capped = clamped.find(({ name, max }) => name in system.timeout && values.get(name) === max);
   if (capped !== undefined && requestedMs > fittedMs) {
-    const limit = `${formatNumber(fittedMs)} ms`;
-    return capped.aboveMax === undefined
-      ? `${subject} is too long: the longest that ${system.title} accepts is ${limit}.`
-      : `${subject} is above the maximum of ${limit}. ${capped.aboveMax}`;
+    return `${subject} is too long: the documented maximum of ${system.title} is ${formatNumber(fittedMs)} ms.`;
   }
   const reasons = reasonsTooShort(checked);
-  if (reasons.length > 0) {
-    return [
-      `${subject} is too short: ${formatList(reasons)}.`,
-      ...(requestedMs < shortestTimeoutMs(checked) ? system.settings.flatMap(({ belowMin }) => belowMin ?? []) : []),
-    ].join(' ');
-  }
+  if (reasons.length > 0) return `${subject} is too short: ${formatList(reasons)}.`;
   if (splitRate > SPLIT_RATE_MAX) {
     return `${subject} has too narrow a range: ${formatPercent(Number(splitRate.toPrecision(2)))} of elections end in a split vote.`;
   }
@@ -67,7 +61,7 @@ function describeVerdict(checked: CheckedTimeout): string {
     ? `${subject} was not checked, because the model rounds it up to ${formatNumber(fittedMs)} ms. That value`
     : subject;
   const verdict = fittedMs < vendorMs ? describeRisk(checked, vendorMs) : describeCoverage(checked);
-  return [`${judged} ${verdict}`, ...effectsOfSingleChange(system, tuned)].join(' ');
+  return [`${judged} ${verdict}`, ...(checked.hasSettings ? [] : effectsOfSingleChange(system, tuned))].join(' ');
 }
 
 /** Busy or virtualized hosts commonly stall for this long. */
@@ -76,8 +70,7 @@ const COMMON_STALL_MS = 1000;
 /** Vendors size their timeouts for stalls, so fast round trips are no evidence that a shorter timeout is safe. */
 function describeRisk({ system, tuned, trips, stalls }: CheckedTimeout, vendorMs: number): string {
   const toleratedMs = Math.round(toleratedStallMs(tuned));
-  const causes = system.stallCauses ?? 'a process pause, CPU starvation, a slow disk or packet loss';
-  const risk = `it is below the vendor’s ${formatNumber(Math.round(vendorMs))} ms, and a stall of more than ${formatNumber(toleratedMs)} ms (${causes}) can trigger a failover`;
+  const risk = `it is below the vendor’s ${formatNumber(Math.round(vendorMs))} ms, and a stall of more than ${formatNumber(toleratedMs)} ms can trigger a failover`;
   if (stalls.pauseMs) {
     return `covers a median round trip of ${formatNumber(trips.medianMs)} ms and your pause of ${formatNumber(stalls.pauseMs)} ms, but ${risk}.`;
   }
@@ -155,7 +148,7 @@ function reasonsTooShort(fitted: FittedTimeout): string[] {
   const isDiskBound = !system.heartbeatsBypassDisk && diskSuspicionsPerDay(tuned, stalls) > perDay / 2;
   return [
     requestedMs < shortestMs &&
-      `the shortest that ${system.title} accepts is ${formatNumber(Math.round(shortestMs))} ms in current releases`,
+      `the shortest that ${system.title} accepts is ${formatNumber(Math.round(shortestMs))} ms by default`,
     ...settings.violatedRules.map((rule) => ruleText(system, rule)),
     timeoutMinMs < ROUND_TRIPS_PER_TIMEOUT * trips.medianMs && `it is less than ${ROUND_TRIPS_PER_TIMEOUT} round trips`,
     perDay > FALSE_SUSPICIONS_PER_DAY_MAX &&

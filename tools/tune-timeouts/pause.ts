@@ -22,12 +22,12 @@ const PROCESSING_MARGIN = 1.5;
  * of the process, and a timeout that covered it would only delay the detection of crashes.
  */
 export function interpretPause(system: ElectionSystem, pauseMs: number | undefined): InterpretedPause {
-  const { pauseCaveat, processingLimit } = system;
+  const { processingLimit } = system;
   if (pauseMs === undefined || pauseMs === 0) return { pauseMs, notes: [], configLine: '' };
   if (processingLimit === undefined || pauseMs <= toleratedStallMs(timingOf(system, defaultSettings(system)))) {
-    return { pauseMs, notes: pauseCaveat === undefined ? [] : [pauseCaveat], configLine: '' };
+    return { pauseMs, notes: [], configLine: '' };
   }
-  const { setting, defaultMs, configText, otherClients } = processingLimit;
+  const { setting, defaultMs, configText } = processingLimit;
   const limitMs = Math.min(TIMEOUT_MS_MAX, Math.ceil(PROCESSING_MARGIN * pauseMs));
   const isCovered = limitMs <= defaultMs;
   const remedy = isCovered
@@ -35,11 +35,7 @@ export function interpretPause(system: ElectionSystem, pauseMs: number | undefin
     : `raise that setting from ${defaultMs} to ${limitMs} ms, as config does`;
   return {
     pauseMs: undefined,
-    notes: [
-      `The pause is taken as processing time, which must fit into ${setting}: ${remedy}.`,
-      'Heartbeats are sent in the background, so raise the session timeout above the pause only if the whole process stops, as in garbage collection.',
-      ...(otherClients === undefined ? [] : [otherClients]),
-    ],
+    notes: [`The pause is taken as processing time, which must fit into ${setting}: ${remedy}.`],
     configLine: isCovered ? '' : configText.replace('{ms}', String(limitMs)),
   };
 }

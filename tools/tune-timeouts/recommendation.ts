@@ -20,7 +20,12 @@ export interface Recommendation {
 /** Callers copy `config`, so a timeout that is too short is replaced, unless the computed one is even shorter. */
 export function recommendationFor(checked: CheckedTimeout): Recommendation {
   const { system, tuned, recommended } = checked;
-  if (recommended === tuned || !isTooShort(checked) || recommended.timeoutMinMs < tuned.timeoutMinMs) {
+  if (
+    checked.hasSettings ||
+    recommended === tuned ||
+    !isTooShort(checked) ||
+    recommended.timeoutMinMs < tuned.timeoutMinMs
+  ) {
     return recommendationFromInput(tuned);
   }
   const { values } = recommended.settings;
@@ -47,7 +52,7 @@ export function recommendationFromInput(timeouts: TunedTimeouts): Recommendation
   return {
     timeouts,
     source: 'input',
-    notes: ['The settings shown are derived from your value, and are not a recommendation.'],
+    notes: [],
   };
 }
 

@@ -1,7 +1,9 @@
 /** Input and output schemas of `tune_timeouts`. */
+
 import * as z from 'zod';
 import { chartRequestFields, chartResultFields } from '../../src/runtime/schemas/chart-fields.ts';
 import {
+  adviceFields,
   responseFormatField,
   seedField,
   summaryField,
@@ -33,6 +35,14 @@ export const timeoutRequestSchema = z.strictObject({
   rtt_p99_ms: terse(ms.optional().describe('Default: twice the median.')),
   rtt_samples_ms: terse(z.array(ms).min(1).max(SAMPLES_MAX).optional().describe('Or measured round trips.')),
   setting_ms: longMs.optional().describe('Your timeout, to check.'),
+  settings: terse(
+    z
+      .record(z.string().max(100), z.union([z.number(), z.string().max(200), z.boolean()]))
+      .optional()
+      .describe(
+        'Or your settings, in the units of the product, e.g. {"ttl":60,"loop_wait":20}; the others have their defaults.',
+      ),
+  ),
   election_timeout_min_ms: terse(
     longMs.optional().describe('Or the minimum time without a heartbeat before the leader is suspected.'),
   ),
@@ -158,6 +168,7 @@ const modeledReportSchema = z.object({
     .describe('SVG charts, if requested.'),
   warnings: z.array(z.string()).describe('Limits reached, rules violated, and other notes.'),
   ...chartResultFields,
+  ...adviceFields,
   ...trailingFields,
 });
 

@@ -2,32 +2,27 @@
 
 import {
   findBaseProduct,
+  findTimeoutGuide,
   isUnmodeledProduct,
+  productById,
   productsNamedIn,
   productsWith,
   substitutionNote,
+  TOPIC_WORD,
   unrecognizedWords,
 } from '../../src/catalog/products/catalog.ts';
 import { namesOlderRelease } from '../../src/catalog/products/older-release.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
-import { ambiguityNote, findTimeoutGuide } from '../../src/catalog/products/timeout-guides.ts';
 import { timeoutSettingOf } from '../../src/engines/elections/election-system.ts';
 import { formatList } from '../../src/kernel/format.ts';
+import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
 
-/** Words that describe the question or the network, and not a variant of the product. */
-const TOPIC_WORD =
-  /^(?:leader|elections?|leaderelection|failover|failure|detector|gossip|api|partition|datacenters?|heartbeats?|timeouts?|groups?|java|across|multi|cross|regions?|zones?|az|dc|wan|lan|implementation|textbook|own)$/;
-
-const HOST = /\s(?:on|in|across)\s.*/i;
 const PLATFORM = /\s(?:on|in|with|across)\s.*/i;
 
 /** False for a misspelled name, which gets an error with a suggestion. */
 export function isUnmodeled(name: string): boolean {
   const guide = findTimeoutGuide(name);
-  if (guide !== undefined) {
-    const words = variantWords(name.replace(HOST, '')).filter((word) => !guide.pattern.test(word));
-    return guide.model === undefined || words.length > 0;
-  }
+  if (guide !== undefined) return guide.model === undefined;
   const model = findBaseProduct(name, 'elections');
   if (model === undefined) return isUnmodeledProduct(name, 'elections');
   // An unknown word usually names another failure detector (`Consul watch`, `MySQL Orchestrator`). A platform does not,
@@ -39,7 +34,7 @@ export function isUnmodeled(name: string): boolean {
 export function findModel(name: string): ProductFacet<'elections'> | undefined {
   if (isUnmodeled(name)) return undefined;
   const guide = findTimeoutGuide(name);
-  if (guide?.model !== undefined) return { ...guide.model, versions: [], caveat: guide.text, source: guide.source };
+  if (guide?.model !== undefined) return { ...guide.model, versions: [], facts: [guide.fact], source: guide.fact.url };
   const product = findBaseProduct(name, 'elections');
   if (product?.preVoteSince === undefined) return product;
   const { preVoteSince, ...model } = product;
@@ -93,18 +88,14 @@ export function isTextbookRaft(name: string): boolean {
 export function scopeNote(name: string): string {
   const model = findModel(name);
   if (model === undefined || findTimeoutGuide(name) !== undefined) return '';
-  // The scope of a model already names the component that a bare product name stands for.
-  const isSubstitute = model.scope === undefined && substitutionNote(name, 'elections') !== '';
+  const isSubstitute = substitutionNote(name, 'elections') !== '';
   const others = productsNamedIn(name, 'elections').filter(
     ({ id }) => id !== model.id && name.toLowerCase().includes(id),
   );
   const words = variantWords(name);
   return [
-    isSubstitute ? `Assumed: ${name} means ${model.title}; the rest applies only to that.` : '',
-    ambiguityNote(name, model.id),
-    ...others.map(
-      ({ id, title }) => model.caveatsWith?.[id] ?? `${title} has its own timeouts: use system="${id}" for those.`,
-    ),
+    isSubstitute ? `Assumed: ${name} means ${model.title}.` : '',
+    ...others.map(({ id, title }) => `${title} has its own timeouts: use system="${id}" for those.`),
     words.length === 0
       ? ''
       : `The model does not cover ${formatList(words.map((word) => `"${word}"`))}: the rest is for plain ${model.title}, whose settings and defaults may differ.`,
@@ -115,4 +106,17 @@ export function scopeNote(name: string): string {
 
 function variantWords(name: string): string[] {
   return unrecognizedWords(name, 'elections').filter((word) => !TOPIC_WORD.test(word));
+}
+
+/** Suggests the other failure detectors of the product, because a caller may mean one of those. */
+export function otherTimeoutCalls(modelId: string): NextCall[] {
+  const siblings = productsWith('elections').filter(({ id }) => id !== modelId && familyOf(id) === familyOf(modelId));
+  const components = (productById(modelId).timeoutGuides ?? []).flatMap(({ words, model }) =>
+    words === undefined || model !== undefined ? [] : `${modelId} ${words[0]}`,
+  );
+  return [...siblings.map(({ id }) => id), ...components].map((system) => ({
+    purpose: `The timeouts of ${system}`,
+    tool: 'tune_timeouts',
+    arguments: { system },
+  }));
 }

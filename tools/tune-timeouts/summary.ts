@@ -20,13 +20,14 @@ export function describeFailover(
   tuned: TunedTimeouts,
   failover: Failover,
   rejected: string | undefined,
+  hasSettings: boolean,
 ): string {
   const { timeoutMinMs, timeoutMaxMs, heartbeatMs } = tuned;
   const range = [...new Set([timeoutMinMs, timeoutMaxMs])].map((ms) => formatNumber(Math.round(ms))).join('–');
   const timing = `heartbeat ${formatNumber(heartbeatMs)} ms, timeout ${range} ms`;
   const settings =
     rejected === undefined
-      ? `${system.title}: ${timing}${describeOrigin(system, tuned)}`
+      ? `${system.title}: ${timing}${hasSettings ? ' with your settings' : describeOrigin(system, tuned)}`
       : `With ${rejected}: ${timing}`;
   return `${settings}. ${describeOutcome(system, failover)}`;
 }
@@ -71,12 +72,6 @@ function describeOrigin({ settings, mainSetting }: ElectionSystem, { settings: {
   );
   const isBaseline = settings.every((setting) => values.get(setting.name) === baselineOf(setting));
   return `, if you change ${list}${isBaseline ? ', as the vendor recommends for production' : ''}`;
-}
-
-/** `setting_ms` has no name, so its value may belong to another timeout than the one that `config` sets. */
-export function otherTimeoutNotes({ otherTimeouts }: ElectionSystem): string[] {
-  if (otherTimeouts === undefined) return [];
-  return [`Do not apply this answer or its config if your value is ${formatList(otherTimeouts, 'or')}.`];
 }
 
 export function diskNotes({ title, writeP99MaxMs = Infinity }: ElectionSystem, writeMs = 0): string[] {

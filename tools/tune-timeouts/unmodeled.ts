@@ -3,8 +3,8 @@
  * that applies to any timeout-based failure detector.
  */
 
-import { findBaseProduct, productsWith } from '../../src/catalog/products/catalog.ts';
-import { findTimeoutGuide, type TimeoutLimits } from '../../src/catalog/products/timeout-guides.ts';
+import { findBaseProduct, findTimeoutGuide, productsWith } from '../../src/catalog/products/catalog.ts';
+import type { TimeoutLimits } from '../../src/catalog/products/timeout-guide.ts';
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
 import { ROUND_TRIPS_PER_TIMEOUT } from '../../src/engines/elections/tune.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
@@ -19,11 +19,12 @@ export function unmodeledReport(request: TimeoutRequest, trips: RoundTrips): Unm
   return {
     summary: [
       ...judgeLimits(timeoutMs, guide?.limits, bound.ms),
-      guide?.text ?? `The timeouts of ${system} are not modeled: take their names and defaults from its manual.`,
+      guide?.fact.text ?? `The timeouts of ${system} are not modeled: take their names and defaults from its manual.`,
       ...(guide === undefined ? describeAlternatives(system) : []),
       ...describeBound(bound, timeoutMs, guide?.limits),
     ].join(' '),
     warnings: [],
+    premises: guide === undefined ? [] : [guide.fact],
     evidence:
       guide === undefined
         ? []
@@ -32,7 +33,7 @@ export function unmodeledReport(request: TimeoutRequest, trips: RoundTrips): Unm
               kind: 'reference',
               claim: `Failure detection of ${system}.`,
               method: 'taken from the product’s documentation or source code',
-              result: guide.source,
+              result: guide.fact.url,
             },
           ],
     assumptions: [],
@@ -43,26 +44,19 @@ export function unmodeledReport(request: TimeoutRequest, trips: RoundTrips): Unm
 
 /** Adds the settings and figures of a related product, and states that they are not those of the named system. */
 export function withRelatedFigures(report: UnmodeledReport, figures: TimeoutReport, id: string): TimeoutReport {
-  const warning = `The fields recommended, config and failover_ms describe only system="${id}", the closest model: do not apply them here.`;
+  const warning = `The fields recommended, config and failover_ms describe only system="${id}", the closest model.`;
   return {
     ...figures,
     ...report,
     summary: `${report.summary} ${warning}`,
     figures_for: id,
     warnings: [warning],
+    premises: [...(report.premises ?? []), ...(figures.premises ?? [])],
   };
 }
 
 /** Lists the models of the same family, such as the controllers, brokers and consumers of Kafka. */
 function describeAlternatives(system: string): string[] {
-  if (
-    /\b(?:operator|controller|kubernetes|kube|k8s)\b/i.test(system) &&
-    findBaseProduct(system, 'elections') === undefined
-  ) {
-    return [
-      'Most Kubernetes controllers and operators elect their leader with a lease: for those, use system="kubernetes-lease".',
-    ];
-  }
   const family = familyOf(findBaseProduct(system, 'elections')?.id);
   const related = productsWith('elections').filter(({ id }) => familyOf(id) === family);
   if (related.length > 0)

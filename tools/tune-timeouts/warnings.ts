@@ -56,7 +56,6 @@ export function timeoutWarnings({
     ...(isLeaseSafe
       ? []
       : ['At this clock drift the lease of an old leader can outlast the election of a new one: shorten the lease.']),
-    ...system.notes,
   ];
 }
 
@@ -92,9 +91,9 @@ export function differenceWarnings(
   return [`${range}${flapping} Use the same settings on all members.`];
 }
 
-function describeLimit({ title, source }: ElectionSystem, { name, min = 1, max, aboveMax }: Setting): string {
+function describeLimit({ title, source }: ElectionSystem, { name, min = 1, max }: Setting): string {
   const range = max === undefined ? `at least ${min}` : `${min} to ${max}`;
-  return `${name} is at a limit of ${title}, whose range is ${range} (${source}). ${aboveMax ?? ''}`.trim();
+  return `${name} is at a limit of ${title}, whose range is ${range} (${source}).`;
 }
 
 /** Formats a rule, e.g. `etcd requires election-timeout to be at least 5 × heartbeat-interval`. */

@@ -2,12 +2,16 @@
 
 import type { SettingValues } from '../../engines/protocols/settings.ts';
 import { closestName, isMisspelling } from '../../kernel/closest-name.ts';
+import type { Fact } from '../../kernel/fact.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { invariant } from '../../kernel/invariant.ts';
 import { slugify } from '../../kernel/slugify.ts';
 import { OTHER_ENGINE, qualifiersOf } from './name-qualifiers.ts';
+import { isOlder } from './older-release.ts';
 import type { Facet, Product, ProductFacet } from './product.ts';
 import { ALL_PRODUCTS } from './products.ts';
 import { readProductSettings, splitSettings } from './settings.ts';
+import type { TimeoutGuide } from './timeout-guide.ts';
 import { plainMembers } from './voting.ts';
 
 const ALL: Readonly<Record<string, Product>> = ALL_PRODUCTS;
@@ -74,13 +78,56 @@ export function unrecognizedWords(input: string, facet: Facet): string[] {
   return id === undefined ? [] : wordsOutside(withoutVersions(slugify(input)), id, facet);
 }
 
-function wordsOutside(text: string, id: string, facet: Facet): string[] {
+function wordsOutside(text: string, id: string, facet: Facet, extra: readonly string[] = []): string[] {
   const implied = facet === 'replication' ? Object.keys(ALL[id]?.replication?.impliedByName ?? {}) : [];
-  const phrases = [id, ...(ALL[id]?.alsoFor?.[facet] ?? []), ...qualifiersOf(id, facet)].flatMap(namesOf);
+  const phrases = [id, ...(ALL[id]?.alsoFor?.[facet] ?? []), ...qualifiersOf(productById(id), facet), ...extra].flatMap(
+    namesOf,
+  );
   const known = new Set(
     [...phrases, ...implied].filter((phrase) => mentions(text, phrase)).flatMap((phrase) => phrase.split('-')),
   );
   return text.split('-').filter((word) => !known.has(word));
+}
+
+export function productById(id: string): Product {
+  const product = ALL[id];
+  invariant(product !== undefined, `${id} is a product`);
+  return product;
+}
+
+/** Words that describe a question about timeouts, or the network, and not a variant of the product. */
+export const TOPIC_WORD =
+  /^(?:leader|elections?|leaderelection|failover|failure|detector|gossip|api|partition|datacenters?|heartbeats?|timeouts?|groups?|java|across|multi|cross|regions?|zones?|az|dc|wan|lan|implementation|textbook|own)$/;
+
+const ON_HOST = /-(?:on|in|across)-.*/;
+
+/** Resolves a name to a component or release of a product. As for a product, an unknown word prevents the match. */
+export function findTimeoutGuide(input: string): TimeoutGuide | undefined {
+  const slug = slugify(input);
+  for (const name of new Set([slug, slug.replace(ON_HOST, '')]))
+    for (const [id, { timeoutGuides = [] }] of Object.entries(ALL)) {
+      const guide = timeoutGuides.find((each) => selectsGuide(name, id, each));
+      if (guide !== undefined) return guide;
+    }
+  return undefined;
+}
+
+function selectsGuide(slug: string, id: string, guide: TimeoutGuide): boolean {
+  const { names = [], words = [], before, accepts = [], unless = [] } = guide;
+  const text = withoutVersions(slug);
+  const hasAny = (phrases: readonly string[]): boolean => phrases.some((phrase) => mentions(text, phrase));
+  const isWholeProduct = names.length + words.length === 0 && before === undefined;
+  const isSelected =
+    hasAny(names) ||
+    (hasAny(namesOf(id)) && (isWholeProduct || hasAny(words) || (before !== undefined && isBefore(slug, before))));
+  if (!isSelected || hasAny(unless)) return false;
+  return wordsOutside(text, id, 'elections', [...names, ...words, ...accepts]).every((word) => TOPIC_WORD.test(word));
+}
+
+/** Ignores a count (`3 nodes`), the version of a host, and a version that is too short to compare (8.0 with 8.0.21). */
+function isBefore(slug: string, release: string): boolean {
+  const version = /-v?(\d+(?:-\d+)*)\b(?!-(?:nodes?|brokers?))/.exec(slug.replace(ON_HOST, ''))?.[1];
+  return version !== undefined && isOlder(version.split('-'), release);
 }
 
 function namesOf(id: string): readonly string[] {
@@ -134,7 +181,7 @@ const EXACT_MATCH_ONLY = [
   'custom',
 ];
 
-/** `Patroni with etcd` resolves to Patroni, and `MariaDB Galera Cluster` to Galera. */
+/** `Patroni with etcd` resolves to Patroni. */
 function firstNamedIn(text: string, names: ReadonlyMap<string, string | undefined>, facet: Facet): string | undefined {
   const named = namedIn(text, names);
   if (facet === 'log') return named[0];
@@ -149,16 +196,13 @@ function firstNamedIn(text: string, names: ReadonlyMap<string, string | undefine
 }
 
 /** A cluster manager decides the failover, so `PostgreSQL with Patroni` resolves to Patroni. */
-const MANAGERS = [
-  'cloudnative-pg',
-  'patroni',
-  'pg-auto-failover',
-  'repmgr',
-  'stolon',
-  'galera',
-  'mysql-group-replication',
-  'redis-sentinel',
-];
+const MANAGERS = Object.keys(ALL)
+  .filter((id) => ALL[id]?.manages !== undefined)
+  .sort();
+
+export function managersOf(database: string): readonly string[] {
+  return MANAGERS.filter((id) => ALL[id]?.manages === database);
+}
 
 /** Returns the matches in order of appearance. At the same position, the longer name comes first. */
 function namedIn(text: string, names: ReadonlyMap<string, string | undefined>): readonly (string | undefined)[] {
@@ -227,9 +271,14 @@ export function mainCaveatOf(name: string | undefined, input: SettingValues | un
 }
 
 /** The documented behavior of reads under the given settings. */
-export function readBehaviorOf(product: ProductFacet<'replication'>, input: SettingValues = {}): string | undefined {
+export function readBehaviorOf(product: ProductFacet<'replication'>, input: SettingValues = {}): Fact | undefined {
   const { readBehavior } = product;
   return typeof readBehavior === 'function' ? readBehavior(settingsOf(product, input)) : readBehavior;
+}
+
+/** The facts behind the replication rules of the named product; undefined if it has none. */
+export function replicationPremises(name: string | undefined): Fact[] | undefined {
+  return name === undefined ? undefined : findProduct(name, 'replication')?.facts.slice();
 }
 
 /** Parses settings by the product's own names, and fills in its defaults. */

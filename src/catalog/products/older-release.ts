@@ -13,7 +13,11 @@ export function namesOlderRelease(name: string, title: string, release: string):
   const ownWords = slugify(`hashicorp ${title}`).split('-');
   const words = slugify(prefix).split('-');
   if (!words.every((word) => word === '' || ownWords.includes(word))) return false;
+  return isOlder(version.split('.'), release);
+}
+
+export function isOlder(version: readonly string[], release: string): boolean {
   const boundary = release.replace(/^\D+/, '').split('.');
-  const differences = version.split('.').map((part, index) => Number(part) - Number(boundary[index] ?? 0));
+  const differences = version.map((part, index) => Number(part) - Number(boundary[index] ?? 0));
   return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }

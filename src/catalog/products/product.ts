@@ -2,10 +2,13 @@
  * A product has names and one facet per kind of analysis. Each facet is a file in the product's folder, such as
  * `etcd/replication.ts`. A product with a single facet defines it in its main file.
  */
+
 import type { ElectionSettings } from '../../engines/elections/election-system.ts';
 import type { LogLines } from '../../engines/logs/log-format.ts';
 import type { Recovery } from '../../engines/recovery/runbook.ts';
 import type { Replication } from './replication.ts';
+import type { RunbookScope } from './runbook-scope.ts';
+import type { TimeoutGuide } from './timeout-guide.ts';
 
 export interface Facets {
   readonly replication: Replication;
@@ -25,6 +28,12 @@ export interface Product extends Partial<Facets> {
    * and implies nothing about older releases.
    */
   readonly versions?: readonly string[];
+  /** The words that may accompany the name, besides the common ones in `name-qualifiers.ts`. */
+  readonly qualifiers?: Qualifiers;
+  /** The id of the database whose failover this product decides. A name that mentions both resolves to this product. */
+  readonly manages?: string;
+  readonly timeoutGuides?: readonly TimeoutGuide[];
+  readonly runbookScope?: RunbookScope;
   /** Other products to which a facet also applies. For example, PostgreSQL uses Patroni's elections facet. */
   readonly alsoFor?: { readonly [facet in Facet]?: readonly string[] };
 }
@@ -34,4 +43,10 @@ export type ProductFacet<S extends Facet> = Facets[S] & {
   readonly id: string;
   readonly title: string;
   readonly versions: readonly string[];
+};
+
+/** Space-separated words or slugs. The id of a product stands for all its names. */
+type Qualifiers = { readonly [scope in Facet | 'all']?: string } & {
+  /** Common words that imply an HA add-on or another product here: MySQL Cluster is NDB. */
+  readonly except?: string;
 };

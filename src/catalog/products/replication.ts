@@ -2,9 +2,11 @@
  * A product's replication model: which members vote, which acknowledge a write, and how its settings affect that.
  * Names, defaults and limits follow the product's documentation.
  */
+
 import type { Condition, NodeState, ReplicaGroup } from '../../engines/audit/cluster.ts';
 import type { PartialReplicationConfig } from '../../engines/consistency/guarantees/replication-config.ts';
 import type { Setting, SettingValue, SettingValues } from '../../engines/protocols/settings.ts';
+import type { Fact } from '../../kernel/fact.ts';
 import type { Requirement } from '../../kernel/verdict.ts';
 
 /** A cluster member, described by the caller or read from status output. */
@@ -85,14 +87,14 @@ export interface ProductRules {
   readonly allowsSplitBrain?: boolean;
   /** Conditions under which the product behaves as the groups say. An unmet one rules out the verdict `holds`. */
   readonly requires?: readonly Requirement[];
-  /** Caveats of these members and settings, most severe first. */
+  /** Consequences of these members and settings, most severe first. A statement that always applies belongs in `facts`. */
   readonly remarks?: readonly string[];
   /** A sentence that explains or qualifies the outage, given the states of the members. */
   readonly outageNote?: string | undefined;
   /** Limits the outcome of an outage to part of the data or clients, e.g. "for clients at dc1". */
   readonly extent?: string | undefined;
-  /** A sentence about the reads that a remaining member still serves after consistent reads have stopped. */
-  readonly staleReads?: string | undefined;
+  /** True if a remaining member still serves reads after consistent reads have stopped. */
+  readonly servesStaleReads?: true;
   /** Replaces the sentence about the loss of a site, if the effect depends on where the client is. */
   readonly siteLoss?: string | undefined;
   readonly assumes?: readonly string[];
@@ -106,24 +108,22 @@ export interface SimulationModel {
   readonly differs?: string;
   /** A sentence about behavior under these settings that the model lacks, so that a clean run proves nothing. */
   readonly unmodeled?: string;
-  /** A sentence about what the product does when a node restarts with an empty disk. */
-  readonly emptyRestart?: string;
-  /** A sentence about the state that a restart loses, if the product does not persist every write as the model does. */
-  readonly unpersistedRestart?: string;
-  /** A sentence about the operator's part in the recovery from a crashed majority, which the model recovers from by itself. */
-  readonly majorityRestart?: string;
-  /** A sentence about how long an unresponsive follower delays writes, if the model waits less. */
-  readonly silentFollower?: string;
-  /** A sentence about the effect of clock skew on the product, if the model lacks it. */
-  readonly clockSkew?: string;
-  /** A sentence about the effect of a slow disk on the product's leader, if the model lacks it. */
-  readonly slowLeaderDisk?: string;
+  /** The product does not persist every write, as the model does. */
+  readonly unpersistedRestart?: true;
+  /** The product needs an operator after a majority crashed, whereas the model recovers by itself. */
+  readonly majorityRestart?: true;
+  /** An unresponsive follower delays writes for longer than in the model. */
+  readonly silentFollower?: true;
+  /** Clock skew affects the product, but not the model. */
+  readonly clockSkew?: true;
+  /** A slow disk affects the product's leader differently from the model's. */
+  readonly slowLeaderDisk?: true;
   /** The votes that a failover needs, if each node also runs a voter and the model has an ideal coordinator. */
   readonly failoverVotes?: { readonly needed: number; readonly voters: string };
   /** The first release that enables pre-vote by default. */
   readonly preVoteSince?: string;
   /** The product keeps a leader that returns within this time, whereas the model may replace it. */
-  readonly shortRestart?: { readonly withinMs: number; readonly behavior: string };
+  readonly shortRestart?: { readonly withinMs: number };
 }
 
 /** Common settings that a caller may have omitted. The summary gives their outcome too, if it differs. */
@@ -136,8 +136,6 @@ export interface Alternative {
 }
 
 export interface Replication {
-  /** Limits the use of the protocol to a part of the product, e.g. `only for quorum queues`. */
-  readonly protocolScope?: string;
   /** Maximum number of voting members. */
   readonly votersMax?: number;
   /** The product's term for members that vote without holding data; absent if it has none. */
@@ -148,11 +146,8 @@ export interface Replication {
   /** Rewrites settings whose names are not fixed, such as a replication factor per data center. */
   readonly normalizeSettings?: (settings: SettingValues) => SettingValues;
   readonly alternatives?: readonly Alternative[];
-  /**
-   * By setting, a clause about an effect on availability that `rules` omits. It replaces the note "had no effect", and
-   * a value other than the default withholds `holds` for an outage.
-   */
-  readonly unmodeledEffects?: Readonly<Record<string, string>>;
+  /** Settings with an effect on availability that `rules` omits. A value other than the default withholds `holds` for an outage. */
+  readonly unmodeledEffects?: readonly string[];
   /** Settings that a word in the product's name implies, as in `Vault with Consul`. */
   readonly impliedByName?: Readonly<Record<string, SettingValues>>;
   /** Defaults that differ before a major version, for a name such as `MongoDB 4.4`. */
@@ -169,9 +164,7 @@ export interface Replication {
   /** The client-visible consistency configuration; absent if the product's data is not modeled as registers. */
   readonly consistency?: (settings: SettingValues, replicas: number) => Omit<PartialReplicationConfig, 'replicas'>;
   /** The documented read behavior that `consistency` does not express. */
-  readonly readBehavior?: string | ((settings: SettingValues) => string | undefined);
-  /** A clause that says how a new session keeps the guarantees of an earlier one. */
-  readonly newSessionRemedy?: string;
+  readonly readBehavior?: Fact | ((settings: SettingValues) => Fact | undefined);
   /** True if no setting selects the read path: a client or proxy connects to the leader or to a follower. */
   readonly isRoutedByClient?: true;
   /** The product's term for a read path that only has the guarantees of the generic one. */
@@ -183,9 +176,24 @@ export interface Replication {
   /** Rewrites settings that exist only in the model as the product's own, for advice. */
   readonly nativeSettings?: (settings: SettingValues) => SettingValues;
   /** Replaces `readBehavior` if replicas serve the reads. */
-  readonly replicaReads?: string;
+  readonly replicaReads?: Fact;
   /** The settings that the product's users mean by the name of a replication mode. */
   readonly replicationModes?: Readonly<Partial<Record<PartialReplicationConfig['replication'], SettingValues>>>;
   readonly simulation?: (settings: SettingValues, nodes: number) => SimulationModel;
-  readonly source: string;
+  /** Absent if majorities of the listed members do not decide a membership change. */
+  readonly reconfiguration?: Reconfiguration;
+  /** The facts that `rules` implements, the decisive one first. */
+  readonly facts: readonly Fact[];
+}
+
+/** The reconfiguration rules of a product whose members form one majority quorum. */
+export interface Reconfiguration {
+  /** True if one reconfiguration may change several voters. */
+  readonly changesSeveral?: true;
+  /** True if a new member votes only after it has caught up. */
+  readonly catchesUpFirst?: true;
+  /** True if the product rejects an addition while a voter is down. */
+  readonly addsOnlyIfHealthy?: true;
+  /** The first releases that accept such an addition if the running voters form a majority of the enlarged cluster. */
+  readonly relaxedIn?: string;
 }

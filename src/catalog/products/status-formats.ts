@@ -13,6 +13,7 @@ import {
 } from '../../engines/audit/status/topology.ts';
 import { type UnreadRange, unreadRanges } from '../../engines/audit/status/unread-lines.ts';
 import type { SettingValues } from '../../engines/protocols/settings.ts';
+import type { Fact } from '../../kernel/fact.ts';
 import { fail } from '../../kernel/failure.ts';
 import { formatList } from '../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
@@ -62,6 +63,7 @@ export interface ClusterStatus
   readonly cluster: Cluster;
   /** The titles of the products whose output was found. */
   readonly products: readonly string[];
+  readonly premises: readonly Fact[];
   /** The part of the data that the output covers, if the cluster may hold more and the output is otherwise valid. */
   readonly coveredPart: string | undefined;
   /** Lines that no reader understood. */
@@ -122,6 +124,7 @@ export function readClusterStatus(
   return {
     cluster: { nodes, groups, isIncomplete: gaps.length + damage.length > 0 },
     products: found.map(({ product }) => product.title),
+    premises: found.flatMap(({ product }) => product.facts),
     gaps: unique(gaps).slice(0, GAPS_MAX),
     coveredPart:
       findings.gaps.length + damage.length === 0 && scopes.length > 0

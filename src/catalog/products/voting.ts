@@ -1,6 +1,8 @@
 /** Builds the conditions of a replica group whose members are known. */
+
 import { affectsAvailability, type Condition, type Effect, type ReplicaGroup } from '../../engines/audit/cluster.ts';
 import { isMet } from '../../engines/audit/conditions.ts';
+import type { Fact } from '../../kernel/fact.ts';
 import type { Member, ProductRules, Replication } from './replication.ts';
 
 export const STOPS: readonly Effect[] = ['stops_reads', 'stops_writes'];
@@ -129,8 +131,8 @@ export function majorityRules(members: readonly Member[]): ProductRules {
 }
 
 /** The facet of a product that is one Raft group. `scope` says which of its nodes are the members. */
-export function singleRaftGroup(scope: string, source: string): Replication {
-  return { settings: [], rules: (members) => ({ ...majorityRules(members), scope }), protocol: 'raft', source };
+export function singleRaftGroup(scope: string, rule: Fact): Replication {
+  return { settings: [], rules: (members) => ({ ...majorityRules(members), scope }), protocol: 'raft', facts: [rule] };
 }
 
 /** Lets any member with data serve reads, for a read mode that needs no quorum. */

@@ -3,6 +3,8 @@
  * them. Names, defaults and limits come from the cited documentation page or source file.
  */
 
+import type { Fact } from '../../kernel/fact.ts';
+
 /** A duration as a linear combination of settings: setting name to multiplier. The key `ms` adds a constant. */
 export type DurationFormula = Readonly<Record<string, number>>;
 
@@ -15,12 +17,8 @@ export interface Setting {
   readonly unit?: number | string;
   readonly min?: number;
   readonly max?: number;
-  /** Explains `min` to a caller who asks for less. */
-  readonly belowMin?: string;
   /** The highest value that tuning recommends, if the vendor advises against values up to `max`. */
   readonly advisedMax?: number;
-  /** Qualifies `max`, if the product does not always enforce it. */
-  readonly aboveMax?: string;
   /** Whether the setting scales with network latency. Counts and ratios do not. */
   readonly scalesWithLatency: boolean;
   /** The product rejects larger values. */
@@ -70,14 +68,16 @@ export interface ElectionSettings {
   readonly writeP99MaxMs?: number;
   /** An external coordinator decides the failover, so two members are enough. */
   readonly hasExternalCoordinator?: true;
-  /** The behavior with two members, if "the survivor is not a majority" is false or incomplete. */
-  readonly withTwoMembers?: string;
+  /** The nodes are not the voters of one majority, so two of them may be able to fail over. */
+  readonly hasOwnQuorumRule?: true;
   /** A crashed process is detected without a timeout, so the windows apply only to an unresponsive host. */
   readonly detectsClosedConnections?: true;
   /** A leader steps down this long after its last contact with a majority or its coordinator. */
   readonly stepsDownAfter?: DurationFormula;
   /** The setting that users call the timeout, if it is only one term of `timeout` or another setting. */
   readonly mainSetting?: string;
+  /** The system whose timeout users mean if they give milliseconds with the bare product name. */
+  readonly usualTimeout?: string;
   /** The product accepts fractions of the units of its settings, so it has a lower minimum than the model. */
   readonly acceptsFractions?: true;
   /** Heartbeats are not blocked by disk writes. */
@@ -88,13 +88,7 @@ export interface ElectionSettings {
     readonly defaultMs: number;
     /** The configuration line, with `{ms}` for the value. */
     readonly configText: string;
-    /** Names the clients to which the setting does not apply. */
-    readonly otherClients?: string;
   };
-  /** Distinguishes the pause that the model covers from one that users may mean. */
-  readonly pauseCaveat?: string;
-  /** The typical causes of stalls, as a list joined by "or", if they are specific to the product. */
-  readonly stallCauses?: string;
   readonly settings: readonly Setting[];
   /** Maximum interval between heartbeats. */
   readonly heartbeat: DurationFormula;
@@ -119,15 +113,9 @@ export interface ElectionSettings {
   readonly rules: readonly Rule[];
   readonly config: { readonly file: string; readonly text: string };
   readonly detector: 'fixed' | 'phi_accrual';
-  /** Names the modeled failure detector of a product that has several; the summary states it before any judgment. */
-  readonly scope?: string;
-  /** The product's timeouts that a caller may mean instead of the modeled one, each with the call that covers it, if any. */
-  readonly otherTimeouts?: readonly string[];
-  /** Conditions without which the failover time would mislead; the summary states them. */
-  readonly caveat?: string;
-  /** Constraints that apply in combination with another product, by its id. */
-  readonly caveatsWith?: Readonly<Record<string, string>>;
-  readonly notes: readonly string[];
+  /** Documented behavior that limits the model. */
+  readonly facts?: readonly Fact[];
+  /** The URL of the names, defaults and limits of the settings. */
   readonly source: string;
 }
 

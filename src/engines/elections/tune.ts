@@ -9,7 +9,7 @@
  * the minimum. Scaling for false suspicions stops at ten seconds, because a network that stalls for longer needs
  * fixing; only a measured pause or a slow disk raises the timeout further. Takes at most a few hundred evaluations.
  */
-import { fail, renderReceived } from '../../kernel/failure.ts';
+import { attempt, fail, renderReceived } from '../../kernel/failure.ts';
 import type { Milliseconds } from '../../kernel/units.ts';
 import type { ElectionSystem } from './election-system.ts';
 import { type DetectorTiming, falseSuspicionsPerDay } from './failure-detectors.ts';
@@ -22,6 +22,8 @@ export interface RequestedTimeouts {
   readonly maxMs?: Milliseconds | undefined;
   /** The value of the product's `mainSetting`, in place of `minMs`. */
   readonly settingMs?: Milliseconds | undefined;
+  /** The value of every setting, in place of the other fields. */
+  readonly values?: Readonly<Record<string, number>> | undefined;
 }
 
 export interface TunedTimeouts extends DetectorTiming {
@@ -49,6 +51,8 @@ export function tuneTimeouts(
   const startMs = fitSettings(system, 1).duration(system.timeout);
   const evaluate = (settings: FittedSettings): TunedTimeouts =>
     evaluateSettings(system, settings, trips, nodes, stalls);
+  if (requested.values !== undefined)
+    return validateSettings(evaluate(fitSettings(withoutCaps(system), 1, requested.values)), trips);
   if (requested.settingMs !== undefined) {
     return validateTimeouts(evaluate(fitMainSetting(system, requested.settingMs)), trips);
   }
@@ -78,6 +82,11 @@ export function tuneTimeouts(
     tuned = evaluate(fitSettings(advised, factor));
   }
   return validateTimeouts(tuned, trips);
+}
+
+/** Given values stay as they are, so that a rule reports one that is too large. */
+function withoutCaps(system: ElectionSystem): ElectionSystem {
+  return { ...system, settings: system.settings.map(({ atMost: _, ...setting }) => setting) };
 }
 
 /** Slow disk writes stall a Raft node even if its heartbeats bypass the disk, because it must persist its votes. */
@@ -168,6 +177,16 @@ export function suspicionsPerDay(
 ): number {
   const byDisk = heartbeatsBypassDisk ? 0 : diskSuspicionsPerDay(timing, stalls);
   return falseSuspicionsPerDay(timing, trips, nodes - 1) + byDisk;
+}
+
+function validateSettings(tuned: TunedTimeouts, trips: RoundTrips): TunedTimeouts {
+  const result = attempt(() => validateTimeouts(tuned, trips));
+  if (result.ok) return tuned;
+  return fail(result.failure.code, {
+    ...result.failure,
+    path: 'settings',
+    nextStep: 'Omit settings to get values that work.',
+  });
 }
 
 function validateTimeouts(tuned: TunedTimeouts, { medianMs }: RoundTrips): TunedTimeouts {

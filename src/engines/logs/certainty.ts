@@ -125,17 +125,12 @@ function checkTooFewLogs({ mode }: Finding, { writers }: Situation): string | un
 
 /** A crashed node may have been the leader, in which case there was also a failover. */
 function checkUnknownLeader({ mode, nodes, fromMs }: Finding, { writers, leaderships }: Situation): string | undefined {
-  const isLeaderless = nodes.every((node) =>
-    [...(writers[node]?.writer.systems.keys() ?? [])].some((system) => LEADERLESS.has(system)),
-  );
+  const isLeaderless = nodes.every((node) => writers[node]?.isLeaderless);
   if (mode !== 'node_crash' || isLeaderless) return undefined;
   const last = leaderships.findLast((leadership) => leadership.fromMs <= fromMs);
   const mayHaveLed = last === undefined || nodes.includes(last.leader);
   return mayHaveLed ? 'which node was leader before and after that time' : undefined;
 }
-
-/** Systems in which every node accepts writes. */
-const LEADERLESS: ReadonlySet<string> = new Set(['galera', 'cassandra']);
 
 const MEMBER_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'leader_elected',

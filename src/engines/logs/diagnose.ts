@@ -7,6 +7,7 @@ import { defined } from '../../kernel/defined.ts';
 import { groupBy } from '../../kernel/group-by.ts';
 import { findLeadershipPeriods } from './analysis/leadership.ts';
 import { findNodeFaults } from './analysis/node-faults.ts';
+import { findPeriodicGaps } from './analysis/periodic-gaps.ts';
 import { findPhases, type Phases } from './analysis/phases.ts';
 import { around } from './analysis/time-index.ts';
 import { assessCertainty, BENIGN, type Certainty } from './certainty.ts';
@@ -94,7 +95,14 @@ export function diagnose(incident: Incident): Interpretation {
     (event) => event.about < incident.writers.length || objections.get(event)?.effect !== 'dismiss',
   );
   const faults = findNodeFaults({ ...incident, events });
-  const situation: Situation = { ...incident, faults, leaderships: findLeadershipPeriods(incident), lineGroups };
+  const gaps = findPeriodicGaps(incident);
+  const situation: Situation = {
+    ...incident,
+    faults,
+    gaps,
+    leaderships: findLeadershipPeriods(incident),
+    lineGroups,
+  };
   const refutations = splitEpisodes(situation).map((episode) =>
     detectAndRefute(detectAll, withoutRoutineLines(episode, phases), objections),
   );

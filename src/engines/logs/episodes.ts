@@ -39,6 +39,7 @@ export function splitEpisodes(situation: Situation): readonly Situation[] {
   const eventsOf = groupBy(events, ({ timeMs }) => episodeAt(timeMs));
   // A node may be silent for days before it fails, so a fault belongs to the episode of its evidence.
   const faultsOf = groupBy(faults, ({ evidence, fromMs }) => episodeAt(evidence[0]?.timeMs ?? fromMs));
+  const gapsOf = groupBy(situation.gaps, ({ untilMs }) => episodeAt(untilMs));
   const groupsOf = groupBy(lineGroups, ({ timeMs }) => episodeAt(timeMs));
   return [Number.NEGATIVE_INFINITY, ...boundaries].map((fromMs, index) => {
     const untilMs = boundaries[index] ?? Number.POSITIVE_INFINITY;
@@ -46,6 +47,7 @@ export function splitEpisodes(situation: Situation): readonly Situation[] {
       ...situation,
       events: eventsOf.get(index) ?? [],
       faults: faultsOf.get(index) ?? [],
+      gaps: gapsOf.get(index) ?? [],
       lineGroups: groupsOf.get(index) ?? [],
       leaderships: leaderships.filter((each) => each.fromMs < untilMs && each.untilMs >= fromMs),
     };

@@ -118,7 +118,7 @@ export interface EventDetails {
 }
 
 /** The product-specific meaning of a log message, for messages whose event type alone gives a vague or wrong cause. */
-export type Explanation = {
+export interface Explanation {
   readonly mode: FailureMode;
   /** The mode that detectors infer from the event type, if it differs from `mode`. */
   readonly replaces?: FailureMode;
@@ -135,18 +135,9 @@ export type Explanation = {
   readonly isResolvedBy?: (event: LogEvent) => boolean;
   /** The time allowed for that retry, if the product waits longer than `ONE_INCIDENT_MS`. */
   readonly retryMs?: number;
-} & (
-  | {
-      /** The message proves the cause, so the finding is certain and has these steps. */
-      readonly recovery: readonly string[];
-      readonly confirmWith?: never;
-    }
-  | {
-      /** The message has several causes, or can be harmless. This evidence distinguishes them. */
-      readonly confirmWith: string;
-      readonly recovery?: never;
-    }
-);
+  /** The evidence that distinguishes the causes of the message. Absent if the message proves the cause. */
+  readonly confirmWith?: string;
+}
 
 /** Requires every field, so that the compiler reports a literal that omits a new one. */
 export type AllDetails = { -readonly [name in keyof Required<EventDetails>]: EventDetails[name] };

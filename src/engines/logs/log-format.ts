@@ -15,8 +15,12 @@ export interface LogLines {
   readonly namesTypes?: true;
   /** Set if the product has no elected leader with a replicated log, so that advice about elections does not apply. */
   readonly lacksConsensus?: true;
-  /** Recovery steps for this product, keyed by event kind or else by failure mode. They replace the general advice. */
-  readonly advice?: Readonly<Record<string, readonly string[]>>;
+  /** Set if every node accepts writes, so that a crash needs no failover. */
+  readonly isLeaderless?: true;
+  /** The id of the database that this product supervises, whose separate log belongs to the same node. */
+  readonly supervises?: string;
+  /** The event kinds and failure modes whose general recovery steps do not fit this product. */
+  readonly needsOwnProcedure?: readonly string[];
 }
 
 export interface LogFormat extends LogLines {

@@ -4,6 +4,7 @@
  * The caller bounds memory by ending the input when `onRead` reports too many items. Lines keep their order and their
  * line numbers.
  */
+
 import { type EventType, HEURISTIC_STATEMENT, type LogEvent, NO_DETAILS } from './event.ts';
 import { EventList } from './event-list.ts';
 import { clusterIdIn } from './heuristics/cluster-id.ts';
@@ -34,6 +35,7 @@ import type { LineIndex } from './query/line-index.ts';
 import { StringPool } from './string-pool.ts';
 import { START_MS } from './thresholds.ts';
 import { type NodeClock, newNodeClock, tick } from './timeline/node-clock.ts';
+import { type Cadence, gapBefore, isOngoing, isStatusMessage, recordOccurrence } from './timeline/periodic-messages.ts';
 
 export interface LogSource {
   /** A file name or a caller-supplied label. */
@@ -90,6 +92,8 @@ export interface ShapeStats {
   /** The first occurrence after startup, or else the first occurrence. */
   location: LineLocation;
   isSettled: boolean;
+  /** By writer; undefined until the shape has repeated. */
+  cadences: (Cadence | undefined)[] | undefined;
   /** The event types recognized in lines of this shape, including `identity`. */
   types: ReadonlySet<EventType | 'identity'>;
 }
@@ -101,6 +105,7 @@ const NUMBERS_PER_ITEM = 16;
 /** Leaves 9 bits of a hash, for 512 recent shapes. */
 const RECENT_SHIFT = 23;
 const WRITERS_MAX = 200;
+const GAPS_MAX = 200;
 /** Shared initial values, to avoid allocations for each shape. */
 const NO_WRITERS: readonly number[] = [];
 const NO_LOCATION: LineLocation = { line: 0, writer: 0, atMs: undefined };
@@ -158,6 +163,8 @@ type MutableWriter = Omit<LogWriter, 'name'> & {
   readonly restarts: RestartDetector;
   /** Time of the writer's most recent startup event. */
   startedMs: number | undefined;
+  /** The ongoing periodic message with the shortest period. */
+  periodic: Cadence | undefined;
   readonly number: number;
 };
 
@@ -306,9 +313,24 @@ class LogReader implements LogParser {
     }
     const { nowMs = 0 } = clock;
     const silentMs = nowMs - (beforeMs ?? nowMs);
+    this.trackPeriod(writer, stats, nowMs - silentMs, nowMs);
     if (!restarts.isWatching(silentMs)) return;
     const restart = restarts.next(stats, this.lines, nowMs, silentMs);
     if (restart !== undefined) this.events.addRestart(restart, this.source, number);
+  }
+
+  private trackPeriod(writer: MutableWriter, stats: ShapeStats, previousMs: number, nowMs: number): void {
+    const { periodic, clock, number } = writer;
+    const gap = periodic && gapBefore(periodic, previousMs, nowMs, this.source, this.lines);
+    if (gap !== undefined && clock.gaps.length < GAPS_MAX) clock.gaps.push(gap);
+    // A repeated warning is a retry, which ends when it succeeds.
+    if (stats.level > 0 || stats.count === 1) return;
+    stats.cadences ??= [];
+    stats.cadences[number] ??= { lastMs: stats.location.atMs ?? nowMs, lastLine: 0, periodMs: 0, intervals: 0 };
+    const cadence = stats.cadences[number];
+    if (!recordOccurrence(cadence, nowMs, this.lines) || !isStatusMessage(stats.types)) return;
+    if (periodic === undefined || cadence.periodMs < periodic.periodMs || !isOngoing(periodic, nowMs))
+      writer.periodic = cadence;
   }
 
   /** Shifts the times that a writer logged before its first timestamp with a year. */
@@ -390,6 +412,7 @@ class LogReader implements LogParser {
       systems: new Map<string, number>(),
       restarts: new RestartDetector(),
       startedMs: undefined,
+      periodic: undefined,
       clock: newNodeClock(),
     };
     this.writers.set(name, writer);
@@ -426,6 +449,7 @@ class LogReader implements LogParser {
       writers: NO_WRITERS,
       location: NO_LOCATION,
       isSettled: false,
+      cadences: undefined,
       types: NO_TYPES,
     };
     if (this.shapes.size < SHAPES_MAX) this.shapes.set(key, stats);

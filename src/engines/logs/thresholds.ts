@@ -80,6 +80,17 @@ export const REPORTED_PAUSE_MIN_MS = 1000;
 /** One-second timestamps and concurrent threads can cause smaller backward steps. */
 export const CLOCK_STEP_MIN_MS = 1500;
 
+// Periodic messages.
+
+/** A message is periodic after this many intervals that differ by at most `PERIOD_TOLERANCE`. */
+export const REGULAR_INTERVALS_MIN = 3;
+export const PERIOD_TOLERANCE = 0.15;
+/** Shorter intervals come from a burst of work, and longer ones bound no pause usefully. */
+export const PERIOD_MIN_MS = 400;
+export const PERIOD_MAX_MS = 120_000;
+/** A periodic message that is overdue by this many periods indicates a pause. */
+export const MISSED_PERIODS_MIN = 2;
+
 // Outages reported by peers.
 /** Reports further apart are separate outages. Some systems use a 10 s timeout and retry 2 s later. */
 export const OUTAGE_GAP_MS = 15_000;

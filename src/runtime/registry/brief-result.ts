@@ -20,14 +20,18 @@ export function isBrief(args: unknown, hasPage: boolean): boolean {
 
 export function toBriefResult(tool: AnyTool, input: Fields, result: ToolResult): ToolResult {
   const { summary, verdict, basis, exercised, evidence: _, reproduce: __, ...rest } = result;
-  const { assumptions, references, next_steps, run, ...toolFields } = rest;
+  const { premises, assumptions, references, next_steps, run, ...toolFields } = rest;
   const diagrams = Object.fromEntries(includedDiagrams(input).map((name) => [name, result[name]]));
   const kept: Fields = { ...(tool.brief?.(result, input) ?? toolFields), ...diagrams };
-  const trailing = { assumptions, references: idsOf(references), next_steps, run };
+  const trailing = { premises: decisiveLink(premises), assumptions, references: idsOf(references), next_steps, run };
   // A violation is supported by its counterexample, so the counts are omitted.
   const counts = verdict === 'violated' ? undefined : exercised;
   // Tool-specific fields come first, and override trailing fields of the same name.
   return defined({ summary, verdict, basis, exercised: counts, ...kept, ...trailing, ...kept });
+}
+
+function decisiveLink(premises: unknown): unknown {
+  return Array.isArray(premises) ? premises.slice(0, 1).map(({ url }: { url: string }) => ({ url })) : undefined;
 }
 
 /** The full citation is available at `quorate://references/{id}`. */

@@ -1,5 +1,7 @@
 /** Schema fields common to all tool inputs and results. */
+
 import * as z from 'zod';
+import { VERIFICATIONS } from '../../kernel/fact.ts';
 import { TIME_LIMIT_MS_DEFAULT } from '../../kernel/limits.ts';
 import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
 import { terse } from './unlisted.ts';
@@ -80,5 +82,29 @@ export const trailingFields = {
   run: runReferenceSchema.optional().describe('Stored run with the full content of truncated lists and strings.'),
 };
 
+export const premisesField = z
+  .array(
+    z.object({
+      text: z.string().describe('The fact.'),
+      url: z.string().describe('Its source.'),
+      versions: z.string().describe('Releases that the source describes, or that it was executed on.'),
+      verified: z.enum(VERIFICATIONS).describe('Executed on real servers, or read in the source code or the docs.'),
+    }),
+  )
+  .optional()
+  .describe('Product facts that the result rests on, the decisive one first. Check that they fit your deployment.');
+
+const nextCallSchema = z.object({
+  purpose: z.string().describe('The question that the call answers.'),
+  tool: z.string().describe('Name of the tool.'),
+  arguments: z.record(z.string(), z.unknown()).describe('Its arguments.'),
+});
+
+export const nextCallsField = z.array(nextCallSchema).optional().describe('Suggested calls.');
+
+/** The fields of a result that applies the rules of a product. */
+export const adviceFields = { premises: premisesField, next_calls: nextCallsField };
+
+export type NextCall = z.output<typeof nextCallSchema>;
 export type Evidence = z.output<typeof evidenceSchema>;
 export type Reference = z.output<typeof referenceSchema>;

@@ -1,7 +1,8 @@
 /** `distributed_solution`: the solution to a problem. The first four fields and their shapes are fixed. */
+
 import * as z from 'zod';
 import { claimSchema, proposedClaimSchema } from './claim.ts';
-import { evidenceSchema, referenceSchema, summaryField, trailingFields } from './common-fields.ts';
+import { adviceFields, evidenceSchema, referenceSchema, summaryField, trailingFields } from './common-fields.ts';
 import { handoffSchema } from './handoff.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
 import { unlisted } from './unlisted.ts';
@@ -53,6 +54,11 @@ const configurationSchema = z.object({
     .describe('Client retry policy.'),
 });
 
+const genericFields = z
+  .array(z.string())
+  .optional()
+  .describe('Fields that describe the generic design, because the named product has no model for them.');
+
 /** The result of `solve_problem`. */
 export const solutionSchema = z.object({
   summary: summaryField,
@@ -83,6 +89,8 @@ export const solutionSchema = z.object({
   diagram: z.string().describe('Mermaid diagram of one committed operation.'),
   handoff: handoffSchema.optional().describe('A follow-up question for another agent, with its context.'),
   specification: startingSpecificationSchema.optional(),
+  generic_fields: genericFields,
+  ...adviceFields,
   ...trailingFields,
 });
 
@@ -162,6 +170,9 @@ export const proposedSolutionSchema = z.strictObject({
   assumptions: passthroughField(z.array(sentence).max(200), 'Assumptions.'),
   references: passthroughField(z.array(referenceSchema).max(200), 'References.'),
   next_steps: passthroughField(z.array(sentence).max(200), 'Next steps; not reviewed.'),
+  generic_fields: unlisted(genericFields),
+  premises: unlisted(adviceFields.premises),
+  next_calls: unlisted(adviceFields.next_calls),
   reproduce: passthroughField(z.string().max(100_000), 'Command; not reviewed.'),
   handoff: passthroughField(handoffSchema, 'Handoff; not reviewed.'),
   specification: unlisted(startingSpecificationSchema.optional()),

@@ -11,8 +11,10 @@ export function briefSolution(solution: SolutionResult): BriefResult<SolutionRes
     protocol,
     configuration,
     correctness_proof,
-    failure_scenarios: scenarios.filter(({ scenario }) => limits.includes(scenario)),
+    failure_scenarios:
+      solution.premises !== undefined ? scenarios : scenarios.filter(({ scenario }) => limits.includes(scenario)),
     performance_characteristics,
+    generic_fields: solution.generic_fields,
     // The first assumption lists the defaults for omitted arguments.
     assumptions: solution.assumptions.slice(0, 1),
     references: [],

@@ -1,18 +1,20 @@
 /** Suggested next steps, including requirements that the user should reconsider. */
+
 import { plural } from '../../../src/kernel/format.ts';
+import type { NextCall } from '../../../src/runtime/schemas/common-fields.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import type { Requirements } from './requirements.ts';
 
 /** etcd rejects longer election timeouts (etcd tuning guide). */
 const ELECTION_TIMEOUT_MS_MAX = 50_000;
 
-export function nextSteps(group: ReplicaGroup, { nodeAvailability, faultModel, failures }: Requirements): string[] {
-  const call = { node_count: group.replicas, fault_model: faultModel, node_availability: nodeAvailability };
-  return [
-    ...(group.sizes === undefined ? [] : fewerVoters(group, failures)),
-    ...slowElections(group),
-    `For availability and load across zones, call analyze_quorum ${JSON.stringify(call)} with your zones.`,
-  ];
+export function nextSteps(group: ReplicaGroup, { failures }: Requirements): string[] {
+  return [...(group.sizes === undefined ? [] : fewerVoters(group, failures)), ...slowElections(group)];
+}
+
+export function nextCalls({ replicas }: ReplicaGroup, { nodeAvailability, faultModel }: Requirements): NextCall[] {
+  const call = { node_count: replicas, fault_model: faultModel, node_availability: nodeAvailability };
+  return [{ purpose: 'Availability and load', tool: 'analyze_quorum', arguments: call }];
 }
 
 /** Voters beyond those needed for the fault tolerance make every quorum larger and slower. */

@@ -1,6 +1,6 @@
 /** The summary of a solution. Its figures describe one system: the named product, or else the design. */
 
-import { findProduct, mainCaveatOf, resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
+import { mainCaveatOf, resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
 import { isKnownDatabase, transactionLimitOf } from '../../../src/engines/transactions/local-transactions.ts';
 import { outboxCondition } from '../../../src/engines/transactions/outbox-steps.ts';
 import { participantOf } from '../../../src/engines/transactions/participant.ts';
@@ -40,9 +40,8 @@ export function summaryOf(
     ...describeUnmetConsistency(problem, requirements, group),
     ...describeTolerance(title, problem, group, situation),
     ...sentences,
-    scope,
-    mainCaveatOf(system, settings, group.nodes),
-    describeGenericDesign(system, problem, plan),
+    // The assumptions have both caveats; an outage already has its explanation.
+    problem.down === undefined ? scope || mainCaveatOf(system, settings, group.nodes) : '',
   ].filter((sentence) => sentence !== '');
 }
 
@@ -62,16 +61,6 @@ function describeTolerance(
       : `keeps accepting writes after ${plural(failures, 'node failure')}`;
   const shortfall = failures < required ? `, fewer than the required ${required}` : '';
   return [`${title} on ${plural(nodes, 'node')}${layout === '' ? '' : ` (${layout})`} ${outcome}${shortfall}.`];
-}
-
-/** Even a product that implements the protocol has its own defaults, so the guarantees of the design are not its own. */
-function describeGenericDesign(system: string, problem: DistributedProblem, { group }: Plan): string {
-  const { title, protocolScope } = resolveProduct(system, 'replication');
-  const usesProtocol = productUsesProtocol(problem, group);
-  const hasTimeouts = usesProtocol && findProduct(system, 'elections') !== undefined;
-  const scope =
-    usesProtocol && protocolScope !== undefined ? `${title} uses ${group.card.name} ${protocolScope}. ` : '';
-  return `${scope}The other fields describe a generic design with ${group.card.name}, not ${title}: use analyze_quorum for its quorums${hasTimeouts ? ', and tune_timeouts for its timeouts' : ''}.`;
 }
 
 const OUTBOX = `If the later steps of a transaction across systems cannot be rejected, such as sending a message, an outbox is enough, but ${outboxCondition()}.`;

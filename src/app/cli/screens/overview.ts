@@ -7,6 +7,7 @@ import type { QuorumReport } from '../../../../tools/analyze-quorum/schema.ts';
 import type { AuditReport } from '../../../../tools/audit-cluster/schema.ts';
 import type { ModelCheckResult } from '../../../../tools/check-model/schema.ts';
 import type { SimulationResult } from '../../../../tools/run-simulation/schema.ts';
+import type { Fact } from '../../../kernel/fact.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { toBriefResult } from '../../../runtime/registry/brief-result.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
@@ -40,6 +41,8 @@ export function overviewOf(tool: AnyTool, input: Input, result: ToolResult): Too
     ...(OVERVIEWS[tool.name]?.(brief, result, input) ?? brief),
     ...Object.fromEntries(requested.map((name) => [name, brief[name] ?? result[name]])),
     references: undefined,
+    premises: undefined,
+    source: (result.premises as readonly Fact[] | undefined)?.[0]?.url,
   };
 }
 

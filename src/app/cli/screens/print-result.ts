@@ -1,13 +1,16 @@
 /** Prints a result for people: one screen by default, everything with `--detailed`, and advice as shell commands. */
+
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
+import type { NextCall } from '../../../runtime/schemas/common-fields.ts';
 import { type Shell, withShellAdvice } from '../advice/shell-advice.ts';
-import type { Input } from '../advice/shell-command.ts';
+import { type Input, shellCommand } from '../advice/shell-command.ts';
 import type { CommandContext } from '../context.ts';
 import { replayArgument } from '../input/replay-argument.ts';
 import { pageFor } from '../render/page.ts';
 import { renderResult, resultSections } from '../render/result.ts';
 import { fitScreen } from '../render/screen.ts';
+import { unbreakable } from '../render/wrap.ts';
 import { hasOption } from '../tool-binding.ts';
 import { overviewOf, pinnedFields } from './overview.ts';
 import { withoutReplay } from './test-run.ts';
@@ -28,13 +31,26 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     shell.command.opts().detailed === true ||
     input.response_format !== undefined;
   const selected = isFull ? result : await withReplayStep(overviewOf(tool, input, result), result, cli);
-  const shown = withShellAdvice(
+  const rewritten = withShellAdvice(
     withoutDrawingAdvice(tool.name === 'test_implementation' ? withoutReplay(selected) : selected, shell),
     shell,
   );
+  const shown = withCommands(rewritten, (result.next_calls ?? []) as readonly NextCall[], shell);
   if (isFull) return out.write(renderResult(shown, page));
   const hint = tool.name === 'plan_recovery' ? RUNBOOK_HINT : DETAILED_HINT;
   out.write(fitScreen(resultSections(shown, page, pinnedFields(tool, input)), [hint], page));
+}
+
+function withCommands(
+  { next_calls: _, ...result }: ToolResult,
+  calls: readonly NextCall[],
+  { command }: Shell,
+): ToolResult {
+  if (calls.length === 0) return result;
+  const commands = calls.map(
+    (call) => `${call.purpose}: ${unbreakable(shellCommand(command, call.tool, call.arguments))}`,
+  );
+  return { ...result, next_steps: [...((result.next_steps ?? []) as readonly string[]), ...commands] };
 }
 
 /** A replay token fills ten rows, so the overview refers to it by the id of a stored run. */

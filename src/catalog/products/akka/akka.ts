@@ -10,8 +10,7 @@ export const akka: Product = {
   elections: {
     heartbeatsBypassDisk: true,
     mainSetting: 'acceptable-heartbeat-pause',
-    withTwoMembers:
-      'With two nodes, the keep-majority strategy keeps the one with the lower address: if that one crashes, the other downs itself.',
+    hasOwnQuorumRule: true,
     settings: [
       { name: 'heartbeat-interval', defaultValue: 1000, scalesWithLatency: true },
       { name: 'acceptable-heartbeat-pause', defaultValue: 3000, scalesWithLatency: true },
@@ -42,7 +41,6 @@ export const akka: Product = {
       },
     ],
     rules: [],
-    otherTimeouts: ['stable-after', 'an ask timeout'],
     config: {
       file: 'application.conf',
       text:
@@ -51,8 +49,6 @@ export const akka: Product = {
         '  split-brain-resolver.stable-after = {stable-after} ms\n}\n',
     },
     detector: 'phi_accrual',
-    caveat: 'Without downing-provider-class, which is empty by default, no node is ever downed.',
-    notes: ['Singletons and shards move only after the resolver has downed the node.'],
     source: 'https://doc.akka.io/libraries/akka-core/current/typed/failure-detector.html',
   },
 };

@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
@@ -11,4 +12,15 @@ export const cassandra: Product = {
   elections,
   log,
   alsoFor: { replication: ['scylladb', 'scylla'], log: ['scylladb', 'scylla'] },
+  qualifiers: { all: 'replication replicas quorum' },
+  timeoutGuides: [
+    {
+      names: ['scylladb', 'scylla'],
+      unless: ['operator'],
+      fact: fact(
+        'https://github.com/scylladb/scylladb/blob/master/db/config.cc',
+        'The gossip of current ScyllaDB releases marks a node as down after failure_detector_timeout_in_ms (20000) without a reply to its echo messages.',
+      ),
+    },
+  ],
 };

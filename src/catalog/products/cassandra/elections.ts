@@ -2,7 +2,7 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 
 export const elections: ElectionSettings = {
   heartbeatsBypassDisk: true,
-  withTwoMembers: 'With two nodes, the consistency level decides whether the survivor can serve requests.',
+  hasOwnQuorumRule: true,
   settings: [
     {
       name: 'phi_convict_threshold',
@@ -13,7 +13,6 @@ export const elections: ElectionSettings = {
       max: 16,
       // https://docs.datastax.com/en/cassandra/3.0/cassandra/architecture/archDataDistributeFailDetect.html
       advisedMax: 12,
-      aboveMax: 'Cassandra accepts up to 16, but DataStax advises against values above 12.',
       scalesWithLatency: true,
     },
   ],
@@ -30,15 +29,7 @@ export const elections: ElectionSettings = {
     },
   ],
   rules: [],
-  otherTimeouts: [
-    'read_request_timeout',
-    'write_request_timeout',
-    'a driver’s request timeout (generate_retry_config)',
-  ],
   config: { file: 'cassandra.yaml', text: 'phi_convict_threshold: {phi_convict_threshold}\n' },
   detector: 'phi_accrual',
-  caveat:
-    'Cassandra elects no leader: requests succeed meanwhile if enough other replicas respond for their consistency level.',
-  notes: ['A convicted node gets no requests until it gossips again. Gossip is assumed to arrive once a second.'],
   source: 'https://cassandra.apache.org/doc/latest/cassandra/managing/configuration/cass_yaml_file.html',
 };

@@ -5,15 +5,8 @@ import * as explained from './log-explanations.ts';
 
 export const log: LogLines = {
   lacksConsensus: true,
-  advice: {
-    node_crash: [
-      'Find out why the node exited, and restart it. Repair it if it was down for longer than the hint window.',
-      'If it was down for longer than gc_grace_seconds, replace it instead, because its data could bring deleted rows back.',
-    ],
-    disk_full_quota: [
-      'Enlarge the volume, or remove snapshots that you no longer need (`nodetool listsnapshots`). Do not delete SSTables or commit logs by hand.',
-    ],
-  },
+  needsOwnProcedure: ['node_crash', 'disk_full_quota'],
+  isLeaderless: true,
   rows: [
     ['process_started', 'Cassandra version: '],
     ['process_started', 'Starting listening for CQL clients', { kind: 'ready' }],

@@ -6,6 +6,7 @@
 import type { Condition, Effect } from '../../../engines/audit/cluster.ts';
 import { isMet } from '../../../engines/audit/conditions.ts';
 import { choice, integer, type SettingValue, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { type Fact, fact } from '../../../kernel/fact.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { formatList, plural } from '../../../kernel/format.ts';
 import {
@@ -18,7 +19,9 @@ import {
 } from '../placement.ts';
 import type { Member, ProductRules, Replication, SimulationModel } from '../replication.ts';
 import { sameAs } from '../settings.ts';
-import { atLeast, groupOf, hasMajority, majorityOf, running } from '../voting.ts';
+import { atLeast, groupOf, majorityOf, running } from '../voting.ts';
+
+const SOURCE = 'https://cassandra.apache.org/doc/5.0/cassandra/architecture/dynamo.html#tunable-consistency';
 
 const LEVELS = [
   'LOCAL_ONE',
@@ -82,24 +85,21 @@ export const replication: Replication = {
   }),
   readBehavior,
   simulation,
-  source: 'https://cassandra.apache.org/doc/5.0/cassandra/architecture/dynamo.html#tunable-consistency',
+  facts: [
+    fact(
+      SOURCE,
+      'A request waits for the number of replicas that its consistency level names; LOCAL levels count only those in the data center of the coordinator.',
+    ),
+    fact(SOURCE, 'Timestamps decide which write wins, so clock skew can lose a later write.'),
+  ],
 };
 
-function readBehavior({ write, read }: SettingValues): string {
-  const levels = [String(write), String(read)];
-  if (levels.some((level) => level.endsWith('SERIAL')))
-    return 'Linearizability needs every write to be a lightweight transaction (with an IF condition) and every read to be serial. LOCAL_SERIAL suffices if all clients of a partition use one data center; otherwise use SERIAL.';
-  if (levels.includes('QUORUM') && levels.includes('LOCAL_QUORUM'))
-    return 'With several data centers, QUORUM and LOCAL_QUORUM need not intersect, so a read can miss the write.';
-  const localReads =
-    read === 'LOCAL_QUORUM' ? 'LOCAL_QUORUM reads are monotonic only while the client stays in one data center. ' : '';
-  const limit =
-    write === 'LOCAL_QUORUM' && read === 'LOCAL_QUORUM'
-      ? 'LOCAL_QUORUM gives this only within the data center of the write.'
-      : `${localReads}Only lightweight transactions (write=SERIAL and read=SERIAL here) order writes without relying on clocks.`;
-  return write === 'ALL'
-    ? limit
-    : `${limit} Deleted data can reappear if no repair runs within the tombstone grace period.`;
+function readBehavior({ write, read }: SettingValues): Fact | undefined {
+  if (![write, read].some(isLocalLevel)) return undefined;
+  return fact(
+    SOURCE,
+    'A LOCAL level waits only for replicas in one data center, so a read in another one can miss the write.',
+  );
 }
 
 /** Hints do not count toward a consistency level, so the quorums are strict. */
@@ -114,8 +114,7 @@ function simulation({ write, read, replication_factor: factor }: SettingValues, 
       sloppy_quorum: write === 'ANY',
     },
     differs: `it has one data center with ${replicas} replicas per key, keeps concurrent writes as siblings instead of only the latest, and understates availability because its clients do not avoid failed nodes`,
-    clockSkew:
-      'Cassandra keeps the write with the largest timestamp, so clock skew can lose a later, acknowledged write at any consistency level. The simulation uses vector clocks instead.',
+    clockSkew: true,
   };
 }
 
@@ -173,7 +172,6 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     formula: levels,
     isWorstCase: isPartitioned,
     layout: `${plural(replicas, 'replica')} per token range, ${levels}`,
-    outageNote: outageNote(members),
     ...(isLocal && localScope(centers, clients, settings)),
     scope: [
       isFactorAssumed ? `replication_factor was not given; ${largest} is assumed.` : '',
@@ -195,12 +193,8 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
         : [
             `A replication factor of ${crowded.factor} exceeds the ${plural(crowded.members.length, 'node')}, and consistency levels count the missing replicas as down.`,
           ]),
-      'Timestamps decide which write wins: with clock skew or ties, a later write can be lost at any level.',
     ],
-    assumes: [
-      'With authentication, logins also need the system_auth keyspace, whose replication is set separately.',
-      'Schema and topology changes are not covered; ScyllaDB needs a Raft majority for them.',
-    ],
+    assumes: ['Logins, schema changes and topology changes are not covered.'],
   };
 }
 
@@ -281,16 +275,6 @@ function replicasIn(scope: readonly DataCenter[]): number {
 
 function total(scope: readonly DataCenter[], countOf: (center: DataCenter) => number): number {
   return scope.reduce((sum, center) => sum + countOf(center), 0);
-}
-
-/** Names the dependencies that can fail although the keyspace is available. */
-function outageNote(members: readonly Member[]): string | undefined {
-  const up = running(members).length;
-  if (up === 0 || up === members.length) return undefined;
-  const logins = 'Logins can fail if system_auth has too few replicas.';
-  return hasMajority(members)
-    ? logins
-    : `${logins} Without a majority of all nodes, ScyllaDB allows no schema or topology change.`;
 }
 
 /** Every data center with replicas has clients, unless it is down: its clients must then use another one. */

@@ -6,9 +6,6 @@ import { replication } from './replication.ts';
 const FULL_OSD: Explanation = {
   mode: 'disk_full_quota',
   cause: 'reported an OSD that reached its full ratio, which blocks writes',
-  recovery: [
-    'Find that OSD with `ceph osd df`. Add capacity, or rebalance if other OSDs have space. Do not delete its files by hand.',
-  ],
 };
 
 export const cephMon: Product = {
@@ -51,4 +48,5 @@ export const cephMon: Product = {
       ['alarm_raised', 'Health check failed: … full osd(s)', { kind: 'disk_full', explanation: FULL_OSD }],
     ],
   },
+  qualifiers: { all: 'mon mons monitor monitors quorum storage rook corosync' },
 };

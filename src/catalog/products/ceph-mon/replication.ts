@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Replication } from '../replication.ts';
 import { majorityRules } from '../voting.ts';
 
@@ -10,5 +11,6 @@ export const replication: Replication = {
       'The nodes are monitors: the answer does not cover OSDs, for which settings must give the size and min_size of a pool.',
   }),
   protocol: 'multi-paxos',
-  source: 'https://docs.ceph.com/en/latest/rados/operations/add-or-rm-mons/',
+  reconfiguration: {},
+  facts: [fact('https://docs.ceph.com/en/latest/rados/operations/add-or-rm-mons/', 'The monitors need a majority.')],
 };

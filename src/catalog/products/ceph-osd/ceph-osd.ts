@@ -1,5 +1,7 @@
 /** A Ceph pool. A placement group (PG) serves neither reads nor writes with fewer than min_size copies or chunks. */
+
 import { choice, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { coordinationService } from '../coordination.ts';
 import { describePlacement, placedGroup, REPLICAS_MAX } from '../placement.ts';
 import type { Product } from '../product.ts';
@@ -38,10 +40,16 @@ export const cephOsd: Product = {
       'erasureCoded.codingChunks': sameAs('m'),
     },
     roles: { osd: {}, mon: { holdsData: false }, monitor: { holdsData: false } },
-    unmodeledEffects: { m: 'an erasure-coded pool needs k too, and without k this result is for a replicated pool' },
+    unmodeledEffects: ['m'],
     rules,
-    source: 'https://docs.ceph.com/en/latest/rados/operations/pools/',
+    facts: [
+      fact(
+        'https://docs.ceph.com/en/latest/rados/operations/pools/',
+        'A pool stores size copies or chunks of each object, and serves I/O only while min_size of them are available.',
+      ),
+    ],
   },
+  qualifiers: { all: 'replicas replication rook' },
 };
 
 export interface Pool {

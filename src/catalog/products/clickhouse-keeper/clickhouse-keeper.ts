@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { majorityRules } from '../voting.ts';
 
@@ -8,9 +9,24 @@ export const clickhouseKeeper: Product = {
     settings: [],
     rules: (members) => ({
       ...majorityRules(members),
-      staleReads: 'Replicated tables become read-only: INSERT fails and SELECT continues.',
+      servesStaleReads: true,
     }),
     protocol: 'raft',
-    source: 'https://clickhouse.com/docs/guides/sre/keeper/clickhouse-keeper',
+    facts: [
+      fact(
+        'https://clickhouse.com/docs/guides/sre/keeper/clickhouse-keeper',
+        'ClickHouse Keeper uses Raft, and needs a majority of its servers.',
+      ),
+    ],
   },
+  qualifiers: { all: 'ensemble quorum raft' },
+  timeoutGuides: [
+    {
+      names: ['clickhouse', 'keeper'],
+      fact: fact(
+        'https://clickhouse.com/docs/guides/sre/keeper/clickhouse-keeper',
+        'ClickHouse Keeper has heart_beat_interval_ms (500), election_timeout_lower_bound_ms (1000) and election_timeout_upper_bound_ms (2000) in coordination_settings.',
+      ),
+    },
+  ],
 };

@@ -1,5 +1,7 @@
 /** ClickHouse with ReplicatedMergeTree. Any replica of a shard serves reads and inserts, and inserts also need Keeper. */
+
 import { flag, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { plural } from '../../../kernel/format.ts';
 import { coordinationService } from '../coordination.ts';
@@ -19,6 +21,8 @@ import {
   STOPS,
 } from '../voting.ts';
 import { log } from './log.ts';
+
+const SOURCE = 'https://clickhouse.com/docs/reference/settings/session-settings/insert-quorum';
 
 /** Stands for `insert_quorum = 'auto'`, a majority. */
 const AUTO = -1;
@@ -46,14 +50,15 @@ export const clickhouse: Product = {
       replicas: sameAs('replication_factor'),
     },
     roles: { keeper: { holdsData: false }, zookeeper: { holdsData: false } },
-    unmodeledEffects: {
-      insert_quorum_parallel: 'if it is off, a table rejects a quorum insert until the previous one has completed',
-    },
+    unmodeledEffects: ['insert_quorum_parallel'],
     rules,
-    readBehavior:
+    readBehavior: fact(
+      SOURCE,
       'Replication is asynchronous, so a read on another replica can be stale. Reads see every acknowledged insert if insert_quorum is the number of replicas. A smaller quorum must be at least 2, and needs insert_quorum_parallel=0 and select_sequential_consistency=1; a replica that lags then rejects the read.',
-    source: 'https://clickhouse.com/docs/reference/settings/session-settings/insert-quorum',
+    ),
+    facts: [fact(SOURCE, 'An insert into a replicated table succeeds once insert_quorum replicas have stored it.')],
   },
+  qualifiers: { all: 'replicatedmergetree distributed replica replicas replication clickhouse-keeper zookeeper' },
 };
 
 function rules(members: readonly Member[], settings: SettingValues): ProductRules {
@@ -97,9 +102,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       ...(isSequentialVoid
         ? ['select_sequential_consistency does not work while insert_quorum_parallel is on, the default.']
         : []),
-      acks === 1
-        ? 'Without insert_quorum, an acknowledged insert may be on one replica only.'
-        : 'A quorum insert that fails may still have been stored, so a retry must send the same block to be deduplicated.',
+      ...(acks === 1 ? ['Without insert_quorum, an acknowledged insert may be on one replica only.'] : []),
     ],
   };
 }

@@ -2,7 +2,9 @@
  * CloudNativePG. The operator promotes the most advanced replica, however far behind it is. The instances hold no
  * election, because the Kubernetes API decides.
  */
+
 import { choice, integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { STANDBYS_MAX } from '../postgresql/replication.ts';
 import type { Replication } from '../replication.ts';
@@ -50,5 +52,10 @@ export const replication: Replication = {
       assumes: ['The operator and the Kubernetes API stay available.'],
     };
   },
-  source: 'https://cloudnative-pg.io/documentation/current/replication',
+  facts: [
+    fact(
+      'https://cloudnative-pg.io/documentation/current/replication',
+      'Replication is asynchronous by default. With dataDurability: required, a commit waits for synchronous.number standbys.',
+    ),
+  ],
 };

@@ -1,8 +1,10 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const cockroachdb: Product = {
   title: 'CockroachDB',
@@ -12,4 +14,15 @@ export const cockroachdb: Product = {
   elections,
   recovery: RUNBOOKS.cockroachdb,
   log,
+  qualifiers: { all: 'raft replicas' },
+  timeoutGuides: [
+    {
+      before: '25.2',
+      fact: fact(
+        'https://github.com/cockroachdb/cockroach/blob/master/pkg/base/config.go',
+        'Before v25.2, CockroachDB uses epoch leases, which move only after the liveness record of the failed node expires: within 6 s, or 9 s before v23.1.',
+      ),
+    },
+  ],
+  runbookScope,
 };

@@ -52,12 +52,6 @@ export const elections: ElectionSettings = {
     raftElection('COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS', 'COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS'),
   ],
   rules: [],
-  otherTimeouts: [
-    'server.time_until_store_dead',
-    '--max-offset',
-    'statement_timeout',
-    'a client’s request timeout (generate_retry_config)',
-  ],
   config: {
     file: 'cockroach.env',
     text:
@@ -67,8 +61,5 @@ export const elections: ElectionSettings = {
       'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION={COCKROACH_STORE_LIVENESS_SUPPORT_DURATION}ms\n',
   },
   detector: 'fixed',
-  caveat:
-    'These figures are for leader leases, the default since v25.2. Older releases use epoch leases, which take longer to move, and have other defaults before v23.1.',
-  notes: ['The environment variables are internal settings, which few clusters need to change.'],
   source: 'https://github.com/cockroachdb/cockroach/blob/master/pkg/base/config.go',
 };

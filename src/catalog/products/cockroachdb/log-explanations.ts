@@ -13,7 +13,6 @@ export const WAITING_TO_JOIN: Explanation = {
 export const MAX_OFFSET: Explanation = {
   mode: 'clock_skew',
   cause: 'stopped, because its clock offset to at least half of the nodes neared or exceeded --max-offset',
-  recovery: ['Synchronize the clocks of all nodes with the same time sources, then restart the node.'],
 };
 
 export const RANGE_UNAVAILABLE: Explanation = {

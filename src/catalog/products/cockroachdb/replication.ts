@@ -1,5 +1,7 @@
 /** CockroachDB: each range is a Raft group. System ranges have five replicas where five nodes exist. */
+
 import { integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { factorRemarks, multiRaftRules, placedMajority, REPLICAS_MAX } from '../placement.ts';
 import type { Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -39,15 +41,16 @@ export const replication: Replication = {
           ? []
           : ['More nodes do not tolerate more simultaneous failures; a higher num_replicas does.']),
       ],
-      assumes: [
-        'The failures overlap: a dead node is replaced only after server.time_until_store_dead, 5 minutes by default.',
-      ],
+      assumes: ['The failures overlap, so no dead node is replaced in between.'],
     };
   },
-  readBehavior:
-    'Transactions are serializable by default, and reads of a key are not stale while clock offsets stay within --max-offset. Follower reads (AS OF SYSTEM TIME) are stale by design.',
   protocol: 'raft',
-  source: 'https://www.cockroachlabs.com/docs/stable/configure-replication-zones',
+  facts: [
+    fact(
+      'https://www.cockroachlabs.com/docs/stable/configure-replication-zones',
+      'A range has num_replicas replicas, 3 by default; important system ranges have 5.',
+    ),
+  ],
 };
 
 /** With fewer nodes than num_replicas, the allocator avoids an even number of voters, so two nodes keep one. */

@@ -2,6 +2,8 @@ import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const consul: Product = {
   title: 'Consul',
@@ -11,4 +13,7 @@ export const consul: Product = {
   elections,
   recovery: RUNBOOKS.consul,
   alsoFor: { recovery: ['hashicorp-raft'] },
+  qualifiers: { all: 'hashicorp raft quorum kv', recovery: 'enterprise' },
+  timeoutGuides,
+  runbookScope,
 };

@@ -1,8 +1,11 @@
 import { choice, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import type { Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { majorityRules, withLocalReads } from '../voting.ts';
 import { PRE_VOTE_SINCE } from './elections.ts';
+
+const SOURCE = 'https://developer.hashicorp.com/consul/api-docs/features/consistency';
 
 /** The HTTP API selects a mode with a query parameter that needs no value, and the clients with a boolean. */
 function selects(consistency: string): (value: string) => SettingValues {
@@ -26,7 +29,7 @@ export const replication: Replication = {
   rules: (members, { consistency }) =>
     consistency === 'stale'
       ? withLocalReads(majorityRules(members), members)
-      : { ...majorityRules(members), staleReads: 'Reads in stale mode, the default for DNS, still work.' },
+      : { ...majorityRules(members), servesStaleReads: true },
   forwardsReads: true,
   consistency: ({ consistency }) => ({
     replication: 'consensus',
@@ -34,18 +37,23 @@ export const replication: Replication = {
   }),
   readBehavior: ({ consistency }) =>
     consistency === 'consistent'
-      ? 'Each HTTP read must request the consistent mode; DNS queries use the stale mode by default.'
+      ? fact(SOURCE, 'Each HTTP read must request the consistent mode; DNS queries use the stale mode by default.')
       : undefined,
   simulation: ({ consistency }) => ({
     protocol: 'raft',
     preVoteSince: PRE_VOTE_SINCE,
-    slowLeaderDisk:
-      'Unlike the simulated leader, a Consul leader replicates an entry only after it has stored it, so writes stall with its disk. Its heartbeats continue, so the stall need not cause an election.',
+    slowLeaderDisk: true,
     settings: {
       pre_vote: true,
       check_quorum: true,
       reads: consistency === 'stale' ? 'local' : consistency === 'consistent' ? 'read_index' : 'lease',
     },
   }),
-  source: 'https://developer.hashicorp.com/consul/api-docs/features/consistency',
+  reconfiguration: { catchesUpFirst: true },
+  facts: [
+    fact(
+      SOURCE,
+      'The Raft leader serves default reads, and first confirms its leadership with a quorum for consistent reads. Any server serves stale reads.',
+    ),
+  ],
 };

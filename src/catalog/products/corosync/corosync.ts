@@ -1,5 +1,7 @@
 /** Corosync's votequorum, which Pacemaker and Proxmox VE use. */
+
 import { flag, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import type { Product } from '../product.ts';
 import type { Member, ProductRules } from '../replication.ts';
@@ -21,8 +23,22 @@ export const corosync: Product = {
     ],
     roles: { qdevice: { holdsData: false }, qnetd: { holdsData: false } },
     rules,
-    source: 'https://manpages.debian.org/stable/corosync/votequorum.5.en.html',
+    facts: [
+      fact(
+        'https://manpages.debian.org/stable/corosync/votequorum.5.en.html',
+        'A partition is quorate with a majority of the votes; two_node sets the quorum to 1.',
+      ),
+    ],
   },
+  qualifiers: { all: 've quorum ceph-mon' },
+  timeoutGuides: [
+    {
+      fact: fact(
+        'https://manpages.debian.org/bookworm/corosync/corosync.conf.5.en.html',
+        'Corosync 3.1 declares a token loss after token (3000 ms; 1000 ms in older releases, which was too short for busy hosts) plus token_coefficient (650 ms) for each node beyond two, and can then wait for consensus (1.2 × that) before it forms a new membership.',
+      ),
+    },
+  ],
 };
 
 function rules(members: readonly Member[], { two_node: isTwoNode, qdevice }: SettingValues): ProductRules {
@@ -44,8 +60,7 @@ function rules(members: readonly Member[], { two_node: isTwoNode, qdevice }: Set
     formula,
     layout: formula,
     scope: 'The answer covers the cluster quorum, not the storage or the resources.',
-    staleReads:
-      'In Proxmox VE, /etc/pve becomes read-only and running guests continue, but a node with HA resources fences itself.',
+    servesStaleReads: true,
     remarks: [
       needsOne &&
         'With two_node, both sides of a partition keep the quorum, so only fencing prevents split brain; after a full restart, wait_for_all needs both nodes.',

@@ -3,6 +3,7 @@
  * the leader.
  */
 
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { singleRaftGroup } from '../voting.ts';
 
@@ -11,7 +12,10 @@ export const dqlite: Product = {
   replication: {
     ...singleRaftGroup(
       'The nodes are voters; standby and spare nodes do not count until they are promoted.',
-      'https://canonical.com/dqlite/docs/explanation/replication',
+      fact(
+        'https://canonical.com/dqlite/docs/explanation/replication',
+        'dqlite uses Raft, and needs a majority of its voters.',
+      ),
     ),
     roles: { standby: { votes: 0 }, spare: { votes: 0, holdsData: false } },
   },

@@ -3,6 +3,8 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const elasticsearch: Product = {
   title: 'Elasticsearch',
@@ -13,4 +15,10 @@ export const elasticsearch: Product = {
   recovery: RUNBOOKS.elasticsearch,
   log,
   alsoFor: { replication: ['opensearch'], elections: ['opensearch'], log: ['opensearch'] },
+  qualifiers: {
+    all: 'elasticsearch opensearch master masters master-eligible cluster-manager quorum replica replicas',
+    recovery: 'elastic-cloud-on-kubernetes',
+  },
+  timeoutGuides,
+  runbookScope,
 };

@@ -1,13 +1,15 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+import { fact } from '../../../kernel/fact.ts';
 
 const CHECK = 'cluster.fault_detection.leader_check';
+
+const SOURCE =
+  'https://www.elastic.co/docs/reference/elasticsearch/configuration-reference/discovery-cluster-formation-settings';
 
 export const elections: ElectionSettings = {
   heartbeatsBypassDisk: true,
   detectsClosedConnections: true,
   mainSetting: `${CHECK}.timeout`,
-  pauseCaveat:
-    'These settings cover only a pause of the master: other nodes are removed by cluster.fault_detection.follower_check or cluster.follower_lag.timeout (90 s).',
   settings: [
     { name: `${CHECK}.interval`, defaultValue: 1000, min: 100, scalesWithLatency: true },
     { name: `${CHECK}.timeout`, defaultValue: 10_000, min: 1, scalesWithLatency: true },
@@ -29,11 +31,6 @@ export const elections: ElectionSettings = {
     },
   ],
   rules: [],
-  otherTimeouts: [
-    'follower_check.timeout',
-    'index.unassigned.node_left.delayed_timeout',
-    'a search or request timeout (generate_retry_config)',
-  ],
   config: {
     file: 'elasticsearch.yml',
     text:
@@ -41,9 +38,6 @@ export const elections: ElectionSettings = {
       `${CHECK}.retry_count: {${CHECK}.retry_count}\n`,
   },
   detector: 'fixed',
-  caveat:
-    'The master checks the other nodes separately, with cluster.fault_detection.follower_check. Elastic advises against changing these settings: to detect a lost host sooner, set net.ipv4.tcp_retries2=5 in Linux, which these figures do not include.',
-  notes: ['Find the cause of failed checks before you raise a timeout.'],
-  source:
-    'https://www.elastic.co/docs/reference/elasticsearch/configuration-reference/discovery-cluster-formation-settings',
+  facts: [fact(SOURCE, 'Elastic advises against changing the fault detection settings.')],
+  source: SOURCE,
 };

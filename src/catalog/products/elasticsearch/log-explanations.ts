@@ -21,20 +21,11 @@ export const CORRUPT_SHARD: Explanation = {
   mode: 'disk_error',
   replaces: 'data_divergence',
   cause: 'found a corrupt copy of a shard',
-  recovery: [
-    'Check the kernel log and the storage for errors, and `_cluster/allocation/explain` for an intact copy, from which the shard recovers.',
-    'Without one, restore a snapshot. `elasticsearch-shard remove-corrupted-data` loses documents.',
-  ],
 };
 
 export const OTHER_CLUSTER: Explanation = {
   mode: 'membership_mistake',
   cause: 'reported a failed join, because the data path of the joining node belongs to a cluster with another UUID',
-  recovery: [
-    'Check that discovery points to the intended cluster, and whether the master nodes lost their data and bootstrapped a new one. If so, restore their data paths or a snapshot.',
-    "Keep the joining node's data path, which may hold the only copy of some shards. Remove cluster.initial_master_nodes once a cluster has formed.",
-    'Only if the node is meant to move to this cluster and its shards are no longer needed, start it with an empty data path.',
-  ],
 };
 
 export const CIRCUIT_BREAKER: Explanation = {
@@ -61,9 +52,6 @@ export const BOOTSTRAP_CHECK: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'refused to start, because a bootstrap check failed',
-  recovery: [
-    'Correct each check that the log lists. Kernel settings such as vm.max_map_count must be set on the host, not in the container.',
-  ],
 };
 
 export const FREE_DISK_SPACE = [
@@ -74,7 +62,6 @@ export const FREE_DISK_SPACE = [
 export const FLOOD_STAGE: Explanation = {
   mode: 'disk_full_quota',
   cause: 'exceeded the flood-stage disk watermark, which blocks writes to its indices even if the disk is not full',
-  recovery: FREE_DISK_SPACE,
 };
 
 export const READ_ONLY_BLOCK: Explanation = {
@@ -86,4 +73,11 @@ export const READ_ONLY_BLOCK: Explanation = {
 export const FLOOD_STAGE_REPORT: Explanation = {
   ...FLOOD_STAGE,
   cause: 'reported blocked writes, because a data node exceeded the flood-stage disk watermark',
+};
+
+export const QUORUM_DISCOVERED: Explanation = {
+  mode: 'election_failed',
+  isFinding: true,
+  cause: 'discovered a quorum, but joined no master',
+  confirmWith: 'the logs of the discovered master-eligible nodes',
 };

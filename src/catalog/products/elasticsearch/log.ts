@@ -21,19 +21,12 @@ const masterRows = (master: string): readonly FormatRow[] => [
     { kind: 'leader_announced' },
   ],
   ['leader_lost', `${master} node [{{about}}… failed, restarting discovery`],
+  ['election_failed', `${master} not discovered … which is a quorum`, { explanation: explained.QUORUM_DISCOVERED }],
   ['no_leader', `${master} not discovered`, { kind: 'discovery_timeout' }],
 ];
 
 export const log: LogLines = {
-  advice: {
-    node_lagging: [
-      'Check the disk, garbage collection and hot threads of that node. It rejoins automatically, and needs no rebuild.',
-    ],
-    gc_pause: [
-      'Find what fills the heap of that node, such as too many shards or large aggregations, and check that the host does not swap.',
-    ],
-    disk_full_quota: explained.FREE_DISK_SPACE,
-  },
+  needsOwnProcedure: ['node_lagging', 'gc_pause', 'disk_full_quota'],
   rows: [
     ['process_started', 'version[… pid[… build['],
     ['process_started', 'n.Node … [{self}] started', { kind: 'ready' }],

@@ -103,7 +103,7 @@ runbooks:
       - use: start
         action: Start all nodes, and check which indices are red
         for: healthy
-        danger: Dangling indices are not imported automatically; import them one by one after a check.
+        danger: Check each dangling index before you import or use it.
   - scenario: member-lost
     deployments: [systemd, docker-compose]
     replacesNode: true

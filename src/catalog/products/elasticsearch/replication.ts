@@ -2,8 +2,10 @@
  * Elasticsearch and OpenSearch. A shard needs one in-sync copy. Writes also need an elected master, and so a majority
  * of the master-eligible nodes; searches continue without one (cluster.no_master_block: write).
  */
+
 import type { Condition, ReplicaGroup } from '../../../engines/audit/cluster.ts';
 import { integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { plural } from '../../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../../kernel/limits.ts';
@@ -57,9 +59,12 @@ export const replication: Replication = {
   },
   combineRoles,
   rules,
-  readBehavior:
-    'A search sees a write only after a refresh (every second by default), and replicas refresh independently. A write whose refresh parameter is wait_for returns once it is searchable on every active copy. A get by id is real-time.',
-  source: 'https://www.elastic.co/docs/deploy-manage/production-guidance/availability-and-resilience',
+  facts: [
+    fact(
+      'https://www.elastic.co/docs/deploy-manage/production-guidance/availability-and-resilience',
+      'A cluster needs a majority of its master-eligible nodes to elect a master, and a copy of each shard.',
+    ),
+  ],
 };
 
 const NODE_ROLE = /^(?:master|cluster_manager|voting_only|data(?:_\w+)?|ingest|ml|transform|remote_cluster_client)$/;
@@ -124,7 +129,7 @@ function isTied(members: readonly Member[], settings: SettingValues): boolean {
 
 function masterOutage(members: readonly Member[], settings: SettingValues): string | undefined {
   if (isTied(members, settings))
-    return 'With exactly half of the master-eligible nodes up, a master is elected only if the node that is left out of the voting configuration is down. Before a planned removal, exclude the departing nodes with POST _cluster/voting_config_exclusions while a master is still elected.';
+    return 'With exactly half of the master-eligible nodes up, a master is elected only if the node that is left out of the voting configuration is down.';
   return running(voters(members)).length < mastersNeeded(members, settings)
     ? 'No master can be elected, so writes to all shards fail.'
     : undefined;

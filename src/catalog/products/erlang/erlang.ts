@@ -10,12 +10,7 @@ export const erlang: Product = {
   log: {
     companions: ['rabbitmq'],
     lacksConsensus: true,
-    advice: {
-      split_brain: [
-        'Check whether the partition has healed automatically, for example with `rabbitmqctl cluster_status`.',
-        'If not, choose the side that you trust most, save what you need from the others, and restart their nodes. Their changes since the partition are lost.',
-      ],
-    },
+    needsOwnProcedure: ['split_brain'],
     rows: [
       ['member_unreachable', '** Node {about} not responding **', { kind: 'timeout' }],
       [

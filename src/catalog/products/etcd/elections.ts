@@ -1,5 +1,8 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { atLeast, raftElection } from '../raft/elections.ts';
+
+const SOURCE = 'https://etcd.io/docs/v3.6/tuning/';
 
 export const elections: ElectionSettings = {
   // https://etcd.io/docs/v3.6/faq/
@@ -21,16 +24,11 @@ export const elections: ElectionSettings = {
       'https://github.com/etcd-io/etcd/blob/main/server/embed/config.go',
     ),
   ],
-  otherTimeouts: [
-    'heartbeat-interval',
-    'the TTL of a lease or lock (system="etcd-lease")',
-    'a client’s request timeout (generate_retry_config)',
-  ],
   config: {
     file: 'etcd.conf.yml',
     text: 'heartbeat-interval: {heartbeat-interval}\nelection-timeout: {election-timeout}\n',
   },
   detector: 'fixed',
-  notes: ['Give every member the same two values.'],
-  source: 'https://etcd.io/docs/v3.6/tuning/',
+  facts: [fact(SOURCE, 'Every member must have the same heartbeat interval and election timeout.')],
+  source: SOURCE,
 };

@@ -3,6 +3,8 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const etcd: Product = {
   title: 'etcd',
@@ -13,4 +15,9 @@ export const etcd: Product = {
   recovery: RUNBOOKS.etcd,
   log,
   alsoFor: { replication: ['kubernetes', 'k8s', 'openshift', 'okd', 'talos', 'k0s'], recovery: ['kubernetes', 'k8s'] },
+  qualifiers: {
+    all: 'raft quorum kv embedded external stacked backend datastore master masters member members openshift okd talos k0s',
+  },
+  timeoutGuides,
+  runbookScope,
 };

@@ -10,16 +10,7 @@ const OTHER_CLUSTER = { kind: 'cluster_id_mismatch', explanation: explained.OTHE
 
 export const log: LogLines = {
   companions: ['kubernetes-lease'],
-  advice: {
-    clock_skew: [
-      "Compare the members' clocks directly: a slow network or a paused member also inflates etcd's estimate.",
-      'If they differ, run time synchronization on every member, with the same sources.',
-    ],
-    NOSPACE: [
-      'Save a snapshot, compact the key space, defragment one member at a time, then run `etcdctl alarm disarm`.',
-      'If the live data is near the quota, raise --quota-backend-bytes.',
-    ],
-  },
+  needsOwnProcedure: ['clock_skew', 'NOSPACE'],
   rows: [
     ['process_started', 'etcd Version:'],
     ['process_started', 'starting an etcd server… name={self} '],

@@ -1,6 +1,9 @@
 import { choice, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import type { Member, ProductRules, Replication, RoleTraits } from '../replication.ts';
 import { atLeast, groupOf, majorityRules, STOPS, voters, withLocalReads } from '../voting.ts';
+
+const SOURCE = 'https://etcd.io/docs/v3.6/learning/api_guarantees/';
 
 const NON_MEMBER: RoleTraits = { votes: 0, holdsData: false };
 /** The roles of Kubernetes nodes, as kubeadm, k3s and RKE2 spell them. */
@@ -47,17 +50,20 @@ export const replication: Replication = {
     replication: 'consensus',
     reads: consistency === 's' ? 'any' : 'confirmed',
   }),
-  readBehavior: 'Watches are not linearizable, so a cache that a watch updates can be stale.',
-  replicaReads:
-    'This applies to serializable reads, and to v2 reads without quorum=true; the default reads of the v3 API are linearizable on any member.',
+  readBehavior: fact(SOURCE, 'Watches are not linearizable, so a cache that a watch updates can be stale.'),
   simulation: ({ consistency }) => ({
     protocol: 'raft',
     preVoteSince: 'etcd 3.5',
-    slowLeaderDisk:
-      'Unlike the simulated leader, an etcd leader sends no heartbeats while it waits for a WAL write: requests stall, and a write that outlasts the election timeout can cause an election.',
+    slowLeaderDisk: true,
     settings: { pre_vote: true, check_quorum: true, reads: consistency === 's' ? 'local' : 'read_index' },
   }),
-  source: 'https://etcd.io/docs/v3.6/learning/api_guarantees/',
+  reconfiguration: { catchesUpFirst: true, addsOnlyIfHealthy: true, relaxedIn: '3.5.30 and 3.6.11' },
+  facts: [
+    fact(
+      SOURCE,
+      'Writes and linearizable reads go through Raft consensus. Serializable reads do not, and can be stale.',
+    ),
+  ],
 };
 
 /** Resolves the ROLES column of `kubectl get nodes`, where `master` is the former name of `control-plane`. */
@@ -85,7 +91,7 @@ function rules(nodes: readonly Member[], { consistency, datastore }: SettingValu
     ? withLocalReads(quorum, nodes)
     : {
         ...quorum,
-        staleReads: 'Serializable reads still work, and may be stale. Under Kubernetes, running pods continue.',
+        servesStaleReads: true,
       };
 }
 

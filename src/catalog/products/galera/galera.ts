@@ -1,7 +1,9 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const galera: Product = {
   title: 'Galera Cluster',
@@ -11,4 +13,15 @@ export const galera: Product = {
   recovery: RUNBOOKS.galera,
   log,
   alsoFor: { recovery: ['mariadb'] },
+  qualifiers: { all: 'mysql mariadb percona', replication: 'replication', recovery: 'garbd haproxy proxysql' },
+  manages: 'mysql',
+  timeoutGuides: [
+    {
+      fact: fact(
+        'https://galeracluster.com/library/kb/wan-replication.html',
+        'Galera evicts a silent node after evs.suspect_timeout (5 s) if all others agree, and otherwise after evs.inactive_timeout (15 s); commits stall until then. The remaining nodes need a majority, so two nodes need an arbitrator. For a WAN, its manual suggests evs.keepalive_period=PT3S, evs.suspect_timeout=PT30S, evs.inactive_timeout=PT1M and evs.install_timeout=PT1M in wsrep_provider_options.',
+      ),
+    },
+  ],
+  runbookScope,
 };

@@ -17,10 +17,6 @@ export const IGNORED_SPLIT_BRAIN: Explanation = {
 export const TWO_PRIMARIES: Explanation = {
   mode: 'split_brain',
   cause: 'met a second primary component of its cluster, so both may have accepted writes',
-  recovery: [
-    'Stop client writes to one component, and back up both.',
-    'Save the writes that only that component has, then rejoin its nodes with a full state transfer, which discards them.',
-  ],
 };
 
 export const NO_DONOR: Explanation = {
@@ -52,18 +48,11 @@ export const BF_BF_CONFLICT: Explanation = {
 export const AHEAD_OF_GROUP: Explanation = {
   mode: 'data_divergence',
   cause: 'refused to join, because it has transactions that the cluster lacks',
-  recovery: [
-    'Back up this node before you remove grastate.dat as the message suggests: the state transfer that follows discards those transactions.',
-    "If the cluster was bootstrapped from an outdated node, save the cluster's writes since then, stop it, and bootstrap it from the node with the highest seqno.",
-  ],
 };
 
 export const SAME_UUID: Explanation = {
   mode: 'membership_mistake',
   cause: 'stopped, because the cluster already has a member with its UUID',
-  recovery: [
-    'Check whether that member is a copy of this node, or its own earlier process, and start this node again. Galera has removed gvwstate.dat, so the node gets a new UUID; delete no data.',
-  ],
 };
 
 export const NOT_READY: Explanation = {

@@ -11,23 +11,9 @@ const NO_DONOR = { explanation: explained.NO_DONOR } as const;
 export const log: LogLines = {
   companions: ['mysql'],
   lacksConsensus: true,
-  advice: {
-    bootstrap_refused: [
-      'Check whether any node still has a primary component. If so, start this node without bootstrapping.',
-      'Otherwise compare the seqno of all nodes (grastate.dat, or `mysqld --wsrep-recover`), and bootstrap only the node with the highest, after setting safe_to_bootstrap: 1 in its grastate.dat.',
-    ],
-    state_transfer_send_failed: [
-      "Leave the donor's data as it is: the donor holds the good copy.",
-      "Read the SST tool's log on the donor and on the joiner, fix the error that it reports, and restart the joiner.",
-    ],
-    data_loss_risk: [
-      "Back up this node's data directory before it starts again: a state transfer would overwrite the transactions that only it has.",
-      "Compare its seqno with the cluster's, and decide which history to keep.",
-    ],
-    node_crash: [
-      'Find out why the node exited. If another node has a primary component, start this one without bootstrapping; it catches up by a state transfer.',
-    ],
-  },
+  needsOwnProcedure: ['bootstrap_refused', 'state_transfer_send_failed', 'data_loss_risk', 'node_crash'],
+  isLeaderless: true,
+  supervises: 'mysql',
   rows: [
     ['identity', '({self}, … connection established to {same} tcp://{same}'],
     ['identity', 'Server {self} connected to cluster at position'],
@@ -140,3 +126,9 @@ export const log: LogLines = {
     ],
   ],
 };
+
+/** Galera prints the exit status of an SST script as if it were an errno, in lines with this text. */
+export const FALSE_ERRNO_MARKER = 'WSREP';
+
+/** Galera handles its own row conflicts, whose messages name no binary log. */
+export const HANDLED_CONFLICT_MARKER = 'log FIRST';

@@ -1,6 +1,8 @@
 /** A replicated GlusterFS volume with one brick per node. Consecutive bricks form a replica set. */
+
 import type { Condition } from '../../../engines/audit/cluster.ts';
 import { choice, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { REPLICAS_MAX, requireNodesFor } from '../placement.ts';
 import type { Product } from '../product.ts';
@@ -31,8 +33,14 @@ export const glusterfs: Product = {
     alternatives: [{ settings: { [QUORUM_TYPE]: 'auto' } }],
     roles: { brick: {} },
     rules,
-    source: 'https://docs.gluster.org/en/latest/Administrator-Guide/arbiter-volumes-and-quorum/',
+    facts: [
+      fact(
+        'https://docs.gluster.org/en/latest/Administrator-Guide/arbiter-volumes-and-quorum/',
+        'With the client quorum auto, a replica set needs more than half of its bricks, or exactly half including the first.',
+      ),
+    ],
   },
+  qualifiers: { all: 'replica' },
 };
 
 function rules(nodes: readonly Member[], settings: SettingValues): ProductRules {
@@ -75,7 +83,6 @@ function rules(nodes: readonly Member[], settings: SettingValues): ProductRules 
     remarks: [
       allowsSplitBrain && 'Both sides of a partition accept writes, so files can end in split brain.',
       type === 'auto' && size % 2 === 0 && 'With exactly half of the bricks up, the first brick must be among them.',
-      'After a crash, I/O hangs for network.ping-timeout, 42 s by default.',
     ].filter((remark) => remark !== false),
   };
 }

@@ -63,7 +63,6 @@ export const elections: ElectionSettings = {
     atLeast('ElectionTimeout', 1, 'HeartbeatTimeout', HASHICORP_RAFT),
     atLeast('HeartbeatTimeout', 1, 'LeaderLeaseTimeout', HASHICORP_RAFT),
   ],
-  otherTimeouts: ['LeaderLeaseTimeout', 'the timeout of Apply or of the transport'],
   config: {
     file: 'raft.go',
     text:
@@ -72,6 +71,5 @@ export const elections: ElectionSettings = {
       'config.LeaderLeaseTimeout = {LeaderLeaseTimeout} * time.Millisecond\n',
   },
   detector: 'fixed',
-  notes: [],
   source: HASHICORP_RAFT,
 };

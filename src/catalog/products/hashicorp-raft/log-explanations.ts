@@ -19,29 +19,16 @@ export const CONFLICTING_ADDRESS: Explanation = {
 export const CONFLICTING_ID: Explanation = {
   mode: 'membership_mistake',
   cause: 'saw two members with the same node id',
-  recovery: [
-    'If one agent was renamed, restore its name or remove the old name with `consul force-leave -prune`.',
-    'If two agents share the id, as after cloning a machine, stop the copy and give it a unique node_id. Do not start a server with Raft data copied from another.',
-  ],
 };
 
 export const TWO_BOOTSTRAPS: Explanation = {
   mode: 'unsafe_bootstrap',
   cause: 'found two servers in bootstrap mode, each of which can form its own cluster',
-  recovery: [
-    'If the servers belong to separate clusters, correct their join addresses and give each cluster its own gossip key. Delete no data.',
-    'If they are meant to be one cluster, save a snapshot from each, and decide which has the data to keep.',
-    'For one cluster, replace the bootstrap option with bootstrap_expect. Rejoin the other server with its data directory moved aside, because Raft logs cannot be merged.',
-  ],
 };
 
 export const GOSSIP_KEY: Explanation = {
   mode: 'auth_failure',
   cause: 'could not decrypt gossip from another agent: their encryption keys or settings differ',
-  recovery: [
-    'If the other agent belongs to another cluster, correct its join addresses and keep the keys different.',
-    'Otherwise compare the gossip keys of both agents. After the first start, an agent uses the keyring file in its data directory and ignores `encrypt`.',
-  ],
 };
 
 export const NO_LEADER: Explanation = {

@@ -8,12 +8,7 @@ import { failedStart } from '../log-causes.ts';
 import * as explained from './log-explanations.ts';
 
 export const log: LogLines = {
-  advice: {
-    snapshot: [
-      "Read the error in that line, and the receiver's log: the receiver may be down, out of disk space, or too slow for the timeout.",
-      'Fix that error. The leader retries the snapshot by itself.',
-    ],
-  },
+  needsOwnProcedure: ['snapshot'],
   rows: [
     ['process_started', 'initial configuration…[{members}]'],
     ['process_started', 'Initial configuration (index=…): [{members}]'],

@@ -6,12 +6,7 @@ export const hdfs: Product = {
   log: {
     companions: ['zookeeper', 'zookeeper-client'],
     lacksConsensus: true,
-    advice: {
-      disk_full_quota: [
-        "Enlarge the volume, or remove files from it that are not HDFS's. Do not delete edits, fsimage or block files by hand.",
-        'Restart the daemon if it exited. If the NameNode is in safe mode, run `hdfs dfsadmin -safemode leave` once there is space.',
-      ],
-    },
+    needsOwnProcedure: ['disk_full_quota'],
     rows: [
       ['process_started', 'STARTUP_MSG: Starting'],
       ['shutdown_requested', 'SHUTDOWN_MSG: Shutting down'],

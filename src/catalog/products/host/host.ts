@@ -1,12 +1,14 @@
 /** Crash and error messages from the operating system, container runtime and language runtime, for any server. */
-import { allocationFailed, failedStart } from '../log-causes.ts';
+
+import { FALSE_ERRNO_MARKER } from '../galera/log.ts';
+import { ALLOCATION_FAILED, failedStart } from '../log-causes.ts';
 import type { Product } from '../product.ts';
 import * as explained from './log-explanations.ts';
 
 const NOT_YET_VALID = { kind: 'not_yet_valid', isReason: true } as const;
-const ALLOCATION_FAILED = {
+const OUT_OF_MEMORY_ROW = {
   kind: 'out_of_memory',
-  explanation: allocationFailed("the process's memory settings"),
+  explanation: ALLOCATION_FAILED,
 } as const;
 
 export const host: Product = {
@@ -32,7 +34,7 @@ export const host: Product = {
         'A process of this unit has been killed by the OOM killer',
         { kind: 'out_of_memory', explanation: explained.OOM_KILLED },
       ],
-      ['process_crashed', 'fatal error: runtime: out of memory', ALLOCATION_FAILED],
+      ['process_crashed', 'fatal error: runtime: out of memory', OUT_OF_MEMORY_ROW],
       [
         'process_crashed',
         'java.lang.OutOfMemoryError: unable to create …native thread',
@@ -48,7 +50,7 @@ export const host: Product = {
         'java.lang.OutOfMemoryError: {reason}',
         { kind: 'out_of_memory', explanation: explained.JVM_MEMORY },
       ],
-      ['process_crashed', 'insufficient memory for the Java Runtime Environment', ALLOCATION_FAILED],
+      ['process_crashed', 'insufficient memory for the Java Runtime Environment', OUT_OF_MEMORY_ROW],
       ['process_crashed', 'A fatal error has been detected by the Java Runtime Environment', { kind: 'signal' }],
       ['process_crashed', 'panic: runtime error: {reason}', { kind: 'panic' }],
       // etcd, Consul, Vault and containerd all embed bbolt.
@@ -78,8 +80,7 @@ export const host: Product = {
       ],
       ['alarm_raised', 'No space left on device', { kind: 'disk_full', isReason: true }],
       ['alarm_raised', 'no space left on device', { kind: 'disk_full', isReason: true }],
-      // Galera prints the exit status of an SST script as if it were an errno.
-      ['disk_error', 'Input/output error', { isReason: true, unless: 'WSREP' }],
+      ['disk_error', 'Input/output error', { isReason: true, unless: FALSE_ERRNO_MARKER }],
       // A pseudoterminal returns this error when its other end closes.
       ['request_failed', '/dev/ptmx: input/output error', { isReason: true }],
       ['disk_error', 'input/output error', { isReason: true, unless: ' /dev/std' }],

@@ -1,6 +1,8 @@
 /** The hash ring of ingesters that Loki, Mimir, Cortex and Tempo share. Its quorums count the configured factor. */
+
 import { isMet } from '../../../engines/audit/conditions.ts';
 import { flag, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { describePlacement, membersBySite, placedGroup, REPLICAS_MAX, USUAL_FACTOR } from '../placement.ts';
 import type { Product } from '../product.ts';
@@ -30,8 +32,14 @@ export const ingesterRing: Product = {
     alternatives: [{ settings: { [ZONE_AWARENESS]: true } }, { settings: { replication_factor: 1 } }],
     roles: { ingester: {} },
     rules,
-    source: 'https://github.com/grafana/dskit/blob/main/ring/replication_strategy.go',
+    facts: [
+      fact(
+        'https://github.com/grafana/dskit/blob/main/ring/replication_strategy.go',
+        'A write needs a majority of the replication factor to be healthy instances.',
+      ),
+    ],
   },
+  qualifiers: { all: 'distributed' },
 };
 
 function rules(members: readonly Member[], settings: SettingValues): ProductRules {

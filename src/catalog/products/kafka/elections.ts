@@ -1,4 +1,5 @@
 import type { ElectionSettings, FailoverWindow } from '../../../engines/elections/election-system.ts';
+import { fact } from '../../../kernel/fact.ts';
 
 const KAFKA = 'https://kafka.apache.org/documentation/#brokerconfigs';
 const KAFKA_CONSUMER = 'https://kafka.apache.org/documentation/#consumerconfigs';
@@ -10,8 +11,6 @@ const KIP_1236 =
 export const SESSION_LIMITS = {
   min: 6000,
   max: 1_800_000,
-  belowMin: 'That limit is the default of the broker setting group.min.session.timeout.ms.',
-  aboveMax: 'That limit is the default of the broker setting group.max.session.timeout.ms.',
 };
 
 export const controllers: ElectionSettings = {
@@ -43,16 +42,10 @@ export const controllers: ElectionSettings = {
       'controller.quorum.election.backoff.max.ms={controller.quorum.election.backoff.max.ms}\n',
   },
   detector: 'fixed',
-  scope:
-    'This answer is for controller.quorum.fetch.timeout.ms, which applies only between controllers. A silent broker is fenced and loses its partitions after broker.session.timeout.ms, 9 s by default (system="kafka-broker"); for rebalances, use system="kafka-consumer".',
-  caveat:
-    'The followers time out at about the same time, so split votes are common; each adds one to two election timeouts.',
-  notes: [],
   source: KAFKA,
 };
 
 export const brokers: ElectionSettings = {
-  pauseCaveat: 'The pause is taken as a stop of a broker: for a slow consumer, do not apply these settings.',
   hasExternalCoordinator: true,
   settings: [
     { name: 'broker.heartbeat.interval.ms', defaultValue: 2000, min: 1, scalesWithLatency: true },
@@ -79,11 +72,6 @@ export const brokers: ElectionSettings = {
       'broker.session.timeout.ms={broker.session.timeout.ms}\n',
   },
   detector: 'fixed',
-  scope:
-    'This answer is for broker.session.timeout.ms, after which the controller fences a silent broker. For a consumer’s session.timeout.ms or max.poll.interval.ms, use system="kafka-consumer"; for controller elections, system="kafka-kraft"; for a shrinking ISR, system="kafka-isr"; for request and delivery timeouts, generate_retry_config.',
-  caveat:
-    'These settings are for KRaft mode, and need a controller majority; with ZooKeeper, zookeeper.session.timeout.ms applies. If the active controller fails with the broker, its successor restarts the session. Clients must then refresh their metadata.',
-  notes: ['A broker that shuts down cleanly hands over its partitions first.'],
   source: KAFKA,
 };
 
@@ -91,14 +79,10 @@ export const brokers: ElectionSettings = {
 export const consumers: ElectionSettings = {
   hasExternalCoordinator: true,
   heartbeatsBypassDisk: true,
-  pauseCaveat:
-    'The pause is taken as a stop of the whole process. Most clients send heartbeats in the background, so slow processing must fit only into max.poll.interval.ms (300000 by default).',
   processingLimit: {
     setting: 'max.poll.interval.ms',
     defaultMs: 300_000,
     configText: 'max.poll.interval.ms={ms}\n',
-    otherClients:
-      'Sarama and franz-go have a rebalance timeout instead, and KafkaJS sends no heartbeats while a handler runs: for those, pass the client’s name as system.',
   },
   settings: [
     { name: 'session.timeout.ms', defaultValue: 45_000, ...SESSION_LIMITS, scalesWithLatency: true },
@@ -115,22 +99,11 @@ export const consumers: ElectionSettings = {
       source: KAFKA_CONSUMER,
     },
   ],
-  otherTimeouts: [
-    'heartbeat.interval.ms',
-    'max.poll.interval.ms (system="kafka max.poll.interval.ms")',
-    'request.timeout.ms (generate_retry_config)',
-  ],
   config: {
     file: 'consumer.properties',
     text: 'session.timeout.ms={session.timeout.ms}\nheartbeat.interval.ms={heartbeat.interval.ms}\n',
   },
   detector: 'fixed',
-  caveat:
-    'A consumer that does not poll for max.poll.interval.ms also leaves the group, even if its heartbeats are healthy.',
-  notes: [
-    'The session defaults to 10 s before Kafka 3.0, and in some other clients. With group.protocol=consumer, the brokers set it with group.consumer.session.timeout.ms.',
-    'The other consumers rejoin at their next poll, which takes additional time.',
-  ],
   source: KAFKA_CONSUMER,
 };
 
@@ -147,15 +120,14 @@ export const kafkaJsConsumers: ElectionSettings = {
   timeout: { sessionTimeout: 1 },
   windows: [consumerFailover('heartbeatInterval', 'sessionTimeout')],
   rules: [{ setting: 'sessionTimeout', atLeast: { heartbeatInterval: 1 }, strictly: true, source: KAFKAJS }],
-  otherTimeouts: ['heartbeatInterval', 'rebalanceTimeout', 'requestTimeout (generate_retry_config)'],
   config: {
     file: 'kafka.consumer() options',
     text: 'sessionTimeout: {sessionTimeout},\nheartbeatInterval: {heartbeatInterval},\nrebalanceTimeout: {rebalanceTimeout},\n',
   },
   detector: 'fixed',
-  caveat:
-    'KafkaJS has no max.poll.interval.ms and sends no heartbeats while a handler runs: sessionTimeout must exceed the longest processing time (pause_ms), unless the handler calls heartbeat().',
-  notes: ['The other consumers rejoin when their handlers return, which takes additional time.'],
+  facts: [
+    fact(KAFKAJS, 'sessionTimeout must exceed the longest processing time, unless the handler calls heartbeat().'),
+  ],
   source: KAFKAJS,
 };
 

@@ -3,6 +3,8 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { brokers, consumers, controllers, kafkaJsConsumers } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const kafka: Product = {
   title: 'Kafka',
@@ -13,15 +15,22 @@ export const kafka: Product = {
   log,
   alsoFor: {
     replication: ['msk', 'kafka-kraft', 'kafka-broker', 'kafka-consumer', 'kafkajs'],
-    recovery: ['kafka-kraft', 'kafka-broker', 'kafka-consumer', 'kafkajs'],
+
     log: ['kafka-kraft', 'kafka-broker', 'kafka-consumer', 'kafkajs'],
   },
+  qualifiers: {
+    all: 'broker brokers controller controllers quorum replication replicas zookeeper',
+    replication: 'amazon aws',
+  },
+  timeoutGuides,
+  runbookScope,
 };
 
 export const kafkaKraft: Product = {
   title: 'Kafka (KRaft)',
   aliases: ['kraft', 'kafka-controller', 'kafka-controllers'],
   elections: controllers,
+  qualifiers: { all: 'kafka controller controllers quorum' },
 };
 
 export const kafkaBroker: Product = {
@@ -29,6 +38,7 @@ export const kafkaBroker: Product = {
   aliases: ['kafka-kraft-broker', 'kraft-broker'],
   elections: brokers,
   alsoFor: { elections: ['kafka'] },
+  qualifiers: { all: 'broker brokers kafka-kraft zookeeper' },
 };
 
 export const kafkaConsumer: Product = {
@@ -45,10 +55,12 @@ export const kafkaConsumer: Product = {
     'confluent-kafka-dotnet',
   ],
   elections: consumers,
+  qualifiers: { all: 'kafka' },
 };
 
 export const kafkaJs: Product = {
   title: 'KafkaJS',
   aliases: ['kafka-js', 'kafkajs-consumer'],
   elections: kafkaJsConsumers,
+  qualifiers: { all: 'kafka' },
 };

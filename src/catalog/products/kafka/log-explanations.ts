@@ -21,38 +21,21 @@ export const TOO_FEW_BROKERS: Explanation = {
 export const CLUSTER_ID: Explanation = {
   mode: 'membership_mistake',
   cause: 'refused to start, because the cluster id in its meta.properties differs from the one in ZooKeeper',
-  recovery: [
-    'Check that zookeeper.connect names the right ensemble and chroot path, and that ZooKeeper still has its data.',
-    'If ZooKeeper lost its data, restore it. Do not delete meta.properties or the log directories to get past the check: they may be the only copy, and an empty ZooKeeper does not know their topics.',
-    'Only if all records are disposable, as in a development setup, start the broker with empty log directories.',
-  ],
 };
 
 export const BROKER_ID: Explanation = {
   mode: 'membership_mistake',
   cause: 'refused to start, because its broker.id differs from the one in its meta.properties',
-  recovery: [
-    'If the log directories belong to this broker, set broker.id to the stored value. Otherwise correct log.dirs or the mounted volume.',
-    'Delete nothing: partitions are assigned to the stored id.',
-  ],
 };
 
 export const UNCLEAN_ELECTION: Explanation = {
   mode: 'data_loss_risk',
   cause: 'elected an out-of-sync replica as leader, so acknowledged records may be lost',
-  recovery: [
-    'Copy the partition directory of the former leader before that broker restarts, because it will truncate its log to match the new leader.',
-    'Set unclean.leader.election.enable=false for topics that must not lose records.',
-  ],
 };
 
 export const POLL_INTERVAL: Explanation = {
   mode: 'configuration_mistake',
   cause: 'left its consumer group because it did not poll within max.poll.interval.ms',
-  recovery: [
-    'Check whether the consumer was blocked between two polls.',
-    'If processing takes that long, process fewer records per poll, or raise max.poll.interval.ms above the longest processing time.',
-  ],
 };
 
 export const CLOSED_HANDSHAKE: Explanation = {
@@ -81,11 +64,6 @@ export const OFFLINE_PARTITION: Explanation = {
 export const KRAFT_CLUSTER_ID: Explanation = {
   mode: 'membership_mistake',
   cause: 'was rejected by a KRaft controller that has another cluster id',
-  recovery: [
-    'Compare cluster.id in meta.properties on all nodes, and check that the configured controllers belong to the intended cluster.',
-    'In a new cluster without data, format every node with the same cluster id; a container may generate its own.',
-    'Otherwise find out which node lost its storage and was formatted again. Keep the log directories of the others.',
-  ],
 };
 
 export const NO_ZOOKEEPER: Explanation = {

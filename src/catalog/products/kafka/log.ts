@@ -12,16 +12,7 @@ const CONTROLLER = { group: 'controller' } as const;
 export const log: LogLines = {
   companions: ['zookeeper', 'zookeeper-client'],
   lacksConsensus: true,
-  advice: {
-    disk_full_quota: [
-      "Enlarge the volume of log.dirs, or remove files from it that are not Kafka's. Do not delete log segments by hand.",
-      'Restart the broker, then reassign partitions, or lower retention.ms or retention.bytes of topics whose old records may be deleted.',
-    ],
-    node_crash: ['Find out why the broker exited, restart it, and wait until no partition is under-replicated.'],
-    node_crash_leader_failover: [
-      'Find out why the broker exited, restart it, and wait until no partition is under-replicated.',
-    ],
-  },
+  needsOwnProcedure: ['disk_full_quota', 'node_crash', 'node_crash_leader_failover'],
   rows: [
     ['process_started', 'Registered …kafka:type=kafka.Log4jController'],
     ['process_started', '[KafkaServer id={self}] started', { kind: 'ready' }],

@@ -2,9 +2,11 @@
  * Kafka partitions. A partition needs one in-sync replica to have a leader, and min.insync.replicas of them to accept
  * writes with acks=all. KRaft controllers form a separate Raft group.
  */
+
 import type { Condition, ReplicaGroup } from '../../../engines/audit/cluster.ts';
 import { isMet } from '../../../engines/audit/conditions.ts';
 import { choice, flag, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import type { Requirement } from '../../../kernel/verdict.ts';
 import {
@@ -80,23 +82,25 @@ export const replication: Replication = {
     zookeeper: { isController: true, holdsData: false },
   },
   rules,
-  readBehavior:
-    'Consumers read each partition in order, and only records that all in-sync replicas have. With acks=all, an acknowledged record survives while one of those replicas does; with acks=1 or 0, a leader change can lose it.',
   simulation: (
     { acks, 'min.insync.replicas': minIsr, 'unclean.leader.election.enable': unclean, 'replication.factor': factor },
     nodes,
   ) => ({
     protocol: 'isr-log',
-    slowLeaderDisk: 'Unlike the simulated leader, a Kafka broker does not wait for fsync by default.',
-    silentFollower:
-      'With acks=all, a follower that stops fetching delays writes until it leaves the ISR: when it is fenced (broker.session.timeout.ms, 9 s) or after replica.lag.time.max.ms (30 s). The simulator waits much less.',
+    slowLeaderDisk: true,
+    silentFollower: true,
     settings: { min_isr: Number(minIsr), unclean_election: unclean === true },
     ...fewerReplicasThanNodes(Number(factor), nodes),
     ...(acks !== 'all' && {
       unmodeled: `With acks=${acks}, a leader change can lose records that the producer saw as sent, but the simulation always uses acks=all.`,
     }),
   }),
-  source: 'https://kafka.apache.org/41/documentation.html#topicconfigs_min.insync.replicas',
+  facts: [
+    fact(
+      'https://kafka.apache.org/41/documentation.html#topicconfigs_min.insync.replicas',
+      'A write with acks=all fails while a partition has fewer than min.insync.replicas in-sync replicas.',
+    ),
+  ],
 };
 
 /** The in-sync replicas that a write needs. Since Kafka 3.7, the replication factor caps min.insync.replicas. */
@@ -205,6 +209,7 @@ function transactionLog(settings: SettingValues, brokers: number): { replicas: n
 function assumptions(hasControllers: boolean): string[] {
   return [
     'The leader is an in-sync replica, so it has every record that acks=all acknowledged.',
+    '__consumer_offsets has as many replicas as the topics, unless offsets.topic.replication.factor is given.',
     !hasControllers && 'To include the controllers, give nodes the role "controller" or "broker,controller".',
   ].filter((sentence) => sentence !== false);
 }
@@ -217,7 +222,9 @@ function scopeOf(
 ): string {
   const transactions = transactionLog(settings, brokers.length).replicas;
   return [
-    settings['replication.factor'] === 0 && replicas > 1 ? assumedFactor(replicas, settings) : '',
+    settings['replication.factor'] === 0 && replicas > 1
+      ? `replication.factor was not given; ${replicas} is assumed.`
+      : '',
     settings[TRANSACTION_FACTOR] === 0 && transactions > 0
       ? `Assumed: ${TRANSACTION_FACTOR}=${transactions}${transactions < TRANSACTION_DEFAULTS.factor ? `; Kafka's default needs ${TRANSACTION_DEFAULTS.factor} brokers` : ''}.`
       : '',
@@ -229,17 +236,9 @@ function scopeOf(
       zoneConfig: 'broker.rack before topics are created',
     }),
     controllers.length === 0 ? 'Assumed: the controllers or ZooKeeper run elsewhere and keep their majority.' : '',
-    settings['offsets.topic.replication.factor'] === 0 && replicas > 1
-      ? 'Consumer groups stop earlier if __consumer_offsets has fewer replicas (offsets.topic.replication.factor).'
-      : '',
   ]
     .filter((sentence) => sentence !== '')
     .join(' ');
-}
-
-function assumedFactor(replicas: number, settings: SettingValues): string {
-  const isBelowMinIsr = settings.acks === 'all' && Number(settings['min.insync.replicas']) > 1;
-  return `replication.factor was not given; ${replicas} is assumed. A topic with Kafka's default of 1 survives no failure${isBelowMinIsr ? ', and before Kafka 3.7 rejects these writes' : ''}.`;
 }
 
 /** With unclean election, a replica that is behind can lead, although it lacks records. */
@@ -272,7 +271,7 @@ function describeOutage(
   if (!hasIsr(replicas, 1))
     return settings['unclean.leader.election.enable'] === true ? { outageNote: UNCLEAN_ELECTION } : {};
   if (!hasIsr(replicas, Number(settings['min.insync.replicas'])))
-    return { outageNote: settings.acks === 'all' ? NO_COMMITS : NO_VISIBILITY };
+    return { outageNote: 'The effect of too few in-sync replicas on consumers is not modeled.' };
   const transactions = transactionLog(settings, brokers.length);
   return transactions.replicas === 0 || hasIsr(transactions.replicas, transactions.minIsr)
     ? {}
@@ -281,10 +280,6 @@ function describeOutage(
 
 const NO_CONTROLLER =
   'Without a majority of the controllers, no leader is elected and no ISR changes; only partitions that need neither keep working.';
-const NO_COMMITS =
-  'Consumer groups cannot commit offsets either, if __consumer_offsets is below its min.insync.replicas.';
-const NO_VISIBILITY =
-  'Since Kafka 3.7, consumers do not see new records while a partition is below min.insync.replicas, and in any version offset commits fail if __consumer_offsets is.';
 
 /** The groups cap the replica counts at the brokers, and min.insync.replicas at the replicas. Kafka may do neither. */
 function requirements(settings: SettingValues, brokers: number, replicas: number): Requirement[] {

@@ -1,4 +1,5 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+import { fact } from '../../../kernel/fact.ts';
 
 const CLIENT_GO = 'https://github.com/kubernetes/client-go/blob/master/tools/leaderelection/leaderelection.go';
 
@@ -6,9 +7,6 @@ export const elections: ElectionSettings = {
   mainSetting: 'leader-elect-lease-duration',
   hasExternalCoordinator: true,
   acceptsFractions: true,
-  pauseCaveat:
-    'The pause is taken as a stop of the process or the API server: the lease is renewed in the background, so slow reconciliation needs no longer lease. The renew deadline decides which pause a leader survives, and is taken as two thirds of the lease duration; election_timeout_min_ms checks another value.',
-  stallCauses: 'a slow or restarting API server, slow etcd or CPU throttling',
   settings: [
     { name: 'leader-elect-lease-duration', defaultValue: 15, unit: 1000, min: 1, scalesWithLatency: true },
     { name: 'leader-elect-renew-deadline', defaultValue: 10, unit: 1000, min: 1, scalesWithLatency: true },
@@ -45,11 +43,6 @@ export const elections: ElectionSettings = {
       source: CLIENT_GO,
     },
   ],
-  otherTimeouts: [
-    'the renew deadline (pass it as election_timeout_min_ms)',
-    'node-monitor-grace-period (system="kubernetes-node")',
-    'a probe or request timeout',
-  ],
   config: {
     file: 'flags',
     text:
@@ -58,11 +51,6 @@ export const elections: ElectionSettings = {
       '--leader-elect-retry-period={leader-elect-retry-period}s\n',
   },
   detector: 'fixed',
-  caveat:
-    'These figures are for the leases of controllers, and assume that the API server stays reachable. The timeout above is the renew deadline: a leader that misses it, usually because the API server or etcd is slow, exits with "leader election lost".',
-  notes: [
-    'The lease does not fence: a paused leader may still write when it wakes up.',
-    'In controller-runtime, the settings are the manager options LeaseDuration, RenewDeadline and RetryPeriod.',
-  ],
+  facts: [fact(CLIENT_GO, 'The lease does not fence: a paused leader may still write when it resumes.')],
   source: CLIENT_GO,
 };

@@ -1,6 +1,7 @@
 import type { Product } from '../product.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const kubernetesLease: Product = {
   title: 'Kubernetes leader election',
@@ -20,4 +21,6 @@ export const kubernetesLease: Product = {
   ],
   elections,
   log,
+  qualifiers: { all: 'controller controllers manager' },
+  timeoutGuides,
 };

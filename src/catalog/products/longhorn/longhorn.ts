@@ -1,5 +1,7 @@
 /** Longhorn writes synchronously to every healthy replica of a volume, and needs no majority of them. */
+
 import { integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { coordinationService } from '../coordination.ts';
 import { describePlacement, factorRemarks, placedGroup, REPLICAS_MAX, USUAL_FACTOR } from '../placement.ts';
@@ -42,11 +44,16 @@ export const longhorn: Product = {
         formula: layout,
         layout,
         extent: isAvailable ? 'for pods on the remaining nodes' : undefined,
-        scope:
-          `A volume that was attached to a failed node stops until its pod is replaced. That needs the Kubernetes API, and by default a forced deletion of the pod (node-down-pod-deletion-policy). ${describePlacement(spread)}`.trim(),
+        scope: `Assumed: the pods of a failed node are replaced. ${describePlacement(spread)}`.trim(),
         remarks: factorRemarks(factor, members.length),
       };
     },
-    source: 'https://longhorn.io/docs/latest/concepts/',
+    facts: [
+      fact(
+        'https://longhorn.io/docs/latest/concepts/',
+        'A volume is replicated synchronously, and works while one replica is healthy.',
+      ),
+    ],
   },
+  qualifiers: { all: 'replica replicas storage' },
 };

@@ -1,5 +1,7 @@
 /** MicroK8s stores its state in dqlite, which picks three voters however many nodes there are. */
+
 import { flag } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { multiRaftRules } from '../placement.ts';
 import type { Product } from '../product.ts';
 import { voters } from '../voting.ts';
@@ -26,6 +28,12 @@ export const microk8s: Product = {
           : 'High availability needs three nodes; with fewer, one node holds the datastore, and the answer is for losing it.',
       };
     },
-    source: 'https://microk8s.io/docs/high-availability',
+    facts: [
+      fact(
+        'https://microk8s.io/docs/high-availability',
+        'With three or more nodes, three voters replicate the datastore and elect its leader.',
+      ),
+    ],
   },
+  qualifiers: { all: 'dqlite' },
 };

@@ -1,5 +1,7 @@
 /** One MinIO server pool. Its drives form erasure sets of equal size, and each object is in one set. */
+
 import { integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { plural } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -40,10 +42,14 @@ export const minio: Product = {
     },
     alternatives: [{ settings: { drives_per_node: 4 }, isAsLikely: true }],
     rules,
-    readBehavior:
-      'Reads and listings see every completed write (strict read-after-write and list-after-write consistency), in distributed and standalone mode. The guarantee needs a disk file system such as XFS.',
-    source: 'https://docs.min.io/community/minio-object-store/operations/concepts/erasure-coding.html',
+    facts: [
+      fact(
+        'https://docs.min.io/community/minio-object-store/operations/concepts/erasure-coding.html',
+        'An object with parity EC:N can be read while at most N drives of its erasure set are offline. A write needs more than half of the drives.',
+      ),
+    ],
   },
+  qualifiers: { all: 'distributed' },
 };
 
 function rules(members: readonly Member[], settings: SettingValues): ProductRules {

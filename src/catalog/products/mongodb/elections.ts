@@ -20,11 +20,6 @@ export const elections: ElectionSettings = {
     },
   ],
   rules: [],
-  otherTimeouts: [
-    'heartbeatTimeoutSecs',
-    'wtimeout',
-    'a driver timeout such as serverSelectionTimeoutMS (system="mongodb-driver")',
-  ],
   config: {
     file: 'mongosh',
     text:
@@ -32,7 +27,5 @@ export const elections: ElectionSettings = {
       'cfg.settings.electionTimeoutMillis = {electionTimeoutMillis}\nrs.reconfig(cfg)\n',
   },
   detector: 'fixed',
-  caveat: 'The new primary first catches up with the other members, which takes additional time.',
-  notes: ['At most 7 members vote. The manual marks heartbeatIntervalMillis as internal.'],
   source: 'https://www.mongodb.com/docs/manual/reference/replica-configuration/',
 };

@@ -1,6 +1,6 @@
 /** Causes and next steps for specific messages of MongoDB. */
 import type { Explanation } from '../../../engines/logs/event.ts';
-import { COPY_BEFORE_REPAIR, PREVENTS_STARTUP } from '../log-causes.ts';
+import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const NOT_IN_CONFIG: Explanation = {
   mode: 'membership_mistake',
@@ -14,10 +14,6 @@ export const NOT_IN_CONFIG: Explanation = {
 export const SET_IDS: Explanation = {
   mode: 'membership_mistake',
   cause: 'reached a member of a replica set that was initiated separately',
-  recovery: [
-    'If the replica sets are meant to be separate, as when an address was reused, run `rs.remove()` for that host in the set that still lists it. Delete no data.',
-    'If they are meant to be one, back up both and find out which has the data that you need. Add each member of the other side again with its data directory moved aside, and do not run rs.initiate() on it.',
-  ],
 };
 
 export const FLOW_CONTROL: Explanation = {
@@ -29,29 +25,18 @@ export const FLOW_CONTROL: Explanation = {
 export const SET_NAMES: Explanation = {
   mode: 'membership_mistake',
   cause: 'found two different replica set names',
-  recovery: [
-    'Compare replSetName of each member with the _id in `rs.conf()`, and correct the setting or the member list. Delete no data.',
-  ],
 };
 
 export const CORRUPT_METADATA: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its WiredTiger metadata is corrupt',
-  recovery: [
-    COPY_BEFORE_REPAIR,
-    'Resync a replica set member from an intact one, or restore a backup. `mongod --repair` is a last resort, because it discards corrupt data.',
-  ],
 };
 
 export const OTHER_VERSION: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'could not start, because it does not support the featureCompatibilityVersion of its data',
-  recovery: [
-    'Start the release that matches the stored version in the message; an image tag such as `latest` may have changed it. Delete no data.',
-    'Upgrade one major release at a time, and run setFeatureCompatibilityVersion after each.',
-  ],
 };
 
 export const STORAGE_ENGINE: Explanation = {

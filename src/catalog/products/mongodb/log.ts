@@ -7,16 +7,7 @@ import { DATA_LOCKED, failedStart } from '../log-causes.ts';
 import * as explained from './log-explanations.ts';
 
 export const log: LogLines = {
-  advice: {
-    rollback: [
-      'Copy the files under rollback/ in the data directory, read them with bsondump, and reapply the writes that you need.',
-      'Use the write concern "majority" for writes that must survive a failover.',
-    ],
-    wal_segment_missing: [
-      'If a member with a longer oplog is down, start it: this one then resumes by itself. Otherwise check that another member has all the data, then resync this one with its data directory moved aside.',
-      'Enlarge the oplog of every member, so that it covers the longest outage and the initial sync.',
-    ],
-  },
+  needsOwnProcedure: ['rollback', 'wal_segment_missing'],
   rows: [
     ['identity', 'This node is {self} in the config', { unless: '{hostAndPort}' }],
     ['identity', 'This node is … in the config … hostAndPort={self}'],

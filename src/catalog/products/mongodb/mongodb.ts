@@ -3,6 +3,8 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const mongodb: Product = {
   title: 'MongoDB',
@@ -12,4 +14,10 @@ export const mongodb: Product = {
   elections,
   recovery: RUNBOOKS.mongodb,
   log,
+  qualifiers: {
+    all: 'replica-set replicaset replica replicas replication primary psa percona community enterprise',
+    replication: 'atlas',
+  },
+  timeoutGuides,
+  runbookScope,
 };

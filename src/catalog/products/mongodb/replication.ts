@@ -5,6 +5,7 @@
 
 import type { PartialReplicationConfig } from '../../../engines/consistency/guarantees/replication-config.ts';
 import { choice, flag, type SettingValue, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -55,9 +56,6 @@ export const replication: Replication = {
   roles: { hidden: { canLead: false }, delayed: { canLead: false } },
   rules,
   consistency,
-  readBehavior,
-  newSessionRemedy:
-    'another session or client can read older data, unless it first passes the times of this one to advanceClusterTime and advanceOperationTime',
   replicationModes: { asynchronous: { w: 1 } },
   simulation: ({ w, readConcern }, nodes) => ({
     protocol: 'raft',
@@ -67,7 +65,13 @@ export const replication: Replication = {
       unmodeled: `With w=${w}, a failover can roll back acknowledged writes, but the simulation always waits for a majority.`,
     }),
   }),
-  source: 'https://www.mongodb.com/docs/manual/reference/write-concern/',
+  reconfiguration: { catchesUpFirst: true },
+  facts: [
+    fact(
+      'https://www.mongodb.com/docs/manual/reference/write-concern/',
+      'A write waits for w members with data. An arbiter votes, but cannot acknowledge a write.',
+    ),
+  ],
 };
 
 function consistency(settings: SettingValues, replicas: number): Omit<PartialReplicationConfig, 'replicas'> {
@@ -82,23 +86,6 @@ function consistency(settings: SettingValues, replicas: number): Omit<PartialRep
     stickySessions: causalConsistency === true,
     productHazard: hazardOf(settings, replicas),
   };
-}
-
-function readBehavior({ w, readConcern, readPreference, causalConsistency }: SettingValues): string | undefined {
-  if (readConcern === 'linearizable' && readPreference !== 'primary')
-    return 'A secondary rejects a read with readConcern linearizable.';
-  if (readConcern === 'linearizable' && causalConsistency === true)
-    return 'A causally consistent session cannot use readConcern linearizable.';
-  if (readConcern === 'linearizable')
-    return 'readConcern linearizable covers only a query whose filter identifies a single document.';
-  if (causalConsistency === true) return 'The application must pass the session to each read and write.';
-  if (readPreference === 'primaryPreferred')
-    return 'While the driver finds no primary, primaryPreferred reads from a secondary, which can be stale.';
-  if (Number(w) > 1 && readPreference !== 'primary')
-    return `w: ${w} waits for only ${w} members, so a read on any further member, or after a write concern timeout, can miss the write.`;
-  return readConcern === 'majority'
-    ? 'A majority read returns data that no failover rolls back, but not necessarily the latest.'
-    : undefined;
 }
 
 function hazardOf(

@@ -33,20 +33,10 @@ export const elections: ElectionSettings = {
     },
   ],
   rules: [],
-  otherTimeouts: [
-    'group_replication_unreachable_majority_timeout',
-    'a client’s request timeout (generate_retry_config)',
-  ],
   config: {
     file: 'my.cnf',
     text: '[mysqld]\ngroup_replication_member_expel_timeout = {group_replication_member_expel_timeout}\n',
   },
   detector: 'fixed',
-  caveat:
-    'The expel timeout follows a fixed 5 s of detection, and is checked only every 15 s, so values from 1 to 15 fail over equally fast. It defaults to 0 before MySQL 8.0.21, and 5.7 lacks it. Asynchronous replicas do not use it.',
-  notes: [
-    'Messages are assumed to arrive every second.',
-    'The new primary first applies its backlog, which takes additional time.',
-  ],
   source: 'https://dev.mysql.com/doc/refman/8.4/en/group-replication-responses-failure-expel.html',
 };

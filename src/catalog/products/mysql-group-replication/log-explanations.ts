@@ -4,11 +4,6 @@ import type { Explanation } from '../../../engines/logs/event.ts';
 export const EXTRA_TRANSACTIONS: Explanation = {
   mode: 'data_divergence',
   cause: 'could not join, because it has transactions that the group lacks',
-  recovery: [
-    'Compare gtid_executed, and read the extra transactions with mysqlbinlog. Back up this member.',
-    "If the group was bootstrapped from an outdated member, stop the whole group and bootstrap it from this one. Save the group's writes since then first, because this member lacks them.",
-    'If the transactions are unwanted, clone this member from the group, which discards them.',
-  ],
 };
 
 export const EXPELLED: Explanation = {

@@ -4,6 +4,7 @@ import * as explained from './log-explanations.ts';
 
 export const log: LogLines = {
   companions: ['mysql'],
+  supervises: 'mysql',
   rows: [
     ['member_unreachable', 'Member with address {about} has become unreachable'],
     ['member_recovered', 'Member with address {about} is reachable again'],

@@ -1,8 +1,10 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const mysqlGroupReplication: Product = {
   title: 'MySQL Group Replication',
@@ -13,4 +15,16 @@ export const mysqlGroupReplication: Product = {
   recovery: RUNBOOKS['mysql-group-replication'],
   log,
   alsoFor: { elections: ['mysql'], recovery: ['mysql'] },
+  qualifiers: { all: 'mysql percona', recovery: 'single-primary multi-primary' },
+  manages: 'mysql',
+  timeoutGuides: [
+    {
+      before: '8.0.21',
+      fact: fact(
+        'https://dev.mysql.com/worklog/task/?id=13773',
+        'Before MySQL 8.0.21, Group Replication by default expels a member as soon as it has been silent for a fixed 5 s. group_replication_member_expel_timeout, which 5.7 lacks, defaults to 0 there; raise it to tolerate longer stalls.',
+      ),
+    },
+  ],
+  runbookScope,
 };

@@ -1,7 +1,11 @@
 import { choice } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import type { Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { majorityRules } from '../voting.ts';
+
+const SOURCE =
+  'https://docs.oracle.com/cd/E17952_01/mysql-9.0-en/group-replication-configuring-consistency-guarantees.html';
 
 const EXPELLED_MEMBER = {
   because: 'the group expels an unreachable member, which may keep serving reads',
@@ -26,16 +30,11 @@ export const replication: Replication = {
     ])('selects what a transaction waits for'),
   ],
   spellings: { consistency: sameAs('group_replication_consistency') },
-  unmodeledEffects: {
-    group_replication_consistency:
-      'with AFTER or BEFORE_AND_AFTER, a commit waits for the other members, so a slow or unreachable member delays writes',
-  },
+  unmodeledEffects: ['group_replication_consistency'],
   rules: (members) => ({
     ...majorityRules(members),
-    staleReads: 'By default, the remaining members still serve reads, which may be stale.',
-    remarks: [
-      'This is for simultaneous crashes or a partition: a member that shuts down cleanly leaves the group, so clean stops keep the quorum down to one member.',
-    ],
+    servesStaleReads: true,
+    scope: 'Assumed: the nodes crash or are partitioned at the same time, and do not shut down cleanly.',
   }),
   consistency: ({ group_replication_consistency: level }) => ({
     replication: 'consensus',
@@ -46,16 +45,23 @@ export const replication: Replication = {
   readPathNames: { confirmed: 'reads that wait for earlier commits' },
   readBehavior: ({ group_replication_consistency: level }) =>
     level === 'BEFORE' || level === 'BEFORE_AND_AFTER'
-      ? 'On any member, a transaction at this level first waits until earlier commits are applied. A session at a weaker level does not wait, so set the level globally or in every reading session.'
+      ? fact(
+          SOURCE,
+          'On any member, a transaction at this level first waits until earlier commits are applied. A session at a weaker level does not wait, so set the level globally or in every reading session.',
+        )
       : level === 'AFTER'
-        ? 'AFTER must be the level of the writing sessions; it has no effect on a read-only transaction.'
-        : 'In single-primary mode, reads on the primary see every commit while it stays the primary.',
+        ? fact(SOURCE, 'AFTER must be the level of the writing sessions; it has no effect on a read-only transaction.')
+        : undefined,
   simulation: () => ({
     protocol: 'multi-paxos',
-    majorityRestart:
-      'Unlike the simulated nodes, restarted members cannot rejoin a group that has lost its majority: writes stay blocked until an operator forces a new membership or restarts the group (see plan_recovery).',
+    majorityRestart: true,
     settings: {},
     differs: 'every Group Replication member can propose, but the simulation has a single leader',
   }),
-  source: 'https://docs.oracle.com/cd/E17952_01/mysql-9.0-en/group-replication-configuring-consistency-guarantees.html',
+  facts: [
+    fact(
+      SOURCE,
+      'group_replication_consistency selects whether a transaction waits until earlier commits, or its own, are applied.',
+    ),
+  ],
 };

@@ -1,47 +1,27 @@
 /** Causes and next steps for specific messages of MySQL. */
 import type { Explanation } from '../../../engines/logs/event.ts';
-import { COPY_BEFORE_REPAIR, corruptPage, PREVENTS_STARTUP } from '../log-causes.ts';
+import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const DEADLOCK: Explanation = {
   mode: 'deadlock',
   cause: 'detected a deadlock, and rolled back one of the transactions',
-  recovery: [
-    'Retry that transaction; the server needs no repair.',
-    '`SHOW ENGINE INNODB STATUS` shows the last deadlock. Make its transactions lock rows in the same order.',
-  ],
 };
-
-export const CORRUPT_PAGE = corruptPage(
-  'Restore from an intact replica or a backup. Otherwise dump the tables from the copy with innodb_force_recovery=1; values of 4 or more can corrupt data permanently.',
-);
 
 export const ROW_CONFLICT: Explanation = {
   mode: 'data_divergence',
   isFinding: true,
   cause: 'could not apply a replicated change, because a row already existed or was missing',
-  recovery: [
-    'Find out whether a client wrote to the replica, or replication started at the wrong position. Skipping the event leaves the data different.',
-    'Compare the table with the source and repair it, or save the rows that only the replica has and rebuild it.',
-  ],
 };
 
 export const BUFFER_POOL: Explanation = {
   mode: 'node_crash',
   cause: 'could not start, because there was not enough memory for the InnoDB buffer pool',
-  recovery: [
-    'Free or add memory, or lower innodb_buffer_pool_size, then start the server.',
-    'If the server was running just before, check the kernel log for an out-of-memory kill.',
-  ],
 };
 
 export const REDO_LOG: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its InnoDB redo log is corrupt or does not match the data files',
-  recovery: [
-    COPY_BEFORE_REPAIR,
-    'Restore from an intact replica or a backup. Do not delete the redo log: the data files may be inconsistent without it. As a last resort, dump the tables from the copy with innodb_force_recovery=6, which skips the redo log and can corrupt data permanently.',
-  ],
 };
 
 export const SHARED_ID: Explanation = {
@@ -63,9 +43,6 @@ export const NEWER_DATA: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'could not start, because its data directory belongs to a newer version',
-  recovery: [
-    'Start the newer version that the message names. To downgrade, restore a backup from before the upgrade, or dump the data and load it into a new data directory.',
-  ],
 };
 
 export const TABLE_NAME_CASE: Explanation = {
@@ -73,9 +50,6 @@ export const TABLE_NAME_CASE: Explanation = {
   mode: 'configuration_mistake',
   cause:
     'could not start, because lower_case_table_names differs from the value that its data directory was initialized with',
-  recovery: [
-    'Set the value that the message gives for the data dictionary. Another value needs a dump and a new data directory.',
-  ],
 };
 
 export const TC_LOG: Explanation = {

@@ -1,12 +1,14 @@
 /** MySQL 5.6 to 9, MariaDB and Percona Server: process lifecycle, asynchronous replication and InnoDB. */
 
-import { DATA_LOCKED, failedStart, INVALID_SETTING } from '../log-causes.ts';
+import { HANDLED_CONFLICT_MARKER } from '../galera/log.ts';
+import { CORRUPT_PAGE, DATA_LOCKED, failedStart, INVALID_SETTING } from '../log-causes.ts';
+import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
 import * as explained from './log-explanations.ts';
 import { replication } from './replication.ts';
 
-/** Galera handles its own conflicts. Its messages name no binary log; those of parallel workers have their own rows. */
-const ROW_CONFLICT = { explanation: explained.ROW_CONFLICT, unless: 'log FIRST' } as const;
+/** The conflicts of parallel workers have their own rows. */
+const ROW_CONFLICT = { explanation: explained.ROW_CONFLICT, unless: HANDLED_CONFLICT_MARKER } as const;
 const SEMAPHORE = { kind: 'semaphore', explanation: explained.SEMAPHORE_WAIT } as const;
 
 export const mysql: Product = {
@@ -16,12 +18,7 @@ export const mysql: Product = {
   log: {
     companions: ['galera', 'mysql-group-replication'],
     lacksConsensus: true,
-    advice: {
-      deadlock: [
-        'Retry that transaction; the server needs no repair.',
-        '`SHOW ENGINE INNODB STATUS` shows the last deadlock. Galera returns the same error for a conflict with a write on another node, which no lock order prevents.',
-      ],
-    },
+    needsOwnProcedure: ['deadlock'],
     rows: [
       ['process_started', 'Starting MariaDB … as process'],
       ['process_started', 'starting as process'],
@@ -116,12 +113,9 @@ export const mysql: Product = {
       ['alarm_raised', 'Disk is full writing', { kind: 'disk_full' }],
       ['alarm_raised', 'No space left on device', { kind: 'disk_full' }],
       // Crash recovery logs a similar message for a torn page that it restores from the doublewrite buffer.
-      [
-        'data_inconsistency',
-        'Database page corruption on disk',
-        { kind: 'checksum', explanation: explained.CORRUPT_PAGE },
-      ],
+      ['data_inconsistency', 'Database page corruption on disk', { kind: 'checksum', explanation: CORRUPT_PAGE }],
     ],
   },
   alsoFor: { log: ['mariadb'], replication: ['mariadb'] },
+  qualifiers: { all: `${PRIMARY_REPLICA} source percona`, except: 'cluster clusters ha operator' },
 };

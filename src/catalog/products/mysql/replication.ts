@@ -1,5 +1,7 @@
 /** MySQL and MariaDB source-replica replication without a failover manager. */
+
 import { choice, flag, integer, MINUTE_MS, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { formatNumber, plural } from '../../../kernel/format.ts';
 import { primaryOf } from '../postgresql/replication.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
@@ -63,7 +65,12 @@ export const replication: Replication = {
       : { replication: 'asynchronous', reads: 'leader' },
   isRoutedByClient: true,
   replicationModes: { synchronous: { [SEMISYNC]: true }, semi_synchronous: { [SEMISYNC]: true } },
-  source: 'https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html',
+  facts: [
+    fact(
+      'https://dev.mysql.com/doc/refman/8.4/en/replication-semisync.html',
+      'A semisynchronous source waits until a replica has received a commit, and falls back to asynchronous replication after a timeout.',
+    ),
+  ],
 };
 
 function rules(members: readonly Member[], settings: SettingValues): ProductRules {
@@ -92,8 +99,8 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     outageNote: lacksAcks
       ? `Too few semisynchronous replicas are up, so commits block ${waits ? `for ${wait}` : 'until the source detects the disconnection'}, and then continue without waiting for a replica.`
       : undefined,
-    staleReads: 'A replica still serves reads, and can be promoted.',
-    scope: `Assumed: ${source?.name} is the source of classic replication, which has no automatic failover; for Group Replication or Galera, name that system.`,
+    servesStaleReads: true,
+    scope: `Assumed: ${source?.name} is the source of classic replication, without a cluster manager.`,
     remarks: [
       isSemisync
         ? `A semisynchronous replica acknowledges a commit before it applies it, and the source falls back to asynchronous replication after ${TIMEOUT} (${wait}).`

@@ -4,18 +4,11 @@ import type { Explanation } from '../../../engines/logs/event.ts';
 export const RESOURCE_LIMIT: Explanation = {
   mode: 'disk_full_quota',
   cause: 'reached a configured JetStream limit on storage or memory; the disk need not be full',
-  recovery: [
-    "Compare the usage in /jsz with max_file_store, max_memory_store and the account's limits. Raise the limit, or lower the retention of streams whose old messages may be deleted.",
-  ],
 };
 
 export const ORPHANED_STREAM: Explanation = {
   mode: 'data_loss_risk',
   cause: "found a stream that the cluster's metadata does not assign to it, and deletes its copy",
-  recovery: [
-    'Check with `nats stream info` whether the stream still exists on other servers, or was deleted on purpose.',
-    'If not, copy the store directories of the other servers before they restart, and restore the stream from a copy or a backup.',
-  ],
 };
 
 export const SLOW_CONSUMER: Explanation = {

@@ -2,6 +2,7 @@
  * NATS servers with JetStream. `group` is a stream or consumer (`account > stream > consumer`), or `meta` for the group
  * that assigns them to servers.
  */
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import * as explained from './log-explanations.ts';
 import { replication } from './replication.ts';
@@ -77,4 +78,13 @@ export const nats: Product = {
       ['overload', 'maximum connections exceeded'],
     ],
   },
+  qualifiers: { all: 'kv replicas raft' },
+  timeoutGuides: [
+    {
+      fact: fact(
+        'https://github.com/nats-io/nats-server/blob/main/server/raft.go',
+        'JetStream sends a Raft heartbeat every second and has an election timeout of 4 to 9 s. Both are constants of the server, not settings.',
+      ),
+    },
+  ],
 };

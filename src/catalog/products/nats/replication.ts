@@ -1,5 +1,7 @@
 /** NATS JetStream: each stream is a Raft group, and all JetStream servers form the meta group. */
+
 import { integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { multiRaftRules, requireNodesFor } from '../placement.ts';
 import type { Member, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -27,9 +29,7 @@ export const replication: Replication = {
   spellings: { replication_factor: sameAs('num_replicas'), replicas: sameAs('num_replicas') },
   impliedByName: { stream: {}, streams: {} },
   alternatives: [{ settings: { num_replicas: 3 } }, { settings: { unique_tag: 'az:' } }],
-  unmodeledEffects: {
-    allow_direct: 'followers can answer direct gets, whereas this result is for reads from the stream leader',
-  },
+  unmodeledEffects: ['allow_direct'],
   rules: (members, { num_replicas: replicas, unique_tag: tag }) => {
     const rules = multiRaftRules({ kind: 'stream', members, replicas: Number(replicas), isZoneAware: tag !== 'none' });
     return {
@@ -49,9 +49,13 @@ export const replication: Replication = {
     replication: 'consensus',
     reads: isDirect === true ? 'any' : 'leader',
   }),
-  readBehavior: 'With allow_direct, any replica answers a get, and may lag behind the stream leader.',
   protocol: 'raft',
-  source: 'https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering',
+  facts: [
+    fact(
+      'https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering',
+      'Each stream is a Raft group, and all JetStream servers form the meta group. Each group needs a majority.',
+    ),
+  ],
 };
 
 function metaGroupOutage(servers: readonly Member[]): string | undefined {

@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Replication } from '../replication.ts';
 import { majorityRules } from '../voting.ts';
 
@@ -6,9 +7,12 @@ export const replication: Replication = {
   roles: { client: { votes: 0, holdsData: false } },
   rules: (members) => ({
     ...majorityRules(members),
-    staleReads: 'Stale queries still work and running allocations continue, but nothing is scheduled.',
+    servesStaleReads: true,
     assumes: ['The nodes are the servers of one region.'],
   }),
   protocol: 'raft',
-  source: 'https://developer.hashicorp.com/nomad/docs/concepts/consensus',
+  reconfiguration: { catchesUpFirst: true },
+  facts: [
+    fact('https://developer.hashicorp.com/nomad/docs/concepts/consensus', 'The servers use Raft, and need a majority.'),
+  ],
 };

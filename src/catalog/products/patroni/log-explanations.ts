@@ -28,10 +28,6 @@ export const AWAITING_BOOTSTRAP: Explanation = {
 export const SYSTEM_ID: Explanation = {
   mode: 'membership_mistake',
   cause: "has a data directory whose system identifier differs from the cluster's in the coordination store",
-  recovery: [
-    'Check scope, namespace and data_dir, and find out which database has the data that you need. Back it up.',
-    "If the cluster's leader has it, move this data directory aside so that the member is cloned. If only this member has it, stop Patroni everywhere, save `patronictl show-config`, run `patronictl remove`, which deletes that configuration, and start this member first.",
-  ],
 };
 
 export const NOT_HEALTHIEST: Explanation = {

@@ -5,6 +5,7 @@ import * as explained from './log-explanations.ts';
 export const log: LogLines = {
   companions: ['postgresql', 'etcd', 'hashicorp-raft', 'zookeeper', 'zookeeper-client'],
   lacksConsensus: true,
+  supervises: 'postgresql',
   rows: [
     ['leader_elected', 'I am ({self}), the leader with the lock', { kind: 'lock_held' }],
     ['leader_elected', 'I am ({self}), the standby leader with the lock', { kind: 'lock_held' }],

@@ -1,8 +1,10 @@
+import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const patroni: Product = {
   title: 'Patroni',
@@ -13,4 +15,11 @@ export const patroni: Product = {
   recovery: RUNBOOKS.patroni,
   log,
   alsoFor: { elections: ['postgresql'] },
+  qualifiers: {
+    all: 'postgresql etcd consul zookeeper percona external',
+    replication: `postgresql streaming ${PRIMARY_REPLICA} raft`,
+    elections: 'raft',
+  },
+  manages: 'postgresql',
+  runbookScope,
 };

@@ -2,8 +2,10 @@
  * Patroni. The leader holds a key in a distributed configuration store (DCS: etcd, Consul, ZooKeeper or Kubernetes).
  * A standby takes over only if its lag is within maximum_lag_on_failover and, in synchronous mode, it is synchronous.
  */
+
 import type { PartialReplicationConfig } from '../../../engines/consistency/guarantees/replication-config.ts';
 import { choice, flag, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import {
   acknowledgedBy,
   COMMIT_LEVELS,
@@ -66,7 +68,7 @@ export const replication: Replication = {
     consul: { holdsData: false },
     zookeeper: { holdsData: false },
   },
-  unmodeledEffects: { maximum_lag_on_failover: 'a standby with a larger lag is not promoted automatically' },
+  unmodeledEffects: ['maximum_lag_on_failover'],
   rules,
   consistency,
   isRoutedByClient: true,
@@ -89,7 +91,12 @@ export const replication: Replication = {
       ...(mode !== 'off' && isStrict !== true ? { fallback_ms: FALLBACK_MS, promote: 'synchronous' } : {}),
     },
   }),
-  source: 'https://patroni.readthedocs.io/en/latest/replication_modes.html',
+  facts: [
+    fact(
+      'https://patroni.readthedocs.io/en/latest/replication_modes.html',
+      'By default, a failover can lose the last commits. In synchronous mode, only a synchronous standby is promoted, and strict mode blocks writes without one.',
+    ),
+  ],
 };
 
 /**
@@ -101,8 +108,6 @@ const FALLBACK_MS = 500;
 /** The leader key outlives its holder by at least ttl - loop_wait. */
 const SHORT_RESTART = {
   withinMs: 20_000,
-  behavior:
-    'By default, Patroni keeps a leader that returns before its key expires (ttl, 30 s), and a restart of PostgreSQL alone causes a failover only after primary_start_timeout (300 s).',
 };
 
 const DROPPED_STANDBY = {
@@ -159,7 +164,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     isLed: !isColocated,
     layout: `a write needs the leader${nodesNeeded === 1 ? '' : ' and a synchronous standby'}${isColocated ? `, and the leader key ${leaderKey}` : ''}`,
     isWorstCase: isSyncAssumed && !isDcsLost,
-    staleReads: 'The remaining PostgreSQL nodes still serve reads.',
+    servesStaleReads: true,
     outageNote: isDcsLost ? NO_DCS : fallbackNote(holders, settings),
     ...(isDcsAssumed ? { scope: COLOCATED_DCS } : {}),
     assumes: [
@@ -185,8 +190,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
 export const STANDBY_CLUSTER =
   'This is a standby cluster: it accepts no client writes, so "writes" means replication from its source, which is not covered.';
 
-export const STANDBY_SYNCHRONOUS_MODE =
-  'synchronous_mode does not restrict automatic failover in a standby cluster; before Patroni 3.2.0, it breaks a switchover there.';
+export const STANDBY_SYNCHRONOUS_MODE = 'synchronous_mode does not restrict automatic failover in a standby cluster.';
 
 /**
  * A standby cluster acknowledges no commits, so it cannot lose any, and cascading replication is never synchronous.
@@ -209,7 +213,7 @@ function standbyClusterRules(leader: Member, holders: readonly Member[], dcsMemb
     layout,
     restartsLast: [leader.index],
     isLed: true,
-    staleReads: 'The remaining PostgreSQL nodes still serve reads.',
+    servesStaleReads: true,
     outageNote:
       hasDcs && !hasMajority(dcsMembers)
         ? 'The DCS has no majority, so no new standby leader can be elected.'

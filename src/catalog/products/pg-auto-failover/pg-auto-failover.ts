@@ -1,6 +1,9 @@
 /** pg_auto_failover: a single monitor decides every failover, so the nodes hold no election. */
+
 import { integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
+import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import {
   acknowledgedBy,
   primaryOf,
@@ -47,8 +50,15 @@ export const pgAutoFailover: Product = {
       settings: acknowledgedBy(Math.max(1, syncStandbys(settings, nodes - 1)), nodes),
       unmodeled: 'The simulation has no monitor that can fail, and never disables synchronous replication.',
     }),
-    source: 'https://pg-auto-failover.readthedocs.io/en/latest/fault-tolerance.html',
+    facts: [
+      fact(
+        'https://pg-auto-failover.readthedocs.io/en/latest/fault-tolerance.html',
+        'The monitor decides every failover. A primary that reaches neither the monitor nor a standby stops.',
+      ),
+    ],
   },
+  qualifiers: { all: `postgresql streaming ${PRIMARY_REPLICA} monitor` },
+  manages: 'postgresql',
 };
 
 function syncStandbys({ number_sync_standbys: given }: SettingValues, standbys: number): number {
@@ -79,7 +89,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     isLed: true,
     formula: layout,
     layout,
-    staleReads: 'A remaining standby still serves reads.',
+    servesStaleReads: true,
     outageNote: outageNote(primary, standbys, monitors),
     scope:
       `${scope} ${monitors.length === 0 ? 'Assumed: the monitor runs elsewhere and stays up; otherwise list a node with the role monitor.' : ''}`.trim(),

@@ -1,6 +1,7 @@
 /** PostgreSQL 9.6 to 18: replication, recovery and locks. Requires `lc_messages = C` or English. */
+
 import type { LogLines } from '../../../engines/logs/log-format.ts';
-import { failedStart, INVALID_SETTING } from '../log-causes.ts';
+import { CORRUPT_PAGE, failedStart, INVALID_SETTING } from '../log-causes.ts';
 import * as explained from './log-explanations.ts';
 
 const RECOVERY_CONFLICT = { kind: 'recovery_conflict', explanation: explained.RECOVERY_CONFLICT } as const;
@@ -8,16 +9,7 @@ const RECOVERY_CONFLICT = { kind: 'recovery_conflict', explanation: explained.RE
 export const log: LogLines = {
   companions: ['patroni', 'repmgr', 'stolon'],
   lacksConsensus: true,
-  advice: {
-    disk_full_quota: [
-      "Enlarge the volume, or remove files from it that are not PostgreSQL's. Never delete files in pg_wal by hand.",
-      'If pg_wal grew, look for an inactive replication slot or a failing archive_command.',
-    ],
-    node_crash_leader_failover: [
-      'Do not start the old primary as a primary. Copy its data first if it may have transactions that were not replicated.',
-      'Rejoin it as a standby, with pg_rewind or a new base backup if the timelines diverged. Patroni rewinds only with use_pg_rewind.',
-    ],
-  },
+  needsOwnProcedure: ['disk_full_quota', 'node_crash_leader_failover'],
   rows: [
     ['process_started', 'starting PostgreSQL'],
     // A promoted replica logs the second message after the first, without a restart.
@@ -81,8 +73,8 @@ export const log: LogLines = {
       "requested starting point … on timeline {term} is not in this server's history",
       { kind: 'timeline_diverged', explanation: explained.TIMELINE_DIVERGED },
     ],
-    ['data_inconsistency', 'page verification failed', { kind: 'checksum', explanation: explained.CORRUPT_PAGE }],
-    ['data_inconsistency', 'invalid page in block', { kind: 'checksum', explanation: explained.CORRUPT_PAGE }],
+    ['data_inconsistency', 'page verification failed', { kind: 'checksum', explanation: CORRUPT_PAGE }],
+    ['data_inconsistency', 'invalid page in block', { kind: 'checksum', explanation: CORRUPT_PAGE }],
 
     ['replica_connected', 'started streaming WAL from primary at … on timeline {term}'],
     ['replica_connected', 'restarted WAL streaming at … on timeline {term}'],

@@ -1,7 +1,9 @@
+import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const postgresql: Product = {
   title: 'PostgreSQL',
@@ -12,4 +14,10 @@ export const postgresql: Product = {
   recovery: RUNBOOKS.postgresql,
   log,
   alsoFor: { recovery: ['cloudnative-pg'], log: ['cloudnative-pg', 'pg-auto-failover'] },
+  qualifiers: {
+    all: `postgresql streaming ${PRIMARY_REPLICA} percona`,
+    except: 'ha operator',
+    recovery: 'synchronous cloudnative-pg-operator',
+  },
+  runbookScope,
 };

@@ -1,15 +1,21 @@
 /** Streaming replication without a failover manager. The first node is the primary, unless a role says otherwise. */
+
 import type { Condition } from '../../../engines/audit/cluster.ts';
 import { choice, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import type { Member, Replication } from '../replication.ts';
 import { atLeast, candidates, dataHolders, groupOf, leaderOrAtLeast, STOPS } from '../voting.ts';
+
+const SOURCE = 'https://www.postgresql.org/docs/18/warm-standby.html#SYNCHRONOUS-REPLICATION';
 
 export const STANDBYS_MAX = 49;
 export const COMMIT_LEVELS = ['on', 'remote_apply', 'remote_write', 'local', 'off'] as const;
 export const REMOTE_APPLY =
   'With remote_apply, a read on a standby that acknowledged a commit sees it; the other standbys may lag.';
-export const STANDBY_READS =
-  'A commit is visible on a standby only after replay. Only synchronous_commit=remote_apply in the writing session waits for that, and only on synchronous standbys.';
+export const STANDBY_READS = fact(
+  SOURCE,
+  'A commit is visible on a standby only after replay. Only synchronous_commit=remote_apply waits for that, and only on synchronous standbys.',
+);
 export const SIMULTANEOUS_FAILURES =
   'The failures are simultaneous; after a completed failover, list the remaining nodes with their new roles.';
 
@@ -52,9 +58,10 @@ export const replication: Replication = {
       isLed: true,
       formula,
       layout: `a write needs ${formula}`,
-      staleReads: 'A hot standby still serves reads, and can be promoted.',
+      servesStaleReads: true,
       scope,
       assumes: [
+        'There is no automatic failover: losing the primary stops writes until an operator intervenes.',
         ...(isMatched ? [] : [`synchronous_standby_names refers to ${standbys.map(({ name }) => name).join(', ')}.`]),
       ],
       remarks: [
@@ -64,7 +71,7 @@ export const replication: Replication = {
         ...(settings.synchronous_commit !== 'remote_apply'
           ? []
           : [acks > 0 ? REMOTE_APPLY : 'remote_apply has no effect without synchronous_standby_names.']),
-        `PostgreSQL has no automatic failover: without Patroni or another manager, losing the primary stops writes until an operator intervenes.${promotionAdvice(acks, standbys.length)}`,
+        ...promotionRemarks(acks, standbys.length),
         ...(acks === 0 ? ['Replication is asynchronous: a promoted standby may lack the last commits.'] : []),
       ],
     };
@@ -91,7 +98,7 @@ export const replication: Replication = {
     differs:
       'a standby is promoted only after operator_ms (default 60 s), so a shorter outage has no failover; promoting an asynchronous standby loses the commits that it has not received',
   }),
-  source: 'https://www.postgresql.org/docs/18/warm-standby.html#SYNCHRONOUS-REPLICATION',
+  facts: [fact(SOURCE, 'A commit waits for the number of standbys in synchronous_standby_names, by default none.')],
 };
 
 /** Without a role, the first node that may lead is the primary, and `scope` says so. */
@@ -105,10 +112,12 @@ export function primaryOf(holders: readonly Member[]): {
 }
 
 /** FIRST replaces a disconnected standby with the next one, so its order is no better evidence than that of ANY. */
-function promotionAdvice(acks: number, standbys: number): string {
-  if (acks === 0 || acks > standbys) return '';
-  if (acks === standbys) return ' Promote only a standby in synchronous_standby_names; the others may lack commits.';
-  return ` A commit may be on only ${acks} of the ${standbys} listed standbys, and even with FIRST not on the first one: compare pg_last_wal_receive_lsn() on at least ${standbys - acks + 1} of them, and promote the highest.`;
+function promotionRemarks(acks: number, standbys: number): string[] {
+  if (acks === 0 || acks > standbys) return [];
+  if (acks === standbys) return ['Promote only a standby in synchronous_standby_names; the others may lack commits.'];
+  return [
+    `A commit may be on only ${acks} of the ${standbys} listed standbys, and even with FIRST not on the first one: compare pg_last_wal_receive_lsn() on at least ${standbys - acks + 1} of them, and promote the highest.`,
+  ];
 }
 
 /** Without the leader, a failover must reach a standby that certainly has every commit. */

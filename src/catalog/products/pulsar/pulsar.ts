@@ -1,6 +1,8 @@
 /** Pulsar's storage, BookKeeper. A ledger replaces a failed bookie, so writes need a whole ensemble of running ones. */
+
 import { isMet } from '../../../engines/audit/conditions.ts';
 import { integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { coordinationService } from '../coordination.ts';
 import { acknowledgedCopies, describePlacement, membersBySite, placedGroup, REPLICAS_MAX } from '../placement.ts';
@@ -41,8 +43,14 @@ export const pulsar: Product = {
     alternatives: [ZOOKEEPER.alternative],
     roles: { bookie: {} },
     rules,
-    source: 'https://bookkeeper.apache.org/docs/development/protocol',
+    facts: [
+      fact(
+        'https://bookkeeper.apache.org/docs/development/protocol',
+        'A ledger has an ensemble of bookies. Each entry goes to a write quorum of them, and needs the acknowledgments of an ack quorum.',
+      ),
+    ],
   },
+  qualifiers: { all: 'zookeeper' },
 };
 
 function rules(members: readonly Member[], settings: SettingValues): ProductRules {

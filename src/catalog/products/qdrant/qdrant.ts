@@ -1,10 +1,14 @@
 /** Qdrant. Raft covers only the topology and the collections; points go directly to the replicas of their shard. */
+
 import { choice, integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { describePlacement, factorRemarks, placedGroup, REPLICAS_MAX } from '../placement.ts';
 import type { Product } from '../product.ts';
 import { sameAs } from '../settings.ts';
 import { hasMajority, majorityOf } from '../voting.ts';
+
+const SOURCE = 'https://qdrant.tech/documentation/guides/distributed_deployment/';
 
 export const qdrant: Product = {
   title: 'Qdrant',
@@ -49,8 +53,15 @@ export const qdrant: Product = {
         ],
       };
     },
-    readBehavior:
+    readBehavior: fact(
+      SOURCE,
       'Point writes do not go through Raft and are not atomic across replicas: a write that misses write_consistency_factor fails but may be partially applied, so retry it. Concurrent updates can leave replicas different, unless ordering is medium or strong. With consistency=1, the default, a read uses one replica and can be stale.',
-    source: 'https://qdrant.tech/documentation/guides/distributed_deployment/',
+    ),
+    facts: [
+      fact(
+        SOURCE,
+        'A write needs write_consistency_factor replicas of its shard. Collection operations use Raft, and need a majority of the nodes.',
+      ),
+    ],
   },
 };

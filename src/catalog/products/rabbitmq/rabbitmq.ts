@@ -3,6 +3,8 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const rabbitmq: Product = {
   title: 'RabbitMQ',
@@ -12,4 +14,7 @@ export const rabbitmq: Product = {
   elections,
   recovery: RUNBOOKS.rabbitmq,
   log,
+  qualifiers: { all: 'quorum classic mirrored queue queues broker brokers', recovery: 'khepri mnesia' },
+  timeoutGuides,
+  runbookScope,
 };

@@ -5,6 +5,7 @@
 
 import type { ReplicaGroup } from '../../../engines/audit/cluster.ts';
 import { choice, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { multiRaftRules, placedGroup, REPLICAS_MAX } from '../placement.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -15,7 +16,6 @@ const GROUP_SIZE_DEFAULT = 3;
 const PARTITION_HANDLING = 'cluster_partition_handling';
 
 export const replication: Replication = {
-  protocolScope: 'for quorum queues, but not for classic queues',
   settings: [
     integer(GROUP_SIZE, GROUP_SIZE_DEFAULT, [1, REPLICAS_MAX])('is the number of members per quorum queue'),
     choice('queue_type', ['quorum', 'classic'])('is the type of the queues'),
@@ -55,17 +55,17 @@ export const replication: Replication = {
               `With pause_minority, a node pauses unless it reaches ${needed} of ${members.length} nodes, whatever the queue type, and a partial partition can pause more. RabbitMQ 4.3 ignores the setting.`,
             ]
           : []),
-        ...(settings[PARTITION_HANDLING] === 'autoheal'
-          ? [
-              'With autoheal, both sides of a partition keep serving classic queues, and the losing side restarts and discards its changes.',
-            ]
-          : []),
         ...(queues.remarks ?? []),
       ],
     };
   },
   protocol: 'raft',
-  source: 'https://www.rabbitmq.com/docs/quorum-queues',
+  facts: [
+    fact(
+      'https://www.rabbitmq.com/docs/quorum-queues',
+      'A quorum queue is a Raft group, by default of three members, and needs a majority of them.',
+    ),
+  ],
 };
 
 function queueRules(members: readonly Member[], settings: SettingValues): ProductRules {
@@ -96,13 +96,10 @@ function queueRules(members: readonly Member[], settings: SettingValues): Produc
     outageNote:
       isMirrored || hasMajority(members)
         ? undefined
-        : 'With Khepri, the only metadata store from 4.3 on, a minority of the nodes may stop serving any queue.',
+        : 'A metadata store that needs a majority, such as Khepri, is not modeled here.',
     formula: layout,
     layout,
-    scope: isMirrored
-      ? 'RabbitMQ 4.0 removed mirroring, and a partition can lose confirmed messages of mirrored queues.'
-      : '',
-    assumes: ['The metadata store is Mnesia; Khepri, the only store from 4.3 on, also needs a majority of the nodes.'],
+    assumes: ['The metadata store needs no majority of the nodes.'],
   };
 }
 

@@ -53,8 +53,5 @@ export const elections: ElectionSettings = {
       'election_timeout_max_ms: {election_timeout_max_ms}\nleader_lease_ms: {leader_lease_ms}\n',
   },
   detector: 'fixed',
-  notes: [
-    'Serve reads from a lease only if no server votes within the minimum election timeout after a heartbeat; otherwise confirm with a majority.',
-  ],
   source: 'https://raft.github.io/raft.pdf',
 };

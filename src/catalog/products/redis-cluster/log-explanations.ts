@@ -20,7 +20,4 @@ export const SHARED_CONFIG_FILE: Explanation = {
   mode: 'configuration_mistake',
   isFinding: true,
   cause: 'could not start, because another process has locked its cluster configuration file',
-  recovery: [
-    'Check whether this node is already running. Otherwise give each node its own dir or cluster-config-file.',
-  ],
 };

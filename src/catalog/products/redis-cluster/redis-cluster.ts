@@ -3,6 +3,7 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const redisCluster: Product = {
   title: 'Redis Cluster',
@@ -12,4 +13,6 @@ export const redisCluster: Product = {
   elections,
   recovery: RUNBOOKS['redis-cluster'],
   log,
+  qualifiers: { all: 'replica replicas master masters' },
+  runbookScope,
 };

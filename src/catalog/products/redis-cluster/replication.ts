@@ -6,15 +6,18 @@
 
 import type { ReplicaGroup } from '../../../engines/audit/cluster.ts';
 import { flag, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { plural } from '../../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../../kernel/limits.ts';
 import { membersBySite, REPLICAS_MAX } from '../placement.ts';
-import { redisConsistency, WAIT, WAIT_EFFECT } from '../redis/consistency.ts';
+import { redisConsistency, WAIT } from '../redis/consistency.ts';
 import { REDIS_PERSISTENCE } from '../redis/persistence.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { atLeast, candidates, groupOf, hasMajority, majorityOf, majorityVote, running, STOPS } from '../voting.ts';
+
+const SOURCE = 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/';
 
 const MASTERS_MIN = 3;
 const LISTED_SHARDS_MAX = 5;
@@ -38,7 +41,7 @@ export const replication: Replication = {
   },
   roles: { master_without_slots: { isLeader: true, votes: 0 } },
   rules,
-  unmodeledEffects: WAIT_EFFECT,
+  unmodeledEffects: ['wait'],
   ...redisConsistency,
   simulation: (settings, nodes) => ({
     protocol: 'primary-backup',
@@ -49,10 +52,11 @@ export const replication: Replication = {
       unmodeled: `A Redis Cluster master without a replica cannot fail over, so ${settings['cluster-require-full-coverage'] === true ? 'the whole cluster stops' : 'its slots are unavailable'} until that master returns. To simulate a failover, pass nodes=6 with one replica per master.`,
     }),
     differs: 'it covers one shard of the cluster',
-    emptyRestart:
-      'If a Redis master restarts empty within cluster-node-timeout (default 15 s), no failover happens: its replicas copy the empty master, and all data of the shard is lost.',
   }),
-  source: 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/',
+  facts: [
+    fact(SOURCE, 'The cluster needs a majority of its masters, and a replica for each master that has failed.'),
+    fact(SOURCE, 'Replication is asynchronous: a failover loses writes that the promoted replica lacks.'),
+  ],
 };
 
 /** One group per shard, and one for the masters, without whose majority no failover happens and every node stops. */
@@ -102,17 +106,12 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     scope: isPairingKnown
       ? ''
       : `Assumed shards, master first: ${listed.join(', ')}${shards.length > listed.length ? ' and so on' : ''}; if they differ, give the nodes of analyze_quorum a role and replica_of.`,
-    remarks: [
-      ...(canMastersConcentrate(members, shards) ? [MASTERS_MOVE] : []),
-      'Only masters with slots vote: if a majority of them fails together, there is no automatic failover, only CLUSTER FAILOVER TAKEOVER on one replica of each.',
-      'Replication is asynchronous: a failover loses writes that no replica had.',
-      coverageRemark(settings),
-    ],
+    remarks: [...(canMastersConcentrate(members, shards) ? [MASTERS_MOVE] : []), coverageRemark(settings)],
   };
 }
 
 const MASTERS_MOVE =
-  'The answer is only for the current roles: masters do not move back after a failover, and once one zone has half of them, losing it stops the cluster. Restore the spread with CLUSTER FAILOVER.';
+  'The answer is only for the current roles: masters do not move back after a failover, and once one zone has half of them, losing it stops the cluster. ';
 
 /** True if no site has half of the masters now, but failovers can put that many into one. */
 function canMastersConcentrate(members: readonly Member[], shards: readonly Shard[]): boolean {

@@ -1,10 +1,10 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
-import { REDIS_STALL_CAUSES } from '../redis/stalls.ts';
+import { fact } from '../../../kernel/fact.ts';
+
+const SOURCE = 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/';
 
 export const elections: ElectionSettings = {
-  withTwoMembers:
-    'Two Redis servers are enough, but a failover needs a majority of the Sentinels, so two Sentinels cannot fail over if one is lost with the master.',
-  stallCauses: REDIS_STALL_CAUSES,
+  hasOwnQuorumRule: true,
   settings: [
     { name: 'down-after-milliseconds', defaultValue: 30_000, min: 1, scalesWithLatency: true },
     { name: 'failover-timeout', defaultValue: 180_000, min: 1, scalesWithLatency: false },
@@ -26,12 +26,6 @@ export const elections: ElectionSettings = {
     },
   ],
   rules: [],
-  otherTimeouts: [
-    'failover-timeout',
-    'repl-timeout',
-    'the TTL of a lock (system="redis-lock")',
-    'a client’s request timeout (generate_retry_config)',
-  ],
   config: {
     file: 'sentinel.conf',
     text:
@@ -39,10 +33,6 @@ export const elections: ElectionSettings = {
       'sentinel failover-timeout mymaster {failover-timeout}\n',
   },
   detector: 'fixed',
-  caveat:
-    'A failover that fails is retried only after twice failover-timeout, and clients must ask a Sentinel for the new master.',
-  notes: [
-    'Replication is asynchronous: unreplicated writes are lost, and a partitioned master keeps accepting writes unless min-replicas-to-write stops it.',
-  ],
-  source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
+  facts: [fact(SOURCE, 'A failover that fails is retried only after twice failover-timeout.')],
+  source: SOURCE,
 };

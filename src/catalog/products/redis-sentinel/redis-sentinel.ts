@@ -3,6 +3,7 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const redisSentinel: Product = {
   title: 'Redis Sentinel',
@@ -13,4 +14,10 @@ export const redisSentinel: Product = {
   recovery: RUNBOOKS['redis-sentinel'],
   log,
   alsoFor: { replication: ['redis'], elections: ['redis'], recovery: ['redis'] },
+  qualifiers: {
+    all: 'replication replica replicas primary master slave quorum sentinels sentinel-cluster',
+    except: 'cluster clusters',
+  },
+  manages: 'redis',
+  runbookScope,
 };

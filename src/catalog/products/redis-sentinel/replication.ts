@@ -1,6 +1,7 @@
 import { integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
-import { redisConsistency, WAIT, WAIT_EFFECT } from '../redis/consistency.ts';
+import { redisConsistency, WAIT } from '../redis/consistency.ts';
 import { REDIS_PERSISTENCE } from '../redis/persistence.ts';
 import type { Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -16,6 +17,8 @@ import {
   STOPS,
   serviceVoters,
 } from '../voting.ts';
+
+const SOURCE = 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/';
 
 const SENTINELS_MAX = 50;
 
@@ -66,7 +69,7 @@ export const replication: Replication = {
       outageNote: cannotFailOver
         ? `Too few Sentinels are up for a failover${master?.state === 'down' ? '' : ', but that alone does not stop a running master'}.`
         : undefined,
-      staleReads: 'A remaining replica still serves reads.',
+      servesStaleReads: true,
       scope: [
         sentinels.length === members.length ? 'Assumed: each Redis server also runs a Sentinel.' : '',
         sentinels.every(({ holdsData }) => !holdsData)
@@ -91,13 +94,9 @@ export const replication: Replication = {
       assumes: [
         `${sentinels.length === members.length ? 'Each node runs a Sentinel, and a Redis server unless it is a witness' : `${sentinels.length} nodes run a Sentinel`}${master === undefined ? '; the master is among the nodes that are down' : ''}.`,
       ],
-      remarks: [
-        'quorum only sets how many Sentinels must see the master as down: the failover needs the votes of a majority of all Sentinels ever seen, until SENTINEL RESET.',
-        `Replication is asynchronous: a failover loses writes that no replica had${Number(minReplicas) === 0 ? '; min-replicas-to-write limits how many' : ''}.`,
-      ],
     };
   },
-  unmodeledEffects: WAIT_EFFECT,
+  unmodeledEffects: ['wait'],
   ...redisConsistency,
   simulation: ({ quorum }, nodes) => ({
     protocol: 'primary-backup',
@@ -110,8 +109,12 @@ export const replication: Replication = {
     failoverVotes: { needed: Math.max(majorityOf(nodes), Number(quorum)), voters: 'Sentinels' },
     differs:
       'each node counts as a Redis server with a Sentinel, and an isolated master stops when its lease ends, whereas Redis accepts writes until the partition heals unless min-replicas-to-write is set',
-    emptyRestart:
-      'If a Redis master restarts empty within down-after-milliseconds (default 30 s), Sentinel does not fail over: the replicas copy the empty master, and all data is lost.',
   }),
-  source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
+  facts: [
+    fact(
+      SOURCE,
+      'quorum only sets how many Sentinels must see the master as down: the failover needs the votes of a majority of all Sentinels.',
+    ),
+    fact(SOURCE, 'Replication is asynchronous: a failover loses writes that the promoted replica lacks.'),
+  ],
 };

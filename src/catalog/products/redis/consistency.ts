@@ -11,10 +11,6 @@ export const WAIT: Setting = {
   description: 'is the number of replicas in the WAIT command that follows each write',
 };
 
-export const WAIT_EFFECT = {
-  wait: 'while too few replicas acknowledge, WAIT blocks until its timeout, or indefinitely with a timeout of 0',
-};
-
 const UNSAFE_FAILOVER = {
   because: 'even with WAIT, a failover can promote a replica that lacks the write',
   needsFault: true,
@@ -43,10 +39,6 @@ export const redisConsistency: Partial<Replication> = {
   },
   isRoutedByClient: true,
   minReplicas: (settings) => awaitedReplicas(settings, 1) + 1,
-  readBehavior: (settings) =>
-    awaitedReplicas(settings, 2) === 0
-      ? 'Replication is asynchronous. WAIT makes the loss of a write in a failover less likely, but does not prevent it.'
-      : 'WAIT must use the connection of the write, and the client must check its reply: after a timeout, it returns a smaller count and the write remains.',
   suggestedValues: { wait: ['all'] },
   nativeSettings: ({ wait, ...others }) => (wait === undefined ? others : { WAIT: '<number of replicas>', ...others }),
 };

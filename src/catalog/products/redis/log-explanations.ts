@@ -1,23 +1,15 @@
 /** Causes and next steps for specific messages of Redis. */
 import { type Explanation, isReplicating } from '../../../engines/logs/event.ts';
-import { COPY_BEFORE_REPAIR, PREVENTS_STARTUP } from '../log-causes.ts';
+import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const MASTER_AUTH: Explanation = {
   mode: 'auth_failure',
   cause: 'could not authenticate to its master',
-  recovery: [
-    'Set masterauth on the replica, and masteruser if ACLs are used, to credentials that the master accepts. Unset masterauth if the master has no password.',
-    'Use the same settings on the master, because a failover makes it a replica.',
-  ],
 };
 
 export const FORK_FAILED: Explanation = {
   mode: 'resource_alarm',
   cause: 'could not fork for a background save, because the kernel refused the memory',
-  recovery: [
-    'Set vm.overcommit_memory=1 on the host, and check its free memory.',
-    'Do not restart Redis before a save succeeds: without AOF, the writes since the last snapshot would be lost.',
-  ],
 };
 
 export const MASTER_UNREACHABLE: Explanation = {
@@ -78,29 +70,18 @@ export const RDB_VERSION: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'could not load an RDB file in a format that its version does not support',
-  recovery: [
-    'Run the product and version that wrote the file, or a newer one; for a replica, that of its master. Deleting the file loses its data.',
-  ],
 };
 
 export const CORRUPT_AOF: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its append-only file is corrupt',
-  recovery: [
-    COPY_BEFORE_REPAIR,
-    'Run `redis-check-aof` to find the offset. With --fix, it discards everything from there to the end of the file, so prefer an intact replica or a backup.',
-  ],
 };
 
 export const TRUNCATED_AOF: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its append-only file ends in an incomplete command or transaction',
-  recovery: [
-    COPY_BEFORE_REPAIR,
-    'Set aof-load-truncated to yes, or run `redis-check-aof --fix`. Both discard the incomplete end. If a replica has later writes, promote it before this node starts as a master.',
-  ],
 };
 
 export const INCOMPLETE_AOF_TAIL: Explanation = {

@@ -2,7 +2,7 @@
  * Redis and Valkey 2.8 to 8: process lifecycle, replication and persistence. Messages use "slave" before version 5 and
  * "replica" since.
  */
-import { allocationFailed, failedStart, INVALID_SETTING } from '../log-causes.ts';
+import { ALLOCATION_FAILED, failedStart, INVALID_SETTING } from '../log-causes.ts';
 import type { Product } from '../product.ts';
 import * as explained from './log-explanations.ts';
 
@@ -15,19 +15,7 @@ export const redis: Product = {
   log: {
     companions: ['redis-sentinel', 'redis-cluster'],
     lacksConsensus: true,
-    advice: {
-      node_crash: [
-        'Find out why the process exited. A master without persistence restarts empty and then empties its replicas, so promote a replica before you restart such a master.',
-      ],
-      split_brain: [
-        'Stop client writes to all masters but one.',
-        'Copy the RDB or AOF files of the others at once: a master that becomes a replica discards its own writes when it resyncs.',
-      ],
-      output_buffer_exceeded: [
-        'Raise `client-output-buffer-limit replica` on the primary, so that it holds the writes of a whole full resync.',
-        'Raise repl-backlog-size, so that a short disconnection needs no full resync.',
-      ],
-    },
+    needsOwnProcedure: ['node_crash', 'split_brain', 'output_buffer_exceeded'],
     rows: [
       ['identity', 'Running mode=…, port={self}'],
       ['process_started', 'Redis is starting'],
@@ -41,11 +29,7 @@ export const redis: Product = {
       ['process_crashed', 'crashed by signal: {reason}', { kind: 'signal' }],
       ['process_crashed', '=== ASSERTION FAILED', { kind: 'assertion' }],
       ['process_crashed', 'Guru Meditation: {reason}', { kind: 'panic' }],
-      [
-        'process_crashed',
-        'Out Of Memory allocating',
-        { kind: 'out_of_memory', explanation: allocationFailed('maxmemory') },
-      ],
+      ['process_crashed', 'Out Of Memory allocating', { kind: 'out_of_memory', explanation: ALLOCATION_FAILED }],
       ['process_crashed', 'FATAL CONFIG FILE ERROR', failedStart(INVALID_SETTING)],
       ['process_crashed', 'Bad file format reading the append only file', failedStart(explained.CORRUPT_AOF)],
       ['process_crashed', 'Unexpected end of file reading the append only file', failedStart(explained.TRUNCATED_AOF)],

@@ -1,5 +1,7 @@
 /** Redpanda speaks the Kafka protocol, but each partition is a Raft group: it has no ISR, and ignores min.insync.replicas. */
+
 import { choice, flag, integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { fewerReplicasThanNodes, multiRaftRules, REPLICAS_MAX, requireNodesFor, USUAL_FACTOR } from '../placement.ts';
 import type { Product } from '../product.ts';
 import { sameAs } from '../settings.ts';
@@ -52,8 +54,14 @@ export const redpanda: Product = {
         unmodeled: `With acks=${acks}, a leader change can lose records that the producer saw as sent, but the simulation always uses acks=all.`,
       }),
     }),
-    source: 'https://docs.redpanda.com/current/get-started/architecture/',
+    facts: [
+      fact(
+        'https://docs.redpanda.com/current/get-started/architecture/',
+        'Each partition is a Raft group, and a write with acks=all needs a majority of its replicas.',
+      ),
+    ],
   },
+  qualifiers: { all: 'broker brokers raft' },
 };
 
 function factorOf(given: number, brokers: number): number {

@@ -1,5 +1,7 @@
 /** repmgr. With repmgrd, the standbys and the witness elect a new primary; the old primary is not counted. */
+
 import { choice, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { primaryOf, SIMULTANEOUS_FAILURES } from '../postgresql/replication.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
@@ -13,12 +15,16 @@ export const replication: Replication = {
   ],
   impliedByName: { repmgrd: { failover: 'automatic' } },
   rules,
-  source: 'https://www.repmgr.org/docs/current/repmgrd-automatic-failover.html',
+  facts: [
+    fact(
+      'https://www.repmgr.org/docs/current/repmgrd-automatic-failover.html',
+      'repmgrd can promote a standby automatically if the primary fails.',
+    ),
+  ],
 };
 
 const MANUAL = 'With failover=manual, the default, repmgrd promotes no standby.';
-const ONE_LOCATION =
-  "Assumed: all nodes have the same location setting; repmgrd promotes no standby that sees no node in the primary's location.";
+const ONE_LOCATION = 'Assumed: all nodes have the same location setting.';
 
 function rules(members: readonly Member[], { failover }: SettingValues): ProductRules {
   const holders = dataHolders(members);
@@ -44,14 +50,12 @@ function rules(members: readonly Member[], { failover }: SettingValues): Product
     allowsSplitBrain: isAutomatic,
     formula: layout,
     layout,
-    staleReads: 'A remaining standby still serves reads.',
+    servesStaleReads: true,
     scope: `${scope} ${failover === 'manual' ? MANUAL : hasSites ? ONE_LOCATION : ''}`.trim(),
     assumes: [
+      'No script fences the old primary, so a failover can cause split brain.',
       'Replication is asynchronous, and every standby follows the primary directly.',
       ...(isAutomatic ? [SIMULTANEOUS_FAILURES] : []),
-    ],
-    remarks: [
-      'repmgr does not fence, so a failover can cause split brain even with a witness: an isolated or restarted old primary accepts writes unless a script stops it.',
     ],
   };
 }

@@ -1,4 +1,7 @@
 /** repmgr 4 and 5 and its daemon repmgrd, which identify a node as `"<name>" (ID: <number>)` or by number alone. */
+
+import { fact } from '../../../kernel/fact.ts';
+import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
 import { replication } from './replication.ts';
 
@@ -9,6 +12,7 @@ export const repmgr: Product = {
   log: {
     companions: ['postgresql'],
     lacksConsensus: true,
+    supervises: 'postgresql',
     rows: [
       ['process_started', 'repmgrd (… starting up'],
       ['shutdown_requested', 'repmgrd terminating'],
@@ -95,4 +99,14 @@ export const repmgr: Product = {
       ['identity', 'node "{same}" (ID: {same})'],
     ],
   },
+  qualifiers: { all: `postgresql streaming ${PRIMARY_REPLICA}` },
+  manages: 'postgresql',
+  timeoutGuides: [
+    {
+      fact: fact(
+        'https://github.com/EnterpriseDB/repmgr/blob/master/doc/repmgrd-configuration.xml',
+        'repmgrd starts a failover after reconnect_attempts (6) failed connections, reconnect_interval (10 s) apart, and only with failover=automatic.',
+      ),
+    },
+  ],
 };

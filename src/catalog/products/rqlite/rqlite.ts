@@ -1,6 +1,7 @@
 /** rqlite's own messages. Its Raft messages come from hashicorp/raft. */
 
 import { choice } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { sameAs } from '../settings.ts';
 import { majorityRules, withLocalReads } from '../voting.ts';
@@ -11,9 +12,14 @@ export const rqlite: Product = {
     rules: (members, { level }) =>
       level === 'none'
         ? withLocalReads(majorityRules(members), members)
-        : { ...majorityRules(members), staleReads: 'Reads at the level none need no quorum, and may be stale.' },
+        : { ...majorityRules(members), servesStaleReads: true },
     protocol: 'raft',
-    source: 'https://rqlite.io/docs/clustering/general-guidelines/',
+    facts: [
+      fact(
+        'https://rqlite.io/docs/clustering/general-guidelines/',
+        'rqlite uses Raft, and needs a majority of its voting nodes.',
+      ),
+    ],
     // https://rqlite.io/docs/api/read-consistency
     settings: [
       choice('level', ['weak', 'none', 'linearizable', 'strong'])(
@@ -27,7 +33,6 @@ export const rqlite: Product = {
       replication: 'consensus',
       reads: level === 'none' ? 'any' : level === 'weak' ? 'leader' : 'confirmed',
     }),
-    readBehavior: 'A queued write returns before it commits, so a read at any level can miss it.',
   },
   log: {
     companions: ['hashicorp-raft'],

@@ -1,5 +1,7 @@
 /** stolon. The sentinels choose the master through a store, and the proxies route clients only while they can read it. */
+
 import { flag, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
 import { coordinationService } from '../coordination.ts';
 import { STANDBYS_MAX, synchronousFailover } from '../postgresql/replication.ts';
@@ -31,7 +33,12 @@ export const replication: Replication = {
   impliedByName: { kubernetes: { store: 'external' }, k8s: { store: 'external' } },
   roles: { keeper: {}, etcd: { holdsData: false }, consul: { holdsData: false }, store: { holdsData: false } },
   rules,
-  source: 'https://github.com/sorintlab/stolon/blob/master/doc/architecture.md',
+  facts: [
+    fact(
+      'https://github.com/sorintlab/stolon/blob/master/doc/architecture.md',
+      'The sentinels choose the master through a store, and the proxies route clients only while they can read it.',
+    ),
+  ],
 };
 
 function rules(members: readonly Member[], settings: SettingValues): ProductRules {

@@ -1,5 +1,7 @@
 /** stolon: sentinels choose a master among the keepers' databases, and proxies route clients to it. */
+
 import type { FormatRow } from '../../../engines/logs/log-format.ts';
+import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
 import { replication } from './replication.ts';
 
@@ -9,6 +11,7 @@ export const stolon: Product = {
   log: {
     companions: ['postgresql', 'etcd', 'hashicorp-raft'],
     lacksConsensus: true,
+    supervises: 'postgresql',
     rows: [
       ['identity', 'sentinel uid uid={self}'],
 
@@ -38,6 +41,8 @@ export const stolon: Product = {
       ['dcs_unreachable', 'check timeout timer fired', { kind: 'timeout' }],
     ],
   },
+  qualifiers: { all: `postgresql streaming ${PRIMARY_REPLICA} etcd consul` },
+  manages: 'postgresql',
 };
 
 /** Returns the rows for a message about a database, which is identified by its keeper. */

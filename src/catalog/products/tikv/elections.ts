@@ -31,7 +31,6 @@ export const elections: ElectionSettings = {
       source: 'https://github.com/tikv/tikv/blob/master/components/raftstore/src/store/config.rs',
     },
   ],
-  otherTimeouts: ['the lease or max-store-down-time of PD', 'a client’s request timeout (generate_retry_config)'],
   config: {
     file: 'tikv.toml',
     text:
@@ -40,8 +39,5 @@ export const elections: ElectionSettings = {
       'raft-store-max-leader-lease = "{raft-store-max-leader-lease}ms"\n',
   },
   detector: 'fixed',
-  caveat:
-    'These figures are for one active Region: the slowest of many takes about the maximum timeout, and a hibernated Region may elect a leader only after a request reaches a follower. The leader of PD has its own lease.',
-  notes: [],
   source: 'https://docs.pingcap.com/tidb/stable/tikv-configuration-file',
 };

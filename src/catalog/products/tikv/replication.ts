@@ -1,5 +1,7 @@
 /** TiKV: each Region is a Raft group. */
+
 import { integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { coordinationService } from '../coordination.ts';
 import { multiRaftRules, REPLICAS_MAX } from '../placement.ts';
 import type { Replication } from '../replication.ts';
@@ -27,5 +29,10 @@ export const replication: Replication = {
     };
   },
   protocol: 'raft',
-  source: 'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels/',
+  facts: [
+    fact(
+      'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels/',
+      'PD spreads the max-replicas replicas of each Region by the location labels of the stores.',
+    ),
+  ],
 };

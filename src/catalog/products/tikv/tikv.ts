@@ -3,6 +3,7 @@ import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
 
 export const tikv: Product = {
   title: 'TiKV',
@@ -12,4 +13,6 @@ export const tikv: Product = {
   recovery: RUNBOOKS.tikv,
   log,
   alsoFor: { replication: ['tidb'], elections: ['tidb'], recovery: ['tidb'] },
+  qualifiers: { all: 'pd raft' },
+  runbookScope,
 };

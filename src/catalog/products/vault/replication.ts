@@ -1,4 +1,5 @@
 import { choice } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { atLeast, groupOf, majorityRules, STOPS } from '../voting.ts';
 
@@ -18,9 +19,13 @@ export const replication: Replication = {
       ? externalBackend(members)
       : { ...majorityRules(members), scope: 'Assumed: Vault uses integrated storage (Raft).', assumes: [SEALED] },
   protocol: 'raft',
-  readBehavior:
-    'A regular standby forwards requests to the active node. Performance standbys, and OpenBao standbys that serve reads, can return stale data even after a write through the same node.',
-  source: 'https://developer.hashicorp.com/vault/docs/internals/integrated-storage',
+  reconfiguration: { catchesUpFirst: true },
+  facts: [
+    fact(
+      'https://developer.hashicorp.com/vault/docs/internals/integrated-storage',
+      'Integrated storage uses Raft, and needs a majority of the voters.',
+    ),
+  ],
 };
 
 function externalBackend(members: readonly Member[]): ProductRules {
@@ -30,8 +35,7 @@ function externalBackend(members: readonly Member[]): ProductRules {
     isLed: true,
     formula: layout,
     layout,
-    scope:
-      'Assumed: the storage backend has HA enabled, runs elsewhere and stays available; Consul needs a majority of its own servers.',
+    scope: 'Assumed: the storage backend has HA enabled, runs elsewhere and stays available.',
     assumes: [SEALED],
   };
 }

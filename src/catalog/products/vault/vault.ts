@@ -2,6 +2,8 @@ import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
 import { replication } from './replication.ts';
+import { runbookScope } from './runbook-scope.ts';
+import { timeoutGuides } from './timeout-guides.ts';
 
 export const vault: Product = {
   title: 'Vault',
@@ -9,4 +11,7 @@ export const vault: Product = {
   replication,
   elections,
   recovery: RUNBOOKS.vault,
+  qualifiers: { all: 'hashicorp raft quorum kv integrated storage backend', recovery: 'enterprise' },
+  timeoutGuides,
+  runbookScope,
 };

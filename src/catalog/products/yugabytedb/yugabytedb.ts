@@ -1,5 +1,7 @@
 /** YugabyteDB: each tablet is a Raft group. */
+
 import { integer } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { multiRaftRules, REPLICAS_MAX, requireNodesFor } from '../placement.ts';
 import type { Product } from '../product.ts';
 import { sameAs } from '../settings.ts';
@@ -22,6 +24,19 @@ export const yugabytedb: Product = {
       assumes: ['The nodes are YB-TServers, and a majority of the YB-Masters is up.'],
     }),
     protocol: 'raft',
-    source: 'https://docs.yugabyte.com/stable/architecture/docdb-replication/replication/',
+    facts: [
+      fact(
+        'https://docs.yugabyte.com/stable/architecture/docdb-replication/replication/',
+        'Each tablet is a Raft group with as many replicas as the replication factor.',
+      ),
+    ],
   },
+  timeoutGuides: [
+    {
+      fact: fact(
+        'https://docs.yugabyte.com/stable/reference/configuration/yb-tserver/',
+        'YugabyteDB suspects a leader after --leader_failure_max_missed_heartbeat_periods × --raft_heartbeat_interval_ms.',
+      ),
+    },
+  ],
 };

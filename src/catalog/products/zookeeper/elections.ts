@@ -2,6 +2,8 @@ import type { ElectionSettings } from '../../../engines/elections/election-syste
 
 export const elections: ElectionSettings = {
   detectsClosedConnections: true,
+  // syncLimit counts in ticks.
+  usualTimeout: 'zookeeper-session',
   settings: [
     { name: 'tickTime', defaultValue: 2000, min: 1, scalesWithLatency: true },
     { name: 'initLimit', defaultValue: 10, unit: 'tickTime', scalesWithLatency: false },
@@ -21,15 +23,7 @@ export const elections: ElectionSettings = {
     },
   ],
   rules: [],
-  otherTimeouts: ['tickTime alone'],
   config: { file: 'zoo.cfg', text: 'tickTime={tickTime}\ninitLimit={initLimit}\nsyncLimit={syncLimit}\n' },
   detector: 'fixed',
-  caveat:
-    'Clients are served only after the followers have synchronized, which takes longer with a large snapshot. tickTime also scales the session limits, whereas syncLimit changes only this timeout.',
-  scope:
-    'This answer is for the timeout between servers, syncLimit × tickTime. For an expired client session, do not apply it: the client requests that timeout, by default between 2 and 20 × tickTime (system="zookeeper-session"). A follower that times out during its initial synchronization needs a higher initLimit instead.',
-  notes: [
-    'initLimit and syncLimit have no default, and tickTime defaults to 3000; these values come from the sample configuration.',
-  ],
   source: 'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html',
 };

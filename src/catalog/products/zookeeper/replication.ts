@@ -1,14 +1,14 @@
 import { flag } from '../../../engines/protocols/settings.ts';
+import { fact } from '../../../kernel/fact.ts';
 import type { Replication } from '../replication.ts';
 import { majorityRules } from '../voting.ts';
+
+const SOURCE = 'https://zookeeper.apache.org/doc/r3.9.4/zookeeperInternals.html';
 
 export const replication: Replication = {
   settings: [flag('sync', false)('makes the client call sync before it reads')],
   roles: { zookeeper: {} },
-  rules: (members) => ({
-    ...majorityRules(members),
-    remarks: ['A server in the quorum answers reads from its own copy, so they can be stale.'],
-  }),
+  rules: majorityRules,
   readPathNames: { leader: 'a sync before each read' },
   consistency: ({ sync }) => ({
     replication: 'consensus',
@@ -16,10 +16,16 @@ export const replication: Replication = {
     // A session moves only to a server that is at least as up to date.
     stickySessions: true,
   }),
-  newSessionRemedy:
-    'after it expires, or in a new or different client, a read can return older data, so call sync() first',
-  readBehavior:
+  readBehavior: fact(
+    SOURCE,
     "Writes are linearizable. Without sync, a read can miss another client's write. A read after sync is current unless two servers both act as leader, which is rare, because sync is not a quorum operation.",
+  ),
   simulation: () => ({ protocol: 'zab', settings: {} }),
-  source: 'https://zookeeper.apache.org/doc/r3.9.4/zookeeperInternals.html',
+  reconfiguration: { changesSeveral: true, catchesUpFirst: true },
+  facts: [
+    fact(
+      SOURCE,
+      'A write needs a quorum, by default a majority. A server answers reads from its own copy, so they can be stale.',
+    ),
+  ],
 };

@@ -1,6 +1,10 @@
 /** Reconstructs the leadership periods of each group from the events of leaders and followers. */
+
 import { namesLeader } from '../event.ts';
+import { EDGE_MS } from '../thresholds.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
+import { findPeriodicGaps } from './periodic-gaps.ts';
+import { indexSpans } from './time-index.ts';
 
 export interface LeadershipPeriod {
   /** The Raft group, partition or master name; empty if the log has only one. */
@@ -16,10 +20,17 @@ export interface LeadershipPeriod {
 }
 
 /** Returns the periods sorted by start time. */
-export function findLeadershipPeriods({
-  events,
-  untilMs = Number.POSITIVE_INFINITY,
-}: Incident): readonly LeadershipPeriod[] {
+export function findLeadershipPeriods(incident: Incident): readonly LeadershipPeriod[] {
+  const { events, untilMs = Number.POSITIVE_INFINITY, meter } = incident;
+  const pauses = indexSpans(findPeriodicGaps(incident), ({ node }) => node, meter);
+  // A resumed node first logs the leader that it knew before its pause.
+  const isStale = ({ node, timeMs, details }: IncidentEvent, { fromMs: electedMs }: LeadershipPeriod): boolean =>
+    details.term === undefined &&
+    pauses.has(
+      node,
+      { fromMs: timeMs - EDGE_MS, untilMs: timeMs },
+      (gap) => gap.fromMs < electedMs && electedMs < gap.untilMs,
+    );
   const open = new Map<string, LeadershipPeriod>();
   const leaderships: LeadershipPeriod[] = [];
   const ended = new Set<string>();
@@ -36,7 +47,7 @@ export function findLeadershipPeriods({
     const group = `${event.system} ${event.details.group ?? ''}`;
     const current = open.get(group);
     if (namesLeader(event)) {
-      if (isDuplicate(event, current, ended)) continue;
+      if (isDuplicate(event, current, ended) || (current !== undefined && isStale(event, current))) continue;
       close(group, event);
       const { details, about: leader, timeMs: fromMs } = event;
       open.set(group, {

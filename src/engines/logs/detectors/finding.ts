@@ -2,6 +2,7 @@
 
 import type { LeadershipPeriod } from '../analysis/leadership.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
+import type { NodeGap } from '../analysis/periodic-gaps.ts';
 import type { FailureMode } from '../failure-modes.ts';
 import type { CitedLine, LineGroup } from '../key-lines.ts';
 import type { Incident, IncidentEvent } from '../timeline/incident.ts';
@@ -38,6 +39,7 @@ export interface Situation extends Incident {
   /** Most relevant first. */
   readonly lineGroups: readonly LineGroup[];
   readonly faults: readonly NodeFault[];
+  readonly gaps: readonly NodeGap[];
   readonly leaderships: readonly LeadershipPeriod[];
 }
 

@@ -2,7 +2,8 @@
  * Turns keyword matches in unrecognized lines into findings, using the most relevant line for each failure mode.
  *
  * Healthy servers log alarming words all the time. A line therefore needs several keywords and a second sign: it ends
- * the log of a process that never came up, or a recognized disruption occurs at the same time.
+ * the log of a process that never came up, or a recognized disruption occurs at the same time. A warning that
+ * names the failure outright needs neither.
  */
 
 import { ANY, around, indexByTimestamp } from '../analysis/time-index.ts';
@@ -20,7 +21,7 @@ export function detectFromKeywords(situation: Situation): readonly Finding[] {
   for (const group of situation.lineGroups) {
     const { keywordMatch } = group;
     if (keywordMatch === undefined || findings.has(keywordMatch.mode) || !mayNameCause(group)) continue;
-    if (!isCorroborated(group)) continue;
+    if (!keywordMatch.isOutright && !isCorroborated(group)) continue;
     const { mode, description } = keywordMatch;
     const { nodes, timeMs = situation.fromMs ?? 0 } = group;
     findings.set(mode, {
@@ -42,7 +43,7 @@ function mayNameCause({ level, isStartup, text, keywordMatch }: LineGroup): bool
   if (keywordMatch?.isPhrase !== true || SYMPTOM_MODES.has(keywordMatch.mode)) return false;
   if (keywordMatch.mode === 'auth_failure' && ABOUT_A_CLIENT.test(text)) return false;
   if (level === 0 || (level === 1 && (isStartup || keywordMatch.mode === 'configuration_mistake'))) return false;
-  return keywordMatch.strength >= (level === 3 ? 2 : KEYWORDS_MIN);
+  return keywordMatch.isOutright === true || keywordMatch.strength >= (level === 3 ? 2 : KEYWORDS_MIN);
 }
 
 const ABOUT_A_CLIENT = /\b(?:user|client)\b/i;

@@ -1,5 +1,5 @@
 /**
- * Detects process pauses: either the node reports one, or it logged nothing while peers lost or replaced it and then
+ * Detects process pauses: the node reports one, missed a periodic message, or logged nothing while peers lost or replaced it and then
  * resumed without a restart.
  *
  * This excludes a crash (a startup would follow) and a partition (a running node would report unreachable peers).
@@ -8,7 +8,10 @@
 
 import { findClockJumps } from '../analysis/clock-jumps.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
-import { hullOf, largest } from '../analysis/time-index.ts';
+import type { NodeGap } from '../analysis/periodic-gaps.ts';
+import { hullOf, indexByTimestamp, indexSpans, largest } from '../analysis/time-index.ts';
+import { isDisruption } from '../refutation/objection.ts';
+import { EDGE_MS } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
 import { formatDuration, formatNodes } from './wording.ts';
@@ -17,12 +20,52 @@ export function detectProcessPause(situation: Situation): readonly Finding[] {
   const jumps = new Set(findClockJumps(situation, situation.faults));
   const reported = situation.events.filter((event) => isReportedPause(event) && !jumps.has(event));
   const silent = situation.faults.filter(({ kind }) => kind === 'pause');
+  const periodic = reported.length === 0 ? gapFinding(silent, situation) : undefined;
+  if (periodic !== undefined) return [periodic];
   if (silent.length === 0 && reported.length === 0) return lateResponseFindings(situation);
   return silent.length > 0 ? [silenceFinding(silent, reported, situation)] : [reportedFinding(reported, situation)];
 }
 
 function isReportedPause({ type, details }: IncidentEvent): boolean {
   return type === 'process_pause' || (type === 'clock_jump' && details.kind === 'tilt');
+}
+
+/**
+ * Reports the longest gap with the strongest support: peers lost the node, or the node itself was disrupted when it
+ * resumed. A gap without either may be a cut in an excerpt, so it ranks below every symptom.
+ */
+function gapFinding(
+  silent: readonly NodeFault[],
+  { gaps, faults, events, names, meter }: Situation,
+): Finding | undefined {
+  if (gaps.length === 0) return undefined;
+  const faultsByNode = indexSpans(faults, ({ node }) => node, meter);
+  const disruptions = indexByTimestamp(events.filter(isDisruption), ({ node }) => node, meter);
+  const effectOf = ({ node, untilMs }: NodeGap) =>
+    disruptions.find(node, { fromMs: untilMs, untilMs: untilMs + EDGE_MS });
+  const candidates = gaps
+    .filter((gap) => !faultsByNode.has(gap.node, gap, ({ kind }) => kind !== 'pause'))
+    .map((gap) => ({ gap, fault: faultsByNode.find(gap.node, gap), effect: effectOf(gap) }))
+    .filter(({ fault }) => silent.length === 0 || fault !== undefined)
+    .sort((a, b) => Number(b.effect !== undefined) - Number(a.effect !== undefined) || b.gap.minMs - a.gap.minMs);
+  const [best] = candidates;
+  // The finding about silences counts repeated pauses, including those without a periodic message.
+  if (best === undefined || silent.length > 1) return undefined;
+  const { gap, fault, effect } = best;
+  const { node, source, lines, fromMs, untilMs, minMs, maxMs, periodMs } = gap;
+  const name = formatNodes([node], names);
+  const edges = lines.map((line, index) => ({ source, line, node, timeMs: index === 0 ? fromMs : untilMs }));
+  return {
+    mode: 'process_pause',
+    basis: fault === undefined ? 'hint' : 'logs',
+    score: (fault ?? effect) === undefined ? 0.2 : 0.85,
+    cause: `${name} paused for ${formatDuration(minMs)} to ${formatDuration(maxMs)}: a line that repeats every ${formatDuration(periodMs)} is missing, and the log continues without a restart`,
+    nodes: [node],
+    fromMs,
+    untilMs,
+    evidence: [...edges, ...(fault?.evidence.slice(0, 2) ?? []), ...(effect === undefined ? [] : [effect])],
+    confirmWith: `that no lines were removed there, and the system log of ${name} for that time`,
+  };
 }
 
 function silenceFinding(
@@ -32,12 +75,14 @@ function silenceFinding(
 ): Finding {
   const nodes = [...new Set(silent.map(({ node }) => node))];
   const longest = largest(silent, ({ fromMs, untilMs }) => untilMs - fromMs);
+  // Peers may lose a quiet node long after it paused, so only its last line gives an upper bound.
+  const bound = largest(silent, ({ fromMs, lastLineMs = fromMs, untilMs }) => untilMs - lastLineMs);
   const times = silent.length === 1 ? '' : `, ${silent.length} times`;
   return {
     mode: 'process_pause',
     basis: reported.length > 0 ? 'line' : 'logs',
     score: reported.length > 0 ? 0.95 : 0.85,
-    cause: `${formatNodes(nodes, names)} paused for up to ${formatDuration(longest)}${times}: its log goes silent, then continues without a restart`,
+    cause: `${formatNodes(nodes, names)} paused for ${bound > longest ? formatDuration(longest) : 'up'} to ${formatDuration(bound)}${times}: its log goes silent, then continues without a restart`,
     nodes,
     ...hullOf(silent),
     evidence: [...reported.slice(0, 3), ...silent.flatMap(({ evidence }) => evidence.slice(0, 3))],

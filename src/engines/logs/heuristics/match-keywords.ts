@@ -15,6 +15,8 @@ export interface KeywordMatch {
   readonly strength: number;
   /** A subject stands next to a symptom. Keywords that are far apart usually describe different things. */
   readonly isPhrase: boolean;
+  /** The line names the failure itself, as in `clock skew detected`. */
+  readonly isOutright?: true;
 }
 
 interface KeywordRule extends Omit<KeywordMatch, 'strength' | 'isPhrase'> {
@@ -212,6 +214,21 @@ const RULES: readonly KeywordRule[] = [
   },
 ];
 
+/** The usual names of failures. Words that are joined by `_` or `.` name a setting or a metric, and do not match. */
+const STATEMENTS: Partial<Record<FailureMode, RegExp>> = {
+  clock_skew:
+    /\b(?:clock|time) (?:skew|drift)|\bclocks? (?:\S+ ){0,4}(?:out of sync|(?:un|not )synchroni[sz]ed|ahead|behind)/,
+  disk_stall:
+    /\bslow (?:disk|f(?:data)?sync|(?:wal|log) (?:sync|write))|\b(?:disk|f(?:data)?sync\S*|(?:wal|log|file) sync|i\/o) (?:\S+ ){0,3}(?:stall|slow|took)/,
+  process_pause:
+    /\b(?:gc|jvm|process|vm|event loop|reactor|scheduler|main thread) (?:\S+ )?(?:pause|stall|blocked for|frozen)/,
+  auth_failure: /\bauth(?:entication)? (?:\S+ ){0,3}fail|\b(?:failed|unable) to authenticate|\bfailed authentication/,
+};
+
+/** A denial, a possibility or a failed measurement is no report. */
+const HEDGE =
+  /\b(?:no|if|avoid|prevent|disabled|deprecated|(?:may|might|can|could) (?:cause|lead|result)|to (?:check|measure))\b/;
+
 const ASSIGNMENT = /=|->|: /g;
 const ASSIGNMENTS_MAX = 16;
 
@@ -221,6 +238,12 @@ export function matchKeywords(text: string): KeywordMatch | undefined {
   if ((text.match(ASSIGNMENT)?.length ?? 0) > ASSIGNMENTS_MAX) return undefined;
   // Split camel case, so that `SocketTimeoutException` counts as three words.
   const spaced = text.replaceAll(/([a-z])(?=[A-Z])/g, '$1 ').toLowerCase();
+  const stated = RULES.find(({ mode }) => {
+    const at = STATEMENTS[mode]?.exec(spaced)?.index;
+    return at !== undefined && !HEDGE.test(spaced.slice(0, at));
+  });
+  if (stated !== undefined)
+    return { mode: stated.mode, description: stated.description, strength: 2, isPhrase: true, isOutright: true };
   let best: KeywordMatch | undefined;
   for (const rule of RULES) {
     const { mode, description, subject, symptom } = rule;

@@ -145,7 +145,7 @@ const OPENING_BRACE = 123;
 /** kubectl and container runtimes write nine decimals (minus trailing zeros); no known server does. */
 const KUBECTL_RESOLUTION_MS = 0.0005;
 
-/** Galera's scripts and old RabbitMQ report headers put the timestamp at the end of the line. */
+/** Some scripts and report headers put the timestamp at the end of the line. */
 function isAtEnd(text: Buffer, from: number): boolean {
   let at = from;
   while (isTrailingPunctuation(text[at])) at++;

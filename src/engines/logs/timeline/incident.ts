@@ -47,6 +47,7 @@ export interface NodeLog {
   readonly lastMs: number | undefined;
   /** Whether the log begins with the startup of the process. */
   readonly hasStart: boolean;
+  readonly isLeaderless: boolean;
 }
 
 export interface IncidentEvent extends LogEvent {
@@ -99,6 +100,7 @@ export function assembleIncident(
       firstMs: first === undefined ? undefined : first - offset.offsetMs,
       lastMs: last === undefined ? undefined : last - offset.offsetMs,
       hasStart: starts[node] !== undefined,
+      isLeaderless: formats.some(({ id, isLeaderless }) => isLeaderless && writer.systems.has(id)),
     };
   });
   const times = nodes.flatMap(({ firstMs, lastMs }) => [firstMs, lastMs]).filter((time) => time !== undefined);

@@ -43,7 +43,8 @@ export function joinNodeLogs(
       .toLowerCase()
       .split(/[-_. ]/);
     const system = mainSystemOf(log) ?? formats.find(({ id }) => words.includes(id))?.id;
-    return { ...origin, source, log, system, startsMs: startsOf(log) };
+    const database = formats.find(({ id }) => id === system)?.supervises ?? system;
+    return { ...origin, source, log, system, database, startsMs: startsOf(log) };
   });
   const reports = members.filter(({ log, source }) => isCrashReport(log) && nodeNames[source] === undefined);
   const others = members.filter((member) => !reports.includes(member));
@@ -66,6 +67,8 @@ interface Member extends Origin {
   readonly log: SourceLog;
   /** From the known messages, or else from the file name. */
   readonly system: string | undefined;
+  /** The system, or the database that it supervises. */
+  readonly database: string | undefined;
   readonly startsMs: readonly (number | undefined)[];
 }
 
@@ -132,15 +135,6 @@ function isLog({ lines, timestamped, recognized }: SourceLog): boolean {
   return recognized > 0 || timestamped > lines * TIMESTAMPED_SHARE_MIN;
 }
 
-/** Maps each supervisor to its database, which writes a separate log. */
-const SUPERVISED: Readonly<Record<string, string>> = {
-  patroni: 'postgresql',
-  repmgr: 'postgresql',
-  stolon: 'postgresql',
-  galera: 'mysql',
-  'mysql-group-replication': 'mysql',
-};
-
 /**
  * Two logs of the same system belong to different servers if their file names contain different numbers, such as ports,
  * or if they overlap in time and record different startups. A log without known messages, such as a garbage collection
@@ -159,7 +153,7 @@ function isSameServer(one: Member, other: Member): boolean {
       .replaceAll(/\D/g, ''),
   );
   if (a === undefined || b === undefined) return number === otherNumber || number === '' || otherNumber === '';
-  if ((SUPERVISED[a] ?? a) !== (SUPERVISED[b] ?? b)) return false;
+  if (one.database !== other.database) return false;
   // Without an overlap, a database and its supervisor probably log in different time zones.
   if (a !== b) return gapMs(one.log, other.log) < ZONE_MS / 2;
   if (number !== otherNumber) return false;

@@ -1,0 +1,62 @@
+/** Reads the caller's `settings`, by the names and in the units of the product. */
+
+import type { ElectionSystem, Setting } from '../../src/engines/elections/election-system.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { formatList } from '../../src/kernel/format.ts';
+import type { Adjustment } from '../../src/kernel/input-rules.ts';
+import { slugify } from '../../src/kernel/slugify.ts';
+import { TIMEOUT_MS_MAX, type TimeoutRequest } from './schema.ts';
+import { findModel } from './scope.ts';
+
+const OTHER_FORMS = ['setting_ms', 'election_timeout_min_ms', 'election_timeout_max_ms', 'node_timeouts_ms'] as const;
+const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000 };
+
+export function omitUnmodeledSettings({ system, settings }: TimeoutRequest): Adjustment<TimeoutRequest> | undefined {
+  const model = settings === undefined ? undefined : findModel(system);
+  if (model === undefined || settings === undefined) return undefined;
+  const modeled = Object.entries(settings).filter(([name]) => settingNamed(model, name) !== undefined);
+  const others = Object.keys(settings).filter((name) => settingNamed(model, name) === undefined);
+  const names = formatList(model.settings.map(({ name }) => name));
+  return {
+    change: { settings: modeled.length === 0 ? undefined : Object.fromEntries(modeled) },
+    note: others.length === 0 ? '' : `Not modeled: ${formatList(others)}. The figures depend only on ${names}.`,
+  };
+}
+
+/** Returns a value for every setting, or undefined if the request has no settings. */
+export function settingValuesOf(system: ElectionSystem, request: TimeoutRequest): Record<string, number> | undefined {
+  if (request.settings === undefined) return undefined;
+  const other = OTHER_FORMS.find((name) => request[name] !== undefined);
+  if (other !== undefined) {
+    fail('input/conflict', {
+      message: 'election timeouts are specified twice',
+      path: other,
+      expected: `either settings or ${other}`,
+      nextStep: `Omit ${other}.`,
+    });
+  }
+  const values = Object.fromEntries(system.settings.map(({ name, defaultValue }) => [name, defaultValue]));
+  for (const [name, given] of Object.entries(request.settings)) {
+    const setting = settingNamed(system, name);
+    if (setting !== undefined) values[setting.name] = readValue(setting, given);
+  }
+  return values;
+}
+
+function settingNamed({ settings }: ElectionSystem, given: string): Setting | undefined {
+  return settings.find(({ name }) => slugify(name) === slugify(given));
+}
+
+/** Accepts a number in the unit of the setting, or a duration such as `15s` unless the setting counts ticks. */
+function readValue({ name, defaultValue, unit = 1, min = 1, max = TIMEOUT_MS_MAX }: Setting, given: unknown): number {
+  const [, digits, suffix] = /^(\d+(?:\.\d+)?) ?(ms|s|m)?$/.exec(String(given)) ?? [];
+  const value = suffix === undefined ? Number(digits) : (Number(digits) * Number(UNIT_MS[suffix])) / Number(unit);
+  if (value >= min && value <= max) return value;
+  return fail('input/invalid', {
+    message: `${name} is not a number within its documented range`,
+    path: `settings.${name}`,
+    received: renderReceived(given),
+    expected: `${min} to ${max}`,
+    nextStep: `Pass e.g. ${JSON.stringify({ settings: { [name]: defaultValue } })}, the default.`,
+  });
+}
