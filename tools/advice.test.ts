@@ -73,7 +73,7 @@ test.each(['concise', 'brief'])('%s retry code keeps the given delays', async (f
     targets: ['tenacity'],
     response_format: format,
   });
-  expect(configs[0]?.content).toContain('max=64');
+  expect(configs[0]?.content).toMatch(/\b64\b/);
   expect(summary).toContain('set max_delay_ms if that is too long');
 });
 

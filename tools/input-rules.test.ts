@@ -108,7 +108,7 @@ test.each<[string, object, RegExp, object]>([
   [
     'analyze_consistency',
     { system: 'kafka', settings: { acks: 1 } },
-    /can lose.*not modeled/,
+    /not modeled/,
     { verdict: 'unknown', guarantees: [] },
   ],
   [
@@ -189,7 +189,7 @@ test.each<[object, string]>([
   [{ system: 'consul', version: '0.6.4' }, 'require 1.7'],
   [{ deployment: 'k3s', scenario: 'disk-full' }, 'k3s'],
   [{ scenario: 'member-lost', topology: { nodes: ['a', 'b', 'c'] } }, 'topology.affected'],
-  [{ scenario: 'split-brain', topology: { nodes: ['a', 'b'], affected: ['b'] } }, 'with two'],
+  [{ scenario: 'split-brain', topology: { nodes: ['a', 'b'], affected: ['b'] } }, 'needs a majority'],
   [{ scenario: 'corrupt member', topology: { nodes: ['a'], affected: ['a'] } }, 'no peer'],
 ])('plan_recovery gives an outline without commands for %j', async (change, reason) => {
   const { summary, steps, outline } = await resultOf('plan_recovery', {

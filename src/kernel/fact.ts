@@ -11,10 +11,17 @@ export interface Fact {
   readonly verified: (typeof VERIFICATIONS)[number];
 }
 
+const NOT_RECORDED = 'not recorded';
 const SOURCE_FILE = /\.(?:go|rs|cc?|java|py|erl)$/;
 const VERSION_IN_PATH = /[/-][vr]?(\d+(?:\.\d+)+)[/-]/;
 
 /** A fact that was read at `url`. The default for `versions` is the release in that URL. */
-export function fact(url: string, text: string, versions = VERSION_IN_PATH.exec(url)?.[1] ?? 'not recorded'): Fact {
+export function fact(url: string, text: string, versions = VERSION_IN_PATH.exec(url)?.[1] ?? NOT_RECORDED): Fact {
   return { text, url, versions, verified: SOURCE_FILE.test(url) ? 'source' : 'docs' };
+}
+
+/** Gives the facts without a release of their own the newest one that their product was checked against. */
+export function withRelease(facts: readonly Fact[], releases: readonly string[]): Fact[] {
+  const versions = releases.at(-1) ?? NOT_RECORDED;
+  return facts.map((each) => (each.versions === NOT_RECORDED ? { ...each, versions } : each));
 }

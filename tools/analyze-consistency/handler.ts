@@ -14,6 +14,8 @@ import { tradeOffOf } from '../../src/engines/consistency/guarantees/trade-off.t
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Fact } from '../../src/kernel/fact.ts';
+import { withRelease } from '../../src/kernel/fact.ts';
+import { attempt } from '../../src/kernel/failure.ts';
 import { ignoredWhen, withIgnored } from '../../src/kernel/ignored-when.ts';
 import { holdsIfExercised, type Verdict, violated, withNotes } from '../../src/kernel/verdict.ts';
 import { ignoredSettingNotes } from '../analyze-quorum/ignored-settings.ts';
@@ -135,9 +137,10 @@ function caveatOf({ system, settings, replicas }: ConsistencyRequest, config: Re
   const product = resolveProduct(system, 'replication');
   // A fixed read behavior does not depend on the input, so it is only a premise.
   const row = readFactOf(product, settings, config);
-  return row === product.readBehavior && row !== undefined
-    ? ''
-    : (row?.text ?? mainCaveatOf(system, settings, replicas));
+  if (row !== undefined) return row === product.readBehavior ? '' : row.text;
+  // The replicas of one shard may be too few for a whole cluster.
+  const caveat = attempt(() => mainCaveatOf(system, settings, replicas));
+  return caveat.ok ? caveat.value : '';
 }
 
 function readFactOf(
@@ -151,7 +154,7 @@ function readFactOf(
 function premisesOf({ system, settings }: ConsistencyRequest, config: ReplicationConfig): Fact[] | undefined {
   if (system === undefined) return undefined;
   const product = resolveProduct(system, 'replication');
-  return product.facts.concat(readFactOf(product, settings, config) ?? []);
+  return withRelease(product.facts.concat(readFactOf(product, settings, config) ?? []), product.versions);
 }
 
 function productOf(input: ConsistencyRequest): Findings['product'] {

@@ -254,17 +254,6 @@ test("a product's timing is labeled as generic unless delays are given, and so i
   expect(cassandra).toMatchObject({ cheapest: [{ replication: 'leaderless' }], generic_fields: ['cheapest'] });
 });
 
-test.each([
-  [0, 'can be stale'],
-  [4, 'can be stale'],
-  [1, 'first waits'],
-  [7, 'first waits'],
-])('a Galera SELECT with wsrep_sync_wait=%i %s', async (mask, behavior) => {
-  const { summary } = await analyze({ system: 'galera', settings: { wsrep_sync_wait: mask } });
-  expect(summary).toContain(behavior);
-  expect(summary).not.toContain('no effect');
-});
-
 test('serial_consistency makes Cassandra writes conditional only together with serial reads', async () => {
   const settings = { serial_consistency: 'LOCAL_SERIAL', write_consistency: 'LOCAL_QUORUM' };
   const verdictWith = async (read: string) =>
@@ -274,12 +263,13 @@ test('serial_consistency makes Cassandra writes conditional only together with s
 });
 
 test.each([
-  ['Amazon RDS Aurora PostgreSQL', /^From the documentation of Aurora: .*can be stale/],
-  ['TiKV', /^From the documentation of TiDB and TiKV: .*strongly consistent/],
-  ['Cloud Spanner', /^From the documentation of Spanner: .*on any replica/],
-  ['ClickHouse Cloud', /^From the documentation of ClickHouse Cloud: .*insert_quorum is not needed/],
-  ['Galera', /^From the documentation of Galera/],
-])('the documented behavior of %s replaces the generic model', async (system, summary) => {
+  ['Amazon RDS Aurora PostgreSQL', /is not modeled/],
+  ['ClickHouse', /^From the documentation of ClickHouse: .*insert_quorum/],
+  ['TiKV', /is not modeled/],
+  ['Cloud Spanner', /is not modeled/],
+  ['ClickHouse Cloud', /is not modeled/],
+  ['Galera', /is not modeled/],
+])('%s gets no generic model', async (system, summary) => {
   const report = await analyze({ system, replication: 'synchronous', reads: 'any', required: ['read-your-writes'] });
   expect(report).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(summary), violates: [] });
   expect(report).not.toHaveProperty('pacelc');
@@ -333,12 +323,6 @@ test.each([
   ],
 ])('the summary of %j starts with what the arguments leave open', async (input, summary) => {
   expect((await analyze(input)).summary).toMatch(summary);
-});
-
-test('wsrep_causal_reads makes a Galera SELECT wait', async () => {
-  expect((await analyze({ system: 'galera', settings: { wsrep_causal_reads: 'ON' } })).summary).toContain(
-    'first waits',
-  );
 });
 
 test('advice that needs another read path says so, and weakens no setting', async () => {

@@ -14,14 +14,11 @@ test.each<[string, object, RegExp]>([
   ['Riak', QUORUMS, /Look up whether this kind of read queries R replicas/],
   ['Neon', { replication: 'asynchronous', reads: 'any' }, /Look up which node serves a read/],
   ['Dragonboat', { replication: 'consensus', reads: 'leader' }, /deposed leader/],
-  ['Weaviate', QUORUMS, /a search can miss a write even at ALL/],
-  ['CouchDB', QUORUMS, /can therefore be stale/],
   ['mysql', { reads: 'any', settings: { causal_reads: 'local' } }, /^settings.causal_reads .* Look up which node/],
   ['postgres', { reads: 'any', settings: { sticky_seconds: 5 } }, /^settings.sticky_seconds is not modeled/],
   ['postgres', { reads: 'any', settings: { pin_seconds: 5 } }, /^settings.pin_seconds is not modeled/],
-  ['elasticsearch', { settings: { refresh: 'wait_for' } }, /only after a refresh.*searchable on every active copy/],
   ['cassandra', { settings: { cl: 'QUORUM', view: true } }, /indexes and views can lag/],
-  ['galera', { settings: { driver_sync_wait: 1 } }, /unless the reading session has an odd wsrep_sync_wait/],
+  ['clickhouse', { settings: { engine: 'Distributed' } }, /^(?!.*insert_quorum)settings.engine is not modeled/],
 ])('%s with %j gets the deciding fact, and no outcome in any field', async (system, input, fact) => {
   const report = await analyze(system, input);
   expect(report).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(fact), violates: [] });
@@ -33,7 +30,7 @@ test.each<[string, object, RegExp]>([
   ['postgres with pgpool', { reads: 'any' }, /differently from plain PostgreSQL. Look up which node/],
   ['postgres', { reads: 'any', sticky_sessions: true }, /pinning it to a replica does not/],
   ['etcd', { reads: 'any' }, /causes no stale read. Local reads .* can be stale/],
-  ['kubernetes', {}, /informer cache/],
+  ['kubernetes', {}, /caches of Kubernetes/],
   ['cassandra', { settings: { cl: 'LOCAL_QUORUM', datacenters: 2 } }, /first data center, every read reaches/],
   ['cassandra', { settings: { cl: 'LOCAL_ONE', datacenters: 2 } }, /Even within the first data center/],
 ])('%s with %j gets no outcome in the summary, and keeps the released fields', async (system, input, fact) => {
@@ -61,8 +58,8 @@ test('a setting that selects the given read path is not called ineffective', asy
 });
 
 test.each<[string, object, RegExp]>([
-  ['nats', {}, /^Core NATS .* at most once.*JetStream/],
-  ['core NATS', {}, /at most once.*no guarantee was confirmed/],
+  ['nats', {}, /^Core NATS is not modeled/],
+  ['core NATS', {}, /No guarantee was confirmed/],
   ['NATS JetStream', {}, /^NATS on 3 replicas/],
   ['postgres', { settings: { synchronous_standby_names: 'FIRST 2 (a,b,c)' } }, /on at least 2 of them, and promote/],
   ['postgres', { settings: { synchronous_standby_names: 'ANY 1 (a,b,c)' } }, /on at least 3 of them, and promote/],

@@ -9,6 +9,7 @@ import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { decisiveSettings, splitSettings } from '../../src/catalog/products/settings.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Fact } from '../../src/kernel/fact.ts';
+import { withRelease } from '../../src/kernel/fact.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { unknown } from '../../src/kernel/verdict.ts';
 import { productConfig } from './configuration.ts';
@@ -81,7 +82,7 @@ export function unmodeledReport(system: string, input: ConsistencyRequest): Cons
     guarantees_without_faults: [],
     violates: [],
     ...(product && {
-      premises: [documentedReads(product, input) ?? [], product.facts].flat(),
+      premises: withRelease([documentedReads(product, input) ?? [], product.facts].flat(), product.versions),
       next_calls: [
         {
           purpose: 'The outages that these settings survive',

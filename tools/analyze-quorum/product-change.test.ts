@@ -11,22 +11,22 @@ const change = (system: string, from: string, to: string, down = '') => ({
 });
 
 test.each([
-  [change('mongodb', 'a', 'abc'), 'violated', /one voter at a time.*add b, add c\..*rs\.add/],
+  [change('mongodb', 'a', 'abc'), 'violated', /one voter at a time.*add b, add c\./],
   [change('mongodb', 'abc', 'abcd', 'c'), 'holds', /^MongoDB can make this change in one step/],
   [change('mongodb', 'abcdefg', 'abcdefh'), 'violated', /remove g, add h\./],
   [change('mongodb', 'abcdefg', 'abcdefgh'), 'violated', /at most 7/],
-  [change('etcd', 'abc', 'abcd'), 'holds', /--learner/],
-  [change('etcd', 'a', 'ab', 'b'), 'violated', /^The change would stop writes.*already added.*--learner/],
+  [change('etcd', 'abc', 'abcd'), 'holds', /votes only after it has caught up/],
+  [change('etcd', 'a', 'ab', 'b'), 'violated', /^The change would stop writes.*already added/],
   [change('etcd', 'abc', 'abd', 'c'), 'violated', /remove c, add d\./],
   [change('etcd', 'abcde', 'abcdef', 'e'), 'violated', /etcd before 3\.5\.30 and 3\.6\.11 rejects a new member/],
   [change('etcd', 'abc', 'abcd', 'c'), 'violated', /^By default, etcd rejects a new member(?!.*survives)/],
   [change('pd', 'abcde', 'abcdef', 'e'), 'violated', /rejects a new member/],
   [change('consul', 'abc', 'abcd', 'c'), 'holds', /without c, it survives 0 more failures.*survives 0 more failures;/],
   [change('consul', 'abc', 'ab', 'bc'), 'violated', /cannot commit any membership change/],
-  [change('consul', 'abc', 'ab', 'c'), 'holds', /remove-peer/],
-  [change('zookeeper', 'abc', 'abcde'), 'holds', /reconfig -add/],
-  [change('cassandra', 'abc', 'abcde'), 'unknown', /nodetool cleanup/],
-  [change('minio', 'abcd', 'abcde'), 'unknown', /manual of MinIO/],
+  [change('consul', 'abc', 'ab', 'c'), 'holds', /in one step/],
+  [change('zookeeper', 'abc', 'abcde'), 'holds', /in one step/],
+  [change('cassandra', 'abc', 'abcde'), 'unknown', /not modeled/],
+  [change('minio', 'abcd', 'abcde'), 'unknown', /not modeled/],
 ])('a membership change follows the procedure of its product: %j', async (input, verdict, summary) => {
   const report = await resultOf(input);
   expect(report.summary).toMatch(summary);

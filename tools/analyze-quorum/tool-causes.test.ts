@@ -43,12 +43,12 @@ test.each<[object, string, RegExp]>([
   [
     { system: 'redis-sentinel', node_count: 3, settings: { wait: 2 }, down: ['n3'] },
     'unknown',
-    /WAIT blocks(?!.*no effect)/,
+    /settings.wait is not modeled here/,
   ],
   [
     patroni({ maximum_lag_on_failover: 0 }, 'leader', 'replica', 'replica'),
     'holds',
-    /larger lag is not promoted(?!.*no effect)/,
+    /can affect availability(?!.*no effect)/,
   ],
   [
     { ...psa({ priority: 0 }), down: ['p'] },
@@ -78,8 +78,8 @@ test.each<[object, string, RegExp]>([
 });
 
 test('every unmodeled effect belongs to a declared setting', () => {
-  for (const { settings, unmodeledEffects = {} } of productsWith('replication'))
-    expect(settings.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(unmodeledEffects)));
+  for (const { settings, unmodeledEffects = [] } of productsWith('replication'))
+    expect(settings.map(({ name }) => name)).toEqual(expect.arrayContaining([...unmodeledEffects]));
 });
 
 test.each([

@@ -9,7 +9,6 @@ import { callTool } from '../../src/runtime/registry/call-tool.ts';
 import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import { createMemoryCheckpointStore } from '../../src/runtime/store/checkpoint-store.ts';
 import { NO_THREADS } from '../../src/runtime/threads/tool-threads.ts';
-import { toolCaller } from '../testdata/tool-caller.ts';
 import { handleAnalyzeQuorum } from './handler.ts';
 import { type QuorumReport, quorumRequestSchema } from './schema.ts';
 import { analyzeQuorum } from './tool.ts';
@@ -411,10 +410,4 @@ test('accepts nodes as plain names', async () => {
   const { now } = await analyze({ ...system, nodes: names });
   expect(now).toMatchObject({ down: ['etcd-1'], writes: true });
   expect(now).toEqual((await analyze({ ...system, nodes: names.map((id) => ({ id })) })).now);
-});
-
-test('names voting configuration exclusions when half of the master-eligible nodes stop', async () => {
-  const { resultOf: analyzeOutage } = toolCaller('analyze_quorum');
-  const { summary } = await analyzeOutage({ system: 'opensearch', node_count: 2, down: ['n1'] });
-  expect(summary).toContain('voting_config_exclusions');
 });

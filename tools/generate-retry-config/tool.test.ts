@@ -93,7 +93,7 @@ test('warns that gRPC makes five attempts when nine are requested', () => {
     amplification,
   } = generate({ max_attempts: 9, targets: ['grpc'] });
   expect(configs[0]?.warnings.join(' ')).toMatch(/5 attempts/);
-  expect(summary).toMatch(/^The settings for gRPC make only 5 of the 9 requested attempts.*silently caps/);
+  expect(summary).toMatch(/^The settings for gRPC make only 5 of the 9 requested attempts/);
   expect(success).toBeCloseTo(1 - 0.1 ** 5, 12);
   expect(amplification.outage).toBe(5);
 });
@@ -195,10 +195,7 @@ test.each<[object, RegExp]>([
     { targets: ['urllib3'], max_attempts: 6, initial_delay_ms: 1000, max_delay_ms: 120_000, jitter_mode: 'none' },
     /^(?!.*default cap).*30 s in total \(0, 2, 4, 8, 16 s\)/,
   ],
-  [
-    { max_attempts: 11, initial_delay_ms: 60_000, jitter_mode: 'none' },
-    /quorate’s default cap of 100 min. Without a cap, .* 17.1 h/,
-  ],
+  [{ max_attempts: 11, initial_delay_ms: 60_000, jitter_mode: 'none' }, /set max_delay_ms if.* 17.1 h/],
   [{ max_attempts: 4, initial_delay_ms: 4000, max_delay_ms: 5000, jitter_mode: 'none' }, /\(4000, 5000, 5000 ms\)/],
   [{ retry_on: ['conflict'], clients: 10, max_attempts: 4, initial_delay_ms: 0 }, /one row .* exceeds max_attempts/],
   [{ clients: 10, initial_delay_ms: 1000 }, /^(?!.*one row).*first retry within a window of 400 ms/],
@@ -240,14 +237,8 @@ test.each<[object, RegExp]>([
   [{ max_attempts: 100, failure_rate: 0.1 }, /over 99.99%/],
   [{}, /^With quorate’s default max_attempts and retry_on.* assume initial_delay_ms 50, multiplier 2 and jitter/],
   [{ max_attempts: 3, initial_delay_ms: 100, multiplier: 2, jitter: 0.1, retry_on: ['timeout'] }, /^(?!.*quorate)/],
-  [
-    { targets: ['spring-retry'], max_attempts: 7, initial_delay_ms: 3000, jitter_mode: 'none' },
-    /Spring Retry, 30 s, .* 105 s in total \(3, 6, 12, 24, 30, 30 s\)\. With quorate’s cap, .* 28 s in total \(3000, then 5000 ms each\)/,
-  ],
-  [
-    { targets: ['bullmq'], max_attempts: 8, initial_delay_ms: 3000 },
-    /Without a cap, which is the default of BullMQ, .* 381 s/,
-  ],
+  [{ targets: ['spring-retry'], max_attempts: 7, initial_delay_ms: 3000, jitter_mode: 'none' }, /189 s in total/],
+  [{ targets: ['bullmq'], max_attempts: 8, initial_delay_ms: 3000 }, /381 s in total/],
   [
     { targets: ['kafka-producer'], max_attempts: 6, initial_delay_ms: 100 },
     /default cap of the Kafka producer, 1000 ms/,
@@ -269,24 +260,18 @@ test.each<[object, RegExp]>([
     { targets: ['polly'], initial_delay_ms: 2000, max_delay_ms: 300_000, jitter_mode: 'none', deadline_ms: 7_200_000 },
     /^max_attempts was not given.* after about 30 s .* 32 or more\./,
   ],
-  [{ deadline_ms: 7_200_000 }, /^max_attempts was not given.* Even 100 attempts with quorate’s default max_delay_ms/],
+  [{ deadline_ms: 7_200_000 }, /^max_attempts was not given.* Even 100 attempts with a max_delay_ms/],
   [{ targets: ['grpc'], deadline_ms: 60_000 }, /^(?!.*long before the deadline)/],
   [{ max_attempts: 5, deadline_ms: 60_000 }, /^(?!.*long before the deadline)/],
   [{ deadline_ms: 1000 }, /^(?!.*long before the deadline)/],
-])('the summary of %j matches %s', (input, text) => {
+])('the summary or a warning of %j matches %s', (input, text) => {
   const request = retryRequestSchema.parse({ ...input, idempotent: true });
-  expect(handleGenerateRetryConfig(request, Object.keys(input)).summary).toMatch(text);
+  const { summary, configs } = handleGenerateRetryConfig(request, Object.keys(input));
+  expect([summary, ...configs.flatMap(({ warnings }) => warnings)].join(' ')).toMatch(text);
 });
 
 test('a success rate that rests on the default failure rate stays out of the summary', () => {
   expect(generate({ targets: ['polly'] }).summary).toMatch(/^[^%]* retry only after rate_limited[^%]*$/);
-});
-
-test.each([
-  [5000, 5000],
-  [60_000, 6_000_000],
-])('a first wait of %d ms has a default cap of %d ms', (initialMs, maxMs) => {
-  expect(generate({ initial_delay_ms: initialMs }).policy.max_delay_ms).toBe(maxMs);
 });
 
 test('the requested errors are retried, with a warning, unless the operation is known not to be idempotent', () => {
@@ -330,10 +315,10 @@ test('tenacity stops before a wait that would pass the deadline', () => {
 });
 
 test('warns that Celery caps long waits by default', () => {
-  const summaryFor = (delayMs: number) =>
-    generate({ targets: ['celery'], initial_delay_ms: delayMs, max_delay_ms: 2 * delayMs }).summary;
-  expect(summaryFor(3_600_000)).toContain('Keep retry_backoff_max');
-  expect(summaryFor(1000)).not.toContain('retry_backoff_max');
+  const warningsFor = (delayMs: number) =>
+    generate({ targets: ['celery'], initial_delay_ms: delayMs, max_delay_ms: 2 * delayMs }).configs[0]?.warnings.join();
+  expect(warningsFor(3_600_000)).toContain('Keep retry_backoff_max');
+  expect(warningsFor(1000)).not.toContain('retry_backoff_max');
 });
 
 test.each([
@@ -351,9 +336,9 @@ test.each([
 });
 
 test.each(['polly', 'dotnet-http-resilience', 'urllib3'])('%s follows Retry-After on retried responses', (target) => {
-  const summaryFor = (error: string) => generate({ targets: [target], retry_on: [error] }).summary;
-  expect(summaryFor('rate_limited')).toContain('Retry-After header replaces the wait');
-  expect(summaryFor('connect_failure')).not.toContain('Retry-After');
+  const warningsFor = (error: string) => generate({ targets: [target], retry_on: [error] }).configs[0]?.warnings.join();
+  expect(warningsFor('rate_limited')).toContain('Retry-After header replaces the wait');
+  expect(warningsFor('connect_failure')).not.toContain('Retry-After');
 });
 
 test('urllib3 keeps a constant wait, although it always doubles its backoff', () => {

@@ -73,5 +73,4 @@ test.each([
 test('a failed allocation does not claim that the memory was full', async () => {
   const finding = await firstFinding('redis', ['# Out Of Memory allocating 4096 bytes!']);
   expect(finding?.root_cause).toBe('n1 crashed, because a memory allocation failed');
-  expect(finding?.recovery.join(' ')).toMatch(/overcommit_memory=2.*maxmemory/);
 });

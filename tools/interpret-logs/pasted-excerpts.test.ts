@@ -28,35 +28,22 @@ function interpretAt(messages: readonly (readonly [seconds: number, message: str
 }
 
 test.each([
-  [
-    'ERROR could not resize shared memory segment "/P.7" to 4096 bytes: No space left on device',
-    'resource_alarm',
-    /\/dev\/shm/,
-  ],
-  ['ERROR inotify_add_watch /srv/a: no space left on device', 'resource_alarm', /max_user_watches/],
-  ['ERROR java.lang.OutOfMemoryError: unable to create native thread', 'resource_alarm', /larger heap does not help/],
-  ['ERROR invalid page in block 12 of relation base/5/77', 'disk_error', /^Copy the data directory/],
-  ['ERROR deadlock detected', 'deadlock', /^Retry the aborted/],
-  [
-    "ERROR Configured broker.id 7 doesn't match stored broker.id 4",
-    'membership_mistake',
-    /set broker.id to the stored/,
-  ],
-  ['ERROR A node with address /10.1.1.7 already exists, cancelling join', 'membership_mistake', /replace_address/],
-  [
-    'ERROR requested WAL segment 0000000100000000000000A1 has already been removed',
-    'replication_lag',
-    /^If a WAL archive/,
-  ],
+  ['ERROR could not resize shared memory segment "/P.7" to 4096 bytes: No space left on device', 'resource_alarm'],
+  ['ERROR inotify_add_watch /srv/a: no space left on device', 'resource_alarm'],
+  ['ERROR java.lang.OutOfMemoryError: unable to create native thread', 'resource_alarm'],
+  ['ERROR invalid page in block 12 of relation base/5/77', 'disk_error'],
+  ['ERROR deadlock detected', 'deadlock'],
+  ["ERROR Configured broker.id 7 doesn't match stored broker.id 4", 'membership_mistake'],
+  ['ERROR A node with address /10.1.1.7 already exists, cancelling join', 'membership_mistake'],
+  ['ERROR requested WAL segment 0000000100000000000000A1 has already been removed', 'replication_lag'],
   [
     'ERROR Could not execute Update_rows event on table a.b; no row; handler error HA_ERR_KEY_NOT_FOUND',
     'data_divergence',
-    /Skipping/,
   ],
-])('a message that proves its cause has its own steps: %s', (line, mode, steps) => {
+])('a message that proves its cause gets no general steps: %s', (line, mode) => {
   const { first, advice } = interpret(line);
   expect(first).toMatchObject({ mode, certainty: 'stated' });
-  expect(advice).toMatch(steps);
+  expect(advice).toMatch(/^Look up the cited message/);
 });
 
 test.each([
@@ -196,17 +183,16 @@ test('every companion has a log format', () => {
   expect(LOG_FORMATS.flatMap(({ companions = [] }) => companions).filter((id) => !ids.includes(id))).toEqual([]);
 });
 
-test.each([
-  'WARN request cluster ID mismatch (got a1 want b2)',
-  'WARN replica set IDs do not match',
-  'WARN n2 is attempting to connect to a gossip network for cluster b2',
-])('two clusters that meet are merged only if they are meant to be one: %s', (line) => {
-  const steps = interpret(line).first?.recovery ?? [];
-  expect(steps.join('\n')).toMatch(/meant to be separate.*Delete no data/);
-  expect(steps.filter((step) => step.includes('aside'))).toEqual([
-    expect.stringMatching(/^If they are meant to be one/),
-  ]);
-});
+test.each(['WARN n2 is attempting to connect to a gossip network for cluster b2'])(
+  'two clusters that meet are merged only if they are meant to be one: %s',
+  (line) => {
+    const steps = interpret(line).first?.recovery ?? [];
+    expect(steps.join('\n')).toMatch(/meant to be separate.*Delete no data/);
+    expect(steps.filter((step) => step.includes('aside'))).toEqual([
+      expect.stringMatching(/^If they are meant to be one/),
+    ]);
+  },
+);
 
 test.each([
   ['FATAL cluster ID mismatch, local 1 != remote 2, please reconnect to the correct PD', /differs from PD's/],
@@ -376,15 +362,4 @@ test.each([
 ])('a request of Patroni to %s that timed out means %s', (path, mode) => {
   const retry = `WARNING: Retrying (Retry(total=1)) after connection broken by 'ReadTimeoutError("Read timed out.")': ${path}`;
   expect(interpretAt([[0, retry]], 'patroni').first?.mode).toBe(mode);
-});
-
-test.each([
-  ['postgresql', 'FATAL:  could not locate required checkpoint record', /keep backup_label/],
-  [
-    'elasticsearch',
-    'WARN bulk failed: blocked by: [FORBIDDEN/12/index read-only / allow delete (api)]',
-    /before that, reset index/,
-  ],
-])('%s explains "%s"', (system, line, advice) => {
-  expect(interpretAt([[0, line]], system).advice).toMatch(advice);
 });

@@ -212,7 +212,7 @@ test('advises keeping the data of a node with a mismatched cluster id until the 
     "kafka.common.InconsistentClusterIdException: The Cluster ID qRsw8a4k doesn't match stored clusterId Some(ktTJRcT0) in meta.properties.";
   const [first] = interpret({ logs: [{ text }] }).findings;
   expect(first).toMatchObject({ mode: 'membership_mistake', certainty: 'stated' });
-  expect(first?.recovery.join(' ')).toMatch(/ZooKeeper still has its data.*Do not delete meta.properties/);
+  expect(first?.recovery.join(' ')).toMatch(/Back up the data before you delete/);
 });
 
 test('advises leaving a failing disk untouched until the other replicas are checked', () => {

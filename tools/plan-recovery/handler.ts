@@ -15,7 +15,7 @@ import {
 import { ALL_SCENARIOS, OUTAGES, SCENARIO_CONDITIONS, type Scenario } from '../../src/engines/recovery/scenarios.ts';
 import { wrapCommand } from '../../src/engines/recovery/wrap-command.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { type Fact, fact } from '../../src/kernel/fact.ts';
+import { type Fact, fact, withRelease } from '../../src/kernel/fact.ts';
 import { attempt, fail } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { unresolvedReport } from './fixed-outlines.ts';
@@ -95,7 +95,7 @@ function runbookReport(planRequest: PlanRequest, topology: TopologyInput | undef
     never: runbook.never.map(fill),
     data_loss: fill(runbook.dataLoss),
     steps: plan.steps.map(stepRow),
-    premises: premisesOf(plan),
+    premises: withRelease(premisesOf(plan), plan.isGeneric ? [] : system.versions),
     evidence: [
       {
         kind: 'reference',

@@ -17,11 +17,11 @@ test.each([
   { system: 'redis standalone' },
   { scenario: 'corrupt AOF on a standalone server' },
   { topology: { nodes: ['a'], affected: ['a'], leader: 'a' } },
-])('the outline for %j repairs the only AOF, as the summary says', async (change) => {
+])('the outline for %j keeps the only copy', async (change) => {
   const report = await resultOf({ system: 'redis', scenario: 'corrupt-aof', ...change });
-  expect(report.summary).toContain('redis-check-aof --fix');
-  expect(linesOf(report)).toMatch(/^1\. Copy .*\n2\. .*redis-check-aof --fix/);
-  expect(JSON.stringify([report.summary, report.outline, report.data_loss])).not.toMatch(/aside|sentinel|replica/i);
+  expect(report.summary).toContain('no peer');
+  expect(linesOf(report)).toMatch(/^1\. .*back up/);
+  expect(JSON.stringify([report.outline, report.data_loss])).not.toMatch(/aside|sentinel|replica/i);
 });
 
 test.each([...RUNBOOK_LIBRARY.products.map(({ id }) => id), 'hazelcast'])(
@@ -49,14 +49,6 @@ test('a single PostgreSQL server keeps the commands that need no peer', async ()
   expect(steps).not.toEqual([]);
 });
 
-test.each(['member-lost', 'quorum-lost', 'all-down', 'shards-unavailable'])(
-  'the %s outline of an unknown product does not stop before it checks data and vote',
-  async (scenario) => {
-    const lines = linesOf(await resultOf({ system: 'hazelcast', scenario }));
-    expect(lines.split('Stop here')[0]).toMatch(/has its data .* as a voter/);
-  },
-);
-
 test.each<[string, string, RegExp]>([
   ['rabbitmq', 'metadata_store', /not take metadata_store into account\.(?! The commands use)/],
   ['etcd', 'datadir', /not take datadir into account.* unless you set .*data_dir/],
@@ -71,4 +63,21 @@ test('Group Replication stops the lost servers before it forces a quorum, and do
   const forced = steps.findIndex(({ purpose }) => purpose === 'lossy-recovery');
   expect(steps[forced - 1]?.purpose).toBe('fence');
   expect(steps.filter(({ stop_if_verified: endsHere }) => endsHere)).toEqual([]);
+});
+
+test('a product without a runbook gets its manual, and no generic procedure', async () => {
+  const report = await resultOf({ system: 'dqlite', scenario: 'quorum-lost' });
+  expect(report.summary).toMatch(/no runbook for dqlite.*https:\/\/canonical.com\/dqlite/);
+  expect(linesOf(report)).not.toContain('generic');
+});
+
+test.each([
+  ['kafka', 'member-lost', /last copy/],
+  ['galera', 'all-down', /do not bootstrap/],
+  ['consul', 'split-brain', /needs no rebuild/],
+  ['patroni', 'quorum-lost', /DCS is accessible/],
+  ['patroni', 'replica-diverged', /pg_rewind/],
+  ['redis', 'partition', /save its writes first/],
+])('%s %s has a precondition that rules out the other situation', async (system, scenario, expected) => {
+  expect((await resultOf({ system, scenario })).preconditions.join()).toMatch(expected);
 });

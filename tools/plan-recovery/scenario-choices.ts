@@ -37,7 +37,9 @@ export function scenarioChoices(
   // The summaries of runbooks assume a cluster.
   const procedureOf = ({ selected }: Choice) => (isSingleNode(request) ? [] : [selected?.runbook.summary]);
   const question =
-    reason === 'known-problem' ? `No runbook covers this problem. ${manualSentence(system)}` : questionOf(candidates);
+    reason === 'known-problem'
+      ? `This problem has no runbook of its own. ${manualSentence(system)}`
+      : questionOf(candidates);
   const [only] = suggested.length === 1 ? suggested : [];
   const isUnmatched = reason !== 'known-problem' && candidates.length === 0;
   // Numbered lines for unrelated scenarios would read as the steps of the advice.

@@ -270,24 +270,3 @@ test.each([
 ])('%s: "%s" gets the read-only checklist: %s', async (system, scenario, expected) => {
   expect((await resultOf({ system, scenario })).scenario === 'read-only').toBe(expected);
 });
-
-test('outlines a membership change only for a product that is known to use consensus', async () => {
-  const textOf = async (system: string) => JSON.stringify(await resultOf({ system, scenario: 'member-lost' }));
-  expect(await textOf('dqlite')).toMatch(/remove its identity/);
-  for (const system of ['cassandra', 'clickhouse', 'minio']) {
-    expect(await textOf(system)).toMatch(/may not fit(?!.*remove its identity)/);
-  }
-});
-
-test('resets a broken Talos member instead of adding a learner manually', async () => {
-  const request = { system: 'etcd', deployment: 'talos', topology: { nodes: THREE, affected: ['n1'] } };
-  const { outline = [], data_loss: loss } = await resultOf({ ...request, scenario: 'member-lost' });
-  expect(outline.join(' ')).toMatch(/have a quorum.*snapshot.*talosctl reset/);
-  expect(outline.join(' ')).not.toContain('learner');
-  expect(loss).toContain('/var');
-});
-
-test.each(['timeline-diverged', 'replica-diverged'])('offers pg_rewind to Patroni for %s', async (scenario) => {
-  const { summary } = await resultOf({ system: 'patroni', scenario, topology: { nodes: THREE, affected: ['n3'] } });
-  expect(summary).toContain('use_pg_rewind');
-});

@@ -60,7 +60,7 @@ test.each([
   [{ participants: ['s3', 'stripe'], requirements: ['isolation'] }, 'only if every participant offers reserve'],
   [{ steps: ['a', 'b'], participants: ['redis'] }, 'do not roll back'],
   [{ steps: ['a', 'b'], participants: ['mysql', 'mysql'] }, 'uses the same database instance'],
-  [{ pattern: '2pc', participants: ['mariadb galera', 'oracle'] }, 'mariadb galera cannot prepare'],
+  [{ pattern: '2pc', participants: ['mariadb galera', 'oracle'] }, 'only if mariadb galera can prepare'],
   [{ pattern: '2pc', participants: ['yugabytedb (postgres)', 'oracle'] }, 'which is not known'],
   [{ pattern: '2pc', participants: [{ name: 'kafka', xa: true }, 'oracle'] }, 'relies on xa=true for kafka'],
   [{ participants: ['postgres', 'mysql'], requirements: ['serializable'] }, 'isolation if reads take locks'],
@@ -78,8 +78,9 @@ test.each([
   [{ steps: ['save order', 'publish event'] }, 'at least once'],
   [{ steps: ['save order', 'send email'], requirements: ['exactly once'] }, 'cannot be exactly once'],
   [{ steps: ['consume from kafka', 'produce to kafka'] }, 'sendOffsetsToTransaction'],
-])('the summary of %j states its condition', async (request, expected) => {
-  expect((await resultOf(request)).summary).toContain(expected);
+])('the result of %j states its condition', async (request, expected) => {
+  const { summary, assumptions } = await resultOf(request);
+  expect([summary, ...assumptions].join(' ')).toContain(expected);
 });
 
 const chargeThenUpdate = (participant: string) => [
@@ -136,9 +137,9 @@ test.each([
   [{ steps: at('stripe', 'charge'), requirements: ['exactly-once'] }, 'local', 'Idempotency-Key'],
   [{ participants: ['postgresql', 'postgresql'] }, '2pc', 'max_prepared_transactions'],
 ])('%j is planned as %s', async (request, expectedPattern, sentence) => {
-  const { pattern, summary } = await resultOf(request);
+  const { pattern, summary, assumptions } = await resultOf(request);
   expect(pattern).toBe(expectedPattern);
-  expect(summary).toContain(sentence);
+  expect([summary, ...assumptions].join(' ')).toContain(sentence);
 });
 
 test.each([{}, { system: 'kafka' }])(

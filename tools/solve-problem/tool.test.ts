@@ -137,9 +137,9 @@ test('distinguishes the generic design from the behavior of the named product', 
     const { summary, claims } = solveBrief({ problem_type: 'replication', nodes: 3, system });
     return { summary, claims: claims.map(({ kind }) => kind) };
   };
-  expect(solveFor('kafka').summary).toContain('generic design with Raft, not Kafka');
+  expect(solveFor('kafka').summary).not.toContain('Raft');
   expect(solveFor('patroni')).toMatchObject({
-    summary: expect.stringContaining('may lose the last commits'),
+    summary: expect.stringContaining('DCS'),
     claims: expect.not.arrayContaining(['linearizable']),
   });
   expect(solveFor('etcd')).toMatchObject({
@@ -182,7 +182,7 @@ test('the summary answers the causal requirement and the partition probability',
 
 test.each([
   [{ problem_type: 'replication', system: 'redis-sentinel', consistency_requirement: 'strong' }, 'does not meet'],
-  [{ problem_type: 'transaction', system: 'etcd' }, 'not etcd'],
+  [{ problem_type: 'transaction', system: 'etcd' }, 'only the replication of etcd'],
   [{ problem_type: 'partitioning', system: 'redis' }, 'Redis Cluster on 3 nodes (the cluster needs 2 of 3 masters'],
   [{ problem_type: 'partitioning', system: 'mongodb' }, 'not sharded'],
   [{ problem_type: 'replication', system: 'cassandra' }, 'writes LOCAL_ONE'],

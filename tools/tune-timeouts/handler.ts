@@ -22,7 +22,7 @@ import {
 } from '../../src/engines/elections/tune.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { type Fact, fact } from '../../src/kernel/fact.ts';
+import { type Fact, fact, withRelease } from '../../src/kernel/fact.ts';
 import { attempt, fail } from '../../src/kernel/failure.ts';
 import { formatList, formatNumber } from '../../src/kernel/format.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
@@ -62,7 +62,7 @@ export function handleTuneTimeouts(
   providedArguments: readonly string[],
 ): TimeoutReport | UnmodeledReport {
   if (isUnmodeled(request.system)) {
-    // No released call has these arguments, so such a call needs no fields of a related product.
+    // The figures of a related product would be mistaken for those of the caller's values.
     return providedArguments.includes('setting_ms') || request.settings !== undefined
       ? unmodeledReport(request, tripsOf(request))
       : reportWithoutModel(request, budget);
@@ -147,7 +147,7 @@ function modeledReport(
         ...timeoutWarnings({ system, tuned, splitRate, trips, pauseMs, isLeaseSafe: lease?.safe ?? true }),
       ]),
     ],
-    premises: premisesOf(system),
+    premises: withRelease(premisesOf(system), system.versions),
     evidence: [sourceEvidence(system), ...failover.evidence, suspicionEvidence(falseRate, nodes - 1)],
     assumptions: assumptionsOf(system, request, trips),
     references: furtherReading(system),

@@ -84,7 +84,7 @@ function describeCoverage(checked: CheckedTimeout): string {
   const defaultMs = comparableMs(checked, defaultSettings(system));
   const recommendedMs = comparableMs(checked, recommended.settings);
   const alternative =
-    comparableMs(checked, tuned.settings) > recommendedMs
+    !checked.hasSettings && comparableMs(checked, tuned.settings) > recommendedMs
       ? `; ${formatNumber(Math.round(recommendedMs))} ms fails over sooner, but tolerates shorter stalls`
       : '';
   // A vendor's production value can be shorter than its default.

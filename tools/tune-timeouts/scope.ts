@@ -28,6 +28,8 @@ export function isUnmodeled(name: string): boolean {
   // An unknown word usually names another failure detector (`Consul watch`, `MySQL Orchestrator`). A platform does not,
   // but it still refutes a substitute, which is only a guess.
   const subject = substitutionNote(name, 'elections') === '' ? name.replace(PLATFORM, '') : name;
+  // `Alluxio with ZooKeeper` is a client, which has the usual timeout and not the modeled one.
+  if (model.usualTimeout !== undefined && findBaseProduct(subject, 'elections') === undefined) return true;
   return variantWords(subject).length > 0;
 }
 

@@ -68,7 +68,6 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
     .description('A distributed-systems engineer: quorums, protocols and designs, computed with evidence.')
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
-    .helpCommand('help [command]', 'print the help for a command')
     .configureHelp({ showGlobalOptions: false, optionDescription })
     .showSuggestionAfterError()
     .exitOverride()
@@ -80,26 +79,33 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
       outputError: (text, write) => write(describeUsageError(text, program, cli.registry)),
     });
   const session = { ...cli, setExitCode, runningCommand: () => runningCommandOf(program) };
+  program.commandsGroup('Start:');
   addExampleCommand(program, cli);
-  addServeCommand(program, cli);
   addSetupCommand(program, cli);
-  addToolsCommand(program, cli);
-  addCallCommand(program, session);
-  addSolveCommand(program, session);
-  addAskCommand(program, session);
-  addSimulateCommand(program, session);
-  addCheckModelCommand(program, session);
-  addSpecCommand(program, session);
-  addCheckCommand(program, session);
+  addDoctorCommand(program, session);
+  program.commandsGroup('Test your code:');
   addTestCommand(program, session);
+  addCheckCommand(program, session);
   addMaelstromCommand(program, session);
-  addLogsCommand(program, session);
+  program.commandsGroup('Check a design:');
+  addSpecCommand(program, session);
+  addCheckModelCommand(program, session);
+  addSimulateCommand(program, session);
+  program.commandsGroup('Operate:');
   addAuditCommand(program, session);
-  addEvalCommand(program, session);
+  addLogsCommand(program, session);
+  program.commandsGroup('Get advice:');
+  addSolveCommand(program, session);
+  addCallCommand(program, session);
+  addAskCommand(program, session);
+  program.commandsGroup('Reference:');
+  addToolsCommand(program, cli);
+  addServeCommand(program, cli);
   addSweepCommand(program, session);
   addWorkerCommand(program, cli);
-  addDoctorCommand(program, session);
+  addEvalCommand(program, session);
   addCompletionCommand(program, cli);
+  program.helpCommand('help [command]', 'print the help for a command');
   addSynonymFlags(program);
   return program.addHelpText(
     'after',

@@ -25,6 +25,9 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const allCases = readCases(fileURLToPath(new URL('../../../evals/cases', import.meta.url)));
 
+const ADVICE_TOOL = /^(?:analyze|audit|generate|interpret|plan|resolve|review|solve|tune)_/;
+const SUMMARY_WORDS_MAX = 100;
+
 /** Keeps every written case and every third generated case of each family, or all cases with `FULL_TESTS=1`. */
 function sampleOf(cases: readonly EvalCase[]): EvalCase[] {
   const familyOf = ({ source }: EvalCase): string | undefined => /^generated: ([\w-]+),/.exec(source)?.[1];
@@ -47,6 +50,12 @@ describe.each([...new Set(allCases.map(({ topic }) => topic))])('%s', (topic) =>
     const executor = withSimulatedPrograms((programs) =>
       createInProcessExecutor({ registry, runs, files, nowMs, programs }),
     );
+    const summaries: string[] = [];
+    const call: typeof executor.call = async (tool, ...rest) => {
+      const outcome = await executor.call(tool, ...rest);
+      if (outcome.ok && ADVICE_TOOL.test(tool)) summaries.push(String(outcome.value.summary));
+      return outcome;
+    };
     const { results, skipped } = await runEvals({
       cases,
       directory,
@@ -54,12 +63,13 @@ describe.each([...new Set(allCases.map(({ topic }) => topic))])('%s', (topic) =>
       repeats: 1,
       concurrency: 1,
       spendUsdMax: 0,
-      arms: [createOfflineArm(withDefaultFormat('brief', executor), 'test')],
+      arms: [createOfflineArm(withDefaultFormat('brief', { ...executor, call }), 'test')],
       simulator: executor,
       store: openResultStore(),
       signal: new AbortController().signal,
     });
     expect(skipped).toEqual([]);
+    expect(summaries.filter((summary) => summary.split(' ').length > SUMMARY_WORDS_MAX)).toEqual([]);
     // Settings for a program that is not installed cannot be checked.
     const checked = results.filter(({ fields }) => !fields.some(({ unchecked }) => unchecked));
     expect(checked.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')).toEqual([]);

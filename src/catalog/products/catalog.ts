@@ -3,6 +3,7 @@
 import type { SettingValues } from '../../engines/protocols/settings.ts';
 import { closestName, isMisspelling } from '../../kernel/closest-name.ts';
 import type { Fact } from '../../kernel/fact.ts';
+import { withRelease } from '../../kernel/fact.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { slugify } from '../../kernel/slugify.ts';
@@ -278,7 +279,8 @@ export function readBehaviorOf(product: ProductFacet<'replication'>, input: Sett
 
 /** The facts behind the replication rules of the named product; undefined if it has none. */
 export function replicationPremises(name: string | undefined): Fact[] | undefined {
-  return name === undefined ? undefined : findProduct(name, 'replication')?.facts.slice();
+  const product = name === undefined ? undefined : findProduct(name, 'replication');
+  return product && withRelease(product.facts, product.versions);
 }
 
 /** Parses settings by the product's own names, and fills in its defaults. */

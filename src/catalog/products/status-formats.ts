@@ -14,6 +14,7 @@ import {
 import { type UnreadRange, unreadRanges } from '../../engines/audit/status/unread-lines.ts';
 import type { SettingValues } from '../../engines/protocols/settings.ts';
 import type { Fact } from '../../kernel/fact.ts';
+import { withRelease } from '../../kernel/fact.ts';
 import { fail } from '../../kernel/failure.ts';
 import { formatList } from '../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
@@ -124,7 +125,7 @@ export function readClusterStatus(
   return {
     cluster: { nodes, groups, isIncomplete: gaps.length + damage.length > 0 },
     products: found.map(({ product }) => product.title),
-    premises: found.flatMap(({ product }) => product.facts),
+    premises: found.flatMap(({ product }) => withRelease(product.facts, product.versions)),
     gaps: unique(gaps).slice(0, GAPS_MAX),
     coveredPart:
       findings.gaps.length + damage.length === 0 && scopes.length > 0

@@ -326,7 +326,13 @@ class LogReader implements LogParser {
     // A repeated warning is a retry, which ends when it succeeds.
     if (stats.level > 0 || stats.count === 1) return;
     stats.cadences ??= [];
-    stats.cadences[number] ??= { lastMs: stats.location.atMs ?? nowMs, lastLine: 0, periodMs: 0, intervals: 0 };
+    stats.cadences[number] ??= {
+      lastMs: stats.location.atMs ?? nowMs,
+      lastLine: 0,
+      periodMs: 0,
+      intervals: 0,
+      gap: undefined,
+    };
     const cadence = stats.cadences[number];
     if (!recordOccurrence(cadence, nowMs, this.lines) || !isStatusMessage(stats.types)) return;
     if (periodic === undefined || cadence.periodMs < periodic.periodMs || !isOngoing(periodic, nowMs))

@@ -90,6 +90,8 @@ export const PERIOD_MIN_MS = 400;
 export const PERIOD_MAX_MS = 120_000;
 /** A periodic message that is overdue by this many periods indicates a pause. */
 export const MISSED_PERIODS_MIN = 2;
+/** Unless a peer confirms it, a gap counts only up to this multiple of the time for which the message was periodic. */
+export const GAP_TO_OBSERVED_MAX = 4;
 
 // Outages reported by peers.
 /** Reports further apart are separate outages. Some systems use a 10 s timeout and retry 2 s later. */

@@ -5,6 +5,7 @@ import type { ProductFacet } from '../../../src/catalog/products/product.ts';
 import { defaultSettings } from '../../../src/engines/elections/fitted-settings.ts';
 import { timingOf } from '../../../src/engines/elections/tune.ts';
 import { defined } from '../../../src/kernel/defined.ts';
+import { withRelease } from '../../../src/kernel/fact.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import { analyzeDeployment, type DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
@@ -63,7 +64,7 @@ export function productSolution(
       ...(isOwnProtocol ? [] : PROTOCOL_FIELDS),
       ...unmodeled.map((name) => `configuration.${name}`),
     ],
-    premises: [...facts],
+    premises: withRelease(facts, product.versions),
     next_steps: [...(layer?.nextSteps ?? [])],
     next_calls: [
       { purpose: 'Other outages', tool: 'analyze_quorum', arguments: defined({ system, settings, node_count: nodes }) },

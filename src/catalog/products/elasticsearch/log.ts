@@ -21,7 +21,8 @@ const masterRows = (master: string): readonly FormatRow[] => [
     { kind: 'leader_announced' },
   ],
   ['leader_lost', `${master} node [{{about}}… failed, restarting discovery`],
-  ['election_failed', `${master} not discovered … which is a quorum`, { explanation: explained.QUORUM_DISCOVERED }],
+  // Detectors take `no_leader` and `election_failed` for signs of a lost quorum.
+  ['request_failed', `${master} not discovered … which is a quorum`, { explanation: explained.QUORUM_DISCOVERED }],
   ['no_leader', `${master} not discovered`, { kind: 'discovery_timeout' }],
 ];
 

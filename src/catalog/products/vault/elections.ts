@@ -1,5 +1,8 @@
 import type { ElectionSettings } from '../../../engines/elections/election-system.ts';
+import { fact } from '../../../kernel/fact.ts';
 import { multiplierElections } from '../hashicorp-raft/elections.ts';
+
+const SOURCE = 'https://developer.hashicorp.com/vault/docs/configuration/storage/raft';
 
 export const elections: ElectionSettings = {
   ...multiplierElections('performance_multiplier', 5, 1),
@@ -13,5 +16,6 @@ export const elections: ElectionSettings = {
     file: 'vault.hcl',
     text: '# Add to the storage "raft" block\nperformance_multiplier = {performance_multiplier}\n',
   },
-  source: 'https://developer.hashicorp.com/vault/docs/configuration/storage/raft',
+  facts: [fact(SOURCE, 'performance_multiplier is a setting of integrated storage (Raft).')],
+  source: SOURCE,
 };

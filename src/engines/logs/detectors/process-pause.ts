@@ -11,9 +11,10 @@ import type { NodeFault } from '../analysis/node-faults.ts';
 import type { NodeGap } from '../analysis/periodic-gaps.ts';
 import { hullOf, indexByTimestamp, indexSpans, largest } from '../analysis/time-index.ts';
 import { isDisruption } from '../refutation/objection.ts';
-import { EDGE_MS } from '../thresholds.ts';
+import { EDGE_MS, GAP_TO_OBSERVED_MAX } from '../thresholds.ts';
 import type { IncidentEvent } from '../timeline/incident.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
+import { detectSharedSilence } from './shared-silence.ts';
 import { formatDuration, formatNodes } from './wording.ts';
 
 export function detectProcessPause(situation: Situation): readonly Finding[] {
@@ -34,11 +35,9 @@ function isReportedPause({ type, details }: IncidentEvent): boolean {
  * Reports the longest gap with the strongest support: peers lost the node, or the node itself was disrupted when it
  * resumed. A gap without either may be a cut in an excerpt, so it ranks below every symptom.
  */
-function gapFinding(
-  silent: readonly NodeFault[],
-  { gaps, faults, events, names, meter }: Situation,
-): Finding | undefined {
-  if (gaps.length === 0) return undefined;
+function gapFinding(silent: readonly NodeFault[], situation: Situation): Finding | undefined {
+  const { gaps, faults, events, names, meter } = situation;
+  if (gaps.length === 0 || detectSharedSilence(situation).length > 0) return undefined;
   const faultsByNode = indexSpans(faults, ({ node }) => node, meter);
   const disruptions = indexByTimestamp(events.filter(isDisruption), ({ node }) => node, meter);
   const effectOf = ({ node, untilMs }: NodeGap) =>
@@ -46,7 +45,10 @@ function gapFinding(
   const candidates = gaps
     .filter((gap) => !faultsByNode.has(gap.node, gap, ({ kind }) => kind !== 'pause'))
     .map((gap) => ({ gap, fault: faultsByNode.find(gap.node, gap), effect: effectOf(gap) }))
-    .filter(({ fault }) => silent.length === 0 || fault !== undefined)
+    .filter(
+      ({ gap, fault, effect }) =>
+        fault !== undefined || (silent.length === 0 && isUnlikelyIdle(gap, effect !== undefined)),
+    )
     .sort((a, b) => Number(b.effect !== undefined) - Number(a.effect !== undefined) || b.gap.minMs - a.gap.minMs);
   const [best] = candidates;
   // The finding about silences counts repeated pauses, including those without a periodic message.
@@ -66,6 +68,11 @@ function gapFinding(
     evidence: [...edges, ...(fault?.evidence.slice(0, 2) ?? []), ...(effect === undefined ? [] : [effect])],
     confirmWith: `that no lines were removed there, and the system log of ${name} for that time`,
   };
+}
+
+/** The progress lines of a task are periodic too, and a long idle time follows them. */
+function isUnlikelyIdle({ minMs, observedMs, hasResumed }: NodeGap, hasEffect: boolean): boolean {
+  return hasEffect ? minMs <= GAP_TO_OBSERVED_MAX * observedMs : hasResumed && minMs <= observedMs;
 }
 
 function silenceFinding(

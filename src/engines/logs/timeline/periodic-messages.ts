@@ -16,6 +16,8 @@ export interface Cadence {
   periodMs: number;
   /** The number of consecutive intervals of about `periodMs`. */
   intervals: number;
+  /** The gap since the last occurrence, if any. */
+  gap: PeriodicGap | undefined;
 }
 
 export interface PeriodicGap {
@@ -25,6 +27,10 @@ export interface PeriodicGap {
   readonly minMs: number;
   readonly maxMs: number;
   readonly periodMs: number;
+  /** The time for which the message had been periodic. */
+  readonly observedMs: number;
+  /** Whether the message returned within two periods after the gap. */
+  hasResumed: boolean;
   readonly source: number;
   /** The last periodic line before the gap, and the first line after it. */
   readonly lines: readonly [number, number];
@@ -32,6 +38,8 @@ export interface PeriodicGap {
 
 /** Records an occurrence, and returns whether the message is periodic. */
 export function recordOccurrence(cadence: Cadence, nowMs: number, line: number): boolean {
+  if (cadence.gap !== undefined) cadence.gap.hasResumed = nowMs - cadence.gap.untilMs <= 2 * cadence.periodMs;
+  cadence.gap = undefined;
   const intervalMs = nowMs - cadence.lastMs;
   const isRegular = Math.abs(intervalMs - cadence.periodMs) <= PERIOD_TOLERANCE * cadence.periodMs;
   cadence.intervals = isRegular ? cadence.intervals + 1 : 1;
@@ -52,7 +60,7 @@ export function isOngoing(cadence: Cadence, atMs: number): boolean {
   );
 }
 
-/** Returns the gap that ends at `line`, if the message was ongoing at the writer's previous line. */
+/** Records and returns the gap that ends at `line`, if the message was ongoing at the writer's previous line. */
 export function gapBefore(
   cadence: Cadence,
   previousMs: number,
@@ -63,7 +71,18 @@ export function gapBefore(
   const { lastMs, lastLine, periodMs } = cadence;
   const minMs = untilMs - Math.max(previousMs, lastMs + periodMs);
   if (minMs < MISSED_PERIODS_MIN * periodMs || !isOngoing(cadence, previousMs)) return undefined;
-  return { untilMs, minMs, maxMs: untilMs - previousMs, periodMs, source, lines: [lastLine, line] };
+  const observedMs = cadence.intervals * periodMs;
+  cadence.gap = {
+    untilMs,
+    minMs,
+    maxMs: untilMs - previousMs,
+    periodMs,
+    observedMs,
+    hasResumed: false,
+    source,
+    lines: [lastLine, line],
+  };
+  return cadence.gap;
 }
 
 /** Messages that state a role. Any other recognized message repeats only until its cause ends. */

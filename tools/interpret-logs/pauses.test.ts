@@ -1,0 +1,74 @@
+/** Pauses that follow from a missing periodic message, and causes that an unknown message states outright. */
+import { expect, test } from 'vitest';
+import { toolCaller } from '../testdata/tool-caller.ts';
+import type { LogReport } from './schema.ts';
+
+const at = (second: number, message: string): string =>
+  `${new Date(Date.UTC(2026, 1, 3, 8, 0, second)).toISOString()} ${message}`;
+const every = (period: number, from: number, until: number, message: string): string[] =>
+  Array.from({ length: (until - from) / period + 1 }, (_, index) => at(from + index * period, message));
+const interpret = (logs: Record<string, string[]>) =>
+  toolCaller<LogReport>('interpret_logs').resultOf({
+    logs: Object.entries(logs).map(([node, lines]) => ({ node, text: lines.join('\n') })),
+  });
+
+const leads = (node: string): string => `INFO: no action. I am (${node}), the leader with the lock`;
+const follows = (node: string, leader: string): string =>
+  `INFO: no action. I am (${node}), a secondary, and following a leader (${leader})`;
+const a = [
+  ...every(5, 0, 60, leads('a')),
+  at(110, 'INFO: Lock owner: a; I am a'),
+  at(110, 'ERROR: failed to update leader lock'),
+  at(111, 'INFO: demoted self because failed to update leader lock in DCS'),
+  ...every(5, 115, 140, follows('a', 'b')),
+];
+const b = [
+  ...every(5, 2, 87, follows('b', 'a')),
+  at(91, 'INFO: promoted self to leader by acquiring session lock'),
+  ...every(5, 92, 142, leads('b')),
+];
+
+test.each([{ a }, { a, b }])(
+  'a frozen leader is a pause between its missed line and its last line (%#)',
+  async (logs) => {
+    const { findings, leaders } = await interpret(logs as Record<string, string[]>);
+    expect(findings[0]).toMatchObject({ mode: 'process_pause', nodes: ['a'] });
+    expect(findings[0]?.root_cause).toContain('45.0 s to 50.0 s');
+    expect(leaders).toHaveLength(2);
+  },
+);
+
+const TICK = 'INFO cache has 12 items';
+
+test.each<[string, boolean, string[]]>([
+  ['a message of an unknown product resumes', true, [...every(2, 0, 60, TICK), ...every(2, 90, 120, TICK)]],
+  ['one line is missing', false, [...every(2, 0, 60, TICK), ...every(2, 64, 120, TICK)]],
+  [
+    'other lines continue',
+    false,
+    [...every(2, 0, 60, TICK), ...[63, 71, 76, 88].map((second) => at(second, 'INFO request served')), at(90, TICK)],
+  ],
+  ['a task ends', false, [...every(2, 0, 60, TICK), at(90, 'INFO request served')]],
+  ['a short task recurs', false, [...every(2, 0, 10, TICK), ...every(2, 600, 610, TICK)]],
+  [
+    'the process restarts',
+    false,
+    [...every(2, 0, 60, TICK), at(90, 'INFO rqlite starting, version v8'), ...every(2, 92, 120, TICK)],
+  ],
+])('%s: a pause is %s', async (_, isPause, lines) => {
+  expect((await interpret({ n1: lines })).findings.some(({ mode }) => mode === 'process_pause')).toBe(isPause);
+});
+
+test.each([
+  ['WARN Clock skew of 4200 ms against member 7', 'clock_skew'],
+  ['WARN event loop stalled for 9100 ms', 'process_pause'],
+  ['WARN journal: slow fsync, 6400 ms', 'disk_stall'],
+  ['ERROR replication link: authentication with member 7 failed', 'auth_failure'],
+  ['WARN install chrony to avoid clock skew', 'insufficient_evidence'],
+  ['WARN max_clock_skew is ignored', 'insufficient_evidence'],
+  ['WARN authentication failed for user bob', 'insufficient_evidence'],
+  ['WARN master not discovered or elected yet, have discovered [{a}, {b}] which is a quorum', 'election_failed'],
+])('"%s" gives %s', async (line, mode) => {
+  const { findings } = await interpret({ n1: [...every(10, 0, 30, TICK), at(35, line), ...every(10, 40, 90, TICK)] });
+  expect(findings.map((finding) => finding.mode)).toEqual([mode]);
+});
