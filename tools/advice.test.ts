@@ -6,7 +6,7 @@ import type { DistributedSolution } from '../src/runtime/schemas/solution.ts';
 import type { RetryReport } from './generate-retry-config/schema.ts';
 import { toolCaller } from './testdata/tool-caller.ts';
 import type { TimeoutReport } from './tune-timeouts/schema.ts';
-import { otherTimeoutCalls } from './tune-timeouts/scope.ts';
+import { findModel, otherTimeoutCalls } from './tune-timeouts/scope.ts';
 
 const timeouts = toolCaller<TimeoutReport>('tune_timeouts');
 
@@ -90,4 +90,32 @@ test('the solution for Kafka has its in-sync replicas and its session timeout, n
   });
   expect(scenarios.map(({ behavior }) => /writes can stop/.test(behavior))).toEqual([false, true]);
   expect(JSON.stringify([summary, protocol, scenarios])).not.toContain('Raft');
+});
+
+test.each(['kafka', 'postgresql'])(
+  'a review accepts the configuration for %s, but not a higher tolerance',
+  async (system) => {
+    const problem = { problem_type: 'replication', system, nodes: 3 };
+    const { protocol, configuration, claims } =
+      await toolCaller<DistributedSolution>('solve_problem').resultOf(problem);
+    const review = (change: object) =>
+      toolCaller('review_solution').resultOf({
+        problem,
+        solution: { protocol, claims, configuration: { ...configuration, ...change } },
+      });
+    expect((await review({})).violations).toEqual([]);
+    expect((await review({ failure_tolerance: 3 })).verdict).toBe('violated');
+  },
+);
+
+test.each([
+  ['kafka 2 zones', 'Kafka brokers'],
+  ['strimzi 0.40', 'Kafka brokers'],
+  ['kafka 2.x', 'Kafka with ZooKeeper'],
+  ['cockroachdb 3 regions', 'CockroachDB'],
+  ['elasticsearch 6', 'Elasticsearch before 7'],
+  ['golang sarama', 'Sarama'],
+  ['rancher rke2', 'Embedded etcd'],
+])('the timeouts of %s are those of %s', (name, title) => {
+  expect(findModel(name)?.title).toBe(title);
 });

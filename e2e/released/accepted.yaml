@@ -36,6 +36,10 @@
   - change: 'tune_timeouts *.false_election_rate: was 2.4202e-94, is 0'
     because: such a rate covers only the network, and ignores the disk stalls and pauses that do cause elections.
 c8bd43fd:
+  - change: 'generate_retry_config {"initial_delay_ms":2000,*.policy.max_delay_ms: was 5000, is 16000'
+    because: the default cap shortened the delays that the call gave.
+  - change: 'generate_retry_config {"initial_delay_ms":2000,*.total_wait_ms.*: was 16000, is 30000'
+    because: as above.
   - change: 'analyze_consistency *"cassandra"*.violates[0].needs_fault: was false, is true'
     because: the release ignored Cassandra's blocking read repair, so it reported a violation that needs a fault as one that does not.
   - change: 'generate_retry_config *"envoy"*.warnings[0].rule: was "endless_call", is "no_attempt_timeout"'

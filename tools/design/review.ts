@@ -6,6 +6,7 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
+import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { type Basis, type Verdict, weakestBasis, withNotes } from '../../src/kernel/verdict.ts';
 import { CLAIM_KINDS, findClaimKind } from '../../src/runtime/schemas/claim.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
@@ -42,7 +43,7 @@ export function reviewSolution(
   const checks = [
     ...feasibility,
     ...checkProtocol(solution, context),
-    ...checkConfiguration(context),
+    ...withProductSizes(checkConfiguration(context), solution, context),
     ...checkTimeouts(context),
     ...checkRetries(context),
     ...referenceChecks,
@@ -68,6 +69,23 @@ export function reviewSolution(
     ...uncheckedNote('references', solution.references, referenceChecks),
     ...uncheckedNote('implementations', solution.implementations, implementations),
   ]);
+}
+
+/** Majority arithmetic does not refute the sizes that follow from the rules of the named product. */
+function withProductSizes(
+  checks: readonly Check[],
+  { protocol, configuration = {} }: ProposedSolution,
+  { problem, situation }: ReturnType<typeof reviewContext>,
+): readonly Check[] {
+  const product = findProduct(problem.system ?? '', 'replication');
+  if (product === undefined || situation === undefined || !protocol.includes(product.title)) return checks;
+  const { failuresSurvived = 0, writeQuorum, readQuorum } = situation;
+  if (failuresSurvived < (problem.failure_tolerance ?? 0)) return checks;
+  const sizes = { failure_tolerance: failuresSurvived, quorum_size: writeQuorum, read_quorum: readQuorum };
+  const confirmed = Object.entries(sizes).flatMap(([name, value]) =>
+    configuration[name] === value ? `configuration.${name}` : [],
+  );
+  return checks.map((check) => (confirmed.includes(check.path) ? { ...check, refutation: undefined } : check));
 }
 
 function unknownKindsNote({ claims = [] }: ProposedSolution): string[] {

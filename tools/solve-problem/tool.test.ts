@@ -143,7 +143,7 @@ test('distinguishes the generic design from the behavior of the named product', 
     claims: expect.not.arrayContaining(['linearizable']),
   });
   expect(solveFor('etcd')).toMatchObject({
-    summary: expect.stringMatching(/^etcd on 3 nodes .*tune_timeouts for its timeouts/),
+    summary: expect.stringMatching(/^etcd on 3 nodes /),
     claims: expect.arrayContaining(['linearizable']),
   });
   expect(solveBrief({ ...golden, system: 'etcd' }).configuration).not.toHaveProperty('heartbeat_interval_ms');

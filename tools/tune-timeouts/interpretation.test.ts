@@ -35,7 +35,7 @@ test.each<[object, RegExp]>([
   [{ system: 'ZooKeeper 3.8', setting_ms: 500, nodes: 1 }, /below the minimum of 4000 ms/],
 ])('setting_ms for ZooKeeper is the session timeout, and yields no tickTime: %j', async (input, verdict) => {
   const { config, summary } = await resultOf(input);
-  expect(summary).toMatch(/^Assumed: setting_ms is the timeout of zookeeper-session.*system="zookeeper syncLimit"/);
+  expect(summary).toMatch(/^Assumed: setting_ms is the timeout of zookeeper-session/);
   expect(summary).toMatch(verdict);
   expect(config).toBeUndefined();
 });

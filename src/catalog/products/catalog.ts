@@ -122,12 +122,13 @@ function selectsGuide(slug: string, id: string, guide: TimeoutGuide): boolean {
     hasAny(names) ||
     (hasAny(namesOf(id)) && (isWholeProduct || hasAny(words) || (before !== undefined && isBefore(slug, before))));
   if (!isSelected || hasAny(unless)) return false;
+  if (guide.isEmbeddable && baseIdOf(slug, 'elections') === undefined) return true;
   return wordsOutside(text, id, 'elections', [...names, ...words, ...accepts]).every((word) => TOPIC_WORD.test(word));
 }
 
 /** Ignores a count (`3 nodes`), the version of a host, and a version that is too short to compare (8.0 with 8.0.21). */
 function isBefore(slug: string, release: string): boolean {
-  const version = /-v?(\d+(?:-\d+)*)\b(?!-(?:nodes?|brokers?))/.exec(slug.replace(ON_HOST, ''))?.[1];
+  const version = /-v?(\d+(?:-\d+)+|\d+(?=$|-x\b|-cluster))/.exec(slug.replace(ON_HOST, ''))?.[1];
   return version !== undefined && isOlder(version.split('-'), release);
 }
 

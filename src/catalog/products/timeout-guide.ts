@@ -13,6 +13,8 @@ export interface TimeoutGuide {
   readonly before?: string;
   /** Further slugs that the name may contain. */
   readonly accepts?: readonly string[];
+  /** Any program may embed it, so unknown words are accepted unless the name mentions a modeled product. */
+  readonly isEmbeddable?: true;
   /** Slugs that the name must not contain. */
   readonly unless?: readonly string[];
   /** The settings that decide the failover time, with their defaults. */

@@ -15,7 +15,7 @@ export interface SchemaViolation {
 
 const UNIONS = ['anyOf', 'oneOf', 'allOf', 'not', 'if', 'enum', 'const', '$ref'];
 /** Parts of a result that callers send back. An older client may send fields that a newer server returned. */
-const ROUND_TRIPPED_PATH = /(?:^|\.)(?:evidence|references)\[\]$/;
+const ROUND_TRIPPED_PATH = /(?:^|\.)(?:evidence|references|premises|next_calls)\[\]$/;
 const PROPERTY_NAME = /^[a-zA-Z0-9_.-]{1,64}$/;
 
 /** Checks an input schema and returns its violations, outermost first. */

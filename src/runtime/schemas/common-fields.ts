@@ -94,10 +94,12 @@ export const premisesField = z
   .optional()
   .describe('Product facts that the result rests on, the decisive one first. Check that they fit your deployment.');
 
+const scalar = z.union([z.string(), z.number(), z.boolean()]);
+
 const nextCallSchema = z.object({
   purpose: z.string().describe('The question that the call answers.'),
   tool: z.string().describe('Name of the tool.'),
-  arguments: z.record(z.string(), z.unknown()).describe('Its arguments.'),
+  arguments: z.record(z.string(), z.union([scalar, z.record(z.string(), scalar)])).describe('Its arguments.'),
 });
 
 export const nextCallsField = z.array(nextCallSchema).optional().describe('Suggested calls.');

@@ -2,7 +2,7 @@
  * An election timeout must exceed the heartbeat interval and the round trip, or healthy leaders are deposed.
  */
 
-import { resolveProduct } from '../../../src/catalog/products/catalog.ts';
+import { findProduct, resolveProduct } from '../../../src/catalog/products/catalog.ts';
 import type { DurationFormula } from '../../../src/engines/elections/election-system.ts';
 import { fitSettings } from '../../../src/engines/elections/fitted-settings.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
@@ -17,7 +17,9 @@ export function checkTimeouts({ settings, problem }: ReviewContext): Check[] {
   const add = (claim: string, holds: boolean, computed: string, evidence: string): void => {
     checks.push({ path: min.path, claim, refutation: holds ? undefined : { computed, evidence } });
   };
-  if (max !== undefined) {
+  const model = findProduct(problem.system ?? '', 'elections');
+  const isRandomized = model === undefined || model.timeoutMax !== undefined;
+  if (max !== undefined && isRandomized) {
     add(
       `election timeout randomized from ${min.value} to ${max.value} ms`,
       min.value < max.value,

@@ -53,12 +53,7 @@ export function productSolution(
     configuration: { ...generic.configuration, ...sizesOf(generic, situation), ...timing },
     failure_scenarios: scenariosOf(product, { ...problem, nodes }, situation),
     claims:
-      isOwnProtocol && situation.layout === undefined
-        ? generic.claims
-        : [
-            { kind: 'survives_failures', failures },
-            { kind: 'stops_at_failures', failures: failures + 1 },
-          ],
+      isOwnProtocol && situation.layout === undefined ? generic.claims : [{ kind: 'survives_failures', failures }],
     generic_fields: [
       ...DESIGN_FIELDS,
       ...(isOwnProtocol ? [] : PROTOCOL_FIELDS),

@@ -89,7 +89,7 @@ export const status: StatusFormat = {
     if (!given.has('read') && !given.has('write') && rows.some(({ code }) => code.startsWith('D')))
       findings.headlines.push('LOCAL_QUORUM is an assumption; at ONE, a range needs only one live replica.');
     findings.caveats.push(
-      'Other ranges may stay available, and other nodes may see other states. Logins can also depend on system_auth, whose replication factor is often left at 1.',
+      'Other ranges may stay available, and other nodes may see other states.  Logins are not covered.',
     );
     findings.assumptions.push('Zones are racks. The output is the view of one node.');
     // Ownership also adds up without a whole data center, or without a node that owns 100%.

@@ -17,6 +17,7 @@ export const etcd: Product = {
   alsoFor: { replication: ['kubernetes', 'k8s', 'openshift', 'okd', 'talos', 'k0s'], recovery: ['kubernetes', 'k8s'] },
   qualifiers: {
     all: 'raft quorum kv embedded external stacked backend datastore master masters member members openshift okd talos k0s',
+    recovery: 'learner static-pod rancher rke rke1 kops',
   },
   timeoutGuides,
   runbookScope,

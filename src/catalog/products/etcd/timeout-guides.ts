@@ -19,6 +19,7 @@ const K3S: TimeoutVariant = {
 export const timeoutGuides: readonly TimeoutGuide[] = [
   {
     names: ['k3s', 'rke2'],
+    isEmbeddable: true,
     fact: fact(
       'https://github.com/k3s-io/k3s/blob/main/pkg/etcd/etcd.go',
       'K3s and RKE2 use five times the default timeouts of etcd.',

@@ -15,12 +15,13 @@ export const kafka: Product = {
   log,
   alsoFor: {
     replication: ['msk', 'kafka-kraft', 'kafka-broker', 'kafka-consumer', 'kafkajs'],
-
+    recovery: ['kafka-kraft', 'kafka-broker', 'kafka-consumer', 'kafkajs'],
     log: ['kafka-kraft', 'kafka-broker', 'kafka-consumer', 'kafkajs'],
   },
   qualifiers: {
     all: 'broker brokers controller controllers quorum replication replicas zookeeper',
     replication: 'amazon aws',
+    recovery: 'confluent-platform cfk combined',
   },
   timeoutGuides,
   runbookScope,

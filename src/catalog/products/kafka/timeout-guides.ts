@@ -66,6 +66,9 @@ const SARAMA: TimeoutVariant = {
   detector: 'fixed',
 };
 
+/** With these words, an old version does not imply ZooKeeper. */
+const KRAFT_WORDS = ['kraft', 'strimzi'];
+
 export const timeoutGuides: readonly TimeoutGuide[] = [
   {
     words: ['isr'],
@@ -78,12 +81,12 @@ export const timeoutGuides: readonly TimeoutGuide[] = [
   },
   {
     before: '2.5',
-    unless: ['kraft'],
+    unless: KRAFT_WORDS,
     fact: WITH_ZOOKEEPER,
     model: kafkaWithZooKeeper(6000),
   },
+  { before: '3', unless: KRAFT_WORDS, fact: WITH_ZOOKEEPER, model: kafkaWithZooKeeper(18_000) },
   {
-    before: '3',
     words: ['zookeeper', 'zk'],
     unless: ['kraft'],
     accepts: ['session', 'ms', 'using'],
@@ -110,6 +113,7 @@ export const timeoutGuides: readonly TimeoutGuide[] = [
   },
   {
     names: ['sarama'],
+    isEmbeddable: true,
     accepts: ['client', 'clients', 'consumer', 'consumers', 'kafka-consumer', 'go', 'ibm', 'shopify'],
     fact: fact(
       'https://github.com/IBM/sarama/blob/main/config.go',

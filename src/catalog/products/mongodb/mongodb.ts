@@ -17,6 +17,7 @@ export const mongodb: Product = {
   qualifiers: {
     all: 'replica-set replicaset replica replicas replication primary psa percona community enterprise',
     replication: 'atlas',
+    recovery: 'arbiter',
   },
   timeoutGuides,
   runbookScope,

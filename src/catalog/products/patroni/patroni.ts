@@ -19,6 +19,7 @@ export const patroni: Product = {
     all: 'postgresql etcd consul zookeeper percona external',
     replication: `postgresql streaming ${PRIMARY_REPLICA} raft`,
     elections: 'raft',
+    recovery: 'haproxy pgbouncer crunchy pgo stackgres',
   },
   manages: 'postgresql',
   runbookScope,
