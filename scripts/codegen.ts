@@ -10,7 +10,7 @@ import { dependenciesOf } from '../src/app/bin/serve.ts';
 import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../tools/index.ts';
-import { generateLimitsTable, generateSystemsTable } from './codegen/doc-tables.ts';
+import { generateFaultsTable, generateLimitsTable, generateSystemsTable } from './codegen/doc-tables.ts';
 import { generateExplorations } from './codegen/explorations.ts';
 import { generateFirstAnswers } from './codegen/first-answers.ts';
 import type { GeneratedFile } from './codegen/generated-file.ts';
@@ -41,6 +41,7 @@ const executor = createInProcessExecutor({ registry, runs: createMemoryRunStore(
 for (const manifest of generateManifestVersions(packageJson.version, read)) emit(manifest);
 emit(generateLimitsTable(read));
 emit(generateSystemsTable(read));
+emit(generateFaultsTable(read));
 emit(generateExplorations());
 emit(generateModelReference());
 emit(generateTestFileSchema());

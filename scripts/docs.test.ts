@@ -35,9 +35,10 @@ function runInShell(command: string, folder: string): string {
 }
 
 /** `npm run smoke` follows the tutorial, with the tarball. */
-const PAGES = ['README.md', ...readdirSync(`${ROOT}docs`).map((name) => `docs/${name}`)].filter(
-  (path) => path.endsWith('.md') && path !== 'docs/tutorial.md' && examplesOf(read(path)).length > 0,
-);
+const PAGES = [
+  'README.md',
+  ...readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' }).map((name) => `docs/${name}`),
+].filter((path) => path.endsWith('.md') && path !== 'docs/tutorial.md' && examplesOf(read(path)).length > 0);
 
 test.for(PAGES)('the transcripts in %s', async (path, { skip }) => {
   skip(SKIP_GO && read(path).includes('$ quorate example hashicorp-raft'), 'needs Go');
@@ -95,4 +96,12 @@ test.each(['CONTRIBUTING.md', 'docs/architecture.md'])('%s mentions only files t
   const paths = read(path).match(/(?<=`)(?:src|tools|scripts|e2e|docs)\/[\w./-]+(?=`)/g) ?? [];
   expect(paths.length).toBeGreaterThan(10);
   expect(paths.filter((each) => !/NAME|verb-noun/.test(each) && !existsSync(ROOT + each))).toEqual([]);
+});
+
+test('the index of the manual lists every page', () => {
+  const index = read('docs/README.md');
+  const pages = readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    /^(?!adr|README).*\.md$/.test(path),
+  );
+  expect(pages.filter((path) => !index.includes(`](${path})`))).toEqual([]);
 });

@@ -79,7 +79,11 @@ function commandsOf(markdown: string): string[] {
   return (text.replaceAll('\\\n', '').match(/^quorate .*/gm) ?? []).map((line) => line.replace(/ +# .*/, ''));
 }
 
-const pages = ['README.md', 'evals/README.md', ...readdirSync(`${ROOT}docs`).map((name) => `docs/${name}`)];
+const pages = [
+  'README.md',
+  'evals/README.md',
+  ...readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' }).map((name) => `docs/${name}`),
+];
 const sources = [
   // The examples in the help work in any folder, and those in the docs in a clone.
   ...[...inertProgram().help].map(([name, commands]) => ({ name, commands, files: undefined })),

@@ -1,9 +1,16 @@
-/** Generates the tables of server limits and of products in `docs`. */
+/** Generates the tables of server limits, products and faults in `docs`. */
 
 import { SERVER_LIMITS } from '../../src/app/bin/server-limits.ts';
 import { productsWith, releaseOf, settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
+import { NODE_FAULTS } from '../../src/engines/harness/drivers/nodes/fault-actions.ts';
+import { SERVER_FAULTS } from '../../src/engines/harness/drivers/servers/fault-actions.ts';
+import { SERVICE_FAULTS } from '../../src/engines/harness/drivers/services/deviations.ts';
+import { SIMULATED_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
+import { type FaultTable, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
+import { chooseTarget, describeFault, FAULT_KINDS, FAULTS } from '../../src/engines/harness/faults/kinds.ts';
 import { expectedOf } from '../../src/engines/protocols/settings.ts';
+import { createPrng } from '../../src/kernel/prng.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';
@@ -43,4 +50,26 @@ function simulatedAs(system: ProductFacet<'replication'>): string {
   if (simulated === undefined) return '';
   const settings = Object.entries(simulated.settings).map(([name, value]) => `${name}=${String(value)}`);
   return `\`${[simulated.protocol, ...settings].join(' ')}\`${simulated.differs === undefined ? '' : `; ${simulated.differs}`}`;
+}
+
+const MODES: Readonly<Record<string, FaultTable<object>>> = {
+  simulation: SIMULATED_FAULTS,
+  'real nodes': NODE_FAULTS,
+  servers: SERVER_FAULTS,
+  services: SERVICE_FAULTS,
+};
+
+export function generateFaultsTable(read: ReadSource): GeneratedFile {
+  const rows = FAULT_KINDS.map((kind) => {
+    const target = chooseTarget(kind, { nodes: NODES, at: 0, before: 1, rng: createPrng(0) });
+    return [
+      FAULTS[kind].names.map((name) => `\`${name}\``).join(', '),
+      FAULTS[kind].affects,
+      describeFault(kind, { ...target, command: 'NAME' }, ['n1', 'n2', 'n3']),
+      ...Object.values(MODES).map((faults) => (whyUnsupported(faults, kind) === undefined ? 'yes' : '')),
+    ];
+  });
+  const path = 'docs/faults.md';
+  const head = ['fault', 'affects', 'example', ...Object.keys(MODES)];
+  return { path, content: replaceBetweenMarkers(read(path), 'faults', table(head, rows)) };
 }
