@@ -94,7 +94,7 @@ export const premisesField = z
   .optional()
   .describe('Product facts that the result rests on, the decisive one first. Check that they fit your deployment.');
 
-const scalar = z.union([z.string(), z.number(), z.boolean()]);
+const scalar = z.union([z.string().max(100_000), z.number(), z.boolean()]);
 
 const nextCallSchema = z.object({
   purpose: z.string().describe('The question that the call answers.'),

@@ -185,9 +185,6 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       .filter((sentence) => sentence !== '')
       .join(' '),
     remarks: [
-      ...(centers.length > 1 && [read, write].includes('QUORUM')
-        ? ["QUORUM counts the replicas of all data centers; LOCAL_QUORUM needs only those in the client's."]
-        : []),
       ...(crowded === undefined
         ? []
         : [
