@@ -405,7 +405,7 @@ cases:
     calls:
       - tool: plan_transaction
         input: { steps: [{ name: reserve, compensation: release }, { name: charge, compensation: refund }, { name: ship, type: retriable }] }
-        finds: { text: summary }
+        finds: { text: 'assumptions[0]' }
 
   - id: asked-readers-of-2pc
     source: https://github.com/citusdata/citus/issues/3780
@@ -416,7 +416,7 @@ cases:
     calls:
       - tool: plan_transaction
         input: { participants: [{ name: a, system: postgresql }, { name: b, system: postgresql }], pattern: 2pc }
-        finds: { text: summary }
+        finds: { text: 'assumptions | match /(readers that.*)/' }
 
   - id: asked-exactly-once
     source: https://github.com/spring-projects/spring-kafka/issues/800; KIP-447
@@ -427,7 +427,7 @@ cases:
     calls:
       - tool: plan_transaction
         input: { steps: [consume, produce], participants: [{ name: kafka, system: kafka }], requirements: [exactly once] }
-        finds: { text: summary }
+        finds: { text: 'lint[rule=exactly-once].fix' }
 
   - id: asked-clocks-for-last-write
     source: https://github.com/basho/riak_kv/pull/1512
@@ -450,7 +450,7 @@ cases:
     calls:
       - tool: plan_transaction
         input: { steps: [save event, publish], pattern: outbox }
-        finds: { text: summary }
+        finds: { text: assumptions }
 
   - id: asked-global-table
     source: https://github.com/scylladb/scylladb/issues/10015

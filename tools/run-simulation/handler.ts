@@ -3,7 +3,7 @@
  * renders the most informative run.
  */
 
-import { mainCaveatOf, resolveProduct } from '../../src/catalog/products/catalog.ts';
+import { mainCaveatOf, replicationPremises, resolveProduct } from '../../src/catalog/products/catalog.ts';
 import { shrinkRun } from '../../src/engines/simulator/counterexample.ts';
 import { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
 import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
@@ -89,6 +89,7 @@ export async function handleRunSimulation(
     ...defined({
       counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
       given: describeGivenStates(prepared),
+      premises: replicationPremises(product?.id),
       messages_expected: messagesExpected(prepared),
     }),
     hash: combinedHash(runs),

@@ -1,8 +1,10 @@
 /** The input and output schemas of `run_simulation`. */
+
 import * as z from 'zod';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
+  premisesField,
   reproduceField,
   responseFormatField,
   seedField,
@@ -323,6 +325,7 @@ export const simulationReportSchema = z.object({
   page_html: z.string().optional().describe('The diagram as a standalone HTML page.'),
   shiviz: z.string().optional().describe('Log for ShiViz, with vector clocks.'),
   events: z.array(z.string()).optional().describe('Every event of the displayed run.'),
+  premises: premisesField,
   ...trailingFields,
 });
 

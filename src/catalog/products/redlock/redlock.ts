@@ -15,8 +15,7 @@ export const redlock: Product = {
       settings: { service: 'redlock', fencing: false },
       unpersistedRestart: true,
       clockSkew: true,
-      differs:
-        'its workers abandon a job when the lock expires, whereas most client libraries let the job continue alongside the next holder',
+      differs: 'it adds a resource that checks no fencing token, and workers that abandon a job when the lock expires',
     }),
     facts: [
       fact(SOURCE, 'A client holds the lock if it has acquired it on a majority of the instances.'),
