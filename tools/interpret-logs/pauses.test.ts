@@ -31,7 +31,7 @@ const b = [
 test.each([{ a }, { a, b }])(
   'a frozen leader is a pause between its missed line and its last line (%#)',
   async (logs) => {
-    const { findings, leaders } = await interpret(logs as Record<string, string[]>);
+    const { findings, leaders } = await interpret(logs);
     expect(findings[0]).toMatchObject({ mode: 'process_pause', nodes: ['a'] });
     expect(findings[0]?.root_cause).toContain('45.0 s to 50.0 s');
     expect(leaders).toHaveLength(2);

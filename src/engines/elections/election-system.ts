@@ -22,7 +22,7 @@ export interface Setting {
   /** Whether the setting scales with network latency. Counts and ratios do not. */
   readonly scalesWithLatency: boolean;
   /** The product rejects larger values. */
-  readonly atMost?: DurationFormula;
+  readonly atMost?: DurationFormula | undefined;
 }
 
 /** A required or recommended constraint: a setting must be at least (or, if `strictly`, above) a sum of others. */

@@ -86,7 +86,7 @@ export function tuneTimeouts(
 
 /** Given values stay as they are, so that a rule reports one that is too large. */
 function withoutCaps(system: ElectionSystem): ElectionSystem {
-  return { ...system, settings: system.settings.map(({ atMost: _, ...setting }) => setting) };
+  return { ...system, settings: system.settings.map((setting) => ({ ...setting, atMost: undefined })) };
 }
 
 /** Slow disk writes stall a Raft node even if its heartbeats bypass the disk, because it must persist its votes. */

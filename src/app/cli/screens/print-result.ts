@@ -41,11 +41,8 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
   out.write(fitScreen(resultSections(shown, page, pinnedFields(tool, input)), [hint], page));
 }
 
-function withCommands(
-  { next_calls: _, ...result }: ToolResult,
-  calls: readonly NextCall[],
-  { command }: Shell,
-): ToolResult {
+function withCommands(shown: ToolResult, calls: readonly NextCall[], { command }: Shell): ToolResult {
+  const { next_calls: _, ...result } = shown;
   if (calls.length === 0) return result;
   const commands = calls.map(
     (call) => `${call.purpose}: ${unbreakable(shellCommand(command, call.tool, call.arguments))}`,

@@ -54,11 +54,6 @@ export const BOOTSTRAP_CHECK: Explanation = {
   cause: 'refused to start, because a bootstrap check failed',
 };
 
-export const FREE_DISK_SPACE = [
-  'Enlarge the volume, add a node, or delete indices that you no longer need through the API. Do not delete files in the data path.',
-  'Since 7.4 the write block is released once usage is below the high watermark; before that, reset index.blocks.read_only_allow_delete.',
-];
-
 export const FLOOD_STAGE: Explanation = {
   mode: 'disk_full_quota',
   cause: 'exceeded the flood-stage disk watermark, which blocks writes to its indices even if the disk is not full',
