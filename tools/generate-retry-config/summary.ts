@@ -1,5 +1,6 @@
 /** Orders the sentences of the summary: the retries, the defaults that decide the figures, the figures, the caveats. */
 
+import { DEFAULT_POLICY } from '../../src/engines/retry/policy.ts';
 import type { Prng } from '../../src/kernel/prng.ts';
 import {
   backoffDefaultNotes,
@@ -39,7 +40,8 @@ export function summarize(
   const hidesWaits = configs.length === 0 && !isOmitted('targets') && isOmitted('initial_delay_ms');
   const showsWaits = hasRetries && !hidesWaits && behavior.target?.hedges !== true;
   const capNotes = showsWaits ? capDefaultNotes(context) : [];
-  const worstCase = showsWaits ? [describeWorstCase(policy, configs, behavior, capNotes.length > 0)] : [];
+  const isCapped = capNotes.length > 0 && policy.maxDelayMs === DEFAULT_POLICY.maxDelayMs;
+  const worstCase = showsWaits ? [describeWorstCase(policy, configs, behavior, isCapped)] : [];
   return [
     ...(hidesWaits ? [] : unusedDeadlineNotes(context)),
     ...slowAttemptNotes(policy, timeoutRate, request),

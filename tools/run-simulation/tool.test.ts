@@ -333,7 +333,7 @@ test('a lock that expires before every write confirms no safety property', async
   const settings = { ttl_ms: 200, work_ms: 3000 };
   const { summary, invariants } = await resultOf({ system: 'redlock', settings, scenario: 'none', runs: 1 });
   expect(summary).toContain('ttl_ms means lease_ttl_ms');
-  expect(summary).toContain('let the job continue');
+  expect(summary).toContain('abandon a job');
   expect(invariants.filter(({ kind }) => kind === 'always').map(({ verdict }) => verdict)).toEqual([
     'unknown',
     'unknown',
