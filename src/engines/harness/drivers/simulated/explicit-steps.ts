@@ -11,8 +11,7 @@ const EXPANSION_MAX = 150;
 
 /** A request keeps its time if it was sent during an `advance`, and otherwise precedes the step during which it was sent. */
 export function withExplicitRequests(run: SimulatedRun): Step[] | undefined {
-  // The requests of a session depend on its responses.
-  if (run.load.length === 0 || run.load.length > EXPANSION_MAX || run.record.conclusion !== undefined) return undefined;
+  if (run.load.length === 0 || run.load.length > EXPANSION_MAX) return undefined;
   const unsent = [...run.load];
   const steps: Step[] = [];
   let nowUs = 0;
@@ -42,9 +41,12 @@ export function withExplicitRequests(run: SimulatedRun): Step[] | undefined {
   return steps;
 }
 
-function requestStep({ node: index, body }: LoadRequest, { plan }: SimulatedRun): Step {
+function requestStep({ node: index, body, session }: LoadRequest, { plan }: SimulatedRun): Step {
   const node = itemAt(plan.nodes, index);
-  if (!plan.workload.isRegister) return { do: 'request', node, body: body as Step['body'], ms: 0 };
+  const request: Step = { do: 'request', node, body: body as Step['body'], ms: 0 };
+  // A corrected program may end the session earlier.
+  if (session !== undefined) return { ...request, session, optional: true };
+  if (!plan.workload.isRegister) return request;
   const { type, from, to, ...fields } = body;
   return { do: type, node, ...fields, ...(type === 'cas' && { expected: from, value: to }), ms: 0 } as Step;
 }

@@ -19,6 +19,7 @@ export interface LoadRequest {
   readonly atUs: number;
   readonly node: number;
   readonly body: Body;
+  readonly session: number | undefined;
 }
 
 export class SimulatedClients {
@@ -64,7 +65,7 @@ export class SimulatedClients {
     const { cluster, rng, clients, source } = this.options;
     const anyNode = (): number => itemAt(cluster.clientNodes, rng.nextInt(cluster.clientNodes.length));
     const send: SimulatedClients['send'] = (to, request, ...rest) => {
-      this.load.push({ atUs: cluster.nowUs, node: to, body: request.body });
+      this.load.push({ atUs: cluster.nowUs, node: to, body: request.body, session: request.session });
       return this.send(to, request, ...rest);
     };
     // A read at another node right after a write exposes stale local reads.
