@@ -99,11 +99,20 @@ export function validateTraces(
   };
 }
 
-/** A value that cannot have the type of its variable is a bug in the logging code, not a departure of the system. */
+/** An unknown field or a value of the wrong type is a bug in the logging code, not a departure of the system. */
 export function rejectWrongTypes({ blocked }: Rejection): void {
   for (const { line, reason } of blocked) {
-    if (reason === undefined || reason.kind === 'conjunct' || !reason.hasWrongType) continue;
+    if (reason === undefined || reason.kind === 'conjunct') continue;
     const { field, logged } = reason.observation;
+    if (reason.existingFields !== undefined && reason.possible.length === 0)
+      failOnLine(
+        line.log,
+        line.event.line,
+        `${field} has an unknown record field`,
+        field,
+        `one of the fields ${reason.existingFields.join(', ')}`,
+      );
+    if (!reason.hasWrongType) continue;
     const expected = `the JSON form of a value such as ${reason.possible[0]}`;
     failOnLine(line.log, line.event.line, `${field} has the wrong type`, JSON.stringify(logged), expected);
   }

@@ -33,7 +33,12 @@ export interface Calls {
 
 export interface CallHooks {
   /** Wraps the body of the action to test its arguments, and again after each leading \E with those bound so far. */
-  readonly call: (values: readonly Evaluate[], body: Generate, isLast: boolean) => Generate;
+  readonly call: (
+    values: readonly Evaluate[],
+    body: Generate,
+    isLast: boolean,
+    parameters: readonly string[],
+  ) => Generate;
   /** Called when the next-state slots hold a complete successor. Returns true to stop. */
   readonly step: (calls: Calls | undefined) => boolean;
   /** If set, compiles each conjunct with `compile` and observes it. `isBeforeCall`: the arguments are not tested yet. */
@@ -46,15 +51,20 @@ export interface CallHooks {
 
 /** The actions that an expression calls, directly or indirectly, by name. */
 export function actionsIn(expression: Expression): ReadonlyMap<string, Definition> {
-  const actions = new Map<string, Definition>();
+  return new Map(calledActions(expression).map((action) => [action.name, action]));
+}
+
+/** Actions that are defined in different LETs may share a name. */
+export function calledActions(expression: Expression): readonly Definition[] {
+  const actions = new Set<Definition>();
   // The set grows while it is iterated.
   const reached = new Set([expression]);
   for (const each of reached) {
     const called = calledAction(each);
-    if (called !== undefined) actions.set(called.name, called);
+    if (called !== undefined) actions.add(called);
     for (const part of called === undefined ? branchesOf(each) : [called.body]) reached.add(part);
   }
-  return actions;
+  return [...actions];
 }
 
 function calledAction(expression: Expression): Definition | undefined {
@@ -256,6 +266,11 @@ class CallCompiler {
       body.kind === 'quantified' && isExists(body)
         ? this.exists(body, scope, false, (inner) => this.wantedCall(action, body.body, inner, then))
         : this.compile(body, scope, undefined, then);
-    return this.hooks.call(values, generate, !isExists(body));
+    return this.hooks.call(
+      values,
+      generate,
+      !isExists(body),
+      argumentsOf(action).map(({ name }) => name),
+    );
   }
 }

@@ -1,5 +1,6 @@
 /** The events of a trace, and the parser for logs with one JSON object per line. */
 import { fail } from '../../../kernel/failure.ts';
+import { type Clock, exactClock } from './clocks.ts';
 import { TextPool } from './text-pool.ts';
 
 export type Logged = null | boolean | number | string | readonly Logged[] | LoggedFields;
@@ -18,7 +19,7 @@ export interface TraceEvent {
   /** Values after the step, by variable or path, e.g. "term[n1]". */
   readonly state?: LoggedFields;
   /** A timestamp or a vector clock, which orders the events of different logs. */
-  readonly clock?: number | Readonly<Record<string, number>> | undefined;
+  readonly clock?: Clock | undefined;
   /** The step may not have happened, so the event also matches a stuttering step. */
   readonly isOptional?: boolean;
   /** Top-level fields that are not part of the format. */
@@ -100,7 +101,7 @@ function eventOf(name: string, line: number, source: string, { action, args, sta
   if (state !== undefined && !isObject(state)) reject('"state" is not an object');
   if (clock !== undefined && !(isObject(clock) ? Object.values(clock) : [clock]).every(Number.isFinite))
     reject('"clock" is not a number or an object of numbers');
-  return { line, action, args, state, clock } as TraceEvent;
+  return { line, action, args, state, clock: exactClock(clock as Clock | undefined, source) } as TraceEvent;
 }
 
 function parseLine(name: string, line: number, source: string, isUnterminated: boolean): Logged {
@@ -141,11 +142,17 @@ export function isObject(value: unknown): value is LoggedFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Whether the clocks say that `first` happened before `second`. Events without comparable clocks are concurrent. */
-export function happensBefore({ clock: first }: TraceEvent, { clock: second }: TraceEvent): boolean {
-  if (typeof first === 'number' && typeof second === 'number') return first < second;
-  if (typeof first !== 'object' || typeof second !== 'object') return false;
-  const isAtMost = (a: typeof first, b: typeof first): boolean =>
-    Object.entries(a).every(([process, time]) => time <= (b[process] ?? 0));
-  return isAtMost(first, second) && !isAtMost(second, first);
+/** Rejects logs that mix timestamps and vector clocks, because the order of their events would be lost. */
+export function requireComparableClocks(logs: readonly TraceLog[]): void {
+  if (logs.length < 2) return;
+  let first: { readonly kind: string; readonly position: string } | undefined;
+  for (const { name, events } of logs)
+    for (const { clock, line } of events) {
+      if (clock === undefined) continue;
+      const kind = typeof clock === 'object' ? 'a vector clock' : 'a timestamp';
+      first ??= { kind, position: `${name}, line ${line}` };
+      if (kind === first.kind) continue;
+      const problem = `${kind} cannot be compared with ${first.kind} (${first.position})`;
+      failOnLine(name, line, problem, JSON.stringify(clock), first.kind, 'Log one kind of clock in all processes.');
+    }
 }

@@ -14,7 +14,14 @@ import { renderValue } from '../values/render-value.ts';
 import { NO_VALUE } from '../values/value-store.ts';
 import { type CallHooks, compileCalls, valueOrNone } from './action-calls.ts';
 import { expressionText } from './expression-text.ts';
-import { hasWrongType, isObserved, type Observation, valueAtPath } from './match-value.ts';
+import {
+  argumentIndex,
+  fieldsBesideUnknown,
+  hasWrongType,
+  isObserved,
+  type Observation,
+  valueAtPath,
+} from './match-value.ts';
 
 /** The step that a log line describes, with its names resolved. */
 export interface Expectation {
@@ -40,6 +47,8 @@ export interface Mismatch {
   readonly possible: string[];
   /** Whether the JSON type of the logged value fits none of them. */
   hasWrongType: boolean;
+  /** The fields of the record, if the path has a field that occurs nowhere in the specification. */
+  readonly existingFields: readonly string[] | undefined;
 }
 
 const VALUE_LENGTH_MAX = 300;
@@ -77,7 +86,7 @@ export class StepExplainer {
       this.satisfied = 0;
       this.callRank = action === undefined ? undefined : STAGE.beforeCall;
       this.falseGuard = undefined;
-      if (action === undefined) this.compare('state', expected.state, (index) => state[index] as number);
+      if (action === undefined) this.compare('state', expected.state, ({ index }) => state[index] as number);
       generate();
     }
     return this.reason;
@@ -90,9 +99,12 @@ export class StepExplainer {
   private hooks(): CallHooks {
     const { machine, next } = this.model;
     return {
-      call: (values, body, isLast) => () => {
-        const args = this.expected.args.filter(({ index }) => index < values.length);
-        if (!this.compare('argument', args, (index) => valueOrNone(machine, values[index] as Evaluate))) return false;
+      call: (values, body, isLast, parameters) => () => {
+        const indexOf = (observation: Observation): number => argumentIndex(observation, parameters);
+        if (this.expected.args.some((each) => indexOf(each) < 0)) return false;
+        const args = this.expected.args.filter((each) => indexOf(each) < values.length);
+        if (!this.compare('argument', args, (each) => valueOrNone(machine, values[indexOf(each)] as Evaluate)))
+          return false;
         const { falseGuard, callRank } = this;
         if (falseGuard !== undefined) return this.record(STAGE.conjunct, () => falseGuard);
         // An empty leading \E ranks between the arguments that matched and the next one.
@@ -102,7 +114,7 @@ export class StepExplainer {
         return false;
       },
       step: () => {
-        this.compare('state', this.expected.state, (index) => machine.slots[next + index] as number);
+        this.compare('state', this.expected.state, ({ index }) => machine.slots[next + index] as number);
         return false;
       },
       conjunct: ({ expression, scope, isBeforeCall }, compile, then) => {
@@ -150,15 +162,21 @@ export class StepExplainer {
   private compare(
     kind: Mismatch['kind'],
     observations: readonly Observation[],
-    rootAt: (index: number) => number,
+    rootOf: (observation: Observation) => number,
   ): boolean {
     const { machine, specification } = this.model;
     const { store } = machine;
     for (const [matched, observation] of observations.entries()) {
-      const root = rootAt(observation.index);
+      const root = rootOf(observation);
       if (root === NO_VALUE) return false;
       if (isObserved(store, observation, root)) continue;
-      this.record(STAGE[kind] + matched, () => ({ kind, observation, possible: [], hasWrongType: false }));
+      this.record(STAGE[kind] + matched, () => ({
+        kind,
+        observation,
+        possible: [],
+        hasWrongType: false,
+        existingFields: fieldsBesideUnknown(store, observation, root, specification.internOrder),
+      }));
       const { reason } = this;
       const value = valueAtPath(store, root, observation.path);
       if (reason?.kind !== kind || reason.observation !== observation || value === NO_VALUE) return false;

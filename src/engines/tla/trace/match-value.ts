@@ -4,14 +4,17 @@
  */
 import { isFunction } from '../values/functions.ts';
 import { argumentAt, partAt } from '../values/order.ts';
-import { renderValue } from '../values/render-value.ts';
+import { areFieldNames, renderValue } from '../values/render-value.ts';
 import { KIND, NO_VALUE, type ValueStore } from '../values/value-store.ts';
 import { isObject, type Logged, type LoggedFields } from './events.ts';
+import { normalizeKey } from './key-text.ts';
 
 /** A logged value of a variable or argument, or of a path in one. */
 export interface Observation {
   /** As written in the log, e.g. "log[n1][2].term". */
   readonly field: string;
+  /** The variable or argument; undefined for a positional argument. */
+  readonly name?: string;
   /** The position of the variable or argument. */
   readonly index: number;
   readonly path: readonly string[];
@@ -20,12 +23,10 @@ export interface Observation {
 
 const NULL_NAME = /^(?:nil|null|none)$/i;
 
-/** Splits `log[n1][2].term` into its name and keys. Undefined if it is not a path. */
-export function parsePath(field: string): { readonly name: string; readonly path: readonly string[] } | undefined {
-  const [, name, rest] = /^(\w+)((?:\.\w+|\[[^\]]+\])*)$/.exec(field) ?? [];
-  if (name === undefined || rest === undefined) return undefined;
-  const keys = [...rest.matchAll(/\.(\w+)|\[([^\]]+)\]/g)];
-  return { name, path: keys.map(([, dotted, key = '']) => dotted ?? key.trim().replace(/^"([^"]*)"$/, '$1')) };
+/** The position of a logged argument among the parameters of one action, or -1. */
+export function argumentIndex({ name, index }: Observation, parameters: readonly string[]): number {
+  if (name !== undefined) return parameters.indexOf(name);
+  return index < parameters.length ? index : -1;
 }
 
 export function isObserved(store: ValueStore, { path, logged }: Observation, root: number): boolean {
@@ -41,17 +42,45 @@ export function valueAtPath(store: ValueStore, root: number, path: readonly stri
     const size = store.sizeOf(value);
     let index = store.isKind(value, KIND.tuple) && /^[1-9]\d*$/.test(key) ? Number(key) - 1 : 0;
     while (index < size && keyOf(store, argumentAt(store, value, index)) !== key) index += 1;
-    if (index >= size) return NO_VALUE;
+    if (index >= size) index = indexOfCompoundKey(store, value, key);
+    if (index < 0) return NO_VALUE;
     value = partAt(store, value, index);
   }
   return value;
 }
 
-function keyOf(store: ValueStore, key: number): string {
+/** Finds a tuple, set or function in the domain by any of its spellings. Returns -1 if there is none. */
+function indexOfCompoundKey(store: ValueStore, value: number, key: string): number {
+  const wanted = normalizeKey(key);
+  for (let index = 0; index < store.sizeOf(value); index++)
+    if (compoundKeyOf(store, argumentAt(store, value, index)) === wanted) return index;
+  return -1;
+}
+
+function compoundKeyOf(store: ValueStore, key: number): string | undefined {
+  return isFunction(store, key) || store.isKind(key, KIND.set) ? normalizeKey(renderValue(store, key)) : undefined;
+}
+
+/** The fields of a record from which the path selects a `.field` that is not among the specification's `names`. */
+export function fieldsBesideUnknown(
+  store: ValueStore,
+  { field, path }: Observation,
+  root: number,
+  names: readonly string[],
+): readonly string[] | undefined {
+  const position = path.findIndex((_, index) => valueAtPath(store, root, path.slice(0, index + 1)) === NO_VALUE);
+  const key = path[position];
+  if (key === undefined || names.includes(key) || !field.includes(`.${key}`)) return undefined;
+  const record = valueAtPath(store, root, path.slice(0, position));
+  if (!store.isKind(record, KIND.function) || !areFieldNames(store, store.item(record, 0))) return undefined;
+  return Array.from({ length: store.sizeOf(record) }, (_, index) => keyOf(store, argumentAt(store, record, index)));
+}
+
+export function keyOf(store: ValueStore, key: number): string {
   return store.isKind(key, KIND.string) ? store.nameOf(key) : renderValue(store, key);
 }
 
-function matches(store: ValueStore, logged: Logged, value: number): boolean {
+export function matches(store: ValueStore, logged: Logged, value: number): boolean {
   if (store.isInteger(value)) return logged === store.integerOf(value);
   switch (store.kindOf(value)) {
     case KIND.boolean:
@@ -85,10 +114,16 @@ function matchesSequence(store: ValueStore, items: readonly Logged[], value: num
 function matchesFunction(store: ValueStore, fields: LoggedFields, value: number): boolean {
   const size = store.sizeOf(value);
   if (Object.keys(fields).length !== size) return false;
+  let normalized: Map<string | undefined, Logged> | undefined;
   for (let index = 0; index < size; index++) {
-    const key = keyOf(store, argumentAt(store, value, index));
-    if (!Object.hasOwn(fields, key) || !matches(store, fields[key] as Logged, partAt(store, value, index)))
-      return false;
+    const argument = argumentAt(store, value, index);
+    const key = keyOf(store, argument);
+    let logged = Object.hasOwn(fields, key) ? fields[key] : undefined;
+    if (logged === undefined) {
+      normalized ??= new Map(Object.entries(fields).map(([name, each]) => [normalizeKey(name), each]));
+      logged = normalized.get(compoundKeyOf(store, argument));
+    }
+    if (logged === undefined || !matches(store, logged, partAt(store, value, index))) return false;
   }
   return true;
 }

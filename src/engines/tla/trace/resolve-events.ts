@@ -5,14 +5,15 @@ import type { Definition, Variable } from '../syntax/syntax-tree.ts';
 import { argumentsOf } from './action-calls.ts';
 import { failOnLine, isObject, type LoggedFields, type TraceEvent, type TraceLog } from './events.ts';
 import type { Expectation } from './explain-step.ts';
-import { type Observation, parsePath } from './match-value.ts';
+import { parsePath } from './key-text.ts';
+import type { Observation } from './match-value.ts';
 import type { Line } from './trace-search.ts';
 
 type Reject = (problem: string, received: string, expected?: string, nextStep?: string) => never;
 
 export function resolveEvents(
   { name, events }: TraceLog,
-  actions: ReadonlyMap<string, Definition>,
+  actions: readonly Definition[],
   variables: readonly Variable[],
 ): readonly Line[] {
   const names = variables.map((each) => each.name);
@@ -37,7 +38,7 @@ function lazyLine(log: string, event: TraceEvent, resolve: () => Expectation): L
 
 function expectationOf(
   { action, args = [], state: fields = {} }: TraceEvent,
-  actions: ReadonlyMap<string, Definition>,
+  actions: readonly Definition[],
   variables: readonly string[],
   reject: Reject,
 ): Expectation {
@@ -48,9 +49,10 @@ function expectationOf(
       reject('the line has neither "action" nor "state"', 'a line that says nothing about its step');
     return { action, args: [], state };
   }
-  const definition = actions.get(action);
+  const candidates = actions.filter(({ name }) => name === action);
+  const definition = candidates.find((each, index) => index === candidates.length - 1 || acceptsArguments(each, args));
   if (definition === undefined) {
-    const names = [...actions.keys()];
+    const names = [...new Set(actions.map(({ name }) => name))];
     const advice =
       suggestion(action, names) ?? 'To log a state without a step, such as the initial state, omit "action".';
     return reject(`"${action}" is not an action of the next-state relation`, action, oneOf(names), advice);
@@ -68,13 +70,19 @@ function expectationOf(
   return { action, args: positional, state };
 }
 
+function acceptsArguments(action: Definition, args: NonNullable<TraceEvent['args']>): boolean {
+  const parameters = argumentsOf(action);
+  if (!isObject(args)) return args.length <= parameters.length;
+  return Object.keys(args).every((field) => parameters.some(({ name }) => name === parsePath(field)?.name));
+}
+
 function observationsOf(fields: LoggedFields, names: readonly string[], role: string, reject: Reject): Observation[] {
   return Object.entries(fields).map(([field, logged]) => {
     const { name, path } =
       parsePath(field) ?? reject(`"${field}" is not a name or a path`, field, 'e.g. "term" or "log[n1][2].term"');
     const index = names.indexOf(name);
     if (index < 0) reject(`"${name}" is not ${role}`, field, oneOf(names), suggestion(name, names));
-    return { field, index, path, logged };
+    return { field, name, index, path, logged };
   });
 }
 

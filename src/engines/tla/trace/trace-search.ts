@@ -10,7 +10,8 @@ import type { Model } from '../check/model.ts';
 import type { SearchLimits } from '../check/search.ts';
 import { LimitError, WORK_PER_STEP } from '../values/meter.ts';
 import type { Calls } from './action-calls.ts';
-import { happensBefore, type TraceEvent } from './events.ts';
+import { type Clock, happensBefore } from './clocks.ts';
+import type { TraceEvent } from './events.ts';
 import type { Expectation } from './explain-step.ts';
 import type { StateArchive } from './state-archive.ts';
 
@@ -72,6 +73,8 @@ export class TraceSearch {
   private readonly model: Model;
   private readonly steps: Steps;
   private readonly logs: readonly (readonly Line[])[];
+  /** By log and position: the clock of the first line from there on that has one. */
+  private readonly nextClocks: readonly (readonly (Clock | undefined)[])[];
   private readonly options: TraceSearchOptions;
   private readonly width: number;
   private readonly visited: ExactSet;
@@ -83,6 +86,7 @@ export class TraceSearch {
     this.model = model;
     this.steps = steps;
     this.logs = logs;
+    this.nextClocks = logs.map(nextClocksOf);
     this.options = options;
     this.width = model.machine.variables.length;
     this.key = new Int32Array(this.width + logs.length);
@@ -151,11 +155,12 @@ export class TraceSearch {
     this.model.machine.slots.set(this.stateOf(node), this.model.next);
   }
 
-  /** The next line of each log, unless the clocks put it after another of them. */
+  /** The next line of each log, unless the clocks put it after a pending line of another log. */
   nextLines(node: SearchNode): readonly Line[] {
     const key = this.keyOf(node);
     const heads = this.logs.flatMap((lines, log) => lines[key[this.width + log] as number] ?? []);
-    return heads.filter(({ event }) => !heads.some((other) => happensBefore(other.event, event)));
+    const clocks = this.nextClocks.map((each, log) => each[key[this.width + log] as number]);
+    return heads.filter(({ event }) => !clocks.some((clock) => happensBefore(clock, event.clock)));
   }
 
   private keyOf({ id }: SearchNode): Int32Array {
@@ -219,6 +224,12 @@ export class TraceSearch {
     if (matched > most) this.furthest = [node];
     else if (matched === most && this.furthest.length < CANDIDATES_MAX) this.furthest.push(node);
   }
+}
+
+function nextClocksOf(lines: readonly Line[]): readonly (Clock | undefined)[] {
+  const clocks = lines.map(({ event }) => event.clock);
+  for (let index = clocks.length - 2; index >= 0; index--) clocks[index] ??= clocks[index + 1];
+  return clocks;
 }
 
 /** The nodes from an initial state to `last`. */

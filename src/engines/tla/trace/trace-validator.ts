@@ -16,10 +16,10 @@ import type { Definition } from '../syntax/syntax-tree.ts';
 import { type Limit, LimitError } from '../values/meter.ts';
 import { evaluationError, ValueError } from '../values/value-error.ts';
 import { NO_VALUE } from '../values/value-store.ts';
-import { actionsIn, compileCalls, valueOrNone } from './action-calls.ts';
-import { EXAMPLE_LINE, type TraceLog } from './events.ts';
+import { actionsIn, calledActions, compileCalls, valueOrNone } from './action-calls.ts';
+import { EXAMPLE_LINE, requireComparableClocks, type TraceLog } from './events.ts';
 import { type Expectation, type FalseConjunct, type Reason, renderState, StepExplainer } from './explain-step.ts';
-import { isObserved } from './match-value.ts';
+import { argumentIndex, isObserved } from './match-value.ts';
 import { oneOf, resolveEvents, suggestion } from './resolve-events.ts';
 import { StateArchive } from './state-archive.ts';
 import { type Line, type OnSuccessor, pathTo, type SearchNode, type Steps, TraceSearch } from './trace-search.ts';
@@ -131,7 +131,9 @@ export class TraceValidator {
   validate(logs: readonly TraceLog[], budget?: Budget): RunOutcome {
     const { model, options } = this;
     const { store, variables } = model.machine;
-    const resolved = logs.map((log) => resolveEvents(log, this.actions, variables));
+    requireComparableClocks(logs);
+    const actions = calledActions(this.next.expression);
+    const resolved = logs.map((log) => resolveEvents(log, actions, variables));
     const lines = resolved.reduce((sum, { length }) => sum + length, 0);
     if (lines === 0) failOnEmptyRun(logs);
     if (this.archive.bytes > REUSED_ARCHIVE_BYTES_MAX)
@@ -257,9 +259,11 @@ export class TraceValidator {
   private compile(action: string | undefined): Generate {
     const { machine } = this.model;
     const generate = compileCalls(this.model, this.next, action, {
-      call: (values, body) => () =>
+      call: (values, body, _, parameters) => () =>
         this.expected.args.every((observation) => {
-          const evaluate = values[observation.index];
+          const index = argumentIndex(observation, parameters);
+          if (index < 0) return false;
+          const evaluate = values[index];
           if (evaluate === undefined) return true;
           const value = valueOrNone(machine, evaluate);
           return value !== NO_VALUE && isObserved(machine.store, observation, value);

@@ -10,7 +10,7 @@ import type { Specification } from '../names/specification.ts';
 import type { Definition } from '../syntax/syntax-tree.ts';
 import { argumentsOf } from './action-calls.ts';
 import { FIELDS, isObject, type Logged, type TraceEvent, type TraceLog } from './events.ts';
-import { parsePath } from './match-value.ts';
+import { parsePath } from './key-text.ts';
 
 const LISTED_MAX = 10;
 const NAME_LENGTH_MAX = 40;
@@ -53,13 +53,6 @@ export class UnusedLogInput {
         });
       for (const event of events) if (event.extra !== undefined) this.addFields(name, event, misplaced);
     }
-    const hasClock = (type: string): boolean =>
-      logs.some(({ events }) => events.some(({ clock }) => typeof clock === type));
-    if (logs.length > 1 && hasClock('number') && hasClock('object'))
-      this.ofRuns.push({
-        what: `The timestamps and vector clocks in ${logs.map(({ name }) => name).join(', ')} cannot be compared`,
-        remedy: 'log one kind of clock',
-      });
     return this.ofRuns.length === before && misplaced.size === 0;
   }
 
