@@ -87,6 +87,7 @@ for (const expected of selected) {
   const request = {
     path: tla,
     config: `${text}\n${checksDeadlock ? '' : 'CHECK_DEADLOCK FALSE'}\n\\*`,
+    use_translation: true,
     time_limit_ms: CPU_MS_MAX,
   };
   const outcome = await executor.call('check_specification', request);

@@ -50,7 +50,7 @@ const executor = createInProcessExecutor({
 let equal = 0;
 for (const { tla, cfg, verdict, distinct, generated, depth, cpu_s } of selected) {
   const start = process.cpuUsage();
-  const outcome = await executor.call('check_specification', { path: tla, config: cfg });
+  const outcome = await executor.call('check_specification', { path: tla, config: cfg, use_translation: true });
   const { user, system } = process.cpuUsage(start);
   const actual = outcome.ok ? resultOf(outcome.value as SpecificationResult) : outcome.failure.message;
   const expected = `${verdict} ${distinct} ${generated} ${depth}`;

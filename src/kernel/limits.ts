@@ -6,6 +6,7 @@ export const SYSTEM_NODES_MAX = 1_000;
 export const FOLDER_FILES_MAX = 50_000;
 /** Default for `time_limit_ms`; well below typical client timeouts. */
 export const TIME_LIMIT_MS_DEFAULT = 20_000;
-/** Upper bounds on the state and memory limits of a specification check. */
-export const SPECIFICATION_STATES_MAX = 100_000_000;
-export const SPECIFICATION_MEMORY_MB_MAX = 16_384;
+/** The capacity of the state table of a specification check: 2^31 slots at a load factor of 2/3. */
+export const SPECIFICATION_STATES_MAX = 1_400_000_000;
+/** 16 TB, only because every integer argument has an upper bound. */
+export const SPECIFICATION_MEMORY_MB_MAX = 16_777_216;

@@ -7,7 +7,7 @@ import { loadSpecification } from './load-specification.ts';
 import type { SpecificationRequest } from './schema.ts';
 
 /** Raise this when a correction changes the states or the verdict of any specification: checkpoints then restart. */
-export const SEMANTICS = 2;
+export const SEMANTICS = 3;
 
 const BINDS_NAMES = /:|\|->|\bLET\b/;
 const CORRECTED = /<-|!(?:\d|<<|>>)|\b(?:ENABLED|Random\w+|TLC[GS]et|PrintT?|macro|procedure)\b/;

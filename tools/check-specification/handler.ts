@@ -23,14 +23,18 @@ import { type CheckInput, prepareCheck, saveCheck } from './checkpoint.ts';
 import { BYTES_PER_MB, type CheckResult, type SpecificationContext } from './context.ts';
 import { reportValues } from './evaluation.ts';
 import { withBehaviors } from './export-behaviors.ts';
+import { withGraph } from './graph-report.ts';
 import { reportInduction } from './induction.ts';
 import { requireOneMode } from './modes.ts';
+import { withMutants } from './mutation-report.ts';
 import { reportCompileLimit, reportOf, reportParseOnly, reportProblems, withPrinted } from './report.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import { maySimulate, simulate, simulateAfterLimit } from './simulation.ts';
 import { reportSimulation, withSimulation } from './simulation-report.ts';
+import { tlcErrorOf } from './tlc-error.ts';
 import { withDeparture } from './trace-module.ts';
 import { validateTraces } from './trace-report.ts';
+import { withVacuity } from './vacuity-report.ts';
 import { runCheck } from './workers.ts';
 
 /** The share of the time limit for checking; the rest is for writing a checkpoint. */
@@ -51,11 +55,15 @@ export async function handleCheckSpecification(
     if (input.evaluate !== undefined) return reportValues(specification, input, context.budget);
     if (input.trace !== undefined) return validateTraces(specification, input, context.files, context.budget);
     const result = await checkInMode(specification, checkInput, context);
-    const report = input.export === undefined ? result.report : withBehaviors(result, input.export);
-    const hasNoTrace = input.include.length > 0 && (result.counterexample?.finding.trace.length ?? 0) === 0;
+    const report =
+      input.export === undefined || input.export === 'cover' ? result.report : withBehaviors(result, input.export);
+    const hasNoTrace =
+      input.include.some((each) => each !== 'tlc_error') && (result.counterexample?.finding.trace.length ?? 0) === 0;
     return {
       ...withNotes(report, hasNoTrace ? ['There is no counterexample to render.'] : []),
       ...renderDiagrams(result, input.include, context.showPage),
+      ...(input.include.includes('tlc_error') &&
+        result.counterexample && { tlc_error: tlcErrorOf(result.counterexample.model, result.counterexample.finding) }),
     };
   } catch (error) {
     return reportEarlyError(specification, error);
@@ -100,8 +108,12 @@ async function searchExhaustively(
   const checked = reportOf(specification, check, outcome, input, { ...defined({ checkpoint }), notes });
   const { finding, witnesses } = outcome;
   const { model } = check.search;
+  const printed = withPrinted(withDeparture(checked, check, finding, context.budget), [
+    ...model.machine.printed.values(),
+  ]);
+  const analyzed = withGraph(withVacuity(printed, check.search, context.budget), check.search, input, context.budget);
   const result = {
-    report: withPrinted(withDeparture(checked, check, finding, context.budget), [...model.machine.printed.values()]),
+    report: input.mutate === true ? withMutants(analyzed, check.search, context) : analyzed,
     counterexample: finding && { model, finding },
     samples: witnesses.map(({ name, trace }) => ({ model, trace, description: `A witness of ${name}` })),
   };
@@ -144,7 +156,7 @@ function renderDiagrams(
 ): Pick<SpecificationReport, 'diagram' | 'timeline_svg' | 'page_html'> {
   if (counterexample === undefined || counterexample.finding.trace.length === 0) return {};
   const { model, finding } = counterexample;
-  if (include.length === 0 && showPage === undefined) return {};
+  if (include.every((each) => each === 'tlc_error') && showPage === undefined) return {};
   const { kind, property = kind, trace, backTo } = finding;
   const { lanes, steps } = lanesOf(model.machine, trace);
   const labeledSteps = steps.map((step, index) => ({ ...step, text: textOf(trace[index] as TraceStep, index) }));

@@ -5,6 +5,7 @@ import type { Specification } from '../../src/engines/tla/names/specification.ts
 import type { Definition } from '../../src/engines/tla/syntax/syntax-tree.ts';
 import { INTERRUPTED } from '../../src/kernel/budget.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
+import { SPECIFICATION_STATES_MAX } from '../../src/kernel/limits.ts';
 import {
   holdsIfExercised,
   type Requirement,
@@ -28,6 +29,10 @@ import {
 } from './summary.ts';
 
 const SAMPLES_DEFAULT = 100_000;
+/** Fewer distinct states say too little about an infinite space. */
+const SAMPLED_STATES_MIN = 500;
+/** More candidates take minutes to enumerate. */
+const CANDIDATES_DEFAULT = 100_000_000;
 
 type Failure = NonNullable<InductionOutcome['failure']>;
 
@@ -38,7 +43,8 @@ export function reportInduction(
   request: SpecificationRequest,
   { budget, progress }: SpecificationContext,
 ): CheckResult {
-  const { seed, count: samples = SAMPLES_DEFAULT, max_states: candidatesMax } = request;
+  const { seed, count: samples = SAMPLES_DEFAULT, max_states: statesMax } = request;
+  const candidatesMax = statesMax === SPECIFICATION_STATES_MAX ? CANDIDATES_DEFAULT : statesMax;
   const settings = { seed, samples, candidatesMax, bytesMax: request.max_memory_mb * BYTES_PER_MB };
   const outcome = checkInduction(specification, inductive, settings, budget, (states) =>
     progress(states, candidatesMax, `${states} states satisfy the invariant`),
@@ -127,9 +133,17 @@ function verdictWithoutFailure(name: string, outcome: InductionOutcome, seed: nu
   return holdsIfExercised({
     ...basis,
     summary,
-    requires: [initial, step, statelessRequirement(outcome)],
+    requires: [initial, step, sampleRequirement(outcome), statelessRequirement(outcome)],
     unused: ignoredSource(model.specification),
   });
+}
+
+function sampleRequirement({ candidates, states }: InductionOutcome): Requirement {
+  return {
+    isMet: Number.isFinite(candidates) || states >= SAMPLED_STATES_MIN,
+    missing: `Sampling found no counterexample, but only ${plural(states, 'state')} that satisfy the invariant, in an infinite space`,
+    remedy: 'bound every variable, as in x \\in 0 .. 9 or Len(queue) <= 3, or raise count',
+  };
 }
 
 function isProven(outcome: InductionOutcome): boolean {

@@ -1,6 +1,6 @@
 /**
  * Loads and resolves the specification from the arguments of `check_specification`, or returns its errors. Modules and
- * configurations that are not passed as arguments are looked up next to the specification file.
+ * configurations that are not passed as arguments are looked up next to the specification file, and modules then in `module_path`.
  */
 
 import type { Configuration } from '../../src/engines/tla/configuration/configuration.ts';
@@ -11,6 +11,7 @@ import {
   type ParsedConfiguration,
   parseConfiguration,
 } from '../../src/engines/tla/configuration/parse-configuration.ts';
+import { withoutReductions } from '../../src/engines/tla/graph/state-graph.ts';
 import { isStandard } from '../../src/engines/tla/modules/library.ts';
 import { resolveSpecification } from '../../src/engines/tla/names/resolve-specification.ts';
 import type { ExternalInputs, Specification } from '../../src/engines/tla/names/specification.ts';
@@ -33,19 +34,29 @@ export interface LoadedSpecification {
 
 export function loadSpecification(input: SpecificationRequest, files: TextFiles): LoadedSpecification {
   const root = rootOf(input, files);
+  for (const folder of input.module_path ?? []) requireFolder(folder, files);
   const { constants, invariants, properties, constraints, symmetry, check_deadlock: checkDeadlock } = input;
   const read: Record<string, string> = {
     [input.path === undefined ? root.name : baseName(input.path)]: fingerprint(root.text),
     arguments: fingerprint(
-      defined({ constants, invariants, properties, constraints, symmetry, checkDeadlock, env: input.env }),
+      defined({
+        constants,
+        invariants,
+        properties,
+        constraints,
+        symmetry,
+        checkDeadlock,
+        env: input.env,
+        usesTranslation: input.use_translation,
+        isUnreduced: input.export === 'cover' || undefined,
+      }),
     ),
   };
   const modules = new Map(Object.entries(input.modules ?? {}));
   const unusedModules = new Map(modules);
   const textOf = (name: string): string | undefined => {
     unusedModules.delete(name);
-    const text =
-      modules.get(name) ?? (input.path === undefined ? undefined : readSiblingFile(input.path, `${name}.tla`, files));
+    const text = modules.get(name) ?? readModule(name, input, files);
     if (text !== undefined) read[`${name}.tla`] = fingerprint(text);
     return text;
   };
@@ -53,14 +64,47 @@ export function loadSpecification(input: SpecificationRequest, files: TextFiles)
   if (configFile !== undefined) read[configFile.name] = fingerprint(configFile.text);
   const { configuration, problems } = configurationOf(input, configFile);
   if (configuration === undefined) return { specification: undefined, problems, read };
-  const resolved = resolveSpecification({ root, textOf, configuration, usesDefaultBehavior: configFile === undefined });
+  const resolved = resolveSpecification({
+    root,
+    textOf,
+    configuration,
+    usesDefaultBehavior: configFile === undefined,
+    usesTranslation: input.use_translation === true,
+    allowsUnsetConstants: input.parse_only === true && configFile === undefined,
+  });
   if (resolved.specification === undefined) return { ...resolved, read };
-  const warnings = [...resolved.specification.warnings, ...ignoredArguments(input, [...unusedModules.keys()])];
+  const specification = input.export === 'cover' ? withoutReductions(resolved.specification) : resolved.specification;
+  const warnings = [...specification.warnings, ...ignoredArguments(input, [...unusedModules.keys()])];
   return {
-    specification: { ...resolved.specification, warnings, inputs: externalInputs(input, files) },
+    specification: { ...specification, warnings, inputs: externalInputs(input, files) },
     problems: [],
     read,
   };
+}
+
+/** Fails even if no module is needed from the folder. `TextFiles` has no cheaper test for a folder than reading it. */
+function requireFolder(folder: string, files: TextFiles): void {
+  const read = attempt(() => files.read(folder, () => undefined));
+  if (!read.ok && read.failure.code === 'file/not_allowed')
+    throw new FailureError({ ...read.failure, path: 'module_path' });
+  if (read.ok || read.failure.message === FILE_NOT_FOUND)
+    fail('file/unreadable', {
+      message: `a folder of the module search path ${read.ok ? 'is a file' : 'does not exist'}`,
+      path: 'module_path',
+      received: JSON.stringify(folder),
+      expected: 'a folder with .tla files',
+      nextStep: 'Correct or remove it, e.g. module_path=["lib"].',
+    });
+}
+
+function readModule(
+  name: string,
+  { path, module_path: folders = [] }: SpecificationRequest,
+  files: TextFiles,
+): string | undefined {
+  let text = path === undefined ? undefined : readSiblingFile(path, `${name}.tla`, files);
+  for (const folder of folders) text ??= readSiblingFile(`${folder}/`, `${name}.tla`, files);
+  return text;
 }
 
 /** A relative path starts at the folder of the specification. */
@@ -215,6 +259,6 @@ function readSiblingFile(path: string, name: string, files: TextFiles): string |
   if (failure.message === FILE_NOT_FOUND) return undefined;
   throw new FailureError({
     ...failure,
-    message: `${name} (next to ${baseName(path)}) is required, but ${failure.message}`,
+    message: `${name} (${baseName(path) === '' ? `in ${path}` : `next to ${baseName(path)}`}) is required, but ${failure.message}`,
   });
 }

@@ -25,6 +25,16 @@ export function requireOneMode(request: SpecificationRequest): void {
       path: 'continue',
       nextStep: 'Remove continue.',
     });
+  const [analysis] =
+    Object.entries({ mutate: request.mutate, graph: request.graph, export: request.export === 'cover' }).find(
+      ([, value]) => value !== undefined && value !== false,
+    ) ?? [];
+  if (mode !== undefined && analysis !== undefined)
+    fail('input/conflict', {
+      message: `${analysis === 'export' ? 'a transition cover' : analysis} needs an exhaustive search, but ${mode} is given`,
+      path: analysis,
+      nextStep: `Remove ${mode}, and use constants that are small enough for a search.`,
+    });
   if (request.trace === undefined && (request.unlogged_actions ?? request.max_unlogged_steps) !== undefined)
     fail('input/missing', {
       message: 'unlogged steps are allowed, but no trace is given',
@@ -41,7 +51,7 @@ export function ignoredInMode(request: SpecificationRequest): readonly IgnoredAr
   return [
     ...ignoredIf(
       request.parse_only === true,
-      ['simulate', 'inductive', 'evaluate', 'export', 'depth', 'count', 'seed'],
+      ['simulate', 'inductive', 'evaluate', 'export', 'graph', 'mutate', 'depth', 'count', 'seed'],
       'the specification was only parsed',
     ),
     ...ignoredIf(mode !== 'simulate', ['depth'], 'it applies only with simulate=true'),

@@ -38,6 +38,16 @@ export const specificationRequestSchema = z.strictObject({
     .record(z.string().max(NAME_LENGTH_MAX), z.string().max(TEXT_LENGTH_MAX))
     .optional()
     .describe('Imported sources by name.'),
+  module_path: terse(
+    z
+      .array(z.string().min(1).max(PATH_LENGTH_MAX))
+      .max(EXPRESSIONS_MAX)
+      .optional()
+      .describe('Folders to search for imported modules, after the folder of `path`, e.g. ["lib"].'),
+  ),
+  use_translation: flag(
+    'Check the PlusCal translation in the file, as TLC does, even if it differs from the algorithm.',
+  ),
   constants: listedAs(
     'object',
     z.record(z.string().max(NAME_LENGTH_MAX), z.union([expression, z.number(), z.boolean()])),
@@ -77,10 +87,14 @@ export const specificationRequestSchema = z.strictObject({
   ),
   export: terse(
     z
-      .enum(['itf', 'json'])
+      .enum(['itf', 'json', 'cover'])
       .optional()
-      .describe('Return the counterexample, or else the simulated behaviors or the witnesses, in this format.'),
+      .describe(
+        'Return the counterexample, or else the simulated behaviors or the witnesses, in this format. "cover": JSON behaviors that cover every transition.',
+      ),
   ),
+  graph: terse(z.enum(['json', 'dot']).optional().describe('Return the state graph in this format.')),
+  mutate: flag('Drop and negate each guard, and list the mutants that no property detects.'),
   trace: z
     .array(z.string().max(TEXT_LENGTH_MAX))
     .min(1)
@@ -135,10 +149,10 @@ export const specificationRequestSchema = z.strictObject({
   ),
   include: unlisted(
     z
-      .array(z.enum(['diagram', 'timeline_svg', 'page_html']))
-      .max(3)
+      .array(z.enum(['diagram', 'timeline_svg', 'page_html', 'tlc_error']))
+      .max(4)
       .default([])
-      .describe('Diagrams of the counterexample.'),
+      .describe('Diagrams and other forms of the counterexample.'),
   ),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
@@ -152,12 +166,18 @@ const locationFields = {
   column: count.describe('1-based column.'),
 };
 
+/** A record by TLA+ name. `z.record` would drop a variable named `__proto__`. */
+const valuesByName = z
+  .unknown()
+  .meta({ type: 'object', propertyNames: { type: 'string' }, additionalProperties: { type: 'string' } }) as z.ZodType<
+  Record<string, string>,
+  Record<string, string>
+>;
+
 const stepSchema = z.object({
   action: z.string().describe('The action taken; "initial state" first.'),
-  with: z.record(z.string(), z.string()).optional().describe('The action arguments, e.g. {"p":"p1"}.'),
-  changes: z
-    .record(z.string(), z.string())
-    .describe('The initial state, then only the changed values, e.g. {"votes[n1]":"2"}.'),
+  with: valuesByName.optional().describe('The action arguments, e.g. {"p":"p1"}.'),
+  changes: valuesByName.describe('The initial state, then only the changed values, e.g. {"votes[n1]":"2"}.'),
   times: count.optional().describe('In a brief result: the number of consecutive steps merged into this entry.'),
   alias: z.string().optional().describe('The value of ALIAS.'),
 });
@@ -177,7 +197,7 @@ const departureSchema = z.object({
         conjunct: z
           .object({
             text: z.string().describe('The source text.'),
-            values: z.record(z.string(), z.string()).describe('The values of its operands and names.'),
+            values: valuesByName.describe('The values of its operands and names.'),
             ...locationFields,
           })
           .optional()
@@ -193,9 +213,7 @@ const departureSchema = z.object({
       }),
     )
     .describe('The line that no step matches; one per process that could have come next.'),
-  state: z
-    .record(z.string(), z.string())
-    .describe('A state after the longest matching prefix, or the state that violates the property.'),
+  state: valuesByName.describe('A state after the longest matching prefix, or the state that violates the property.'),
   last_choice: z.object(logPositionFields).optional().describe('The last line at which several steps were possible.'),
 });
 
@@ -250,6 +268,36 @@ export const specificationResultSchema = z.object({
     .describe(
       'Actions that were never enabled in a complete search or in a sample, or that no accepted run of a trace took.',
     ),
+  vacuous: z
+    .array(
+      z.object({
+        kind: z
+          .enum(['premise', 'leads_to', 'empty_set', 'variable'])
+          .describe(
+            'The left side of => or ~> is never true, the set of a quantifier is always empty, or a variable never changes.',
+          ),
+        property: z.string().optional().describe('The property that contains it.'),
+        text: z.string().describe('The premise, set or variable.'),
+        ...locationFields,
+      }),
+    )
+    .optional()
+    .describe('The parts of the model that a complete search never exercised.'),
+  mutants: z
+    .array(
+      z.object({
+        action: z.string().describe('The action name.'),
+        mutation: z.enum(['drop', 'negate']).describe('The change to the guard.'),
+        guard: z.string().describe('The source text.'),
+        status: z
+          .enum(['survived', 'unknown', 'error', 'killed'])
+          .describe('"survived": no property detects the mutant; "unknown": its search reached a limit.'),
+        detail: z.string().describe('The effect on the state counts, the limit, the error or the violated property.'),
+        ...locationFields,
+      }),
+    )
+    .optional()
+    .describe('With mutate: the mutants, survivors first. A brief result has only the survivors and the undecided.'),
   counterexample: z
     .object({
       kind: z
@@ -272,8 +320,7 @@ export const specificationResultSchema = z.object({
       broken: z
         .object({
           text: z.string().describe('The source text.'),
-          for: z
-            .record(z.string(), z.string())
+          for: valuesByName
             .optional()
             .describe('For a formula that begins with \\A or ~ \\E: the values that falsify it.'),
           ...locationFields,
@@ -326,6 +373,14 @@ export const specificationResultSchema = z.object({
     )
     .optional()
     .describe('Syntax, name resolution or evaluation errors in the specification.'),
+  graph: z.string().optional().describe('The state graph, as JSON or DOT text.'),
+  tlc_error: z
+    .object({
+      exit_code: count.describe("TLC's exit code."),
+      text: z.string().describe('The message and the full states.'),
+    })
+    .optional()
+    .describe("The counterexample in TLC's format."),
   diagram: z.string().optional().describe('The counterexample as a Mermaid sequence diagram.'),
   timeline_svg: z
     .string()

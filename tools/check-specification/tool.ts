@@ -73,6 +73,11 @@ export const checkSpecification = defineTool({
     departure,
     runs: briefRuns(runs),
     errors,
+    vacuous: result.vacuous?.map(({ kind, property, text, line }) => ({ kind, property, text, line })),
+    mutants: result.mutants
+      ?.filter(({ status }) => status === 'survived' || status === 'unknown')
+      .map(({ module: _, column: __, ...mutant }) => mutant),
+    graph: result.graph,
     behaviors: result.behaviors,
     values: result.values,
     printed: result.printed,

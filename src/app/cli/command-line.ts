@@ -27,6 +27,7 @@ import { addSolveCommand } from './commands/solve.ts';
 import { addSpecCommand } from './commands/spec.ts';
 import { addSweepCommand, addWorkerCommand } from './commands/sweep.ts';
 import { addTestCommand } from './commands/test.ts';
+import { addTlcCommand } from './commands/tlc.ts';
 import { addToolsCommand } from './commands/tools.ts';
 import type { CliContext } from './context.ts';
 import { EXIT, type ExitCode, exitCodeOfFailure } from './exit-code.ts';
@@ -89,6 +90,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addMaelstromCommand(program, session);
   program.commandsGroup('Check a design:');
   addSpecCommand(program, session);
+  addTlcCommand(program, session);
   addCheckModelCommand(program, session);
   addSimulateCommand(program, session);
   program.commandsGroup('Operate:');

@@ -61,6 +61,11 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
   },
   { name: 'election', description: 'a TLA+ specification with a bug', command: 'quorate spec Election.tla' },
   {
+    name: 'replay',
+    description: 'a class with a bug, and tests generated from its TLA+ specification',
+    command: 'quorate spec Inbox.tla --cover behaviors.jsonl',
+  },
+  {
     name: 'trace',
     description: 'a TLA+ specification, and logs to validate against it',
     command: 'quorate spec Voting.tla --trace duplicate-vote.ndjson',

@@ -1,4 +1,4 @@
-/** Writes the behaviors that `quorate spec` exports: one to the given file, or several to numbered files. */
+/** Writes the behaviors and the state graph that `quorate spec` exports. */
 import { fail } from '../../../kernel/failure.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
@@ -10,24 +10,57 @@ import { restoreResult } from './restore-result.ts';
 export interface ExportFlags {
   readonly itf?: string;
   readonly exportJson?: string;
+  readonly cover?: string;
+  readonly graph?: string;
 }
 
-export function exportTarget({ itf, exportJson }: ExportFlags): { format: 'itf' | 'json'; path: string } | undefined {
-  if (itf !== undefined && exportJson !== undefined)
-    fail('input/conflict', {
-      message: '--itf and --export-json are both given',
-      path: '--export-json',
-      expected: 'one format',
-      nextStep: 'Run the command once for each format; the same seed gives the same behaviors.',
-    });
-  if (itf !== undefined) return { format: 'itf', path: itf };
-  return exportJson === undefined ? undefined : { format: 'json', path: exportJson };
+interface ExportTarget {
+  readonly format: 'itf' | 'json' | 'cover';
+  readonly path: string;
 }
 
-/** Returns the result without its behaviors. */
+export function exportTarget({ itf, exportJson, cover }: ExportFlags): ExportTarget | undefined {
+  const targets = [
+    ['--itf', 'itf', itf],
+    ['--export-json', 'json', exportJson],
+    ['--cover', 'cover', cover],
+  ] as const;
+  const [first, second] = targets.flatMap(([flag, format, path]) =>
+    path === undefined ? [] : [{ flag, format, path }],
+  );
+  if (second === undefined) return first;
+  return fail('input/conflict', {
+    message: `${first?.flag} and ${second.flag} are both given`,
+    path: second.flag,
+    expected: 'one format',
+    nextStep: 'Run the command once for each format; the same seed gives the same behaviors.',
+  });
+}
+
+export function graphFormat({ graph }: ExportFlags): 'dot' | 'json' | undefined {
+  if (graph === undefined) return undefined;
+  return /\.(?:dot|gv)$/i.test(graph) ? 'dot' : 'json';
+}
+
+/** Returns the result without its graph. */
+export async function writeGraph(
+  result: ToolResult,
+  path: string | undefined,
+  executor: ToolExecutor,
+  terminal: Pick<Terminal, 'err'>,
+): Promise<ToolResult> {
+  if (path === undefined) return result;
+  const { graph, ...rest } = await restoreResult(result, executor, (part) => part === 'graph');
+  if (typeof graph !== 'string')
+    return withNotes({ ...rest, summary: String(result.summary) }, [describeUnwritten(path)]);
+  await writeText(path, graph, terminal);
+  return rest;
+}
+
+/** Returns the result without its behaviors. Several go to numbered files, except those of a cover. */
 export async function writeBehaviors(
   result: ToolResult,
-  path: string,
+  { path, format }: ExportTarget,
   executor: ToolExecutor,
   terminal: Pick<Terminal, 'err'>,
 ): Promise<ToolResult> {
@@ -35,7 +68,7 @@ export async function writeBehaviors(
   const texts = behaviors as readonly string[];
   const [only, second] = texts;
   if (only === undefined) return withNotes({ ...rest, summary: String(result.summary) }, [describeUnwritten(path)]);
-  if (second === undefined) await writeText(path, only, terminal);
+  if (second === undefined || format === 'cover') await writeText(path, texts.join(''), terminal);
   else {
     for (const [index, text] of texts.entries())
       await writeText(numbered(path, index + 1), text, { err: { ...terminal.err, write: () => undefined } });

@@ -2,7 +2,8 @@
  * Resolves the files for `quorate spec`. Symbolic links are followed, since a CLI user may read whatever the OS allows.
  */
 import { existsSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { isDirectory } from '../../../runtime/files/find-program.ts';
 
 export interface SpecificationFiles {
   /** The module to check. Its configuration and imported modules are looked up in the same directory. */
@@ -34,6 +35,25 @@ export function environmentOf(entries: readonly (readonly [name: string, value: 
   const files = entries.filter(([, value]) => /[./\\]/.test(value) && existsSync(value));
   const resolved = files.map(([name, value]) => [name, resolve(value)] as const);
   return { env: Object.fromEntries([...entries, ...resolved]), paths: resolved.map(([, path]) => path) };
+}
+
+/** The absolute paths in a list such as `lib:../shared`. */
+export function splitFolders(list: string): string[] {
+  return list.split(delimiter).flatMap((folder) => (folder === '' ? [] : resolve(folder)));
+}
+
+/** The options that the environment gives to every JVM. */
+export function javaOptions(environment: Readonly<Record<string, string | undefined>>): string[] {
+  const text = `${environment.JAVA_TOOL_OPTIONS ?? ''} ${environment.JDK_JAVA_OPTIONS ?? ''}`;
+  return (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((option) => option.replace(/["']/g, ''));
+}
+
+/** The folders of the last -DTLA-Library. As in TLC, an entry that is not a folder is skipped. */
+export function libraryFolders(options: readonly string[]): string[] {
+  const prefix = '-DTLA-Library=';
+  return splitFolders(options.findLast((option) => option.startsWith(prefix))?.slice(prefix.length) ?? '').filter(
+    isDirectory,
+  );
 }
 
 function hasConfiguration(module: string): boolean {

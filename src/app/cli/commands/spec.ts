@@ -17,8 +17,15 @@ import { shippedPath } from '../input/shipped-path.ts';
 import { type JunitReport, withJunitReport } from './junit-report.ts';
 import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
 import { runCall } from './run-call.ts';
-import { type ExportFlags, exportTarget, writeBehaviors } from './spec-export.ts';
-import { environmentOf, readablePaths, specificationFiles } from './spec-files.ts';
+import { type ExportFlags, exportTarget, graphFormat, writeBehaviors, writeGraph } from './spec-export.ts';
+import {
+  environmentOf,
+  javaOptions,
+  libraryFolders,
+  readablePaths,
+  specificationFiles,
+  splitFolders,
+} from './spec-files.ts';
 import { resolveTimeLimitMs } from './time-limit.ts';
 
 const FIELDS = {
@@ -35,11 +42,14 @@ const FIELDS = {
 const OTHER_FIELDS = {
   config: 'config',
   constant: 'constants',
+  modulePath: 'module_path',
+  useTranslation: 'use_translation',
   invariant: 'invariants',
   property: 'properties',
   simulate: 'simulate',
   inductive: 'inductive',
   eval: 'evaluate',
+  mutate: 'mutate',
   trace: 'trace',
   unlogged: 'unlogged_actions',
   env: 'env',
@@ -56,10 +66,13 @@ const FILES = { html: 'page_html', svg: 'timeline_svg' } as const;
 interface SpecFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES>, ExportFlags {
   readonly config?: string;
   readonly constant: readonly string[];
+  readonly modulePath: readonly string[];
+  readonly useTranslation?: true;
   readonly invariant: readonly string[];
   readonly property: readonly string[];
   readonly simulate?: boolean;
   readonly inductive?: string;
+  readonly mutate?: true;
   readonly eval: readonly string[];
   readonly trace?: readonly string[];
   readonly unlogged: readonly string[];
@@ -111,6 +124,8 @@ function withOptions(command: Command): Command {
   return command
     .argument('<file>', 'the module to check, e.g. Election.tla')
     .option('-c, --config <file>', 'TLC configuration; default: the .cfg file next to the module')
+    .option('-I, --module-path <folder>', 'another folder to search for modules; repeatable', repeatable, [])
+    .option('--use-translation', 'check the PlusCal translation in the file, even if it was edited')
     .option('--constant <name=value>', 'value of a constant, e.g. N=3; repeatable', repeatable, [])
     .option('-i, --invariant <expression>', 'an invariant to check in every state; repeatable', repeatable, [])
     .option('-p, --property <formula>', 'a temporal property to check, e.g. liveness; repeatable', repeatable, [])
@@ -120,6 +135,7 @@ function withOptions(command: Command): Command {
     .option('--count <count>', 'behaviors to simulate (default: for 10 seconds), or states to sample for --inductive')
     .option('--seed <integer>', 'seed of the random choices; default 0')
     .option('--inductive <expression>', 'check that an invariant is inductive, e.g. "TypeOK /\\ Inv"')
+    .option('--mutate', 'drop and negate each guard, and list the mutants that no property detects')
     .option('--eval <expression>', 'print the value of an expression instead of checking; repeatable', repeatable, [])
     .option('--trace <paths...>', 'validate logs: one file per process, or a folder of runs')
     .option('--unlogged <action>', 'an action that may occur without a line in the trace; repeatable', repeatable, [])
@@ -141,6 +157,8 @@ function withOptions(command: Command): Command {
     .option('--svg <file>', 'write only the diagram of the counterexample')
     .option('--itf <file>', 'write the counterexample, or the simulated behaviors, in the Informal Trace Format')
     .option('--export-json <file>', 'write them as plain JSON')
+    .option('--cover <file>', 'write behaviors that cover every transition, as JSON lines')
+    .option('--graph <file>', 'write the state graph: DOT for a .dot or .gv file, otherwise JSON')
     .option('--junit <file>', 'write a JUnit XML report, with one test case per property')
     .option('--detailed', DETAILED)
     .option('--json', 'print the result as JSON, as an agent receives it');
@@ -152,6 +170,10 @@ async function check(cli: CommandContext, file: string, flags: SpecFlags, junit:
   const { path, readable } = specificationFiles(resolve(shippedPath(file)), config);
   const trace = flags.trace?.map((each) => resolve(shippedPath(each)));
   const { env, paths } = environmentOf(flags.env.map(splitAssignment));
+  const modulePath = [
+    ...flags.modulePath.flatMap(splitFolders),
+    ...libraryFolders(javaOptions(cli.terminal.environment)),
+  ];
   const diagrams = outputFiles(FILES, flags);
   const exported = exportTarget(flags);
   const isOpenEnded = flags.simulate === true && flags.count === undefined;
@@ -163,6 +185,7 @@ async function check(cli: CommandContext, file: string, flags: SpecFlags, junit:
     ...(flags.property.length > 0 && { properties: flags.property }),
     ...(flags.unlogged.length > 0 && { unlogged_actions: flags.unlogged }),
     ...(flags.eval.length > 0 && { evaluate: flags.eval }),
+    ...(modulePath.length > 0 && { module_path: modulePath }),
     ...(flags.env.length > 0 && { env }),
     ...(diagrams.length > 0 && { include: diagrams.map(({ field }) => field) }),
     ...(!flags.deadlock && { check_deadlock: false }),
@@ -172,6 +195,9 @@ async function check(cli: CommandContext, file: string, flags: SpecFlags, junit:
       simulate: flags.simulate,
       inductive: flags.inductive,
       export: exported?.format,
+      graph: graphFormat(flags),
+      mutate: flags.mutate,
+      use_translation: flags.useTranslation,
       depth_first: flags.depthFirst,
       parse_only: flags.parseOnly,
       full_space: flags.fullSpace,
@@ -181,16 +207,21 @@ async function check(cli: CommandContext, file: string, flags: SpecFlags, junit:
   let ownCode: ExitCode | undefined;
   const code = await runCall(cli, tool, input, {
     json: flags.json === true,
-    folders: [...readable, ...[...(trace ?? []), ...paths].flatMap(readablePaths)],
+    folders: [...readable, ...[...(trace ?? []), ...paths, ...modulePath].flatMap(readablePaths)],
     timeLimitMs: resolveTimeLimitMs(flags.timeLimitMs ?? (isOpenEnded ? SIMULATION_TIME_LIMIT_MS : TIME_LIMIT_MS), 0),
     postProcess: async (result, executor) => {
-      // Errors in the specification text count as bad input. An evaluation checks nothing, so it is simply done.
+      // Errors in the specification text count as bad input. Parsing and evaluating check nothing, so they are done.
       if (result.errors !== undefined) ownCode = EXIT.badInput;
-      else if (result.values !== undefined) ownCode = EXIT.done;
+      else if (result.values !== undefined || flags.parseOnly === true) ownCode = EXIT.done;
       addTestCases(junit, result);
       const noted = withNotes({ ...result, summary: String(result.summary) }, repeatedConstants(flags.constant));
-      const rest = exported === undefined ? noted : await writeBehaviors(noted, exported.path, executor, cli.terminal);
-      return writeOutputFiles(rest, diagrams, executor, cli.terminal);
+      const rest = exported === undefined ? noted : await writeBehaviors(noted, exported, executor, cli.terminal);
+      return writeOutputFiles(
+        await writeGraph(rest, flags.graph, executor, cli.terminal),
+        diagrams,
+        executor,
+        cli.terminal,
+      );
     },
   });
   return ownCode ?? code;

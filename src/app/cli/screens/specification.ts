@@ -16,6 +16,10 @@ export function specificationOverview(brief: ToolResult, result: ToolResult): To
   const isEmpty = Array.isArray(brief.never_fired) && brief.never_fired.length === 0;
   const overview = {
     ...brief,
+    mutants: (brief.mutants as SpecificationResult['mutants'])?.map(
+      ({ status, mutation, guard, action, line, detail }) =>
+        `${status}: ${mutation} ${guard} in ${action}, line ${line} (${detail})`,
+    ),
     ...(isEmpty && { never_fired: undefined }),
     ...(witnesses !== undefined && {
       witnesses: Object.fromEntries(witnesses.map(({ name, steps }) => [name, describeSteps(steps)])),

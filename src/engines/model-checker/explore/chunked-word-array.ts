@@ -1,5 +1,5 @@
 /**
- * An append-only array of 32-bit words that grows in chunks, so it never copies. Sized for tens of millions of states.
+ * An append-only array of 32-bit words that grows in chunks, so it never copies.
  */
 import type { ByteReader, ByteWriter } from './checkpoint-codec.ts';
 
@@ -26,7 +26,8 @@ export class ChunkedWordArray {
   }
 
   at(index: number): number {
-    return (this.chunks[index >>> CHUNK_BITS] as Int32Array)[index & (CHUNK - 1)] as number;
+    // A shift would wrap at 2^32 words.
+    return (this.chunks[(index / CHUNK) | 0] as Int32Array)[index & (CHUNK - 1)] as number;
   }
 
   /** Uses delta encoding, because neighboring words are often close. */

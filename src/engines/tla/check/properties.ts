@@ -5,11 +5,12 @@
 
 import { compileExists } from '../compile/binders.ts';
 import type { Machine, Scope, Test } from '../compile/machine.ts';
+import { type Probe, probesOf } from '../compile/probes.ts';
 import { withLazySlots } from '../compile/references.ts';
 import type { Specification } from '../names/specification.ts';
 import { nameOf } from '../syntax/nodes.ts';
 import type { Span } from '../syntax/source.ts';
-import type { Definition } from '../syntax/syntax-tree.ts';
+import type { Definition, Expression } from '../syntax/syntax-tree.ts';
 import { renderValue } from '../values/render-value.ts';
 import { bodyOf, conjunctsOf, isTemporal, type Part, partOf, predicateConjuncts } from './formula-parts.ts';
 
@@ -28,6 +29,7 @@ export interface Properties {
   readonly steps: readonly StateProperty[];
   readonly initial: readonly StateProperty[];
   readonly temporal: readonly { readonly name: string; readonly part: Part }[];
+  readonly probes: ReadonlyMap<Definition, ReadonlyMap<Expression, Probe>>;
 }
 
 /** `successor` is the scope of the successor state, and `step` is the scope of the transition to it. */
@@ -37,17 +39,18 @@ export function propertiesOf(
   successor: Scope,
   step: Scope,
 ): Properties {
-  const classified: { [Kind in keyof Properties]: Properties[Kind][number][] } = {
+  const classified: { [Kind in Exclude<keyof Properties, 'probes'>]: Properties[Kind][number][] } = {
     invariants: [],
     steps: [],
     initial: [],
     temporal: [],
   };
-  const compileProperty = ({ name, at }: Definition, part: Part, scope: Scope): StateProperty => ({
-    name,
-    at,
+  const probes = new Map([...invariants, ...properties].map((each) => [each, probesOf(each)]));
+  const compileProperty = (definition: Definition, part: Part, scope: Scope): StateProperty => ({
+    name: definition.name,
+    at: definition.at,
     part,
-    holds: testOf(machine, part, scope),
+    holds: machine.withProbes(probes.get(definition), () => testOf(machine, part, scope)),
   });
   for (const definition of invariants)
     classified.invariants.push(compileProperty(definition, partOf(definition), successor));
@@ -64,7 +67,7 @@ export function propertiesOf(
       else classified.temporal.push({ name, part });
     }
   }
-  return classified;
+  return { ...classified, probes };
 }
 
 export function testOf(machine: Machine, { expression, names, lazySlots }: Part, scope: Scope): Test {

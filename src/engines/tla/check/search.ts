@@ -26,6 +26,7 @@ import { compileModel, INITIAL, type Model } from './model.ts';
 import type { OnStep } from './next-steps.ts';
 import type { StateProperty } from './properties.ts';
 import { type GoalProgress, observeGoals } from './reachability.ts';
+import { SearchCoverage } from './search-coverage.ts';
 import { StateKey } from './state-key.ts';
 import { LocalStateTable, type StateTable } from './state-table.ts';
 
@@ -78,6 +79,7 @@ export class Search {
 
   readonly limits: SearchLimits;
   readonly key: StateKey;
+  readonly coverage: SearchCoverage;
   /** The visited states. */
   table: StateTable;
   private readonly width: number;
@@ -117,6 +119,7 @@ export class Search {
       compileModel(specification, (action) => this.onStep(action), machine),
     );
     this.width = machine.variables.length;
+    this.coverage = new SearchCoverage(this.model);
     this.key = new StateKey(this.model);
     this.table = new LocalStateTable(this.key);
     meter.track(this.table);
@@ -156,7 +159,16 @@ export class Search {
     model.machine.store.save(into, this.snapshotStore);
     into.json(this.snapshotRegisters);
     const { distinct, generated } = snapshot;
-    into.json({ distinct, generated, explored, depth, levelEnds, taken, goals: this.snapshotGoals });
+    into.json({
+      distinct,
+      generated,
+      explored,
+      depth,
+      levelEnds,
+      taken,
+      goals: this.snapshotGoals,
+      coverage: this.coverage.flags,
+    });
     // Delta-encode the states: consecutive states share most of their words.
     const before = new Int32Array(this.width);
     const state = new Int32Array(this.width);
@@ -173,7 +185,7 @@ export class Search {
     const { machine, next } = this.model;
     machine.store.restore(from);
     for (const [register, value] of from.json() as [number, number][]) machine.registers.set(register, value);
-    const { distinct, generated, explored, depth, levelEnds, taken, goals = [] } = from.json() as SavedCounts;
+    const { distinct, generated, explored, depth, levelEnds, taken, goals = [], coverage } = from.json() as SavedCounts;
     if (taken.length !== this.taken.length) failIncompatibleCheckpoint();
     machine.slots.fill(0, next, next + this.width);
     for (let number = 0; number < distinct; number++) {
@@ -188,6 +200,7 @@ export class Search {
     this.levelEnd = levelEnds.at(-1) as number;
     this.taken.splice(0, taken.length, ...taken);
     this.goals = goals;
+    this.coverage.merge(coverage);
     this.generated = generated;
     this.explored = explored;
     this.depth = depth;
@@ -442,7 +455,10 @@ export class Search {
     const isInModel = this.satisfiesConstraints(action);
     if (isInModel && model.goals.length > 0) this.goals = observeGoals(model, this.goals, this.sourceState);
     const isNew = !isInModel || this.insert(this.sourceState);
-    if (action !== INITIAL) this.taken[action] = (this.taken[action] as number) + weight;
+    if (action !== INITIAL) {
+      this.taken[action] = (this.taken[action] as number) + weight;
+      this.coverage.observeStep();
+    }
     model.machine.statistics.level += 1;
     if (isNew && this.findViolation('invariant', model.properties.invariants)) return true;
     model.machine.statistics.level -= 1;
@@ -510,6 +526,7 @@ interface SavedCounts {
   readonly depth: number;
   readonly levelEnds: readonly number[];
   readonly taken: readonly number[];
+  readonly coverage?: readonly number[];
   readonly goals?: readonly GoalProgress[];
 }
 

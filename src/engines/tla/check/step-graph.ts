@@ -5,9 +5,12 @@
  */
 import { ChunkedWordArray } from '../../model-checker/explore/chunked-word-array.ts';
 import { ExactSet } from '../../model-checker/explore/state-set.ts';
-import { WORK_PER_STEP } from '../values/meter.ts';
+import { LimitError, WORK_PER_STEP } from '../values/meter.ts';
 import type { Search } from './search.ts';
 import type { Atom } from './temporal-formula.ts';
+
+/** The index of a step is stored in one word. */
+const STEPS_MAX = 2 ** 31 - 1;
 
 /** The steps of the leading states: the index of each state's first step, and the target of each step. */
 export class Edges {
@@ -74,6 +77,8 @@ export class StepGraph {
       meter.spend(WORK_PER_STEP);
       if (all !== undefined) search.enforceStateLimit(all.count);
     }
+    if (targets.length > STEPS_MAX)
+      throw new LimitError({ kind: 'states', reason: `the liveness graph exceeds ${STEPS_MAX} steps` });
     firstSteps.push(targets.length);
   }
 

@@ -81,7 +81,7 @@ function actionBetween(search: StepSource, before: Int32Array, after: Int32Array
 }
 
 /** Arguments are lazy, so a step can be taken although one of them has no value. Such an argument is omitted. */
-function evaluateArguments({ store }: Model['machine'], action: NamedAction): { name: string; value: number }[] {
+export function evaluateArguments({ store }: Model['machine'], action: NamedAction): { name: string; value: number }[] {
   const { depth } = store;
   return action.arguments.flatMap(({ name, evaluate }) => {
     try {

@@ -140,7 +140,12 @@ export function callBuiltIn(machine: Machine, call: BuiltInCall): Evaluate {
       `${name} is not allowed: a specification may read JSON files and IOEnv, but not access other files or run programs`,
       call.at,
     );
-  throw new UnsupportedError(`${name} of the module ${module} cannot be evaluated`, call.at);
+  const placeholder = name === 'Unsupported' ? call.arguments[0]?.expression : undefined;
+  const subject =
+    placeholder?.kind === 'string'
+      ? `${placeholder.value} of the module ${call.at.source.name}`
+      : `${name} of the module ${module}`;
+  throw new UnsupportedError(`${subject} cannot be evaluated`, call.at);
 }
 
 function operationValue(machine: Machine, call: BuiltInCall, operation: Operation): Evaluate {

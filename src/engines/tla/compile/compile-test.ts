@@ -20,6 +20,7 @@ import type { Evaluate, Machine, Scope, Test } from './machine.ts';
 import { primed } from './machine.ts';
 import { elementTest, subsetTest } from './membership.ts';
 import { memoizeLoop } from './memoize.ts';
+import { EVALUATED, EXERCISED, withFlag } from './probes.ts';
 import { compileExpansion, expandName } from './references.ts';
 
 export function compileTest(machine: Machine, expression: Expression, scope: Scope): Test {
@@ -80,15 +81,15 @@ function quantifiedTest(machine: Machine, expression: Quantified, scope: Scope):
   const { quantifier, binders, body, at } = expression;
   if (binders.length === 0 || quantifier === '\\AA' || quantifier === '\\EE')
     throw new ValueError(`${quantifier} without a set cannot be evaluated: add a set, e.g. ${quantifier} x \\in S`, at);
-  if (quantifier === '\\E')
-    return compileExists(
-      machine,
-      binders,
-      scope,
-      (inner) => compileTest(machine, body, inner),
-      loopSkipper(machine, expression, scope),
-    );
-  return not(compileExists(machine, binders, scope, (inner) => not(compileTest(machine, body, inner))));
+  const probe = machine.probes?.get(expression);
+  const compileBody = (inner: Scope): Test => withFlag(probe, EXERCISED, compileTest(machine, body, inner));
+  if (quantifier === '\\A')
+    return withFlag(probe, EVALUATED, not(compileExists(machine, binders, scope, (inner) => not(compileBody(inner)))));
+  const skipper = loopSkipper(machine, expression, scope);
+  // A skipped loop would look empty to the probe.
+  const canSkip =
+    probe && skipper ? (set: number): boolean => (probe.flags & EXERCISED) !== 0 && skipper(set) : skipper;
+  return withFlag(probe, EVALUATED, compileExists(machine, binders, scope, compileBody, canSkip));
 }
 
 function nameTest(machine: Machine, name: Name, scope: Scope): Test {
@@ -147,7 +148,9 @@ function binaryTest(machine: Machine, expression: Binary, scope: Scope): Test {
     case '<=>': {
       const a = compileTest(machine, left, scope);
       const b = compileTest(machine, right, scope);
-      return operator === '=>' ? anyOf([not(a), b]) : js`${a}() === ${b}()`;
+      if (operator === '<=>') return js`${a}() === ${b}()`;
+      const probe = machine.probes?.get(expression);
+      return withFlag(probe, EVALUATED, anyOf([not(a), withFlag(probe, EXERCISED, b)]));
     }
     case '=':
       return equalityTest(machine, left, right, scope);

@@ -15,6 +15,7 @@ import { sortOperands } from '../values/order.ts';
 import { ValueError } from '../values/value-error.ts';
 import { ValueStore } from '../values/value-store.ts';
 import type { CallCache } from './call-cache.ts';
+import type { Probe } from './probes.ts';
 
 export type Evaluate = () => number;
 export type Test = () => boolean;
@@ -161,10 +162,12 @@ export class Machine {
   private isTraced = false;
   /** Cached code of parameterless definitions. */
   readonly valueCache = new Map<Definition, CachedCode<Evaluate>[]>();
-  readonly testCache = new Map<Definition, CachedCode<Test>[]>();
+  testCache = new Map<Definition, CachedCode<Test>[]>();
   readonly instances = new Map<Definition, RecursiveInstance[]>();
   /** Like `instances`, for functions whose witnesses are counted. */
   readonly countingInstances = new Map<Definition, RecursiveInstance[]>();
+  /** The vacuity probes of the property that is being compiled. */
+  probes: ReadonlyMap<Expression, Probe> | undefined;
   /** Whether a random operator was used, so that the result only covers the sampled values. */
   isSampled = false;
   /** Set during simulation: the maximum number of steps, and the seed of the current step for random operators. */
@@ -248,6 +251,19 @@ export class Machine {
     } finally {
       for (const slot of reads) outer.add(slot);
       this.reads = outer;
+    }
+  }
+
+  /** Compiles a property with its probes. Its tests are not shared, because other users would set the probes too. */
+  withProbes<Code>(probes: Machine['probes'], compile: () => Code): Code {
+    const { testCache } = this;
+    this.probes = probes;
+    this.testCache = new Map();
+    try {
+      return compile();
+    } finally {
+      this.probes = undefined;
+      this.testCache = testCache;
     }
   }
 

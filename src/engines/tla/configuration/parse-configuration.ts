@@ -138,12 +138,13 @@ function readName(reader: ExpressionReader): Expression {
   return { ...nameNode(reader.spanFrom(start), token.text), path };
 }
 
-/** N = 3, S = {a, b}, Nat <- Small, Nat <- [M] Small, x = [M] v, Full <- TRUE, F(1) = 2. */
+/** N = 3, S = {a, b}, Nat <- Small, Nat <- [M] Small, x = [M] v, Full <- TRUE, F(1) = 2, I!Op <- Other. */
 function readSettings(reader: ExpressionReader): Setting[] {
   const settings: Setting[] = [];
   while (reader.type !== 'end' && !isConfigurationKeyword(reader.text)) {
-    const { start, text: name } =
-      reader.type === 'symbol' ? reader.take() : reader.identifier('the name of a constant');
+    const { start, text } = reader.type === 'symbol' ? reader.take() : reader.identifier('the name of a constant');
+    let name = text;
+    while (reader.takeIf('!')) name += `!${reader.identifier('the name of a definition').text}`;
     if (reader.text === '(') {
       addTableRow(reader, settings, name, start);
       continue;

@@ -70,16 +70,22 @@ function itfState({ machine }: Model, step: TraceStep, index: number): string {
   ]);
 }
 
-function jsonStep({ machine: { store, variables } }: Model, step: TraceStep): string {
-  const json = (value: number): string =>
-    store.isKind(value, KIND.infinite) ? JSON.stringify(renderValue(store, value)) : renderJson(store, value);
-  const state = objectOf(variables.map(({ name }, position) => [name, json(step.state[position] as number)]));
+function jsonStep({ machine }: Model, step: TraceStep): string {
+  const state = jsonState(machine, step.state);
   if (step.action === undefined) return objectOf([['state', state]]);
   return objectOf([
     ['action', JSON.stringify(step.action)],
-    ['args', objectOf(argumentsOf(step, json))],
+    ['args', objectOf(argumentsOf(step, (value) => jsonValue(machine.store, value)))],
     ['state', state],
   ]);
+}
+
+export function jsonState({ store, variables }: Model['machine'], state: Int32Array): string {
+  return objectOf(variables.map(({ name }, position) => [name, jsonValue(store, state[position] as number)]));
+}
+
+export function jsonValue(store: ValueStore, value: number): string {
+  return store.isKind(value, KIND.infinite) ? JSON.stringify(renderValue(store, value)) : renderJson(store, value);
 }
 
 function argumentsOf({ arguments: names, values }: TraceStep, render: (value: number) => string): Fields {
@@ -116,6 +122,6 @@ function itfValue(store: ValueStore, value: number): string {
   }
 }
 
-function objectOf(fields: Fields): string {
+export function objectOf(fields: Fields): string {
   return `{${fields.map(([name, json]) => `${JSON.stringify(name)}:${json}`).join(',')}}`;
 }

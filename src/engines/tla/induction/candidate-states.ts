@@ -4,15 +4,15 @@
  * soon as its variables have values, which prunes the enumeration. The caller tests the complete invariant.
  */
 import type { Prng } from '../../../kernel/prng.ts';
-import { bodyOf, type Part, predicateConjuncts } from '../check/formula-parts.ts';
+import { bodyOf, type Part, partOf, predicateConjuncts } from '../check/formula-parts.ts';
 import type { Model } from '../check/model.ts';
 import { testOf } from '../check/properties.ts';
 import { variableOf } from '../compile/aliases.ts';
 import type { Test } from '../compile/machine.ts';
-import { reachableExpressions } from '../names/reachable.ts';
 import type { Variable } from '../syntax/syntax-tree.ts';
 import { WORK_PER_STEP } from '../values/meter.ts';
 import { evaluationError, ValueError } from '../values/value-error.ts';
+import { type Bound, boundsIn, integerConstantsIn } from './bounds.ts';
 import {
   compilePart,
   compileSpace,
@@ -25,6 +25,11 @@ import {
   unionSpace,
   type ValueSpace,
 } from './value-space.ts';
+
+interface BoundedContext extends SpaceContext {
+  /** The bounds on all variables. */
+  readonly bounds: readonly Bound[];
+}
 
 /** The assignment of one variable. */
 interface Level {
@@ -46,13 +51,17 @@ export class CandidateStates {
   /** `example` satisfies the invariant. Throws a `ValueError` if no conjunct gives the values of a variable. */
   constructor(model: Model, invariant: Part, example: Int32Array) {
     const { machine, successor: scope, next, behavior } = model;
-    const literals = [invariant, ...(behavior === undefined ? [] : [behavior.next])]
-      .flatMap(({ expression }) => reachableExpressions(expression))
-      .flatMap((each) => (each.kind === 'number' && Number.isInteger(each.value) ? [each.value] : []));
+    const predicates = [invariant, ...model.specification.checked.constraints.map(partOf)];
+    const constants = integerConstantsIn(
+      machine,
+      [...predicates, ...(behavior === undefined ? [] : [behavior.next])],
+      scope,
+    );
+    const bounds = predicates.flatMap((each) => boundsIn(machine, each, scope));
     const conjuncts = predicateConjuncts(machine, invariant, scope);
     machine.slots.set(example, next);
     this.model = model;
-    this.levels = levelsOf({ machine, scope, literals }, invariant, conjuncts, next);
+    this.levels = levelsOf({ machine, scope, constants, bounds }, invariant, conjuncts, next);
     this.size = productSize(this.levels.map(({ space }) => space()));
     for (const conjunct of conjuncts) {
       const { code, reads } = machine.trackReads(() => testOf(machine, conjunct, scope));
@@ -114,7 +123,7 @@ export class CandidateStates {
 }
 
 /** Orders the variables so that the space of each one depends only on earlier ones. Constant spaces are preferred. */
-function levelsOf(context: SpaceContext, invariant: Part, conjuncts: readonly Part[], first: number): Level[] {
+function levelsOf(context: BoundedContext, invariant: Part, conjuncts: readonly Part[], first: number): Level[] {
   const { machine } = context;
   const open = machine.variables.map((variable, position) => ({
     position,
@@ -151,7 +160,7 @@ function levelsOf(context: SpaceContext, invariant: Part, conjuncts: readonly Pa
 }
 
 /** A superset of the values of `variable` that satisfy `part`, if its form gives one. */
-function spaceIn(context: SpaceContext, part: Part, variable: Variable): (() => ValueSpace) | undefined {
+function spaceIn(context: BoundedContext, part: Part, variable: Variable): (() => ValueSpace) | undefined {
   const { machine, scope } = context;
   const body = bodyOf(machine, part, scope);
   const { expression, names } = body;
@@ -174,6 +183,12 @@ function spaceIn(context: SpaceContext, part: Part, variable: Variable): (() => 
     return () => listSpace([value()]);
   }
   if (expression.operator !== '\\in' && expression.operator !== '\\subseteq') return undefined;
-  const space = compileSpace(context, right);
-  return expression.operator === '\\in' ? space : () => subsetSpace(machine.store, space());
+  if (expression.operator === '\\in')
+    return compileSpace(
+      context,
+      right,
+      context.bounds.filter(({ subject }) => subject === variable),
+    );
+  const elements = compileSpace(context, right);
+  return () => subsetSpace(context, elements());
 }

@@ -19,7 +19,7 @@ import { stopOf } from '../simulate/simulator.ts';
 import { Stepper } from '../simulate/stepper.ts';
 import type { Definition } from '../syntax/syntax-tree.ts';
 import { LimitError } from '../values/meter.ts';
-import { evaluationError, type ValueError } from '../values/value-error.ts';
+import { evaluationError, OverflowError, type ValueError } from '../values/value-error.ts';
 import { CandidateStates } from './candidate-states.ts';
 import { pick } from './value-space.ts';
 
@@ -172,6 +172,8 @@ class InductionCheck {
       weaker = this.implied.find(({ holds }) => !holds());
     } catch (error) {
       machine.store.depth = depth;
+      // A sample may be far outside the invariant, as 50000 is for x * x < 50000.
+      if (error instanceof OverflowError && this.candidates > this.settings.candidatesMax) return 'excluded';
       this.failure = { obligation: 'step', violation: this.violationInCandidate(undefined, this.located(error)) };
       return 'failed';
     }

@@ -5,19 +5,26 @@
  */
 import type { Prng } from '../../../kernel/prng.ts';
 import { bodyOf, type Part } from '../check/formula-parts.ts';
+import { bindVariables } from '../compile/binders.ts';
+import { integer } from '../compile/built-in-call.ts';
 import { sortedFields } from '../compile/function-value.ts';
 import type { Evaluate, Machine, Scope } from '../compile/machine.ts';
 import { withLazySlots } from '../compile/references.ts';
-import type { Expression } from '../syntax/syntax-tree.ts';
+import { childrenOf } from '../syntax/children.ts';
+import { operatorOf } from '../syntax/nodes.ts';
+import type { Expression, ExpressionOf } from '../syntax/syntax-tree.ts';
 import { domainOf, isFunction } from '../values/functions.ts';
 import { partAt } from '../values/order.ts';
 import { requireFinite } from '../values/sets.ts';
 import { ValueError } from '../values/value-error.ts';
 import { INFINITE, KIND, type ValueStore } from '../values/value-store.ts';
+import { type Bound, boundsAt, boundsIn, constantOf, rangeOf } from './bounds.ts';
 
 export interface ValueSpace {
   /** An upper bound, which may be infinite. */
   readonly size: number;
+  /** Whether a `Bound` has removed values from the space or from a part of it. */
+  readonly isBounded?: boolean | undefined;
   /** Stops and returns true when `visit` does. A value may be visited twice. */
   some(visit: (value: number) => boolean): boolean;
   /** Requires a nonempty space. */
@@ -29,69 +36,103 @@ export interface ValueSpace {
 export interface SpaceContext {
   readonly machine: Machine;
   readonly scope: Scope;
-  /** The integer literals of the specification. Samples of Nat and Int include their neighbors. */
-  readonly literals: readonly number[];
+  /** The integer constants of the specification. Sampled integers and lengths include their neighbors. */
+  readonly constants: readonly number[];
 }
 
 /** A smaller union or filtered set is evaluated, which makes its size exact. */
 const EVALUATED_SIZE_MAX = 100_000;
-/** Sampled sets and sequences have fewer than 2^6 elements, and sampled integers are mostly below 2^6. */
+/** Most sampled sets and sequences have fewer than 2^6 elements, and sampled integers are mostly below 2^6. */
 const MAGNITUDE_BITS = 6;
+/** Larger constants are not tried as lengths. */
+const SAMPLED_LENGTH_MAX = 10_000;
+/** The enumeration recurses once per element. */
+const ENUMERATED_LENGTH_MAX = 500;
+/** Random jumps stay below this or the largest constant, so that they rarely cause an overflow. */
+const JUMP_MAGNITUDE = 1024;
 
 /** The returned function evaluates the space in the current state. */
-export function compileSpace(context: SpaceContext, part: Part): () => ValueSpace {
+export function compileSpace(context: SpaceContext, part: Part, bounds: readonly Bound[] = []): () => ValueSpace {
   const { machine, scope } = context;
   const { store } = machine;
   const body = bodyOf(machine, part, scope);
   const { expression } = body;
-  const spaceOf = (each: Expression): (() => ValueSpace) => compileSpace(context, { ...body, expression: each });
+  const spaceOf = (each: Expression, within: readonly Bound[] = []): (() => ValueSpace) =>
+    compileSpace(context, { ...body, expression: each }, within);
   const whole = compilePart(context, body);
-  const evaluated = (): ValueSpace => spaceOfValue(context, whole());
-  const exact = (superset: ValueSpace): ValueSpace => (superset.size <= EVALUATED_SIZE_MAX ? evaluated() : superset);
+  const evaluated = (): ValueSpace => spaceOfValue(context, whole(), bounds);
+  // A set that only the bounds make small cannot be evaluated.
+  const exact = (superset: ValueSpace): ValueSpace =>
+    superset.size <= EVALUATED_SIZE_MAX && superset.isBounded !== true ? evaluated() : superset;
   switch (expression.kind) {
     case 'function-set': {
       const domain = compilePart(context, { ...body, expression: expression.domain });
-      const range = spaceOf(expression.range);
+      const range = spaceOf(
+        expression.range,
+        boundsAt(bounds, constantOf(machine, { ...body, expression: expression.domain }, scope)),
+      );
       return () => {
         const inputs = requireFinite(store, domain());
         return functionSpace(store, inputs, new Array<ValueSpace>(store.sizeOf(inputs)).fill(range()));
       };
     }
     case 'record-set': {
-      const { domain, values } = sortedFields(machine, expression.fields, spaceOf);
+      // Substitution can make fields share a node, so each field gets a copy that identifies it.
+      const fields = expression.fields.map(({ name, value }) => ({ name, value: { ...value } }));
+      const { domain, values } = sortedFields(machine, fields, (set) =>
+        spaceOf(set, boundsAt(bounds, fields.find(({ value }) => value === set)?.name)),
+      );
       return () => functionSpace(store, domain, evaluateAll(values));
     }
     case 'product': {
-      const sets = expression.sets.map(spaceOf);
+      const sets = expression.sets.map((set) => spaceOf(set));
       return () => functionSpace(store, store.interval(1, sets.length), evaluateAll(sets));
     }
     case 'filter': {
-      const superset = spaceOf(expression.binder.set);
+      const superset = spaceOf(expression.binder.set, [...bounds, ...filterBounds(context, body, expression)]);
       return () => exact(superset());
     }
     case 'unary': {
       if (expression.operator !== 'SUBSET') return evaluated;
       const elements = spaceOf(expression.operand);
-      return () => subsetSpace(store, elements());
+      return () => subsetSpace(context, elements());
     }
     case 'binary': {
       const { operator } = expression;
-      const left = spaceOf(expression.left);
+      const left = spaceOf(expression.left, bounds);
       if (operator === '\\') return () => exact(left());
-      const right = spaceOf(expression.right);
+      const right = spaceOf(expression.right, bounds);
       if (operator === '\\cup') return () => exact(unionSpace([left(), right()]));
       return operator === '\\cap' ? () => exact(smallest([left(), right()])) : evaluated;
     }
-    case 'name': {
-      const [argument] = expression.arguments;
-      if (expression.to?.kind !== 'built-in' || expression.to.name !== 'Seq' || argument === undefined)
-        return evaluated;
-      const elements = spaceOf(argument);
-      return () => sequenceSpace(store, elements());
-    }
     default:
-      return evaluated;
+      return builtInSpace(context, body, bounds) ?? evaluated;
   }
+}
+
+function filterBounds(
+  { machine, scope }: SpaceContext,
+  part: Part,
+  { binder, condition }: ExpressionOf<'filter'>,
+): Bound[] {
+  const { names } = bindVariables(machine, binder.variables, { ...scope, names: part.names }).scope;
+  const bounds = binder.isTuple ? [] : boundsIn(machine, { ...part, expression: condition, names }, scope);
+  return bounds.filter(({ subject }) => subject === binder.variables[0]);
+}
+
+/** The space of Seq(S) or a .. b. */
+function builtInSpace(context: SpaceContext, part: Part, bounds: readonly Bound[]): (() => ValueSpace) | undefined {
+  const { store } = context.machine;
+  const operator = operatorOf(part.expression);
+  const [first, second] = childrenOf(part.expression).map((expression) => ({ ...part, expression })) as [Part, Part];
+  if (operator === 'Seq') {
+    const elements = compileSpace(context, first);
+    return () => sequenceSpace(context, elements(), rangeOf(bounds, true).max);
+  }
+  if (operator !== '..') return undefined;
+  const from = compilePart(context, first);
+  const to = compilePart(context, second);
+  return () => integerSpace(context, integer(store, from()), integer(store, to()), bounds);
 }
 
 export function compilePart({ machine, scope }: SpaceContext, { expression, names, lazySlots }: Part): Evaluate {
@@ -111,10 +152,16 @@ export function productSize(spaces: readonly ValueSpace[]): number {
   return spaces.some(({ size }) => size === 0) ? 0 : spaces.reduce((product, { size }) => product * size, 1);
 }
 
-function spaceOfValue({ machine: { store }, literals }: SpaceContext, set: number): ValueSpace {
+function spaceOfValue(context: SpaceContext, set: number, bounds: readonly Bound[]): ValueSpace {
+  const { store } = context.machine;
   const tag = store.isKind(set, KIND.infinite) ? store.item(set, 0) : undefined;
   if (tag === INFINITE.naturals || tag === INFINITE.integers)
-    return integerSpace(store, literals, tag === INFINITE.integers);
+    return integerSpace(
+      context,
+      tag === INFINITE.integers ? Number.NEGATIVE_INFINITY : 0,
+      Number.POSITIVE_INFINITY,
+      bounds,
+    );
   return listSpace(itemsOf(store, requireFinite(store, set)));
 }
 
@@ -123,16 +170,38 @@ export function listSpace(values: readonly number[]): ValueSpace {
   return { size: values.length, some: (visit) => values.some(visit), sample, mutate: (_, rng) => sample(rng) };
 }
 
-function integerSpace(store: ValueStore, literals: readonly number[], isSigned: boolean): ValueSpace {
+function integerSpace(
+  { machine: { store }, constants }: SpaceContext,
+  from: number,
+  to: number,
+  bounds: readonly Bound[],
+): ValueSpace {
+  const range = rangeOf(bounds, false);
+  const min = Math.max(from, range.min);
+  const max = Math.min(to, range.max);
+  const size = Math.max(0, max - min + 1);
+  const isSmall = size <= 2 ** MAGNITUDE_BITS;
+  const landmarks = [...constants, min, max].filter(Number.isFinite);
+  const jumpMax = Math.max(JUMP_MAGNITUDE, ...landmarks.map(Math.abs));
   const near = (value: number, rng: Prng): number =>
-    store.integer(Math.min(2 ** 31 - 1, Math.max(isSigned ? -(2 ** 31) : 0, value + rng.nextInt(3) - 1)));
+    store.integer(Math.min(max, 2 ** 31 - 1, Math.max(min, -(2 ** 31), value + rng.nextInt(3) - 1)));
   const sample = (rng: Prng): number => {
-    const magnitude = literals.length > 0 && rng.nextInt(3) === 0 ? pick(literals, rng) : smallNumber(rng);
-    return near(isSigned && rng.nextInt(3) === 0 ? -magnitude : magnitude, rng);
+    if (isSmall) return store.integer(min + rng.nextInt(size));
+    const magnitude = landmarks.length > 0 && rng.nextInt(3) === 0 ? pick(landmarks, rng) : smallNumber(rng);
+    return near(min < 0 && rng.nextInt(3) === 0 ? -magnitude : magnitude, rng);
   };
-  const mutate = (value: number, rng: Prng): number =>
-    store.isInteger(value) && rng.nextInt(2) === 0 ? near(store.integerOf(value), rng) : sample(rng);
-  return { size: Number.POSITIVE_INFINITY, some: failInfinite, sample, mutate };
+  const mutate = (value: number, rng: Prng): number => {
+    if (isSmall || !store.isInteger(value) || rng.nextInt(4) === 0) return sample(rng);
+    const before = store.integerOf(value);
+    // Jumps of every magnitude approach a boundary that is not a constant, as in 3 * x < 1000.
+    const jump = rng.nextInt(2 ** rng.nextInt(Math.ceil(Math.log2(jumpMax)))) * (rng.nextInt(3) - 1);
+    return near(Math.abs(before + jump) <= jumpMax ? before + jump : before, rng);
+  };
+  const some: ValueSpace['some'] = (visit) => {
+    for (let each = min; each <= max; each++) if (visit(store.integer(each))) return true;
+    return false;
+  };
+  return { size, isBounded: min > from || max < to, some: Number.isFinite(size) ? some : failInfinite, sample, mutate };
 }
 
 /** Functions, records and tuples: `parts` has the space of the value for each element of `domain`. */
@@ -144,6 +213,7 @@ function functionSpace(store: ValueStore, domain: number, parts: readonly ValueS
   const sample = (rng: Prng): number => build(parts.map((part) => part.sample(rng)));
   return {
     size: productSize(parts),
+    isBounded: parts.some(({ isBounded }) => isBounded === true),
     some: (visit) => {
       const values: number[] = [];
       const from = (index: number): boolean =>
@@ -162,13 +232,15 @@ function functionSpace(store: ValueStore, domain: number, parts: readonly ValueS
   };
 }
 
-export function subsetSpace(store: ValueStore, elements: ValueSpace): ValueSpace {
+export function subsetSpace(context: SpaceContext, elements: ValueSpace): ValueSpace {
+  const { store } = context.machine;
   const build = (values: readonly number[]): number => {
     for (const value of values) store.push(value);
     return store.set(values.length);
   };
   return {
     size: 2 ** elements.size,
+    isBounded: elements.isBounded,
     some: (visit) => {
       const all: number[] = [];
       elements.some((value) => all.push(value) < 0);
@@ -178,29 +250,40 @@ export function subsetSpace(store: ValueStore, elements: ValueSpace): ValueSpace
           : from(index - 1, chosen) || from(index - 1, [...chosen, all[index] as number]);
       return from(all.length - 1, []);
     },
-    ...collectionSampler(store, KIND.set, elements, build),
+    ...collectionSampler(context, KIND.set, elements, build),
   };
 }
 
-function sequenceSpace(store: ValueStore, elements: ValueSpace): ValueSpace {
+function sequenceSpace(context: SpaceContext, elements: ValueSpace, lengthMax: number): ValueSpace {
+  const { store } = context.machine;
   if (elements.size === 0) return listSpace([store.EMPTY_TUPLE]);
   const build = (values: readonly number[]): number => {
     for (const value of values) store.push(value);
     return store.tuple(values.length);
   };
-  const sampler = collectionSampler(store, KIND.tuple, elements, build);
-  return { size: Number.POSITIVE_INFINITY, some: failInfinite, ...sampler };
+  const sampler = collectionSampler(context, KIND.tuple, elements, (values) => build(values.slice(0, lengthMax)));
+  if (lengthMax > ENUMERATED_LENGTH_MAX) return { size: Number.POSITIVE_INFINITY, some: failInfinite, ...sampler };
+  const byLength = Array.from({ length: lengthMax + 1 }, (_, length) =>
+    functionSpace(store, store.interval(1, length), new Array<ValueSpace>(length).fill(elements)),
+  );
+  return { ...unionSpace(byLength), isBounded: true, ...sampler };
 }
 
 /** Samples sets or sequences. A mutation adds, removes or changes one element. */
 function collectionSampler(
-  store: ValueStore,
+  { machine: { store }, constants }: SpaceContext,
   kind: number,
   elements: ValueSpace,
   build: (values: readonly number[]) => number,
 ): Pick<ValueSpace, 'sample' | 'mutate'> {
+  const lengths = constants.filter((each) => each >= 2 ** (MAGNITUDE_BITS - 1) && each <= SAMPLED_LENGTH_MAX);
+  const lengthOf = (rng: Prng): number => {
+    const length = lengths.length === 0 ? 0 : pick(lengths, rng);
+    // The probability is inverse to the length, which keeps the expected cost constant.
+    return length > 0 && rng.nextInt(length) < 4 ? length + rng.nextInt(3) - 1 : smallNumber(rng);
+  };
   const sample = (rng: Prng): number =>
-    build(Array.from({ length: elements.size === 0 ? 0 : smallNumber(rng) }, () => elements.sample(rng)));
+    build(Array.from({ length: elements.size === 0 ? 0 : lengthOf(rng) }, () => elements.sample(rng)));
   const mutate = (value: number, rng: Prng): number => {
     if (elements.size === 0 || !store.isKind(value, kind)) return sample(rng);
     const items = itemsOf(store, value);
@@ -218,6 +301,7 @@ export function unionSpace(spaces: readonly ValueSpace[]): ValueSpace {
   const nonempty = spaces.filter(({ size }) => size > 0);
   return {
     size: nonempty.reduce((sum, { size }) => sum + size, 0),
+    isBounded: spaces.some(({ isBounded }) => isBounded === true),
     some: (visit) => nonempty.some((space) => space.some(visit)),
     sample: (rng) => pick(nonempty, rng).sample(rng),
     mutate: (value, rng) => pick(nonempty, rng).mutate(value, rng),

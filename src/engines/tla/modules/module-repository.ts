@@ -27,8 +27,10 @@ export class ModuleRepository {
   readonly #appended = new Map<string, Source>();
   readonly #textOf: ModuleLoader;
   readonly #problems: Problem[];
+  readonly #usesTranslation: boolean;
 
-  constructor(textOf: ModuleLoader, problems: Problem[]) {
+  constructor(textOf: ModuleLoader, problems: Problem[], usesTranslation = false) {
+    this.#usesTranslation = usesTranslation;
     this.#textOf = textOf;
     this.#problems = problems;
   }
@@ -45,6 +47,7 @@ export class ModuleRepository {
       at,
       message: `module ${name} was not found`,
       expected: 'a standard or community module, or a module that is passed with the specification',
+      nextStep: 'If it is in another folder, add that folder: module_path=["lib"].',
     });
     return undefined;
   }
@@ -58,7 +61,7 @@ export class ModuleRepository {
     this.#problems.push(...problems);
     for (const name of module?.unparsed ?? []) this.unparsed.add(name);
     if (module === undefined || !HAS_ALGORITHM.test(source.text)) return module;
-    const translated = translateModule(module, source);
+    const translated = translateModule(module, source, this.#usesTranslation);
     this.#problems.push(...translated.problems);
     this.notes.push(...translated.notes);
     this.warnings.push(...translated.warnings);

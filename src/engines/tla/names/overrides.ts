@@ -1,6 +1,7 @@
 /**
  * The CONSTANT section of a configuration: constant values and definition overrides. As in TLC, an override replaces a
  * definition wherever it is used; `Op <- [M] Other` only selects the module in which Op is looked up.
+ * `I!Op <- Other` replaces only the references that are spelled I!Op.
  */
 
 import { closestName, isMisspelling } from '../../../kernel/closest-name.ts';
@@ -10,12 +11,12 @@ import { isStandard } from '../modules/library.ts';
 import { childrenOf } from '../syntax/children.ts';
 import type { Problem } from '../syntax/problem.ts';
 import { textAt } from '../syntax/source.ts';
-import type { Constant, Declaration, Expression, ModelValue, Name } from '../syntax/syntax-tree.ts';
+import type { Constant, Declaration, Expression, ModelValue, Name, Parameter } from '../syntax/syntax-tree.ts';
 import { STATE, syntheticDefinition, TEMPORAL } from './levels.ts';
 import type { ModuleResolver } from './resolve-module.ts';
 import { aritiesOf, resolveArgument } from './resolve-name.ts';
 import type { ResolverContext } from './resolver-context.ts';
-import type { Entry, ResolvedModule } from './scope.ts';
+import type { Entry, ResolvedModule, Scope } from './scope.ts';
 import { namesBoundBy } from './subexpression.ts';
 
 interface Override {
@@ -28,6 +29,8 @@ export class Overrides {
   /** Warnings for settings that have no effect. */
   readonly warnings: Problem[] = [];
   readonly #overrides = new Map<Declaration, Override>();
+  /** The settings of I!Op, by that name. `key` is a copy of the definition, so that other references do not match. */
+  readonly #qualified = new Map<string, { readonly original: Declaration; readonly key: Declaration }>();
   /** Constants that need no setting. */
   readonly #defaults = new Map<Declaration, Declaration>();
   readonly #modelValues = new Map<string, ModelValue>();
@@ -43,18 +46,24 @@ export class Overrides {
     const unknown: Setting[] = [];
     for (const setting of constants) {
       // TLC accepts a value for an unknown name, and configurations that serve several modules rely on that.
-      if (isFileValue(setting) && setting.module === undefined && context.scope.find(setting.name) === undefined)
+      if (
+        isFileValue(setting) &&
+        setting.module === undefined &&
+        findQualified(context.scope, setting.name) === undefined
+      )
         unknown.push(setting);
       else this.#add(setting);
     }
     for (const setting of unknown) this.#warnUnknown(setting);
     for (const [replaced, { setting }] of this.#overrides) this.#rejectCycle(replaced, setting);
-    this.#requireValues();
   }
 
   /** The declaration that a resolved name refers to after all overrides. Marks those overrides as used. */
-  resolve({ to, path }: Pick<Name, 'to' | 'path'>): Declaration | undefined {
+  resolve({ to, path, name }: Pick<Name, 'to' | 'path'> & { readonly name?: string }): Declaration | undefined {
     if (to === undefined) return undefined;
+    const qualified =
+      path.length === 0 ? undefined : this.#qualified.get([...path.map((step) => step.name), name].join('!'));
+    if (qualified?.original === this.#originalOf(to)) return this.resolve({ to: qualified.key, path: [] });
     const override = this.#overrideOf(to);
     // I!Op is not the root module's Op, so an override can be defined in terms of it.
     if (override === undefined || (path.length > 0 && override.setting.module === undefined))
@@ -93,8 +102,9 @@ export class Overrides {
   #add(setting: Setting): void {
     const replaced = this.#findReplaced(setting);
     if (replaced === undefined) return;
-    const { name, value, kind } = setting;
-    if (kind === 'value') this.#setModelValues(setting, value);
+    const { name, kind } = setting;
+    if (kind === 'value') this.#setModelValues(setting, setting.value);
+    const value = asOperator(setting.value, aritiesOf(replaced));
     resolveArgument(this.#context, value, aritiesOf(replaced).length, kind === 'value' ? STATE : TEMPORAL);
     const earlier = this.#overrides.get(replaced);
     if (earlier !== undefined)
@@ -117,7 +127,7 @@ export class Overrides {
       });
     // TLC's standard modules import Naturals; ours are built in.
     const imported = module !== undefined && isStandard(module) ? builtInOperators('Naturals').get(name) : undefined;
-    const entry: Entry | undefined = scope.find(name) ?? imported;
+    const entry: Entry | undefined = findQualified(scope, name) ?? imported;
     const expected = 'a constant of the specification, or an operator';
     if (entry === undefined) {
       const closest = closestName(name, [...scope.names()]);
@@ -131,9 +141,14 @@ export class Overrides {
       });
     if (entry.kind === 'constant' && !this.#root.declared.includes(entry))
       return reject({
-        message: `the constant ${name} of ${module} cannot be set, because INSTANCE substitutes it`,
-        nextStep: `Change the substitution: INSTANCE ${module} WITH ${name} <- ….`,
+        message: `the constant ${name} ${module === undefined ? '' : `of ${module} `}cannot be set, because INSTANCE substitutes it`,
+        nextStep: `Change the substitution: INSTANCE ${module ?? '…'} WITH ${name.split('!').at(-1)} <- ….`,
       });
+    if (/\w!/.test(name)) {
+      const qualified = this.#qualified.get(name) ?? { original: this.#originalOf(entry), key: { ...entry } };
+      this.#qualified.set(name, qualified);
+      return qualified.key;
+    }
     return module === undefined ? entry : this.#originalOf(entry);
   }
 
@@ -187,7 +202,8 @@ export class Overrides {
     }
   }
 
-  #requireValues(): void {
+  /** Reports the constants that have no value. */
+  requireValues(): void {
     const missing: Constant[] = [];
     for (const constant of this.#root.declared) {
       if (constant.kind === 'variable' || this.#overrides.has(constant)) continue;
@@ -199,6 +215,27 @@ export class Overrides {
     const [first] = missing;
     if (first !== undefined) this.#context.problems.push(missingValues(first, missing));
   }
+}
+
+/** Finds Op, or I!J!Op through the instances I and J. */
+function findQualified(scope: Scope, name: string): Entry | undefined {
+  const [first = name, ...others] = name.split(/(?<=\w)!/);
+  let entry = scope.find(first);
+  for (const step of others) entry = entry?.kind === 'instance' ? entry.module.exports.get(step) : undefined;
+  return entry;
+}
+
+/** A value that replaces an operator, as in Crash <- FALSE, is its result for all arguments. */
+function asOperator(value: Expression, arities: readonly number[]): Expression {
+  const isOperator =
+    value.kind === 'lambda' ||
+    (value.kind === 'name' && value.arguments.length === 0 && value.to?.kind !== 'model-value');
+  if (arities.length === 0 || isOperator) return value;
+  const { at } = value;
+  const parameters = arities.map(
+    (arity, index): Parameter => ({ kind: 'parameter', at, name: `argument ${index}`, arity }),
+  );
+  return { kind: 'lambda', at, parameters, body: value };
 }
 
 /** A setting from a tool argument has no source text other than its value. */

@@ -45,6 +45,9 @@ export function resolveConfiguration(
   const formula = resolveOptional(configuration.specification, TEMPORAL);
   const init = resolveOptional(configuration.init, STATE);
   const next = resolveOptional(configuration.next, ACTION);
+  const { alias } = configuration;
+  const hasUnknownAlias =
+    alias?.kind === 'name' && alias.path.length === 0 && context.scope.find(alias.name) === undefined;
   const checked: CheckedFormulas = {
     behavior: formula !== undefined ? { kind: 'formula', formula } : init && next && { kind: 'init-next', init, next },
     invariants: resolveAll(configuration.invariants, STATE),
@@ -53,7 +56,7 @@ export function resolveConfiguration(
     actionConstraints: resolveAll(configuration.actionConstraints, ACTION),
     symmetry: resolveOptional(configuration.symmetry, CONSTANT),
     view: resolveOptional(configuration.view, STATE),
-    alias: resolveOptional(configuration.alias, ACTION),
+    alias: hasUnknownAlias ? undefined : resolveOptional(alias, ACTION),
     postconditions: resolveAll(configuration.postconditions, STATE),
     possible: resolveAll(configuration.possible, ACTION),
     inductive: resolveOptional(configuration.inductive, STATE),
@@ -64,6 +67,8 @@ export function resolveConfiguration(
     at,
     message: `${textAt(at)} is not evaluated, because _PERIODIC and _RL_REWARD are ignored`,
   }));
+  if (hasUnknownAlias)
+    ignored.push({ at: alias.at, message: `ALIAS is ignored, because ${alias.name} is not defined` });
   return { checked, formulas, warnings: [...checkBehavior(context, configuration), ...ignored] };
 }
 

@@ -29,6 +29,10 @@ export interface SpecificationSources {
   readonly configuration?: Configuration;
   /** Whether the default behavior applies despite a configuration, because that was built from tool arguments. */
   readonly usesDefaultBehavior?: boolean;
+  /** Whether a PlusCal translation in the file takes precedence over its algorithm. */
+  readonly usesTranslation?: boolean;
+  /** Whether constants may lack values, because nothing will be evaluated. */
+  readonly allowsUnsetConstants?: boolean;
 }
 
 export function resolveSpecification(sources: SpecificationSources): ResolvedSpecification {
@@ -46,7 +50,7 @@ export function resolveSpecification(sources: SpecificationSources): ResolvedSpe
 /** Undefined if there are problems. */
 function resolve(sources: SpecificationSources, problems: Problem[]): Specification | undefined {
   const { root, textOf, configuration, usesDefaultBehavior = configuration === undefined } = sources;
-  const source = new ModuleRepository(textOf, problems);
+  const source = new ModuleRepository(textOf, problems, sources.usesTranslation);
   const module = source.parse(root);
   if (module === undefined) return undefined;
   // Resolve names even after a syntax error, so that one run also reports undefined names in the other units.
@@ -56,6 +60,7 @@ function resolve(sources: SpecificationSources, problems: Problem[]): Specificat
   const provided = configuration ?? emptyConfiguration(root);
   const effective = usesDefaultBehavior ? withDefaultBehavior(context, provided) : provided;
   const overrides = new Overrides(resolver, context, resolved, effective);
+  if (sources.allowsUnsetConstants !== true) overrides.requireValues();
   const { checked, formulas, warnings } = resolveConfiguration(context, effective, overrides);
   if (problems.length > 0) return undefined;
   const finalizer: FinalizeContext = { overrides, resolved: new Set(), visits: new Map(), stack: [] };

@@ -1,6 +1,6 @@
 /**
  * Inserts the translation of a module's algorithm into its units. An existing translation between BEGIN TRANSLATION and
- * END TRANSLATION is kept if it matches the algorithm, and is replaced otherwise.
+ * END TRANSLATION is kept if it matches the algorithm, or with `usesTranslation`, and is replaced otherwise.
  */
 import { type Problem, ProblemError } from '../syntax/problem.ts';
 import type { Source } from '../syntax/source.ts';
@@ -39,13 +39,15 @@ interface Region {
   readonly end: number;
 }
 
-export function translateModule(module: Module, source: Source): TranslatedModule {
+export function translateModule(module: Module, source: Source, usesTranslation = false): TranslatedModule {
   const region = findRegion(source.text);
   const old =
     region === undefined ? [] : module.units.filter(({ at }) => at.start > region.start && at.start < region.end);
   try {
     const parsed = parseAlgorithm(source);
-    return parsed === undefined ? { module, ...UNCHANGED_MODULE } : insert(module, parsed, region, old);
+    return parsed === undefined
+      ? { module, ...UNCHANGED_MODULE }
+      : insert(module, parsed, region, old, usesTranslation);
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
     const { problem } = error;
@@ -54,7 +56,7 @@ export function translateModule(module: Module, source: Source): TranslatedModul
     return {
       module,
       ...UNCHANGED_MODULE,
-      warnings: [{ ...problem, message, remedy: 'correct the algorithm, or remove it' }],
+      warnings: [{ ...problem, message, ...(!usesTranslation && { remedy: 'correct the algorithm, or remove it' }) }],
     };
   }
 }
@@ -78,22 +80,29 @@ function insert(
   { algorithm, end }: ParsedAlgorithm,
   region: Region | undefined,
   old: readonly Unit[],
+  usesTranslation: boolean,
 ): TranslatedModule {
   const labeled = addLabels(expandMacros(algorithm));
   const units = translateAlgorithm(withUniqueNames(labeled.algorithm));
   const changed = old.length === 0 ? [] : differences(units, old);
   if (old.length > 0 && changed.length === 0) return { module, ...UNCHANGED_MODULE };
+  const difference = `it differs from the PlusCal algorithm in ${changed.slice(0, 5).join(', ')}`;
+  if (old.length > 0 && usesTranslation) {
+    const warning = { at: algorithm.at, message: `the translation in the file was checked, and ${difference}` };
+    return { module, ...UNCHANGED_MODULE, warnings: [warning] };
+  }
   const others = module.units.filter((unit) => !old.includes(unit));
   const offset = region?.start ?? end;
   const after = others.findIndex(({ at }) => at.start > offset);
   const index = after === -1 ? others.length : after;
-  const message = `the translation in the file was ignored because it differs from the PlusCal algorithm in ${changed.slice(0, 5).join(', ')}; to check the translation instead, remove the algorithm`;
+  const message = `the translation in the file was ignored because ${difference}`;
+  const remedy = 'check the translation with use_translation=true, or delete it to check the algorithm';
   return {
     ...UNCHANGED_MODULE,
     module: { ...module, units: others.toSpliced(index, 0, ...units) },
     inserted: { units, offset },
     notes: notesOn(labeled),
-    warnings: changed.length === 0 ? [] : [{ at: algorithm.at, message }],
+    warnings: changed.length === 0 ? [] : [{ at: algorithm.at, message, remedy }],
   };
 }
 

@@ -25,3 +25,9 @@ export function nameNode(at: Span, name: string, args: readonly Expression[] = [
 export function nameOf(to: Extract<Declaration, { readonly at: Span }>): Name {
   return { ...nameNode(to.at, to.name), to };
 }
+
+/** The operator of a binary node or of a call of a built-in operator, such as "=", ".." or "Len". */
+export function operatorOf(expression: Expression): string | undefined {
+  if (expression.kind === 'binary') return expression.operator;
+  return expression.kind === 'name' && expression.to?.kind === 'built-in' ? expression.to.name : undefined;
+}

@@ -20,7 +20,16 @@ export class ValueError extends Error {
 /** Converts a caught error to an evaluation error. Any other error is a bug in the checker and is rethrown. */
 export function evaluationError(error: unknown): ValueError {
   if (error instanceof ValueError) return error;
+  if (error instanceof RangeError && error.message.includes('allocation failed'))
+    return new ValueError(
+      'the system is out of memory',
+      undefined,
+      'Lower max_memory_mb, so that the search ends with a checkpoint.',
+    );
   // Stack overflow.
   if (error instanceof RangeError) return new ValueError('recursion is too deep or does not terminate');
   throw error;
 }
+
+/** An integer exceeds 32 bits. */
+export class OverflowError extends ValueError {}

@@ -18,7 +18,7 @@ import {
 } from '../../model-checker/explore/checkpoint-codec.ts';
 import { Meter } from './meter.ts';
 import { CLAIMED_ENTRIES, CLAIMED_WORDS, claim, type SharedValues, sharedWords } from './shared-values.ts';
-import { ValueError } from './value-error.ts';
+import { OverflowError, ValueError } from './value-error.ts';
 
 /** Handles below this are integers. A reference is this number plus the offset of its entry. */
 export const FIRST_REFERENCE = 0x40000000;
@@ -187,7 +187,7 @@ export class ValueStore {
   integer(value: number): number {
     if (value < FIRST_REFERENCE && value >= -0x80000000) return value;
     if (value > 0x7fffffff || value < -0x80000000)
-      throw new ValueError(`${value} is outside the integers from -2^31 to 2^31 - 1`);
+      throw new OverflowError(`${value} is outside the integers from -2^31 to 2^31 - 1`);
     return this.single(KIND.large, value);
   }
 

@@ -194,6 +194,7 @@ export class ParallelSearch {
     const task = this.nextExpandTask();
     const results = await this.speculate(shared, task);
     if (results === undefined) return round.clearIndex();
+    for (const { coverage } of results) if (coverage !== undefined) search.coverage.merge(coverage);
     const completed = round.completed(chunksIn(task));
     const chunks = await this.commit(shared, task, completed);
     const states = Math.min(task.to - task.from, chunks * task.chunkSize);

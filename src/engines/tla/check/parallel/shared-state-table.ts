@@ -111,7 +111,7 @@ export class SharedStateTable implements StateTable {
   find(hash: number): number {
     const { slots } = this;
     const mask = slots.length - 2;
-    for (let at = (hash << 1) & mask; ; at = (at + 2) & mask) {
+    for (let at = ((hash << 1) & mask) >>> 0; ; at = ((at + 2) & mask) >>> 0) {
       const state = (slots[at + 1] as number) - 1;
       if (state < 0) return -1;
       if (slots[at] === hash && this.hasSuccessorKey(this.segmentOf(state), this.offsetOf(state))) return state;
@@ -174,7 +174,7 @@ export class SharedStateTable implements StateTable {
 
 function addToIndex(slots: Int32Array, hash: number, id: number): void {
   const mask = slots.length - 2;
-  for (let at = (hash << 1) & mask; ; at = (at + 2) & mask) {
+  for (let at = ((hash << 1) & mask) >>> 0; ; at = ((at + 2) & mask) >>> 0) {
     const owner = slots[at + 1] || Atomics.compareExchange(slots, at + 1, 0, id);
     if (owner !== 0 && owner !== id) continue;
     slots[at] = hash;

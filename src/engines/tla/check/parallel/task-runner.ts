@@ -51,6 +51,8 @@ export type Task =
 
 export interface TaskResult {
   readonly work: number;
+  /** The thread's `SearchCoverage.flags`, after an expansion. */
+  readonly coverage?: readonly number[];
   /** `reason` completes "… because". */
   readonly failure?: { readonly chunk: number; readonly reason: string };
 }
@@ -88,7 +90,10 @@ export class TaskRunner {
     const { store } = this.search.model.machine;
     switch (task.kind) {
       case 'expand':
-        return this.speculate(task, (from, to, chunk) => this.expand(task, from, to, chunk));
+        return {
+          ...this.speculate(task, (from, to, chunk) => this.expand(task, from, to, chunk)),
+          coverage: this.search.coverage.flags,
+        };
       case 'edges':
         return this.speculate(task, (from, to) => this.writeEdges(task, from, to));
       case 'commit':
@@ -170,6 +175,7 @@ export class TaskRunner {
     const { machine, properties } = model;
     machine.store.meter.spend(WORK_PER_STEP);
     this.successors += 1;
+    this.search.coverage.observeStep();
     tallies[action] = (tallies[action] as number) + machine.weight;
     const isInModel = search.satisfiesConstraints(action);
     if (isInModel && model.goals.length > 0) this.goals = observeGoals(model, this.goals, this.state);

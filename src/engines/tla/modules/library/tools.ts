@@ -64,6 +64,44 @@ zeroPadN(n, width) ==
       Padded(text) == IF Len(text) >= width THEN text ELSE Padded("0" \o text)
   IN Padded(ToString(n))
 `,
+  Variants: String.raw`
+UNIT == "U_OF_UNIT"
+Variant(name, content) == [tag |-> name, value |-> content]
+VariantTag(variant) == variant.tag
+VariantGetUnsafe(name, variant) == variant.value
+VariantGetOrElse(name, variant, default) == IF variant.tag # name THEN default ELSE variant.value
+VariantFilter(name, S) == {variant.value : variant \in {each \in S : each.tag = name}}
+`,
+  Toolbox: unsupported({ _TETrace: 0, _TEPosition: 0 }),
+  ShiViz: `EXTENDS Toolbox\n${unsupported({ Host: 0, Clock: 0 })}`,
+  HTML: unsupported({
+    HTMLFill: 2,
+    HTMLDocument: 3,
+    HTMLClass: 2,
+    HTMLAttribute: 2,
+    HTMLDefaultStyle: 0,
+    HTMLStyleSheet: 1,
+    HTMLScriptFile: 1,
+    HTMLScript: 1,
+    HTMLLink: 2,
+    HTMLHeader: 3,
+    HTMLBody: 1,
+    HTMLFrame: 2,
+    HTMLGridContainer: 3,
+    HTMLBox: 4,
+    HTMLCircle: 4,
+    HTMLText: 2,
+    HTMLSVG: 4,
+    HTMLSize: 2,
+    HTMLNewLine: 0,
+    HTMLFlexCenterAttributes: 0,
+    HTMLJSLineElems: 2,
+    HTMLJSLine: 4,
+    HTMLJSLineDash: 4,
+    HTMLJSKeyListener: 1,
+    HTMLJSNavigationKey: 2,
+  }),
+  DifferentialEquations: unsupported({ Integrate: 4 }),
   CSV: '',
   Json: '',
   Statistics: '',
@@ -95,3 +133,12 @@ SVGSerialize(svg, frameNamePrefix, frameNumber) ==
   Serialize(SVGElemToString(svg), frameNamePrefix \o zeroPadN(frameNumber, 3) \o ".svg", [format |-> "TXT"])
 `,
 };
+
+/** Declares operators by arity that fail when evaluated. Unlike built-in operators, a user's copy of the module replaces them. */
+function unsupported(arities: Readonly<Record<string, number>>): string {
+  const definitions = Object.entries(arities).map(([name, arity]) => {
+    const parameters = Array.from({ length: arity }, (_, index) => `p${index}`).join(', ');
+    return `${name}${arity === 0 ? '' : `(${parameters})`} == Unsupported("${name}")`;
+  });
+  return ['LOCAL INSTANCE BuiltInFolds', ...definitions].join('\n');
+}

@@ -1,0 +1,54 @@
+/** Adds mutation testing to the result of a search. The verdict remains that of the unchanged specification. */
+import type { Search } from '../../src/engines/tla/check/search.ts';
+import { checkMutants, type Mutant } from '../../src/engines/tla/mutation/check-mutants.ts';
+import { plural } from '../../src/kernel/format.ts';
+import { withNotes } from '../../src/kernel/verdict.ts';
+import type { SpecificationContext } from './context.ts';
+import { locationOf } from './report.ts';
+import type { SpecificationReport } from './schema.ts';
+import { truncate } from './summary.ts';
+
+/** In the order of the list. */
+const STATUS_TEXTS: Readonly<Record<Mutant['status'], string>> = {
+  survived: 'survived',
+  unknown: 'undecided at a limit',
+  error: 'ended in an evaluation error',
+  killed: 'killed',
+};
+const ADVICE =
+  'For each surviving mutant, add the property that its guard protects. A mutant that only removes behaviors needs a liveness property or _POSSIBLE.';
+
+export function withMutants(
+  report: SpecificationReport,
+  search: Search,
+  { budget, progress }: SpecificationContext,
+): SpecificationReport {
+  if (report.verdict !== 'holds')
+    return withNotes(report, ['No mutant was checked, because the specification itself must hold first.']);
+  const mutants = checkMutants(search, budget, progress);
+  if (mutants.length === 0) return withNotes(report, ['No mutant was checked, because no action has a guard.']);
+  const groups = Object.entries(STATUS_TEXTS)
+    .map(([status, text]) => ({ text, members: mutants.filter((each) => each.status === status) }))
+    .filter(({ members }) => members.length > 0);
+  const counts = groups.map(({ text, members }) => `${members.length} ${text}`).join(', ');
+  return {
+    ...withNotes(report, [`${plural(mutants.length, 'mutant')}: ${counts}.`]),
+    mutants: groups
+      .flatMap(({ members }) => members)
+      .map(({ guard: { action, text, at }, mutation, status, detail }) => ({
+        action,
+        mutation,
+        guard: truncate(text),
+        status,
+        detail: truncate(detail),
+        ...locationOf(at),
+      })),
+    next_steps: [
+      ...report.next_steps,
+      ...(mutants.some(({ status }) => status === 'survived') ? [ADVICE] : []),
+      ...(budget.exhausted === undefined
+        ? []
+        : ['To check the remaining mutants, use smaller constants or raise time_limit_ms.']),
+    ],
+  };
+}
