@@ -1,8 +1,8 @@
 /** Runs the transcripts in the docs, and checks that the docs mention only what exists. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { examplesOf, followPage, matches } from '../e2e/transcript.ts';
@@ -20,6 +20,12 @@ const read = (path: string): string => readFileSync(ROOT + path, 'utf8');
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-readme-'));
 const program = join(await builtProgram(), 'quorate.mjs');
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+// Examples import the library by its package name.
+const installed = join(scratch, 'node_modules/quorate');
+mkdirSync(installed, { recursive: true });
+cpSync(`${ROOT}package.json`, join(installed, 'package.json'));
+symlinkSync(dirname(program), join(installed, 'dist'));
 
 /** Returns stdout and stderr, regardless of the exit code. */
 function runInShell(command: string, folder: string): string {

@@ -1,7 +1,7 @@
 /** Built-in operators of the standard modules. All other operators are defined in TLA+ in the modules themselves. */
 
 import { permutationsOf, sizeOfCollection } from '../values/collections.ts';
-import { append, concatenate, head, mergeFunctions, subsequence, tail } from '../values/functions.ts';
+import { append, concatenate, head, isPrefix, mergeFunctions, subsequence, tail } from '../values/functions.ts';
 import { renderJson } from '../values/render-json.ts';
 import { renderValue } from '../values/render-value.ts';
 import { ValueError } from '../values/value-error.ts';
@@ -85,6 +85,7 @@ const COMPARISONS: Readonly<Record<string, (store: ValueStore, a: number, b: num
   '>': (store, a, b) => integer(store, a) > integer(store, b),
   '<=': (store, a, b) => integer(store, a) <= integer(store, b),
   '>=': (store, a, b) => integer(store, a) >= integer(store, b),
+  IsSequencePrefix: isPrefix,
 };
 
 const INFINITE_SETS: Readonly<Record<string, number>> = {

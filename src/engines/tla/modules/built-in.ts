@@ -59,8 +59,8 @@ const OPERATORS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     TLCCache: '00',
   },
   Randomization: { RandomSubset: '00', RandomSetOfSubsets: '000' },
-  // Internal: the library defines its folds and its placeholders with these.
-  BuiltInFolds: { FoldSequence: '200', FoldElements: '200', FindIndex: '1000', Unsupported: '0' },
+  // Internal: the library defines its folds, IsPrefix and its placeholders with these.
+  BuiltInFolds: { FoldSequence: '200', FoldElements: '200', FindIndex: '1000', IsSequencePrefix: '00', Unsupported: '0' },
   // Most of these read or write files, run programs, or read the environment.
   Json: {
     ToJson: '0',

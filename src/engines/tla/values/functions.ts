@@ -1,5 +1,5 @@
 /** Operations on functions, including tuples, sequences and records. */
-import { partAt } from './order.ts';
+import { areEqual, partAt } from './order.ts';
 import { describeValue, indexIn, union } from './sets.ts';
 import { ValueError } from './value-error.ts';
 import { FIRST_REFERENCE, KIND, NO_VALUE, type ValueStore } from './value-store.ts';
@@ -101,6 +101,18 @@ export function subsequence(store: ValueStore, sequence: number, from: number, t
     throw new ValueError(`SubSeq from ${from} to ${to} is out of bounds for ${describeValue(store, sequence)}`);
   store.pushItems(sequence, from - 1, to);
   return store.tuple(to - from + 1);
+}
+
+export function isPrefix(store: ValueStore, prefix: number, sequence: number): boolean {
+  if (store.isKind(prefix, KIND.string) && store.isKind(sequence, KIND.string))
+    return store.nameOf(sequence).startsWith(store.nameOf(prefix));
+  requireSequence(store, prefix);
+  requireSequence(store, sequence);
+  const size = store.sizeOf(prefix);
+  if (size > store.sizeOf(sequence)) return false;
+  for (let index = 0; index < size; index++)
+    if (!areEqual(store, store.item(prefix, index), store.item(sequence, index))) return false;
+  return true;
 }
 
 export function head(store: ValueStore, sequence: number): number {

@@ -2,7 +2,7 @@
 import { compareValues, describeKind, requireComparable } from './order.ts';
 import { renderValue } from './render-value.ts';
 import { ValueError } from './value-error.ts';
-import { FIRST_REFERENCE, INFINITE, KIND, type ValueStore } from './value-store.ts';
+import { FIRST_REFERENCE, HINT_BITS, INFINITE, KIND, type ValueStore } from './value-store.ts';
 
 /** Sets up to this size are searched linearly, since comparing references is cheap. */
 const LINEAR_SEARCH_MAX = 32;
@@ -26,12 +26,18 @@ function indexInLargeSet(store: ValueStore, first: number, size: number, value: 
   const { words } = store;
   const guess = value - (words[first] as number);
   if (guess >= 0 && guess < size && words[first + guess] === value) return guess;
+  const bucket = Math.imul(value + Math.imul(first, 0x85ebca6b), 0x9e3779b1) >>> (32 - HINT_BITS);
+  const hint = store.positionHints[bucket] as number;
+  if (hint < size && words[first + hint] === value) return hint;
   let low = 0;
   let high = size - 1;
   while (low <= high) {
     const middle = (low + high) >>> 1;
     const order = compareValues(store, words[first + middle] as number, value);
-    if (order === 0) return middle;
+    if (order === 0) {
+      store.positionHints[bucket] = middle;
+      return middle;
+    }
     if (order < 0) low = middle + 1;
     else high = middle - 1;
   }

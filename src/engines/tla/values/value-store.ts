@@ -43,6 +43,7 @@ export const KIND = {
 
 export const INFINITE = { naturals: 0, integers: 1, reals: 2, strings: 3, sequences: 4, anything: 5 } as const;
 
+export const HINT_BITS = 13;
 const KIND_BITS = 3;
 const KIND_MASK = (1 << KIND_BITS) - 1;
 const INITIAL_WORDS = 1 << 14;
@@ -77,6 +78,8 @@ export class ValueStore {
   /** The operand stack, which is also replaced when it grows. */
   stack: Int32Array = new Int32Array(1 << 10);
   depth = 0;
+  /** Recent positions of elements in large sets. A hint is verified before use, so it may be stale. */
+  readonly positionHints: Int32Array = new Int32Array(1 << HINT_BITS);
   /** Names from this index on are ordered by their text, so that their order does not depend on earlier evaluations. */
   sortedNamesFrom = WORDS_MAX;
   readonly FALSE: number;

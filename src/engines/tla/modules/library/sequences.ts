@@ -38,7 +38,7 @@ Snoc(elt, seq) == Append(seq, elt)
 Front(s) == SubSeq(s, 1, Len(s) - 1)
 Last(s) == s[Len(s)]
 
-IsPrefix(s, t) == Len(s) <= Len(t) /\ \A i \in 1 .. Len(s) : s[i] = t[i]
+IsPrefix(s, t) == IsSequencePrefix(s, t)
 IsStrictPrefix(s, t) == Len(s) < Len(t) /\ IsPrefix(s, t)
 IsSuffix(s, t) == Len(s) <= Len(t) /\ \A i \in 1 .. Len(s) : s[i] = t[Len(t) - Len(s) + i]
 IsStrictSuffix(s, t) == Len(s) < Len(t) /\ IsSuffix(s, t)

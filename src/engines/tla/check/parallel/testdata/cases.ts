@@ -134,6 +134,7 @@ export function resultOf({ search, liveness }: SpecificationCheck, outcome: Chec
     summary: outcome.finding?.kind ?? outcome.verdict,
     outcome: JSON.parse(json) as unknown,
     taken: search.taken,
+    coverage: outcome.isComplete ? search.coverage.flags : [],
     printed: [...search.model.machine.printed.values()],
     parents: Array.from({ length: search.counts.distinct }, (_, state) => search.parentOf(state)).join(),
     edges: [firstSteps, targets].map((words) => Array.from({ length: words.length }, (_, index) => words.at(index)).join()),
