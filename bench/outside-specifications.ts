@@ -44,7 +44,9 @@ await withTestCommand(async (run) => {
     if (verdict !== 'holds' || exercised.states !== distinct) throw new Error(`${model} differs from TLC: ${summary}`);
     const tlcMs = classPath === undefined ? recordedMs : await timeTlc(classPath, path);
     ratios.push(tlcMs / cpuMs);
-    process.stdout.write(`${model}: ${cpuMs.toFixed(0)} ms, TLC ${tlcMs.toFixed(0)} ms, ratio ${(tlcMs / cpuMs).toFixed(1)}\n`);
+    process.stdout.write(
+      `${model}: ${cpuMs.toFixed(0)} ms, TLC ${tlcMs.toFixed(0)} ms, ratio ${(tlcMs / cpuMs).toFixed(1)}\n`,
+    );
   }
 }, 'spec');
 process.stdout.write(`median ${median(ratios).toFixed(1)}, smallest ${Math.min(...ratios).toFixed(1)}\n`);

@@ -2,7 +2,11 @@ import { expect, test } from 'vitest';
 import { callHandler, definitions } from './testdata/call-handler.ts';
 
 const check = (init: string, next: string, inductive: string) =>
-  callHandler({ specification: definitions('VARIABLE x', `Init == x = ${init}`, `Next == x' = ${next}`), inductive, count: 5000 });
+  callHandler({
+    specification: definitions('VARIABLE x', `Init == x = ${init}`, `Next == x' = ${next}`),
+    inductive,
+    count: 30_000,
+  });
 
 test.each([
   ['0', 'x + 1', 'x \\in Nat /\\ x < 2 ^ 8'],
@@ -24,7 +28,11 @@ test.each([
   ['<< <<0, 0>>, <<0, 0>> >>', 'x \\in [1 .. 2 -> [1 .. 2 -> 0 .. 2]] /\\ \\A n \\in 1 .. 2 : x[n][n] = 0', 9],
   ['[a |-> 0, b |-> 0]', 'x \\in [a : Nat, b : 0 .. 4] /\\ x.a < 2', 10],
 ])('from %s, %s is enumerated in %i states', async (init, inductive, states) => {
-  expect(await check(init, 'x', inductive)).toMatchObject({ verdict: 'holds', basis: 'exhaustive', exercised: { states } });
+  expect(await check(init, 'x', inductive)).toMatchObject({
+    verdict: 'holds',
+    basis: 'exhaustive',
+    exercised: { states },
+  });
 });
 
 test('a small sample of an infinite space is undecided', async () => {

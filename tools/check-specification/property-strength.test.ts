@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import { callHandler, definitions } from './testdata/call-handler.ts';
 
-const CYCLE = definitions('VARIABLE x', 'Shared == x = 1 => x > 0', "Next == Shared /\\ x' = (x + 1) % 200", 'Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)');
+const CYCLE = definitions(
+  'VARIABLE x',
+  'Shared == x = 1 => x > 0',
+  "Next == Shared /\\ x' = (x + 1) % 200",
+  'Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)',
+);
 
 test.each([
   ['[](x = 700 => (x = 800 => FALSE))', ['premise']],
@@ -21,7 +26,12 @@ test.each([
 });
 
 test('a checkpoint keeps the premises that were true before it', async () => {
-  const { checkpoint } = await callHandler({ specification: CYCLE, invariants: ['Shared', 'x = 700 => FALSE'], max_states: 10, simulate: false });
+  const { checkpoint } = await callHandler({
+    specification: CYCLE,
+    invariants: ['Shared', 'x = 700 => FALSE'],
+    max_states: 10,
+    simulate: false,
+  });
   expect((await callHandler({ continue: checkpoint })).vacuous).toMatchObject([{ text: 'x = 700' }]);
 });
 
@@ -37,13 +47,23 @@ test('each mutant has the result of the same edit to the source', async () => {
   const { mutants = [], verdict } = await callHandler({ ...request, specification, mutate: true });
   expect([verdict, mutants.length, new Set(mutants.map(({ status }) => status)).size]).toEqual(['holds', 6, 4]);
   for (const { guard, mutation, status } of mutants) {
-    const edited = await callHandler({ ...request, specification: specification.replace(guard, mutation === 'drop' ? 'TRUE' : `~(${guard})`) });
-    expect(status, `${mutation} ${guard}`).toBe({ holds: 'survived', violated: 'killed', unknown: edited.errors ? 'error' : 'unknown' }[edited.verdict]);
+    const edited = await callHandler({
+      ...request,
+      specification: specification.replace(guard, mutation === 'drop' ? 'TRUE' : `~(${guard})`),
+    });
+    expect(status, `${mutation} ${guard}`).toBe(
+      { holds: 'survived', violated: 'killed', unknown: edited.errors ? 'error' : 'unknown' }[edited.verdict],
+    );
   }
 });
 
 test('mutation leaves the control flow of PlusCal alone', async () => {
-  const specification = definitions('(* --algorithm A { variable x = 0; process (p \\in 1 .. 2) { a: await x = 0; x := x + 1; b: x := 0 } } *)');
+  const specification = definitions(
+    '(* --algorithm A { variable x = 0; process (p \\in 1 .. 2) { a: await x = 0; x := x + 1; b: x := 0 } } *)',
+  );
   const { mutants } = await callHandler({ specification, invariants: ['x < 2'], mutate: true });
-  expect(mutants?.map(({ guard, detail }) => [guard, detail])).toEqual([['x = 0', 'x < 2'], ['x = 0', 'deadlock']]);
+  expect(mutants?.map(({ guard, detail }) => [guard, detail])).toEqual([
+    ['x = 0', 'x < 2'],
+    ['x = 0', 'deadlock'],
+  ]);
 });

@@ -125,9 +125,9 @@ describe('unused input', () => {
     });
   });
 
-  test('clocks of different kinds withhold holds', async () => {
+  test('clocks of different kinds are an error', async () => {
     const trace = [logOf({ action: 'Receive', clock: 1 }), logOf({ action: 'Add', clock: { b: 2 } })];
-    expect((await resultOf({ specification, trace })).verdict).toBe('unknown');
+    await expect(resultOf({ specification, trace })).rejects.toThrow('cannot be compared with a timestamp');
   });
 
   test.each([

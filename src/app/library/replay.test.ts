@@ -31,12 +31,19 @@ test('covers every transition, without symmetry reduction', async () => {
 });
 
 test('accepts code that makes only one of the allowed choices', async () => {
-  expect(await replayBehaviors(model, driverWith({ Lower: (counts, { n }) => counts.set(n, 1) }))).toMatchObject({ verdict: 'holds', covered: 18 });
+  expect(await replayBehaviors(model, driverWith({ Lower: (counts, { n }) => counts.set(n, 1) }))).toMatchObject({
+    verdict: 'holds',
+    covered: 18,
+  });
 });
 
 test('reports a shortest behavior, the action and the differing values', async () => {
   const driver = driverWith({ Add: (counts, { n }) => counts.set(n, counts.get('b') === 2 ? 7 : counts.get(n)! + 1) });
-  const mismatch = { action: 'Add', behavior: [{}, { args: { n: 'b' } }, { args: { n: 'b' } }, { args: { n: 'a' } }], differences: [{ path: 'count[a]', expected: '1', actual: '7' }] };
+  const mismatch = {
+    action: 'Add',
+    behavior: [{}, { args: { n: 'b' } }, { args: { n: 'b' } }, { args: { n: 'a' } }],
+    differences: [{ path: 'count[a]', expected: '1', actual: '7' }],
+  };
   await expect(replayBehaviors(model, driver)).rejects.toMatchObject({ name: 'VerdictError', result: { mismatch } });
 });
 
@@ -52,7 +59,9 @@ test.each([
 test('a counterexample shows whether the code has the design bug', async () => {
   const violated = { ...model, invariants: ['\\A n \\in Node : count[n] < 2'] };
   expect((await replayCounterexample(violated, driverWith())).reproduced).toBe(true);
-  expect((await replayCounterexample(violated, driverWith({ Add: (counts, { n }) => counts.set(n, 1) }))).reproduced).toBe(false);
+  expect(
+    (await replayCounterexample(violated, driverWith({ Add: (counts, { n }) => counts.set(n, 1) }))).reproduced,
+  ).toBe(false);
   await expect(replayBehaviors(violated, driverWith())).rejects.toThrow('replayCounterexample');
   await expect(replayCounterexample(model, driverWith())).rejects.toThrow('no counterexample');
 });

@@ -8,7 +8,9 @@ const folder = mkdtempSync(join(tmpdir(), 'quorate-tlc-'));
 const library = join(folder, 'lib');
 afterAll(() => rmSync(folder, { recursive: true }));
 mkdirSync(library);
-writeFileSync(join(library, 'M.tla'), String.raw`---- MODULE M ----
+writeFileSync(
+  join(library, 'M.tla'),
+  String.raw`---- MODULE M ----
 EXTENDS Naturals, TLC
 CONSTANT N
 ASSUME N > 0
@@ -26,7 +28,8 @@ Asserting == Assert(x < 1, "large") /\ Next
 Failing == x' = <<1>>[x + 1]
 Undefined == <<1>>[x + 1] = 1
 ====
-`);
+`,
+);
 
 function moduleWith(text: string, config?: string): string {
   const path = join(mkdtempSync(join(folder, 'case-')), 'MC');
@@ -36,7 +39,9 @@ function moduleWith(text: string, config?: string): string {
 }
 
 const tlc = (...args: string[]) =>
-  runQuorate(['tlc', '-Xmx1g', `-DTLA-Library=${library}`, '-cp', 'tla2tools.jar', 'tlc2.TLC', ...args], '', 80, { environment: { SIZE: '4', SECRET: 'x' } });
+  runQuorate(['tlc', '-Xmx1g', `-DTLA-Library=${library}`, '-cp', 'tla2tools.jar', 'tlc2.TLC', ...args], '', 80, {
+    environment: { SIZE: '4', SECRET: 'x' },
+  });
 const SPEC = 'CONSTANT N = 2 SPECIFICATION Spec';
 
 // The exit codes and lines are those of TLC at tlaplus/tlaplus cc6b616.
@@ -61,10 +66,22 @@ test.each([
 
 test.each([
   ['EXTENDS Missing', SPEC, 150],
-  ['EXTENDS M, ShiViz, HTML, Variants\nASSUME VariantFilter("A", {Variant("A", 1), Variant("B", 2)}) = {1}', `${SPEC} ALIAS Missing`, 0],
+  [
+    'EXTENDS M, ShiViz, HTML, Variants\nASSUME VariantFilter("A", {Variant("A", 1), Variant("B", 2)}) = {1}',
+    `${SPEC} ALIAS Missing`,
+    0,
+  ],
   ['EXTENDS M, IOUtils\nASSUME DOMAIN IOEnv = {"SIZE"} /\\ atoi(IOEnv.SIZE) = 4', SPEC, 0],
-  ["EXTENDS M\nCrash(k) == x' = k\nAll == Next \\/ Crash(9)", 'CONSTANT N = 1 Crash <- FALSE INIT Init NEXT All INVARIANT Small', 0],
-  ['VARIABLE x\nI == INSTANCE M WITH N <- 2\nJ == INSTANCE M WITH N <- 2\nYes == TRUE\nInv == I!Positive /\\ (x = 0 => ~J!Positive)', 'CONSTANT I!Positive <- Yes SPECIFICATION I!Spec INVARIANT Inv', 0],
+  [
+    "EXTENDS M\nCrash(k) == x' = k\nAll == Next \\/ Crash(9)",
+    'CONSTANT N = 1 Crash <- FALSE INIT Init NEXT All INVARIANT Small',
+    0,
+  ],
+  [
+    'VARIABLE x\nI == INSTANCE M WITH N <- 2\nJ == INSTANCE M WITH N <- 2\nYes == TRUE\nInv == I!Positive /\\ (x = 0 => ~J!Positive)',
+    'CONSTANT I!Positive <- Yes SPECIFICATION I!Spec INVARIANT Inv',
+    0,
+  ],
 ])('%j with %s exits with %i', async (text, config, expected) => {
   const { exitCode, out, err } = await tlc(moduleWith(text, config));
   expect(exitCode, out + err).toBe(expected);
@@ -72,7 +89,9 @@ test.each([
 
 test('applies flags on either side of the module', async () => {
   const config = moduleWith('', 'CONSTANT N = 2 INIT Init NEXT Up');
-  expect((await tlc('-deadlock', 'M.tla', '-config', config, '-checkpoint', '0', '-dump', 'dot', config)).exitCode).toBe(0);
+  expect(
+    (await tlc('-deadlock', 'M.tla', '-config', config, '-checkpoint', '0', '-dump', 'dot', config)).exitCode,
+  ).toBe(0);
   expect(readFileSync(`${config}.dot`, 'utf8')).toContain('1 -> 2 [label="Up"];');
   expect(await tlc('-simulate', 'num=3', '-depth', '5', moduleWith('EXTENDS M', SPEC))).toMatchObject({ exitCode: 0 });
 });
@@ -88,7 +107,10 @@ test('quorate spec parses without constants, and rejects a missing folder', asyn
 });
 
 test('an edited translation withholds holds, unless it is selected', async () => {
-  const path = moduleWith("(* --algorithm A { variable x = 0; { a: x := 0 } } *)\n\\* BEGIN TRANSLATION\nVARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x\n\\* END TRANSLATION\nZero == x = 0", 'SPECIFICATION Spec INVARIANT Zero');
+  const path = moduleWith(
+    "(* --algorithm A { variable x = 0; { a: x := 0 } } *)\n\\* BEGIN TRANSLATION\nVARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x\n\\* END TRANSLATION\nZero == x = 0",
+    'SPECIFICATION Spec INVARIANT Zero',
+  );
   expect((await runQuorate(['spec', `${path}.tla`])).exitCode).toBe(3);
   expect((await runQuorate(['spec', `${path}.tla`, '--use-translation'])).exitCode).toBe(1);
   expect((await tlc(path)).exitCode).toBe(12);

@@ -18,7 +18,14 @@ const BYPASSED_CALLS = 64 * LOOKUPS_PER_REVIEW;
 /** The cost of a lookup, in the meter's units of work. */
 const WORK_PER_LOOKUP = 2;
 
-const COSTLY: ReadonlySet<Expression['kind']> = new Set(['filter', 'map', 'choose', 'function', 'quantified', 'except']);
+const COSTLY: ReadonlySet<Expression['kind']> = new Set([
+  'filter',
+  'map',
+  'choose',
+  'function',
+  'quantified',
+  'except',
+]);
 const COSTLY_OPERATORS: ReadonlySet<string> = new Set(['SUBSET', 'UNION', '\\cup', '\\cap', '\\']);
 
 /** Adds a cache if the expression iterates over a set and reads few enough slots to form a key. */

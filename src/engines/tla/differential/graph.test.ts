@@ -25,6 +25,8 @@ test.each(range(1, 15))('seed %i', async (seed) => {
 
   expect(report.vacuous?.map((each) => each.text) ?? []).toEqual([
     ...STATES.filter((state) => !depths.has(state)).map((state) => `state = ${state}`),
-    ...['x', 'y', 'z'].filter((name) => pairs.every(([from, to]) => environmentOf(from)[name] === environmentOf(to)[name])),
+    ...['x', 'y', 'z'].filter(
+      (name) => pairs.length > 0 && pairs.every(([from, to]) => environmentOf(from)[name] === environmentOf(to)[name]),
+    ),
   ]);
 });

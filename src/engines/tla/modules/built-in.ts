@@ -60,7 +60,13 @@ const OPERATORS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   Randomization: { RandomSubset: '00', RandomSetOfSubsets: '000' },
   // Internal: the library defines its folds, IsPrefix and its placeholders with these.
-  BuiltInFolds: { FoldSequence: '200', FoldElements: '200', FindIndex: '1000', IsSequencePrefix: '00', Unsupported: '0' },
+  BuiltInFolds: {
+    FoldSequence: '200',
+    FoldElements: '200',
+    FindIndex: '1000',
+    IsSequencePrefix: '00',
+    Unsupported: '0',
+  },
   // Most of these read or write files, run programs, or read the environment.
   Json: {
     ToJson: '0',

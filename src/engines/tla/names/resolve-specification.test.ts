@@ -63,7 +63,7 @@ describe('undefined names', () => {
     ['A == TRUE && FALSE', '1: "&&" is not defined; "and" is written "/\\".'],
     [
       'EXTENDS Missing',
-      '1: module Missing was not found; a standard or community module, or a module that is passed with the specification',
+      '1: module Missing was not found; a standard or community module, or a module that is passed with the specification; If it is in another folder, add that folder: module_path=["lib"].',
     ],
   ])('%s', (text, problem) => {
     expect(problemsOf(text)).toEqual([problem]);

@@ -166,7 +166,7 @@ Termination == <>(pc = "Done")`;
 
   it('is replaced when the algorithm has changed', () => {
     const { notes } = translate(moduleWith(WITH_END.replace('total + 1', 'total + 2'), marked(EXPECTED_TRANSLATION)));
-    expect(notes).toEqual([expect.stringMatching(/^3: the translation in the file was ignored .* in Pay;/)]);
+    expect(notes).toEqual([expect.stringMatching(/^3: the translation in the file was ignored .* in Pay$/)]);
   });
 });
 

@@ -104,15 +104,29 @@ export function subsequence(store: ValueStore, sequence: number, from: number, t
 }
 
 export function isPrefix(store: ValueStore, prefix: number, sequence: number): boolean {
-  if (store.isKind(prefix, KIND.string) && store.isKind(sequence, KIND.string))
-    return store.nameOf(sequence).startsWith(store.nameOf(prefix));
-  requireSequence(store, prefix);
-  requireSequence(store, sequence);
-  const size = store.sizeOf(prefix);
-  if (size > store.sizeOf(sequence)) return false;
-  for (let index = 0; index < size; index++)
-    if (!areEqual(store, store.item(prefix, index), store.item(sequence, index))) return false;
+  if (prefix < FIRST_REFERENCE || sequence < FIRST_REFERENCE) return isStringPrefix(store, prefix, sequence);
+  // Reads the words directly, because log specifications call this in their innermost loops.
+  const { words } = store;
+  const left = prefix - FIRST_REFERENCE;
+  const right = sequence - FIRST_REFERENCE;
+  const leftHeader = words[left] as number;
+  const rightHeader = words[right] as number;
+  if ((leftHeader & 7) !== KIND.tuple || (rightHeader & 7) !== KIND.tuple)
+    return isStringPrefix(store, prefix, sequence);
+  const size = leftHeader >>> 3;
+  if (size > rightHeader >>> 3) return false;
+  store.meter.spend(size);
+  for (let index = 1; index <= size; index++)
+    if (!areEqual(store, words[left + index] as number, words[right + index] as number)) return false;
   return true;
+}
+
+function isStringPrefix(store: ValueStore, prefix: number, text: number): boolean {
+  if (store.isKind(prefix, KIND.string) && store.isKind(text, KIND.string))
+    return store.nameOf(text).startsWith(store.nameOf(prefix));
+  throw new ValueError(
+    `expected two sequences, found ${describeValue(store, prefix)} and ${describeValue(store, text)}`,
+  );
 }
 
 export function head(store: ValueStore, sequence: number): number {
