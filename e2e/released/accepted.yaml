@@ -79,6 +79,8 @@ c8bd43fd:
   - change: 'fields generate_retry_config {"operation":"POST /orders"* .warnings[].*: is gone'
     because: the list is empty, because the settings no longer retry errors that may follow the effect of an operation that is not idempotent.
 215af5a5:
+  - change: 'arguments check_specification.max_states: left out, it was 100000000, and is 1400000000'
+    because: the default is still the maximum, and the unchanged memory limit ends a search first.
   - change: 'fields analyze_quorum {"system":"cassandra","sites":{"a":3,"b":1}} brief .*: is gone'
     because: the released verdict was wrong. A brief result has exercised and checks only to qualify holds.
   - change: 'fields plan_recovery {"system":"etcd","scenario":"* dead*"} * .outline: is gone'

@@ -38,14 +38,15 @@ export async function prepareCheck(
 ): Promise<CheckInput> {
   if (request.continue === undefined) return { ...loadSpecification(request, files), input: request };
   const { header, from } = await loadCheckpoint(store, KIND, request.continue);
-  const { input: before, read: readBefore, semantics } = header as Header;
+  const { input: before, read: readBefore, semantics = 1 } = header as Header;
   const input = mergeRequests(before, request);
   const current = loadSpecification(input, files);
   const changed = [...new Set([...Object.keys(readBefore), ...Object.keys(current.read)])].filter(
     (name) => readBefore[name] !== current.read[name],
   );
   if (changed.length === 0) {
-    const isOutdated = semantics === undefined ? usesCorrectedConstruct(input, files) : semantics !== SEMANTICS;
+    const isOutdated =
+      semantics > SEMANTICS || (semantics < SEMANTICS && usesCorrectedConstruct(input, files, semantics));
     const note =
       'The checkpoint was created by another version, which may have evaluated this specification differently';
     return isOutdated ? { ...current, input, note: `${note}: the check was restarted.` } : { ...current, input, from };

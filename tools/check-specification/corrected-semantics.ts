@@ -9,10 +9,12 @@ import type { SpecificationRequest } from './schema.ts';
 /** Raise this when a correction changes the states or the verdict of any specification: checkpoints then restart. */
 export const SEMANTICS = 3;
 
+/** Version 2 could skip an assertion or an error in a large \E, which PlusCal also generates. */
+const EXISTS = /\\E|\\exists|∃|\balgorithm\b/;
 const BINDS_NAMES = /:|\|->|\bLET\b/;
 const CORRECTED = /<-|!(?:\d|<<|>>)|\b(?:ENABLED|Random\w+|TLC[GS]et|PrintT?|macro|procedure)\b/;
 
-export function usesCorrectedConstruct(input: SpecificationRequest, files: TextFiles): boolean {
+export function usesCorrectedConstruct(input: SpecificationRequest, files: TextFiles, semantics: number): boolean {
   const { specification = '', modules = {}, config = '', constants = {} } = input;
   const { invariants = [], properties = [], constraints = [] } = input;
   const texts = [specification, ...Object.values(modules), ...invariants, ...properties, ...constraints];
@@ -21,6 +23,7 @@ export function usesCorrectedConstruct(input: SpecificationRequest, files: TextF
     (path === input.path || path.endsWith('.tla') ? texts : configurations).push(
       files.read(path, ({ chunks }) => [...chunks].join('')),
     );
+  if (semantics === 2) return texts.some((text) => EXISTS.test(text));
   const defined = new Set(namesIn(texts, /\b(\w+)\s*==/g));
   const overridesDefinition = namesIn(configurations, /\b(\w+)\s*=/g).some((name) => defined.has(name));
   const bindsNames = Object.values(constants).some((value) => BINDS_NAMES.test(String(value)));

@@ -52,7 +52,7 @@ export function createProcessContext(program: string): CliContext {
     stateDirectory: state,
     runs,
     interruption: createInterruptSignal,
-    createExecutor: (namedRoots = [], timeLimitMs) => {
+    createExecutor: (namedRoots = [], timeLimitMs, limitsResultSize = true) => {
       const fileRoots = [...workingRoots, ...namedRoots];
       const files = createTextFiles(fileRoots, process.cwd());
       // A user with shell access can start any program anyway, so programs are not confined.
@@ -61,7 +61,14 @@ export function createProcessContext(program: string): CliContext {
       const programs = createPrograms({ ...scope, simulator: { script: program } }, 0);
       const threads = { script: program, fileRoots, workingDirectory: process.cwd() };
       return createInterruptibleExecutor(
-        { script: program, runDirectory: runDirectory(state), fileRoots, workingDirectory: process.cwd(), timeLimitMs },
+        {
+          script: program,
+          runDirectory: runDirectory(state),
+          fileRoots,
+          workingDirectory: process.cwd(),
+          timeLimitMs,
+          limitsResultSize,
+        },
         createInProcessExecutor({
           registry: { find: findTool },
           runs,
@@ -72,6 +79,7 @@ export function createProcessContext(program: string): CliContext {
           runParts,
           threads,
           timeLimitMs,
+          limitsResultSize,
         }),
       );
     },

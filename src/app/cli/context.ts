@@ -20,7 +20,11 @@ export interface CliContext {
    * read files in the working directory and in the user-specified `fileRoots`. `timeLimitMs` may exceed a host's
    * timeout.
    */
-  readonly createExecutor: (fileRoots?: readonly string[], timeLimitMs?: number) => ToolExecutor;
+  readonly createExecutor: (
+    fileRoots?: readonly string[],
+    timeLimitMs?: number,
+    limitsResultSize?: boolean,
+  ) => ToolExecutor;
   /** Creates an executor that runs tools in a worker pool, as the server does. */
   readonly createPooledExecutor: (fileRoots?: readonly string[], programsFolder?: string) => ToolExecutor;
   /**

@@ -155,7 +155,8 @@ export function startToolWorker(findTool: FindTool): void {
       timeLimitMs: hasTimeLimit ? undefined : timeLimitMs,
     };
     const deadline = { tool: tool.value, queuedMs, leftMs: scope?.timeLimitMs, interrupt: () => abort.abort() };
-    const run = () => callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment));
+    const run = () =>
+      callTool(tool.value, args, (input) => createToolContext(tool.value, input, environment), start.limitsResultSize);
     try {
       return await runUntilDeadline(deadline, run);
     } finally {

@@ -22,6 +22,8 @@ export interface WorkerStart {
   readonly toolThreads?: { readonly defaultCount: number; readonly countMax: number };
   /** Overrides the default time limit for calls that do not set their own. */
   readonly timeLimitMs?: number | undefined;
+  /** False returns a long result in full, instead of storing it as a run. */
+  readonly limitsResultSize?: boolean;
 }
 
 /** One part of a call, see `ToolDefinition.part`. */

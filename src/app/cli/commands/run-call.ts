@@ -21,6 +21,8 @@ export interface RunCallOptions {
   /** Paths that the call may read in addition to the working directory. */
   readonly folders?: readonly string[];
   readonly timeLimitMs?: number;
+  /** False for a result that goes to a file and is too large to page through a stored run. */
+  readonly limitsResultSize?: boolean;
   /** Returns the input of a follow-up call that continues this result, or undefined if the result is final. */
   readonly nextInput?: (result: ToolResult) => object | undefined;
   /** Transforms the result before it is printed, e.g. to move parts of it to files. */
@@ -35,6 +37,7 @@ export async function runCall(
     json,
     folders,
     timeLimitMs,
+    limitsResultSize,
     nextInput = () => undefined,
     postProcess = (result) => Promise.resolve(result),
   }: RunCallOptions,
@@ -44,7 +47,7 @@ export async function runCall(
   const isDetailed = cli.runningCommand().opts().detailed === true && 'response_format' in tool.input.shape;
   const withFormat = (request: unknown): unknown =>
     isDetailed && isInput(request) ? { response_format: 'detailed', ...request } : request;
-  const executor = createExecutor(folders, timeLimitMs);
+  const executor = createExecutor(folders, timeLimitMs, limitsResultSize);
   const bar = createProgressBar(terminal);
   // Other tools have no state to save, so Ctrl-C terminates the process unless they ask to handle it.
   const interruption = isResumable(tool) ? listenForInterrupt() : undefined;

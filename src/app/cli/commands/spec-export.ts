@@ -42,15 +42,14 @@ export function graphFormat({ graph }: ExportFlags): 'dot' | 'json' | undefined 
   return /\.(?:dot|gv)$/i.test(graph) ? 'dot' : 'json';
 }
 
-/** Returns the result without its graph. */
+/** Returns the result without its graph. The result must not be truncated. */
 export async function writeGraph(
   result: ToolResult,
   path: string | undefined,
-  executor: ToolExecutor,
   terminal: Pick<Terminal, 'err'>,
 ): Promise<ToolResult> {
   if (path === undefined) return result;
-  const { graph, ...rest } = await restoreResult(result, executor, (part) => part === 'graph');
+  const { graph, ...rest } = result;
   if (typeof graph !== 'string')
     return withNotes({ ...rest, summary: String(result.summary) }, [describeUnwritten(path)]);
   await writeText(path, graph, terminal);

@@ -209,6 +209,7 @@ async function check(cli: CommandContext, file: string, flags: SpecFlags, junit:
     json: flags.json === true,
     folders: [...readable, ...[...(trace ?? []), ...paths, ...modulePath].flatMap(readablePaths)],
     timeLimitMs: resolveTimeLimitMs(flags.timeLimitMs ?? (isOpenEnded ? SIMULATION_TIME_LIMIT_MS : TIME_LIMIT_MS), 0),
+    limitsResultSize: (flags.graph ?? flags.cover) === undefined,
     postProcess: async (result, executor) => {
       // Errors in the specification text count as bad input. Parsing and evaluating check nothing, so they are done.
       if (result.errors !== undefined) ownCode = EXIT.badInput;
@@ -216,12 +217,7 @@ async function check(cli: CommandContext, file: string, flags: SpecFlags, junit:
       addTestCases(junit, result);
       const noted = withNotes({ ...result, summary: String(result.summary) }, repeatedConstants(flags.constant));
       const rest = exported === undefined ? noted : await writeBehaviors(noted, exported, executor, cli.terminal);
-      return writeOutputFiles(
-        await writeGraph(rest, flags.graph, executor, cli.terminal),
-        diagrams,
-        executor,
-        cli.terminal,
-      );
+      return writeOutputFiles(await writeGraph(rest, flags.graph, cli.terminal), diagrams, executor, cli.terminal);
     },
   });
   return ownCode ?? code;

@@ -11,7 +11,6 @@ import type { CommandContext } from '../context.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { createProgressBar } from '../progress-bar.ts';
-import { restoreResult } from './restore-result.ts';
 import { writeGraph } from './spec-export.ts';
 import { environmentOf, javaOptions, readablePaths, specificationFiles } from './spec-files.ts';
 import { parseTlcArguments, type TlcCall } from './tlc-arguments.ts';
@@ -69,6 +68,7 @@ async function check(cli: CommandContext, { input, stopAfterMs, dump }: TlcCall)
   const executor = cli.createExecutor(
     [...readable, ...[...input.module_path, ...paths].flatMap(readablePaths)],
     stopAfterMs ?? TIME_LIMIT_MS,
+    false,
   );
   const bar = createProgressBar(cli.terminal);
   try {
@@ -80,12 +80,7 @@ async function check(cli: CommandContext, { input, stopAfterMs, dump }: TlcCall)
     );
     bar.clear();
     if (!outcome.ok) throw new FailureError(outcome.failure);
-    return (await writeGraph(
-      await restoreResult(outcome.value, executor),
-      dump,
-      executor,
-      cli.terminal,
-    )) as SpecificationResult;
+    return (await writeGraph(outcome.value, dump, cli.terminal)) as SpecificationResult;
   } finally {
     await executor.close();
   }
