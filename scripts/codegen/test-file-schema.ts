@@ -1,5 +1,7 @@
 /** Generates the JSON schema of `quorate.yaml`, which editors use for completion and validation. */
+
 import * as z from 'zod';
+import { crashFileSchema } from '../../tools/test-implementation/crashes/crash-file-schema.ts';
 import { nodeFileSchema } from '../../tools/test-implementation/nodes/node-file-schema.ts';
 import { testFileSchema } from '../../tools/test-implementation/servers/test-file-schema.ts';
 import { serviceFileSchema } from '../../tools/test-implementation/services/service-file-schema.ts';
@@ -9,7 +11,10 @@ import { layoutJson } from './layout-json.ts';
 export function generateTestFileSchema(): GeneratedFile {
   const schema = {
     title: 'quorate test file',
-    ...z.toJSONSchema(z.union([testFileSchema, nodeFileSchema, serviceFileSchema]), { io: 'input', target: 'draft-7' }),
+    ...z.toJSONSchema(z.union([testFileSchema, nodeFileSchema, serviceFileSchema, crashFileSchema]), {
+      io: 'input',
+      target: 'draft-7',
+    }),
   };
   // `$comment` only marks fields for the tool list.
   const text = JSON.stringify(schema, (key, value: unknown) => (key === '$comment' ? undefined : value));

@@ -1,35 +1,52 @@
-/** Disk faults on the data folders of servers. */
+/** Disk faults on data folders, and the recording of file operations from which crash states are built. */
+import type { DiskImage } from './disk-model/disk-image.ts';
+import type { DiskModel, FileHistory } from './disk-model/file-history.ts';
 import type { Prng } from './prng.ts';
 
 export const DAMAGE_KINDS = ['truncate', 'corrupt', 'wipe'] as const;
 export type DamageKind = (typeof DAMAGE_KINDS)[number];
 
+/** The lines that a supervised program accepts on its input. */
+export const SUPERVISOR_COMMANDS = { slowSyncs: 'd', holdSyncs: 's', awaitRename: 'r', powerOff: 'p' };
+/** The supervisor logs this line once it has reached the requested moment. */
+export const MOMENT_REACHED = 'quorate: power-loss: holding syncs';
+
 export interface Disks {
-  /**
-   * Returns the path of the power-loss supervisor, which is compiled at first use. `PATH FOLDER COMMAND...` runs a
-   * server. After any line on its input, it kills the server, drops the unsynced writes, logs a report and exits.
-   */
-  powerLossSupervisor(): Promise<string>;
+  readonly cores: number;
+  /** Starts a recording. The current contents of the folder count as durable. */
+  record(folder: string, options: RecordingOptions): Promise<Recorder>;
+  /** Replaces the contents of a folder that no program uses. */
+  restore(folder: string, image: DiskImage): void;
+  /** Saves an image, and optionally the output before the crash, in a new folder for the user. Returns its path. */
+  keep(name: string, image: DiskImage, output?: string): string;
   /** Damages the folder of a stopped server. Returns a description, or undefined if the folder holds no data. */
   damage(folder: string, kind: DamageKind, rng: Prng): string | undefined;
 }
 
-export interface PowerLossReport {
-  /** The writes to files in the data folder since the server started. */
-  readonly writes: number;
-  /** The files that had unsynced data, and the number of bytes that were dropped. */
-  readonly files: number;
-  readonly bytes: number;
-  /** The files that kept their unsynced writes, because they exceeded a limit of the supervisor. */
-  readonly exempt: number;
-  /** The reason why nothing was dropped, or an empty string. */
-  readonly declined: string;
+export interface RecordingOptions {
+  readonly model: DiskModel;
+  /** The number of commands that run under the wrapper. */
+  readonly processes: number;
+  readonly capturesOutput?: boolean;
 }
 
-const REPORT = /quorate: power-loss: (\{"writes":\d+,"files":\d+,"bytes":\d+,"exempt":\d+,"declined":"[\w /-]*"\})$/;
+export interface Recorder {
+  /** The words that run a command under the supervisor. */
+  readonly wrapper: readonly string[];
+  /** Call it after the commands have ended. Resolves with a clause that says why if the recording is unusable. */
+  finish(): Promise<Recording | string>;
+}
 
-/** Returns undefined for any other log line. */
-export function parsePowerLossReport(line: string): PowerLossReport | undefined {
-  const json = REPORT.exec(line)?.[1];
-  return json === undefined ? undefined : (JSON.parse(json) as PowerLossReport);
+export interface Recording {
+  readonly history: FileHistory;
+  readonly output: Uint8Array;
+  /** The paths whose real contents differ from the recorded ones. */
+  readonly unobserved: readonly string[];
+  /** The files outside the folder that the program wrote, and those that it also synced. */
+  readonly writtenOutside: readonly string[];
+  readonly syncedOutside: readonly string[];
+  /** Whether the data contains the folder's own path, so that it may not work elsewhere. */
+  containsOwnPath(): boolean;
+  /** Turns the folder into the image, and leaves unobserved files alone. Returns one that prevents this. */
+  rollBack(image: DiskImage): string | undefined;
 }

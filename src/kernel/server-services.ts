@@ -33,6 +33,8 @@ export interface LaunchOptions {
   /** Folders to append to PATH. A `*` matches folder names. */
   readonly path?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  /** The whole standard input. */
+  readonly input?: string;
   /** The result of `Namespaces.enter`. */
   readonly enter?: readonly string[] | undefined;
   /** Words that precede the command. They come from quorate, so they are exempt from confinement. */

@@ -1,4 +1,4 @@
-/** Handles `test_implementation`: chooses between a service test, deterministic simulation and real processes. */
+/** Handles `test_implementation`: chooses between a service test, a crash test, deterministic simulation and real processes. */
 
 import { NODES } from '../../src/engines/harness/drivers/nodes/driver.ts';
 import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
@@ -11,6 +11,8 @@ import { formatList, plural } from '../../src/kernel/format.ts';
 import { BuildTimeout, NotSimulatable } from '../../src/kernel/sandbox.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
+import { runCommandTest } from './crashes/command-test.ts';
+import { describesCrashTest } from './crashes/crash-file-schema.ts';
 import { rejectUnsupportedFaults, requestedFaults } from './driver-support.ts';
 import { ignoredWithFile } from './ignored-arguments.ts';
 import { loadWorkload } from './load-workload.ts';
@@ -41,6 +43,7 @@ export async function handleTestImplementation(input: TestRequest, context: Test
   const isFileOnly = file !== undefined && (program ?? server ?? client ?? store) === undefined;
   const source = isFileOnly ? await context.programs.servers?.readTestFile({ file }) : undefined;
   if (source !== undefined && describesService(source.document)) return runServiceTest(source, input, context);
+  if (source !== undefined && describesCrashTest(source.document)) return runCommandTest(source, input, context);
   const loaded = await loadNodeFile(input, context);
   const report = await runInBestMode(applyScenario(loaded), context);
   return input.file === undefined ? report : withNotes(report, ignoredWithFile(loaded, context.providedArguments));

@@ -12,16 +12,17 @@ import type { TestRequest } from './schema.ts';
 
 const MODULE_PATH = /\.[cm]?[jt]s$/;
 
-export async function loadWorkload({ workload }: TestRequest, programs: Programs): Promise<Workload> {
+export async function loadWorkload({ workload, program }: TestRequest, programs: Programs): Promise<Workload> {
   if (MODULE_PATH.test(workload)) return moduleWorkload(workload, await programs.loadWorkload(workload));
   const builtIn = builtInWorkload(workload);
   if (builtIn !== undefined) return builtIn;
-  const closest = closestName(workload, workloadNames());
+  const names = workloadNames(({ runsOn }) => runsOn.includes(program === undefined ? 'servers' : 'nodes'));
+  const closest = closestName(workload, names);
   return fail('input/invalid', {
     message: `there is no such workload${closest === undefined ? '' : `; did you mean ${closest}?`}`,
     path: 'workload',
     received: renderReceived(workload),
-    expected: `one of ${workloadNames().join(', ')}, or the path of a .ts or .js module`,
+    expected: `one of ${names.join(', ')}, or the path of a .ts or .js module`,
     nextStep: 'For your own API, start from quorate example bank.',
   });
 }

@@ -160,6 +160,8 @@ function serverPlanOf(request: LoadedRequest): ServerPlan {
   return {
     ...plan,
     network,
+    diskModel: request.disk_model,
+    keepsCrashes: request.keep,
     schedule: faults === undefined ? plan.schedule : scheduleFor(faults.map(resolveFaultName), plan),
     timeouts: {
       readyMs: toMs(timeouts.ready) ?? plan.timeouts.readyMs,

@@ -8,6 +8,7 @@ import { runTest } from '../../src/engines/harness/drivers/real-time/runner.ts';
 import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
 import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import type { TestPlan, TestRun } from '../../src/engines/harness/test-plan.ts';
+import type { TestRecord } from '../../src/engines/harness/test-record.ts';
 import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
@@ -15,6 +16,7 @@ import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
 import type { HistoryContext } from '../check-history/history-case.ts';
 import { violationDetector } from './check-recorded-history.ts';
 import { type CheckedRun, checkRun } from './check-run.ts';
+import { searchServerCrashes, violatingRecord, withCrashSearch } from './crashes/server-crashes.ts';
 import { driverOf } from './driver-support.ts';
 import { argumentNotes } from './ignored-arguments.ts';
 import { loadWorkload } from './load-workload.ts';
@@ -45,6 +47,16 @@ export async function runRealTest(input: TestRequest, context: TestContext): Pro
     planOf(request, workload, driverOf(request), programs.nowMs() - programs.calledMs),
     request,
   );
+  return runPlan(plan, { input, request }, context, programs);
+}
+
+/** `input` lacks the arguments of the test file, and `programs` may have a faster clock than the context. */
+async function runPlan(
+  plan: TestPlan,
+  { input, request }: Readonly<Record<'input' | 'request', TestRequest>>,
+  context: TestContext,
+  programs: Programs,
+): Promise<TestReport> {
   const runOnce = async (each: TestPlan, done: number, total: number): Promise<CheckedRun> => {
     const record = await runTest(realTimeDriverOf(each), each, {
       ...context,
@@ -58,11 +70,23 @@ export async function runRealTest(input: TestRequest, context: TestContext): Pro
     });
     return checkRealRun({ plan: each, record }, request, context);
   };
-  const { runs } = request;
+  const checkCrash = (record: TestRecord): CheckedRun =>
+    checkRealRun({ plan, record }, { ...request, availability: 0 }, { ...context, progress: () => {} });
+  const crashes = await searchServerCrashes(
+    plan,
+    request,
+    { ...context, programs },
+    (record) => checkCrash(record).verdict === 'violated',
+  );
+  const crashed = violatingRecord(crashes);
+  // A failed crash state is already confirmed and minimal.
+  const runs = crashed === undefined ? request.runs : 1;
   const verdicts: Verdict[] = [];
   const run = async (index: number): Promise<{ checkedRun: CheckedRun; verdict: Verdict }> => {
     const deadlineMs = deadlineOfRun(programs, runs - index);
-    const checkedRun = await runOnce({ ...plan, seed: plan.seed + index, deadlineMs }, index, runs);
+    const checkedRun = crashed
+      ? checkCrash(crashed)
+      : await runOnce({ ...plan, seed: plan.seed + index, deadlineMs }, index, runs);
     const verdict = verdictOfRun(checkedRun);
     verdicts.push(verdict);
     return { checkedRun, verdict };
@@ -72,7 +96,7 @@ export async function runRealTest(input: TestRequest, context: TestContext): Pro
     const next = await run(verdicts.length);
     if (isWorse(next.verdict, worst.verdict)) worst = next;
   }
-  const isShrunk = request.shrink && plan.steps === undefined && worst.verdict.verdict === 'violated';
+  const isShrunk = request.shrink && !crashed && plan.steps === undefined && worst.verdict.verdict === 'violated';
   const reported = isShrunk ? await shrinkFaults(worst.checkedRun, runOnce, context.signal) : worst.checkedRun;
   const { length: faults } = reported.record.faults;
   const reportedVerdict = isShrunk
@@ -83,7 +107,10 @@ export async function runRealTest(input: TestRequest, context: TestContext): Pro
   const verdict = verdictOfRuns(reportedVerdict, { verdicts, isInterrupted: context.signal.aborted });
   const repeats = { failed: verdicts.filter((each) => each.verdict === 'violated').length, runs: verdicts.length };
   const report = reportRuns(
-    withNotes(verdict, [...serverNotes(reported), ...argumentNotes(request, reported, input)]),
+    withNotes(withCrashSearch(verdict, crashes, request, reported.record), [
+      ...serverNotes(reported),
+      ...argumentNotes(request, reported, input),
+    ]),
     reported,
     repeats,
     request,

@@ -1,6 +1,9 @@
 /** Renders the HTML page and the timeline of a test from the finished report, so that they cannot disagree with it. */
 
+import { namesOf } from '../../src/engines/harness/checks/finding.ts';
 import { toHistory } from '../../src/engines/harness/checks/recorded-history.ts';
+import { preferredFaultName } from '../../src/engines/harness/faults/kinds.ts';
+import type { ClientOperation } from '../../src/engines/harness/operation-log.ts';
 import { faultName } from '../../src/render/diagrams/fault-colors.ts';
 import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import type { DiagramLatencies } from '../../src/render/diagrams/latency-chart.ts';
@@ -13,14 +16,15 @@ import type { CheckedRun } from './check-run.ts';
 import type { TestReport, TestRequest } from './schema.ts';
 
 export function renderRun(
-  { verdict, summary, findings, faults }: TestReport,
+  { verdict, summary, findings, faults, steps }: TestReport,
   checkedRun: CheckedRun,
   include: TestRequest['include'],
 ): Pick<TestReport, 'page_html' | 'timeline_svg'> {
   if (!include.includes('page_html') && !include.includes('timeline_svg')) return {};
   const checked = checkedRun.renderHistory?.();
   // Other findings can override the history checker's verdict, and then its explanation no longer applies.
-  const history = checked?.finding.verdict === checkedRun.history ? checked : plainHistory(checkedRun);
+  const history =
+    lossHistory(checkedRun) ?? (checked?.finding.verdict === checkedRun.history ? checked : plainHistory(checkedRun));
   const bands = checkedRun.record.faults.flatMap(({ kind }, index) => {
     const fault = faults[index];
     return fault === undefined
@@ -42,6 +46,7 @@ export function renderRun(
     findings,
     latencies: latenciesOf(checkedRun, bands, findings.find(({ blame }) => blame === 'program')?.at_ms),
     history,
+    fileOperations: steps,
   };
   return {
     ...(include.includes('timeline_svg') && { timeline_svg: renderTestRunTimeline(testRun) }),
@@ -62,6 +67,45 @@ export function latenciesOf(
     })),
     faults,
     violationMs,
+  };
+}
+
+/** Marks a lost write, the read that lacks it, and the fault, which gets a row named after its servers. */
+function lossHistory(checkedRun: CheckedRun): DiagramHistory | undefined {
+  const {
+    record,
+    findings: [finding],
+  } = checkedRun;
+  if (finding?.loss === undefined) return undefined;
+  const { write, read, fault } = finding.loss;
+  const band: ClientOperation | undefined = fault && {
+    process: namesOf(
+      checkedRun,
+      fault.target.processes.length > 0 ? fault.target.processes : [fault.target.targetNode],
+    ),
+    node: fault.target.targetNode,
+    f: preferredFaultName(fault.kind),
+    key: write.key,
+    input: null,
+    outcome: 'ok',
+    startMs: fault.fromMs,
+    endMs: fault.toMs,
+  };
+  const operations = record.operations.concat(band ?? []).sort((a, b) => a.startMs - b.startMs);
+  const plain = plainHistory({ ...checkedRun, record: { ...record, operations } });
+  const marks = [
+    [write, `lost write on ${namesOf(checkedRun, [write.node])}`],
+    [band, 'fault'],
+    [read, `read on ${namesOf(checkedRun, [read.node])}`],
+  ] as const;
+  const proof = marks.flatMap(([operation, name]) =>
+    operation === undefined
+      ? []
+      : { operation: operations.findIndex(({ startMs }) => startMs === operation.startMs), name },
+  );
+  return {
+    ...plain,
+    finding: { ...plain.finding, sentence: finding.text, proof, culprit: proof.at(-1)?.operation ?? 0 },
   };
 }
 

@@ -3,6 +3,8 @@
 import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
 import { blameOf, describeOperation, type Finding } from '../../src/engines/harness/checks/finding.ts';
 import { checkedHistory, toJsonLines } from '../../src/engines/harness/checks/recorded-history.ts';
+import type { LogLine } from '../../src/engines/harness/cluster.ts';
+import { MODEL_ASSUMPTIONS } from '../../src/engines/harness/crashes/describe-crash.ts';
 import { describeFault } from '../../src/engines/harness/faults/kinds.ts';
 import { statisticsOf } from '../../src/engines/harness/statistics.ts';
 import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
@@ -50,7 +52,7 @@ export function reportRuns(
     ],
     assumptions: assumptionsOf(checkedRun),
     references: [],
-    next_steps: [...stepsForEnvironment(checkedRun), ...nextSteps(verdict, checkedRun, repeats)],
+    next_steps: [...stepsForEnvironment(checkedRun), ...nextSteps(verdict, checkedRun, repeats, request.keep === true)],
   };
 }
 
@@ -71,7 +73,7 @@ export function reportRecord(
       at_ms: sinceStartMs(finding.atMs, record),
       nodes: finding.nodes.map((node) => itemAt(nodes, node)),
       ...(finding.operation !== undefined && { operation: describeOperation(finding.operation) }),
-      ...faultAt(record.faults, finding.atMs),
+      ...faultAt(record.faults, finding.loss?.fault?.fromMs ?? finding.atMs),
       log_lines: logLines(checkedRun, finding),
     })),
     statistics: {
@@ -109,8 +111,8 @@ function assumptionsOf({ plan, record }: CheckedRun): string[] {
     ...(plan.workload.needsMajority && !isTraced
       ? ['only the responses were checked, not whether each request reached a majority']
       : []),
-    ...(hasFault('power-loss')
-      ? ['power-loss drops unsynced file contents, but never undoes the creation, renaming or removal of a file']
+    ...(hasFault('power-loss') && 'server' in plan.command
+      ? [MODEL_ASSUMPTIONS[plan.command.diskModel ?? 'ext4']]
       : []),
     ...(hasFault('kill') && !hasFault('power-loss')
       ? [
@@ -131,8 +133,16 @@ function faultAt(faults: readonly InjectedFault[], atMs: number): { readonly fau
 
 const LOG_LINES_MAX = 5;
 
-function logLines({ record, plan }: CheckedRun, { nodes, atMs }: Finding): string[] {
-  return condenseTraces(record.log.filter(({ node, atMs: at }) => nodes.includes(node) && at <= atMs))
+const ABOUT_LOSS =
+  /corrupt|truncat|torn|checksum|discard|repair|recover|roll(?:ed|ing)? ?back|rewind|diverg|promot|fail-?over|elect(?:ed|ion)|resync/i;
+
+/** For a lost write, only the lines about the recovery from its fault matter. */
+function logLines({ record, plan }: CheckedRun, { nodes, atMs, loss }: Finding): string[] {
+  const isRelevant = ({ node, text, atMs: at }: LogLine): boolean =>
+    loss?.fault === undefined
+      ? nodes.includes(node) && at <= atMs
+      : at >= loss.fault.fromMs && at <= (loss.read.endMs ?? Infinity) && ABOUT_LOSS.test(text);
+  return condenseTraces(record.log.filter(isRelevant))
     .slice(-LOG_LINES_MAX)
     .map(({ node, text }) => `${plan.nodes[node]}: ${text}`);
 }
@@ -169,12 +179,15 @@ function stepsForEnvironment({ record, findings, plan }: CheckedRun): string[] {
     if (record.servers !== undefined) return STARTUP_STEPS;
     return [
       'Respond to "init" with "init_ok", and flush the output after each line.',
-      `If the program only starts slowly, try fewer nodes than ${plan.nodes.length}.`,
+      ...(plan.nodes.length > 1
+        ? [`If the program only starts slowly, try fewer nodes than ${plan.nodes.length}.`]
+        : []),
     ];
   }
   const isBusy = findings.some((finding) => blameOf(finding, record) === 'surroundings');
   const lateness = `even the test harness's timers were ${Math.round(latenessMs)} ms late`;
-  const retryAdvice = `Try again when the machine is less busy, or with fewer nodes than ${plan.nodes.length}: ${lateness}.`;
+  const fewer = plan.nodes.length > 1 ? `, or with fewer nodes than ${plan.nodes.length}` : '';
+  const retryAdvice = `Try again when the machine is less busy${fewer}: ${lateness}.`;
   const advice = clockSpeed === 1 ? retryAdvice : 'Try again without clock_speed.';
   return [...(isBusy ? [advice] : []), ...stepsForClient(clientBug)];
 }
@@ -186,11 +199,17 @@ function stepsForClient(clientBug: CheckedRun['record']['clientBug']): string[] 
   return [`Disable the client's automatic write retries: ${fix}. For example ${RETRY_SETTINGS}.`];
 }
 
-function nextSteps({ verdict }: Verdict, { record, findings }: CheckedRun, { runs }: TestReport['repeats']): string[] {
+function nextSteps(
+  { verdict }: Verdict,
+  { record, findings }: CheckedRun,
+  { runs }: TestReport['repeats'],
+  isKept: boolean,
+): string[] {
   if (verdict === 'unknown' && findings.length > 0) return [];
   const hasSuccess = record.operations.some(({ outcome }) => outcome === 'ok');
   if (verdict === 'unknown' || !hasSuccess) return ['Check the node logs: "include":["log"].'];
   if (verdict === 'holds') return runs < 5 ? ['Try more schedules: "runs":5.'] : [];
+  if (record.faults[0]?.disk?.calls !== undefined) return isKept ? [] : ['Save the crashed folder: "keep":true.'];
   return [
     ...(runs === 1 ? ['See how often it happens: "runs":5.'] : []),
     ...(record.faults.length > 0 && record.scenario === undefined

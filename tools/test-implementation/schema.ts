@@ -6,6 +6,7 @@ import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults/kinds
 import type { Latency } from '../../src/engines/harness/network.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
 import { workloadNames } from '../../src/engines/harness/workloads/catalog.ts';
+import { DISK_MODELS } from '../../src/kernel/disk-model/file-history.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
@@ -44,7 +45,7 @@ const FILE_LANGUAGE =
   'Or a quorate.yaml with servers, roles of nodes, or a service: {service: node app.js, workers: {relay: node relay.js}, postgres or mysql: schema.sql or a migration command, ' +
   'redis: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
   'It gets PORT, DATABASE_URL, REDIS_URL, PROVIDER_URL; env: {DB: $DATABASE_URL} renames. SQL sees its tables, quorate.calls(stub, path, body, replayed), ' +
-  'quorate.responses(status, body), quorate.redis(key, value).';
+  'quorate.responses(status, body), quorate.redis(key, value). Crash consistency (fsync): command and recover, which take {folder}.';
 
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const satisfies readonly Latency['distribution'][];
 
@@ -110,6 +111,18 @@ const setup = z.strictObject({
       .describe('The network between servers; default auto, which uses namespaces if it can.'),
   ),
   timeouts: terse(timeoutsSchema.optional().describe('Limits on waiting for servers, e.g. {"failover":60}.')),
+  disk_model: terse(
+    z.enum(DISK_MODELS).optional().describe('The guarantees of the file system at a power loss; default ext4.'),
+  ),
+  crash_states: terse(
+    z
+      .int()
+      .min(0)
+      .max(SCHEDULES_MAX)
+      .optional()
+      .describe('The number of crash states to check, instead of a time budget; for a command or a single server.'),
+  ),
+  keep: unlisted(z.boolean().optional().describe('true to save the crashed data folders in quorate-crash-*.')),
   workload: z
     .union([z.enum(workloadNames()), z.string().max(WORD_LENGTH_MAX)])
     .default('lin-kv')
@@ -341,6 +354,16 @@ export const testResultSchema = z.object({
   ...basisFields,
   mode: z.enum(['simulated', 'real']).describe('How the program ran.'),
   network: z.enum(['namespaces', 'relays']).optional().describe('The network between real servers.'),
+  disk_model: z.enum(DISK_MODELS).optional().describe('The disk model of the power losses.'),
+  tested: z
+    .array(
+      z.object({
+        command: z.string().describe('The command with its placeholders filled in.'),
+        version: z.string().optional().describe('From the version command, or from the log.'),
+      }),
+    )
+    .optional()
+    .describe('The tested servers or command.'),
   leader_changes: count.optional().describe("The changes of leader that the test file's leader command observed."),
   history: verdictSchema.describe('The verdict on the history alone, without findings about messages and processes.'),
   findings: z

@@ -36,6 +36,9 @@ export const testImplementation = defineTool({
   brief: ({
     mode,
     network,
+    verdict,
+    disk_model,
+    tested,
     leader_changes,
     history,
     findings,
@@ -55,6 +58,8 @@ export const testImplementation = defineTool({
   }) => ({
     mode,
     network,
+    disk_model,
+    tested: verdict === 'violated' ? tested : undefined,
     leader_changes,
     history,
     findings: findings.slice(0, 3).map(({ kind, blame, text, operation, nodes, log_lines: lines }) => ({

@@ -4,13 +4,19 @@
 
 import { unservedTypes } from '../../src/engines/harness/checks/conclusion.ts';
 import { writeRequests } from '../../src/engines/harness/checks/coverage.ts';
-import { successesDuring, tookEffect } from '../../src/engines/harness/checks/fault-effects.ts';
+import {
+  causeOfLoss,
+  successesDuring,
+  tookEffect,
+  tookFullEffect,
+} from '../../src/engines/harness/checks/fault-effects.ts';
 import { blameOf, type Finding } from '../../src/engines/harness/checks/finding.ts';
 import { isSuspicion, majorityWaiver } from '../../src/engines/harness/checks/minority-responses.ts';
 import { realTimeDriverOf } from '../../src/engines/harness/drivers/real-time-drivers.ts';
 import { describeFault } from '../../src/engines/harness/faults/kinds.ts';
 import { successes } from '../../src/engines/harness/operation-log.ts';
 import type { TestRun } from '../../src/engines/harness/test-plan.ts';
+import type { InjectedFault } from '../../src/engines/harness/test-record.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { UnusedInput } from '../../src/kernel/verdict.ts';
 import {
@@ -120,7 +126,7 @@ function exercisedBy(testRun: TestRun): Exercised {
   return {
     answers: successes(operations).length,
     acknowledged_writes: successes(writeRequests(testRun)).length,
-    faults: faults.length,
+    faults: faults.filter(tookFullEffect).length,
     answers_during_faults: new Set(faults.flatMap((fault) => successesDuring(fault, operations))).size,
   };
 }
@@ -137,10 +143,12 @@ function holdsSummary(checkedRun: CheckedRun): string {
   const { faults, scenario } = checkedRun.record;
   const { operations } = scenario ?? checkedRun.record;
   const property = checkedProperty(checkedRun);
+  const lossless = faults.filter(({ disk }) => disk?.isLossless).length;
+  const remark = lossless === 0 ? '' : ` (${lossless} cut the power when all data was synced)`;
   const effect =
     faults.length === 0
       ? 'without faults'
-      : `and ${faults.filter(tookEffect).length} of ${plural(faults.length, 'fault')} took effect`;
+      : `and ${faults.filter(tookFullEffect).length} of ${plural(faults.length, 'fault')} took effect${remark}`;
   return (
     `No violation of ${property} was observed: ${scenario === undefined ? '' : 'the scenario ran to its end, '}${successes(operations).length} of ` +
     `${plural(operations.length, 'request')} succeeded on ${plural(plan.nodes.length, 'node')}, ${effect}.`
@@ -154,13 +162,20 @@ function findingsSummary(first: Finding, { findings: [, second, ...others], reco
     active ?? (first.kind === 'node-ended' ? record.faults.findLast(({ toMs }) => toMs <= first.atMs) : undefined);
   const label = active === undefined ? 'Last fault' : 'Fault at that time';
   const during = cause === undefined ? '' : ` ${label}: ${describeFault(cause.kind, cause.target, plan.nodes)}.`;
+  const { explanation } = (first.loss === undefined ? diskFaultOf(first, record.faults) : first.loss.fault)?.disk ?? {};
+  const disk = explanation === undefined ? '' : ` ${explanation}.`;
   const isBusy = blameOf(first, record) === 'surroundings' && first.kind !== 'not-ready';
   const reason = (record.clockSpeed ?? 1) === 1 ? 'this machine was too busy' : 'the clock ran too fast';
   const doubt = isBusy ? `, but ${reason} to blame the program` : '';
   // The second finding often explains the first, e.g. a stale read and the node that served it locally.
   const also = second === undefined ? '' : ` Also: ${second.text}.`;
   const more = others.length === 0 ? '' : ` ${plural(others.length, 'more finding')}.`;
-  return `${asSentence(first.text, plan.nodes)}${doubt}.${during}${also}${more}`;
+  return `${asSentence(first.text, plan.nodes)}${doubt}.${during}${disk}${also}${more}`;
+}
+
+/** Data becomes unreadable at the fault after the last good read. Other findings follow their fault. */
+function diskFaultOf({ kind, atMs }: Finding, faults: readonly InjectedFault[]): InjectedFault | undefined {
+  return kind === 'unreadable' ? causeOfLoss(faults, atMs, Infinity) : faults.findLast(({ fromMs }) => fromMs <= atMs);
 }
 
 /** Capitalizes the text unless it begins with the name of a node. */

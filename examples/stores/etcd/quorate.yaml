@@ -1,6 +1,7 @@
 description: etcd 3.4 or newer
 requires:
   - { program: etcd, install: "apt install etcd-server, or brew install etcd" }
+version: etcd --version
 settings:
   reads:
     default: linearizable

@@ -5,6 +5,7 @@ requires:
   - { check: python3 -c "import psycopg", install: "pip install 'psycopg[binary]'" }
 path: [/usr/lib/postgresql/*/bin, /usr/pgsql-*/bin]
 non_root: true
+version: postgres --version
 settings:
   isolation:
     default: serializable

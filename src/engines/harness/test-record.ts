@@ -31,6 +31,19 @@ export interface DiskEffect {
   readonly hasData: boolean;
   /** The reason why a power loss kept unsynced writes. */
   readonly limitation?: string | undefined;
+  /** The power loss found nothing to drop, so it was no more than a kill. */
+  readonly isLossless?: boolean;
+  /** A sentence without a period that names the lost data and the missing sync. */
+  readonly explanation?: string | undefined;
+  /** The last file operations before the power loss. */
+  readonly calls?: readonly string[];
+  /** The saved copies of the crashed folders. */
+  readonly kept?: readonly string[];
+}
+
+export interface TestedProgram {
+  readonly command: string;
+  readonly version?: string;
 }
 
 export interface ScenarioRecord {
@@ -99,6 +112,7 @@ export interface Conclusion {
 
 export interface ServerRecord {
   readonly network: NetworkChoice | undefined;
+  readonly tested?: readonly TestedProgram[];
   /** The successive leaders according to the `leader` commands of all roles. */
   readonly leaders: readonly number[];
   /** The servers that exited after their data was damaged. */

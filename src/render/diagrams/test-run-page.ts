@@ -5,6 +5,7 @@
 
 import { escapeXml } from '../../kernel/escape-xml.ts';
 import type { VerdictStatus } from '../../kernel/verdict.ts';
+import { crashSection } from './crash-page.ts';
 import { oneLine } from './describe-event.ts';
 import type { DiagramHistory } from './history-data.ts';
 import { renderHistoryPage } from './history-page.ts';
@@ -23,6 +24,7 @@ export interface DiagramTestRun extends VerdictBanner {
     readonly at_ms: number;
   }[];
   readonly latencies: DiagramLatencies;
+  readonly fileOperations?: readonly string[] | undefined;
   /** Carries the verdict of the history alone. */
   readonly history: DiagramHistory;
 }
@@ -39,7 +41,7 @@ export function renderTestRunPage(testRun: DiagramTestRun): string {
   const { verdict, sentence } = testRun.history.finding;
   const reason = testRun.summary.includes(sentence) ? '' : fullSentence(oneLine(sentence, TEXT_LENGTH_MAX));
   const historyNote = `<p><b>${HISTORY_LABELS[verdict]}</b> ${escapeXml(reason)}</p>`;
-  const sections = [findingSection(testRun), latencySection(testRun.latencies)];
+  const sections = [findingSection(testRun) + crashSection(testRun.fileOperations), latencySection(testRun.latencies)];
   const page = { title: testRun.title, history: historyOfTest(testRun) };
   // The page leads with the cause of the verdict: the history if it has the violation, and otherwise the findings.
   if (verdict === 'violated')

@@ -177,7 +177,7 @@ function createServerServices(
   start: (spec: ProcessSpec, listener: ProgramListener) => RunningProgram,
 ): ServerServices {
   return {
-    disks: createDisks(programEnvironment(process.env), () => createFolder('supervisor')),
+    disks: createDisks(programEnvironment(process.env), () => createFolder('supervisor'), scope.directory),
     readTestFile,
     readTemplate,
     // Looking a program up starts nothing, so a confined call may learn that a system command exists.

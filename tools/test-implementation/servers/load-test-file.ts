@@ -80,8 +80,8 @@ function failNotAllowed(): never {
   });
 }
 
-function resolveSettings(
-  { settings }: TestFileContent,
+export function resolveSettings(
+  { settings }: Pick<TestFileContent, 'settings'>,
   overrides: NonNullable<TestRequest['settings']>,
 ): ServerPlan['settings'] {
   const names = Object.keys(settings);
@@ -126,6 +126,11 @@ function toPlan(
     settings,
     path: content.path,
     directory,
-    requires: content.requires.map((each) => ('check' in each ? { ...each, check: toCommand(each.check) } : each)),
+    version: content.version && toCommand(content.version),
+    requires: requiredPrograms(content),
   };
+}
+
+export function requiredPrograms({ requires }: Pick<TestFileContent, 'requires'>): ServerPlan['requires'] {
+  return requires.map((each) => ('check' in each ? { ...each, check: toCommand(each.check) } : each));
 }

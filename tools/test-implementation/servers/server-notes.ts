@@ -9,10 +9,18 @@ import type { TestRun } from '../../../src/engines/harness/test-plan.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { TestReport } from '../schema.ts';
 
-export function serverFields(testRun: TestRun): Pick<TestReport, 'network' | 'leader_changes'> {
-  const { servers } = testRun.record;
+export function serverFields(
+  testRun: TestRun,
+): Pick<TestReport, 'network' | 'leader_changes' | 'tested' | 'disk_model' | 'steps'> {
+  const { servers, faults } = testRun.record;
+  const { command } = testRun.plan;
+  const calls = faults[0]?.disk?.calls;
   const initialLeaders = roleHistories(testRun).filter(({ leaders }) => leaders.length > 0).length;
   return {
+    ...(servers?.tested !== undefined && { tested: [...servers.tested] }),
+    ...('server' in command &&
+      faults.some(({ kind }) => kind === 'power-loss') && { disk_model: command.diskModel ?? 'ext4' }),
+    ...(calls !== undefined && { steps: [...calls] }),
     ...(servers?.network !== undefined && { network: servers.network.kind }),
     ...(servers !== undefined &&
       servers.leaders.length > 0 && { leader_changes: servers.leaders.length - initialLeaders }),
@@ -28,6 +36,7 @@ export function serverNotes(testRun: TestRun): string[] {
   return [
     ...lastOutput(testRun),
     ...leaderNotes(testRun),
+    ...outsideStoreNotes(testRun),
     ...(killedAtShutdown.length > 0
       ? [
           `The graceful shutdown of ${namesOf(testRun, killedAtShutdown)} timed out and ended in SIGKILL: check stop_signal, or raise timeouts.recovery.`,
@@ -43,6 +52,13 @@ function lastOutput({ record: { operations, nodeErrors, log }, plan }: TestRun):
   const { node = 0 } = log.at(-1) ?? {};
   const lines = log.flatMap((line) => (line.node === node && /^\S/.test(line.text) ? [line.text] : []));
   return lines.length === 0 ? [] : [`${plan.nodes[node]} did not serve${quoteLastLines(lines)}.`];
+}
+
+function outsideStoreNotes({ plan, record }: TestRun): string[] {
+  if (plan.nodes.length === 1 || record.peerTraffic > 0 || successes(record.operations).length === 0) return [];
+  return [
+    'No traffic between the servers was seen. Their links to outside stores, such as a database, were not tested: a service test does that (quorate example payments).',
+  ];
 }
 
 function leaderNotes(testRun: TestRun): string[] {

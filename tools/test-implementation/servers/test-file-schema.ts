@@ -28,6 +28,8 @@ export const FILE_ARGUMENTS = [
   'writes_per_key_max',
   'network',
   'timeouts',
+  'disk_model',
+  'crash_states',
 ] as const;
 
 const { shape } = testRequestSchema;
@@ -126,6 +128,7 @@ export const testFileSchema = z.strictObject({
     .max(ITEMS_MAX)
     .default([])
     .describe('Prerequisites, each with the hint that is shown if it is missing.'),
+  version: command.optional().describe('Prints the version of the tested program, for the result.'),
   path: z.array(text).max(ITEMS_MAX).default([]).describe('Folders to append to PATH; * matches folder names.'),
   settings: z.record(name, setting).default({}).describe('Values for {setting:NAME}, which --setting overrides.'),
   ...serverFields,

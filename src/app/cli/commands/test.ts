@@ -44,6 +44,9 @@ const FIELDS = {
   runs: 'runs',
   seed: 'seed',
   shrink: 'shrink',
+  diskModel: 'disk_model',
+  crashStates: 'crash_states',
+  keep: 'keep',
 } as const;
 
 /** `FILES` maps each output flag to its result field; `INCLUDED` has the `include` values that differ from it. */
@@ -81,6 +84,7 @@ const DESCRIPTION =
   '--scenario works there too, except for the steps elect and timeout, power loss on nodes, and steps on single messages between servers.\n\n' +
   'A test file, quorate.yaml, can describe a web service with PostgreSQL, MariaDB, Redis and HTTP stubs. The search then reorders its round trips, loses responses, and pauses and kills its processes; quorate example payments has one.\n\n' +
   'It can instead describe real servers, their client and their faults. Each server gets a network namespace where Linux allows it. A test file can also give Maelstrom nodes several roles, spare nodes and a command to upgrade to.\n\n' +
+  'With a command and a recovery check, it tests crash consistency at every file operation; quorate example crash has one.\n\n' +
   'Exit codes: 0 no violation, 1 violation, 2 bad input, 3 no verdict (e.g. too little was exercised), 70 internal error.';
 
 const EXAMPLES: Examples = [
@@ -122,7 +126,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     '[program...]',
     'the command that starts a node, e.g. ./raft.mjs, or a test file; default ./quorate.yaml',
   );
-  addSimulationOptions(command)
+  addCrashOptions(addSimulationOptions(command))
     .option('--server <command>', 'test your own store instead, e.g. ./kv --port {port} --peers {peers}')
     .option('--client <command>', 'client for --server: reads one operation per line and writes one outcome per line')
     .option('--store <name>', 'test an installed store with its recipe, e.g. etcd; quorate example stores copies them')
@@ -202,6 +206,16 @@ function addSimulationOptions(command: Command): Command {
     )
     .option('--coverage <file>', 'write the code coverage of the simulated program, in lcov format')
     .option('--threads <count>', 'simulation threads, or copies of a service; default one per core');
+}
+
+function addCrashOptions(command: Command): Command {
+  return command
+    .option('--disk-model <name>', 'the guarantees of the file system at a power loss: ext4 or posix; default ext4')
+    .option(
+      '--crash-states <count>',
+      'check this many crash states of a command or a single server, with no time budget',
+    )
+    .option('--keep', 'save the crashed data folders in ./quorate-crash-*');
 }
 
 async function runTest(cli: CommandContext, programArgs: readonly string[], flags: TestFlags): Promise<void> {

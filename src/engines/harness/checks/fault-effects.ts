@@ -9,6 +9,21 @@ export function tookEffect({ kind, messagesAffected }: InjectedFault): boolean {
   return messagesAffected > 0 || !isNetworkFault(kind);
 }
 
+/** Like `tookEffect`, but without the power losses that dropped nothing. */
+export function tookFullEffect(fault: InjectedFault): boolean {
+  return tookEffect(fault) && fault.disk?.isLossless !== true;
+}
+
+/** The likely cause of a loss between two times: the first fault, unless that is a power loss that dropped nothing. */
+export function causeOfLoss(
+  faults: readonly InjectedFault[],
+  presentMs: number,
+  absentMs: number,
+): InjectedFault | undefined {
+  const between = faults.filter((fault) => tookEffect(fault) && fault.toMs > presentMs && fault.fromMs < absentMs);
+  return between.find(tookFullEffect) ?? between[0];
+}
+
 /** Whether a fault of this kind has taken effect. */
 export function hasKindTakenEffect(kind: InjectedFault['kind'], faults: readonly InjectedFault[]): boolean {
   return faults.some((fault) => fault.kind === kind && tookEffect(fault));

@@ -4,7 +4,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { ClientOperation } from '../operation-log.ts';
-import type { TestRecord } from '../test-record.ts';
+import type { InjectedFault, TestRecord } from '../test-record.ts';
 
 export const FINDING_KINDS = [
   'acknowledged-by-few',
@@ -74,6 +74,12 @@ export interface Finding {
   /** The name of the violated invariant. */
   readonly invariant?: string;
   readonly operation?: ClientOperation | undefined;
+  /** Present for a lost write: the first read that lacks it, and the likely cause. */
+  readonly loss?: {
+    readonly write: ClientOperation;
+    readonly read: ClientOperation;
+    readonly fault: InjectedFault | undefined;
+  };
   /** The indexes of the affected nodes. */
   readonly nodes: readonly number[];
   /** The number of further findings of this kind. */

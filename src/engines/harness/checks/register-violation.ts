@@ -9,11 +9,11 @@ import { sameValue } from '../../histories/values.ts';
 import type { ClientOperation } from '../operation-log.ts';
 import type { TestRun } from '../test-plan.ts';
 import { asNumber } from '../workloads/client-values.ts';
-import { possibleSuccessors } from './fault-effects.ts';
+import { causeOfLoss, possibleSuccessors } from './fault-effects.ts';
 import type { Finding } from './finding.ts';
 import { describeAcknowledgment, describeDelay, describeNextFault, describeWrite, responderOf } from './write-text.ts';
 
-type Explanation = Pick<Finding, 'text' | 'nodes'> & Partial<Pick<Finding, 'atMs'>>;
+type Explanation = Pick<Finding, 'text' | 'nodes'> & Partial<Pick<Finding, 'atMs' | 'loss'>>;
 
 /** `culprit` is the operation that no linearization explains. Undefined if the violation has none of these forms. */
 export function explainRegisterViolation(testRun: TestRun, culprit: ClientOperation): Explanation | undefined {
@@ -93,10 +93,11 @@ function explainMissedWrite(
   if (isSeenAgain || !(culprit.f === 'cas' || hasWriterFailed(testRun, write, culprit))) {
     return { text: `a stale read missed ${describeWrite(value, write.key)}: ${evidence}`, nodes };
   }
-  const nextFault = describeNextFault(testRun, acknowledgedMs, 'the acknowledgment');
+  const fault = causeOfLoss(testRun.record.faults, acknowledgedMs, culprit.startMs);
+  const nextFault = describeNextFault(testRun, acknowledgedMs, 'the acknowledgment', fault);
   const hasFault = testRun.record.faults.some(({ fromMs, toMs }) => toMs > acknowledgedMs && fromMs < culprit.startMs);
   const text = `${describeWrite(value, write.key)} was lost: ${evidence}${hasFault ? nextFault : ''}`;
-  return { text, nodes, atMs: acknowledgedMs };
+  return { text, nodes, atMs: acknowledgedMs, ...(fault?.disk && { loss: { write, read: culprit, fault } }) };
 }
 
 /**

@@ -4,6 +4,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import type { Value } from '../../histories/history.ts';
 import { describeFault } from '../faults/kinds.ts';
 import type { ClientOperation } from '../operation-log.ts';
+import type { InjectedFault } from '../test-record.ts';
 import { tookEffect } from './fault-effects.ts';
 import { namesOf, type RecordedRun } from './finding.ts';
 
@@ -20,12 +21,18 @@ export function responderOf(testRun: RecordedRun, { node, respondedBy = node }: 
   return namesOf(testRun, [respondedBy]);
 }
 
-/** A sentence about the first fault after `atMs`. Empty if a fault was active then, because the summary names that one. */
-export function describeNextFault({ plan, record }: RecordedRun, atMs: number, event: string): string {
-  const fault = record.faults.filter(tookEffect).find(({ toMs }) => toMs > atMs);
+/** A sentence about `cause`, by default the first fault after `atMs`. Empty if a fault was active then, because the summary names that one. */
+export function describeNextFault(
+  { plan, record }: RecordedRun,
+  atMs: number,
+  event: string,
+  cause?: InjectedFault,
+): string {
+  const next = record.faults.filter(tookEffect).find(({ toMs }) => toMs > atMs);
+  const fault = cause ?? next;
   if (fault === undefined || fault.fromMs <= atMs) return '';
   const delay = describeDelay(fault.fromMs - atMs);
-  return `. Next fault, ${delay} after ${event}: ${describeFault(fault.kind, fault.target, plan.nodes)}`;
+  return `. ${fault === next ? 'Next fault' : 'Likely cause'}, ${delay} after ${event}: ${describeFault(fault.kind, fault.target, plan.nodes)}`;
 }
 
 export function describeDelay(delayMs: number): string {

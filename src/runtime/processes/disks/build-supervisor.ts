@@ -26,12 +26,13 @@ export async function buildSupervisor(
       nextStep: `Install them (${COMPILER_PACKAGES}), ${ALTERNATIVE}`,
     }),
   );
-  await runCommand(program, [scratchFolder, '/bin/sh', '-c', 'echo'], scratchFolder, env).catch((error: CommandError) =>
-    failUnavailable('cannot observe system calls on this machine', {
-      received: describeCommandError(error),
-      expected: 'Linux 5.5 or newer, outside any sandbox that uses or forbids seccomp user notifications',
-      nextStep: `Run the test outside the sandbox or in a virtual machine, ${ALTERNATIVE}`,
-    }),
+  await runCommand(program, [scratchFolder, '/dev/null', '-', '/bin/sh', '-c', 'echo'], scratchFolder, env).catch(
+    (error: CommandError) =>
+      failUnavailable('cannot observe system calls on this machine', {
+        received: describeCommandError(error),
+        expected: 'Linux 5.5 or newer, outside any debugger or sandbox that uses or forbids ptrace',
+        nextStep: `Run the test outside the sandbox or in a virtual machine, ${ALTERNATIVE}`,
+      }),
   );
   return program;
 }

@@ -26,6 +26,7 @@ export function prepareLaunch(
     command: [...wrapper, ...program],
     directory,
     env: { PATH: path, ...options.env },
+    ...(options.input !== undefined && { input: options.input }),
     signals: 'tree',
     // nsenter and the wrapper each fork once.
     wrappers: Number(enter !== undefined) + Number(wrapper.length > 0),

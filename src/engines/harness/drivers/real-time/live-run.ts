@@ -38,7 +38,7 @@ export const STEP_MS = 50;
 export const TIMEOUT_MIN_MS = 1_000;
 /** The request timeout as a multiple of the mean latency. */
 const TIMEOUT_LATENCIES = 20;
-/** Timeout of a final read. Some nodes fetch their state from a service one element at a time. */
+/** Minimum timeout of a final read. Some nodes fetch their state from a service one element at a time. */
 const FINAL_READ_TIMEOUT_MS = 5_000;
 
 export class LiveRun {
@@ -116,7 +116,7 @@ export class LiveRun {
 
   /** Sends a request after the workload, from a client that only this node has. */
   sendFinal(node: number, request: Request): Promise<ClientOperation> {
-    return this.clients.send(this.plan.clients + node, node, request, FINAL_READ_TIMEOUT_MS);
+    return this.clients.send(this.plan.clients + node, node, request, Math.max(FINAL_READ_TIMEOUT_MS, this.timeoutMs));
   }
 
   snapshot(): RunSnapshot {

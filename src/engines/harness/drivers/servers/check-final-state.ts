@@ -1,11 +1,14 @@
 /** Checks the data that the servers of a store returned after the workload against the acknowledged writes. */
 
+import { causeOfLoss } from '../../checks/fault-effects.ts';
 import type { Finding } from '../../checks/finding.ts';
 import { namesOf } from '../../checks/finding.ts';
 import { describeAcknowledgment, describeNextFault, describeWrite } from '../../checks/write-text.ts';
+import { successes } from '../../operation-log.ts';
 import type { TestRun } from '../../test-plan.ts';
 import type { ServerState } from './final-state.ts';
 import { idOfElement, missingEverywhere, serverStates } from './final-state.ts';
+import { isStillReading } from './slow-servers.ts';
 
 export function checkFinalState(testRun: TestRun): Finding[] {
   const { plan, record } = testRun;
@@ -17,11 +20,11 @@ export function checkFinalState(testRun: TestRun): Finding[] {
 /** Reports a store that no longer returns its data. If no read ever succeeded, the client may be at fault instead. */
 function findUnreadable(testRun: TestRun, states: readonly ServerState[]): Finding[] {
   const { isWrite = () => false } = testRun.plan.workload;
-  const successes = testRun.record.operations.filter(({ outcome }) => outcome === 'ok');
-  const lastRead = successes.findLast((operation) => !isWrite(operation));
-  const writes = successes.filter(isWrite).length;
+  const succeeded = successes(testRun.record.operations);
+  const lastRead = succeeded.findLast((operation) => !isWrite(operation));
+  const writes = succeeded.filter(isWrite).length;
   const failure = states[0]?.failure;
-  if (failure === undefined || lastRead === undefined || writes === 0) return [];
+  if (failure === undefined || lastRead === undefined || writes === 0 || isStillReading(testRun)) return [];
   const nodes = states.map(({ node }) => node);
   const { endMs: atMs = 0 } = lastRead;
   const text =
@@ -47,8 +50,28 @@ function findMissing(testRun: TestRun, states: readonly ServerState[]): Finding[
     lost.length > 0
       ? `was lost${more}: ${describeAcknowledgment(testRun, write)}, and the final read on ${namesOf(testRun, nodes)} lacks it`
       : `never reached ${namesOf(testRun, nodes)}${more}: ${describeAcknowledgment(testRun, write)}, and the final read on ${namesOf(testRun, holders)} has it`;
-  const text = `${describeWrite(value, key)} ${fate}${describeNextFault(testRun, atMs, 'the acknowledgment')}`;
+  const loss = lost.length > 0 ? locateLoss(testRun, first) : undefined;
+  const text = `${describeWrite(value, key)} ${fate}${describeNextFault(testRun, atMs, 'the acknowledgment', loss?.fault)}`;
   const forMs = Math.max(...testRun.record.finalReads.map(({ startMs }) => startMs)) - atMs;
   const kind = lost.length > 0 ? 'lost' : 'diverged';
-  return [{ kind, atMs, forMs, text, operation: write, nodes, others: others.length }];
+  return [{ kind, atMs, forMs, text, operation: write, nodes, others: others.length, ...(loss && { loss }) }];
+}
+
+/** A write was lost between the last read that returned it and the next one. */
+function locateLoss({ plan, record }: TestRun, { write, key, value }: ServerState['missing'][number]): Finding['loss'] {
+  const { endMs: acknowledgedMs = 0 } = write;
+  const reads = successes(record.operations).flatMap((read) => {
+    const list =
+      read.startMs > acknowledgedMs ? plan.workload.lists?.observed(read).find((each) => each.key === key) : undefined;
+    return list === undefined ? [] : { read, hasValue: list.values.includes(value) };
+  });
+  const last = reads.findLastIndex(({ hasValue }) => hasValue);
+  // A deposed leader keeps returning a write that a partition has doomed, so reads only rule out disk faults.
+  const presentMs = reads[last]?.read.startMs ?? acknowledgedMs;
+  const suspects = record.faults.filter(
+    ({ disk, toMs }) => toMs > presentMs || (disk === undefined && plan.nodes.length > 1),
+  );
+  const fault = causeOfLoss(suspects, acknowledgedMs, Infinity);
+  const { read } = reads.slice(last + 1).find((each) => each.read.startMs > (fault?.toMs ?? 0)) ?? {};
+  return read && { write, read, fault };
 }

@@ -4,6 +4,7 @@ import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Requirement } from '../../../../kernel/verdict.ts';
 import { namesOf } from '../../checks/finding.ts';
 import type { TestRun } from '../../test-plan.ts';
+import { finalReadRemedy } from './slow-servers.ts';
 
 export function dataRequirements(testRun: TestRun): Requirement[] {
   const { faults, finalReads, servers, hasUnfinishedReads = false } = testRun.record;
@@ -30,7 +31,7 @@ export function dataRequirements(testRun: TestRun): Requirement[] {
     {
       isMet: finalReads.length === 0 || finalReads.some(({ node }) => !unreadServers(testRun).includes(node)),
       missing: `No server responded to the final read (${JSON.stringify(error)})`,
-      remedy: 'make sure that the client can read',
+      remedy: finalReadRemedy(error),
     },
   ];
 }

@@ -11,7 +11,9 @@ import type { CreateInjection, Injection } from '../../faults/network-faults.ts'
 import { blockLinks, churnLeaders } from '../../faults/network-faults.ts';
 import type { Target } from '../../faults/target.ts';
 import type { ActiveFault } from '../real-time/real-time-driver.ts';
-import { damageData, losePower } from './disk-faults.ts';
+import { delayTraffic, LOSS_PROBABILITY, losePackets } from './degraded-network.ts';
+import { damageData } from './disk-faults.ts';
+import { losePower, type PowerLossAim } from './power-loss.ts';
 import type { ServerGroup } from './server-group.ts';
 import type { Command } from './server-plan.ts';
 
@@ -20,6 +22,7 @@ interface FaultEnvironment {
   readonly programs: Programs;
   readonly rng: Prng;
   readonly churn: ChurnEnvironment;
+  readonly aim?: PowerLossAim | undefined;
   /** The time by which a step that begins now, such as a command, must have succeeded. */
   readonly stepDeadlineMs: () => number;
   /** Reports that the fault could not be injected or ended. No further fault is injected. */
@@ -28,16 +31,18 @@ interface FaultEnvironment {
 
 type StartFault = (target: Target, environment: FaultEnvironment) => Promise<ActiveFault>;
 
-const BYTE_STREAMS = { unsupported: 'servers exchange byte streams, not individual messages' };
-
 export const SERVER_FAULTS: FaultTable<StartFault> = {
   cut: onNetwork(blockLinks),
   'one-way': onNetwork(blockLinks),
   bridge: onNetwork(blockLinks),
   succession: onNetwork(churnLeaders),
-  loss: BYTE_STREAMS,
-  delay: BYTE_STREAMS,
-  duplicate: BYTE_STREAMS,
+  // A relay carries a TCP stream, in which a lost packet is the delay of its retransmission.
+  loss: async (target, environment) =>
+    environment.group.networkChoice?.kind === 'relays'
+      ? delayTraffic(LOSS_PROBABILITY, environment.group, environment.rng)
+      : onNetwork(losePackets)(target, environment),
+  delay: async (_, { group, rng }) => delayTraffic(1, group, rng),
+  duplicate: { unsupported: 'servers exchange byte streams, not individual messages' },
   pause: async ({ processes }, { group }) => {
     for (const node of processes) group.pause(node);
     return {
@@ -59,9 +64,9 @@ export const SERVER_FAULTS: FaultTable<StartFault> = {
     for (const node of target.processes) environment.group.upgraded.add(node);
     return shutDown(target, environment);
   },
-  'power-loss': async ({ processes }, { group, programs }) => ({
-    disk: await losePower(processes, group, programs),
-    end: () => restart(processes, group),
+  'power-loss': async ({ processes }, environment) => ({
+    disk: await losePower(processes, environment),
+    end: () => restart(processes, environment.group),
   }),
   error: { unsupported: 'only a service test has proxies that can answer with an error' },
   'clock-jump': { unsupported: "servers use the machine's clock" },

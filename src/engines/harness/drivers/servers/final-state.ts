@@ -12,7 +12,7 @@ import type { ClientOperation } from '../../operation-log.ts';
 import type { Request } from '../../workloads/request.ts';
 import type { ListElement, Workload } from '../../workloads/workload.ts';
 
-interface FinalStateOptions {
+export interface FinalStateOptions {
   readonly workload: Workload;
   readonly requests: readonly Request[];
   /** The history, which `send` extends. */
@@ -70,7 +70,7 @@ export async function readFinalState(options: FinalStateOptions): Promise<Client
   }
 }
 
-async function readServer(node: number, { requests, send }: FinalStateOptions): Promise<ClientOperation[]> {
+export async function readServer(node: number, { requests, send }: FinalStateOptions): Promise<ClientOperation[]> {
   const reads: ClientOperation[] = [];
   for (const request of requests) {
     // The copy keeps its outcome if the response arrives after the timeout, when the later requests were skipped.

@@ -21,15 +21,19 @@ import { clientNodes } from '../../roles.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import type { LiveRun } from '../real-time/live-run.ts';
 import type { ActiveFault, Nemesis, RecoveryLimits } from '../real-time/real-time-driver.ts';
-import { isDamage, limitToMinority, prepareDiskFaults } from './disk-faults.ts';
+import { describeServers } from './describe-servers.ts';
+import { isDamage, limitToMinority } from './disk-faults.ts';
 import { SERVER_FAULTS } from './fault-actions.ts';
 import { candidatesOf, isRollout, scheduleOf } from './fault-schedule.ts';
 import { targetOf, unaffectedNodes } from './fault-targets.ts';
 import { readFinalState } from './final-state.ts';
+import { awaitMoment, hasFault, nextAim } from './power-loss.ts';
+import { confirmLoss, readBack, readOptions } from './read-back.ts';
 import { needsMoreTime } from './requirements.ts';
 import type { ServerGroup } from './server-group.ts';
 import type { FaultStep, ServerRole } from './server-plan.ts';
 import { isReplicaGroup } from './server-roles.ts';
+import { isolatesLeader, untestedLeaders } from './unknown-leader.ts';
 
 /** If reads succeed, or the clients only crash, a longer wait rarely changes anything. */
 const FIRST_WRITE_MAX_MS = 10_000;
@@ -45,10 +49,12 @@ const RESERVED_MS = 4_000;
 /** A fault ends this much earlier still, so that the servers can recover. */
 const RECOVERY_RESERVED_MS = 4_000;
 const RECOVERY_MIN_MS = 1_000;
+/** A restart may take this many times as long as the first start. */
+const RESTART_SLOWDOWN = 2;
 
 export class ServerNemesis implements Nemesis {
   readonly run: LiveRun;
-  private readonly group: ServerGroup;
+  readonly group: ServerGroup;
   /** The steps of the schedule that have not run yet. */
   private pending = new Set<FaultStep>();
   /** The results of the `leader` commands, without consecutive repetitions within a role. */
@@ -60,6 +66,8 @@ export class ServerNemesis implements Nemesis {
   private failure: string | undefined;
   private clientBug: Promise<ClientBug | undefined> | undefined;
   private startMs = 0;
+  /** The reads after a power loss that proved a write to be lost. */
+  private lossReads: readonly ClientOperation[] | undefined;
 
   constructor(run: LiveRun, group: ServerGroup) {
     this.run = run;
@@ -67,7 +75,7 @@ export class ServerNemesis implements Nemesis {
   }
 
   async start(): Promise<void> {
-    await prepareDiskFaults(this.run.plan, this.group, this.run.services.programs);
+    this.group.isRecorded = hasFault(this.run.plan, 'power-loss');
     await this.group.start();
   }
 
@@ -106,19 +114,7 @@ export class ServerNemesis implements Nemesis {
 
   async readFinalState(): Promise<readonly ClientOperation[] | undefined> {
     const { run } = this;
-    if (run.isViolated) return [];
-    const { operations } = run.clients.log;
-    return readFinalState({
-      workload: run.plan.workload,
-      requests: run.source.readAll?.(operations) ?? [],
-      operations,
-      nodes: clientNodes(run.plan).filter((node) => this.group.isRunning(node)),
-      send: (node, request) => run.sendFinal(node, request),
-      nowMs: () => run.nowMs(),
-      sleep: (forMs) => run.until(() => false, forMs, 'reading the final state'),
-      signal: run.services.signal,
-      timeLeftMs: this.timeLeftMs(),
-    });
+    return run.isViolated ? (this.lossReads ?? []) : readFinalState(readOptions(run, this.timeLeftMs()));
   }
 
   async finish(): ReturnType<Nemesis['finish']> {
@@ -129,7 +125,12 @@ export class ServerNemesis implements Nemesis {
       scope === undefined ? [] : `${command} on ${scope}`,
     );
     const gaps = { stoppedByDamage, omittedFaults, killedAtShutdown: [...group.killedAtShutdown] };
-    return { clientBug, talkers: group.talkers, servers: { network: group.networkChoice, leaders, failure, ...gaps } };
+    const tested = await describeServers(group, this.run.services);
+    return {
+      clientBug,
+      talkers: group.talkers,
+      servers: { network: group.networkChoice, tested, leaders, failure, ...gaps },
+    };
   }
 
   private async injectFaults(): Promise<void> {
@@ -144,7 +145,8 @@ export class ServerNemesis implements Nemesis {
     this.pending = new Set(groups.flat());
     const canRun = (step: FaultStep): boolean => candidatesOf(step, group).length > 0;
     // A rollout continues until it has changed all of its servers.
-    const isDue = (step: FaultStep): boolean => (this.pending.has(step) || isRollout(step.kind)) && canRun(step);
+    const isDue = (step: FaultStep): boolean =>
+      (this.pending.has(step) || isRollout(step.kind) || this.untestedLeader(step) !== undefined) && canRun(step);
     let isTimeUp = isReplay;
     for (let index = 0; !this.isOver() && groups.flat().some(isTimeUp ? isDue : canRun); index++) {
       const steps = itemAt(groups, index % groups.length);
@@ -153,6 +155,7 @@ export class ServerNemesis implements Nemesis {
       if (!steps.some(isTimeUp ? isDue : canRun)) continue;
       if (index > 0 && neededMs + RECOVERY_RESERVED_MS > this.timeLeftMs()) break;
       await this.runGroup(steps);
+      run.clients.isPaused = false;
     }
     for (const { nodes } of group.roles) if (!this.isOver()) await this.findLeader(nodes);
   }
@@ -170,6 +173,8 @@ export class ServerNemesis implements Nemesis {
       active.push(started);
       await this.hold(started.fault, started.action, durationMinMs(step), earlier);
     }
+    const powerLoss = active.some(({ fault }) => fault.kind === 'power-loss');
+    run.clients.isPaused ||= powerLoss;
     for (const { fault, action } of active.toReversed()) {
       fault.messagesAffected = action.affected?.() ?? 0;
       fault.acknowledgedAfter = group.lastAcknowledged;
@@ -180,9 +185,33 @@ export class ServerNemesis implements Nemesis {
     }
     const [first] = active;
     if (first === undefined || this.isOver()) return;
-    await this.awaitRecovery(first.fault);
+    const healedMs = this.nowMs();
+    const isReadBack = powerLoss && (await this.checkRecoveredData());
+    // A replay has its own step for the second power loss.
+    const mayRepeat = isReadBack && steps.length === 1 && steps[0]?.replayed === undefined;
+    const hasTime = this.timeLeftMs() > RECOVERY_RESERVED_MS + this.nowMs() - first.fault.fromMs;
+    if (this.isOver()) return;
+    if (mayRepeat && hasTime && nextAim(run.faults).moment === 'restart') return this.runGroup(steps);
+    run.clients.isPaused = false;
+    await this.awaitRecovery(first.fault, isReadBack ? this.nowMs() : healedMs);
     await run.until(() => false, QUIET_AFTER_MS, 'no fault');
     this.run.checkForViolation();
+  }
+
+  /** Returns whether a server returned its data. Half of the recovery timeout remains for stores that need a write first. */
+  private async checkRecoveredData(): Promise<boolean> {
+    const { run } = this;
+    const untilMs = this.nowMs() + this.recoveryLimitMs() / 2;
+    const reads = await readBack(run, () => this.isOver() || this.nowMs() >= untilMs);
+    if (reads === undefined) return false;
+    this.lossReads = await confirmLoss(run, reads, this.timeLeftMs());
+    run.isViolated = this.lossReads !== undefined || run.checkForViolation();
+    return true;
+  }
+
+  private untestedLeader(step: FaultStep): number | undefined {
+    const { run } = this;
+    return isolatesLeader(step) ? untestedLeaders(run.plan, run.snapshot().record, this.leaders)[0] : undefined;
   }
 
   private async startFault(
@@ -196,10 +225,13 @@ export class ServerNemesis implements Nemesis {
     const rng = run.rng.fork(`fault ${faults.length}`);
     const target = await this.aim(step, active, rng);
     const churn = run.churnEnvironment(this.nowMs() + durationMinMs(step));
+    const aim = kind === 'power-loss' ? nextAim(faults) : undefined;
+    if (aim !== undefined) await awaitMoment(aim, target.processes, group, run);
     const acknowledgedBefore = group.lastAcknowledged;
     const action = await handlerOf(SERVER_FAULTS, kind)(target, {
       group,
       programs,
+      aim,
       rng,
       churn: { ...churn, currentLeader: () => this.lastWriter(group.roleOf(target.targetNode)) ?? target.targetNode },
       stepDeadlineMs: () => this.nowMs() + this.recoveryLimitMs(),
@@ -207,6 +239,8 @@ export class ServerNemesis implements Nemesis {
         this.failure ??= text;
       },
     });
+    // Only a failover needs requests during a power loss.
+    if (aim !== undefined) run.clients.isPaused = run.runningNodes().length === 0;
     const fromMs = this.nowMs();
     const times = { afterMs: Math.round(fromMs - this.startMs), forMs: 0, fromMs, toMs: fromMs };
     const fault = {
@@ -236,7 +270,9 @@ export class ServerNemesis implements Nemesis {
     const healthy = unaffectedNodes(active, peers);
     const mayWait = active.length === 0 && role.leader !== undefined;
     const leader =
-      replicas.length === 0 ? undefined : ((await this.awaitLeader(healthy, mayWait)) ?? this.lastWriter(role));
+      replicas.length === 0
+        ? undefined
+        : ((await this.awaitLeader(healthy, mayWait)) ?? this.untestedLeader(step) ?? this.lastWriter(role));
     const before = faults.filter((fault) => fault.kind === kind && peers.includes(fault.target.targetNode)).length;
     const aimed = targetOf(step, { nodes: plan.nodes.length, members, pinned, leader, healthy, before, rng });
     // Shrinking may have removed the fault that started a spare server.
@@ -296,11 +332,10 @@ export class ServerNemesis implements Nemesis {
   }
 
   /** Waits until `ready` succeeds, a new write is acknowledged, and the servers that served requests do so again. */
-  private async awaitRecovery(fault: InjectedFault): Promise<void> {
+  private async awaitRecovery(fault: InjectedFault, healedMs: number): Promise<void> {
     const { run, group } = this;
     const { plan } = run;
     const { signal } = run.services;
-    const healedMs = this.nowMs();
     const limitMs = this.recoveryLimitMs();
     const wait = (isReached: () => boolean, maxMs = Infinity): Promise<void> =>
       run.until(
@@ -365,8 +400,13 @@ export class ServerNemesis implements Nemesis {
     return this.run.isViolated || this.failure !== undefined || signal.aborted || group.hasExited();
   }
 
+  recoveryTimeoutMs(): number {
+    const { firstSuccessMs = 0, createdMs } = this.run;
+    return Math.max(this.group.plan.timeouts.recoveryMs, RESTART_SLOWDOWN * (firstSuccessMs - createdMs));
+  }
+
   private recoveryLimitMs(): number {
-    return Math.min(this.group.plan.timeouts.recoveryMs, Math.max(RECOVERY_MIN_MS, this.timeLeftMs()));
+    return Math.min(this.recoveryTimeoutMs(), Math.max(RECOVERY_MIN_MS, this.timeLeftMs()));
   }
 
   /** A plan whose deadline is 0 only forbids extending faults. */

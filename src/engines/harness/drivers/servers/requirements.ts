@@ -31,6 +31,7 @@ import type { TestRun } from '../../test-plan.ts';
 import type { InjectedFault } from '../../test-record.ts';
 import { dataNotes, dataRequirements } from './data-coverage.ts';
 import { roleHistories, roleNotes } from './role-coverage.ts';
+import { untestedLeaders } from './unknown-leader.ts';
 
 /** A fault continues this long after a failover, so that both sides of the partition can diverge. */
 const AFTER_TAKEOVER_MS = 500;
@@ -51,6 +52,7 @@ export function serverRequirements(testRun: TestRun): [Requirement, ...Requireme
     relayRequirement(testRun),
     successRequirement(testRun),
     failoverRequirement(testRun),
+    isolationRequirement(testRun),
     ...dataRequirements(testRun),
   ];
 }
@@ -105,6 +107,15 @@ function failoverRequirement(testRun: TestRun): Requirement {
       `Failover was not tested, because ${namesOf(testRun, writers)} acknowledged every write and no other server ` +
       `took over during a fault of ${Math.round(longestMs / 1_000)} s`,
     remedy,
+  };
+}
+
+function isolationRequirement(testRun: TestRun): Requirement {
+  const untested = untestedLeaders(testRun.plan, testRun.record, testRun.record.servers?.leaders ?? []);
+  return {
+    isMet: untested.length === 0,
+    missing: `The leader is unknown, and no partition isolated ${namesOf(testRun, untested)}`,
+    remedy: 'add a leader command, or run quorate test, which has no time limit',
   };
 }
 

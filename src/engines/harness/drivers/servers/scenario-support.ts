@@ -13,7 +13,7 @@ import { ServerGroup } from './server-group.ts';
 import { firstClientRole } from './server-roles.ts';
 
 const movesClock = (): string | undefined => whyUnsupported(SERVER_FAULTS, 'clock-jump');
-const needsMessages = (): string | undefined => whyUnsupported(SERVER_FAULTS, 'loss');
+const needsMessages = (): string | undefined => whyUnsupported(SERVER_FAULTS, 'duplicate');
 
 export const SERVER_SCENARIOS: ScenarioSupport = {
   steps: {

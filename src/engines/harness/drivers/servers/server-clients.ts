@@ -21,6 +21,7 @@ export class ServerClients {
   >();
   private readonly journal: Journal;
   private readonly starter: ClientStarter;
+  private onIdle: (() => void) | undefined;
   private lastRequest = 0;
   private isClosed = false;
   private hasEnded = false;
@@ -58,6 +59,7 @@ export class ServerClients {
       log: (text) => this.journal.appendLog(node, `client ${client}: ${text}`),
       ended: (reason) => {
         this.running.delete(name);
+        if (this.running.size === 0) this.onIdle?.();
         if (!this.isClosed && !this.hasEnded) this.journal.recordError('client-ended', node, reason);
         this.hasEnded = true;
       },
@@ -65,6 +67,16 @@ export class ServerClients {
     const program = this.starter(node, listener, via);
     this.running.set(name, program);
     return program;
+  }
+
+  /** Kills the clients with their pending requests. The next request starts a new one. */
+  async restart(): Promise<void> {
+    await new Promise<void>((resolve) => {
+      this.onIdle = resolve;
+      if (this.running.size === 0) resolve();
+      this.close();
+    });
+    this.isClosed = false;
   }
 
   close(): void {

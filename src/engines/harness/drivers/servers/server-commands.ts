@@ -1,9 +1,10 @@
 /** Starts the commands of a server plan in the right namespace, and runs the short ones to completion. */
 
-import { attempt, type Failure, FailureError, fail } from '../../../../kernel/failure.ts';
+import { attempt, FailureError, fail } from '../../../../kernel/failure.ts';
 import { itemAt } from '../../../../kernel/invariant.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { ClientRelay } from '../../../../kernel/relay.ts';
+import { shellQuote } from '../../../../kernel/shell-words.ts';
 import type { Journal } from '../../cluster.ts';
 import { CLIENT_PORT, expandCommand, expandText, type Scope, type ServerConfig } from './placeholders.ts';
 import type { ServerNetwork } from './server-network.ts';
@@ -15,6 +16,11 @@ export interface CommandEnvironment {
   readonly plan: ServerPlan;
   readonly journal: Journal;
   readonly signal: AbortSignal;
+}
+
+/** The environment of the commands that run before there is any server. */
+interface ProbeEnvironment extends Pick<CommandEnvironment, 'programs' | 'signal'> {
+  readonly plan: Pick<ServerPlan, 'directory' | 'path' | 'requires' | 'settings' | 'version'>;
 }
 
 export interface Placement {
@@ -39,6 +45,7 @@ export interface Attempts {
 
 const INSTALL_ADVICE =
   'Install the program, add its folder to path in the test file, or give its path relative to that file. A script needs chmod +x and a shebang.';
+export const DID_NOT_EXIT = 'it did not exit';
 const RETRY_INTERVAL_MS = 300;
 const POLL_INTERVAL_MS = 100;
 const CHECK_TIMEOUT_MS = 30_000;
@@ -117,9 +124,18 @@ export class ServerCommands {
       wrapper,
       nonRootFolders: isNonRoot && isOnServer ? [folder, configFolder] : undefined,
     };
-    const started = attempt(() => programs.start(expandCommand(command, scope), listener, temporaryFolder, 1, options));
-    if (started.ok) return started.value;
-    throw new FailureError(plan.directory === undefined ? started.failure : asTestFileFailure(started.failure));
+    const start = (): RunningProgram =>
+      programs.start(expandCommand(command, scope), listener, temporaryFolder, 1, options);
+    return plan.directory === undefined ? start() : inTestFile(start);
+  }
+
+  /** The commands of a server as they ran, without the temporary paths. */
+  render(node: number): string[] {
+    const servers = this.servers.map((server) => ({ ...server, folder: '{folder}', configFolder: '{config}' }));
+    const scope = { ...this.scopeOf({ node }), servers };
+    return Object.values(roleOf(this.roles, node).server).map((command) =>
+      expandCommand(command, scope).map(shellQuote).join(' '),
+    );
   }
 
   /** Resolves with undefined if the command exits with 0, and otherwise with the reason and its last lines. */
@@ -168,14 +184,34 @@ export class ServerCommands {
 }
 
 /** The usual advice is about the argument `program`, which a test file does not have. */
-function asTestFileFailure(failure: Failure): Failure {
-  if (failure.path !== 'program') return failure;
+export function inTestFile(start: () => RunningProgram): RunningProgram {
+  const started = attempt(start);
+  if (started.ok) return started.value;
+  const { failure } = started;
+  if (failure.path !== 'program') throw new FailureError(failure);
   const nextStep = failure.code === 'program/not_started' ? INSTALL_ADVICE : failure.nextStep;
-  return { ...failure, path: 'file', nextStep };
+  throw new FailureError({ ...failure, path: 'file', nextStep });
+}
+
+/** The first line that the `version` command prints. */
+export async function readVersion(environment: ProbeEnvironment): Promise<string | undefined> {
+  const { programs, plan } = environment;
+  if (plan.version === undefined) return undefined;
+  const command = expandCommand(plan.version, { servers: [], node: 0, settings: plan.settings });
+  const options = { directory: plan.directory, path: plan.path };
+  const lines: string[] = [];
+  const failure = await runToCompletion(
+    (listener) => inTestFile(() => programs.start(command, listener, undefined, 1, options)),
+    environment,
+    { untilMs: programs.nowMs() + CHECK_TIMEOUT_MS, onLine: (text) => lines.push(text.trim()) },
+  );
+  return failure === undefined
+    ? lines.find((text) => text !== '')?.slice(0, QUOTED_LINE_LENGTH_MAX)
+    : `unknown (${failure})`;
 }
 
 /** Fails with the installation hint of the first required program that is missing. */
-export async function checkRequiredPrograms(environment: CommandEnvironment): Promise<void> {
+export async function checkRequiredPrograms(environment: ProbeEnvironment): Promise<void> {
   const { programs, plan, signal } = environment;
   const options = { directory: plan.directory, path: plan.path };
   for (const { program, check, install } of plan.requires) {
@@ -198,9 +234,9 @@ export async function checkRequiredPrograms(environment: CommandEnvironment): Pr
   }
 }
 
-function runToCompletion(
+export function runToCompletion(
   start: (listener: ProgramListener) => RunningProgram,
-  { programs, signal }: CommandEnvironment,
+  { programs, signal }: Pick<CommandEnvironment, 'programs' | 'signal'>,
   { untilMs, isHopeless, onLine }: Omit<Attempts, 'label'> & { readonly onLine?: (text: string) => void },
 ): Promise<string | undefined> {
   return new Promise((resolve) => {
@@ -221,7 +257,7 @@ function runToCompletion(
         return;
       }
       program.kill();
-      finish('it did not exit');
+      finish(DID_NOT_EXIT);
     };
     poll();
   });

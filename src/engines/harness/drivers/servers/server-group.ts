@@ -1,5 +1,6 @@
 /** Runs the servers of a store: starts them until they are ready, and pauses, stops, kills and partitions them. */
 
+import type { Disks, Recorder } from '../../../../kernel/disks.ts';
 import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { Relay } from '../../../../kernel/relay.ts';
@@ -20,6 +21,8 @@ export interface ServerGroupOptions extends Pick<NetworkOptions, 'latency' | 'rn
   readonly command: ServerPlan;
   readonly names: readonly string[];
   readonly signal: AbortSignal;
+  /** Whether a fault will add delay, which the network must allow for even without latency. */
+  readonly hasDelays?: boolean;
   /** Reports the current step of the startup. */
   readonly onStep?: (message: string) => void;
 }
@@ -51,8 +54,12 @@ export class ServerGroup implements Cluster {
   /** The servers whose exit is the expected effect of a fault. */
   readonly mayExit = new Set<number>();
   lastAcknowledged: number | undefined;
-  /** The words that precede every process of a server. */
-  wrapperOf: (node: number, folder: string) => readonly string[] = () => [];
+  /** Whether servers start under the power-loss supervisor. */
+  isRecorded = false;
+  /** The recording of each server since its last start. */
+  readonly recorders = new Map<number, Recorder>();
+  /** Each samples the delay that an active fault adds to the latency. */
+  readonly delays = new Set<() => number>();
   /** The end of the time in which the servers must become ready. */
   readyByMs = 0;
   private readonly options: ServerGroupOptions;
@@ -84,14 +91,17 @@ export class ServerGroup implements Cluster {
   }
 
   async start(): Promise<void> {
-    const { programs, names, latency, rng } = this.options;
+    const { programs, names, latency, rng, hasDelays = false } = this.options;
     const { plan } = this;
     await checkRequiredPrograms(this.environment);
     const network = await openServerNetwork({
       programs,
       plan,
       names,
-      latencyMs: latency.meanMs === 0 ? undefined : () => sampleLatencyMs(latency, rng),
+      latencyMs:
+        latency.meanMs === 0 && !hasDelays
+          ? undefined
+          : () => [...this.delays].reduce((sum, delayMs) => sum + delayMs(), sampleLatencyMs(latency, rng)),
       nodeOf: (program) => this.processes.findIndex((each) => each?.some((process) => process.program === program)),
     });
     this.started = { network, commands: new ServerCommands(this.environment, network, names) };
@@ -141,15 +151,22 @@ export class ServerGroup implements Cluster {
   }
 
   /** Starts the processes of a server, without waiting until it is ready. */
-  startNode(node: number): Promise<void> {
+  async startNode(node: number): Promise<void> {
     const { server, upgrade = server } = this.roleOf(node);
     const entries = Object.entries(this.upgraded.has(node) ? upgrade : server);
-    const wrapper = this.wrapperOf(node, this.folderOf(node));
+    const options = { model: this.plan.diskModel ?? 'ext4', processes: entries.length };
+    const recorder = this.isRecorded ? await this.disks.record(this.folderOf(node), options) : undefined;
+    if (this.isClosed) return;
+    if (recorder !== undefined) this.recorders.set(node, recorder);
+    const wrapper = recorder?.wrapper ?? [];
     const processes = entries.map(([name, command]) =>
       this.startProcess(node, command, wrapper, entries.length === 1 ? '' : `${name}: `),
     );
     this.processes[node] = processes;
-    return Promise.resolve();
+  }
+
+  tellSupervisors(nodes: readonly number[], command: string): void {
+    for (const { program } of nodes.flatMap((node) => this.processes[node] ?? [])) program.write(command);
   }
 
   private startProcess(node: number, command: Command, wrapper: readonly string[], label: string): ServerProcess {
@@ -234,6 +251,12 @@ export class ServerGroup implements Cluster {
   get commands(): ServerCommands {
     invariant(this.started !== undefined, 'the group has started');
     return this.started.commands;
+  }
+
+  get disks(): Disks {
+    const { servers } = this.options.programs;
+    invariant(servers !== undefined, 'servers can be started');
+    return servers.disks;
   }
 
   get networkChoice(): NetworkChoice | undefined {

@@ -1,4 +1,5 @@
 /** The description of a cluster of real servers, from a test file, a recipe or the arguments `server` and `client`. */
+import type { DiskModel } from '../../../../kernel/disk-model/file-history.ts';
 import type { StopSignal } from '../../../../kernel/programs.ts';
 import type { FaultKind } from '../../faults/kinds.ts';
 import type { Target, TargetName } from '../../faults/target.ts';
@@ -51,6 +52,11 @@ export interface ServerPlan extends ServerSpec {
   readonly path: readonly string[];
   readonly network: (typeof NETWORK_MODES)[number];
   readonly timeouts: Timeouts;
+  /** Prints the version of the store. */
+  readonly version?: Command | undefined;
+  readonly diskModel?: DiskModel | undefined;
+  /** Whether the data folders are saved as each power loss leaves them. */
+  readonly keepsCrashes?: boolean | undefined;
   /** The fault schedule of a test file. The faults of an inner list overlap. */
   readonly schedule?: readonly (readonly FaultStep[])[] | undefined;
   /** The user's own faults, by name. */

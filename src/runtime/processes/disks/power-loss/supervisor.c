@@ -1,61 +1,57 @@
 /*
- * Usage: supervisor FOLDER COMMAND...
+ * Usage: supervisor FOLDER TRACE [OUTPUT COMMAND...]
  *
- * Runs an unchanged server and observes its writes and syncs through seccomp user notifications (seccomp_unotify(2)),
- * which need no privileges, are inherited by child processes, and also work for static and Go programs.
+ * Runs an unchanged program, and appends its operations on FOLDER to TRACE. A seccomp filter selects the system calls,
+ * and ptrace observes their results. Both need no privileges, are inherited by child processes, and also work for static
+ * and Go programs. Unless OUTPUT is "-", the program's stdout goes to that file, whose size each event records.
  *
- * Any input on stdin triggers a power loss: the supervisor kills all its descendants, drops the unsynced writes in
- * FOLDER, prints a report to stderr and exits. Otherwise it exits with the status of the server.
+ * Each letter on stdin sets the mode of scheduler.h. The supervisor exits with the status of the program, or with 0
+ * after a power loss. Without a command, it writes a snapshot of FOLDER.
  */
 #define _GNU_SOURCE
 #include <dirent.h>
-#include <linux/audit.h>
 #include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <poll.h>
-#include <signal.h>
-#include <stddef.h>
-#include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
-#include <sys/socket.h>
-#include <sys/wait.h>
 
-#include "system-calls.h"
+#include "scheduler.h"
 
-#if defined(__x86_64__)
-#define NATIVE_ARCH AUDIT_ARCH_X86_64
-#elif defined(__aarch64__) && !defined(__AARCH64EB__)
-#define NATIVE_ARCH AUDIT_ARCH_AARCH64
-#else
-#error "only x86-64 and arm64 are supported"
-#endif
-
-/* Linux 5.19: a signal no longer interrupts a call that the supervisor is handling. */
-#define WAIT_KILLABLE_RECV (1UL << 5)
-/* Linux 6.6: the supervisor runs on the caller's core, which shortens the round trip. */
-#define SET_SYNC_WAKE_UP _IOW('!', 4, __u64)
+#define CLONE_FILE 0x40049409 /* FICLONE */
+#define TRACE_OPTIONS \
+  (PTRACE_O_TRACESECCOMP | PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC | PTRACE_O_EXITKILL)
 
 #define LOAD(field) ((struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, field)))
 #define JUMP(test, value, yes, no) ((struct sock_filter)BPF_JUMP(BPF_JMP | (test) | BPF_K, value, yes, no))
 #define RETURN(action) ((struct sock_filter)BPF_STMT(BPF_RET | BPF_K, action))
 
-static void die(const char *action) {
-  fprintf(stderr, "quorate: power-loss: %s: %s\n", action, strerror(errno));
-  _exit(127);
+static struct sock_filter *filter_argument(struct sock_filter *next, int number, struct sock_filter load, int test, unsigned value, unsigned action) {
+  *next++ = JUMP(BPF_JEQ, number, 0, 4);
+  *next++ = load;
+  *next++ = JUMP(test, value, 0, 1);
+  *next++ = RETURN(action);
+  *next++ = RETURN(SECCOMP_RET_ALLOW);
+  return next;
 }
 
-/* Returns the notification descriptor. */
-static int install_filter(void) {
-  struct sock_filter code[64], *next = code;
+static void install_filter(void) {
+  struct sock_filter code[128], *next = code;
   *next++ = LOAD(arch);
   *next++ = JUMP(BPF_JEQ, NATIVE_ARCH, 1, 0);
-  *next++ = RETURN(SECCOMP_RET_USER_NOTIF);
+  *next++ = RETURN(SECCOMP_RET_TRACE);
   *next++ = LOAD(nr);
   for (size_t index = 0; index < sizeof INTERCEPTED / sizeof *INTERCEPTED; index++) {
     *next++ = JUMP(BPF_JEQ, INTERCEPTED[index], 0, 1);
-    *next++ = RETURN(SECCOMP_RET_USER_NOTIF);
+    *next++ = RETURN(SECCOMP_RET_TRACE);
   }
+  next = filter_argument(next, SYS_openat, LOAD(args[2]), BPF_JSET, CHANGING_OPEN_FLAGS, SECCOMP_RET_TRACE);
+#ifdef SYS_open
+  next = filter_argument(next, SYS_open, LOAD(args[1]), BPF_JSET, CHANGING_OPEN_FLAGS, SECCOMP_RET_TRACE);
+#endif
+  /* As on ext4, a reflink fails, and the program copies the data. */
+  next = filter_argument(next, SYS_ioctl, LOAD(args[1]), BPF_JEQ, CLONE_FILE, SECCOMP_RET_ERRNO | EOPNOTSUPP);
   /* Only a shared, writable mapping of a file is intercepted. */
   *next++ = JUMP(BPF_JEQ, SYS_mmap, 0, 6);
   *next++ = LOAD(args[2]);
@@ -63,65 +59,33 @@ static int install_filter(void) {
   *next++ = LOAD(args[3]);
   *next++ = JUMP(BPF_JSET, MAP_ANONYMOUS, 2, 0);
   *next++ = JUMP(BPF_JSET, MAP_SHARED, 0, 1);
-  *next++ = RETURN(SECCOMP_RET_USER_NOTIF);
+  *next++ = RETURN(SECCOMP_RET_TRACE);
   *next++ = RETURN(SECCOMP_RET_ALLOW);
   struct sock_fprog program = {next - code, code};
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) die("prctl");
-  unsigned long flags = SECCOMP_FILTER_FLAG_NEW_LISTENER;
-  int listener = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | WAIT_KILLABLE_RECV, &program);
-  if (listener < 0) listener = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags, &program);
-  if (listener < 0) die("seccomp user notifications are not available");
-  return listener;
+  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0) die("seccomp");
 }
 
-/* Sends `fd` over the socket, or receives a descriptor if `fd` is negative. Returns -1 on failure. */
-static int transfer_descriptor(int channel, int fd) {
+static pid_t start_server(char **command, const sigset_t *signals) {
+  int input[2];
   char byte = 0;
-  union {
-    struct cmsghdr header;
-    char space[CMSG_SPACE(sizeof fd)];
-  } control = {{.cmsg_len = CMSG_LEN(sizeof fd), .cmsg_level = SOL_SOCKET, .cmsg_type = SCM_RIGHTS}};
-  struct iovec data = {&byte, 1};
-  struct msghdr message = {.msg_iov = &data, .msg_iovlen = 1, .msg_control = &control, .msg_controllen = sizeof control};
-  memcpy(CMSG_DATA(&control.header), &fd, sizeof fd);
-  if ((fd < 0 ? recvmsg(channel, &message, 0) : sendmsg(channel, &message, 0)) != 1) return -1;
-  memcpy(&fd, CMSG_DATA(&control.header), sizeof fd);
-  return fd;
-}
-
-static pid_t start_server(char **command, const sigset_t *signals, int *listener) {
-  int channel[2], input[2];
-  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, channel) != 0 || pipe2(input, O_CLOEXEC) != 0) die("pipe");
+  if (pipe2(input, O_CLOEXEC) != 0) die("pipe");
   pid_t server = fork();
   if (server < 0) die("fork");
   if (server == 0) {
-    /* The server's input stays open and empty, as it does without the supervisor. */
+    close(input[1]);
     dup2(input[0], STDIN_FILENO);
+    if (output_fd >= 0) dup2(output_fd, STDOUT_FILENO);
     sigprocmask(SIG_UNBLOCK, signals, NULL);
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (transfer_descriptor(channel[1], install_filter()) < 0) _exit(127);
+    /* The byte says that the tracer is attached. */
+    if (read(STDIN_FILENO, &byte, 1) != 1) _exit(127);
+    install_filter();
     execvp(command[0], command);
     die(command[0]);
   }
-  close(channel[1]);
-  *listener = transfer_descriptor(channel[0], -1);
-  if (*listener < 0) _exit(127);
-  ioctl(*listener, SET_SYNC_WAKE_UP, 1UL);
+  if (trace(PTRACE_SEIZE, server, 0, TRACE_OPTIONS) != 0 || write(input[1], &byte, 1) != 1) die("ptrace");
+  /* A server's input stays open and empty, as it does without the supervisor. */
+  if (output_fd >= 0) close(input[1]);
   return server;
-}
-
-static void serve_call(int listener) {
-  /* The padding is for later kernels, whose structures may be larger. */
-  union {
-    struct seccomp_notif value;
-    char padding[512];
-  } call;
-  memset(&call, 0, sizeof call);
-  if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0) return;
-  struct seccomp_notif_resp response = {.id = call.value.id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE};
-  if (call.value.data.arch == NATIVE_ARCH) handle_call(&call.value, &response);
-  else blind_spot = "the server makes 32-bit system calls";
-  if (ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response) != 0 && errno == EINVAL) die("Linux 5.5 or newer is required");
 }
 
 static void kill_children(void) {
@@ -155,33 +119,51 @@ static void kill_descendants(pid_t server) {
   } while (waitpid(-1, NULL, WNOHANG | __WALL) >= 0 && usleep(1000) == 0);
 }
 
-static void lose_power(pid_t server) {
+/* Completes the trace, and exits with the wait status. */
+static void finish(pid_t server, int status) {
   kill_descendants(server);
-  if (!blind_spot) roll_back();
-  /* The server's last line may be incomplete. */
-  fprintf(stderr, "\nquorate: power-loss: {\"writes\":%ld,\"files\":%ld,\"bytes\":%ld,\"exempt\":%ld,\"declined\":\"%s\"}\n",
-          counts.writes, counts.files, counts.bytes, counts.exempt, blind_spot ? blind_spot : "");
-  _exit(0);
+  scan_all_mapped();
+  emit_text(END, 0, 0, 0, "");
+  setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+  if (WIFSIGNALED(status)) raise(WTERMSIG(status));
+  _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
 }
 
-/* Exits as the server did, if it has exited. */
-static void reap(pid_t server, int signal_fd) {
-  struct signalfd_siginfo info;
-  int status;
-  if (read(signal_fd, &info, sizeof info) < 0) return;
-  for (pid_t child; (child = waitpid(-1, &status, WNOHANG | __WALL)) > 0;) {
-    if (child != server) continue;
-    kill_descendants(0);
-    setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
-    if (WIFSIGNALED(status)) raise(WTERMSIG(status));
-    _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
+static void supervise(pid_t server, int signal_fd) {
+  struct pollfd events[] = {{STDIN_FILENO, POLLIN, 0}, {signal_fd, POLLIN, 0}};
+  for (;;) {
+    struct signalfd_siginfo info;
+    char command = '\n';
+    int status;
+    pid_t thread = waitpid(-1, &status, WNOHANG | __WALL);
+    if (thread > 0 && WIFSTOPPED(status)) handle_stop(thread, status);
+    else if (thread == server) finish(0, status);
+    else if (thread > 0) forget_call(thread);
+    if (mode == POWER_OFF && !is_busy()) finish(server, 0);
+    int timeout_ms = run_due_calls();
+    if (poll(events, 2, thread > 0 ? 0 : timeout_ms) <= 0) continue;
+    if (events[0].revents && read(STDIN_FILENO, &command, 1) != 1) events[0].fd = -1;
+    if (command != '\n') mode = command;
+    if (events[1].revents && read(signal_fd, &info, sizeof info) < 0) die("signalfd");
   }
+}
+
+static int open_for_append(const char *path) {
+  int fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
+  if (fd < 0) die(path);
+  return fd;
 }
 
 int main(int count, char **words) {
   char self[32] = "";
   errno = EINVAL;
-  if (count < 3 || !realpath(words[1], folder)) die("usage: supervisor FOLDER COMMAND...");
+  if (count < 3 || count == 4 || !realpath(words[1], folder)) die("usage: supervisor FOLDER TRACE [OUTPUT COMMAND...]");
+  trace_fd = open_for_append(words[2]);
+  if (count == 3) {
+    if (nftw(folder, emit_snapshot_entry, 64, FTW_PHYS) == 0) emit_text(END, 0, 0, 0, "");
+    return 0;
+  }
+  if (strcmp(words[3], "-") != 0) output_fd = open_for_append(words[3]);
   errno = ESRCH;
   if (readlink("/proc/self", self, sizeof self - 1) < 0 || atoi(self) != getpid()) die("/proc belongs to another PID namespace");
   sigset_t signals;
@@ -189,21 +171,11 @@ int main(int count, char **words) {
   sigaddset(&signals, SIGCHLD);
   sigprocmask(SIG_BLOCK, &signals, NULL);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
-  int listener;
-  pid_t server = start_server(words + 2, &signals, &listener);
+  pid_t server = start_server(words + 4, &signals);
   struct rlimit descriptors;
   if (getrlimit(RLIMIT_NOFILE, &descriptors) == 0) {
     descriptors.rlim_cur = descriptors.rlim_max;
     setrlimit(RLIMIT_NOFILE, &descriptors);
   }
-  struct pollfd events[] = {{STDIN_FILENO, POLLIN, 0}, {signalfd(-1, &signals, 0), POLLIN, 0}, {listener, POLLIN, 0}};
-  for (;;) {
-    char byte;
-    if (poll(events, 3, -1) < 0) continue;
-    if (events[0].revents && read(STDIN_FILENO, &byte, 1) == 1) lose_power(server);
-    if (events[0].revents) events[0].fd = -1;
-    if (events[1].revents) reap(server, events[1].fd);
-    if (events[2].revents & POLLIN) serve_call(listener);
-    else if (events[2].revents) events[2].fd = -1;
-  }
+  supervise(server, signalfd(-1, &signals, 0));
 }

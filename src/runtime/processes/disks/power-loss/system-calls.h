@@ -1,216 +1,315 @@
-/* Updates the undo log for each intercepted system call, before the kernel executes the call. */
-#include <errno.h>
-#include <limits.h>
+/* Decodes the intercepted system calls, and records those that change or sync the data folder. */
 #include <linux/aio_abi.h>
 #include <linux/falloc.h>
-#include <linux/seccomp.h>
-#include <stdint.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
-#include <sys/uio.h>
 
-#include "undo-log.h"
+#include "trace.h"
 
 /* Older C libraries lack these constants. */
 #define WRITE_SYNC_FLAGS 0x6 /* RWF_DSYNC | RWF_SYNC */
 #define WRITE_APPEND_FLAG 0x10 /* RWF_APPEND */
+#define EXCHANGE_FLAG 0x2 /* RENAME_EXCHANGE */
 #define IO_URING_SETUP 425
+#define OPENAT2 437
+#define TMPFILE_FLAG (O_TMPFILE & ~O_DIRECTORY)
+#define CHANGING_OPEN_FLAGS (O_CREAT | O_TRUNC | TMPFILE_FLAG)
 #define AT_POSITION ((off_t)-1)
+#define LINK_MAX_LENGTH (PATH_MAX + 64)
 
 static const int INTERCEPTED[] = {
     SYS_write,     SYS_pwrite64,  SYS_writev,          SYS_pwritev,   SYS_pwritev2,        SYS_sendfile,
     SYS_splice,    SYS_ftruncate, SYS_copy_file_range, SYS_fallocate, SYS_io_submit,       SYS_fsync,
     SYS_fdatasync, SYS_sync,      SYS_syncfs,          SYS_msync,     SYS_sync_file_range, IO_URING_SETUP,
+    SYS_truncate,  SYS_renameat,  SYS_renameat2,       SYS_unlinkat,  SYS_mkdirat,         SYS_linkat,
+    SYS_symlinkat, SYS_mknodat,   OPENAT2,
+#ifdef SYS_open
+    SYS_creat,     SYS_rename,    SYS_unlink,          SYS_rmdir,     SYS_mkdir,           SYS_link,
+    SYS_symlink,   SYS_mknod,
+#endif
 };
 
-static char folder[PATH_MAX];
-/* The reason why a sync may have gone unnoticed. If it is set, nothing is rolled back. */
-static const char *blind_spot;
+enum action { IGNORED, WRITES, RESIZES, OPENS, CREATES, LINKS, UNLINKS, RENAMES, MAPS, SUBMITS, SYNCS, SYNCS_MAPPING, SYNCS_ALL, HINTS };
+
+struct call {
+  struct call *next;
+  pid_t thread;
+  long number;
+  uint64_t args[6];
+  double entered_ms;
+  bool is_running, is_sync, is_append, is_new;
+  enum action action;
+  /* The caller's descriptor, and our own for the same file. */
+  int fd, own_fd;
+  off_t offset;
+  uint64_t flags;
+  struct stat status;
+  char path[PATH_MAX], new_path[PATH_MAX];
+};
 
 /* Other errors mean that the thread has exited or that the call is invalid. */
-static void note_access_error(void) {
-  if (errno == EACCES || errno == EPERM) blind_spot = "a process of the server does not allow inspection through /proc";
+static bool note_access_error(void) {
+  if (errno == EACCES || errno == EPERM) blind("a process or one of its files does not allow inspection through /proc");
+  return false;
 }
 
 static bool read_memory(pid_t thread, uint64_t address, void *buffer, size_t size) {
   struct iovec local = {buffer, size}, remote = {(void *)address, size};
-  ssize_t length = process_vm_readv(thread, &local, 1, &remote, 1, 0);
-  if (length < 0) note_access_error();
-  return length == (ssize_t)size;
+  return process_vm_readv(thread, &local, 1, &remote, 1, 0) > 0 || note_access_error();
 }
 
-/* The tracked file behind a descriptor. With `add`, a regular file in the data folder starts to be tracked. */
-static struct file *file_of(pid_t thread, int fd, bool add, struct stat *status) {
-  char link[64], path[PATH_MAX];
-  snprintf(link, sizeof link, "/proc/%d/fd/%d", thread, fd);
-  if (stat(link, status) != 0) {
-    note_access_error();
-    return NULL;
-  }
-  if (!S_ISREG(status->st_mode)) return NULL;
-  struct file *file = find_file(status);
-  if (file) limit_size(file, status->st_size);
-  if (file || !add) return file;
-  size_t prefix = strlen(folder);
-  bool is_inside = readlink(link, path, sizeof path) > (ssize_t)prefix && !memcmp(path, folder, prefix) && path[prefix] == '/';
-  return is_inside ? add_file(link) : NULL;
+static void note_outside(const struct call *call) {
+  static ino_t noted[2][64];
+  struct stat output;
+  ino_t inode = call->status.st_ino, *slot = &noted[call->is_sync][inode % 64];
+  if (*slot == inode || !S_ISREG(call->status.st_mode) || call->status.st_nlink == 0) return;
+  *slot = inode;
+  if (fstat(output_fd, &output) != 0 || output.st_ino != inode) emit_text(call->is_sync ? OUTSIDE_SYNC : OUTSIDE, 0, 0, 0, call->path);
 }
 
-static bool read_descriptor(pid_t thread, int fd, long long *position, unsigned *flags) {
-  char text[128];
-  snprintf(text, sizeof text, "/proc/%d/fdinfo/%d", thread, fd);
-  int info = open(text, O_RDONLY | O_CLOEXEC);
-  if (info < 0) return false;
-  ssize_t length = read(info, text, sizeof text - 1);
+static bool read_descriptor(const struct call *call, long long *position, unsigned *flags) {
+  char text[128] = "", name[64];
+  snprintf(name, sizeof name, "/proc/%d/fdinfo/%d", call->thread, call->fd);
+  int info = open(name, O_RDONLY);
+  bool is_read = read(info, text, sizeof text - 1) > 0;
   close(info);
-  text[length < 0 ? 0 : length] = 0;
-  return sscanf(text, "pos: %lld flags: %o", position, flags) == 2;
+  return is_read && sscanf(text, "pos: %lld flags: %o", position, flags) == 2;
 }
 
-static void record_write(struct file *file, pid_t thread, int fd, off_t offset, uint64_t length, int write_flags) {
+/* Returns `action` if the descriptor refers to a file or directory in the folder. */
+static enum action on_descriptor(struct call *call, int fd, enum action action) {
+  char link[64];
   long long position;
   unsigned flags;
-  counts.writes++;
-  if (!is_undoable(file)) return;
-  if (!read_descriptor(thread, fd, &position, &flags)) {
-    stop_tracking(file, EXEMPT);
-  } else if ((flags & O_DSYNC) || (write_flags & WRITE_SYNC_FLAGS)) { /* O_SYNC includes the bit O_DSYNC. */
-    stop_tracking(file, SYNCHRONOUS);
-  } else if (!(flags & O_APPEND) && !(write_flags & WRITE_APPEND_FLAG)) {
-    off_t start = offset == AT_POSITION ? position : offset;
-    /* One call transfers less than 2 GiB. */
-    if (start < file->synced_size) save_range(file, start, start + (off_t)(length < INT_MAX ? length : INT_MAX));
+  snprintf(link, sizeof link, "/proc/%d/fd/%d", call->thread, call->fd = fd);
+  ssize_t length = readlink(link, call->path, PATH_MAX - 1);
+  if (length < 0) return note_access_error(), IGNORED;
+  call->path[length] = 0;
+  if (call->path[0] != '/' || stat(link, &call->status) != 0 || !is_stored(&call->status)) return IGNORED;
+  if (action == WRITES && read_descriptor(call, &position, &flags)) {
+    call->is_sync |= (flags & O_DSYNC) != 0; /* O_SYNC includes the bit O_DSYNC. */
+    call->is_append |= (flags & O_APPEND) != 0;
   }
+  if (!inside(call->path)) return action == MAPS || action == OPENS ? IGNORED : (note_outside(call), IGNORED);
+  if (action != WRITES && action != RESIZES && action != MAPS) return action;
+  if (call->own_fd >= 0) close(call->own_fd);
+  return (call->own_fd = open(link, O_RDONLY)) >= 0 || note_access_error() ? action : IGNORED;
 }
 
-static void before_write(pid_t thread, int fd, off_t offset, uint64_t length, int flags) {
-  struct stat status;
-  struct file *file = file_of(thread, fd, true, &status);
-  if (file) record_write(file, thread, fd, offset, length, flags);
+static enum action on_write(struct call *call, int fd, off_t offset, int flags) {
+  call->offset = offset;
+  call->is_sync = flags & WRITE_SYNC_FLAGS;
+  call->is_append = flags & WRITE_APPEND_FLAG;
+  return on_descriptor(call, fd, WRITES);
 }
 
-static void before_vector_write(pid_t thread, int fd, off_t offset, uint64_t address, uint64_t count, int flags) {
-  static struct iovec vectors[IOV_MAX];
-  struct stat status;
-  struct file *file = file_of(thread, fd, true, &status);
-  if (!file || count > IOV_MAX || !read_memory(thread, address, vectors, count * sizeof *vectors)) return;
-  uint64_t length = 0;
-  for (uint64_t index = 0; index < count; index++) length += vectors[index].iov_len;
-  record_write(file, thread, fd, offset, length, flags);
+/* Turns a path argument into a path that is valid in this process. */
+static bool read_path(pid_t thread, int directory, uint64_t address, char *link) {
+  char name[PATH_MAX] = "";
+  if (!read_memory(thread, address, name, sizeof name - 1)) return false;
+  if (!strncmp(name, "/proc/self/", 11)) sprintf(link, "/proc/%d/%s", thread, name + 11);
+  else if (name[0] == '/') strcpy(link, name);
+  else if (directory == AT_FDCWD) sprintf(link, "/proc/%d/cwd/%s", thread, name);
+  else sprintf(link, "/proc/%d/fd/%d/%s", thread, directory, name);
+  return true;
 }
 
-static void before_copy(pid_t thread, int fd, uint64_t offset_address, uint64_t length) {
-  off_t offset = AT_POSITION;
-  if (!offset_address || read_memory(thread, offset_address, &offset, sizeof offset)) before_write(thread, fd, offset, length, 0);
+/* Resolves all but the last component, and returns whether the entry lies in the folder. */
+static bool resolve_entry(pid_t thread, int directory, uint64_t address, char *path) {
+  char link[LINK_MAX_LENGTH];
+  path[0] = 0;
+  if (!read_path(thread, directory, address, link)) return false;
+  for (size_t end = strlen(link); end > 1 && link[end - 1] == '/';) link[--end] = 0;
+  char *name = strrchr(link, '/');
+  *name++ = 0;
+  if (!realpath(link, path) || strlen(path) + strlen(name) + 2 > PATH_MAX) return false;
+  return inside(strcat(strcat(path, "/"), name));
 }
 
-static void before_sync(pid_t thread, int fd) {
-  struct stat status;
-  struct file *file = file_of(thread, fd, false, &status);
-  if (file) mark_synced(file);
+static enum action on_entry(struct call *call, int directory, uint64_t address, enum action action) {
+  return resolve_entry(call->thread, directory, address, call->path) ? action : IGNORED;
 }
 
-/* The size is recorded, so that an unsynced extension is undone. */
-static void before_resize(pid_t thread, int fd, off_t size, int allocation_mode) {
-  struct stat status;
-  struct file *file = file_of(thread, fd, true, &status);
-  long long position;
+static enum action on_rename(struct call *call, int from_directory, uint64_t from, int to_directory, uint64_t to, int flags) {
+  call->flags = flags;
+  bool is_source_inside = resolve_entry(call->thread, from_directory, from, call->path);
+  return resolve_entry(call->thread, to_directory, to, call->new_path) || is_source_inside ? RENAMES : IGNORED;
+}
+
+static enum action on_open(struct call *call, int directory, uint64_t address, uint64_t flags) {
+  char link[LINK_MAX_LENGTH];
+  if (!(flags & CHANGING_OPEN_FLAGS) || !read_path(call->thread, directory, address, link)) return IGNORED;
+  call->flags = flags;
+  call->is_new = (flags & TMPFILE_FLAG) || stat(link, &call->status) != 0;
+  /* Opening a FIFO may block, so it must not exclude other calls. */
+  return call->is_new || S_ISREG(call->status.st_mode) ? OPENS : IGNORED;
+}
+
+static enum action on_truncate(struct call *call) {
+  char link[LINK_MAX_LENGTH];
+  if (!read_path(call->thread, AT_FDCWD, call->args[0], link) || !realpath(link, call->path) || !inside(call->path)) return IGNORED;
+  if (call->own_fd >= 0) close(call->own_fd);
+  return (call->own_fd = open(call->path, O_RDONLY | O_NONBLOCK)) >= 0 ? RESIZES : IGNORED;
+}
+
+/* Runs before the kernel executes the call. */
+static enum action decode(struct call *call) {
+  const uint64_t *args = call->args;
+  off_t value = AT_POSITION;
+  switch (call->number) {
+    case SYS_write:
+    case SYS_writev:
+    case SYS_sendfile: return on_write(call, args[0], AT_POSITION, 0);
+    case SYS_pwrite64:
+    case SYS_pwritev: return on_write(call, args[0], args[3], 0);
+    case SYS_pwritev2: return on_write(call, args[0], args[3], args[5]);
+    case SYS_splice:
+    case SYS_copy_file_range:
+      if (args[3]) read_memory(call->thread, args[3], &value, sizeof value);
+      return on_write(call, args[2], value, 0);
+    case SYS_io_submit: return SUBMITS;
+    case SYS_truncate: return on_truncate(call);
+    case SYS_ftruncate:
+    case SYS_fallocate: return on_descriptor(call, args[0], RESIZES);
+    case SYS_mmap: return on_descriptor(call, args[4], MAPS);
+    case SYS_fsync:
+    case SYS_fdatasync: return call->is_sync = true, on_descriptor(call, args[0], SYNCS);
+    case SYS_msync: return call->is_sync = args[2] & MS_SYNC, SYNCS_MAPPING;
+    case SYS_sync_file_range: return on_descriptor(call, args[0], HINTS);
+    case SYS_sync:
+    case SYS_syncfs: return call->is_sync = true, SYNCS_ALL;
+    case SYS_openat: return on_open(call, args[0], args[1], args[2]);
+    case OPENAT2: return read_memory(call->thread, args[2], &value, sizeof value) ? on_open(call, args[0], args[1], value) : IGNORED;
+    case SYS_renameat: return on_rename(call, args[0], args[1], args[2], args[3], 0);
+    case SYS_renameat2: return on_rename(call, args[0], args[1], args[2], args[3], args[4]);
+    case SYS_unlinkat: return on_entry(call, args[0], args[1], UNLINKS);
+    case SYS_mknodat:
+    case SYS_mkdirat: return on_entry(call, args[0], args[1], CREATES);
+    case SYS_symlinkat: return on_entry(call, args[1], args[2], CREATES);
+    case SYS_linkat: return on_entry(call, args[2], args[3], LINKS);
+#ifdef SYS_open
+    case SYS_open: return on_open(call, AT_FDCWD, args[0], args[1]);
+    case SYS_creat: return on_open(call, AT_FDCWD, args[0], O_CREAT | O_TRUNC);
+    case SYS_rename: return on_rename(call, AT_FDCWD, args[0], AT_FDCWD, args[1], 0);
+    case SYS_rmdir:
+    case SYS_unlink: return on_entry(call, AT_FDCWD, args[0], UNLINKS);
+    case SYS_mknod:
+    case SYS_mkdir: return on_entry(call, AT_FDCWD, args[0], CREATES);
+    case SYS_symlink: return on_entry(call, AT_FDCWD, args[1], CREATES);
+    case SYS_link: return on_entry(call, AT_FDCWD, args[1], LINKS);
+#endif
+  }
+  return IGNORED;
+}
+
+/* The data is read back from the file, which works for every kind of write. */
+static void record_write(struct call *call, long length) {
+  long long end = call->offset + length;
   unsigned flags;
-  if (!file || !read_descriptor(thread, fd, &position, &flags) || (flags & O_ACCMODE) == O_RDONLY) return;
-  if (size >= 0) limit_size(file, size);
-  if (flags & O_DSYNC) stop_tracking(file, SYNCHRONOUS);
-  if (allocation_mode & (FALLOC_FL_COLLAPSE_RANGE | FALLOC_FL_INSERT_RANGE)) stop_tracking(file, EXEMPT);
+  if (call->is_append) end = lseek(call->own_fd, 0, SEEK_END);
+  else if (call->offset == AT_POSITION && !read_descriptor(call, &end, &flags)) return;
+  emit_written(call->own_fd, call->status.st_ino, end - length, end);
+  if (call->is_sync) emit_sync(call->status.st_ino, end - length, end, "O_DSYNC");
 }
 
-static void before_shared_mapping(pid_t thread, int fd) {
-  struct stat status;
-  struct file *file = file_of(thread, fd, true, &status);
-  if (!file) return;
-  counts.writes++;
-  save_mapped(file);
+static void record_resize(struct call *call) {
+  int mode = call->number == SYS_fallocate ? call->args[1] : 0;
+  off_t old_size = call->status.st_size, end = call->args[2] + call->args[3];
+  if (fstat(call->own_fd, &call->status) == 0) emit_size(&call->status);
+  if (mode & (FALLOC_FL_COLLAPSE_RANGE | FALLOC_FL_INSERT_RANGE)) blind("the program moves ranges of a file with fallocate");
+  if (mode & (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE)) emit_written(call->own_fd, call->status.st_ino, call->args[2], end < old_size ? end : old_size);
 }
 
-/* Syncs the whole of each file that is mapped in the range. */
-static void before_msync(pid_t thread, uint64_t address, uint64_t length) {
+static void record_open(struct call *call, int fd) {
+  if (on_descriptor(call, fd, OPENS) == IGNORED) return;
+  if (call->is_new) emit_paths(CREATE, &call->status, call->flags & TMPFILE_FLAG ? "" : inside(call->path), "");
+  else if (call->flags & O_TRUNC) emit_size(&call->status);
+}
+
+static void record_rename(struct call *call) {
+  const char *from = inside(call->path), *to = inside(call->new_path);
+  if (lstat(call->new_path, &call->status) == 0 && !is_stored(&call->status)) return;
+  if (from && to) emit_paths(call->flags & EXCHANGE_FLAG ? EXCHANGE : RENAME, &call->status, from, to);
+  else if (from) emit_paths(UNLINK, &call->status, from, "");
+  else blind("the program moved a file from another folder into the data folder");
+}
+
+static void record_msync(struct call *call) {
   char line[PATH_MAX + 128];
-  snprintf(line, sizeof line, "/proc/%d/maps", thread);
-  FILE *maps = fopen(line, "re");
-  if (!maps) {
-    note_access_error();
-    return;
-  }
+  uint64_t from = call->args[0], to = from + call->args[1];
+  snprintf(line, sizeof line, "/proc/%d/maps", call->thread);
+  FILE *maps = fopen(line, "r");
+  if (!maps) return (void)note_access_error();
   while (fgets(line, sizeof line, maps)) {
-    unsigned long start, end, inode;
+    unsigned long start, end, offset, inode;
+    char access[5];
     int path = 0;
-    struct stat status;
     line[strcspn(line, "\n")] = 0;
-    if (sscanf(line, "%lx-%lx %*s %*s %*s %lu %n", &start, &end, &inode, &path) != 3) continue;
-    if (end <= address || start >= address + length) continue;
-    /* On overlayfs and btrfs, the device and inode in the list can differ from those of stat. */
-    struct file *named = stat(line + path, &status) == 0 ? find_file(&status) : NULL;
-    for (struct file *file = files, *next; file; file = next) {
-      next = file->next;
-      if (file == named || file->inode == inode) mark_synced(file);
-    }
+    if (sscanf(line, "%lx-%lx %4s %lx %*s %lu %n", &start, &end, access, &offset, &inode, &path) != 5) continue;
+    if (end <= from || start >= to || access[3] != 's') continue;
+    snprintf(call->path, PATH_MAX, "%s", line + path);
+    /* On overlayfs and btrfs, the inode in the list can differ from that of stat. */
+    if (stat(call->path, &call->status) == 0) inode = call->status.st_ino;
+    if (!inside(call->path)) note_outside(call);
+    else if (call->is_sync) emit_sync(inode, offset + (from > start ? from - start : 0), offset + (to < end ? to : end) - start, "msync");
+    else emit_text(HINT, inode, 0, 0, "msync without MS_SYNC");
   }
   fclose(maps);
 }
 
-/* Linux AIO. A sync covers the writes that completed before it was submitted. */
-static void before_submit(pid_t thread, long count, uint64_t list) {
-  for (long index = 0; index < count; index++) {
+/* An asynchronous write may not have reached the file yet, so its data comes from the caller's memory. */
+static void record_async_write(struct call *call, const struct iocb *request) {
+  struct iovec part = {(void *)request->aio_buf, request->aio_nbytes};
+  bool is_vector = request->aio_lio_opcode == IOCB_CMD_PWRITEV;
+  off_t end = call->offset;
+  if (call->is_append) blind("the program appends with asynchronous I/O");
+  for (size_t index = 0; index < (is_vector ? request->aio_nbytes : 1); index++) {
+    if (is_vector && !read_memory(call->thread, request->aio_buf + index * sizeof part, &part, sizeof part)) return;
+    for (size_t done = 0, length; done < part.iov_len; done += length, end += length) {
+      length = part.iov_len - done < CHUNK ? part.iov_len - done : CHUNK;
+      if (read_memory(call->thread, (uint64_t)part.iov_base + done, chunk, length)) emit(WRITE, call->status.st_ino, end, 0, chunk, length);
+    }
+  }
+  if (call->is_sync) emit_sync(call->status.st_ino, call->offset, end, "O_DSYNC");
+}
+
+/* Linux AIO. Another thread may reuse a request as soon as it completes, so this runs before the call. */
+static void record_submit(struct call *call) {
+  for (long index = 0; index < (long)call->args[1]; index++) {
     uint64_t address;
-    struct iocb call;
-    if (!read_memory(thread, list + index * sizeof address, &address, sizeof address)) return;
-    if (!read_memory(thread, address, &call, sizeof call)) return;
-    int fd = call.aio_fildes, operation = call.aio_lio_opcode;
-    if (operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC) before_sync(thread, fd);
-    if (operation == IOCB_CMD_PWRITE) before_write(thread, fd, call.aio_offset, call.aio_nbytes, call.aio_rw_flags);
-    if (operation == IOCB_CMD_PWRITEV) before_vector_write(thread, fd, call.aio_offset, call.aio_buf, call.aio_nbytes, call.aio_rw_flags);
+    struct iocb request;
+    if (!read_memory(call->thread, call->args[2] + index * sizeof address, &address, sizeof address)) return;
+    if (!read_memory(call->thread, address, &request, sizeof request)) return;
+    int fd = request.aio_fildes, operation = request.aio_lio_opcode;
+    call->is_sync = operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC;
+    if (call->is_sync && on_descriptor(call, fd, SYNCS)) emit_sync(call->status.st_ino, 0, LONG_MAX, "fsync");
+    if (operation != IOCB_CMD_PWRITE && operation != IOCB_CMD_PWRITEV) continue;
+    if (on_write(call, fd, request.aio_offset, request.aio_rw_flags)) record_async_write(call, &request);
   }
 }
 
-/* io_uring would bypass the filter. Programs fall back to ordinary calls, as they do under Docker's default profile. */
-static void refuse_io_uring(struct seccomp_notif_resp *response) {
-  static bool is_reported;
-  if (!is_reported) fprintf(stderr, "quorate: io_uring is disabled, because power-loss cannot observe it\n");
-  is_reported = true;
-  response->flags = 0;
-  response->error = -ENOSYS;
-}
-
-static void handle_call(const struct seccomp_notif *call, struct seccomp_notif_resp *response) {
-  const __u64 *args = call->data.args;
-  const unsigned write_and_wait = SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
-  pid_t thread = call->pid;
-  switch (call->data.nr) {
-    case SYS_write: before_write(thread, args[0], AT_POSITION, args[2], 0); break;
-    case SYS_pwrite64: before_write(thread, args[0], args[3], args[2], 0); break;
-    case SYS_writev: before_vector_write(thread, args[0], AT_POSITION, args[1], args[2], 0); break;
-    case SYS_pwritev: before_vector_write(thread, args[0], args[3], args[1], args[2], 0); break;
-    case SYS_pwritev2: before_vector_write(thread, args[0], args[3], args[1], args[2], args[5]); break;
-    case SYS_sendfile: before_copy(thread, args[0], 0, args[3]); break;
-    case SYS_splice:
-    case SYS_copy_file_range: before_copy(thread, args[2], args[3], args[4]); break;
-    case SYS_io_submit: before_submit(thread, args[1], args[2]); break;
-    case SYS_ftruncate: before_resize(thread, args[0], args[1], 0); break;
-    case SYS_fallocate: before_resize(thread, args[0], -1, args[1]); break;
-    case SYS_mmap: before_shared_mapping(thread, args[4]); break;
-    case SYS_fsync:
-    case SYS_fdatasync: before_sync(thread, args[0]); break;
-    case SYS_msync:
-      if (args[2] & MS_SYNC) before_msync(thread, args[0], args[1]);
+/* Runs after the call has succeeded, and before its thread continues. */
+static void record(struct call *call, long result) {
+  ino_t inode = call->status.st_ino;
+  switch (call->action) {
+    case WRITES: record_write(call, result); break;
+    case RESIZES: record_resize(call); break;
+    case OPENS: record_open(call, result); break;
+    case CREATES:
+    case LINKS:
+      if (lstat(call->path, &call->status) == 0) emit_entry(call->action == LINKS ? LINK : CREATE, call->path, &call->status);
       break;
-    case SYS_sync_file_range:
-      /* This call does not flush the device's cache, but it suffices on a device with power-loss protection. */
-      if ((args[3] & write_and_wait) == write_and_wait) before_sync(thread, args[0]);
+    case UNLINKS: emit_paths(UNLINK, &call->status, inside(call->path), ""); break;
+    case RENAMES: record_rename(call); break;
+    case MAPS: add_mapped(call->own_fd, inode); break;
+    case SYNCS: emit_sync(inode, 0, LONG_MAX, call->number == SYS_fsync ? "fsync" : "fdatasync"); break;
+    case SYNCS_MAPPING: record_msync(call); break;
+    case SYNCS_ALL:
+      scan_all_mapped();
+      emit_text(SYNC_ALL, 0, 0, 0, "sync");
       break;
-    case SYS_sync:
-    case SYS_syncfs:
-      mark_all_synced();
-      /* The call succeeds without being executed, because it would flush the files of the whole machine. */
-      response->flags = 0;
-      break;
-    case IO_URING_SETUP: refuse_io_uring(response); break;
+    case HINTS: emit_text(HINT, inode, 0, 0, "sync_file_range"); break;
+    case SUBMITS:
+    case IGNORED: break;
   }
 }

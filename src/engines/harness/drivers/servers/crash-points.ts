@@ -1,0 +1,158 @@
+/** Tests the crash points of a single server: records one run without faults, and recovers from its crash states. */
+
+import { completeState } from '../../../../kernel/disk-model/crash-state.ts';
+import { imageOf } from '../../../../kernel/disk-model/disk-image.ts';
+import { type Recording, SUPERVISOR_COMMANDS } from '../../../../kernel/disks.ts';
+import { plural } from '../../../../kernel/format.ts';
+import { hasAcknowledgedWrite, writeRequests } from '../../checks/coverage.ts';
+import { NodeNotReady } from '../../cluster.ts';
+import { type SearchResult, searchStates } from '../../crashes/search-states.ts';
+import { usableRecording } from '../../crashes/usable-recording.ts';
+import { successes } from '../../operation-log.ts';
+import type { TestPlan } from '../../test-plan.ts';
+import type { TestRecord } from '../../test-record.ts';
+import type { RunnerServices } from '../real-time/live-run.ts';
+import { crashTimeMs, type RecordedServer, serverRecovery } from './crash-recovery.ts';
+import { openServers } from './driver.ts';
+import type { ServerNemesis } from './nemesis.ts';
+import { powerOff } from './power-loss.ts';
+
+export interface CrashPointOptions {
+  readonly isViolated: (record: TestRecord) => boolean;
+  /** Replaces the time budget. */
+  readonly statesMax: number | undefined;
+  readonly threads: number | undefined;
+}
+
+export interface CrashPointResult extends SearchResult<TestRecord> {
+  readonly calls: number;
+  readonly kept: readonly string[];
+}
+
+const RECORDING_MAX_MS = 20_000;
+const SEARCH_MIN_MS = 10_000;
+const PATIENCE_MIN_MS = 1_000;
+const CONTROL_PATIENCE_MS = 5_000;
+/** A recovery may take this many times as long as one from intact data. */
+const SLOWDOWN_MAX = 3;
+const WORKERS_DEFAULT_MAX = 8;
+
+/** Returns a clause that says why if the crash points cannot be tested. */
+export async function testCrashPoints(
+  plan: TestPlan,
+  services: RunnerServices,
+  options: CrashPointOptions,
+): Promise<CrashPointResult | string> {
+  const opened: ServerNemesis[] = [];
+  const open = (): ServerNemesis => {
+    const server = openServers(plan, services);
+    opened.push(server);
+    return server;
+  };
+  try {
+    const main = open();
+    if (main.run.source.readAll === undefined) return `the workload ${plan.workload.name} cannot read all data back`;
+    const recorded = await recordServer(main);
+    return typeof recorded === 'string' ? recorded : await search(main, open, recorded, options);
+  } catch (error) {
+    if (error instanceof NodeNotReady) return 'the server did not start';
+    throw error;
+  } finally {
+    for (const { run, group } of opened) {
+      run.clients.stop();
+      group.close();
+    }
+  }
+}
+
+async function recordServer(server: ServerNemesis): Promise<(RecordedServer & Recording) | string> {
+  const { run, group } = server;
+  const { plan, clients } = run;
+  await server.start();
+  const startMs = run.nowMs();
+  clients.start();
+  await server.awaitService();
+  if (!hasAcknowledgedWrite(run.snapshot())) return 'no write was acknowledged';
+  const durationMs = Math.min(plan.durationMs, RECORDING_MAX_MS, ((plan.deadlineMs ?? Infinity) - run.nowMs()) / 3);
+  // Slow syncs expose early acknowledgments.
+  group.tellSupervisors([0], SUPERVISOR_COMMANDS.slowSyncs);
+  await run.until(() => group.hasExited(), durationMs, 'recording file operations');
+  clients.stop();
+  if (group.hasExited()) return 'the server exited';
+  const recording = usableRecording(await powerOff(0, group, run.services.programs));
+  // A pending write must not reach a recovered server.
+  await group.clients.restart();
+  group.isRecorded = false;
+  if (typeof recording === 'string') return recording;
+  const record: TestRecord = {
+    ...(await server.finish()),
+    startMs,
+    operations: [...clients.log.operations],
+    log: [...group.journal.log],
+    faults: [],
+    nodeErrors: [],
+    invalidResponses: [],
+    finalReads: [],
+    messages: undefined,
+    peerTraffic: 0,
+  };
+  return { ...recording, record, endMs: run.nowMs() };
+}
+
+async function search(
+  main: ServerNemesis,
+  open: () => ServerNemesis,
+  recorded: RecordedServer & Recording,
+  { isViolated, statesMax, threads = WORKERS_DEFAULT_MAX }: CrashPointOptions,
+): Promise<CrashPointResult | string> {
+  const { run, group } = main;
+  const { plan, services } = run;
+  const { history, record } = recorded;
+  const isCancelled = (): boolean => services.signal.aborted || run.nowMs() > (plan.deadlineMs ?? Infinity);
+  const rules = { isViolated, isCancelled, timeoutMs: main.recoveryTimeoutMs(), patienceMs: CONTROL_PATIENCE_MS };
+  const intact = completeState(history);
+  const controlStartMs = run.nowMs();
+  const control = await serverRecovery(main, recorded, rules)(intact, imageOf(history, intact));
+  if (control.outcome === 'cancelled') return 'the time ran out';
+  if (control.outcome !== 'passed') return 'the check failed even with all written data on disk';
+  const patienceMs = PATIENCE_MIN_MS + SLOWDOWN_MAX * (run.nowMs() - controlStartMs);
+  const searchMs = Math.max(SEARCH_MIN_MS, plan.durationMs);
+  const mayCopy = !recorded.containsOwnPath() && (statesMax !== undefined || patienceMs < searchMs);
+  const copies = await startCopies(mayCopy ? Math.min(threads, group.disks.cores) - 1 : 0, open);
+  const workerOf = (server: ServerNemesis) => serverRecovery(server, recorded, { ...rules, patienceMs });
+  const acknowledgedMs = successes(writeRequests({ plan, record }))
+    .map(({ endMs = Infinity }) => endMs)
+    .sort((a, b) => a - b);
+  const startMs = run.nowMs();
+  const result = await searchStates({
+    history,
+    // Before the first acknowledgment, `setup` may not have created the table that the client reads.
+    firstPoint: history.calls.filter(({ atMs }) => atMs <= (acknowledgedMs[0] ?? 0)).length,
+    acknowledgedAt: (point) => acknowledgedMs.findLastIndex((ms) => ms < crashTimeMs(recorded, point)) + 1,
+    rng: run.rng.fork('crash states'),
+    programs: services.programs,
+    workers: [workerOf(main), ...copies.map(workerOf)],
+    hasBudget: (states) =>
+      !isCancelled() && (statesMax === undefined ? run.nowMs() - startMs < searchMs : states < statesMax),
+    onProgress: (states) => {
+      const doneMs = Math.round(run.nowMs() - run.createdMs);
+      services.progress(doneMs, doneMs + searchMs, plural(states, 'crash state'));
+    },
+  });
+  const state = group.plan.keepsCrashes === true ? result.failure?.state : undefined;
+  const kept = state === undefined ? [] : plan.nodes.map((name) => group.disks.keep(name, imageOf(history, state)));
+  return { ...result, calls: history.calls.length, kept };
+}
+
+/** Each copy has its own folder and network. A copy that does not start is left out. */
+async function startCopies(count: number, open: () => ServerNemesis): Promise<ServerNemesis[]> {
+  const results = await Promise.allSettled(
+    Array.from({ length: count }, async () => {
+      const copy = open();
+      await copy.group.start();
+      await copy.group.killAndWait(0);
+      return copy;
+    }),
+  );
+  return results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+}

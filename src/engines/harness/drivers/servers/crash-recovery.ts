@@ -1,0 +1,110 @@
+/** Restarts a single server on a crash state, and checks its data against the history up to that crash. */
+
+import type { CrashState } from '../../../../kernel/disk-model/crash-state.ts';
+import type { FileHistory } from '../../../../kernel/disk-model/file-history.ts';
+import { explainCrash, listCalls, summarizeLoss } from '../../crashes/describe-crash.ts';
+import type { Recover } from '../../crashes/search-states.ts';
+import type { ClientOperation } from '../../operation-log.ts';
+import type { InjectedFault, TestRecord } from '../../test-record.ts';
+import { readServer } from './final-state.ts';
+import type { ServerNemesis } from './nemesis.ts';
+import { readOptions } from './read-back.ts';
+
+export interface RecordedServer {
+  readonly history: FileHistory;
+  /** The run without a crash. */
+  readonly record: TestRecord;
+  readonly endMs: number;
+}
+
+export interface RecoveryRules {
+  readonly isViolated: (record: TestRecord) => boolean;
+  readonly isCancelled: () => boolean;
+  readonly timeoutMs: number;
+  /** A server may answer before it has loaded everything, so a wrong read is repeated for this long. */
+  readonly patienceMs: number;
+}
+
+const POLL_MIN_MS = 5;
+/** The pause between reads as a share of the time so far. */
+const BACKOFF = 0.25;
+
+export function crashTimeMs({ history, endMs }: RecordedServer, point: number): number {
+  return history.calls[point]?.atMs ?? endMs;
+}
+
+export function serverRecovery(
+  { run, group }: ServerNemesis,
+  recorded: RecordedServer,
+  rules: RecoveryRules,
+): Recover<TestRecord> {
+  const { journal } = group;
+  return async (state, image) => {
+    const crashed = recordUntilCrash(recorded, state);
+    const options = { ...readOptions(run, 0), requests: run.source.readAll?.(crashed.operations) ?? [] };
+    group.disks.restore(group.folderOf(0), image);
+    for (const list of [journal.nodeErrors, journal.log, run.clients.log.operations]) list.length = 0;
+    const startMs = run.nowMs();
+    // The recovery appears in the history just after the crash.
+    const shift = (ms: number): number => ms - startMs + crashTimeMs(recorded, state.point) + 1;
+    let wrongSinceMs = Infinity;
+    await group.startNode(0);
+    try {
+      for (;;) {
+        await run.sleep(Math.max(POLL_MIN_MS, BACKOFF * (run.nowMs() - startMs)));
+        if (rules.isCancelled()) return { outcome: 'cancelled' };
+        const reads = await readServer(0, options);
+        const isRead = reads.every(({ outcome }) => outcome === 'ok');
+        const finalReads = reads.map((read) => ({
+          ...read,
+          startMs: shift(read.startMs),
+          endMs: shift(read.endMs ?? run.nowMs()),
+        }));
+        const evidence: TestRecord = {
+          ...crashed,
+          finalReads,
+          operations: [...crashed.operations, ...finalReads],
+          nodeErrors: journal.nodeErrors.map((error) => ({ ...error, atMs: shift(error.atMs) })),
+          log: [...crashed.log, ...journal.log.map((line) => ({ ...line, atMs: shift(line.atMs) }))],
+        };
+        if (group.hasExited()) return { outcome: 'failed', evidence };
+        if (isRead && !rules.isViolated(evidence)) return { outcome: 'passed' };
+        if (isRead) wrongSinceMs = Math.min(wrongSinceMs, run.nowMs());
+        if (isRead && run.nowMs() - wrongSinceMs >= rules.patienceMs) return { outcome: 'failed', evidence };
+        if (!isRead && run.nowMs() - startMs >= rules.timeoutMs) return { outcome: 'hung', evidence };
+      }
+    } finally {
+      await group.killAndWait(0);
+    }
+  };
+}
+
+/** The requests that were pending at the crash become indeterminate. */
+function recordUntilCrash(recorded: RecordedServer, state: CrashState): TestRecord {
+  const { history, record } = recorded;
+  const crashMs = crashTimeMs(recorded, state.point);
+  const operations = record.operations
+    .filter(({ startMs }) => startMs < crashMs)
+    .map((operation): ClientOperation => {
+      const { process, node, f, key, input, startMs, endMs = Infinity } = operation;
+      return endMs < crashMs ? operation : { process, node, f, key, input, startMs, outcome: 'open' };
+    });
+  const fault: InjectedFault = {
+    kind: 'power-loss',
+    target: { targetNode: 0, processes: [0], links: [] },
+    afterMs: Math.round(crashMs - record.startMs),
+    forMs: 1,
+    fromMs: crashMs,
+    toMs: crashMs + 1,
+    messagesAffected: 0,
+    acknowledgedBefore: 0,
+    acknowledgedAfter: 0,
+    disk: {
+      text: summarizeLoss(state.lost) ?? 'no unsynced data',
+      hasData: true,
+      explanation: `The power failed ${explainCrash(history, state)}`,
+      calls: listCalls(history, state),
+    },
+  };
+  return { ...record, operations, faults: [fault], log: record.log.filter(({ atMs }) => atMs < crashMs) };
+}
