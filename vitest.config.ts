@@ -33,6 +33,7 @@ const LONG = [
   'src/app/mcp/stdio.test.ts',
   'src/engines/consistency/staleness/staleness.test.ts',
   'tools/test-implementation/nodes/roles.test.ts',
+  'tools/test-implementation/crashes/crashes.test.ts',
   'src/engines/elections/simulate-elections.test.ts',
   'src/engines/harness/client-probe.test.ts',
   'src/engines/histories/linearizability/search.test.ts',

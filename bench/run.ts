@@ -12,10 +12,12 @@
  * `--readme` records the targets and measurements in bench/README.md.
  * Exits with 1 if a topic could not be measured or missed a target.
  */
+
 import { readFile, writeFile } from 'node:fs/promises';
 import { cpus, loadavg } from 'node:os';
 import { audit } from './audit.ts';
 import { consistency } from './consistency.ts';
+import { crash } from './crash.ts';
 import { histories } from './histories.ts';
 import { knownBugChecks } from './known-bug-checks.ts';
 import { knownBugs } from './known-bugs.ts';
@@ -44,6 +46,7 @@ const TOPICS: readonly Topic[] = [
   testBugs,
   testApis,
   services,
+  crash,
   knownBugs,
   knownBugChecks,
   modelChecking,

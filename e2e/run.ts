@@ -5,6 +5,7 @@
  * `npm run e2e -- all` adds the opt-in checks, and `npm run e2e -- NAME` runs one suite of `REAL_SYSTEMS` instead. Any
  * other NAME selects the checks whose name contains it, including opt-in checks, e.g. `codex`.
  */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
@@ -13,6 +14,7 @@ import { auditChecks } from './audit.ts';
 import { type Check, type CheckContext, runChecks } from './check.ts';
 import { claudeCodeChecks } from './claude-code.ts';
 import { conformanceChecks } from './conformance.ts';
+import { crashChecks } from './crash.ts';
 import { diagramChecks } from './diagrams.ts';
 import { electionSettingsChecks } from './election-settings.ts';
 import { historyPageChecks } from './history-page.ts';
@@ -39,6 +41,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   recovery: recoveryChecks,
   audit: auditChecks,
   stores: storeChecks,
+  crash: crashChecks,
   outbox: outboxChecks,
   'two-phase-commit': twoPhaseCommitChecks,
   temporal: temporalChecks,

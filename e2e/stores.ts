@@ -36,7 +36,7 @@ const CORRECT: readonly string[] = [
   'rabbitmq',
 ];
 
-interface Run {
+export interface Run {
   readonly verdict: string;
   readonly summary: string;
   readonly seconds: number;
@@ -49,7 +49,8 @@ export function storeChecks(scratch: string, ownEnv: Record<string, string>): re
     built ??= runToSuccess('npm', ['run', '--silent', 'build'], { cwd: ROOT, env });
     await built;
     const runs: Run[] = [];
-    for (let seed = 1; seed <= count; seed++) runs.push(await runOnce(`${args} --seed ${seed}`, scratch, env));
+    for (let seed = 1; seed <= count; seed++)
+      runs.push(await runTestOnce(`--store ${args} --seed ${seed}`, scratch, env));
     return runs;
   };
   return [
@@ -68,9 +69,9 @@ function limitsOf(args: string): typeof LIMITS {
   return SLOW_STORES.test(args) ? SLOW_LIMITS : LIMITS;
 }
 
-async function runOnce(args: string, cwd: string, env: Record<string, string>): Promise<Run> {
+export async function runTestOnce(args: string, cwd: string, env: Record<string, string>): Promise<Run> {
   const startMs = performance.now();
-  const command = [`${ROOT}dist/quorate.mjs`, 'test', '--json', '--store', ...args.split(' ')];
+  const command = [`${ROOT}dist/quorate.mjs`, 'test', '--json', ...args.split(' ')];
   const { exitCode, stdout, stderr } = await runProgram(process.execPath, command, {
     cwd,
     env,
@@ -84,19 +85,19 @@ async function runOnce(args: string, cwd: string, env: Record<string, string>): 
 function judgeBug(runs: readonly Run[], finding: RegExp, { foundMin, bugSecondsMax }: typeof LIMITS): string {
   const isFound = ({ verdict, summary, seconds }: Run): boolean =>
     verdict === 'violated' && finding.test(summary) && seconds <= bugSecondsMax;
-  const outcome = describe(runs, isFound, `found within ${bugSecondsMax} s`);
+  const outcome = describeRuns(runs, isFound, `found within ${bugSecondsMax} s`);
   expectThat(runs.filter(isFound).length >= foundMin, outcome);
   return outcome;
 }
 
 function judgeCorrect(runs: readonly Run[]): string {
   const holds = ({ verdict }: Run): boolean => verdict === 'holds';
-  const outcome = describe(runs, holds, 'holds');
+  const outcome = describeRuns(runs, holds, 'holds');
   expectThat(runs.some(holds) && runs.every(({ verdict }) => verdict !== 'violated'), outcome);
   return outcome;
 }
 
-function describe(runs: readonly Run[], isExpected: (run: Run) => boolean, expectation: string): string {
+export function describeRuns(runs: readonly Run[], isExpected: (run: Run) => boolean, expectation: string): string {
   const times = runs.map(({ seconds }) => seconds);
   const others = runs.flatMap((run, index) =>
     isExpected(run) ? [] : [`seed ${index + 1}, ${run.verdict} after ${run.seconds} s: ${run.summary}`],

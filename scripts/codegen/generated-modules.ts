@@ -77,6 +77,11 @@ function modules(): GeneratedModule[] {
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('SUPERVISOR_SOURCES', paths, read),
     },
     {
+      path: 'src/runtime/processes/servers/skew-sources.generated.ts',
+      sources: filesIn('src/runtime/processes/servers/clock-skew', '.c'),
+      make: async (paths) => (await import('./c-sources.ts')).generateCSources('SKEW_SOURCES', paths, read),
+    },
+    {
       path: 'src/runtime/processes/services/clock/preload-sources.generated.ts',
       sources: filesIn('src/runtime/processes/services/clock', '.c'),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('PRELOAD_SOURCES', paths, read),

@@ -25,14 +25,12 @@ export interface Disks {
 
 export interface RecordingOptions {
   readonly model: DiskModel;
-  /** The number of commands that run under the wrapper. */
-  readonly processes: number;
   readonly capturesOutput?: boolean;
 }
 
 export interface Recorder {
-  /** The words that run a command under the supervisor. */
-  readonly wrapper: readonly string[];
+  /** Returns the words that run one more command under the supervisor. */
+  wrap(): readonly string[];
   /** Call it after the commands have ended. Resolves with a clause that says why if the recording is unusable. */
   finish(): Promise<Recording | string>;
 }

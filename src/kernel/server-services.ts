@@ -14,8 +14,18 @@ export interface ServerServices {
   writeFile(folder: string, name: string, text: string): void;
   /** Frees a folder from `Programs.folder` before the end of the call. */
   removeFolder(folder: string): void;
+  /** Creates the files of a clock in a folder from `Programs.folder`. */
+  openWallClock(folder: string): Promise<WallClock>;
   /** Resolves with the reason if this machine does not allow namespaces. */
   openNamespaces(request: NamespacesRequest): Promise<Namespaces | string>;
+}
+
+export interface WallClock {
+  /** The variables that make a dynamically linked program use this clock. */
+  readonly env: Readonly<Record<string, string>>;
+  setOffset(seconds: number): void;
+  /** The number of reads since a nonzero offset was set. */
+  skewedReads(): number;
 }
 
 export interface TestFile {

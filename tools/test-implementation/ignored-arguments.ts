@@ -53,7 +53,7 @@ function findIgnored(request: NodeRequest): IgnoredArgument[] {
     ),
     ...when(
       isReal,
-      ['nodes_min', 'threads', 'builtin_invariants', 'max_crashed', 'clock_skew_ms', 'clock_drift'],
+      ['nodes_min', 'builtin_invariants', 'max_crashed', 'clock_skew_ms', 'clock_drift'],
       'the test is not simulated',
     ),
     ...when(
@@ -61,9 +61,14 @@ function findIgnored(request: NodeRequest): IgnoredArgument[] {
       ['skip_faults'],
       'it applies to the default faults of nodes',
     ),
+    ...when(isReal && program !== undefined, ['threads'], 'the test is not simulated'),
     ...when(request.spec === undefined, ['spec_config', 'unlogged_actions'], 'spec is not given'),
     ...when(request.spec !== undefined, ['nodes_min'], 'the specification has one cluster size'),
-    ...when(program !== undefined, ['network', 'timeouts'], 'the test has no servers'),
+    ...when(
+      program !== undefined,
+      ['network', 'timeouts', 'disk_model', 'crash_states', 'keep'],
+      'the test has no servers',
+    ),
     ...when(nodeFile !== undefined, ['nodes_min', 'first_node', 'settings'], 'the test file has roles of nodes'),
     ...when(
       nodeFile !== undefined && !isOneGroup(nodeFile.cluster),

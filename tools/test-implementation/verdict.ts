@@ -175,7 +175,7 @@ function findingsSummary(first: Finding, { findings: [, second, ...others], reco
 
 /** Data becomes unreadable at the fault after the last good read. Other findings follow their fault. */
 function diskFaultOf({ kind, atMs }: Finding, faults: readonly InjectedFault[]): InjectedFault | undefined {
-  return kind === 'unreadable' ? causeOfLoss(faults, atMs, Infinity) : faults.findLast(({ fromMs }) => fromMs <= atMs);
+  return kind === 'unreadable' ? causeOfLoss(faults, atMs) : faults.findLast(({ fromMs }) => fromMs <= atMs);
 }
 
 /** Capitalizes the text unless it begins with the name of a node. */

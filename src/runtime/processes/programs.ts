@@ -193,6 +193,8 @@ function createServerServices(
       // A server that is still dying may add a file. The end of the call removes the rest.
       rm(folder, { recursive: true, force: true, maxRetries: 3 }, () => {});
     },
+    openWallClock: async (folder) =>
+      (await import('./servers/wall-clock.ts')).openWallClock(folder, programEnvironment(process.env)),
     openNamespaces: (request) => openNamespaces(request, { folder: createFolder('network'), start }),
   };
 }

@@ -4,6 +4,7 @@ import {
   explainCrash,
   listCalls,
   MODEL_ASSUMPTIONS,
+  visibleLoss,
 } from '../../../src/engines/harness/crashes/describe-crash.ts';
 import {
   type CommandResult,
@@ -125,7 +126,7 @@ function verdictOf({ search }: CommandResult, isInterrupted: boolean): Verdict {
           },
         ];
   if (failure !== undefined) {
-    const crash = `The power failed ${explainCrash(history, failure.state)}.`;
+    const crash = `The power failed ${explainCrash(history, visibleLoss(failure.state, imageOf(history, failure.state)))}.`;
     const summary = {
       failed: `The recovery check failed after a crash on ${history.model} (${failure.evidence}). ${crash}`,
       hung: `The recovery check did not finish: raise timeouts.recovery, or look for an endless loop. ${crash}`,

@@ -46,7 +46,7 @@ test('a restart waits until the servers serve again, and the faults of the test 
   const report = await run(steps, file, { startMs: 4_000 }, { nodes: 3 });
   expect(report.verdict).toBe('holds');
   expect(report.faults.map(({ what }) => what)).toEqual(
-    [0, 1, 2].map((node) => `n${node} lost power and restarted (8 unsynced bytes of 1 file dropped)`),
+    [0, 1, 2].map((node) => `n${node} lost power and restarted (8 unsynced bytes of data dropped)`),
   );
 });
 

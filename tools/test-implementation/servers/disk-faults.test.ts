@@ -1,27 +1,44 @@
 /** Tests of disk faults from the test file to the verdict, against a model on a virtual clock. */
+
 import { describe, expect, test } from 'vitest';
+import { fileEvent, historyOf } from '../../../src/kernel/disk-model/testdata/file-events.ts';
 import { runSimulated } from '../testdata/run-simulated.ts';
 import { runModel } from './testdata/model-cluster.ts';
 
 describe('power-loss', () => {
   const file = { faults: ['power-loss'], seconds: 1 };
 
-  test('hits all servers and then the leader, reports the dropped data, and can be replayed', async () => {
+  test('hits all servers, the leader, and all again after that restart, reports the dropped data, and can be replayed', async () => {
     const first = await runModel({ ...file, faults: ['power-loss', 'power-loss'] });
     for (const { verdict, faults } of [first, await runModel({}, {}, { replay: first.replay })]) {
       expect(verdict).toBe('holds');
       expect(faults.map(({ what }) => what.replaceAll(/n\d/g, 'n'))).toEqual([
-        'n, n, n lost power and restarted (24 unsynced bytes of 3 files dropped)',
-        'n lost power and restarted (8 unsynced bytes of 1 file dropped)',
+        'n, n, n lost power and restarted (24 unsynced bytes of data dropped)',
+        'n lost power and restarted (8 unsynced bytes of data dropped)',
+        'n, n, n lost power and restarted (24 unsynced bytes of data dropped)',
       ]);
     }
   });
 
+  test.each(['set', 'lin-kv'])('%s names the power loss that lost a write', async (workload) => {
+    const { verdict, summary, findings, faults } = await runModel({ ...file, workload, seconds: 60 }, { forgetsAt: 5 });
+    expect([verdict, findings[0]?.fault, faults.length]).toEqual(['violated', 2, 3]);
+    expect(summary).toContain('8 bytes of data (no fsync');
+  });
+
+  test('does not count as effective if all data was synced', async () => {
+    const history = historyOf('ext4', [fileEvent('write', 1, { bytes: new Uint8Array(8) }), fileEvent('sync', 1)]);
+    expect(await runModel(file, { powerLoss: { history } })).toMatchObject({
+      verdict: 'holds',
+      exercised: { faults: 0 },
+    });
+  });
+
   test.each([
-    [{ writes: 0 }, 'the servers wrote nothing to their data folders'],
-    [{ exempt: 1 }, '3 files exceeded a size limit'],
-    [{ declined: 'the server makes 32-bit system calls' }, 'because the server makes 32-bit system calls'],
-  ])('gives no verdict after the report %j', async (powerLoss, text) => {
+    [{ history: historyOf('ext4', []) }, 'the servers wrote nothing to their data folders'],
+    [{ rollBack: () => 'wal' }, 'wal changed in a way that the supervisor did not observe'],
+    ['the server makes 32-bit system calls', 'because the server makes 32-bit system calls'],
+  ])('gives no verdict after the recording %#', async (powerLoss, text) => {
     const { verdict, summary } = await runModel(file, { powerLoss });
     expect([verdict, summary]).toEqual(['unknown', expect.stringContaining(text)]);
   });

@@ -39,14 +39,14 @@ describe('waiting for events', () => {
 
   test('a server that does not recover ends the faults, without a verdict', async () => {
     const file = { faults: [{ kind: 'kill', target: 'leader' }, 'pause'], ready, timeouts: { recovery: 3 } };
-    const result = await runModel(file, { startMs: 10_000 });
+    const result = await runModel(file, { restartMs: 10_000 });
     expect(result).toMatchObject({ verdict: 'unknown', faults: [{}] });
     expect(result.summary).toContain('ready did not succeed for n0');
   });
 
   test('an outage is a violation only if it lasts for the whole recovery timeout', async () => {
     const file = { faults: ['kill'] };
-    expect(await runModel(file, { startMs: 55_000 })).toMatchObject({
+    expect(await runModel(file, { restartMs: 55_000 })).toMatchObject({
       verdict: 'violated',
       findings: expect.arrayContaining([expect.objectContaining({ kind: 'no-progress' })]),
     });
@@ -135,7 +135,7 @@ test.each([
   [{ client: undefined }, {}, 'a required field of quorate.yaml is missing'],
   [{ faults: ['partitoin'] }, {}, 'one of "partition"'],
   [{ faults: [{ kind: 'partition', target: 'all' }] }, {}, 'one of leader, follower, minority'],
-  [{ faults: ['loss'] }, {}, 'not individual messages'],
+  [{ faults: ['duplicate'] }, {}, 'not individual messages'],
   [
     {
       faults: [

@@ -50,6 +50,11 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     command: 'quorate test',
   },
   {
+    name: 'crash',
+    description: 'a program that replaces a file without syncing, and its recovery check',
+    command: 'quorate test',
+  },
+  {
     name: 'stores',
     description: 'the recipes of --store; stores/etcd copies one',
     command: 'quorate test etcd/quorate.yaml',

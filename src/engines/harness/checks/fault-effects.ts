@@ -14,13 +14,19 @@ export function tookFullEffect(fault: InjectedFault): boolean {
   return tookEffect(fault) && fault.disk?.isLossless !== true;
 }
 
-/** The likely cause of a loss between two times: the first fault, unless that is a power loss that dropped nothing. */
+/**
+ * The likely cause of a lost write: the first fault after its acknowledgment, preferably one that dropped data. A read
+ * that still returned the write rules out earlier restarts, but no partition or pause: a deposed leader keeps serving.
+ */
 export function causeOfLoss(
   faults: readonly InjectedFault[],
-  presentMs: number,
-  absentMs: number,
+  acknowledgedMs: number,
+  lastReadMs = acknowledgedMs,
+  missedMs = Infinity,
 ): InjectedFault | undefined {
-  const between = faults.filter((fault) => tookEffect(fault) && fault.toMs > presentMs && fault.fromMs < absentMs);
+  const sinceMs = ({ kind }: InjectedFault): number =>
+    kind === 'kill' || kind === 'power-loss' ? Math.max(acknowledgedMs, lastReadMs) : acknowledgedMs;
+  const between = faults.filter((fault) => tookEffect(fault) && fault.toMs > sinceMs(fault) && fault.fromMs < missedMs);
   return between.find(tookFullEffect) ?? between[0];
 }
 

@@ -93,7 +93,8 @@ function explainMissedWrite(
   if (isSeenAgain || !(culprit.f === 'cas' || hasWriterFailed(testRun, write, culprit))) {
     return { text: `a stale read missed ${describeWrite(value, write.key)}: ${evidence}`, nodes };
   }
-  const fault = causeOfLoss(testRun.record.faults, acknowledgedMs, culprit.startMs);
+  const presentMs = operations.findLast((read) => observedBy(read) === value)?.startMs ?? acknowledgedMs;
+  const fault = causeOfLoss(testRun.record.faults, acknowledgedMs, presentMs, culprit.startMs);
   const nextFault = describeNextFault(testRun, acknowledgedMs, 'the acknowledgment', fault);
   const hasFault = testRun.record.faults.some(({ fromMs, toMs }) => toMs > acknowledgedMs && fromMs < culprit.startMs);
   const text = `${describeWrite(value, write.key)} was lost: ${evidence}${hasFault ? nextFault : ''}`;

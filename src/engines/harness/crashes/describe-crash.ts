@@ -1,5 +1,7 @@
 /** Explains a crash state: the files that lost data, and the sync that was missing or late. */
+
 import { type CrashState, isData } from '../../../kernel/disk-model/crash-state.ts';
+import type { DiskImage } from '../../../kernel/disk-model/disk-image.ts';
 import type { Change, DiskModel, FileCall, FileHistory } from '../../../kernel/disk-model/file-history.ts';
 import { formatList, plural } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
@@ -13,6 +15,12 @@ export const MODEL_ASSUMPTIONS: Readonly<Record<DiskModel, string>> = {
   posix:
     'the disk model is strict POSIX: only a sync of its directory persists a name, and unsynced sectors persist in any order',
 };
+
+/** Omits the lost contents of files that the crash state does not have. */
+export function visibleLoss({ point, lost }: CrashState, image: DiskImage): CrashState {
+  const present = new Set([...image.values()].map(({ inode }) => inode));
+  return { point, lost: lost.filter(({ kind, inode }) => kind === 'entries' || present.has(inode)) };
+}
 
 /** `8 unsynced bytes of wal dropped`; undefined if the crash lost nothing. */
 export function summarizeLoss(lost: readonly Change[]): string | undefined {
@@ -34,7 +42,13 @@ export function summarizeLoss(lost: readonly Change[]): string | undefined {
 export function explainCrash(history: FileHistory, state: CrashState): string {
   const [last, next] = [history.calls[state.point - 1], history.calls[state.point]];
   const moment = next ? `before ${describeCall(next)} completed` : `after ${last ? describeCall(last) : 'the start'}`;
-  if (state.lost.length === 0) return `${moment}, and the disk kept everything that the program had written`;
+  if (state.lost.length === 0) {
+    // A store is recorded only at the next sync of its page, which may be after the crash.
+    const mapped = history.calls.slice(state.point).flatMap(({ kind, path }) => (kind === 'store' ? path : []));
+    const exception =
+      mapped.length === 0 ? '' : `, except for mmap stores to ${abbreviate(mapped, 'more file')} without an msync`;
+    return `${moment}, and the disk kept everything that the program had written${exception}`;
+  }
   // The first lost directory change of a file implies the later ones.
   const groups = [...groupBy(state.lost, ({ kind, inode }) => `${kind === 'entries'} ${inode.path}`).values()];
   return `${moment}, and the disk lost ${abbreviate(
@@ -55,7 +69,9 @@ function explainLoss({ calls }: FileHistory, { point, lost }: CrashState, group:
   const kept = calls.slice(0, point).map((each, index) => (isKept(each, index) ? each : undefined));
   const later = kept.slice(first.call).filter((each) => each !== undefined);
   const rename = later.findLast(({ kind }) => kind === 'rename');
-  const attempt = later.findLast(({ kind }) => kind === 'hint' || kind === 'sync');
+  // The time of a store is unknown, so the last msync may have been meant for it.
+  const attempts = call.kind === 'store' ? kept.filter((each) => each?.names[0]?.startsWith('msync')) : later;
+  const attempt = attempts.findLast((each) => each?.kind === 'hint' || each?.kind === 'sync');
   const truncation = kept.slice(0, first.call).findLast((each) => each !== undefined && each.kind !== 'write');
   const sync = calls[first.syncedBy];
   const needed = call.kind === 'store' ? 'msync' : 'fsync';
@@ -63,7 +79,7 @@ function explainLoss({ calls }: FileHistory, { point, lost }: CrashState, group:
     rename && `no ${needed} before ${describeCall(rename)}`,
     truncation?.kind === 'resize' && truncation.start === 0 && 'the file was truncated and rewritten in place',
     sync && `${describeCall(sync)} came too late`,
-    attempt && `${describeCall(attempt)} does not make them durable`,
+    attempt && `${describeCall(attempt)} did not make them durable`,
   ].find((text) => typeof text === 'string');
   const path = rename?.names[1] ?? call.path;
   const what = group.some(isData) ? `${plural(bytesOf(group), 'byte')} of ${path}` : describeCall(call);

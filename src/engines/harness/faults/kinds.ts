@@ -102,7 +102,12 @@ const RECORDS = {
     describe: processes('lost power and restarted'),
   },
   'clock-jump': { ...ON_CLOCKS, names: ['clock-jump'], describe: processes('moved its clock ahead') },
-  'clock-skew': { ...ON_CLOCKS, names: ['clock-skew'], describe: processes('had its wall clock offset') },
+  'clock-skew': {
+    ...ON_CLOCKS,
+    names: ['clock-skew'],
+    durationMs: 2_500,
+    describe: processes('had its wall clock offset'),
+  },
   'clock-drift': { ...ON_CLOCKS, names: ['clock-drift'], describe: processes('had a drifting clock') },
   'disk-error': { ...DAMAGE, nodesMin: 1, names: ['disk-error'], describe: processes('got EIO from a sync') },
   'disk-full': { ...DAMAGE, nodesMin: 1, names: ['disk-full'], describe: processes('got ENOSPC from a write') },

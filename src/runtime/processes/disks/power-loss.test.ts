@@ -5,9 +5,12 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parsePowerLossReport } from '../../../kernel/disks.ts';
+import { isData, unsyncedAt } from '../../../kernel/disk-model/crash-state.ts';
+import { imageOf } from '../../../kernel/disk-model/disk-image.ts';
+import { SUPERVISOR_COMMANDS } from '../../../kernel/disks.ts';
 import { createPrng } from '../../../kernel/prng.ts';
 import { buildSupervisor } from './build-supervisor.ts';
+import { startRecording } from './recorder.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'power-loss-'));
 const env = { PATH: process.env.PATH, XDG_CACHE_HOME: join(root, 'cache') };
@@ -22,7 +25,8 @@ async function losePowerAfter(steps: string, initial = 'old-old') {
   const folder = join(mkdtempSync(join(root, 'case-')), 'folder');
   mkdirSync(folder);
   writeFileSync(join(folder, 'data'), initial);
-  const child = spawn(supervisor, [folder, writer, ...steps.split(' ')], { cwd: folder });
+  const recorder = await startRecording(supervisor, folder, join(folder, '..'), { model: 'ext4' });
+  const child = spawn(supervisor, [...recorder.wrap().slice(1), writer, ...steps.split(' ')], { cwd: folder });
   let log = '';
   let pid = 0;
   child.stderr.on('data', (chunk) => {
@@ -30,12 +34,18 @@ async function losePowerAfter(steps: string, initial = 'old-old') {
   });
   child.stdout.once('data', (line) => {
     pid = Number(/\d+/.exec(String(line)));
-    child.stdin.write('\n');
+    child.stdin.write(SUPERVISOR_COMMANDS.powerOff);
   });
   const [status] = await once(child, 'close');
   expect(status, log).toBe(0);
   const read = (name: string): string => readFileSync(join(folder, name), 'latin1');
-  return { data: read('data'), read, pid, log, report: parsePowerLossReport(log.trimEnd().split('\n').at(-1) ?? '') };
+  const recording = await recorder.finish();
+  if (typeof recording === 'string') throw new Error(recording);
+  const { history, unobserved } = recording;
+  const point = history.calls.length;
+  expect(unobserved).toEqual([]);
+  recording.rollBack(imageOf(history, { point, lost: unsyncedAt(history, point).filter(isData) }));
+  return { data: read('data'), read, pid, log, recording };
 }
 
 describe.runIf(canCompile)('after a power loss', () => {
@@ -48,12 +58,11 @@ describe.runIf(canCompile)('after a power loss', () => {
   test.each(writes)('%s survives only if it was synced', async (write) => {
     expect(await losePowerAfter(`open seek=2 ${write}`)).toMatchObject({
       data: 'old-old',
-      report: { files: 1, bytes: 3, exempt: 0, declined: '' },
     });
-    expect(await losePowerAfter(`open seek=2 ${write} fsync`)).toMatchObject({ data: 'olnewld', report: { bytes: 0 } });
+    expect(await losePowerAfter(`open seek=2 ${write} fsync`)).toMatchObject({ data: 'olnewld' });
   });
 
-  const syncs = 'fsync fdatasync sync syncfs sync_file_range=7 aio_fsync thread_fsync'.split(' ');
+  const syncs = 'fsync fdatasync sync syncfs aio_fsync thread_fsync'.split(' ');
   test.each(syncs)('%s keeps earlier writes and not later ones', async (sync) => {
     expect((await losePowerAfter(`open write ${sync} write write`)).data).toBe('new-old');
   });
@@ -65,15 +74,16 @@ describe.runIf(canCompile)('after a power loss', () => {
     ['open RWF_DSYNC', 'new-old'],
     ['open aio_write_dsync', 'new-old'],
     ['open pwrite=4 O_DSYNC write', 'new-new'],
+    ['O_DSYNC write open pwrite=4', 'new-old'],
     ['open write close', 'old-old'],
     ['open write close O_RDONLY fsync', 'new-old'],
     ['open write open=other fsync', 'old-old'],
-    ['open write sync_file_range=2', 'old-old'],
+    ['open write sync_file_range=7', 'old-old'],
     ['O_APPEND write fsync write', 'old-oldnew'],
     ['O_TRUNC write', ''],
-    ['open write ftruncate=2 ftruncate=9', 'ol'],
+    ['open write ftruncate=2 ftruncate=3', 'ol\0'],
     ['O_RDONLY failing_ftruncate', 'old-old'],
-    ['open fallocate=9', 'old-old'],
+    ['open fallocate=9', 'old-old\0\0'],
     ['open fallocate=9 fsync pwrite=6', 'old-old\0\0'],
     ['open mmap store=0', 'old-old'],
     ['open mmap store=0 MS_ASYNC', 'old-old'],
@@ -108,9 +118,19 @@ describe.runIf(canCompile)('after a power loss', () => {
     }
   });
 
-  test('the report counts appended data, but not a hole', async () => {
-    expect((await losePowerAfter('O_APPEND write write')).report?.bytes).toBe(6);
-    expect((await losePowerAfter('open=sparse ftruncate=1000000')).report?.bytes).toBe(0);
+  test('O_DSYNC syncs only its own pages', async () => {
+    const { data } = await losePowerAfter('open write O_DSYNC pwrite=4096');
+    expect([data.slice(0, 3), data.slice(4096)]).toEqual(['old', 'new']);
+  });
+
+  test('replaying a recording gives the real folder, except for the changes of another process', async () => {
+    const folder = mkdtempSync(join(root, 'shell-'));
+    const script = `mkdir -p a/b; seq 5000 >a/b/c; ln a/b/c hard; ln -s a/b soft; echo 1 >>soft/c; mv a z; cp -r z y
+      for n in 1 2 3 4; do seq 3000 >>shared & done; wait; truncate -s 5000 hard; sed -i s/1/one/ y/b/c; rm -r z`;
+    const recorder = await startRecording(supervisor, folder, root, { model: 'posix' });
+    execFileSync(supervisor, [...recorder.wrap().slice(1), 'sh', '-ec', script], { cwd: folder });
+    writeFileSync(join(folder, 'foreign'), '');
+    expect(await recorder.finish()).toMatchObject({ unobserved: ['foreign'] });
   });
 
   test('a child in another session is dead', async () => {
@@ -118,13 +138,14 @@ describe.runIf(canCompile)('after a power loss', () => {
   });
 
   test('a file outside the folder is neither counted nor changed', async () => {
-    const { read, report } = await losePowerAfter('open=../folder-other write');
-    expect([read('../folder-other'), report?.writes]).toEqual(['new', 0]);
+    const { read, recording } = await losePowerAfter('open=../folder-other write');
+    expect([read('../folder-other'), recording.history.calls.length]).toEqual(['new', 0]);
   });
 
-  test('a large mapped file keeps its writes, and the report says so', async () => {
-    const { data, report } = await losePowerAfter('open mmap store=0', 'x'.repeat(9 << 20));
-    expect([data.slice(0, 4), report?.exempt]).toEqual(['newx', 1]);
+  test('a large sparse mapping is rolled back', async () => {
+    expect((await losePowerAfter('open ftruncate=20000000 mmap store=0 MS_SYNC store=4')).data.slice(0, 7)).toBe(
+      'new-old',
+    );
   });
 
   test('io_uring is refused, and the log says so', async () => {
@@ -132,8 +153,8 @@ describe.runIf(canCompile)('after a power loss', () => {
   });
 
   test('the supervisor passes on the exit status of the server', () => {
-    expect(spawnSync(supervisor, [root, 'sh', '-c', 'exit 5']).status).toBe(5);
-    expect(spawnSync(supervisor, [root, 'sh', '-c', 'kill -TERM $$']).signal).toBe('SIGTERM');
+    expect(spawnSync(supervisor, [root, '/dev/null', '-', 'sh', '-c', 'exit 5']).status).toBe(5);
+    expect(spawnSync(supervisor, [root, '/dev/null', '-', 'sh', '-c', 'kill -TERM $$']).signal).toBe('SIGTERM');
   });
 
   test('the cached supervisor needs no compiler', async () => {

@@ -18,7 +18,7 @@ export async function startRecording(
   supervisor: string,
   folder: string,
   scratch: string,
-  { model, processes, capturesOutput = false }: RecordingOptions,
+  { model, capturesOutput = false }: RecordingOptions,
 ): Promise<Recorder> {
   const pathOf = (name: string): string => join(scratch, name);
   // A failed snapshot lacks its end marker, which `readTrace` reports.
@@ -36,8 +36,12 @@ export async function startRecording(
     chmodSync(pathOf('trace'), 0o622);
   }
   await snapshot('before');
+  let processes = 0;
   return {
-    wrapper: [supervisor, folder, pathOf('trace'), capturesOutput ? pathOf('output') : '-'],
+    wrap: () => {
+      processes += 1;
+      return [supervisor, folder, pathOf('trace'), capturesOutput ? pathOf('output') : '-'];
+    },
     finish: async () => {
       if (lstatSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return 'the data folder was removed';
       await snapshot('after');

@@ -1,7 +1,8 @@
 /** Runs a test file against a model of a store with one leader, on a virtual clock. */
 import { SimulatedPrograms } from '../../../../src/engines/harness/testdata/simulated-programs.ts';
 import { stepBudget } from '../../../../src/kernel/budget.ts';
-import type { PowerLossReport } from '../../../../src/kernel/disks.ts';
+import { fileEvent, historyOf } from '../../../../src/kernel/disk-model/testdata/file-events.ts';
+import { type Recording, SUPERVISOR_COMMANDS } from '../../../../src/kernel/disks.ts';
 import type { ProgramListener, RunningProgram } from '../../../../src/kernel/programs.ts';
 import type { ServerServices } from '../../../../src/kernel/server-services.ts';
 import { handleTestImplementation } from '../../handler.ts';
@@ -20,14 +21,29 @@ export interface Model {
   /** The servers whose role has traffic with another role; by default, all. */
   readonly talkers?: readonly number[];
   readonly ignoresSigterm?: boolean;
-  /** Overrides fields of the supervisor's report. */
-  readonly powerLoss?: Partial<PowerLossReport>;
+  /** Overrides fields of the supervisor's recording, or gives the reason why it is unusable. */
+  readonly powerLoss?: Partial<Recording> | string;
+  /** The bug: the power loss with this number, counted per server, erases all data. */
+  readonly forgetsAt?: number;
+  /** The time from a restart until the server serves; by default `startMs`. */
+  readonly restartMs?: number;
+  /** Every server with a quorum forwards requests to the leader. */
+  readonly forwards?: boolean;
+  readonly refusesWhileDown?: boolean;
+  readonly clockReads?: number;
   /** The behavior of a server whose data is damaged; by default it recovers. */
   readonly whenDamaged?: 'exits' | 'hangs';
 }
 
 const NODES = [0, 1, 2];
 const TICK_MS = 100;
+
+function recordingOf({ powerLoss }: Model): Recording | string {
+  if (typeof powerLoss === 'string') return powerLoss;
+  const history = historyOf('ext4', [fileEvent('write', 1, { bytes: new Uint8Array(8) })]);
+  const gaps = { unobserved: [], writtenOutside: [], syncedOutside: [] };
+  return { history, output: new Uint8Array(), ...gaps, containsOwnPath: () => false, rollBack: () => undefined, ...powerLoss };
+}
 
 class ModelCluster extends SimulatedPrograms {
   /** The commands other than servers and clients, and the starts of servers, in order. */
@@ -44,6 +60,7 @@ class ModelCluster extends SimulatedPrograms {
   private readonly damaged = new Set<number>();
   private lastKilled = 0;
   private dropped = 0;
+  private powerLosses = 0;
   private leader = 0;
   private leaderlessMs = 0;
 
@@ -53,13 +70,17 @@ class ModelCluster extends SimulatedPrograms {
     this.deadlineMs = model.deadlineMs;
     this.servers = {
       disks: {
-        powerLossSupervisor: async () => 'supervisor',
+        cores: 1,
+        record: async () => ({ wrap: () => [], finish: async () => recordingOf(model) }),
+        restore: () => {},
+        keep: (name) => `/kept/${name}`,
         damage: () => {
           this.damaged.add(this.lastKilled);
           return 'log damaged';
         },
       },
       readTestFile: async () => ({ name: 'quorate.yaml', directory: '/test', document }),
+      openWallClock: async () => ({ env: {}, setOffset: () => {}, skewedReads: () => model.clockReads ?? 0 }),
       readTemplate: () => '',
       isInstalled: (program) => program !== 'absent',
       writeFile: () => {},
@@ -72,7 +93,7 @@ class ModelCluster extends SimulatedPrograms {
             this.blocked = links;
           },
           relay: async () => undefined,
-          forwardedPackets: () => 1,
+          forwardedPackets: () => 1 + Math.floor(this.nowMs()),
           droppedPackets: () => this.dropped,
           talkers: () => [...(model.talkers ?? names.keys())],
           signal: () => {},
@@ -107,7 +128,9 @@ class ModelCluster extends SimulatedPrograms {
 
   private perform(node: number, { f, key, value, from, to }: Record<string, unknown>): object {
     const own = this.deposed?.node === node ? this.deposed.data : undefined;
-    const data = own ?? (node === this.leader && this.hasQuorum(node) ? this.data : undefined);
+    if (!this.isUp(node) && this.model.refusesWhileDown === true) return { outcome: 'failed', error: 'connection refused' };
+    const reachesLeader = node === this.leader || (this.model.forwards === true && this.hasQuorum(this.leader));
+    const data = own ?? (reachesLeader && this.hasQuorum(node) ? this.data : undefined);
     if (data === undefined || (f === 'cas' && data.get(key) !== from)) return { outcome: 'failed' };
     const elements = (data.get(undefined) ?? []) as readonly unknown[];
     if (f === 'add' || f === 'append') data.set(undefined, [...elements, value]);
@@ -129,8 +152,9 @@ class ModelCluster extends SimulatedPrograms {
     // A sidecar runs until it is killed, and the store does not depend on it.
     if (name === 'sidecar') return { ...idle, kill: () => listener.ended('exit code 1') };
     if (name === 'server' || name === 'server-v2') {
+      const startMs = (this.exits.has(node) ? this.model.restartMs : undefined) ?? this.model.startMs ?? 0;
       const whenDamaged = this.damaged.has(node) ? this.model.whenDamaged : undefined;
-      this.servesFromMs[node] = whenDamaged === undefined ? this.nowMs() + (this.model.startMs ?? 0) : Infinity;
+      this.servesFromMs[node] = whenDamaged === undefined ? this.nowMs() + startMs : Infinity;
       const kill = (): void => {
         this.lastKilled = node;
         this.servesFromMs[node] = Infinity;
@@ -139,9 +163,9 @@ class ModelCluster extends SimulatedPrograms {
       this.exits.set(node, kill);
       listener.log('loading the data');
       if (whenDamaged === 'exits') this.after(TICK_MS, kill);
-      const write = (): void => {
-        const report = { writes: 1, files: 1, bytes: 8, exempt: 0, declined: '', ...this.model.powerLoss };
-        listener.log(`quorate: power-loss: ${JSON.stringify(report)}`);
+      const write = (line: string): void => {
+        if (line !== SUPERVISOR_COMMANDS.powerOff) return;
+        if (++this.powerLosses === this.model.forgetsAt) this.data.clear();
         kill();
       };
       const signal = (sent?: string): void => {

@@ -96,9 +96,9 @@ class CommandTest {
     this.services.progress(0, 1, 'recording file operations');
     const initFailure = plan.init === undefined ? undefined : await this.run('init', folder, {});
     if (initFailure !== undefined) return explain('init', initFailure);
-    const recorder = await this.disks.record(folder, { model: plan.model, processes: 1, capturesOutput: true });
+    const recorder = await this.disks.record(folder, { model: plan.model, capturesOutput: true });
     const failure = await this.run('command', folder, {
-      wrapper: recorder.wrapper,
+      wrapper: recorder.wrap(),
       input: SUPERVISOR_COMMANDS.slowSyncs,
     });
     return failure === undefined ? usableRecording(await recorder.finish()) : explain('the command', failure);

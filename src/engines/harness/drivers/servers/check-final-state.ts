@@ -66,12 +66,7 @@ function locateLoss({ plan, record }: TestRun, { write, key, value }: ServerStat
     return list === undefined ? [] : { read, hasValue: list.values.includes(value) };
   });
   const last = reads.findLastIndex(({ hasValue }) => hasValue);
-  // A deposed leader keeps returning a write that a partition has doomed, so reads only rule out disk faults.
-  const presentMs = reads[last]?.read.startMs ?? acknowledgedMs;
-  const suspects = record.faults.filter(
-    ({ disk, toMs }) => toMs > presentMs || (disk === undefined && plan.nodes.length > 1),
-  );
-  const fault = causeOfLoss(suspects, acknowledgedMs, Infinity);
+  const fault = causeOfLoss(record.faults, acknowledgedMs, reads[last]?.read.startMs);
   const { read } = reads.slice(last + 1).find((each) => each.read.startMs > (fault?.toMs ?? 0)) ?? {};
   return read && { write, read, fault };
 }

@@ -1,4 +1,4 @@
-/** Tests the crash points of a single server: records one run without faults, and recovers from its crash states. */
+/** Tests the crash points of a single server: records one run and a restart, and recovers from its crash states. */
 
 import { completeState } from '../../../../kernel/disk-model/crash-state.ts';
 import { imageOf } from '../../../../kernel/disk-model/disk-image.ts';
@@ -16,6 +16,7 @@ import { crashTimeMs, type RecordedServer, serverRecovery } from './crash-recove
 import { openServers } from './driver.ts';
 import type { ServerNemesis } from './nemesis.ts';
 import { powerOff } from './power-loss.ts';
+import { readBack } from './read-back.ts';
 
 export interface CrashPointOptions {
   readonly isViolated: (record: TestRecord) => boolean;
@@ -79,15 +80,23 @@ async function recordServer(server: ServerNemesis): Promise<(RecordedServer & Re
   await run.until(() => group.hasExited(), durationMs, 'recording file operations');
   clients.stop();
   if (group.hasExited()) return 'the server exited';
-  const recording = usableRecording(await powerOff(0, group, run.services.programs));
+  const recorder = await powerOff(0, group, run.services.programs);
   // A pending write must not reach a recovered server.
   await group.clients.restart();
+  const operations = [...clients.log.operations];
+  // The recording continues through a restart, so that it also has the crash points of the recovery.
+  await group.startNode(0, recorder);
+  const untilMs = Math.min(run.nowMs() + server.recoveryTimeoutMs(), plan.deadlineMs ?? Infinity);
+  const reads = await readBack(run, () => group.hasExited() || run.services.signal.aborted || run.nowMs() > untilMs);
+  if (reads === undefined) return 'the server did not return its data in time after a restart';
+  await powerOff(0, group, run.services.programs);
+  const recording = usableRecording(await recorder.finish());
   group.isRecorded = false;
   if (typeof recording === 'string') return recording;
   const record: TestRecord = {
     ...(await server.finish()),
     startMs,
-    operations: [...clients.log.operations],
+    operations,
     log: [...group.journal.log],
     faults: [],
     nodeErrors: [],
@@ -112,12 +121,16 @@ async function search(
   const rules = { isViolated, isCancelled, timeoutMs: main.recoveryTimeoutMs(), patienceMs: CONTROL_PATIENCE_MS };
   const intact = completeState(history);
   const controlStartMs = run.nowMs();
-  const control = await serverRecovery(main, recorded, rules)(intact, imageOf(history, intact));
+  let checks = 0;
+  const counting = { ...rules, isViolated: (each: TestRecord) => ++checks > 0 && isViolated(each) };
+  const control = await serverRecovery(main, recorded, counting)(intact, imageOf(history, intact));
   if (control.outcome === 'cancelled') return 'the time ran out';
   if (control.outcome !== 'passed') return 'the check failed even with all written data on disk';
-  const patienceMs = PATIENCE_MIN_MS + SLOWDOWN_MAX * (run.nowMs() - controlStartMs);
+  const controlMs = run.nowMs() - controlStartMs;
+  // A second check means that the server answered before it had loaded everything.
+  const patienceMs = PATIENCE_MIN_MS + (checks > 1 ? SLOWDOWN_MAX : 1) * controlMs;
   const searchMs = Math.max(SEARCH_MIN_MS, plan.durationMs);
-  const mayCopy = !recorded.containsOwnPath() && (statesMax !== undefined || patienceMs < searchMs);
+  const mayCopy = !recorded.containsOwnPath() && (statesMax !== undefined || SLOWDOWN_MAX * controlMs < searchMs);
   const copies = await startCopies(mayCopy ? Math.min(threads, group.disks.cores) - 1 : 0, open);
   const workerOf = (server: ServerNemesis) => serverRecovery(server, recorded, { ...rules, patienceMs });
   const acknowledgedMs = successes(writeRequests({ plan, record }))

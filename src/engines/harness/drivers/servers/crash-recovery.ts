@@ -2,7 +2,7 @@
 
 import type { CrashState } from '../../../../kernel/disk-model/crash-state.ts';
 import type { FileHistory } from '../../../../kernel/disk-model/file-history.ts';
-import { explainCrash, listCalls, summarizeLoss } from '../../crashes/describe-crash.ts';
+import { explainCrash, listCalls, summarizeLoss, visibleLoss } from '../../crashes/describe-crash.ts';
 import type { Recover } from '../../crashes/search-states.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import type { InjectedFault, TestRecord } from '../../test-record.ts';
@@ -40,7 +40,7 @@ export function serverRecovery(
 ): Recover<TestRecord> {
   const { journal } = group;
   return async (state, image) => {
-    const crashed = recordUntilCrash(recorded, state);
+    const crashed = recordUntilCrash(recorded, visibleLoss(state, image));
     const options = { ...readOptions(run, 0), requests: run.source.readAll?.(crashed.operations) ?? [] };
     group.disks.restore(group.folderOf(0), image);
     for (const list of [journal.nodeErrors, journal.log, run.clients.log.operations]) list.length = 0;

@@ -55,6 +55,7 @@ export function openServers(plan: TestPlan, services: RunnerServices): ServerNem
     names,
     latency,
     hasDelays: hasFault(plan, 'delay'),
+    hasClockSkew: hasFault(plan, 'clock-skew'),
     rng: rng.fork('network'),
     onStep: (step) => services.progress(0, plan.durationMs, step),
   });

@@ -31,6 +31,9 @@ interface FaultEnvironment {
 
 type StartFault = (target: Target, environment: FaultEnvironment) => Promise<ActiveFault>;
 
+/** Long enough to expire a lease. The step back at the end may stall wall-clock timers for as long. */
+const SKEW_SECONDS = 10;
+
 export const SERVER_FAULTS: FaultTable<StartFault> = {
   cut: onNetwork(blockLinks),
   'one-way': onNetwork(blockLinks),
@@ -70,7 +73,7 @@ export const SERVER_FAULTS: FaultTable<StartFault> = {
   }),
   error: { unsupported: 'only a service test has proxies that can answer with an error' },
   'clock-jump': { unsupported: "servers use the machine's clock" },
-  'clock-skew': { unsupported: "servers use the machine's clock" },
+  'clock-skew': skewClocks,
   'clock-drift': { unsupported: "servers use the machine's clock" },
   'disk-error': NEEDS_SIMULATED_DISK,
   'disk-full': NEEDS_SIMULATED_DISK,
@@ -93,6 +96,17 @@ function onData(
     disk: await damageData(kind, processes, environment),
     end: () => recover(processes, environment),
   });
+}
+
+async function skewClocks({ processes }: Target, { group }: FaultEnvironment): Promise<ActiveFault> {
+  const clocks = processes.flatMap((node) => group.commands.clocks[node] ?? []);
+  for (const clock of clocks) clock.setOffset(SKEW_SECONDS);
+  return {
+    affected: () => clocks.reduce((sum, clock) => sum + clock.skewedReads(), 0),
+    end: async () => {
+      for (const clock of clocks) clock.setOffset(0);
+    },
+  };
 }
 
 async function shutDown({ processes }: Target, { group, stepDeadlineMs }: FaultEnvironment): Promise<ActiveFault> {

@@ -107,7 +107,7 @@ export class ServerNemesis implements Nemesis {
   recovery(): RecoveryLimits {
     return {
       limitMs: this.recoveryLimitMs(),
-      hasFailed: this.failure !== undefined,
+      hasFailed: this.failure !== undefined || this.run.runningNodes().length === 0,
       isFutile: () => this.isOver() || !hasAcknowledgedWrite(this.run.snapshot()),
     };
   }

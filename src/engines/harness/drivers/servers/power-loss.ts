@@ -3,11 +3,11 @@
 import { isData, loseChanges, unsyncedAt } from '../../../../kernel/disk-model/crash-state.ts';
 import { imageOf } from '../../../../kernel/disk-model/disk-image.ts';
 import type { Change } from '../../../../kernel/disk-model/file-history.ts';
-import { MOMENT_REACHED, type Recording, SUPERVISOR_COMMANDS } from '../../../../kernel/disks.ts';
-import { itemAt } from '../../../../kernel/invariant.ts';
+import { MOMENT_REACHED, type Recorder, type Recording, SUPERVISOR_COMMANDS } from '../../../../kernel/disks.ts';
+import { invariant, itemAt } from '../../../../kernel/invariant.ts';
 import type { Prng } from '../../../../kernel/prng.ts';
 import type { Programs } from '../../../../kernel/programs.ts';
-import { explainCrash, summarizeLoss } from '../../crashes/describe-crash.ts';
+import { explainCrash, summarizeLoss, visibleLoss } from '../../crashes/describe-crash.ts';
 import type { TestPlan } from '../../test-plan.ts';
 import type { DiskEffect, InjectedFault } from '../../test-record.ts';
 import type { LiveRun } from '../real-time/live-run.ts';
@@ -62,7 +62,7 @@ export async function awaitMoment(
 }
 
 /** Stops a running server, and leaves its folder as it is. */
-export async function powerOff(node: number, group: ServerGroup, programs: Programs): Promise<Recording | string> {
+export async function powerOff(node: number, group: ServerGroup, programs: Programs): Promise<Recorder> {
   const timers: (() => void)[] = [];
   await group.killAndWait(node, (program) => {
     program.write(SUPERVISOR_COMMANDS.powerOff);
@@ -71,7 +71,9 @@ export async function powerOff(node: number, group: ServerGroup, programs: Progr
     timers.push(programs.after(POWER_OFF_TIMEOUT_MS, () => program.kill()));
   });
   for (const cancel of timers) cancel();
-  return (await group.recorders.get(node)?.finish()) ?? 'the server ran without the supervisor';
+  const recorder = group.recorders.get(node);
+  invariant(recorder !== undefined, 'the server ran under the supervisor');
+  return recorder;
 }
 
 interface PowerLossEnvironment {
@@ -85,7 +87,7 @@ interface PowerLossEnvironment {
 export async function losePower(nodes: readonly number[], environment: PowerLossEnvironment): Promise<DiskEffect> {
   const { group, programs } = environment;
   const running = nodes.filter((node) => group.isRunning(node));
-  const recordings = await Promise.all(running.map((node) => powerOff(node, group, programs)));
+  const recordings = await Promise.all(running.map(async (node) => (await powerOff(node, group, programs)).finish()));
   const results = recordings.map((recording, index) =>
     typeof recording === 'string' ? recording : rollBack(itemAt(running, index), recording, environment),
   );
@@ -117,9 +119,7 @@ function rollBack(node: number, recording: Recording, { group, rng, aim }: Power
   const obstacle = recording.rollBack(image);
   if (obstacle !== undefined) return `${obstacle} changed in a way that the supervisor did not observe`;
   const { name } = itemAt(group.commands.servers, node);
-  // The data of a file that was deleted is no loss.
-  const present = new Set([...image.values()].map(({ inode }) => inode));
-  const lost = state.lost.filter(({ kind, inode }) => kind === 'entries' || present.has(inode));
+  const { lost } = visibleLoss(state, image);
   return {
     lost,
     explanation: `${name} lost power ${explainCrash(history, { point, lost })}`,

@@ -53,6 +53,7 @@ export function serverRequirements(testRun: TestRun): [Requirement, ...Requireme
     successRequirement(testRun),
     failoverRequirement(testRun),
     isolationRequirement(testRun),
+    clockRequirement(testRun),
     ...dataRequirements(testRun),
   ];
 }
@@ -107,6 +108,16 @@ function failoverRequirement(testRun: TestRun): Requirement {
       `Failover was not tested, because ${namesOf(testRun, writers)} acknowledged every write and no other server ` +
       `took over during a fault of ${Math.round(longestMs / 1_000)} s`,
     remedy,
+  };
+}
+
+function clockRequirement({ record }: TestRun): Requirement {
+  const skews = record.faults.filter(({ kind }) => kind === 'clock-skew');
+  return {
+    isMet: skews.length === 0 || skews.some(({ messagesAffected }) => messagesAffected > 0),
+    missing:
+      'The fault clock-skew had no effect, because no server read the wall clock through the C library, which Go and static programs bypass',
+    remedy: 'remove the fault',
   };
 }
 

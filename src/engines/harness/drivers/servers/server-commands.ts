@@ -4,6 +4,7 @@ import { attempt, FailureError, fail } from '../../../../kernel/failure.ts';
 import { itemAt } from '../../../../kernel/invariant.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../../../kernel/programs.ts';
 import type { ClientRelay } from '../../../../kernel/relay.ts';
+import type { WallClock } from '../../../../kernel/server-services.ts';
 import { shellQuote } from '../../../../kernel/shell-words.ts';
 import type { Journal } from '../../cluster.ts';
 import { CLIENT_PORT, expandCommand, expandText, type Scope, type ServerConfig } from './placeholders.ts';
@@ -54,6 +55,8 @@ const QUOTED_LINE_LENGTH_MAX = 300;
 
 export class ServerCommands {
   readonly servers: ServerConfig[];
+  /** Empty unless a fault skews the clocks. */
+  readonly clocks: (WallClock | undefined)[] = [];
   private readonly roles: readonly ServerRole[];
   private readonly environment: CommandEnvironment;
   private readonly network: ServerNetwork;
@@ -77,6 +80,11 @@ export class ServerCommands {
       };
     });
     for (const node of names.keys()) this.renderFiles(node);
+  }
+
+  async openClocks(): Promise<void> {
+    for (const { configFolder } of this.servers)
+      this.clocks.push(await this.environment.programs.servers?.openWallClock(configFolder));
   }
 
   /** Adds a spare server to `{each_started:…}`, also in its own files. */
@@ -119,7 +127,10 @@ export class ServerCommands {
     const options = {
       directory: plan.directory,
       path: plan.path,
-      env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, expandText(value, scope)])),
+      env: {
+        ...(isOnServer && this.clocks[node]?.env),
+        ...Object.fromEntries(Object.entries(env).map(([name, value]) => [name, expandText(value, scope)])),
+      },
       enter: this.network.enter(isOnServer ? node : undefined),
       wrapper,
       nonRootFolders: isNonRoot && isOnServer ? [folder, configFolder] : undefined,

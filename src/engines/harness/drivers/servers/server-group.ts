@@ -23,6 +23,7 @@ export interface ServerGroupOptions extends Pick<NetworkOptions, 'latency' | 'rn
   readonly signal: AbortSignal;
   /** Whether a fault will add delay, which the network must allow for even without latency. */
   readonly hasDelays?: boolean;
+  readonly hasClockSkew?: boolean;
   /** Reports the current step of the startup. */
   readonly onStep?: (message: string) => void;
 }
@@ -105,6 +106,7 @@ export class ServerGroup implements Cluster {
       nodeOf: (program) => this.processes.findIndex((each) => each?.some((process) => process.program === program)),
     });
     this.started = { network, commands: new ServerCommands(this.environment, network, names) };
+    if (this.options.hasClockSkew === true) await this.commands.openClocks();
     const deadlineMs = (programs.deadlineMs ?? Infinity) - REPORT_MS;
     this.readyByMs = Math.min(programs.nowMs() + plan.timeouts.readyMs, deadlineMs);
     this.commands.requireUpgradePrograms();
@@ -150,17 +152,16 @@ export class ServerGroup implements Cluster {
     if (failure !== undefined) this.failNotReady(node, `init failed (${failure})`);
   }
 
-  /** Starts the processes of a server, without waiting until it is ready. */
-  async startNode(node: number): Promise<void> {
+  /** Starts the processes of a server, without waiting until it is ready. `earlier` continues a recording. */
+  async startNode(node: number, earlier?: Recorder): Promise<void> {
     const { server, upgrade = server } = this.roleOf(node);
     const entries = Object.entries(this.upgraded.has(node) ? upgrade : server);
-    const options = { model: this.plan.diskModel ?? 'ext4', processes: entries.length };
-    const recorder = this.isRecorded ? await this.disks.record(this.folderOf(node), options) : undefined;
+    const options = { model: this.plan.diskModel ?? 'ext4' };
+    const recorder = earlier ?? (this.isRecorded ? await this.disks.record(this.folderOf(node), options) : undefined);
     if (this.isClosed) return;
     if (recorder !== undefined) this.recorders.set(node, recorder);
-    const wrapper = recorder?.wrapper ?? [];
     const processes = entries.map(([name, command]) =>
-      this.startProcess(node, command, wrapper, entries.length === 1 ? '' : `${name}: `),
+      this.startProcess(node, command, recorder?.wrap() ?? [], entries.length === 1 ? '' : `${name}: `),
     );
     this.processes[node] = processes;
   }

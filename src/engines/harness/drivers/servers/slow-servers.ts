@@ -10,7 +10,8 @@ const RUNNING = /timed? ?out|no response within|deadline/i;
 /** Whether a server was restarted, and since then every request has been refused or has timed out. */
 export function isStillStarting({ record: { faults, operations } }: TestRun): boolean {
   const last = faults.at(-1);
-  if (last === undefined || last.kind === 'pause' || last.target.processes.length === 0) return false;
+  if (last === undefined || ['pause', 'clock-skew'].includes(last.kind) || last.target.processes.length === 0)
+    return false;
   const since = operations.filter(({ startMs }) => startMs > last.toMs);
   return since.length > 0 && since.every(isUnanswered);
 }
