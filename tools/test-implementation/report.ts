@@ -134,7 +134,7 @@ function faultAt(faults: readonly InjectedFault[], atMs: number): { readonly fau
 const LOG_LINES_MAX = 5;
 
 const ABOUT_LOSS =
-  /corrupt|truncat|torn|checksum|discard|repair|recover|roll(?:ed|ing)? ?back|rewind|diverg|promot|fail-?over|elect(?:ed|ion)|resync/i;
+  /corrupt|truncat|torn|checksum|discard|repair|recover|roll(?:ed|ing)? ?back|rewind|diverg|promot|fail-?over|elected|resync/i;
 
 /** For a lost write, only the lines about the recovery from its fault matter. */
 function logLines({ record, plan }: CheckedRun, { nodes, atMs, loss }: Finding): string[] {

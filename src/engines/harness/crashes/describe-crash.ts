@@ -7,6 +7,8 @@ import { formatList, plural } from '../../../kernel/format.ts';
 import { groupBy } from '../../../kernel/group-by.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 
+type Calls = Pick<FileHistory, 'calls' | 'changes'>;
+
 const LOSSES_LISTED_MAX = 3;
 const CALLS_LISTED_MAX = 10;
 
@@ -39,7 +41,7 @@ export function summarizeLoss(lost: readonly Change[]): string | undefined {
 }
 
 /** Completes "the power failed …". */
-export function explainCrash(history: FileHistory, state: CrashState): string {
+export function explainCrash(history: Calls, state: CrashState): string {
   const [last, next] = [history.calls[state.point - 1], history.calls[state.point]];
   const moment = next ? `before ${describeCall(next)} completed` : `after ${last ? describeCall(last) : 'the start'}`;
   if (state.lost.length === 0) {
@@ -57,7 +59,7 @@ export function explainCrash(history: FileHistory, state: CrashState): string {
   )}`;
 }
 
-function explainLoss({ calls }: FileHistory, { point, lost }: CrashState, group: readonly Change[]): string {
+function explainLoss({ calls }: Calls, { point, lost }: CrashState, group: readonly Change[]): string {
   const first = itemAt(group, 0);
   const call = itemAt(calls, first.call);
   if (first.kind === 'entries') {
@@ -87,7 +89,7 @@ function explainLoss({ calls }: FileHistory, { point, lost }: CrashState, group:
 }
 
 /** The calls up to the crash, each with its fate. */
-export function listCalls({ calls, changes }: FileHistory, { point, lost }: CrashState): string[] {
+export function listCalls({ calls, changes }: Calls, { point, lost }: CrashState): string[] {
   const lostByCall = groupBy(lost, ({ call }) => call);
   const from = Math.max(0, point - CALLS_LISTED_MAX);
   const firstLost = lost.slice(0, 1).flatMap(({ call }) => (call < from ? call : []));

@@ -33,7 +33,7 @@ export interface CrashPointResult extends SearchResult<TestRecord> {
 const RECORDING_MAX_MS = 20_000;
 const SEARCH_MIN_MS = 10_000;
 const PATIENCE_MIN_MS = 1_000;
-const CONTROL_PATIENCE_MS = 5_000;
+const CONTROL_PATIENCE_MS = 15_000;
 /** A recovery may take this many times as long as one from intact data. */
 const SLOWDOWN_MAX = 3;
 const WORKERS_DEFAULT_MAX = 8;
@@ -54,7 +54,13 @@ export async function testCrashPoints(
     const main = open();
     if (main.run.source.readAll === undefined) return `the workload ${plan.workload.name} cannot read all data back`;
     const recorded = await recordServer(main);
-    return typeof recorded === 'string' ? recorded : await search(main, open, recorded, options);
+    if (typeof recorded === 'string') return recorded;
+    const result = await search(main, open, recorded, options);
+    if (typeof result === 'string') return result;
+    const { history } = recorded;
+    const state = main.group.plan.keepsCrashes === true ? result.failure?.state : undefined;
+    const kept = state === undefined ? [] : plan.nodes.map((name) => main.group.disks.keep(name, imageOf(history, state)));
+    return { ...result, calls: history.calls.length, kept };
   } catch (error) {
     if (error instanceof NodeNotReady) return 'the server did not start';
     throw error;
@@ -79,12 +85,14 @@ async function recordServer(server: ServerNemesis): Promise<(RecordedServer & Re
   group.tellSupervisors([0], SUPERVISOR_COMMANDS.slowSyncs);
   await run.until(() => group.hasExited(), durationMs, 'recording file operations');
   clients.stop();
+  await run.until(() => clients.log.operations.every(({ outcome, error }) => outcome !== 'open' || error !== undefined), run.timeoutMs);
   if (group.hasExited()) return 'the server exited';
   const recorder = await powerOff(0, group, run.services.programs);
   // A pending write must not reach a recovered server.
   await group.clients.restart();
   const operations = [...clients.log.operations];
   // The recording continues through a restart, so that it also has the crash points of the recovery.
+  const restartMs = run.nowMs();
   await group.startNode(0, recorder);
   const untilMs = Math.min(run.nowMs() + server.recoveryTimeoutMs(), plan.deadlineMs ?? Infinity);
   const reads = await readBack(run, () => group.hasExited() || run.services.signal.aborted || run.nowMs() > untilMs);
@@ -105,7 +113,7 @@ async function recordServer(server: ServerNemesis): Promise<(RecordedServer & Re
     messages: undefined,
     peerTraffic: 0,
   };
-  return { ...recording, record, endMs: run.nowMs() };
+  return { ...recording, record, restartMs, restartReads: reads, endMs: run.nowMs() };
 }
 
 async function search(
@@ -113,19 +121,23 @@ async function search(
   open: () => ServerNemesis,
   recorded: RecordedServer & Recording,
   { isViolated, statesMax, threads = WORKERS_DEFAULT_MAX }: CrashPointOptions,
-): Promise<CrashPointResult | string> {
+): Promise<SearchResult<TestRecord> | string> {
   const { run, group } = main;
   const { plan, services } = run;
-  const { history, record } = recorded;
+  const { history, record, restartReads } = recorded;
   const isCancelled = (): boolean => services.signal.aborted || run.nowMs() > (plan.deadlineMs ?? Infinity);
   const rules = { isViolated, isCancelled, timeoutMs: main.recoveryTimeoutMs(), patienceMs: CONTROL_PATIENCE_MS };
   const intact = completeState(history);
+  const failedWith = (evidence: TestRecord): SearchResult<TestRecord> => ({ states: 1, isExhaustive: false, failure: { state: intact, outcome: 'failed', evidence } });
+  if (isViolated(record)) return { ...failedWith(record), states: 0 };
   const controlStartMs = run.nowMs();
   let checks = 0;
   const counting = { ...rules, isViolated: (each: TestRecord) => ++checks > 0 && isViolated(each) };
   const control = await serverRecovery(main, recorded, counting)(intact, imageOf(history, intact));
   if (control.outcome === 'cancelled') return 'the time ran out';
-  if (control.outcome !== 'passed') return 'the check failed even with all written data on disk';
+  const restarted = { ...record, operations: [...record.operations, ...restartReads], finalReads: restartReads };
+  if (control.outcome === 'failed' && isViolated(restarted)) return failedWith(control.evidence);
+  if (control.outcome !== 'passed') return 'the server does not work on a copy of its data folder';
   const controlMs = run.nowMs() - controlStartMs;
   // A second check means that the server answered before it had loaded everything.
   const patienceMs = PATIENCE_MIN_MS + (checks > 1 ? SLOWDOWN_MAX : 1) * controlMs;
@@ -137,7 +149,7 @@ async function search(
     .map(({ endMs = Infinity }) => endMs)
     .sort((a, b) => a - b);
   const startMs = run.nowMs();
-  const result = await searchStates({
+  return searchStates({
     history,
     // Before the first acknowledgment, `setup` may not have created the table that the client reads.
     firstPoint: history.calls.filter(({ atMs }) => atMs <= (acknowledgedMs[0] ?? 0)).length,
@@ -152,9 +164,6 @@ async function search(
       services.progress(doneMs, doneMs + searchMs, plural(states, 'crash state'));
     },
   });
-  const state = group.plan.keepsCrashes === true ? result.failure?.state : undefined;
-  const kept = state === undefined ? [] : plan.nodes.map((name) => group.disks.keep(name, imageOf(history, state)));
-  return { ...result, calls: history.calls.length, kept };
 }
 
 /** Each copy has its own folder and network. A copy that does not start is left out. */

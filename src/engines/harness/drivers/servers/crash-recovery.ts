@@ -5,7 +5,7 @@ import type { FileHistory } from '../../../../kernel/disk-model/file-history.ts'
 import { explainCrash, listCalls, summarizeLoss, visibleLoss } from '../../crashes/describe-crash.ts';
 import type { Recover } from '../../crashes/search-states.ts';
 import type { ClientOperation } from '../../operation-log.ts';
-import type { InjectedFault, TestRecord } from '../../test-record.ts';
+import type { DiskEffect, InjectedFault, TestRecord } from '../../test-record.ts';
 import { readServer } from './final-state.ts';
 import type { ServerNemesis } from './nemesis.ts';
 import { readOptions } from './read-back.ts';
@@ -14,6 +14,9 @@ export interface RecordedServer {
   readonly history: FileHistory;
   /** The run without a crash. */
   readonly record: TestRecord;
+  /** The server was killed after the workload, and restarted at this time. */
+  readonly restartMs: number;
+  readonly restartReads: readonly ClientOperation[];
   readonly endMs: number;
 }
 
@@ -48,6 +51,7 @@ export function serverRecovery(
     // The recovery appears in the history just after the crash.
     const shift = (ms: number): number => ms - startMs + crashTimeMs(recorded, state.point) + 1;
     let wrongSinceMs = Infinity;
+    let isClientFresh = false;
     await group.startNode(0);
     try {
       for (;;) {
@@ -72,6 +76,10 @@ export function serverRecovery(
         if (isRead) wrongSinceMs = Math.min(wrongSinceMs, run.nowMs());
         if (isRead && run.nowMs() - wrongSinceMs >= rules.patienceMs) return { outcome: 'failed', evidence };
         if (!isRead && run.nowMs() - startMs >= rules.timeoutMs) return { outcome: 'hung', evidence };
+        if (isClientFresh || !(isRead || run.nowMs() - startMs >= rules.patienceMs)) continue;
+        // A client may remember a later state, as ZooKeeper's does.
+        await group.clients.restart();
+        isClientFresh = true;
       }
     } finally {
       await group.killAndWait(0);
@@ -99,12 +107,22 @@ function recordUntilCrash(recorded: RecordedServer, state: CrashState): TestReco
     messagesAffected: 0,
     acknowledgedBefore: 0,
     acknowledgedAfter: 0,
-    disk: {
-      text: summarizeLoss(state.lost) ?? 'no unsynced data',
-      hasData: true,
-      explanation: `The power failed ${explainCrash(history, state)}`,
-      calls: listCalls(history, state),
-    },
+    disk: describeEffect(recorded, state),
   };
   return { ...record, operations, faults: [fault], log: record.log.filter(({ atMs }) => atMs < crashMs) };
+}
+
+/** Unless the restart has changed a file, the crash is described without it: its sync is not the one that came late. */
+function describeEffect({ history, restartMs }: RecordedServer, { point, lost }: CrashState): DiskEffect {
+  const { changes } = history;
+  const earlier = history.calls.filter(({ atMs }) => atMs < restartMs);
+  const isInRestart = changes.some(({ call }) => call >= earlier.length && call < point);
+  const calls = isInRestart ? history.calls : earlier;
+  const state = { point: Math.min(point, calls.length), lost };
+  return {
+    text: summarizeLoss(lost) ?? 'no unsynced data',
+    hasData: true,
+    explanation: `${isInRestart ? 'After a kill and a restart, the' : 'The'} power failed ${explainCrash({ calls, changes }, state)}`,
+    calls: listCalls({ calls, changes }, state),
+  };
 }
