@@ -70,7 +70,7 @@ function explainLoss({ calls }: Calls, { point, lost }: CrashState, group: reado
   const isKept = (each: FileCall, index: number): boolean => each.subject === first.inode && !lostCalls.has(index);
   const kept = calls.slice(0, point).map((each, index) => (isKept(each, index) ? each : undefined));
   const later = kept.slice(first.call).filter((each) => each !== undefined);
-  const rename = later.findLast(({ kind }) => kind === 'rename');
+  const rename = later.findLast(({ kind }) => kind === 'rename' || kind === 'link');
   // The time of a store is unknown, so the last msync may have been meant for it.
   const attempts = call.kind === 'store' ? kept.filter((each) => each?.names[0]?.startsWith('msync')) : later;
   const attempt = attempts.findLast((each) => each?.kind === 'hint' || each?.kind === 'sync');
@@ -83,7 +83,7 @@ function explainLoss({ calls }: Calls, { point, lost }: CrashState, group: reado
     sync && `${describeCall(sync)} came too late`,
     attempt && `${describeCall(attempt)} did not make them durable`,
   ].find((text) => typeof text === 'string');
-  const path = rename?.names[1] ?? call.path;
+  const path = rename?.names[rename.kind === 'link' ? 0 : 1] ?? call.path;
   const what = group.some(isData) ? `${plural(bytesOf(group), 'byte')} of ${path}` : describeCall(call);
   return `${what} (${cause ?? `no ${needed} of that file before the crash`})`;
 }

@@ -1,7 +1,7 @@
 /** Runs the recovery on distinct crash states in parallel, then confirms and shrinks the first failure. */
+import type { Change } from '../../../kernel/disk-model/file-history.ts';
 import { type CrashState, isData, loseChanges } from '../../../kernel/disk-model/crash-state.ts';
 import { type DiskImage, fingerprintOf, imageOf } from '../../../kernel/disk-model/disk-image.ts';
-import { groupBy } from '../../../kernel/group-by.ts';
 import type { Programs } from '../../../kernel/programs.ts';
 import { type CrashSpace, enumerateStates } from './enumerate-states.ts';
 
@@ -116,20 +116,30 @@ function keyOf({ point, lost }: CrashState): string {
   return `${point}${ranges.join('')}`;
 }
 
-/** Restores one file at a time, so that the report names only the files that matter. */
+/** Reduces the loss, so that the report names only the files that matter. */
 async function shrink<Evidence>(
   failure: CrashFailure<Evidence>,
-  { history, workers: [recover] }: SearchOptions<Evidence>,
+  { history, firstPoint, workers: [recover] }: SearchOptions<Evidence>,
 ): Promise<CrashFailure<Evidence>> {
   let smallest = failure;
   let attempts = 0;
-  for (const group of groupBy(failure.state.lost, (change) => `${isData(change)} ${change.inode.path}`).values()) {
-    const restored = new Set(group);
-    const { point, lost } = smallest.state;
-    const state = { point, lost: loseChanges(history.model, lost, (change) => !restored.has(change)) };
-    if (state.lost.length === lost.length || ++attempts > SHRINK_ATTEMPTS_MAX) continue;
+  const tryLosing = async (isLost: (change: Change) => boolean, point = smallest.state.point): Promise<void> => {
+    const { lost } = smallest.state;
+    const state = { point, lost: loseChanges(history.model, lost.filter(({ call }) => call < point), isLost) };
+    if (state.lost.length === lost.length || ++attempts > SHRINK_ATTEMPTS_MAX) return;
     const recovery = await recover(state, imageOf(history, state));
     if (recovery.outcome === 'failed') smallest = { state, ...recovery };
+  };
+  const groupOf = (change: Change): string => `${isData(change)} ${change.inode.path}`;
+  const groups = (): string[] => [...new Set(smallest.state.lost.map(groupOf))];
+  if (groups().length > 2) {
+    // The earliest crash that leaves the same files is just after the last change that persisted.
+    const lost = new Set(failure.state.lost);
+    const last = history.changes.findLast((change) => change.call < failure.state.point && !lost.has(change));
+    await tryLosing(() => true, Math.max(firstPoint, (last?.call ?? -1) + 1));
+    const [first] = groups();
+    await tryLosing((change) => groupOf(change) === first);
   }
+  for (const group of groups()) await tryLosing((change) => groupOf(change) !== group);
   return smallest;
 }
