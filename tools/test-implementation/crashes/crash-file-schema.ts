@@ -25,8 +25,6 @@ export const crashFileSchema = z.strictObject({
   ),
 });
 
-export type CrashFile = z.output<typeof crashFileSchema>;
-
 export function describesCrashTest(document: unknown): boolean {
   if (typeof document !== 'object' || document === null) return false;
   return (

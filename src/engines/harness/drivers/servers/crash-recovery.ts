@@ -89,7 +89,7 @@ export function serverRecovery(
 
 /** The requests that were pending at the crash become indeterminate. */
 function recordUntilCrash(recorded: RecordedServer, state: CrashState): TestRecord {
-  const { history, record } = recorded;
+  const { record } = recorded;
   const crashMs = crashTimeMs(recorded, state.point);
   const operations = record.operations
     .filter(({ startMs }) => startMs < crashMs)
