@@ -145,7 +145,8 @@ const passes: Recover<string> = async () => ({ outcome: 'passed' });
 const fails: Recover<string> = async () => ({ outcome: 'failed', evidence: '' });
 
 test('a failure is shrunk to the file that matters', async () => {
-  const needsData: Recover<string> = (state, image) => (image.get('data')?.size === 0 ? fails : passes)(state, image);
+  const needsData: Recover<string> = (state, image) =>
+    (state.point === TWO_FILES.length && image.get('data')?.size === 0 ? fails : passes)(state, image);
   const { failure } = await search('ext4', TWO_FILES, [needsData]);
   expect(failure?.state.lost.map(({ inode }) => inode.path)).toEqual(['data']);
 });
