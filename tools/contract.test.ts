@@ -41,7 +41,14 @@ const TOOL_COUNT_MAX = 20;
 const LIST_TOKENS_MAX = 9_500;
 
 /** Arguments that select extra output, or that are only recorded. They cannot change a verdict or a number. */
-const WITHOUT_EFFECT_ON_ANSWER: ReadonlySet<string> = new Set(['include', 'charts', 'list_limit', 'threads', 'note', 'keep']);
+const WITHOUT_EFFECT_ON_ANSWER: ReadonlySet<string> = new Set([
+  'include',
+  'charts',
+  'list_limit',
+  'threads',
+  'note',
+  'keep',
+]);
 
 /** Objects whose fields the caller copies from a result, or that the tool list names elsewhere. */
 const COPIED_OBJECTS: ReadonlySet<string> = new Set([

@@ -1,7 +1,8 @@
 /** Runs the recovery on distinct crash states in parallel, then confirms and shrinks the first failure. */
-import type { Change } from '../../../kernel/disk-model/file-history.ts';
+
 import { type CrashState, isData, loseChanges } from '../../../kernel/disk-model/crash-state.ts';
 import { type DiskImage, fingerprintOf, imageOf } from '../../../kernel/disk-model/disk-image.ts';
+import type { Change } from '../../../kernel/disk-model/file-history.ts';
 import type { Programs } from '../../../kernel/programs.ts';
 import { type CrashSpace, enumerateStates } from './enumerate-states.ts';
 
@@ -125,7 +126,14 @@ async function shrink<Evidence>(
   let attempts = 0;
   const tryLosing = async (isLost: (change: Change) => boolean, point = smallest.state.point): Promise<void> => {
     const { lost } = smallest.state;
-    const state = { point, lost: loseChanges(history.model, lost.filter(({ call }) => call < point), isLost) };
+    const state = {
+      point,
+      lost: loseChanges(
+        history.model,
+        lost.filter(({ call }) => call < point),
+        isLost,
+      ),
+    };
     if (state.lost.length === lost.length || ++attempts > SHRINK_ATTEMPTS_MAX) return;
     const recovery = await recover(state, imageOf(history, state));
     if (recovery.outcome === 'failed') smallest = { state, ...recovery };

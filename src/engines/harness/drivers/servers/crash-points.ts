@@ -59,7 +59,8 @@ export async function testCrashPoints(
     if (typeof result === 'string') return result;
     const { history } = recorded;
     const state = main.group.plan.keepsCrashes === true ? result.failure?.state : undefined;
-    const kept = state === undefined ? [] : plan.nodes.map((name) => main.group.disks.keep(name, imageOf(history, state)));
+    const kept =
+      state === undefined ? [] : plan.nodes.map((name) => main.group.disks.keep(name, imageOf(history, state)));
     return { ...result, calls: history.calls.length, kept };
   } catch (error) {
     if (error instanceof NodeNotReady) return 'the server did not start';
@@ -85,7 +86,10 @@ async function recordServer(server: ServerNemesis): Promise<(RecordedServer & Re
   group.tellSupervisors([0], SUPERVISOR_COMMANDS.slowSyncs);
   await run.until(() => group.hasExited(), durationMs, 'recording file operations');
   clients.stop();
-  await run.until(() => clients.log.operations.every(({ outcome, error }) => outcome !== 'open' || error !== undefined), run.timeoutMs);
+  await run.until(
+    () => clients.log.operations.every(({ outcome, error }) => outcome !== 'open' || error !== undefined),
+    run.timeoutMs,
+  );
   if (group.hasExited()) return 'the server exited';
   const recorder = await powerOff(0, group, run.services.programs);
   // A pending write must not reach a recovered server.
@@ -128,7 +132,11 @@ async function search(
   const isCancelled = (): boolean => services.signal.aborted || run.nowMs() > (plan.deadlineMs ?? Infinity);
   const rules = { isViolated, isCancelled, timeoutMs: main.recoveryTimeoutMs(), patienceMs: CONTROL_PATIENCE_MS };
   const intact = completeState(history);
-  const failedWith = (evidence: TestRecord): SearchResult<TestRecord> => ({ states: 1, isExhaustive: false, failure: { state: intact, outcome: 'failed', evidence } });
+  const failedWith = (evidence: TestRecord): SearchResult<TestRecord> => ({
+    states: 1,
+    isExhaustive: false,
+    failure: { state: intact, outcome: 'failed', evidence },
+  });
   if (isViolated(record)) return { ...failedWith(record), states: 0 };
   const controlStartMs = run.nowMs();
   let checks = 0;
