@@ -14,10 +14,11 @@ import { renderOutcome } from '../src/runtime/registry/call-tool.ts';
 import type { ToolResult } from '../src/runtime/registry/define-tool.ts';
 import { describeTool } from '../src/runtime/registry/define-tool.ts';
 import { inputOutlineOf, inputSchemaOf, type JsonSchema, outputSchemaOf } from '../src/runtime/registry/json-schema.ts';
-import { RESULT_BYTES_MAX } from '../src/runtime/registry/limit-result-size.ts';
+import { isShortened, RESULT_BYTES_MAX } from '../src/runtime/registry/limit-result-size.ts';
 import { inputSchemaViolations, outputSchemaViolations } from '../src/runtime/registry/schema-rules.ts';
 import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
 import {
+  type NextCall,
   responseFormatField,
   seedField,
   TIME_LIMIT_MS_MAX,
@@ -152,6 +153,18 @@ describe.each(tools)('%s', (name, tool) => {
   });
 
   describe.each(tool.examples.map((example) => [example.title, example] as const))('example: %s', (_, example) => {
+    test('suggests valid calls, as data and not inside a next step', async () => {
+      const outcome = await resultOf(tool, example);
+      if (!outcome.ok) return;
+      for (const next of (outcome.value.next_calls ?? []) as NextCall[]) {
+        const target = registry.tools.find((each) => each.name === next.tool);
+        expect(target?.input.safeParse(next.arguments), next.purpose).toMatchObject({ success: true });
+      }
+      // The registry prepends its own paging notice to a truncated result.
+      const steps = ((outcome.value.next_steps ?? []) as string[]).slice(isShortened(outcome.value) ? 1 : 0);
+      expect(steps.filter((step) => tools.some(([other]) => step.includes(`${other} {`)))).toEqual([]);
+    });
+
     test('has arguments that both zod and Ajv accept', () => {
       const validate = validatorOf(tool, inputSchemaOf);
       expect(validate(example.input), JSON.stringify(validate.errors)).toBe(true);

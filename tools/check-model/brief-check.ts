@@ -24,6 +24,7 @@ export function briefCheck(result: ModelCheckResult): BriefResult<ModelCheckResu
     checkpoint: result.checkpoint,
     assumptions: assumptions.filter((text) => !reductions.includes(text)),
     references: [],
+    next_calls: result.next_calls,
     next_steps: result.exhaustive === false && counterexample === undefined ? result.next_steps : [],
   };
 }

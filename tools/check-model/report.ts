@@ -38,11 +38,10 @@ export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Sav
     evidence: [...checkEvidence(check)],
     assumptions: [...checkAssumptions(check)],
     references: [...checkReferences(check)],
-    next_steps: [
-      ...resumeSteps(checkpoint),
-      ...(note === undefined ? [] : [note]),
-      ...checkNextSteps(check, stoppedBy),
-    ],
+    ...(checkpoint !== undefined && {
+      next_calls: [{ purpose: 'Continue from here', tool: 'check_model', arguments: { continue: checkpoint } }],
+    }),
+    next_steps: [...(note === undefined ? [] : [note]), ...checkNextSteps(check, stoppedBy)],
   };
 }
 
@@ -56,10 +55,6 @@ function propertyFields(
 ): ModelCheckReport['properties'][number] {
   const isShown = property.name === counterexample?.property && property.status === 'violated';
   return defined({ ...property, ...(isShown && { text: counterexample?.values }) });
-}
-
-function resumeSteps(checkpoint: string | undefined): readonly string[] {
-  return checkpoint === undefined ? [] : [`Continue from here: check_model {"continue":"${checkpoint}"}.`];
 }
 
 export function statesOf({ unique, generated, depth, frontier, bytes }: SearchStatistics): ModelCheckReport['states'] {

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
+  nextCallsField,
   reproduceField,
   responseFormatField,
   seedField,
@@ -222,6 +223,7 @@ export const modelCheckReportSchema = z.object({
   checkpoint: z.string().optional().describe('Resumes the search: check_model {"continue": …}.'),
   timeline_svg: z.string().optional().describe('The counterexample as an SVG timeline.'),
   page_html: z.string().optional().describe('The counterexample as an HTML page.'),
+  next_calls: nextCallsField,
   ...trailingFields,
 });
 

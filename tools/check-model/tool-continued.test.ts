@@ -25,7 +25,7 @@ describe('a check that runs out of time', () => {
     let calls = 1;
     while (part.checkpoint !== undefined) {
       expect(part).toMatchObject({ verdict: 'unknown', exhaustive: false, stopped_by: 'time limit of 15 ms reached' });
-      expect(part.next_steps[0]).toContain(`{"continue":"${part.checkpoint}"}`);
+      expect(part.next_calls).toMatchObject([{ tool: 'check_model', arguments: { continue: part.checkpoint } }]);
       part = await check({ continue: part.checkpoint, ...SHORT });
       calls += 1;
     }

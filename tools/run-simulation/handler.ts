@@ -26,7 +26,13 @@ import { withoutSimulatorTimings } from './product-timings.ts';
 import { renderRun } from './render-run.ts';
 import { simulationRequestFrom, withVariantFaults } from './request.ts';
 import type { SimulationReport, SimulationToolRequest } from './schema.ts';
-import { simulationAssumptions, simulationNextSteps, simulationReferences, simulationSummary } from './summary.ts';
+import {
+  simulationAssumptions,
+  simulationNextCalls,
+  simulationNextSteps,
+  simulationReferences,
+  simulationSummary,
+} from './summary.ts';
 import { simulationVerdict } from './verdict.ts';
 
 export interface SimulationContext {
@@ -97,6 +103,7 @@ export async function handleRunSimulation(
     assumptions: simulationAssumptions(findings),
     references: simulationReferences(prepared),
     next_steps: simulationNextSteps(findings),
+    next_calls: simulationNextCalls(findings),
   };
 }
 

@@ -3,8 +3,8 @@
 import * as z from 'zod';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
+  adviceFields,
   basisFields,
-  premisesField,
   reproduceField,
   responseFormatField,
   seedField,
@@ -325,7 +325,7 @@ export const simulationReportSchema = z.object({
   page_html: z.string().optional().describe('The diagram as a standalone HTML page.'),
   shiviz: z.string().optional().describe('Log for ShiViz, with vector clocks.'),
   events: z.array(z.string()).optional().describe('Every event of the displayed run.'),
-  premises: premisesField,
+  ...adviceFields,
   ...trailingFields,
 });
 

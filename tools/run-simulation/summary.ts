@@ -6,7 +6,7 @@ import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts'
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { formatPercent, formatViolation, plural } from '../../src/kernel/format.ts';
 import { roundSignificant } from '../../src/kernel/rounding.ts';
-import type { Reference } from '../../src/runtime/schemas/common-fields.ts';
+import type { NextCall, Reference } from '../../src/runtime/schemas/common-fields.ts';
 import type { Findings } from './findings.ts';
 import { summarizeGivenStates } from './given-states.ts';
 import { countFinished } from './invariants.ts';
@@ -182,31 +182,42 @@ export function simulationReferences({ definition, config }: PreparedSimulation)
   return bibliography().filter(({ id }) => ids.has(id));
 }
 
-export function simulationNextSteps({ prepared, example, runs }: Findings): string[] {
-  const { request, definition } = prepared;
-  const call = (extra: object): string =>
-    `run_simulation ${JSON.stringify({ protocol: request.protocol, nodes: request.nodes, ...extra })}`;
-  const vacuous = runs.length > 0 && request.scenario === 'none' && request.faults.length === 0;
+export function simulationNextSteps(findings: Findings): string[] {
+  const { request } = findings.prepared;
   if (request.schedule !== undefined)
     return [
       '"include":["space_time_svg"] renders the schedule; "page_html" adds an HTML page, and "shiviz" a ShiViz log.',
     ];
-  const replay =
-    example === undefined ? [] : ['Replay the counterexample with "include":["space_time_svg"] to get a diagram.'];
-  // Suggest no full call here: repeating the given states would be too long, and omitting them would simulate another
-  // cluster.
-  if (request.given !== undefined)
-    return [...replay, ...(vacuous ? ['Add faults to the same call: "scenario":"swarm","runs":100.'] : [])];
   return [
-    ...replay,
-    ...(vacuous ? [`Add faults: ${call({ scenario: 'swarm', runs: 100 })}.`] : []),
-    ...(request.variant === undefined && definition.variants[0] !== undefined && example === undefined
-      ? [
-          `Confirm that the checks catch a seeded bug: ${`run_simulation ${JSON.stringify({ protocol: request.protocol, variant: definition.variants[0].name })}`}.`,
-        ]
-      : []),
-    ...(request.runs < 1000 && example === undefined
-      ? [`Try more schedules: ${call({ runs: 1000, scenario: request.scenario })}.`]
+    ...(findings.example === undefined
+      ? []
+      : ['Replay the counterexample with "include":["space_time_svg"] to get a diagram.']),
+    ...(request.given !== undefined && ranWithoutFaults(findings)
+      ? ['Add faults to the same call: "scenario":"swarm","runs":100.']
       : []),
   ];
+}
+
+export function simulationNextCalls(findings: Findings): NextCall[] {
+  const { request, definition } = findings.prepared;
+  // Repeating a schedule or the given states would be too long, and omitting them would simulate another cluster.
+  if (request.schedule !== undefined || request.given !== undefined) return [];
+  const { protocol, nodes, scenario } = request;
+  const call = (purpose: string, input: NextCall['arguments']): NextCall => ({
+    purpose,
+    tool: 'run_simulation',
+    arguments: { protocol, ...input },
+  });
+  const faults = ranWithoutFaults(findings) ? [call('Add faults', { nodes, scenario: 'swarm', runs: 100 })] : [];
+  if (findings.example !== undefined) return faults;
+  const variant = request.variant === undefined ? definition.variants[0]?.name : undefined;
+  return [
+    ...faults,
+    ...(variant === undefined ? [] : [call('Confirm that the checks catch a seeded bug', { variant })]),
+    ...(request.runs < 1000 ? [call('Try more schedules', { nodes, runs: 1000, scenario })] : []),
+  ];
+}
+
+function ranWithoutFaults({ runs, prepared: { request } }: Findings): boolean {
+  return runs.length > 0 && request.scenario === 'none' && request.faults.length === 0;
 }
