@@ -106,7 +106,7 @@ describe('behavior of a product that the simulation lacks', () => {
   test('a Redis master that restarts empty', async () => {
     const faults = [{ kind: 'crash', at_ms: 500, until_ms: 1000, nodes: ['leader'], loses_disk: true }];
     const { summary } = await resultOf({ ...short, system: 'redis-sentinel', faults });
-    expect(summary).toMatch(/^The simulation does not model what Redis Sentinel does .* all data is lost/);
+    expect(summary).toMatch(/^The simulation does not model what Redis Sentinel does .* empty disk/);
   });
 
   test.each([
@@ -127,6 +127,6 @@ test('a short restart of the Patroni leader is not presented as a certain failov
     const faults = [{ kind: 'crash', at_ms: 500, nodes: ['leader'], ...fault }];
     return (await resultOf({ system: 'patroni', runs: 1, duration_ms: 4000, settle_ms: 1000, faults })).summary;
   };
-  expect(await summaryOf({ until_ms: 3500 })).toMatch(/^The simulation fails over sooner.*primary_start_timeout/);
-  expect(await summaryOf({})).not.toContain('primary_start_timeout');
+  expect(await summaryOf({ until_ms: 3500 })).toMatch(/^The simulation fails over sooner.*There is no verdict/);
+  expect(await summaryOf({})).not.toContain('fails over sooner');
 });
