@@ -4,6 +4,7 @@ import type { Check, PropertyResult } from '../../src/engines/model-checker/chec
 import type { SearchStatistics } from '../../src/engines/model-checker/explore/explorer.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
 import type { SaveResult } from './checkpoints.ts';
 import { counterexampleFields } from './counterexample.ts';
 import type { ModelCheckReport } from './schema.ts';
@@ -15,15 +16,17 @@ import {
   describeBounds,
   describeReductions,
 } from './summary.ts';
-import { stopReasonOf, verdictOf } from './verdict.ts';
+import { seededBugCalls, stopReasonOf, verdictOf } from './verdict.ts';
 
 /** Requires a check that has terminated or run out of budget. */
 export function reportOf(check: Check, budget: Budget, { checkpoint, note }: SaveResult): ModelCheckReport {
   const { finding, statistics } = check;
   const counterexample = finding === undefined ? undefined : counterexampleFields(check, finding);
   const stoppedBy = stopReasonOf(check, budget);
+  const verdict = verdictOf(check, budget);
+  const calls = [...resumeCalls(checkpoint), ...(verdict.verdict === 'unknown' ? seededBugCalls(check) : [])];
   return {
-    ...verdictOf(check, budget),
+    ...verdict,
     subject: check.subject.title,
     states: statesOf(statistics),
     exhaustive: check.isExhaustive,
@@ -38,9 +41,7 @@ export function reportOf(check: Check, budget: Budget, { checkpoint, note }: Sav
     evidence: [...checkEvidence(check)],
     assumptions: [...checkAssumptions(check)],
     references: [...checkReferences(check)],
-    ...(checkpoint !== undefined && {
-      next_calls: [{ purpose: 'Continue from here', tool: 'check_model', arguments: { continue: checkpoint } }],
-    }),
+    ...(calls.length > 0 && { next_calls: calls }),
     next_steps: [...(note === undefined ? [] : [note]), ...checkNextSteps(check, stoppedBy)],
   };
 }
@@ -55,6 +56,12 @@ function propertyFields(
 ): ModelCheckReport['properties'][number] {
   const isShown = property.name === counterexample?.property && property.status === 'violated';
   return defined({ ...property, ...(isShown && { text: counterexample?.values }) });
+}
+
+function resumeCalls(checkpoint: string | undefined): NextCall[] {
+  return checkpoint === undefined
+    ? []
+    : [{ purpose: 'Continue from here', tool: 'check_model', arguments: { continue: checkpoint } }];
 }
 
 export function statesOf({ unique, generated, depth, frontier, bytes }: SearchStatistics): ModelCheckReport['states'] {

@@ -20,8 +20,8 @@ describe('a vacuous search is unknown', () => {
       /^The bug forgets-vote did not manifest in Raft: widen/,
     ],
     [{ ...FORGETS_VOTE, faults: { crashes: 0 }, only: ['log matching'] }, /^The bug forgets-vote needs a crash/],
-    [{ protocol: 'caspaxos', variant: 'repeats-requests' }, /^The bug repeats-requests .* run_simulation/],
-    [{ model: 'kafka_isr', config: { variant: 'kip279', replicas: 2 } }, /^The bug kip279 .*"replicas":"3"/],
+    [{ protocol: 'caspaxos', variant: 'repeats-requests' }, /^The bug repeats-requests .* the simulator finds it/],
+    [{ model: 'kafka_isr', config: { variant: 'kip279', replicas: 2 } }, /^The bug kip279 did not manifest/],
     [{ model: 'two_phase_commit', config: { rms: 1, mistake: 'commit_on_majority' } }, /^The bug commit_on_majority/],
     [{ protocol: 'raft', bounds: { timeouts: 0 } }, /^No client operation was acknowledged/],
     [{ protocol: 'raft', bounds: { max_term: 0 }, only: ['election safety'] }, /^No client operation was acknowledged/],
@@ -129,4 +129,17 @@ test.each([
   const { out } = await runQuorate(['call', 'check_model', 'protocol=raft', argument, '--out', folder, '--json']);
   expect(JSON.parse(out).summary).toMatch(summary);
   expect(readdirSync(folder)).toEqual(files);
+});
+
+test.each([
+  [
+    { protocol: 'caspaxos', variant: 'repeats-requests' },
+    { tool: 'run_simulation', arguments: { variant: 'repeats-requests' } },
+  ],
+  [
+    { model: 'kafka_isr', config: { variant: 'kip279', replicas: 2 } },
+    { tool: 'check_model', arguments: { config: { replicas: '3' } } },
+  ],
+])('the brief result of %j suggests a call that triggers the missed bug', async (input, call) => {
+  expect(await resultOf({ ...input, response_format: 'brief' })).toMatchObject({ next_calls: [call] });
 });

@@ -14,6 +14,7 @@ import {
   violated,
   withNotes,
 } from '../../src/kernel/verdict.ts';
+import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
 import { checkSummary } from './summary.ts';
 import { recordedSearch } from './variant-defaults.ts';
 
@@ -68,7 +69,12 @@ function bugManifested(check: Check, budget: Budget): Requirement[] {
   return [{ ...bug, isMet: control.finding !== undefined }];
 }
 
-type Shortfall = Omit<Requirement, 'isMet'>;
+type Shortfall = Omit<Requirement, 'isMet'> & { readonly trigger?: Omit<NextCall, 'purpose'> };
+
+export function seededBugCalls(check: Check): NextCall[] {
+  const trigger = seededBugOf(check)?.trigger;
+  return trigger === undefined ? [] : [{ purpose: 'Trigger the bug', ...trigger }];
+}
 
 /** Advice for a search that missed its seeded bug. Undefined if the subject has no seeded bug. */
 function seededBugOf(check: Check): Shortfall | undefined {
@@ -85,13 +91,18 @@ const FAULT_NAMES = [
 
 function variantOf({ protocol, variant, faults }: ClusterRequest, { subject }: Check): Shortfall | undefined {
   if (variant === undefined) return undefined;
-  const call = JSON.stringify({ protocol, variant });
-  const recorded = recordedSearch({ protocol, variant });
+  const input = { protocol, variant };
+  const recorded = recordedSearch(input);
   const missing = `The bug ${variant} did not manifest in ${subject.title}`;
-  if (recorded === undefined) return { missing, remedy: `the simulator finds it, with run_simulation ${call}` };
+  if (recorded === undefined)
+    return { missing, remedy: 'the simulator finds it', trigger: { tool: 'run_simulation', arguments: input } };
   const lacking = FAULT_NAMES.find(([kind, argument]) => faults[kind] === 0 && (recorded.faults?.[argument] ?? 0) > 0);
   if (lacking === undefined)
-    return { missing, remedy: `widen the bounds, or use bounds known to trigger it with check_model ${call}` };
+    return {
+      missing,
+      remedy: 'widen the bounds, or use bounds known to trigger it',
+      trigger: { tool: 'check_model', arguments: input },
+    };
   const [, argument, fault] = lacking;
   return {
     missing: `The bug ${variant} needs ${fault}, and the bounds allow none`,
@@ -107,10 +118,10 @@ function modelBugOf(model: string, config: Readonly<Record<string, string>>): Sh
   for (const { config: shared, buggy, correct = {} } of modelNamed(model).seededBugs ?? []) {
     const selecting = Object.entries(buggy).filter(([name, value]) => correct[name] !== value);
     if (!selecting.every(([name, value]) => config[name] === value)) continue;
-    const call = JSON.stringify({ model, config: { ...shared, ...buggy } });
     return {
       missing: `The bug ${selecting.map(([, value]) => value).join(', ')} did not manifest in this configuration`,
-      remedy: `use a configuration that triggers it, with check_model ${call}`,
+      remedy: 'use a configuration that triggers it',
+      trigger: { tool: 'check_model', arguments: { model, config: { ...shared, ...buggy } } },
     };
   }
   if ((config.mistake ?? 'none') === 'none') return undefined;

@@ -31,6 +31,7 @@ export function briefSimulation(
     assumptions: isAboutRuns ? assumptions : [],
     references: [],
     next_steps: [],
+    next_calls: verdict === 'unknown' ? result.next_calls : undefined,
   };
 }
 

@@ -200,18 +200,23 @@ export function simulationNextSteps(findings: Findings): string[] {
 
 export function simulationNextCalls(findings: Findings): NextCall[] {
   const { request, definition } = findings.prepared;
-  // Repeating a schedule or the given states would be too long, and omitting them would simulate another cluster.
-  if (request.schedule !== undefined || request.given !== undefined) return [];
   const { protocol, nodes, scenario } = request;
   const call = (purpose: string, input: NextCall['arguments']): NextCall => ({
     purpose,
     tool: 'run_simulation',
     arguments: { protocol, ...input },
   });
+  const trigger =
+    request.variant !== undefined && findings.example === undefined
+      ? [call('Trigger the bug', { variant: request.variant })]
+      : [];
+  // Repeating a schedule or the given states would be too long, and omitting them would simulate another cluster.
+  if (request.schedule !== undefined || request.given !== undefined) return trigger;
   const faults = ranWithoutFaults(findings) ? [call('Add faults', { nodes, scenario: 'swarm', runs: 100 })] : [];
   if (findings.example !== undefined) return faults;
   const variant = request.variant === undefined ? definition.variants[0]?.name : undefined;
   return [
+    ...trigger,
     ...faults,
     ...(variant === undefined ? [] : [call('Confirm that the checks catch a seeded bug', { variant })]),
     ...(request.runs < 1000 ? [call('Try more schedules', { nodes, runs: 1000, scenario })] : []),

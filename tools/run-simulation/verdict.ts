@@ -86,11 +86,11 @@ function hasWriters({ request }: Findings['prepared']): boolean {
 
 /** Called only if no property was violated, so a seeded bug has not manifested. */
 function bugManifested({ prepared }: Findings): Requirement {
-  const { protocol, variant } = prepared.request;
+  const { variant } = prepared.request;
   return {
     isMet: variant === undefined,
     missing: `The bug ${variant} did not manifest`,
-    remedy: `use conditions that trigger it, with run_simulation ${JSON.stringify({ protocol, variant })}`,
+    remedy: 'use conditions that trigger it',
   };
 }
 
