@@ -79,6 +79,10 @@ c8bd43fd:
   - change: 'fields generate_retry_config {"operation":"POST /orders"* .warnings[].*: is gone'
     because: the list is empty, because the settings no longer retry errors that may follow the effect of an operation that is not idempotent.
 215af5a5:
+  - change: 'fields test_implementation *"schedules":5*scenario.steps[].count: is gone'
+    because: the shrunk scenario names its requests instead of a load step. A load step still has this field.
+  - change: 'fields test_implementation *"schedules":5*scenario.steps[].ms: is gone'
+    because: as above.
   - change: 'arguments check_specification.max_states: left out, it was 100000000, and is 1400000000'
     because: the default is still the maximum, and the unchanged memory limit ends a search first.
   - change: 'fields analyze_quorum {"system":"cassandra","sites":{"a":3,"b":1}} brief .*: is gone'
