@@ -1,6 +1,6 @@
 /**
  * Runs the built server in an MCP Apps host based on the extension's reference bridge, and operates the diagrams by
- * keyboard. Saves the screenshots of `docs/diagrams.md`.
+ * keyboard. Saves the screenshots of `docs/reference/diagrams.md`.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * Tests the library as a user gets it: in an empty project, it type-checks and runs the examples in docs/library.md. The
+ * Tests the library as a user gets it: in an empty project, it type-checks and runs the examples in docs/reference/library.md. The
  * comment after a `console.log` is its expected output.
  */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -58,7 +58,7 @@ async function followTutorial(installed: string, options: ProgramOptions): Promi
   const empty = join(dirname(options.cwd), 'tutorial');
   mkdirSync(empty);
   const outputs = await followPage(
-    readFileSync(join(ROOT, 'docs/tutorial.md'), 'utf8'),
+    readFileSync(join(ROOT, 'docs/start/tutorial.md'), 'utf8'),
     empty,
     async (command, cwd) => {
       const script = `quorate() { node "$0" "$@"; }; { ${command}; } 2>&1`;
@@ -135,6 +135,6 @@ export async function testToolTypes(project: ProgramOptions): Promise<string> {
 }
 
 function codeBlocks(language: string): string[] {
-  const markdown = readFileSync(join(ROOT, 'docs/library.md'), 'utf8');
+  const markdown = readFileSync(join(ROOT, 'docs/reference/library.md'), 'utf8');
   return [...markdown.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\`$`, 'gms'))].map(([, text = '']) => text);
 }

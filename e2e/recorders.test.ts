@@ -1,5 +1,5 @@
 /**
- * Tests the TypeScript recorder in docs/recording-histories.md against a small fake Redis. `npm run e2e -- recorders`
+ * Tests the TypeScript recorder in docs/test/recording-histories.md against a small fake Redis. `npm run e2e -- recorders`
  * tests all three recorders against a real one.
  */
 import { mkdtempSync, readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * Runs the recorders in docs/recording-histories.md against a real Redis and checks their histories: reads from the
+ * Runs the recorders in docs/test/recording-histories.md against a real Redis and checks their histories: reads from the
  * primary are linearizable, and reads from a replica that lags by 20 ms are not.
  */
 import type { ChildProcess } from 'node:child_process';
@@ -15,7 +15,7 @@ import { runProgram, runToSuccess } from './run-program.ts';
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 const FOLDER = new URL('recorders/', import.meta.url);
 const CLIENTS = { python: 'clients.py', go: 'clients.go', ts: 'clients.mjs' };
-const PAGE = new URL('../docs/recording-histories.md', import.meta.url);
+const PAGE = new URL('../docs/test/recording-histories.md', import.meta.url);
 const REPLICA_DELAY_MS = 20;
 
 export type Language = 'python' | 'go' | 'ts';
@@ -23,7 +23,7 @@ export type Language = 'python' | 'go' | 'ts';
 /** Extracts a recorder's source from the guide. */
 export function recorderIn(language: Language): string {
   const [, code] = new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``).exec(readFileSync(PAGE, 'utf8')) ?? [];
-  if (code === undefined) throw new Error(`docs/recording-histories.md has no recorder in ${language}`);
+  if (code === undefined) throw new Error(`docs/test/recording-histories.md has no recorder in ${language}`);
   return code;
 }
 

@@ -44,7 +44,7 @@ function runInShell(command: string, folder: string): string {
 const PAGES = [
   'README.md',
   ...readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' }).map((name) => `docs/${name}`),
-].filter((path) => path.endsWith('.md') && path !== 'docs/tutorial.md' && examplesOf(read(path)).length > 0);
+].filter((path) => path.endsWith('.md') && path !== 'docs/start/tutorial.md' && examplesOf(read(path)).length > 0);
 
 test.for(PAGES)('the transcripts in %s', async (path, { skip }) => {
   skip(SKIP_GO && read(path).includes('$ quorate example hashicorp-raft'), 'needs Go');
@@ -71,7 +71,7 @@ test('the docs list exactly the environment variables that the source reads', ()
   );
   const variablesOf = (text: string): string[] => text.match(/\bQUORATE_[A-Z_]+/g) ?? [];
   const inCode = sources.flatMap((path) => variablesOf(read(`src/${path}`)));
-  expect(new Set(variablesOf(read('docs/command-line.md')))).toEqual(new Set(inCode));
+  expect(new Set(variablesOf(read('docs/reference/command-line.md')))).toEqual(new Set(inCode));
 });
 
 describe('docs mention only existing tools, fields and limits', () => {
@@ -87,8 +87,8 @@ describe('docs mention only existing tools, fields and limits', () => {
     'skills/distributed-systems/SKILL.md',
     'README.md',
     'CONTRIBUTING.md',
-    'docs/command-line.md',
-    'docs/serving.md',
+    'docs/reference/command-line.md',
+    'docs/reference/serving.md',
   ];
   const prompts = readdirSync(`${ROOT}prompts`).map((name) => `prompts/${name}`);
 

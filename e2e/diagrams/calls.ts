@@ -1,4 +1,4 @@
-/** One call for each tool that renders a diagram. Their screenshots appear in `docs/diagrams.md`. */
+/** One call for each tool that renders a diagram. Their screenshots appear in `docs/reference/diagrams.md`. */
 export const DIAGRAM_CALLS: Readonly<Record<string, object>> = {
   check_model: {
     protocol: 'raft',

@@ -1,4 +1,4 @@
-/** Five Redis clients that record a history as in docs/recording-histories.md. Arguments: workload, write port, read port. */
+/** Five Redis clients that record a history as in docs/test/recording-histories.md. Arguments: workload, write port, read port. */
 import { createConnection } from 'node:net';
 // e2e/recorders.ts extracts this module from the guide.
 import { record } from './recorder.mjs';

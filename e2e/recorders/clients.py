@@ -1,4 +1,4 @@
-"""Five Redis clients that record a history as in docs/recording-histories.md. Arguments: workload, write port, read port."""
+"""Five Redis clients that record a history as in docs/test/recording-histories.md. Arguments: workload, write port, read port."""
 import random, socket, sys, threading
 
 workload, write_port, read_port = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])

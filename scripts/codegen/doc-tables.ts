@@ -22,7 +22,7 @@ export function generateLimitsTable(read: ReadSource): GeneratedFile {
     // The default thread count depends on the machine.
     name === 'threads' ? '' : String(defaultValue),
   ]);
-  const path = 'docs/serving.md';
+  const path = 'docs/reference/serving.md';
   return {
     path,
     content: replaceBetweenMarkers(read(path), 'limits', table(['limit', 'description', 'default'], rows)),
@@ -40,7 +40,7 @@ export function generateSystemsTable(read: ReadSource): GeneratedFile {
       .join('<br>'),
     simulatedAs(system),
   ]);
-  const path = 'docs/products.md';
+  const path = 'docs/reference/products.md';
   const head = ['`system`', 'documented version', 'settings', 'simulated as'];
   return { path, content: replaceBetweenMarkers(read(path), 'systems', table(head, rows)) };
 }
@@ -69,7 +69,7 @@ export function generateFaultsTable(read: ReadSource): GeneratedFile {
       ...Object.values(MODES).map((faults) => (whyUnsupported(faults, kind) === undefined ? 'yes' : '')),
     ];
   });
-  const path = 'docs/faults.md';
+  const path = 'docs/test/faults.md';
   const head = ['fault', 'affects', 'example', ...Object.keys(MODES)];
   return { path, content: replaceBetweenMarkers(read(path), 'faults', table(head, rows)) };
 }

@@ -1,4 +1,4 @@
-/** Generates docs/model-checking.md from the definitions of the protocols, reference models and property language. */
+/** Generates docs/design/model-checking.md from the definitions of the protocols, reference models and property language. */
 import { EXPRESSION_OPERATORS } from '../../src/engines/model-checker/expressions/expression-operators.ts';
 import { MODELS } from '../../src/engines/model-checker/models/catalog.ts';
 import { PROTOCOLS } from '../../src/engines/protocols/catalog.ts';
@@ -14,7 +14,7 @@ export function generateModelReference(): GeneratedFile {
   const sections = [
     '# Model checking',
     'Generated from the source by `npm run codegen`.',
-    'The tool [`check_model`](../tools/README.md#check_model) and the command `quorate check-model` explore every interleaving of a built-in protocol or reference model within given bounds. To check your own TLA+ specification, see [specifications.md](specifications.md).',
+    'The tool [`check_model`](../../tools/README.md#check_model) and the command `quorate check-model` explore every interleaving of a built-in protocol or reference model within given bounds. To check your own TLA+ specification, see [specifications.md](specifications.md).',
     '## Protocols',
     'The model checker runs the same protocol code as the simulator. `variant` selects a seeded bug.',
     table(['Protocol', 'Description', 'Variants'], PROTOCOLS.map(protocolRow)),
@@ -37,7 +37,7 @@ export function generateModelReference(): GeneratedFile {
     'A property is an expression over the state that `check_model` prints: `nodes`, `messages` and `environment` for a protocol, or the variables of a reference model. Expressions are limited to these operators and cannot run other code.',
     table(['Operator', 'Aliases', 'Meaning', 'Example'], EXPRESSION_OPERATORS.map(operatorRow)),
   ];
-  return { path: 'docs/model-checking.md', content: `${sections.join('\n\n')}\n` };
+  return { path: 'docs/design/model-checking.md', content: `${sections.join('\n\n')}\n` };
 }
 
 function protocolRow({ name, description, variants }: (typeof PROTOCOLS)[number]): string[] {

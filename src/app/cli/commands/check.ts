@@ -51,7 +51,7 @@ interface CheckFlags extends FieldFlags<typeof FIELDS>, FileFlags<typeof FILES> 
   readonly json?: true;
 }
 
-const RECORDERS = 'docs/recording-histories.md in this package';
+const RECORDERS = 'docs/test/recording-histories.md in this package';
 
 export function addCheckCommand(program: Command, cli: CommandContext): void {
   addCommand(program, 'check', {

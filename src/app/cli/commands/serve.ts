@@ -93,7 +93,7 @@ export function addServeCommand(program: Command, cli: CliContext): void {
     .option('--stores <names>', 'with --run, also let it run these recipes, e.g. etcd,redis', last('--stores'))
     .option(
       '--limit <name=number>',
-      'set a limit, e.g. threads=4; repeatable; docs/serving.md lists the limits',
+      'set a limit, e.g. threads=4; repeatable; docs/reference/serving.md lists the limits',
       collect,
     )
     .option(

@@ -19,7 +19,7 @@ interface Evidence {
   readonly shouldSucceed: (operation: ClientOperation) => boolean;
 }
 
-const BUILT_IN_REMEDY = 'check the node logs, and compare the program with the protocol in docs/workloads.md';
+const BUILT_IN_REMEDY = 'check the node logs, and compare the program with the protocol in docs/test/workloads.md';
 
 export function conclude({ source, operations, phase, shouldSucceed }: Evidence): Conclusion {
   const { failure, operations: final } = phase;
