@@ -12,6 +12,7 @@ export default {
         'src/app/library/{index,histories,tla,quorum,test}.ts',
         'src/app/library/api/*.ts',
         'bench/run.ts',
+        'bench/outside-specifications.ts',
         'e2e/run.ts',
         'scripts/{answer-tokens,build,codegen,count-reporter,compare-tlc-regression,compare-with-tlc,evaluate-harness,evaluate-logs}.ts',
         'scripts/{mutate,smoke,smoke-portable}.ts',

@@ -90,7 +90,8 @@ describe('a checkpoint of another version', () => {
     ],
     ['restarts after an override by a value', { invariants: ['Inv'], constants: { Inv: true } }, undefined, true],
     ['restarts if it uses ENABLED', { invariants: ['ENABLED Next'] }, undefined, true],
-    ['restarts if it records other semantics', {}, 0, true],
+    ['restarts if it records newer semantics', {}, 99, true],
+    ['restarts if version 2 evaluated its \\E', { invariants: ['\\E i \\in {0} : x >= i'] }, 2, true],
   ])('%s', async (_, options, semantics, restarts) => {
     const result = await call({ continue: await checkpointWithSemantics({ specification, ...options }, semantics) });
     expect(result).toMatchObject({ verdict: 'holds', states: { distinct: 5000 } });

@@ -76,7 +76,7 @@ export const checkSpecification = defineTool({
     vacuous: result.vacuous?.map(({ kind, property, text, line }) => ({ kind, property, text, line })),
     mutants: result.mutants
       ?.filter(({ status }) => status === 'survived' || status === 'unknown')
-      .map(({ module: _, column: __, ...mutant }) => mutant),
+      .map(({ action, mutation, guard, status, detail, line }) => ({ action, mutation, guard, status, detail, line })),
     graph: result.graph,
     behaviors: result.behaviors,
     values: result.values,

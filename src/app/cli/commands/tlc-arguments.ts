@@ -5,6 +5,7 @@ import { dirname, resolve } from 'node:path';
 import type { SpecificationRequest } from '../../../../tools/check-specification/schema.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { isDirectory } from '../../../runtime/files/find-program.ts';
+import { shippedPath } from '../input/shipped-path.ts';
 import { libraryFolders, splitFolders } from './spec-files.ts';
 
 interface Options {
@@ -142,5 +143,5 @@ function applyFlag(flag: string, rest: string[], options: Options): void {
 /** The tool reports a file that is in none of the folders. */
 function findFile(name: string, folders: readonly string[]): string {
   const candidates = folders.map((folder) => resolve(folder, name));
-  return candidates.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile()) ?? resolve(name);
+  return candidates.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile()) ?? resolve(shippedPath(name));
 }

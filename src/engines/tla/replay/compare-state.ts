@@ -33,7 +33,7 @@ export function observationsOf({ variables }: Machine, projection: unknown): rea
       field,
       index: names.indexOf(name),
       path,
-      logged: copyJson(value ?? null, `driver.state().${field}`, toPlain) as Logged,
+      logged: copyJson(value ?? null, `driver.state().${field}`, toPlain),
     };
   });
 }
