@@ -10,7 +10,8 @@ const STATES_PER_SECOND_MIN = 20;
 /** Allows for noise. */
 const GROWTH_MAX = 1.25;
 const BARE_RUNS = 100;
-const APPEND = 'for value in $(seq $1); do echo $value >>"$0/log"; sync "$0/log"; echo $value; done';
+/** Records of 8 bytes never straddle a page, so each append gives exactly one state. */
+const APPEND = 'for value in $(seq $1); do printf "%7d\\n" $value >>"$0/log"; sync "$0/log"; echo $value; done';
 const CHECK = '[ $(wc -l) -le $(wc -l <"$0/log") ]';
 
 export const crash: Topic = {

@@ -20,7 +20,7 @@ let handlers = {};
 export function serve(start, handlersByType) {
   handlers = handlersByType;
   const input = createInterface({ input: process.stdin });
-  input.on('close', process.exit);
+  input.on('close', () => process.exit());
   input.on('line', (line) => {
     const { src, body } = JSON.parse(line);
     if (cluster.self !== null) return handlers[body.type]?.(src, body);
