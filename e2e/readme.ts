@@ -5,7 +5,7 @@ import { type ProgramOptions, runToSuccess } from './run-program.ts';
 
 /** The start of a command, its exit code, and a pattern of its output. */
 const EXPECTED = [
-  ['quorate test ', 1, /not linearizable/i],
+  ['quorate test ', 1, /violates leader completeness/],
   ['quorate solve ', 0, /Raft on 5 nodes/],
 ] as const;
 

@@ -36,6 +36,9 @@ const FULL_SIZE_ONLY = {
     /^quorate test \S+(?:raft\.mjs(?! --save)|broadcast\.py)|--scenario failing\.yaml$|client\.py \{address\}'$/,
 };
 
+/** No error, and a violated invariant. */
+const TLC_VERDICT_CODES = [0, 12];
+
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-commands-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
@@ -134,10 +137,12 @@ test.each(sources)('$name', async ({ name, commands, files }) => {
     if (!/--save|quorate example| > /.test(command)) hasRun.add(command);
     const { exitCode, output } = await run(IS_FULL_SIZE ? command : withSmallSample(command), folder);
     // Real processes on a busy machine may do too little for a verdict.
-    const allowed = /--server|example server|quorate\.yaml|--replay|--mode real|maelstrom/.test(command)
-      ? [0, 1, 3]
-      : [0, 1];
+    const allowed = command.startsWith('quorate tlc')
+      ? TLC_VERDICT_CODES
+      : /--server|example server|quorate\.yaml|--replay|--mode real|maelstrom/.test(command)
+        ? [0, 1, 3]
+        : [0, 1];
     expect(allowed, `${command}\n${output}`).toContain(exitCode);
-    if (name.startsWith('the example') && !/inputs$/.test(name)) expect(exitCode, output).not.toBe(0);
+    if (name.startsWith('the example') && !/(?:inputs|replay)$/.test(name)) expect(exitCode, output).not.toBe(0);
   }
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { toolCaller } from './testdata/tool-caller.ts';
 
-test('an outage with an unmodeled setting has no verdict, and keeps the fact about that setting', async () => {
+test('an outage with an unmodeled setting has no verdict, and no advice on that setting', async () => {
   const input = { system: 'patroni', node_count: 3, down: ['n1', 'n2'], settings: { failsafe_mode: true } };
   const { verdict, summary } = await toolCaller('analyze_quorum').resultOf(input);
   expect(verdict).toBe('unknown');
-  expect(summary).toMatch(/^settings.failsafe_mode is not modeled.*unless failsafe_mode is on and the primary reaches/);
+  expect(summary).toMatch(/^settings.failsafe_mode is not modeled.*nothing was computed/);
   expect(summary).not.toMatch(/stop|continue|survives/);
 });
 
@@ -13,7 +13,7 @@ test('documented behavior does not confirm the value of an unmodeled setting', a
   const input = { system: 'qdrant', settings: { ordering: 'weak' } };
   const { verdict, summary } = await toolCaller('analyze_consistency').resultOf(input);
   expect(verdict).toBe('unknown');
-  expect(summary).toMatch(/unless ordering is medium or strong.*Check your value of settings.ordering/);
+  expect(summary).toMatch(/is not modeled.*Check your value of settings.ordering/);
 });
 
 test.each([

@@ -16,5 +16,6 @@ test('a run ends early only under a prefix-closed consistency model', () => {
     ...operations(1, 5, { f: 'read', input: null, output }),
   ];
   expect([isViolated(thenRead(5)), isViolated(thenRead(6))]).toEqual([false, true]);
-  expect(isViolated(operations(1, 0, { reachedNodes: [0] }))).toBe(true);
+  // A missing majority is only a suspicion, which the rest of the run may confirm.
+  expect(isViolated(operations(1, 0, { reachedNodes: [0] }))).toBe(false);
 });

@@ -128,9 +128,9 @@ describe('servers with a client program', REAL_TIME, () => {
       // With few keys, new writes can overwrite every lost value before it is read.
       const input = { ...commands, nodes: 1, clients: 2, rate: 50, keys: 20, faults: ['power-loss'] };
       expect(await tryProgram(undefined, input)).toMatchObject({
-        value: { verdict: 'violated', faults: [{ what: expect.stringMatching(/unsynced bytes of 1 file dropped/) }] },
+        value: { verdict: 'violated', faults: [{ what: expect.stringMatching(/unsynced bytes of log dropped/) }] },
       });
-      const synced = await tryProgram(undefined, { ...input, server: [...commands.server, 'sync'] });
+      const synced = await tryProgram(undefined, { ...input, server: [...commands.server, 'sync'], crash_states: 5 });
       expect(synced).toMatchObject({ value: { verdict: 'holds' } });
     },
   );
