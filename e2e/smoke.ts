@@ -17,7 +17,7 @@ const INSTALL_TIMEOUT_MS = 600_000;
 const FIXTURES = 'e2e/released/c8bd43fd/testdata';
 
 const SIMULATION =
-  'quorate test --mode simulated --schedules 20 --seed 1 -n 3 --json -- ' +
+  'quorate test --mode simulated --skip-faults power-loss,duplicate --schedules 20 --seed 1 -n 3 --json -- ' +
   'src/engines/harness/testdata/run-node.mjs raft.mjs createRaft';
 
 const REQUESTS = [

@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 const HEARTBEAT_MS = 50;
 const ELECTION_TIMEOUT_MS = 300;
 
+const forwarded = new Set();
 let id;
 let peers;
 let role = 'follower';
@@ -164,6 +165,13 @@ function onRequest(request) {
   else append(request);
 }
 
+/** The network may duplicate a message. A node accepts each request once, and never passes it on. */
+function onForward(_src, { request }) {
+  const name = `${request.client} ${request.body.msg_id}`;
+  if (leader === id && !forwarded.has(name)) append(request);
+  forwarded.add(name);
+}
+
 function onInit(src, body) {
   id = body.node_id;
   peers = body.node_ids.filter((node) => node !== id);
@@ -178,7 +186,7 @@ const HANDLERS = {
   request_vote_res: onVote,
   append_entries: onAppendEntries,
   append_entries_res: onAppendResult,
-  forward: (_src, body) => onRequest(body.request),
+  forward: onForward,
 };
 
 createInterface({ input: process.stdin }).on('line', (line) => {
