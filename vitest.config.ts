@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { IS_FULL_SIZE } from './scripts/testdata/test-size.ts';
 
 /**
  * Test files that run long searches or hundreds of processes, and rarely fail. `npm test` skips them and `npm run
@@ -89,12 +90,23 @@ const LONG = [
   'tools/test-implementation/tool.test.ts',
 ];
 
+/** Long files that test development tools, benchmark fixtures or detection rates. They run only with `FULL_TESTS=1`. */
+const FULL_SIZE_ONLY = [
+  'bench/protocols/scenarios.test.ts',
+  'scripts/build/crlf-checkout.test.ts',
+  'scripts/mutate/test-mutants.test.ts',
+  'src/app/evals/baselines/baselines.test.ts',
+  'src/engines/simulator/calibration/*.test.ts',
+  'tools/test-implementation/seeded-bugs.test.ts',
+];
+
 /**
  * The slowest files start first, so that none of them runs alone at the end; a fresh clone has no recorded durations.
  * Those that mostly wait lead, because CI still runs the fast tests at that point.
  */
 const SLOWEST = [
   'scripts/example-commands.test.ts',
+  'scripts/docs.test.ts',
   'src/runtime/sweeps/queue.test.ts',
   'src/app/mcp/built-package.test.ts',
   'tools/test-implementation/tool.test.ts',
@@ -137,7 +149,7 @@ export default defineConfig({
           exclude: [...LONG, '**/node_modules/**'],
         },
       },
-      { test: { ...PROJECT, name: 'long', include: LONG } },
+      { test: { ...PROJECT, name: 'long', include: LONG, exclude: IS_FULL_SIZE ? [] : FULL_SIZE_ONLY } },
     ],
     reporters: ['default', './scripts/count-reporter.ts'],
     sequence: { sequencer: SlowestFirst },

@@ -36,6 +36,10 @@ const FULL_SIZE_ONLY = {
     /^quorate test \S+(?:raft\.mjs(?! --save)|broadcast\.py)|--scenario failing\.yaml$|client\.py \{address\}'$/,
 };
 
+/** The same goes for these sources, whose slow commands also run in the tests of those commands or in the docs test. */
+const FULL_SIZE_SOURCES =
+  /^quorate (?:(?:test|sweep|simulate|doctor) )?--help$|^the example (?:raft|register|crash)$|sweeps\.md$/;
+
 /** No error, and a violated invariant. */
 const TLC_VERDICT_CODES = [0, 12];
 
@@ -128,9 +132,11 @@ test.each(sources)('$name', async ({ name, commands, files }) => {
   const folder = mkdtempSync(join(scratch, 'run-'));
   if (files !== undefined) cpSync(ROOT + files, join(folder, files), { recursive: true });
   for (const command of commands) {
-    const isSkipped = !IS_FULL_SIZE && Object.values(FULL_SIZE_ONLY).some((pattern) => pattern.test(command));
+    const isSkipped =
+      !IS_FULL_SIZE &&
+      (FULL_SIZE_SOURCES.test(name) || Object.values(FULL_SIZE_ONLY).some((pattern) => pattern.test(command)));
     if (isSkipped || hasRun.has(command) || Object.values(NOT_RUN).some((pattern) => pattern.test(command))) {
-      const words = splitShellWords(command.replace(/^(?:.*&& |.*?\b)quorate | \| .*|\)$/g, ''));
+      const words = splitShellWords(command.replace(/^(?:.*&& |.*?\b)quorate | [|>] .*|\)$/g, ''));
       await inertProgram().program.parseAsync(words, { from: 'user' });
       continue;
     }
