@@ -168,6 +168,25 @@ describe('a violation of lin-kv', () => {
     expect(check({ operations: history }).findings[0]?.text).toContain('missed the acknowledged write of 536');
   });
 
+  test('is a stale read if an earlier read returned a write that was still pending', () => {
+    const pending = at(900, { input: 536, endMs: 9_000 });
+    const history = [
+      ...at(1, { input: 82 }),
+      ...pending,
+      ...at(2_000, { f: 'read', input: null, output: 536 }),
+      ...oldRead,
+    ];
+    expect(check({ operations: history }).findings[0]?.text).toBe(
+      'Not linearizable: a stale read missed the value 536 in key 1: a read on n0 returned it, and 2.1 s later a read on n1 found the older value 82',
+    );
+  });
+
+  test('is a stale read if the older write was acknowledged late, but read before the newer one began', () => {
+    const early = [...at(1, { input: 82, endMs: 9_000 }), ...at(500, { f: 'read', input: null, output: 82 })];
+    const history = [...early, ...at(900, { input: 536 }), ...oldRead];
+    expect(check({ operations: history }).findings[0]?.text).toContain('missed the acknowledged write of 536');
+  });
+
   test('is a stale read if the write is seen again', () => {
     const history = [...writes, ...oldRead, ...at(4_200, { f: 'read', input: null, output: 536 })];
     expect(check({ operations: history, faults: [fault('cut')] }).findings[0]?.text).toMatch(

@@ -39,18 +39,27 @@ export function explainRegisterViolation(testRun: TestRun, culprit: ClientOperat
             other.startMs <= (culprit.endMs ?? Infinity),
         );
   if (culprit.f === 'cas' && rival !== undefined) return explainDoubleReplace(testRun, rival, culprit);
-  const sourceEndMs = Math.max(
-    -Infinity,
-    ...sources.map(({ outcome, endMs = Infinity }) => (outcome === 'ok' ? endMs : Infinity)),
+  const writtenByMs = latestEffectMs(
+    sources,
+    operations.filter((each) => observedBy(each) === observed),
   );
-  const missed = operations.findLast(
-    (write) =>
-      write.outcome === 'ok' &&
-      write.f !== 'read' &&
-      (write.endMs ?? Infinity) < culprit.startMs &&
-      (write.startMs > sourceEndMs || write === rival),
+  const between = operations.filter(
+    (each) =>
+      each.outcome === 'ok' &&
+      (each.endMs ?? Infinity) < culprit.startMs &&
+      (each.startMs > writtenByMs || each === rival),
   );
-  return missed && explainMissedWrite(testRun, missed, culprit, operations);
+  const missed = between.findLast(({ f }) => f !== 'read');
+  if (missed !== undefined) return explainMissedWrite(testRun, missed, culprit, operations);
+  const newer = between.findLast((read) => observedBy(read) !== observed);
+  return newer && culprit.f === 'read' ? explainNonMonotonicRead(testRun, newer, culprit) : undefined;
+}
+
+/** The writes of a value have taken effect once they are acknowledged, and a unique write also once it is observed. */
+function latestEffectMs(writes: readonly ClientOperation[], observers: readonly ClientOperation[]): number {
+  const endOf = ({ outcome, endMs = Infinity }: ClientOperation): number => (outcome === 'ok' ? endMs : Infinity);
+  const acknowledgedMs = Math.max(-Infinity, ...writes.map(endOf));
+  return writes.length > 1 ? acknowledgedMs : observers.reduce((ms, each) => Math.min(ms, endOf(each)), acknowledgedMs);
 }
 
 /** The value that a successful operation found in the register. */
@@ -75,6 +84,20 @@ function explainDoubleReplace(testRun: TestRun, first: ClientOperation, second: 
   };
 }
 
+function explainNonMonotonicRead(testRun: TestRun, first: ClientOperation, second: ClientOperation): Explanation {
+  const newer = `${canonicalJson(observedBy(first) ?? null)} in key ${canonicalJson(first.key ?? null)}`;
+  const delay = describeDelay(second.startMs - (first.endMs ?? 0));
+  return {
+    text: `a stale read missed the value ${newer}: a read on ${responderOf(testRun, first)} returned it, and ${delay} later a read on ${responderOf(testRun, second)} found ${describeOlder(second)}`,
+    nodes: [...new Set([second.node, first.node])],
+  };
+}
+
+function describeOlder(operation: ClientOperation): string {
+  const observed = observedBy(operation) ?? null;
+  return observed === null ? 'no value' : `the older value ${canonicalJson(observed)}`;
+}
+
 function explainMissedWrite(
   testRun: TestRun,
   write: ClientOperation,
@@ -82,12 +105,10 @@ function explainMissedWrite(
   operations: readonly ClientOperation[],
 ): Explanation {
   const value = writtenBy(write) ?? null;
-  const observed = observedBy(culprit) ?? null;
   const { endMs: acknowledgedMs = 0 } = write;
-  const older = observed === null ? 'no value' : `the older value ${canonicalJson(observed)}`;
   const evidence =
     `${describeAcknowledgment(testRun, write)}, and ${describeDelay(culprit.startMs - acknowledgedMs)} later a ` +
-    `${culprit.f === 'cas' ? 'compare-and-set' : 'read'} on ${responderOf(testRun, culprit)} found ${older}`;
+    `${culprit.f === 'cas' ? 'compare-and-set' : 'read'} on ${responderOf(testRun, culprit)} found ${describeOlder(culprit)}`;
   const nodes = [...new Set([culprit.node, write.node])];
   const isSeenAgain = operations.some((later) => later.startMs > culprit.startMs && observedBy(later) === value);
   if (isSeenAgain || !(culprit.f === 'cas' || hasWriterFailed(testRun, write, culprit))) {
