@@ -138,17 +138,27 @@ function verdictOf({ search }: CommandResult, isInterrupted: boolean): Verdict {
       summary: [...outside.map(({ what, remedy }) => `${what}: ${remedy}.`), summary].join(' '),
     });
   }
-  const silence =
-    outputAt(recording, calls - 1) === ''
-      ? ' The command printed no line before its last file operation, so no earlier acknowledgment was checked.'
-      : '';
   return holdsIfExercised({
     ...evidence,
-    summary: `${describeCoverage({ ...search, calls }, history.model)}${silence}`,
+    summary: `${describeCoverage({ ...search, calls }, history.model)}${durabilityNote(search)}`,
     requires: [
       { isMet: states > 0, missing: 'No crash state was checked', remedy: 'raise seconds or crash_states' },
+      {
+        isMet: !search.acceptsEverything,
+        missing: 'The recovery check also accepts missing files and garbage, so it cannot detect a loss',
+        remedy: 'make recover exit with a nonzero code if the data is wrong',
+      },
       { isMet: !isInterrupted, missing: 'The test was interrupted', remedy: 'run it again' },
     ],
     unused: outside,
   });
+}
+
+function durabilityNote({ recording, acceptsRollback }: CommandSearch): string {
+  const { length: calls } = recording.history.calls;
+  if (acceptsRollback)
+    return ' Durability was not tested: the check accepts the initial folder even after the command has finished.';
+  return outputAt(recording, calls - 1) === ''
+    ? ' The command printed no line before its last file operation, so no earlier acknowledgment was checked.'
+    : '';
 }

@@ -53,12 +53,24 @@ describe.runIf(process.platform === 'linux')('a crash test', () => {
     [`${SAFE}; echo 1 >${directory}/other`, {}, 'which no crash state includes'],
     [`echo new >data; echo 1 >${directory}/wal; sync ${directory}/wal`, {}, 'keeps data outside {folder}'],
     [SAFE, { recover: shell('false') }, 'fails even without a crash'],
+    ['echo new >data; echo done', { recover: shell('grep -q . data || echo lost') }, 'cannot detect a loss'],
     [SAFE, { init: undefined }, 'fails on the initial folder'],
     [SAFE, { recover: shell('[ ! -e tmp ] || sleep 600'), timeouts: { recovery: 0.3 } }, 'timeouts.recovery'],
   ])('has no verdict for %s with %j', async (script, file, text) => {
     expect(await replaceFile(script, file)).toMatchObject({
       verdict: 'unknown',
       summary: expect.stringContaining(text),
+    });
+  });
+
+  test.each([
+    'grep -qx -e old -e new data',
+    '[ ! -e data ] || grep -qx -e old -e new data',
+    '[ ! -e marker ] || [ -e data ]',
+  ])('says that the check %s does not test durability', async (check) => {
+    expect(await replaceFile(`${SAFE}; touch marker`, { recover: shell(check) })).toMatchObject({
+      verdict: 'holds',
+      summary: expect.stringContaining('Durability was not tested'),
     });
   });
 

@@ -22,6 +22,7 @@ import {
   runToCompletion,
 } from '../servers/server-commands.ts';
 import type { Command, ServerPlan } from '../servers/server-plan.ts';
+import { type Sensitivity, testSensitivity } from './negative-controls.ts';
 
 export interface CommandPlan
   extends Pick<ServerPlan, 'init' | 'version' | 'env' | 'settings' | 'requires' | 'directory' | 'path'> {
@@ -37,7 +38,7 @@ export interface CommandPlan
 }
 
 /** The evidence of a failure is the exit status of the check, with its last lines. */
-export interface CommandSearch extends SearchResult<string> {
+export interface CommandSearch extends SearchResult<string>, Sensitivity {
   readonly recording: Recording;
 }
 
@@ -123,6 +124,10 @@ class CommandTest {
       if (control.outcome === 'hung') return `the recovery check exceeds timeouts.recovery ${name}`;
       if (control.outcome === 'failed') return `the recovery check fails ${name} (${control.evidence})`;
     }
+    const logLength = this.log.length;
+    const sensitivity = await testSensitivity(history, main);
+    // The check's complaints about deliberate damage would read as findings.
+    this.log.length = logLength;
     const isMovable = !recording.containsOwnPath() && !outputAt(recording, history.calls.length).includes(this.folder);
     const copies = isMovable ? Math.min(plan.threads, this.disks.cores) - 1 : 0;
     const untilMs = programs.nowMs() + plan.searchMs;
@@ -137,7 +142,7 @@ class CommandTest {
       onProgress: (states) =>
         progress(states, Math.max(states + 1, history.changes.length), plural(states, 'crash state')),
     });
-    return { ...result, recording };
+    return { ...result, ...sensitivity, recording };
   }
 
   private recoveryIn(folder: string, recording: Recording): Recover<string> {
