@@ -5,6 +5,7 @@
  * throws it as a typed exception; at each boundary, {@link attempt} converts it back to a value. For internal errors,
  * see `invariant.ts`.
  */
+import type { Advice } from './suggested-call.ts';
 
 /** All failure codes, each with a one-line description. Codes are public and are never renamed. */
 export const FAILURE_CODES = {
@@ -95,7 +96,7 @@ export const FAILURE_CODES = {
 export type FailureCode = keyof typeof FAILURE_CODES;
 
 /** An error with the received value and one concrete next step. All strings are safe to display. */
-export interface Failure {
+export interface Failure extends Advice {
   readonly code: FailureCode;
   /**
    * One clause, without the received value. It is printed between the code and the path, so it starts in lowercase
@@ -108,8 +109,6 @@ export interface Failure {
   readonly received?: string;
   /** A description of the accepted values. */
   readonly expected?: string;
-  /** One suggested action, ideally a working call. */
-  readonly nextStep: string;
 }
 
 export type Result<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly failure: Failure };

@@ -20,6 +20,7 @@ import type { TextFile } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
 import { withIgnored } from '../../src/kernel/ignored-when.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import type { DiagramHistory } from '../../src/render/diagrams/history-data.ts';
 import { renderHistoryPage } from '../../src/render/diagrams/history-page.ts';
@@ -64,7 +65,7 @@ export function handleCheckHistory(input: HistoryRequest, context: HistoryContex
     message: 'no history is given',
     path: 'history',
     expected: 'the text in history, or a file name in path',
-    nextStep: 'for example: check_history {"path": "history.edn"}',
+    ...suggestCall('For example', 'check_history', { path: 'history.edn' }),
   });
 }
 

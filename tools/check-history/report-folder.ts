@@ -1,8 +1,10 @@
 /** Reads the folder of an etcd robustness report, in which each client has its own file, as one history. */
+
 import type { Remark } from '../../src/engines/histories/history.ts';
 import { isEtcdClientFile, reportFolderOf } from '../../src/engines/histories/readers/etcd-paths.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { attempt, fail } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 
 interface Report {
   readonly texts: readonly string[];
@@ -32,6 +34,6 @@ function failOnPart(path: string, message: string, folder: string): never {
     path: 'path',
     received: path,
     expected: 'the folder of one etcd robustness report',
-    nextStep: `for example: check_history ${JSON.stringify({ path: folder })}`,
+    ...suggestCall('For example', 'check_history', { path: folder }),
   });
 }

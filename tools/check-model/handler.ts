@@ -7,6 +7,7 @@ import { type Budget, type Progress, withTimeReserve } from '../../src/kernel/bu
 import type { CheckpointStore, PartsRunner } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import { renderStepLanes } from '../../src/render/diagrams/step-lanes.ts';
 import { renderStepsPage } from '../../src/render/diagrams/steps-page.ts';
@@ -133,7 +134,7 @@ function rejectOtherArguments(resumeInput: ModelCheckToolRequest, readRequest: R
       path: field,
       received: renderReceived(value),
       expected: 'continue, optionally with time_limit_ms and max_states',
-      nextStep: `Call check_model {"continue":${JSON.stringify(resumeInput.continue)}}.`,
+      ...suggestCall(`Resume without ${field}`, 'check_model', { continue: resumeInput.continue }),
     });
   }
 }

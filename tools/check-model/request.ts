@@ -12,6 +12,7 @@ import type { Command } from '../../src/engines/protocols/protocol.ts';
 import { readSettings, stringifySettings } from '../../src/engines/protocols/settings.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import type { ModelCheckToolRequest } from './schema.ts';
 
 /** The memory limit per search. A server handles several calls concurrently. */
@@ -70,7 +71,7 @@ function subjectFrom(input: ModelCheckToolRequest): Subject {
       path: 'model',
       received: renderReceived(model),
       expected: 'one of the two',
-      nextStep: `Call e.g. check_model {"model":"${model}"}, or omit model.`,
+      ...suggestCall('Omit one of them', 'check_model', { model }),
     });
   if (model !== undefined) return modelSubject(input, model);
   if (protocol !== undefined) return protocolSubject(input, protocol);
@@ -78,7 +79,7 @@ function subjectFrom(input: ModelCheckToolRequest): Subject {
     message: 'either protocol or model is required',
     path: 'protocol',
     expected: 'the name of a protocol, or of a model',
-    nextStep: 'Call e.g. check_model {"protocol":"raft","nodes":3} or check_model {"model":"two_phase_commit"}.',
+    ...suggestCall('For example', 'check_model', { protocol: 'raft', nodes: 3 }),
   });
 }
 
@@ -94,7 +95,7 @@ function protocolSubject(input: ModelCheckToolRequest, protocol: string): Subjec
       message: 'config is for reference models; a protocol uses settings',
       path: 'config',
       expected: 'settings',
-      nextStep: `Call e.g. check_model {"protocol":"${protocol}","settings":{}}.`,
+      ...suggestCall('For example', 'check_model', { protocol, settings: {} }),
     });
   const definition = getProtocol(protocol);
   const { variant, network } = input;
@@ -177,6 +178,6 @@ function failProtocolOnly(model: string, field: string, received: unknown): neve
     path: field,
     received: renderReceived(received),
     expected: settings.length === 0 ? 'no such argument' : `config with ${settings.join(', ')}`,
-    nextStep: `Call check_model {"model":"${model}"} without ${field}.`,
+    ...suggestCall(`Omit ${field}`, 'check_model', { model }),
   });
 }

@@ -1,17 +1,17 @@
 /** Suggests the next steps in a `check_specification` result. */
 
 import type { CheckOutcome, SpecificationCheck, Stop } from '../../src/engines/tla/check/check-specification.ts';
-import type { SearchLimits } from '../../src/engines/tla/check/search.ts';
 import type { Machine } from '../../src/engines/tla/compile/machine.ts';
 import type { Specification } from '../../src/engines/tla/names/specification.ts';
 import { positionOf } from '../../src/engines/tla/syntax/source.ts';
 import { SPECIFICATION_MEMORY_MB_MAX, SPECIFICATION_STATES_MAX } from '../../src/kernel/limits.ts';
+import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
 
 export const DEADLOCK_ADVICE = 'If termination is expected, set check_deadlock=false.';
 
 export function nextStepsFor(
   { checked, variables }: Specification,
-  { search, limits }: SpecificationCheck,
+  { search }: SpecificationCheck,
   { verdict, counts, finding, neverFired, properties, stop, isComplete, hasReadLog }: CheckOutcome,
   checkpoint: string | undefined,
 ): readonly string[] {
@@ -35,7 +35,7 @@ export function nextStepsFor(
     if (neverFired.length > 0 && counts.waiting > 0)
       steps.push(`${neverFired.map((each) => each.name).join(', ')} never fired in the states explored so far.`);
   }
-  if (stop !== undefined) steps.push(...nextStepsForLimit(stop, checkpoint && resumeAdvice(checkpoint, stop, limits)));
+  if (stop !== undefined) steps.push(...nextStepsForLimit(stop, checkpoint !== undefined));
   if (neverFired.length > 0 && steps.length === 0 && verdict === 'holds' && !hasReadLog)
     steps.push(`Find out why ${neverFired.map(({ name }) => name).join(', ')} is never enabled.`);
   if (verdict === 'holds' && properties.length + checked.possible.length === 0 && checked.behavior !== undefined)
@@ -43,7 +43,7 @@ export function nextStepsFor(
   return steps;
 }
 
-export function nextStepsForLimit({ limit, at, largest }: Stop, resumeStep?: string): string[] {
+export function nextStepsForLimit({ limit, at, largest }: Stop, canResume = false): string[] {
   const steps: string[] = [];
   if (largest !== undefined)
     steps.push(`Bound the size of ${largest.name} with a guard in the actions that enlarge it, or with constraints.`);
@@ -51,7 +51,7 @@ export function nextStepsForLimit({ limit, at, largest }: Stop, resumeStep?: str
     steps.push(
       `Make the expression on line ${positionOf(at).line} of ${at.source.name} cheaper, e.g. with smaller sets.`,
     );
-  if (resumeStep !== undefined) steps.push(resumeStep);
+  if (canResume) steps.push('A search can run for an hour with `quorate spec FILE --continue CHECKPOINT`.');
   else if (limit.kind === 'memory') steps.push('Or raise max_memory_mb.');
   else if (limit.reason.startsWith('time limit'))
     steps.push('Or raise the time limit: time_limit_ms=45000, or `quorate spec FILE`, which may take an hour.');
@@ -74,14 +74,19 @@ function repeatedAssignmentAdvice(repeated: Machine['repeated'], actions: CheckO
   return [...new Set(advice)];
 }
 
-function resumeAdvice(checkpoint: string, { limit }: Stop, { statesMax, bytesMax }: SearchLimits): string {
+export function resumeCall(checkpoint: string, { limit }: Stop, { search, limits }: SpecificationCheck): NextCall {
   const more = {
-    ...(limit.kind === 'states' && { max_states: Math.min(10 * statesMax, SPECIFICATION_STATES_MAX) }),
+    ...(limit.kind === 'states' && {
+      max_states: Math.min(Math.max(10 * limits.statesMax, 2 * search.table.count), SPECIFICATION_STATES_MAX),
+    }),
     ...(limit.kind === 'memory' && {
-      max_memory_mb: Math.min(Math.round((2 * bytesMax) / 2 ** 20), SPECIFICATION_MEMORY_MB_MAX),
+      max_memory_mb: Math.min(Math.round((2 * limits.bytesMax) / 2 ** 20), SPECIFICATION_MEMORY_MB_MAX),
     }),
     time_limit_ms: 45_000,
   };
-  const call = `check_specification ${JSON.stringify({ continue: checkpoint, ...more })}`;
-  return `Or resume from the checkpoint: ${call}; or for up to an hour, \`quorate spec FILE --continue CHECKPOINT\`.`;
+  return {
+    purpose: 'Resume from the checkpoint',
+    tool: 'check_specification',
+    arguments: { continue: checkpoint, ...more },
+  };
 }

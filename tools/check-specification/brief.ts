@@ -35,6 +35,14 @@ export function briefRuns(runs: SpecificationResult['runs'] = []): Specification
   return runs.length > 1 && failed.length > 0 ? failed.slice(0, RUNS_MAX) : undefined;
 }
 
+/** The summary counts the other mutants. */
+export function briefMutants(mutants: SpecificationResult['mutants'] = []): BriefResult<SpecificationResult>['mutants'] {
+  const undetected = mutants
+    .filter(({ status }) => status === 'survived' || status === 'unknown')
+    .map(({ action, mutation, guard, status, detail, line }) => ({ action, mutation, guard, status, detail, line }));
+  return undetected.length === 0 ? undefined : undetected;
+}
+
 function actionOf(step: Step): BriefStep {
   return { action: step.action, with: step.with };
 }

@@ -23,6 +23,7 @@ import { fingerprint } from '../../src/kernel/canonical-json.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
 import { SPECIFICATION_STATES_MAX } from '../../src/kernel/limits.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { type SpecificationRequest, specificationRequestSchema } from './schema.ts';
 
 export interface LoadedSpecification {
@@ -163,7 +164,7 @@ function rootOf({ specification, path, evaluate }: SpecificationRequest, files: 
     message: 'no specification is given',
     path: 'specification',
     expected: 'a TLA+ module as text, or a file name in path',
-    nextStep: 'For example: check_specification {"path": "Raft.tla"}',
+    ...suggestCall('For example', 'check_specification', { path: 'Raft.tla' }),
   });
 }
 

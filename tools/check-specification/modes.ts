@@ -1,6 +1,8 @@
 /** The modes of `check_specification`, and the arguments that conflict with a mode or have no effect in it. */
+
 import { fail } from '../../src/kernel/failure.ts';
 import { type IgnoredArgument, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import type { SpecificationRequest } from './schema.ts';
 
 /** The arguments that replace the exhaustive search. */
@@ -40,7 +42,7 @@ export function requireOneMode(request: SpecificationRequest): void {
       message: 'unlogged steps are allowed, but no trace is given',
       path: 'trace',
       expected: 'the logs to validate',
-      nextStep: 'For example: check_specification {"path": "Raft.tla", "trace": ["run.ndjson"]}',
+      ...suggestCall('For example', 'check_specification', { path: 'Raft.tla', trace: ['run.ndjson'] }),
     });
 }
 

@@ -11,7 +11,7 @@ import type { Problem } from '../../src/engines/tla/syntax/problem.ts';
 import { positionOf, type Span } from '../../src/engines/tla/syntax/source.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { unknown, withNotes } from '../../src/kernel/verdict.ts';
-import { nextStepsFor, nextStepsForLimit } from './advice.ts';
+import { nextStepsFor, nextStepsForLimit, resumeCall } from './advice.ts';
 import type { SpecificationReport, SpecificationRequest } from './schema.ts';
 import { QUOTED_MAX, quoteSource, sentence, stopText, verdictOf, warningNotes, warningText } from './summary.ts';
 
@@ -132,6 +132,8 @@ export function reportOf(
     ],
     references: [],
     next_steps: [...notes, ...nextStepsFor(specification, check, outcome, checkpoint)],
+    ...(checkpoint !== undefined &&
+      outcome.stop !== undefined && { next_calls: [resumeCall(checkpoint, outcome.stop, check)] }),
   };
 }
 

@@ -7,6 +7,7 @@ import {
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   basisFields,
+  nextCallsField,
   responseFormatField,
   seedField,
   summaryField,
@@ -388,6 +389,7 @@ export const specificationResultSchema = z.object({
     .describe('The counterexample as an SVG timeline with the values of the variables.'),
   page_html: z.string().optional().describe('The counterexample as an HTML page.'),
   stopped_by: z.string().optional().describe('The reason why the check stopped early.'),
+  next_calls: nextCallsField,
   checkpoint: z.string().optional().describe('Checkpoint id. Resume with check_specification {"continue": …}.'),
   ...trailingFields,
 });

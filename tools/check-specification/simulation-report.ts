@@ -58,10 +58,10 @@ export function withSimulation(result: CheckResult, simulation: Simulation): Che
     const note = `Simulation then found no violation in ${sampleText(simulation)}.`;
     return { ...result, report: { ...withNotes(report, [note]), simulation: simulationField(simulation) } };
   }
-  const { stopped_by: reason, checkpoint, ...rest } = report;
+  const { stopped_by: reason, next_calls: resume, ...rest } = report;
   const verdict = verdictOfFinding(simulation, found);
   const search = `The exhaustive search had stopped before: ${reason}.`;
-  const resume = `For a shortest counterexample, resume the search: check_specification ${JSON.stringify({ continue: checkpoint })}`;
+  const purpose = 'For a shortest counterexample, resume the search';
   return {
     counterexample: found,
     report: {
@@ -70,9 +70,9 @@ export function withSimulation(result: CheckResult, simulation: Simulation): Che
       simulation: simulationField(simulation),
       properties: propertiesOf(simulator.model, found, false),
       ...findingFields(found.finding),
-      ...(checkpoint !== undefined && { checkpoint }),
       evidence: [evidenceOf(simulation, verdict)],
-      next_steps: [...nextStepsOf(simulation, undefined), ...(checkpoint === undefined ? [] : [resume])],
+      next_steps: nextStepsOf(simulation, undefined),
+      ...(resume !== undefined && { next_calls: resume.map((call) => ({ ...call, purpose })) }),
     },
   };
 }

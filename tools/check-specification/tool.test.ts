@@ -95,8 +95,9 @@ describe('check_specification', () => {
     expect(result).not.toHaveProperty('never_fired');
     expect(result.next_steps).toEqual([
       expect.stringContaining('x has the most distinct values'),
-      expect.stringContaining(`{"continue":"${String(result.checkpoint)}","max_states":10000,`),
+      expect.stringContaining('--continue'),
     ]);
+    expect(result.next_calls).toMatchObject([{ arguments: { continue: result.checkpoint, max_states: 10_000 } }]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
-import { briefCounterexample, briefRuns } from './brief.ts';
+import { briefCounterexample, briefMutants, briefRuns } from './brief.ts';
 import { handleCheckSpecification } from './handler.ts';
 import { ignoredInMode } from './modes.ts';
 import { specificationRequestSchema, specificationResultSchema } from './schema.ts';
@@ -74,9 +74,7 @@ export const checkSpecification = defineTool({
     runs: briefRuns(runs),
     errors,
     vacuous: result.vacuous?.map(({ kind, property, text, line }) => ({ kind, property, text, line })),
-    mutants: result.mutants
-      ?.filter(({ status }) => status === 'survived' || status === 'unknown')
-      .map(({ action, mutation, guard, status, detail, line }) => ({ action, mutation, guard, status, detail, line })),
+    mutants: briefMutants(result.mutants),
     graph: result.graph,
     behaviors: result.behaviors,
     values: result.values,
@@ -84,5 +82,6 @@ export const checkSpecification = defineTool({
     stopped_by: stoppedBy,
     references: [],
     next_steps: result.next_steps,
+    next_calls: result.next_calls,
   }),
 });

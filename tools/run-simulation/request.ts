@@ -19,6 +19,7 @@ import {
 import { SEEDED_BUG_SEARCHES } from '../../src/engines/simulator/seeded-bug-search.ts';
 import { camelCased } from '../../src/kernel/camel-cased.ts';
 import { attempt, fail, renderReceived } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { faultFrom } from './faults.ts';
 import { givenStatesFrom } from './given-states.ts';
 import { asProtocol } from './product.ts';
@@ -131,6 +132,6 @@ function failNoProtocol(): never {
     message: 'either protocol or replay is required',
     path: 'protocol',
     expected: 'the name of a protocol',
-    nextStep: 'Call e.g. run_simulation {"protocol":"raft","nodes":5}.',
+    ...suggestCall('For example', 'run_simulation', { protocol: 'raft', nodes: 5 }),
   });
 }

@@ -1,8 +1,11 @@
 /** Answers for a system that the simulator does not model, with the facts that other tools have about it. */
+
 import { findProduct, findTimeoutGuide, isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
 import { splitSettings } from '../../src/catalog/products/settings.ts';
+import { defined } from '../../src/kernel/defined.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { unknown, type Verdict } from '../../src/kernel/verdict.ts';
+import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
 import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
 import { isOutsideModel } from '../analyze-quorum/product-rules.ts';
 import { findModel } from '../tune-timeouts/scope.ts';
@@ -19,20 +22,23 @@ const UNKNOWN_PRODUCT =
   'Look up in its manual how many replicas must acknowledge a write, who decides a failover, and how a deposed leader is fenced. If a majority acknowledges and elects, replace system with protocol="raft". If a primary has standbys, use protocol="primary-backup" with settings.mode: an asynchronous failover can lose acknowledged writes.';
 
 /** The result if no protocol can stand in for the system; otherwise undefined. */
-export function unsimulatedReport(request: SimulationToolRequest): Verdict | undefined {
+export function unsimulatedReport(request: SimulationToolRequest): (Verdict & { next_calls?: NextCall[] }) | undefined {
   const { system, nodes, sites, down } = request;
   if (system === undefined || !isUnsimulated(request)) return undefined;
-  const call = JSON.stringify({ system, node_count: nodes, sites, down });
-  const advice = isOutsideModel(system)
-    ? UNKNOWN_PRODUCT
-    : `For the failures that it tolerates, call analyze_quorum ${call}.`;
+  const isOutside = isOutsideModel(system);
   const summary = [
     ...describeOutage(request, nodes),
     `${system} is not modeled by the simulator, so nothing was run and there is no verdict.`,
-    advice,
+    ...(isOutside ? [UNKNOWN_PRODUCT] : []),
     ...timeoutHint(system),
   ].join(' ');
-  return unknown({ summary, basis: 'sampled', exercised: { runs: 0 } });
+  const verdict = unknown({ summary, basis: 'sampled', exercised: { runs: 0 } });
+  if (isOutside) return verdict;
+  const input = { system, ...defined({ node_count: nodes, sites, down }) };
+  return {
+    ...verdict,
+    next_calls: [{ purpose: 'Find the failures that it tolerates', tool: 'analyze_quorum', arguments: input }],
+  };
 }
 
 /** A product with many replica groups can stop although one group on all of its nodes continues. */

@@ -11,6 +11,7 @@ import type { Link } from '../../src/engines/harness/faults/target.ts';
 import type { Expectations, TestPlan } from '../../src/engines/harness/test-plan.ts';
 import type { Workload } from '../../src/engines/harness/workloads/workload.ts';
 import { fail } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { rejectConsistency, rejectUnsupportedFaults, rejectUnsupportedWorkload } from './driver-support.ts';
 import { SECONDS_MAX, type TestRequest } from './schema.ts';
 import { checkPlaceholders } from './servers/check-placeholders.ts';
@@ -134,8 +135,7 @@ function commandOf(request: LoadedRequest): TestPlan['command'] {
       message: 'exactly one of program, server with client, file or store is required',
       path: 'program',
       received: given.map(([name]) => name).join(' and ') || 'none of them',
-      nextStep:
-        'For example: {"program":["./node"]}, or test_implementation {"server":["./kv","{port}","{peers}"],"client":["./client","{address}"]}',
+      ...suggestCall('For example', 'test_implementation', { program: ['./node'] }),
     });
   }
   return program ?? serverPlanOf(request);

@@ -6,10 +6,12 @@
  * A property is reported as `holds` only after an exhaustive search. Liveness properties are checked afterward, on the
  * full state graph (`liveness`).
  */
+
 import type { Budget } from '../../kernel/budget.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { unreachable } from '../../kernel/invariant.ts';
+import { suggestCall } from '../../kernel/suggested-call.ts';
 import type { CheckRequest, SearchRequest } from './check-request.ts';
 import type { ByteReader, ByteWriter } from './explore/checkpoint-codec.ts';
 import { Exploration } from './explore/exploration.ts';
@@ -248,8 +250,6 @@ function explorerOf(system: TransitionSystem, search: SearchRequest, saved?: Byt
   }
 }
 
-const VALID_CALL = 'check_model {"search":"depth_first","symmetry":false,"sleep_sets":true, …}';
-
 /**
  * Rejects options that are incompatible with sleep sets, which require depth-first search, concrete states rather than
  * orbits, and a system that maps each step to a node.
@@ -261,20 +261,24 @@ function requireSleepSets(system: TransitionSystem, { order, usesSymmetry }: Sea
       path: 'sleep_sets',
       received: renderReceived(order),
       expected: 'search depth_first',
-      nextStep: `Call ${VALID_CALL}, or omit sleep_sets.`,
+      nextStep: 'Set search=depth_first and symmetry=false, or omit sleep_sets.',
     });
   if (usesSymmetry && system.canonicalize !== undefined)
     return fail('input/conflict', {
       message: 'sleep sets cannot be combined with symmetry reduction',
       path: 'sleep_sets',
       expected: 'one of sleep_sets and symmetry',
-      nextStep: `Call ${VALID_CALL}, or omit sleep_sets: symmetry reduction is often more effective.`,
+      nextStep: 'Set symmetry=false, or omit sleep_sets: symmetry reduction is often more effective.',
     });
   if (system.nodeOf !== undefined) return system as SystemWithNodes;
   return fail('input/conflict', {
     message: 'sleep sets require each step to belong to a node, and this model does not provide that mapping',
     path: 'sleep_sets',
     expected: 'a protocol without bounds.late_steps, or an actor model, e.g. paxos or two_phase_commit',
-    nextStep: 'Omit sleep_sets, or call e.g. check_model {"model":"paxos","search":"depth_first","sleep_sets":true}.',
+    ...suggestCall('Omit sleep_sets, or try', 'check_model', {
+      model: 'paxos',
+      search: 'depth_first',
+      sleep_sets: true,
+    }),
   });
 }

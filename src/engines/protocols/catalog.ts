@@ -1,5 +1,7 @@
 /** The catalog of runnable protocols. */
+
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { suggestCall } from '../../kernel/suggested-call.ts';
 import { abdRegisterDefinition } from './abd-register/abd-register-definition.ts';
 import { caspaxosDefinition } from './caspaxos/caspaxos-definition.ts';
 import { chainReplicationDefinition } from './chain-replication/chain-replication-definition.ts';
@@ -56,6 +58,6 @@ function failUnknown(name: string): never {
     path: 'protocol',
     received: renderReceived(name),
     expected: `one of ${PROTOCOLS.map((each) => each.name).join(', ')}`,
-    nextStep: `Call e.g. run_simulation {"protocol":"${PROTOCOLS[0]?.name}"}.`,
+    ...suggestCall('For example', 'run_simulation', { protocol: PROTOCOLS[0]?.name }),
   });
 }

@@ -2,11 +2,13 @@
  * Validates tool arguments: size, depth, forbidden keys, then the tool's schema. Each failure reports the path, the
  * received and expected values, and an example of a valid call.
  */
+
 import * as z from 'zod';
 import { closestName } from '../../kernel/closest-name.ts';
 import { defined } from '../../kernel/defined.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
+import { type Advice, suggestCall, VALID_CALL } from '../../kernel/suggested-call.ts';
 import { inputSchemaOf, type JsonSchema } from './json-schema.ts';
 import type { AnyTool } from './tool-registry.ts';
 
@@ -26,8 +28,8 @@ export function checkInput(tool: AnyTool, args: unknown): Record<string, unknown
   checkShape(tool, args);
   const parsed = tool.input.safeParse(args);
   if (parsed.success) return parsed.data as Record<string, unknown>;
-  const nextStep = `Example of a valid call: ${exampleCall(tool)}`;
-  return failOnIssues(inputSchemaOf(tool), args, parsed.error.issues.flatMap(flattenUnionIssue), { nextStep });
+  const issues = parsed.error.issues.flatMap(flattenUnionIssue);
+  return failOnIssues(inputSchemaOf(tool), args, issues, exampleCall(VALID_CALL, tool));
 }
 
 /** Validates the content of an input file, with the same hints as for arguments. */
@@ -80,7 +82,7 @@ function failOnLimit(tool: AnyTool, path: string, expected: string): never {
     message: 'the arguments are too large',
     path: path.slice(0, 200),
     expected,
-    nextStep: `Send a smaller input, for example ${exampleCall(tool)}`,
+    ...exampleCall('Send a smaller input, for example', tool),
   });
 }
 
@@ -89,7 +91,7 @@ function failOnForbiddenKey(tool: AnyTool, path: string): never {
     message: 'this key is not allowed',
     path: path.slice(0, 200),
     expected: 'only keys of the input schema',
-    nextStep: `Remove the key. Example of a valid call: ${exampleCall(tool)}`,
+    ...exampleCall(`Remove the key. ${VALID_CALL}`, tool),
   });
 }
 
@@ -97,7 +99,7 @@ function failOnIssues(
   schema: JsonSchema,
   args: unknown,
   [issue, ...others]: readonly z.core.$ZodIssue[],
-  { name, nextStep }: { readonly name?: string; readonly nextStep: string },
+  { name, nextStep, nextCall }: Advice & { readonly name?: string },
 ): never {
   invariant(issue !== undefined, 'a rejected input has at least one issue');
   const path = renderPath(issue.path);
@@ -113,6 +115,7 @@ function failOnIssues(
     ...defined({ path: path === '' ? undefined : location, received: missing ? undefined : renderReceived(received) }),
     expected: `${expectation(issue)}${hints}${describeOthers(schema, others)}`,
     nextStep,
+    ...defined({ nextCall }),
   });
 }
 
@@ -223,8 +226,8 @@ function unitOf(origin: string): string {
   return origin === 'array' ? ' items' : '';
 }
 
-function exampleCall(tool: AnyTool): string {
-  return `${tool.name} ${JSON.stringify(tool.examples[0]?.input ?? {})}`;
+function exampleCall(purpose: string, tool: AnyTool): Advice {
+  return suggestCall(purpose, tool.name, tool.examples[0]?.input ?? {});
 }
 
 function renderPath(path: readonly PropertyKey[]): string {

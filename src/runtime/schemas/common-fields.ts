@@ -99,7 +99,9 @@ const scalar = z.union([z.string().max(100_000), z.number(), z.boolean()]);
 const nextCallSchema = z.object({
   purpose: z.string().describe('The question that the call answers.'),
   tool: z.string().describe('Name of the tool.'),
-  arguments: z.record(z.string(), z.union([scalar, z.record(z.string(), scalar)])).describe('Its arguments.'),
+  arguments: z
+    .record(z.string(), z.union([scalar, z.array(scalar), z.record(z.string(), scalar)]))
+    .describe('Its arguments.'),
 });
 
 export const nextCallsField = z.array(nextCallSchema).optional().describe('Suggested calls.');

@@ -4,8 +4,10 @@
  * A cursor is an offset plus a checksum of the run id and part name, which distinguishes a cursor for another part from
  * a cursor at the end. It is not a secret: anyone who can read the run can read all of it.
  */
+
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { murmurHash3 } from '../../kernel/fingerprint.ts';
+import { suggestCall } from '../../kernel/suggested-call.ts';
 import type { RunContent, RunDescription, RunPage, RunPageRequest, RunReference } from '../registry/define-tool.ts';
 
 export function runReference(id: string): RunReference {
@@ -52,7 +54,7 @@ function decodeCursor(runId: string, part: string, cursor: string): number {
     path: 'cursor',
     received: renderReceived(cursor),
     expected: 'next_cursor of an earlier page of the same part',
-    nextStep: `Start again without a cursor: read_run ${JSON.stringify({ run_id: runId, part })}`,
+    ...suggestCall('Start again without a cursor', 'read_run', { run_id: runId, part }),
   });
 }
 

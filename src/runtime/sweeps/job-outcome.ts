@@ -1,11 +1,13 @@
 /**
  * The outcome of one job, as it is stored on disk and in the queue: summary, verdict, counts and input files.
  */
+
 import * as z from 'zod';
 import { defined } from '../../kernel/defined.ts';
 import { type Failure, FailureError, type Result } from '../../kernel/failure.ts';
 import { BASES, VERDICT_STATUSES } from '../../kernel/verdict.ts';
 import { INPUT_KINDS, type InputFile } from '../files/input-files.ts';
+import { callCommand } from '../registry/call-command.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 
 const countsSchema = z.record(z.string(), z.number());
@@ -59,8 +61,9 @@ export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile
   });
 }
 
-export function failedOutcome({ nextStep, ...failure }: Failure): JobOutcome {
-  return { summary: failure.message, counts: {}, failure: { ...failure, next_step: nextStep } };
+export function failedOutcome({ nextStep, nextCall: call, ...failure }: Failure): JobOutcome {
+  const step = call === undefined ? nextStep : `${call.purpose}: \`${callCommand(call.tool, call.arguments)}\``;
+  return { summary: failure.message, counts: {}, failure: { ...failure, next_step: step } };
 }
 
 /** A crash is an outcome too: the same job would crash again. */

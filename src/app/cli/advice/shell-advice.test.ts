@@ -4,23 +4,20 @@ import { registry } from '../../../../tools/index.ts';
 import { parsedCommand, program } from '../commands/testdata/parsed-program.ts';
 import { examplesOf } from '../help.ts';
 import { withoutMarks, wrapText } from '../render/wrap.ts';
-import { shellAdvice, withShellAdvice } from './shell-advice.ts';
+import { renderCall, shellAdvice, withShellAdvice } from './shell-advice.ts';
 import { shellCommand } from './shell-command.ts';
 
 const rewrite = (line: string, text: string): string => shellAdvice(text, { registry, command: parsedCommand(line) });
 
 test.each([
-  ['simulate', 'Call e.g. run_simulation {"protocol":"raft","nodes":5}.', 'Run e.g. quorate simulate raft --nodes 5'],
   ['simulate', 'Pass {"nodes":1,"settings":{"service":"single"}}.', 'Pass --nodes 1 --set service=single.'],
   ['simulate', 'Add "scenario":"swarm","runs":100.', 'Add --scenario swarm --runs 100.'],
   ['simulate', 'Add "include":["space_time_svg"].', 'Add --svg space-time.svg.'],
   ['simulate', 'Set "disk_write_max_ms":5.', 'Set disk_write_max_ms=5.'],
   ['check-model', 'Raise time_limit_ms or max_states.', 'Raise --time-limit-ms or --max-states.'],
   ['check-model', 'Use {"bounds":{"max_term":2,"timeouts":1}}.', 'Use --max-term 2 bounds.timeouts=1.'],
-  ['spec A.tla', 'Resume: check_specification {"continue":"ab"}', 'Resume: quorate spec A.tla --continue ab'],
   ['spec A.tla', 'Set check_deadlock=false.', 'Set --no-deadlock.'],
   ['spec A.tla', 'Pass constants={"N":"{a, b}"}.', "Pass --constant 'N={a, b}'."],
-  ['test', 'For example: {"program":["java","-jar","a b"]}', "For example: quorate test -- java -jar 'a b'"],
   ['test', 'Use trace {} or trace {"step":2}.', 'Use --trace or --trace step=2.'],
   ['test', 'Use "faults":["kill","pause"].', 'Use --faults kill,pause.'],
   ['test', 'Set expect_failover=false.', 'Set --set expect_failover=false.'],
@@ -41,6 +38,16 @@ test.each([
   expect(withoutMarks(rewrite(line, advice))).toBe(advice);
 });
 
+test.each([
+  ['simulate', 'run_simulation', { protocol: 'raft', nodes: 5 }, 'quorate simulate raft --nodes 5'],
+  ['spec A.tla', 'check_specification', { continue: 'ab' }, 'quorate spec A.tla --continue ab'],
+  ['test', 'test_implementation', { program: ['java', '-jar', 'a b'] }, "quorate test -- java -jar 'a b'"],
+])('%s: a suggested call of %s becomes a command', (line, tool, input, expected) => {
+  const result = { next_calls: [{ purpose: 'Try', tool, arguments: input }] };
+  const { next_steps } = withShellAdvice(result, { registry, command: parsedCommand(line) });
+  expect((next_steps as string[]).map(withoutMarks)).toEqual([`Try: ${expected}`]);
+});
+
 test('text that a result quotes is not taken for advice', () => {
   const result = {
     summary: 'n1 sent {"nodes":3} with seed',
@@ -51,7 +58,8 @@ test('text that a result quotes is not taken for advice', () => {
 });
 
 test('a command stays on one line of a narrow page', () => {
-  const text = rewrite('solve', 'Next, call analyze_quorum {"reads":"a*b + c","node_availability":0.99}.');
+  const call = { purpose: 'Next', tool: 'analyze_quorum', arguments: { reads: 'a*b + c', node_availability: 0.99 } };
+  const text = renderCall(call, { registry, command: parsedCommand('solve') });
   expect(wrapText(text, 20).at(-1)).toBe("quorate call analyze_quorum reads='a*b + c' node_availability=0.99");
 });
 

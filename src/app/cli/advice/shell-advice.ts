@@ -1,16 +1,18 @@
 /**
- * Rewrites advice for the shell. Tools address an agent, so their advice contains MCP calls (`check_model {"nodes":3}`),
- * JSON arguments (`"charts":true`) and the names of tools and fields. This module replaces each of them with the command
- * or the flags that have the same effect. A key is rewritten only if the tool's input schema has it.
+ * Spells advice for the shell. Suggested calls arrive as data and become commands. Other messages are shared with MCP, so
+ * they name tools and arguments (`max_states`, `"charts":true`), which become commands and flags. A key is respelled only
+ * if the tool's input schema has it.
  */
+
 import type { Command } from 'commander';
+import type { SuggestedCall } from '../../../kernel/suggested-call.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import { schemaRows } from '../../../runtime/registry/schema-rows.ts';
 import type { ToolListing } from '../../../runtime/registry/tool-registry.ts';
 import { readValue } from '../input/assignments.ts';
 import { unbreakable } from '../render/wrap.ts';
-import { bindingOf, optionFor, rootOf, toolNameOf } from '../tool-binding.ts';
+import { optionFor, rootOf, toolNameOf } from '../tool-binding.ts';
 import { leadingJson } from './json-fragment.ts';
 import { commandOf, fileFlag, type Input, isInput, shellArguments, shellCommand } from './shell-command.ts';
 
@@ -59,7 +61,15 @@ export function withShellAdvice(result: ToolResult, shell: Shell): ToolResult {
     if (!isInput(value)) return value;
     return Object.fromEntries(Object.entries(value).map(([key, child]) => [key, visit(child, key)]));
   };
-  return visit(result, '') as ToolResult;
+  const { next_calls: calls = [], ...fields } = result;
+  const shown = visit(fields, '') as ToolResult;
+  const commands = (calls as readonly SuggestedCall[]).map((call) => renderCall(call, shell));
+  if (commands.length === 0) return shown;
+  return { ...shown, next_steps: [...((shown.next_steps ?? []) as readonly string[]), ...commands] };
+}
+
+export function renderCall({ purpose, tool, arguments: input }: SuggestedCall, shell: Shell): string {
+  return `${shellAdvice(purpose, shell, false)}: ${unbreakable(shellCommand(shell.command, tool, input))}`;
 }
 
 /** Commands and arguments in the returned text are marked as unbreakable. */
@@ -74,7 +84,7 @@ export function shellAdvice(text: string, shell: Shell, isAdvice = true): string
     const mayBeArgument = isAdvice || (ADVICE_VERB.test(before) && !MESSAGE_PATTERN.test(before));
     const rewrite =
       existingCommand(rest, text.slice(0, index)) ??
-      toolCall(rest, shell) ??
+      toolName(rest, shell) ??
       (mayBeArgument ? toolArguments(rest, target, shell) : undefined) ??
       fieldName(rest, target) ??
       unchangedJson(rest);
@@ -86,7 +96,7 @@ export function shellAdvice(text: string, shell: Shell, isAdvice = true): string
       output += rewrite.text;
       continue;
     }
-    output = output.replace(/\b[Cc]all(?=(?: e\.g\.)? $)/, (verb) => (verb === 'Call' ? 'Run' : 'run'));
+    output = output.replace(/\b[Cc]all(?= $)/, (verb) => (verb === 'Call' ? 'Run' : 'run'));
     // A period after the last command would be pasted with it.
     if (/^\.?$/.test(text.slice(position)) && !output.includes('`')) return output + unbreakable(rewrite.text);
     output += unbreakable(`\`${rewrite.text}\``);
@@ -101,18 +111,10 @@ function existingCommand(rest: string, before: string): Rewrite | undefined {
   return { length: command.length, text: unbreakable(command) };
 }
 
-/** `check_model {"protocol":"raft"}`, or the name of a tool alone. */
-function toolCall(rest: string, { registry, command: running }: Shell): Rewrite | undefined {
+/** `check_model` becomes `quorate check-model`. */
+function toolName(rest: string, { registry, command: running }: Shell): Rewrite | undefined {
   const [name = ''] = /^\w+/.exec(rest) ?? [];
   if (!registry.tools.some((tool) => tool.name === name) || /^[?"]/.test(rest.slice(name.length))) return undefined;
-  const json = rest.startsWith(' {', name.length) ? leadingJson(rest.slice(name.length + 1)) : undefined;
-  if (isInput(json?.value)) {
-    return {
-      length: name.length + 1 + json.text.length,
-      text: shellCommand(running, name, json.value),
-      isCommand: true,
-    };
-  }
   const own = commandOf(running, name);
   const call = rootOf(running).commands.find((each) => each.name() === 'call') ?? running;
   const text = own === undefined ? `quorate call ${name}` : `quorate ${own.name()}`;
@@ -128,8 +130,7 @@ function toolArguments(rest: string, { tool: name, command }: Target, shell: She
   const entries = Object.entries(found.input).map(([key, value]) => [resolvePath(key, paths, rest), value] as const);
   if (entries.length === 0 || entries.some(([path]) => path === undefined)) return undefined;
   const input: Input = Object.fromEntries(entries);
-  const isWholeCall = rest.startsWith('{') && (bindingOf(command)?.argument ?? '') in input;
-  const flags = isWholeCall ? undefined : shellArguments(command, input);
+  const flags = shellArguments(command, input);
   if (flags === undefined)
     return { length: found.length, text: shellCommand(command, tool.name, input), isCommand: true };
   return { length: found.length, text: unbreakable(flags) };

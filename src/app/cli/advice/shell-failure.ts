@@ -3,11 +3,13 @@
 import { closestName } from '../../../kernel/closest-name.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { type Failure, renderFailure } from '../../../kernel/failure.ts';
+import { VALID_CALL } from '../../../kernel/suggested-call.ts';
 import { examplesOf } from '../help.ts';
 import { withoutControls, withoutMarks } from '../render/wrap.ts';
 import { bindingOf, optionFor } from '../tool-binding.ts';
 import { leadingJson } from './json-fragment.ts';
-import { type Shell, shellAdvice } from './shell-advice.ts';
+import { renderCall, type Shell, shellAdvice } from './shell-advice.ts';
+import { shellCommand } from './shell-command.ts';
 
 export function renderShellFailure(failure: Failure, shell: Shell): string {
   const advice = adviceOf(failure, shell);
@@ -17,13 +19,12 @@ export function renderShellFailure(failure: Failure, shell: Shell): string {
   return withoutMarks(withoutControls(renderFailure({ ...failure, ...defined({ path }), nextStep })));
 }
 
-const VALID_CALL = /^Example of a valid call:/;
-
 /** The example of a tool passes its data inline, so a command with examples of its own shows one of those. */
-function adviceOf({ nextStep }: Failure, shell: Shell): string {
+function adviceOf({ nextStep, nextCall }: Failure, shell: Shell): string {
+  if (nextCall === undefined) return shellAdvice(nextStep, shell);
+  if (nextCall.purpose !== VALID_CALL) return renderCall(nextCall, shell);
   const [example] = bindingOf(shell.command) === undefined ? [] : examplesOf(shell.command);
-  if (example !== undefined && VALID_CALL.test(nextStep)) return `For example: ${example[0]}`;
-  return shellAdvice(nextStep.replace(VALID_CALL, 'For example:'), shell);
+  return `For example: ${example?.[0] ?? shellCommand(shell.command, nextCall.tool, nextCall.arguments)}`;
 }
 
 /** The name that the user typed for an input field. */

@@ -4,13 +4,12 @@ import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { AnyTool } from '../../../runtime/registry/tool-registry.ts';
 import type { NextCall } from '../../../runtime/schemas/common-fields.ts';
 import { type Shell, withShellAdvice } from '../advice/shell-advice.ts';
-import { type Input, shellCommand } from '../advice/shell-command.ts';
+import type { Input } from '../advice/shell-command.ts';
 import type { CommandContext } from '../context.ts';
 import { replayArgument } from '../input/replay-argument.ts';
 import { pageFor } from '../render/page.ts';
 import { renderResult, resultSections } from '../render/result.ts';
 import { fitScreen } from '../render/screen.ts';
-import { unbreakable } from '../render/wrap.ts';
 import { hasOption } from '../tool-binding.ts';
 import { overviewOf, pinnedFields } from './overview.ts';
 import { withoutReplay } from './test-run.ts';
@@ -30,24 +29,16 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     !hasOption(shell.command, '--detailed') ||
     shell.command.opts().detailed === true ||
     input.response_format !== undefined;
-  const selected = isFull ? result : await withReplayStep(overviewOf(tool, input, result), result, cli);
-  const rewritten = withShellAdvice(
+  const selected = isFull
+    ? result
+    : await withReplayStep({ ...overviewOf(tool, input, result), next_calls: result.next_calls }, result, cli);
+  const shown = withShellAdvice(
     withoutDrawingAdvice(tool.name === 'test_implementation' ? withoutReplay(selected) : selected, shell),
     shell,
   );
-  const shown = withCommands(rewritten, (result.next_calls ?? []) as readonly NextCall[], shell);
   if (isFull) return out.write(renderResult(shown, page));
   const hint = tool.name === 'plan_recovery' ? RUNBOOK_HINT : DETAILED_HINT;
   out.write(fitScreen(resultSections(shown, page, pinnedFields(tool, input)), [hint], page));
-}
-
-function withCommands(shown: ToolResult, calls: readonly NextCall[], { command }: Shell): ToolResult {
-  const { next_calls: _, ...result } = shown;
-  if (calls.length === 0) return result;
-  const commands = calls.map(
-    (call) => `${call.purpose}: ${unbreakable(shellCommand(command, call.tool, call.arguments))}`,
-  );
-  return { ...result, next_steps: [...((result.next_steps ?? []) as readonly string[]), ...commands] };
 }
 
 /** A replay token fills ten rows, so the overview refers to it by the id of a stored run. */
@@ -55,9 +46,15 @@ async function withReplayStep(overview: ToolResult, result: ToolResult, cli: Com
   const { replay } = (result.counterexample ?? {}) as { readonly replay?: unknown };
   if (typeof replay !== 'string') return overview;
   const argument = await replayArgument(replay, String(result.reproduce), cli.runs);
-  const step = `Replay the counterexample: run_simulation ${JSON.stringify({ replay: argument })}`;
-  const steps = [step, 'Add "include":["page_html"] to draw it.'];
-  return { ...overview, next_steps: [...((overview.next_steps ?? []) as readonly string[]), ...steps] };
+  const call = { purpose: 'Replay the counterexample', tool: 'run_simulation', arguments: { replay: argument } };
+  return {
+    ...overview,
+    next_steps: [
+      ...((overview.next_steps ?? []) as readonly string[]),
+      'Add "include":["page_html"] to draw the counterexample.',
+    ],
+    next_calls: [call, ...((overview.next_calls ?? []) as readonly NextCall[])],
+  };
 }
 
 /** Advice on how to get a picture is obsolete once the command has written one. */

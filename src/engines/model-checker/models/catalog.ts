@@ -1,5 +1,7 @@
 /** The catalog of reference models. */
+
 import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { suggestCall } from '../../../kernel/suggested-call.ts';
 import { abdRegisterModel } from './abd-register.ts';
 import { dieHardModel } from './die-hard.ts';
 import { incrementLockModel } from './increment-lock.ts';
@@ -39,6 +41,6 @@ function failUnknown(name: string): never {
     path: 'model',
     received: renderReceived(name),
     expected: `one of ${MODELS.map((each) => each.name).join(', ')}`,
-    nextStep: `Call e.g. check_model {"model":"${MODELS[0]?.name}"}.`,
+    ...suggestCall('For example', 'check_model', { model: MODELS[0]?.name }),
   });
 }
