@@ -42,6 +42,8 @@ export interface DiskUsage {
   /** Bytes read from files that an earlier mount wrote. */
   readonly recoveredBytes: number;
   readonly writtenBytes: number;
+  /** The renames, removals and truncations, which mark a compaction. */
+  readonly discards: number;
   readonly syncs: number;
   /** The unsynced writes, truncations, renames and removals that power failures have discarded. */
   readonly lostChanges: number;

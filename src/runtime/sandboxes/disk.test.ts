@@ -180,6 +180,7 @@ describe.skipIf(process.platform === 'win32')('a simulated disk', () => {
       read: new Set([STATE]),
       recoveredBytes: 4,
       writtenBytes: 4,
+      discards: 1,
       syncs: 0,
       lostChanges: 0,
     });

@@ -14,6 +14,7 @@ interface Usage {
   readonly read: Set<string>;
   recoveredBytes: number;
   writtenBytes: number;
+  discards: number;
   syncs: number;
   lostChanges: number;
 }
@@ -36,6 +37,7 @@ export function createDisk(hidden: readonly string[]): SimulatedDisk {
     read: new Set(),
     recoveredBytes: 0,
     writtenBytes: 0,
+    discards: 0,
     syncs: 0,
     lostChanges: 0,
   };
@@ -160,6 +162,7 @@ class Mount implements FileSystem {
     if (from.startsWith(`${to}/`)) throw new DiskError('ENOTEMPTY');
     if (target.inode !== undefined) this.checkRemovable(target.inode, inode instanceof Directory);
     this.volume.relink(inode, source, target);
+    this.usage.discards += 1;
     this.usage.written.add(to);
   }
 
@@ -192,6 +195,7 @@ class Mount implements FileSystem {
   }
 
   private resize(path: string, file: File, size: number): void {
+    if (size < file.size) this.usage.discards += 1;
     this.volume.truncate(file, size);
     if (file.firstWriter > this.number) file.firstWriter = this.number;
     this.usage.written.add(path);
@@ -202,6 +206,7 @@ class Mount implements FileSystem {
     const inode = existing(link);
     this.checkRemovable(inode, isDirectory);
     this.volume.relink(inode, link, undefined);
+    this.usage.discards += 1;
   }
 
   private checkRemovable(inode: Inode, isDirectory: boolean): void {

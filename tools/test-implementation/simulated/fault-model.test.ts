@@ -57,6 +57,21 @@ describe('a store with a disk', () => {
   });
 
   test.each([
+    ['violated', ''],
+    ['holds', 'fs.fsyncSync(log);'],
+  ])('that compacts its log is %s with "%s" before the rename', async (expected, sync) => {
+    const compaction = `if (++writes % 97 === 0) {
+      log = fs.openSync(path + '.new', 'w');
+      fs.writeSync(log, [...values].map((entry) => JSON.stringify(entry)).join('\\n'));
+      ${sync}
+      fs.renameSync(path + '.new', path);
+      fs.fsyncSync(fs.openSync(process.env.TMPDIR, 'r'));
+    }`;
+    const source = STORE.replace('const log', 'let log').replace(SYNC, `${SYNC} ${compaction}`);
+    expect((await simulate(source, { ...ONE, schedules: 100 })).verdict).toBe(expected);
+  });
+
+  test.each([
     ['disk-error', SYNC, `try { ${SYNC} } catch { ${SYNC} }`],
     ['disk-full', 'fs.writeSync(log, record);', 'try { fs.writeSync(log, record); } catch {}'],
   ])('may exit after the fault %s, but not ignore it', async (kind, find, replace) => {

@@ -10,7 +10,7 @@ import { concludeSimulation, simulatePhase } from './phases.ts';
 import { awaitReady, recover } from './recovery.ts';
 import type { LoadRequest } from './simulated-clients.ts';
 import type { Halt } from './simulated-cluster.ts';
-import { type StepRecord, StepRunner } from './step-runner.ts';
+import { type GeneratedStep, type StepRecord, StepRunner } from './step-runner.ts';
 import type { Trace } from './trace.ts';
 import type { HookCalls } from './user-invariants.ts';
 import { createWorld, type Subject, type World } from './world.ts';
@@ -36,7 +36,7 @@ export interface SimulatedRun extends TestRun {
 }
 
 /** Produces steps one at a time. It may inspect the world, but only its steps may change it. */
-export type StepSource = (world: World) => Iterable<Step>;
+export type StepSource = (world: World) => Iterable<GeneratedStep>;
 
 /** Nodes start at different times, so that those that seed a generator from the clock differ. */
 const START_INTERVAL_MAX_US = 3_000;

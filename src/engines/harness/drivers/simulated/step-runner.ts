@@ -21,9 +21,15 @@ import { isPending } from './simulated-clients.ts';
 import type { World } from './world.ts';
 
 export interface StepRecord extends StepOutcome {
+  step: Step;
   stall?: Finding;
   /** The choices of a rule with a probability. */
   draws?: Draw[];
+}
+
+/** A strategy can end a series of writes or an `advance` early. The record has the plain step with the same effect. */
+export interface GeneratedStep extends Step {
+  readonly until?: (() => boolean) | undefined;
 }
 
 type IsSuitable = (process: NodeProcess) => boolean;
@@ -43,7 +49,7 @@ export class StepRunner {
   /** The crashes that wait for a matching send. */
   private readonly armed = new Set<StepRecord>();
 
-  private readonly actions: Readonly<Record<Action, (step: Step, record: StepRecord) => void>> = {
+  private readonly actions: Readonly<Record<Action, (step: GeneratedStep, record: StepRecord) => void>> = {
     wait_for_leader: (step, record) => this.waitForLeader(step, record),
     elect: (step, record) => this.forceElection(step, record),
     timeout: (step, record) => this.forceElection(step, record),
@@ -70,7 +76,7 @@ export class StepRunner {
     clock: (step, record) => this.setClock(step, record),
     disk: (step, record) => this.failDisk(step, record),
     expect_progress: (_, record) => this.expectProgress(record),
-    advance: (step) => this.world.cluster.advance(microseconds(step, this.world.timing.electionUs)),
+    advance: (step) => this.advance(step),
   };
 
   constructor(world: World) {
@@ -78,7 +84,7 @@ export class StepRunner {
     this.names = new NodeNames(world);
   }
 
-  run(step: Step): StepRecord {
+  run(step: GeneratedStep): StepRecord {
     const { cluster, trace } = this.world;
     const record: StepRecord = { step, startUs: cluster.nowUs, endUs: cluster.nowUs, nodes: [], operations: [] };
     this.records.push(record);
@@ -90,6 +96,7 @@ export class StepRunner {
       record.impossible = error.message;
     }
     record.endUs = cluster.nowUs;
+    if ('until' in step) record.step = withActualLength(step, record);
     this.world.crashes.update();
     return record;
   }
@@ -142,7 +149,7 @@ export class StepRunner {
     if (step.ms !== 0) world.cluster.advance(microseconds(step, world.timing.roundUs));
   }
 
-  private operate(step: Step, record: StepRecord): void {
+  private operate(step: GeneratedStep, record: StepRecord): void {
     const { cluster, clients, timing } = this.world;
     const node = this.resolve(step.node ?? LEADER, record);
     for (let index = 0; index < (step.count ?? 1) && cluster.halt === undefined; index++) {
@@ -160,6 +167,7 @@ export class StepRunner {
       if (outcome !== (step.outcome ?? outcome)) {
         throw new ImpossibleStep(`the outcome was ${operation.error ?? outcome} instead of ${step.outcome}`);
       }
+      if (step.until?.() === true) return;
     }
   }
 
@@ -174,6 +182,13 @@ export class StepRunner {
     const sleepUs = Math.ceil(1_000 * next.dueMs) - cluster.nowUs;
     if (sleepUs > 0) cluster.advance(sleepUs);
     return next.request;
+  }
+
+  private advance(step: GeneratedStep): void {
+    const { cluster, timing } = this.world;
+    const isEarly = cluster.runUntil(step.until ?? (() => false), microseconds(step, timing.electionUs));
+    // A replay runs all events of the last instant.
+    if (isEarly) cluster.advance(0);
   }
 
   private startLoad(step: Step, record: StepRecord): void {
@@ -414,6 +429,13 @@ export class StepRunner {
 /** A step that only keeps messages from arriving can do its job without any, so the run still counts as complete. */
 export function isPrecaution({ do: action, count }: Step): boolean {
   return action === 'partition' || (action === 'drop' && count === undefined);
+}
+
+function withActualLength({ until, ...step }: GeneratedStep, { startUs, endUs, operations }: StepRecord): Step {
+  if (until?.() !== true) return step;
+  return step.do === 'advance'
+    ? { ...step, ms: (endUs - startUs) / 1_000 }
+    : { ...step, count: Math.max(1, operations.length) };
 }
 
 function microseconds({ ms }: Step, defaultUs: number): number {

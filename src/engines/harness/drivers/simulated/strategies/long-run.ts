@@ -39,7 +39,9 @@ export function* longRun(tools: Tools, length: number): Steps {
   if (mayLag && dice.chance(0.5)) yield* nemesis.isolate([laggard]);
   if (dice.chance(0.7)) yield* requests.retry('write', [leader]);
   requests.focus(1);
-  yield* fill(tools, leader, length);
+  const mayCrash = nemesis.allows('kill') || nemesis.allows('power-loss');
+  const isAimed = mayCrash && world.profile.writesFiles && dice.chance(0.5);
+  yield* isAimed ? fillAndCrashAtCompaction(tools, leader, length) : fill(tools, leader, length);
   requests.focus(0);
   if (dice.chance(0.3)) yield* nemesis.crashAfterSend(laggard);
   if (world.cluster.network.hasFaults) yield { do: 'heal' };
@@ -55,16 +57,34 @@ export function* longRun(tools: Tools, length: number): Steps {
   if (dice.chance(0.5)) yield* nemesis.restart(nemesis.all);
 }
 
-function* fill({ world, requests }: Tools, node: number, length: number): Steps {
+/** The sync of the next request would repair a compaction that omits its own, so the crash must come before it. */
+function* fillAndCrashAtCompaction(tools: Tools, leader: number, length: number): Steps {
+  const { world, nemesis, requests } = tools;
+  const { operations } = world.clients.log;
+  const end = operations.length + length;
+  const usages = world.cluster.nodes.map(({ disk }) => disk.usage);
+  const before = usages.map(({ discards }) => discards);
+  const hasCompacted = (): boolean =>
+    usages.filter(({ discards }, node) => discards !== before[node]).length >= nemesis.majority;
+  yield* fill(tools, leader, length, hasCompacted);
+  if (!hasCompacted()) return;
+  yield* nemesis.restart(nemesis.all);
+  yield* nemesis.changeLeader([leader, ...nemesis.others(leader)]);
+  yield* requests.retry('read', nemesis.all);
+  yield* fill(tools, nemesis.leader(), end - operations.length);
+}
+
+function* fill({ world, requests }: Tools, node: number, length: number, until?: () => boolean): Steps {
   const { operations } = world.clients.log;
   const ms = Math.ceil(world.timing.responseUs / 1_000);
-  for (let sent = 0; sent < length && isAffordable(world); ) {
+  for (let sent = 0; sent < length && isAffordable(world) && until?.() !== true; ) {
     // A small first batch shows whether the cluster serves at all.
     const count = sent === 0 ? BATCH / 10 : BATCH;
-    if (world.plan.workload.isRegister) yield* requests.write(node, { count, ms });
+    if (world.plan.workload.isRegister)
+      for (const step of requests.write(node, { count, ms })) yield { ...step, until };
     else {
       yield { do: 'load', count, ms: count * ms };
-      yield { do: 'advance', ms: count * ms };
+      yield { do: 'advance', ms: count * ms, until };
     }
     sent += count;
     // Many indeterminate requests would make the history too hard to check.

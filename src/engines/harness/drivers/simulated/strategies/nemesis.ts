@@ -1,13 +1,15 @@
 /** Generates fault steps that suit the cluster's current state. Every step that might not happen is optional. */
+
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import { faultTargets } from '../../../deployment.ts';
 import { CLIENT, type Step } from '../../../scenario.ts';
 import { largestMinority } from '../crash-budget.ts';
 import { clockBounds, type FaultSelection, type SimulatedFaultKind } from '../fault-kinds.ts';
+import type { GeneratedStep } from '../step-runner.ts';
 import type { World } from '../world.ts';
 import type { Dice } from './dice.ts';
 
-export type Steps = Generator<Step, void>;
+export type Steps = Generator<GeneratedStep, void>;
 
 const TIMEOUT_MAX_MS = 6_000;
 
