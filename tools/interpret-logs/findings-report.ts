@@ -3,7 +3,6 @@
 import { BENIGN, confidenceOf } from '../../src/engines/logs/certainty.ts';
 import { asSentence, formatNodes } from '../../src/engines/logs/detectors/wording.ts';
 import type { Diagnosis, Interpretation } from '../../src/engines/logs/diagnose.ts';
-import { isEvent } from '../../src/engines/logs/key-lines.ts';
 import type { Incident } from '../../src/engines/logs/timeline/incident.ts';
 import { fileNameOf } from '../../src/engines/logs/timeline/log-origins.ts';
 import { UNDATED_MS } from '../../src/engines/logs/timeline/log-times.ts';
@@ -48,13 +47,8 @@ export function summaryOf(findings: readonly Diagnosis[], interpretation: Interp
   const statement = `${asSentence(cause, names)} (${mode}).`;
   if (mode === 'healthy')
     return confirmWith === undefined ? statement : `${statement} To rule one out, check ${confirmWith}.`;
-  if (mode === 'insufficient_evidence') {
-    const [line] = first.evidence;
-    if (line === undefined) return statement;
-    const explanation = isEvent(line) ? line.details.explanation : undefined;
-    const check = explanation?.mode === mode ? explanation.confirmWith : undefined;
-    return `Start with ${locations(first, 2)}. ${statement}${check === undefined ? '' : ` Check ${check}.`}`;
-  }
+  if (mode === 'insufficient_evidence')
+    return first.evidence.length === 0 ? statement : `Start with ${locations(first, 2)}. ${statement}`;
   if (BENIGN.has(mode)) return `No failure was found; ${cause} (${mode}).`;
   const risk = first.dataRisk;
   const context = `${risk === undefined ? '' : ` Also, ${risk.cause} (${risk.mode}).`}${describeEpisodes(interpretation)}`;

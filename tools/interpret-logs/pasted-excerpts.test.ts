@@ -47,15 +47,12 @@ test.each([
 });
 
 test.each([
-  [
-    'ERROR Number of insync replicas for partition pay-3 is [1], below required minimum [2]',
-    /replication factor is below/,
-  ],
-  ['# -failover-abort-not-elected master cache 10.1.1.7 6379', /not elected in time.*CKQUORUM/],
-  ['WARN Connection to node -1 (k/10.1.1.7:9093) terminated during authentication', /security\.protocol/],
+  ['ERROR Number of insync replicas for partition pay-3 is [1], below required minimum [2]', /fewer in-sync replicas/],
+  ['# -failover-abort-not-elected master cache 10.1.1.7 6379', /not elected in time.*manual/],
+  ['WARN Connection to node -1 (k/10.1.1.7:9093) terminated during authentication', /SASL handshake/],
   ['WARN raft: not part of stable configuration, aborting election', /not a voter/],
-  ['INFO: My wal position exceeds maximum replication lag', /maximum_lag_on_failover/],
-])('a message with several causes is uncertain, and names the deciding check: %s', (line, expected) => {
+  ['INFO: My wal position exceeds maximum replication lag', /maximum_lag_on_failover.*manual failover loses/],
+])('a message with several causes is uncertain, and keeps its safety check: %s', (line, expected) => {
   const { summary, first, advice } = interpret(line);
   expect([first?.certainty, advice]).toEqual(['possible', '']);
   expect(summary).toMatch(expected);
@@ -353,7 +350,7 @@ test('a truncated AOF is reported although Redis then starts', () => {
     [1, '# !!! Warning: short read while loading the AOF file a.aof!!!'],
     [2, '* Ready to accept connections tcp'],
   ]);
-  expect(first?.root_cause).toContain('aof-load-truncated discards it');
+  expect(first?.root_cause).toContain('incomplete command');
 });
 
 test.each([

@@ -51,3 +51,11 @@ test.each(productsWith('replication'))('the rules of $id cite a fact, and add no
   const [first, ...others] = remarksOf(product);
   expect(first?.filter((remark) => others.every((remarks) => remarks.includes(remark)))).toEqual([]);
 });
+
+test('a log explanation restates its message in one short sentence, and only an ambiguous one has a safety check', () => {
+  const explanations = productsWith('log').flatMap(({ rows }) => rows.flatMap(([, , row]) => row?.explanation ?? []));
+  const causes = explanations.map(({ cause }) => cause);
+  expect(causes).not.toEqual([]);
+  expect(causes.filter((cause) => /[;`]|\. |\busually\b/.test(cause) || cause.split(' ').length > 25)).toEqual([]);
+  expect(explanations.filter(({ safetyCheck, isAmbiguous }) => safetyCheck !== undefined && !isAmbiguous)).toEqual([]);
+});

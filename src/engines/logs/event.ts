@@ -129,14 +129,16 @@ export interface Explanation {
   readonly isFinding?: true | 'in_excerpt';
   /** The message gives the reason for a failed start, so its finding replaces that of the fatal messages around it. */
   readonly preventsStartup?: true;
-  /** The text that follows the node names in the finding. */
+  /** Restates the message, without advice. It follows the node names in the finding. */
   readonly cause: string;
   /** Matches a later event of the same node that shows a successful retry, after which the message is not a cause. */
   readonly isResolvedBy?: (event: LogEvent) => boolean;
   /** The time allowed for that retry, if the product waits longer than `ONE_INCIDENT_MS`. */
   readonly retryMs?: number;
-  /** The evidence that distinguishes the causes of the message. Absent if the message proves the cause. */
-  readonly confirmWith?: string;
+  /** Set if the message has several causes, so that its finding is only `possible`. */
+  readonly isAmbiguous?: true;
+  /** For an ambiguous message whose obvious remedy can lose data: the evidence to check first. */
+  readonly safetyCheck?: string;
 }
 
 /** Requires every field, so that the compiler reports a literal that omits a new one. */

@@ -2,7 +2,6 @@
  * Applies the explanations of log formats to the findings of the detectors. A restated finding keeps its score, time span
  * and evidence, and still has to pass refutation.
  */
-import { defined } from '../../kernel/defined.ts';
 import { groupBy } from '../../kernel/group-by.ts';
 import { indexByTimestamp, largest } from './analysis/time-index.ts';
 import { type Finding, type Situation, spanOf } from './detectors/finding.ts';
@@ -18,6 +17,7 @@ const SCORE = 0.83;
 /** The error of a single client ranks below every symptom of the cluster. */
 const CLIENT_ERROR_SCORE = 0.3;
 const EVIDENCE_MAX = 5;
+const DEFAULT_CHECK = "the logs of this node and its peers at that time, and the product's manual";
 
 export function explainFindings(findings: readonly Finding[], situation: Situation): readonly Finding[] {
   return [...findings.flatMap((finding) => restate(finding, situation) ?? []), ...ownFindings(situation)];
@@ -35,7 +35,7 @@ function restate(finding: Finding, situation: Situation): Finding | undefined {
   const similar = finding.evidence.filter(isEvent).filter(({ type }) => type === first.type);
   if (similar.some(({ details }) => details.explanation === undefined)) return finding;
   const isCorroborated = finding.basis === 'line' && finding.evidence.length > similar.length;
-  if (isCorroborated && explanation.confirmWith !== undefined) return finding;
+  if (isCorroborated && explanation.isAmbiguous === true) return finding;
   const events = situation.events.filter(
     (event) =>
       event.details.explanation === explanation && (similar.includes(event) || finding.nodes.includes(event.node)),
@@ -56,7 +56,7 @@ function ownFindings(situation: Situation): readonly Finding[] {
   return [...groupBy(explained, ({ details }) => details.explanation as Explanation)].flatMap(([explanation, same]) => {
     const span = spanOf(same);
     const hasLaterLeader = (events.findLast(namesLeader)?.timeMs ?? 0) > span.untilMs;
-    const isResolved = (explanation.confirmWith !== undefined && hasLaterLeader) || areResolved(same, situation);
+    const isResolved = (explanation.isAmbiguous === true && hasLaterLeader) || areResolved(same, situation);
     const evidence = same.slice(0, EVIDENCE_MAX);
     const score = explanation.isFinding === true ? SCORE : CLIENT_ERROR_SCORE;
     return isResolved ? [] : [{ ...describe(explanation, same, situation), ...span, score, evidence }];
@@ -81,15 +81,16 @@ function areResolved(failures: readonly IncidentEvent[], { events, meter }: Situ
   });
 }
 
-function describe({ mode, cause, confirmWith }: Explanation, events: readonly IncidentEvent[], { names }: Situation) {
+function describe(explanation: Explanation, events: readonly IncidentEvent[], { names }: Situation) {
+  const { mode, cause, isAmbiguous, safetyCheck = DEFAULT_CHECK } = explanation;
   // Every member logs the alarm of the node that raised it.
   const nodes = [...new Set(events.map(({ type, node, about }) => (type === 'alarm_raised' ? about : node)))];
   const longestMs = largest(events, ({ type, details }) => (type === 'slow_apply' ? (details.durationMs ?? 0) : 0));
   return {
     mode,
-    basis: confirmWith === undefined ? 'line' : 'hint',
+    basis: isAmbiguous ? 'hint' : 'line',
     cause: `${formatNodes(nodes, names)} ${cause}${longestMs > 0 ? ` (up to ${formatDuration(longestMs)})` : ''}`,
     nodes,
-    ...defined({ confirmWith }),
+    ...(isAmbiguous && { confirmWith: safetyCheck }),
   } as const;
 }

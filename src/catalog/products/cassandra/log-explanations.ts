@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of Cassandra and ScyllaDB. */
+/** Causes of specific messages of Cassandra and ScyllaDB. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -15,16 +15,14 @@ export const CLUSTER_NAME: Explanation = {
 export const UNAVAILABLE: Explanation = {
   mode: 'quorum_loss',
   cause: 'had too few live replicas for the consistency level of a request',
-  confirmWith:
-    "`nodetool status`, and the keyspace's replication factor and data center names; logins read system_auth",
+  isAmbiguous: true,
 };
 
 export const NO_SEED: Explanation = {
   mode: 'configuration_mistake',
   isFinding: true,
   cause: 'could not start, because no seed node answered its gossip',
-  confirmWith:
-    'whether a seed is running, and the seeds, listen_address, broadcast_address, cluster_name, internode encryption and storage port (7000 by default) of both nodes',
+  isAmbiguous: true,
 };
 
 export const OTHER_DATA_CENTER: Explanation = {
@@ -53,6 +51,6 @@ export const CONCURRENT_JOIN: Explanation = {
 
 export const LARGE_ALLOCATION: Explanation = {
   mode: 'overload',
-  cause: 'made a large memory allocation, which is not fatal but can add latency',
-  confirmWith: 'the backtrace in that line, and whether requests were slow',
+  cause: 'made a large memory allocation',
+  isAmbiguous: true,
 };

@@ -1,11 +1,10 @@
-/** Causes and next steps for specific messages of CockroachDB. */
+/** Causes of specific messages of CockroachDB. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 
 export const WAITING_TO_JOIN: Explanation = {
   mode: 'quorum_loss',
   cause: 'had not finished starting, and appeared unable to reach the other nodes',
-  confirmWith:
-    '--join and --advertise-addr, whether the other nodes are running, and for a new cluster whether `cockroach init` was run',
+  isAmbiguous: true,
   // CockroachDB logs its startup summary only after it has joined.
   isResolvedBy: ({ type }) => type === 'process_started',
 };
@@ -18,5 +17,5 @@ export const MAX_OFFSET: Explanation = {
 export const RANGE_UNAVAILABLE: Explanation = {
   mode: 'quorum_loss',
   cause: 'could not commit to a range, probably because a majority of its replicas was stopped or unreachable',
-  confirmWith: 'whether the other nodes were running and reachable at that time',
+  isAmbiguous: true,
 };

@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of Elasticsearch and OpenSearch. */
+/** Causes of specific messages of Elasticsearch and OpenSearch. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -6,15 +6,14 @@ export const NOT_BOOTSTRAPPED: Explanation = {
   mode: 'configuration_mistake',
   replaces: 'quorum_loss',
   cause: 'has never joined a cluster, and found no master',
-  confirmWith:
-    'discovery.seed_hosts, network.host and the transport port; only for a new cluster, that cluster.initial_master_nodes lists the exact node names',
+  isAmbiguous: true,
+  safetyCheck: 'whether the cluster has formed before, because only a new one may set cluster.initial_master_nodes',
 };
 
 export const NO_QUORUM: Explanation = {
   mode: 'quorum_loss',
   cause: 'discovered too few of the master-eligible nodes that an election requires',
-  confirmWith:
-    'whether the nodes with the listed ids are running, reachable and still have their data paths; a node with an empty data path has a new id',
+  isAmbiguous: true,
 };
 
 export const CORRUPT_SHARD: Explanation = {
@@ -31,21 +30,22 @@ export const OTHER_CLUSTER: Explanation = {
 export const CIRCUIT_BREAKER: Explanation = {
   mode: 'overload',
   cause: 'rejected a request, because it would have exceeded a memory circuit breaker',
-  confirmWith: 'the breaker that the line names, the heap usage and the size of the request',
+  isAmbiguous: true,
 };
 
 export const TOO_FEW_MASTERS: Explanation = {
   mode: 'quorum_loss',
   cause: 'found fewer master-eligible nodes than discovery.zen.minimum_master_nodes',
-  confirmWith:
-    'whether the others are running, discovery.zen.ping.unicast.hosts, and that network.host is not a loopback address; a value below a majority allows split brain',
+  isAmbiguous: true,
+  safetyCheck:
+    'whether the others are running before you lower that setting: a value below a majority allows split brain',
 };
 
 export const NODE_LOCK: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'could not start, because it could not lock its data path',
-  confirmWith: 'whether its user may write to path.data, and whether another node uses that path',
+  isAmbiguous: true,
 };
 
 export const BOOTSTRAP_CHECK: Explanation = {
@@ -56,7 +56,7 @@ export const BOOTSTRAP_CHECK: Explanation = {
 
 export const FLOOD_STAGE: Explanation = {
   mode: 'disk_full_quota',
-  cause: 'exceeded the flood-stage disk watermark, which blocks writes to its indices even if the disk is not full',
+  cause: 'exceeded the flood-stage disk watermark, which blocks writes to its indices',
 };
 
 export const READ_ONLY_BLOCK: Explanation = {
@@ -74,5 +74,5 @@ export const QUORUM_DISCOVERED: Explanation = {
   mode: 'election_failed',
   isFinding: true,
   cause: 'discovered a quorum, but joined no master',
-  confirmWith: 'the logs of the discovered master-eligible nodes',
+  isAmbiguous: true,
 };

@@ -1,10 +1,10 @@
-/** Causes and next steps for specific messages of the Erlang runtime. */
+/** Causes of specific messages of the Erlang runtime. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const COOKIE: Explanation = {
   mode: 'auth_failure',
-  cause: 'rejected a connection from another node or a command-line tool, usually because their Erlang cookies differ',
+  cause: 'rejected a connection from another node or a command-line tool, probably because their Erlang cookies differ',
 };
 
 export const COOKIE_PERMISSIONS: Explanation = {
@@ -15,13 +15,12 @@ export const COOKIE_PERMISSIONS: Explanation = {
 
 export const GLOBAL_DISCONNECT: Explanation = {
   mode: 'partial_partition',
-  cause: 'logged a disconnect by `global`, which follows any lost connection between two nodes',
-  confirmWith:
-    'whether one of those nodes stopped or crashed at that time; if both kept running, the link between them',
+  cause: 'logged a disconnect to prevent overlapping partitions',
+  isAmbiguous: true,
 };
 
 export const LOG_DUMP: Explanation = {
   mode: 'overload',
   cause: 'needed to dump its Mnesia transaction log before the previous dump had finished',
-  confirmWith: 'whether requests were slow; a burst of changes causes this warning without harm',
+  isAmbiguous: true,
 };

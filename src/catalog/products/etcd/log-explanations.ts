@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of etcd. */
+/** Causes of specific messages of etcd. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -15,7 +15,7 @@ export const ALREADY_BOOTSTRAPPED: Explanation = {
 export const REMOVED: Explanation = {
   mode: 'membership_mistake',
   cause: 'was removed from the cluster, and cannot rejoin with its old data directory',
-  confirmWith: '`etcdctl member list`, and whether the removal was intended',
+  isAmbiguous: true,
 };
 
 export const MEMBER_COUNT: Explanation = {
@@ -26,21 +26,20 @@ export const MEMBER_COUNT: Explanation = {
 
 export const SLOW_REQUEST: Explanation = {
   mode: 'disk_stall',
-  cause:
-    'served requests slowly, which a slow disk, CPU starvation, a slow network, large requests or a missing leader can cause',
-  confirmWith: 'its fsync and commit latency, its CPU load, and whether the cluster had a leader',
+  cause: 'served requests slowly',
+  isAmbiguous: true,
 };
 
 export const LATE_HEARTBEAT: Explanation = {
   mode: 'overload',
-  cause: 'sent heartbeats late, usually because of a slow disk, otherwise because of CPU starvation or the network',
-  confirmWith: 'its WAL fsync latency, then its CPU load, then the round-trip time to its peers',
+  cause: 'sent heartbeats late',
+  isAmbiguous: true,
 };
 
 export const SEND_BUFFER_FULL: Explanation = {
   mode: 'overload',
   cause: 'dropped Raft messages to a peer, because its send buffer was full',
-  confirmWith: 'whether that peer was down or slow, and the network and write load',
+  isAmbiguous: true,
 };
 
 export const PLAINTEXT_CLIENT: Explanation = {
@@ -68,6 +67,6 @@ export const WAL_CHECKSUM: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not read its write-ahead log, because a checksum did not match',
-  confirmWith:
-    'the host for a power loss or disk errors, and whether the other members have a quorum before you replace this one; if every upgraded member fails, suspect that release',
+  isAmbiguous: true,
+  safetyCheck: 'whether the other members have a quorum before you replace this one',
 };

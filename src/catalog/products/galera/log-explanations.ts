@@ -1,17 +1,19 @@
-/** Causes and next steps for specific messages of Galera. */
+/** Causes of specific messages of Galera. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 
 export const NO_PRIMARY_VIEW: Explanation = {
   mode: 'quorum_loss',
   cause: 'found no primary component to join',
-  confirmWith:
-    'whether any node has wsrep_cluster_status=Primary: if so, the addresses and port 4567; if not, which node has the highest seqno, because only that one may be bootstrapped',
+  isAmbiguous: true,
+  safetyCheck:
+    'whether any node has wsrep_cluster_status=Primary; if not, which node has the highest seqno, because only that one may be bootstrapped',
 };
 
 export const IGNORED_SPLIT_BRAIN: Explanation = {
   mode: 'split_brain',
   cause: 'stayed primary without a majority, because pc.ignore_sb is set',
-  confirmWith: 'whether the other nodes were down, or also accepted writes',
+  isAmbiguous: true,
+  safetyCheck: 'whether the other nodes were down, or also accepted writes',
 };
 
 export const TWO_PRIMARIES: Explanation = {
@@ -22,27 +24,22 @@ export const TWO_PRIMARIES: Explanation = {
 export const NO_DONOR: Explanation = {
   mode: 'state_transfer_failure',
   isFinding: 'in_excerpt',
-  cause: 'reported that no donor was available for a state transfer; the joiner keeps retrying',
-  confirmWith:
-    'wsrep_local_state_comment on the other nodes, and wsrep_sst_donor: a donor must be Synced, so waiting is normal while it serves another joiner or is desynced',
+  cause: 'reported that no donor was available for a state transfer',
+  isAmbiguous: true,
   isResolvedBy: ({ details }) => details.kind === 'state_transfer' || details.kind === 'member_synced',
 };
 
 export const WRITE_CONFLICT: Explanation = {
   mode: 'deadlock',
-  cause:
-    'aborted a local transaction that conflicted with a replicated one (a brute-force abort or certification failure), which clients see as a deadlock error',
-  confirmWith:
-    'the statement of the victim thread, whether the application retries it, and whether several nodes write the same rows or DDL ran at that time',
+  cause: 'aborted a local transaction that conflicted with a replicated one',
+  isAmbiguous: true,
 };
 
 export const BF_BF_CONFLICT: Explanation = {
   mode: 'deadlock',
   isFinding: true,
-  cause:
-    'had a metadata lock conflict between two replicated operations, neither of which can be aborted; recent releases then shut down',
-  confirmWith:
-    'the "request" and "granted" statements that follow, typically DDL beside writes to the same table or one related by a foreign key, and the release notes for a fix',
+  cause: 'had a metadata lock conflict between two replicated operations',
+  isAmbiguous: true,
 };
 
 export const AHEAD_OF_GROUP: Explanation = {
@@ -58,11 +55,12 @@ export const SAME_UUID: Explanation = {
 export const NOT_READY: Explanation = {
   mode: 'quorum_loss',
   cause: 'rejected queries, because it was outside the primary component or had not finished joining',
-  confirmWith: 'wsrep_cluster_status and wsrep_local_state_comment on that node',
+  isAmbiguous: true,
 };
 
 export const OTHER_HISTORY: Explanation = {
   mode: 'data_divergence',
   cause: "reported a member whose state UUID differs from the cluster's",
-  confirmWith: 'whether that member ran as a separate cluster and accepted writes, which a state transfer discards',
+  isAmbiguous: true,
+  safetyCheck: 'whether that member ran as a separate cluster and accepted writes, which a state transfer discards',
 };

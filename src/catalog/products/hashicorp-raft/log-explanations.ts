@@ -1,19 +1,18 @@
-/** Causes and next steps for specific messages of hashicorp/raft, Consul, Nomad and Vault. */
+/** Causes of specific messages of hashicorp/raft, Consul, Nomad and Vault. */
 import { type Explanation, namesLeader } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const NOT_A_VOTER: Explanation = {
   mode: 'membership_mistake',
   cause: 'did not start an election, because it is not a voter in its Raft configuration',
-  confirmWith:
-    '`operator raft list-peers`, and whether its node id changed; a server that is still joining logs this too',
+  isAmbiguous: true,
   isResolvedBy: ({ type, details }) => type === 'became_follower' && details.peer !== undefined,
 };
 
 export const CONFLICTING_ADDRESS: Explanation = {
   mode: 'membership_mistake',
   cause: 'saw one node name with two addresses',
-  confirmWith: 'whether two agents share that name, or one agent restarted with a new address',
+  isAmbiguous: true,
 };
 
 export const CONFLICTING_ID: Explanation = {
@@ -34,21 +33,19 @@ export const GOSSIP_KEY: Explanation = {
 export const NO_LEADER: Explanation = {
   mode: 'quorum_loss',
   cause: 'had requests fail because no cluster leader was known',
-  confirmWith:
-    "the servers' logs: whether a majority is running and connected, and for a new cluster whether bootstrap_expect servers have joined",
+  isAmbiguous: true,
 };
 
 export const UDP_PROBES: Explanation = {
   mode: 'network_partition',
   cause: 'reached an agent over TCP, but its UDP probes failed',
-  confirmWith: 'whether the gossip port is open for UDP in both directions',
+  isAmbiguous: true,
 };
 
 export const NO_PEERS: Explanation = {
   mode: 'quorum_loss',
   cause: 'did not start an election, because it has no Raft peers: it has not bootstrapped or joined a cluster yet',
-  confirmWith:
-    'the join addresses, and for a new cluster whether bootstrap_expect servers see each other; a former member logs this if it lost its data directory',
+  isAmbiguous: true,
   isResolvedBy: namesLeader,
 };
 
@@ -56,6 +53,7 @@ export const REJOIN_AGE: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'refused to start, because its last recorded activity is older than server_rejoin_age_max',
-  confirmWith:
+  isAmbiguous: true,
+  safetyCheck:
     'whether the other servers have a leader and the data, before you wipe the data directory as the message suggests; if this server has the only copy, raise server_rejoin_age_max',
 };

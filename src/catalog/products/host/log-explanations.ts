@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of the operating system and language runtimes. */
+/** Causes of specific messages of the operating system and language runtimes. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -37,7 +37,7 @@ export const INOTIFY: Explanation = {
 export const FILE_DESCRIPTORS: Explanation = {
   mode: 'overload',
   cause: 'ran out of file descriptors',
-  confirmWith: 'its limit in /proc/PID/limits, and whether files or connections leak',
+  isAmbiguous: true,
 };
 
 export const CORRUPT_BBOLT: Explanation = {
@@ -49,30 +49,29 @@ export const CORRUPT_BBOLT: Explanation = {
 export const TERMINATED: Explanation = {
   mode: 'node_crash',
   cause: 'exited with status 143, which a JVM or shell returns after SIGTERM',
-  confirmWith:
-    'whether the service was stopped on purpose; systemd reports a failure unless SuccessExitStatus lists 143',
+  isAmbiguous: true,
 };
 
 export const CGROUP_LIMIT: Explanation = {
   mode: 'resource_alarm',
   cause: 'could not create a cgroup, because of a kernel limit and not a full disk',
-  confirmWith: 'the counts in /proc/cgroups, and whether the kernel leaks memory cgroups',
+  isAmbiguous: true,
 };
 
 export const BLOCKED_TASK: Explanation = {
   mode: 'disk_stall',
-  cause: 'had a task blocked in the kernel, usually on disk or network storage, otherwise on a lock or memory reclaim',
-  confirmWith: 'the call trace after that line',
+  cause: 'had a task blocked in the kernel',
+  isAmbiguous: true,
 };
 
 export const TIME_CHANGED: Explanation = {
   mode: 'clock_jump',
   cause: 'had its clock set, by an amount that the line does not give',
-  confirmWith: 'the log of its time synchronization; some hypervisors set the clock every few seconds without harm',
+  isAmbiguous: true,
 };
 
 export const SERVICE_FAILED: Explanation = {
   mode: 'node_crash',
   cause: 'ran a service that exited with a nonzero status',
-  confirmWith: 'the status and the log of that service before this line',
+  isAmbiguous: true,
 };

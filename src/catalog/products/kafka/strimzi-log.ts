@@ -7,23 +7,22 @@ const ROLL_DEFERRED: Explanation = {
   isFinding: true,
   cause:
     'postponed the restart of a Kafka pod, because the restart could take a partition below min.insync.replicas or break the controller quorum',
-  confirmWith:
-    'the KafkaAvailability lines and `kafka-topics --describe` for replicas that are down or behind, or the KRaft quorum; a short wait during a rolling update is normal, and deleting the pod bypasses this check',
+  isAmbiguous: true,
+  safetyCheck: 'whether replicas or controllers are down or behind, because deleting the pod bypasses this check',
 };
 
 const ADMIN_REQUEST_FAILED: Explanation = {
   mode: 'insufficient_evidence',
   isFinding: true,
   cause: 'could not read the configuration of a broker through the Admin API, which delays the rolling update',
-  confirmWith:
-    "that broker's log and readiness, then DNS, network policies and certificates between operator and broker",
+  isAmbiguous: true,
 };
 
 const POD_NOT_READY: Explanation = {
   mode: 'insufficient_evidence',
   isFinding: true,
   cause: 'stopped a rolling update, because a Kafka pod did not become ready',
-  confirmWith: "`kubectl describe pod` and that pod's own log, because the operator log does not show the cause",
+  isAmbiguous: true,
 };
 
 const CONTROLLER_LAST: Explanation = {
@@ -31,7 +30,7 @@ const CONTROLLER_LAST: Explanation = {
   isFinding: 'in_excerpt',
   cause:
     'postponed the active controller until the other Kafka pods are done, which is the normal order of a rolling update',
-  confirmWith: 'the KafkaRoller lines about the other pods, if the update does not finish',
+  isAmbiguous: true,
 };
 
 export const STRIMZI_ROWS: readonly FormatRow[] = [

@@ -1,10 +1,9 @@
-/** Causes and next steps for specific messages of Kubernetes leader election. */
+/** Causes of specific messages of Kubernetes leader election. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 
 export const FORBIDDEN: Explanation = {
   mode: 'auth_failure',
   isFinding: true,
   cause: 'was denied access to its lock by the API server',
-  confirmWith:
-    'whether its service account may get, create and update the Lease; a starting API server can deny this briefly',
+  isAmbiguous: true,
 };

@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of MongoDB. */
+/** Causes of specific messages of MongoDB. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -6,8 +6,7 @@ export const NOT_IN_CONFIG: Explanation = {
   mode: 'membership_mistake',
   isFinding: true,
   cause: 'did not find itself in its replica set configuration',
-  confirmWith:
-    'whether a host in `rs.conf()` resolves to this node and its port; a container can get a new host name, and DNS can lag at startup',
+  isAmbiguous: true,
   isResolvedBy: ({ details }) => details.kind === 'own_state' && details.reason === 'SECONDARY',
 };
 
@@ -19,7 +18,7 @@ export const SET_IDS: Explanation = {
 export const FLOW_CONTROL: Explanation = {
   mode: 'replication_lag',
   cause: 'throttled writes, because the majority commit point stopped advancing',
-  confirmWith: '`rs.status()` for secondaries that are down or behind; with an arbiter, one such secondary is enough',
+  isAmbiguous: true,
 };
 
 export const SET_NAMES: Explanation = {
@@ -43,6 +42,5 @@ export const STORAGE_ENGINE: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'node_crash',
   cause: 'could not open its WiredTiger data files',
-  confirmWith:
-    'the WiredTiger errors around that line: "Operation not permitted" points to the file system or bind mount, and a version error to data from another release',
+  isAmbiguous: true,
 };

@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of MySQL Group Replication. */
+/** Causes of specific messages of MySQL Group Replication. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 
 export const EXTRA_TRANSACTIONS: Explanation = {
@@ -10,14 +10,14 @@ export const EXPELLED: Explanation = {
   mode: 'network_partition',
   replaces: 'membership_mistake',
   cause: 'was expelled, because the group could not reach it in time',
-  confirmWith:
-    "the network, this member's load and any large transaction at that time, and group_replication_member_expel_timeout",
+  isAmbiguous: true,
 };
 
 export const JOIN_FAILED: Explanation = {
   mode: 'network_partition',
   replaces: 'quorum_loss',
   cause: 'could not join its group',
-  confirmWith:
-    'the [GCS] errors before it, and whether any member is ONLINE: if so, the local and seed addresses, the firewall and the IP allowlist; if not, which member has all transactions, because only that one may bootstrap the group',
+  isAmbiguous: true,
+  safetyCheck:
+    'whether any member is ONLINE; if not, which member has all transactions, because only that one may bootstrap the group',
 };

@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of MySQL. */
+/** Causes of specific messages of MySQL. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -28,15 +28,14 @@ export const SHARED_ID: Explanation = {
   mode: 'membership_mistake',
   replaces: 'replica_lost',
   cause: 'could not replicate, because two servers or binlog clients have the same server_id or server_uuid',
-  confirmWith:
-    'both values on the source and on every replica and binlog client; a copied data directory keeps the UUID in auto.cnf',
+  isAmbiguous: true,
 };
 
 export const POSITION_AHEAD: Explanation = {
   mode: 'replica_lost',
   cause: "requested a position beyond the end of its source's binary log",
-  confirmWith:
-    'the configured position, and whether the source crashed with sync_binlog other than 1: the replica may then have transactions that the source lost',
+  isAmbiguous: true,
+  safetyCheck: 'whether the replica has transactions that the source lost in a crash',
 };
 
 export const NEWER_DATA: Explanation = {
@@ -56,7 +55,8 @@ export const TC_LOG: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its transaction coordinator log (tc.log) has an invalid header',
-  confirmWith:
+  isAmbiguous: true,
+  safetyCheck:
     'whether the disk was full or the last start was interrupted; copy the data directory before you remove that file, which records the outcome of prepared transactions',
 };
 
@@ -64,27 +64,26 @@ export const NOT_EMPTY: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'refused to initialize a data directory that is not empty',
-  confirmWith:
-    'its contents before you delete anything: lost+found or the remains of a failed initialization, or real data whose mysql schema is missing',
+  isAmbiguous: true,
+  safetyCheck: 'its contents before you delete anything',
 };
 
 export const BINLOG_NOT_FOUND: Explanation = {
   mode: 'replication_lag',
   replaces: 'replica_lost',
   cause: "requested a binary log that is not in its source's index",
-  confirmWith:
-    '`SHOW BINARY LOGS` on the source: the file was purged, or its name is misspelled or belongs to another source',
+  isAmbiguous: true,
 };
 
 export const SEMAPHORE_WAIT: Explanation = {
   mode: 'overload',
   replaces: 'deadlock',
   cause: 'had threads wait a long time for an internal InnoDB latch, not for a row lock',
-  confirmWith: 'the thread that holds the latch in the following lines, and the disk latency',
+  isAmbiguous: true,
 };
 
 export const PAGE_CLEANER: Explanation = {
   mode: 'disk_stall',
-  cause: 'flushed dirty pages slowly, which a write burst, a slow disk or a paused machine can cause',
-  confirmWith: 'the disk latency and the write load at that time',
+  cause: 'flushed dirty pages slowly',
+  isAmbiguous: true,
 };

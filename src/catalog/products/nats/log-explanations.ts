@@ -1,9 +1,9 @@
-/** Causes and next steps for specific messages of NATS. */
+/** Causes of specific messages of NATS. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 
 export const RESOURCE_LIMIT: Explanation = {
   mode: 'disk_full_quota',
-  cause: 'reached a configured JetStream limit on storage or memory; the disk need not be full',
+  cause: 'reached a configured JetStream limit on storage or memory',
 };
 
 export const ORPHANED_STREAM: Explanation = {
@@ -14,13 +14,11 @@ export const ORPHANED_STREAM: Explanation = {
 export const SLOW_CONSUMER: Explanation = {
   mode: 'overload',
   cause: 'could not deliver messages to a connection as fast as they were published',
-  confirmWith: 'the subscriber, route or network of the connection in the line',
+  isAmbiguous: true,
 };
 
 export const DISABLED: Explanation = {
   mode: 'disk_error',
-  cause:
-    'disabled JetStream after a failed Raft write; since 2.9.16 that means a full disk, and before that any write error',
-  confirmWith:
-    'the "Critical write error" just before it, the server version, and the free space and inodes of store_dir',
+  cause: 'disabled JetStream after a failed Raft write',
+  isAmbiguous: true,
 };

@@ -1,11 +1,11 @@
-/** Causes and next steps for specific messages of Patroni. */
+/** Causes of specific messages of Patroni. */
 import { type Explanation, namesLeader } from '../../../engines/logs/event.ts';
 
 export const NO_LEADER: Explanation = {
   mode: 'no_failover',
   replaces: 'quorum_loss',
   cause: 'found that no member held the leader lock',
-  confirmWith: '`patronictl list`, and the reason that each member logs for not promoting',
+  isAmbiguous: true,
   isResolvedBy: (event) => namesLeader(event) || event.details.kind === 'cluster_bootstrap',
 };
 
@@ -13,16 +13,17 @@ export const LAGGING: Explanation = {
   mode: 'no_failover',
   isFinding: true,
   cause: 'did not promote itself, because it lags by more than maximum_lag_on_failover',
-  confirmWith:
+  isAmbiguous: true,
+  safetyCheck:
     'the lag of every replica in `patronictl list`; a manual failover loses the WAL that the candidate lacks',
 };
 
 export const AWAITING_BOOTSTRAP: Explanation = {
   mode: 'no_failover',
   isFinding: true,
-  cause:
-    'has no data and waits for a leader, because the cluster is already initialized in the coordination store, another member is bootstrapping it, or this member may not',
-  confirmWith: 'whether another member or volume still has the data, before you remove the cluster from the store',
+  cause: 'has no data and waits for a leader',
+  isAmbiguous: true,
+  safetyCheck: 'whether another member or volume still has the data, before you remove the cluster from the store',
 };
 
 export const SYSTEM_ID: Explanation = {
@@ -34,33 +35,32 @@ export const NOT_HEALTHIEST: Explanation = {
   mode: 'no_failover',
   isFinding: true,
   cause: 'did not promote itself, because it did not qualify as the healthiest member',
-  confirmWith:
-    'whether another member took over; if none did, the lag against maximum_lag_on_failover, nofailover tags and synchronous_mode',
+  isAmbiguous: true,
 };
 
 export const UNREADABLE_SYSTEM_ID: Explanation = {
   mode: 'configuration_mistake',
   isFinding: true,
   cause: 'could not read the system identifier of its data directory, which may still belong to this cluster',
-  confirmWith: 'whether `pg_controldata` from bin_dir can read data_dir, and whether a base backup was interrupted',
+  isAmbiguous: true,
 };
 
 export const PRIMARY_ALIVE: Explanation = {
   mode: 'stale_leader',
   isFinding: true,
   cause: 'did not promote itself, because another member still ran as primary without the leader lock',
-  confirmWith:
-    "that member's Patroni log: why it lost the lock, and whether it then took the lock again or demoted itself",
+  isAmbiguous: true,
 };
 
 export const PAUSED: Explanation = {
   mode: 'stale_leader',
   cause: 'kept running as primary without the leader lock, because Patroni is paused',
-  confirmWith: 'whether maintenance mode is intended, and whether another member is also a primary',
+  isAmbiguous: true,
+  safetyCheck: 'whether maintenance mode is intended, and whether another member is also a primary',
 };
 
 export const OLD_TIMELINE: Explanation = {
   mode: 'replication_lag',
   cause: 'rejected a failover candidate whose timeline is older than that of the cluster, or unknown',
-  confirmWith: "that member's PostgreSQL log: whether it is still catching up, or has diverged",
+  isAmbiguous: true,
 };

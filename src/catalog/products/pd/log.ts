@@ -11,7 +11,7 @@ const LATE_UPDATE: Explanation = {
   mode: 'process_pause',
   replaces: 'timestamp_oracle_fallback',
   cause: 'advanced its timestamp oracle late, or its clock jumped forward',
-  confirmWith: 'the write latency of its embedded etcd, its CPU load, and its time synchronization',
+  isAmbiguous: true,
 };
 
 export const log: LogLines = {

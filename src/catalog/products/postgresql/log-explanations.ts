@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of PostgreSQL. */
+/** Causes of specific messages of PostgreSQL. */
 import { type Explanation, isReplicating } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -24,8 +24,8 @@ export const NO_HBA_ENTRY: Explanation = {
 
 export const BACKEND_KILLED: Explanation = {
   mode: 'node_crash',
-  cause: 'had a server process killed by signal 9, which ends all sessions',
-  confirmWith: "the kernel log for the OOM killer, and the container's memory limit",
+  cause: 'had a server process killed by signal 9',
+  isAmbiguous: true,
 };
 
 export const SLOT_INVALIDATED: Explanation = {
@@ -36,27 +36,26 @@ export const SLOT_INVALIDATED: Explanation = {
 export const SLOT_MISSING: Explanation = {
   mode: 'replica_lost',
   cause: 'reported that a requested replication slot does not exist',
-  confirmWith:
-    'primary_slot_name, and pg_replication_slots on the upstream server; PostgreSQL does not copy physical slots to a standby',
+  isAmbiguous: true,
   isResolvedBy: isReplicating,
 };
 
 export const UNREPLICATED_COMMIT: Explanation = {
   mode: 'replica_lost',
   cause: 'committed a transaction locally, but its wait for a synchronous standby was canceled',
-  confirmWith: 'whether pg_stat_replication has the standbys that synchronous_standby_names requires',
+  isAmbiguous: true,
 };
 
 export const CONNECTION_LIMIT: Explanation = {
   mode: 'overload',
   cause: 'refused connections, because it reached max_connections',
-  confirmWith: 'pg_stat_activity for idle sessions, and the total size of the connection pools',
+  isAmbiguous: true,
 };
 
 export const SERIALIZATION: Explanation = {
   mode: 'deadlock',
-  cause: 'aborted a transaction with a serialization failure, which is expected under REPEATABLE READ and SERIALIZABLE',
-  confirmWith: 'whether the application retries the whole transaction',
+  cause: 'aborted a transaction with a serialization failure',
+  isAmbiguous: true,
 };
 
 export const SYSTEM_ID: Explanation = {
@@ -92,7 +91,8 @@ export const PID_FILE: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'could not start, because its lock file names a running process',
-  confirmWith:
+  isAmbiguous: true,
+  safetyCheck:
     'whether the PID in the HINT line is a PostgreSQL server; the file is stale only if no server uses that directory or socket',
 };
 
@@ -112,14 +112,13 @@ export const RECOVERY_CONFLICT: Explanation = {
   mode: 'deadlock',
   isFinding: 'in_excerpt',
   cause: 'canceled a query on a standby, because it conflicted with WAL replay',
-  confirmWith:
-    'the DETAIL line: hot_standby_feedback prevents conflicts over removed rows but can bloat the primary, and a higher max_standby_streaming_delay allows more lag',
+  isAmbiguous: true,
 };
 
 export const UPSTREAM_BEHIND: Explanation = {
   mode: 'data_divergence',
   isResolvedBy: isReplicating,
   cause: 'could not replicate, because its upstream server is on an older timeline',
-  confirmWith:
-    'whether primary_conninfo names the current primary, and whether this server was promoted or read a stray history file from the archive; a cascading standby logs this until its upstream has followed a failover',
+  isAmbiguous: true,
+  safetyCheck: 'which server is the current primary, and whether this one was promoted',
 };

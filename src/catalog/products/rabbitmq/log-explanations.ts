@@ -1,4 +1,4 @@
-/** Causes and next steps for specific messages of RabbitMQ. */
+/** Causes of specific messages of RabbitMQ. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
@@ -15,8 +15,7 @@ export const DISK_ALARM: Explanation = {
 export const WAITING_FOR_TABLES: Explanation = {
   mode: 'quorum_loss',
   cause: 'waited at startup for the nodes that were still running when it stopped',
-  confirmWith:
-    'whether those nodes are starting too; a StatefulSet with podManagementPolicy OrderedReady can prevent that',
+  isAmbiguous: true,
 };
 
 export const INCONSISTENT_CLUSTER: Explanation = {
@@ -33,7 +32,7 @@ export const WAL_CHECKSUM: Explanation = {
   mode: 'disk_error',
   replaces: 'data_divergence',
   cause: 'found a record with a bad checksum in its Raft write-ahead log',
-  confirmWith: 'whether the node then started, because a crash can leave the last record incomplete',
+  isAmbiguous: true,
 };
 
 export const PARTIAL_PARTITION: Explanation = {
@@ -51,8 +50,7 @@ export const ACK_TIMEOUT: Explanation = {
   mode: 'configuration_mistake',
   isFinding: 'in_excerpt',
   cause: 'closed a channel, because a consumer did not acknowledge a delivery within consumer_timeout',
-  confirmWith:
-    'whether the consumer acknowledges every delivery, and how long it takes to process all prefetched messages',
+  isAmbiguous: true,
 };
 
 export const MISSED_HEARTBEATS: Explanation = {
@@ -60,5 +58,5 @@ export const MISSED_HEARTBEATS: Explanation = {
   replaces: 'insufficient_evidence',
   isFinding: 'in_excerpt',
   cause: 'closed the connection of a client that sent no heartbeats',
-  confirmWith: 'whether that client blocks its I/O thread or was stopped, and the network and proxies in between',
+  isAmbiguous: true,
 };

@@ -1,10 +1,10 @@
-/** Causes and next steps for specific messages of Redis Cluster. */
+/** Causes of specific messages of Redis Cluster. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 
 export const CLUSTER_DOWN: Explanation = {
   mode: 'quorum_loss',
   cause: 'marked the cluster as down: a hash slot has no working master, or a majority of the masters is unreachable',
-  confirmWith: '`CLUSTER NODES` for failed masters without a promoted replica, and for unassigned slots',
+  isAmbiguous: true,
 };
 
 export const REPLICA_TOO_OLD: Explanation = {
@@ -12,7 +12,8 @@ export const REPLICA_TOO_OLD: Explanation = {
   isFinding: true,
   cause:
     'did not start a failover, because it was disconnected from its master for longer than cluster-replica-validity-factor allows',
-  confirmWith:
+  isAmbiguous: true,
+  safetyCheck:
     'whether the master can be restarted with its data; a forced failover loses the writes that this replica lacks',
 };
 

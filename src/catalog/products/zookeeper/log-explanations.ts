@@ -1,18 +1,19 @@
-/** Causes and next steps for specific messages of ZooKeeper. */
+/** Causes of specific messages of ZooKeeper. */
 import type { Explanation } from '../../../engines/logs/event.ts';
 import { PREVENTS_STARTUP } from '../log-causes.ts';
 
 export const CONNECTION_LIMIT: Explanation = {
   mode: 'overload',
   cause: 'refused connections from one address that reached maxClientCnxns',
-  confirmWith: 'whether that client leaks connections, or many clients share the address',
+  isAmbiguous: true,
 };
 
 export const NO_SNAPSHOT: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'configuration_mistake',
   cause: 'refused to start, because it found transaction logs but no snapshot',
-  confirmWith:
+  isAmbiguous: true,
+  safetyCheck:
     'whether dataDir and dataLogDir are both on persistent volumes; snapshot.trust.empty is only for an upgrade from 3.4, which may have written no snapshot',
 };
 
@@ -20,13 +21,13 @@ export const REQUEST_TOO_LARGE: Explanation = {
   mode: 'configuration_mistake',
   isFinding: 'in_excerpt',
   cause: 'closed a connection whose request exceeded jute.maxbuffer',
-  confirmWith:
-    'the length in the line: 1195725856 is an HTTP GET, and a length near the limit is a large znode, transaction or set of watches',
+  isAmbiguous: true,
 };
 
 export const HIGHER_EPOCH: Explanation = {
   mode: 'stale_leader',
   cause: 'could not follow the leader, because it has already accepted a higher epoch',
-  confirmWith:
+  isAmbiguous: true,
+  safetyCheck:
     'whether the other servers lost their data or were restored from a backup, before you reset this one: it may have the latest data',
 };
