@@ -1,11 +1,14 @@
 /** Outlines for requests that no runbook fits. */
 
+import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import type { PlanRequest } from '../../src/engines/recovery/plan-recovery.ts';
 import { escalateIfAllDown } from '../../src/engines/recovery/plan-recovery.ts';
+import { SCENARIO_CONDITIONS } from '../../src/engines/recovery/scenarios.ts';
 import type { UnresolvedScenario } from './read-scenario.ts';
+import { isSingleNode, READ_ONLY_CAUSES } from './read-scenario.ts';
 import { scenarioChoices } from './scenario-choices.ts';
 import type { RecoveryReport } from './schema.ts';
-import { manualSentence } from './scope.ts';
+import { manualSentence, scenarioPreconditions } from './scope.ts';
 
 /** A rebuild of every node would discard every copy. */
 export function noHealthyCopyReport(request: PlanRequest): RecoveryReport {
@@ -45,10 +48,16 @@ const NOT_ASSESSED = 'Not assessed, because no runbook was selected.';
 
 export function noRunbookReport(request: PlanRequest, reason: string): RecoveryReport {
   const scenario = escalateIfAllDown(request.scenario, request.topology);
+  // The safety rules of a scenario also apply to the manual's procedure, but they assume a cluster.
+  const isCluster = !isSingleNode(request);
+  const generic = RUNBOOK_LIBRARY.generic.runbooks.find((each) => isCluster && each.scenario === scenario);
   return reportOf(request, {
     summary: `${reason} ${manualSentence(request.system, scenario)}`,
     scenario,
-    never: NEVER,
+    preconditions: isCluster
+      ? [...scenarioPreconditions(request.system, scenario), ...(generic?.preconditions ?? [])]
+      : [],
+    never: [...(generic?.never ?? []), ...NEVER],
     data_loss: NOT_ASSESSED,
     outline: [
       'Find out which copy is newest, and back up the data of the affected nodes.',
@@ -77,27 +86,25 @@ function readOnlyReport(request: Request): RecoveryReport {
       'Read-only is a symptom, and the runbook for the wrong cause can lose data. Check for a full disk, a client connected to a replica, a lost quorum, and an unreachable coordination service or lost metadata in it. Then call plan_recovery with the cause, or pass the logs to interpret_logs.',
     scenario: 'read-only',
     never: ['Do not force a node to accept writes, or rebuild one, before the cause is known.'],
-    data_loss: 'None; these checks change nothing.',
-    outline: [
-      'Check free disk space, quotas and alarms on every node. If one is exhausted, use scenario disk-full.',
-      'Check whether another node accepts writes. If so, the client is connected to a replica, as after a failover: reconnect it to the primary.',
-      'If the product uses a coordination service (ZooKeeper, ClickHouse Keeper, etcd, Consul), check that the service has a leader and that the nodes reach it. If it has no leader, call plan_recovery for that service.',
-      'If that service is healthy, check that it still has the metadata of this cluster.',
-      'If the nodes vote among themselves, count those that are up. Without a majority, use scenario quorum-lost.',
-    ],
+    data_loss: NOT_ASSESSED,
+    outline: READ_ONLY_CAUSES.map((scenario) => `${scenario}: ${SCENARIO_CONDITIONS[scenario]}.`),
   });
 }
 
 type Content = Pick<RecoveryReport, 'summary' | 'scenario' | 'never' | 'data_loss'> & {
   readonly outline: readonly string[];
+  readonly preconditions?: string[];
 };
 
-function reportOf({ deployment = 'unknown' }: Request, { summary, outline, ...content }: Content): RecoveryReport {
+function reportOf(
+  { deployment = 'unknown' }: Request,
+  { summary, outline, preconditions = [], ...content }: Content,
+): RecoveryReport {
   return {
     summary: `No commands. ${summary}`,
     ...content,
     deployment,
-    preconditions: [],
+    preconditions,
     steps: [],
     outline: outline.map((line, index) => `${index + 1}. ${line}`),
     evidence: [],

@@ -20,7 +20,7 @@ import { attempt, fail } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { unresolvedReport } from './fixed-outlines.ts';
 import { lacksSingleNodeRunbook, outlineReport, rebuildsEveryNode } from './outline.ts';
-import { CORRUPT_NODE, readScenario } from './read-scenario.ts';
+import { readScenario } from './read-scenario.ts';
 import type { RecoveryReport, RecoveryRequest } from './schema.ts';
 import { manualSentence, scenarioPreconditions } from './scope.ts';
 import { unusedArgumentNotes } from './unused-arguments.ts';
@@ -32,13 +32,13 @@ export function handlePlanRecovery({ topology, ...given }: RecoveryRequest): Rec
   const planRequest = { ...request, scenario: reading.scenario };
   const { basis } = reading;
   const planned = attempt(() => outlineReport(planRequest) ?? runbookReport(planRequest, topology));
-  const unconfirmed = (candidates: readonly Scenario[], advice?: string): RecoveryReport =>
-    unresolvedReport(request, { reason: 'unconfirmed', candidates: [...new Set(candidates)], advice });
+  const unconfirmed = (candidates: readonly Scenario[]): RecoveryReport =>
+    unresolvedReport(request, { reason: 'unconfirmed', candidates: [...new Set(candidates)] });
   if (!planned.ok) {
     // A topology that contradicts a guess is not the caller's error.
     const isWrongGuess = basis !== 'name' && basis !== 'topology' && planned.failure.path === 'topology.affected';
     if (!isWrongGuess) return fail(planned.failure.code, planned.failure);
-    return unconfirmed([reading.scenario, ...OUTAGES], basis === 'symptom' ? CORRUPT_NODE : undefined);
+    return unconfirmed([reading.scenario, ...OUTAGES]);
   }
   const report = planned.value;
   const scenario = report.scenario as Scenario;

@@ -81,3 +81,14 @@ test.each([
 ])('%s %s has a precondition that rules out the other situation', async (system, scenario, expected) => {
   expect((await resultOf({ system, scenario })).preconditions.join()).toMatch(expected);
 });
+
+test.each([
+  ['kafka', 'disk-full', /Do not delete log/],
+  ['galera', 'split-brain', /before one is fenced/],
+])('%s %s gets the manual and the safety rules instead of generic commands', async (system, scenario, rule) => {
+  const { summary, steps, never } = await resultOf({ system, scenario });
+  expect(summary).toMatch(/There is no runbook.*https:/);
+  expect(steps).toEqual([]);
+  expect(never.join()).toMatch(rule);
+  expect((await resultOf({ system: 'generic', scenario })).steps).not.toEqual([]);
+});

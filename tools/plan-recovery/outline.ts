@@ -32,7 +32,10 @@ function reasonToDecline(request: PlanRequest): string | undefined {
   const { code, path, message } = plan.failure;
   if (message === JOINED_NAMES)
     return 'A node name contains a comma, so the number of nodes is unclear: list each node separately in topology.nodes.';
-  if (path === 'scenario') return otherDeployment;
+  if (path === 'scenario')
+    return product.runbooks.some(({ scenario }) => scenario === request.scenario)
+      ? otherDeployment
+      : `There is no runbook for ${request.scenario} of ${product.title}${deployment === undefined ? '' : ` under ${deployment}`}.`;
   if (path === 'system' || path === 'deployment')
     return `${otherDeployment} Commands exist for deployment ${formatList(Object.keys(product.deployments), 'or')}.`;
   if (path === 'version' && /\d/.test(version ?? ''))

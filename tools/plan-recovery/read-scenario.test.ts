@@ -65,8 +65,9 @@ test.each<[object, string]>([
   [{ system: 'etcd', scenario: 'upgrade failed', topology: ONE_OF_THREE }, 'No runbook matches'],
   [{ system: 'nomad', scenario: 'corrupt node' }, 'suggests several runbooks'],
   [{ system: 'etcd', scenario: 'walpb: crc mismatch after a power failure', topology: { nodes: ['a'] } }, 'no peer'],
+  [{ system: 'kafka', scenario: 'under-replicated partitions' }, 'no runbook for node-slow'],
   [{ system: 'kafka', scenario: 'Found a corrupted index file' }, 'no runbook of its own'],
-  [{ system: 'kafka', scenario: 'disk-full', deployment: 'strimzi' }, 'another deployment'],
+  [{ system: 'kafka', scenario: 'disk-full', deployment: 'strimzi' }, 'Kafka under strimzi'],
   [{ system: 'zookeeper', scenario: 'Unable to load database: No snapshot found' }, 'no runbook of its own'],
   [{ system: 'consul', scenario: 'all-down', version: '0.6' }, 'There is no runbook'],
   [{ system: 'etcd', scenario: 'quorum-lost', version: '2.3.7' }, 'There is no runbook'],
@@ -86,7 +87,6 @@ test.each<[object, object]>([
   [{ system: 'etcd', scenario: 'c died last night', topology: ONE_OF_THREE }, { scenario: 'member-lost' }],
   [{ system: 'etcd', scenario: 'etcd is down', topology: { nodes: THREE, affected: THREE } }, { scenario: 'all-down' }],
   [{ system: 'etcd', scenario: 'lost quorum' }, { scenario: 'quorum-lost' }],
-  [{ system: 'kafka', scenario: 'under-replicated partitions' }, { scenario: 'node-slow' }],
   [
     { system: 'etcd', scenario: 'two nodes died', topology: { nodes: ['a', 'b', 'c'], affected: ['a', 'b'] } },
     { scenario: 'quorum-lost' },
@@ -172,7 +172,7 @@ test('an unmatched description lists every scenario with its meaning, and each c
   const choices = outline.map((line) => /^\d+\. ([a-z-]+)(?: \((.*)\))?: \w.*\.$/.exec(line) ?? []);
   expect(choices.map(([, scenario = '']) => scenario).toSorted()).toEqual(ALL_SCENARIOS.toSorted());
   for (const [, scenario, coverage] of choices)
-    expect((await resultOf({ ...request, scenario })).steps.length === 0, scenario).toBe(coverage === 'outline only');
+    expect((await resultOf({ ...request, scenario })).steps.length === 0, scenario).toBe(coverage === 'no runbook');
 });
 
 test.each<[object, string]>([

@@ -29,13 +29,9 @@ export interface UnresolvedScenario {
   /** `read-only` is a symptom whose causes need opposite procedures. */
   readonly reason: 'managed-service' | 'read-only' | 'known-problem' | 'unconfirmed';
   readonly candidates: readonly Scenario[];
-  readonly advice?: string | undefined;
 }
 
-const READ_ONLY_CAUSES: readonly Scenario[] = ['quorum-lost', 'disk-full', 'partition', 'split-brain'];
-
-export const CORRUPT_NODE =
-  'If the other nodes are healthy, copy the data of the corrupt node and rebuild it from them; do not delete single log files to make it start. If they are not, wipe nothing: it may have the only copy.';
+export const READ_ONLY_CAUSES: readonly Scenario[] = ['quorum-lost', 'disk-full', 'partition', 'split-brain'];
 
 /** A name with a comma may stand for several nodes. */
 export function isSingleNode({ topology }: Pick<Request, 'topology'>): boolean {
@@ -53,7 +49,7 @@ export function readScenario(request: Request): ResolvedScenario | UnresolvedSce
   if (named !== undefined) return { scenario: named, basis: 'name' };
   if (symptom?.conclusive?.test(slug) && symptom.scenario !== undefined) {
     return symptom.scenario === 'replica-diverged' && isLeaderAffected(request) && !isSingleNode(request)
-      ? { reason: 'unconfirmed', candidates: ['leader-corrupted', 'member-lost'], advice: CORRUPT_NODE }
+      ? { reason: 'unconfirmed', candidates: ['leader-corrupted', 'member-lost'] }
       : { scenario: symptom.scenario, basis: 'symptom' };
   }
   if (symptom?.scenario !== undefined) return chooseCandidate(request, [symptom.scenario]);
@@ -96,9 +92,8 @@ function chooseCandidate(request: Request, candidates: readonly Scenario[]): Res
   const isNodeFailure = candidates.every((each) => OUTAGES.includes(each) || REBUILDS.includes(each));
   if (first !== undefined && isSingleNode(request) && isNodeFailure)
     return { scenario: candidates.find((each) => REBUILDS.includes(each)) ?? 'all-down', basis: 'keywords' };
-  const isCorruptMember = first === 'leader-corrupted' && !isSingleNode(request);
   return first === undefined || others.length > 0
-    ? { reason: 'unconfirmed', candidates, advice: isCorruptMember ? CORRUPT_NODE : undefined }
+    ? { reason: 'unconfirmed', candidates }
     : { scenario: first, basis: 'keywords' };
 }
 

@@ -3,7 +3,7 @@
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
 import { resolveDeployment } from '../../src/engines/recovery/deployments.ts';
 import type { PlanRequest } from '../../src/engines/recovery/plan-recovery.ts';
-import { ALL_SCENARIOS, SCENARIO_CONDITIONS, type Scenario } from '../../src/engines/recovery/scenarios.ts';
+import { ALL_SCENARIOS, REBUILDS, SCENARIO_CONDITIONS, type Scenario } from '../../src/engines/recovery/scenarios.ts';
 import { type SelectedRunbook, selectRunbook } from '../../src/engines/recovery/select-runbook.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
@@ -19,10 +19,11 @@ interface Choice {
 }
 
 const SUMMARIZED_CANDIDATES_MAX = 4;
+const REBUILD_WARNING = 'Unless another node has a healthy copy, wipe nothing.';
 
 export function scenarioChoices(
   request: Request,
-  { reason, candidates, advice }: UnresolvedScenario,
+  { reason, candidates }: UnresolvedScenario,
 ): { readonly summary: string; readonly outline: readonly string[] } {
   const { system } = request;
   const choiceOf = (scenario: Scenario): Choice => ({
@@ -41,6 +42,7 @@ export function scenarioChoices(
       ? `This problem has no runbook of its own. ${manualSentence(system)}`
       : questionOf(candidates);
   const [only] = suggested.length === 1 ? suggested : [];
+  const warning = candidates.some((each) => REBUILDS.includes(each)) ? REBUILD_WARNING : undefined;
   const isUnmatched = reason !== 'known-problem' && candidates.length === 0;
   // Numbered lines for unrelated scenarios would read as the steps of the advice.
   const otherLines = isUnmatched
@@ -50,7 +52,7 @@ export function scenarioChoices(
         .map(lineOf)
     : [`For another problem, set scenario to ${formatList(others, 'or')}.`];
   return {
-    summary: joinSentences([advice, question, ...(only === undefined ? [] : procedureOf(only))]),
+    summary: joinSentences([warning, question, ...(only === undefined ? [] : procedureOf(only))]),
     outline: [
       ...suggested.map((choice) => joinSentences([lineOf(choice), ...(only === undefined ? procedureOf(choice) : [])])),
       ...otherLines,
@@ -65,7 +67,7 @@ function runbookOf({ system, deployment }: Request, scenario: Scenario): Selecte
   return selected.ok ? selected.value : undefined;
 }
 
-const COVERAGE_LABELS = ['', ' (generic runbook)', ' (outline only)'];
+const COVERAGE_LABELS = ['', ' (generic runbook)', ' (no runbook)'];
 
 function coverageOf({ selected }: Choice): number {
   return selected === undefined ? 2 : Number(selected.isGeneric);

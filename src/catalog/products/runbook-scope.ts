@@ -1,7 +1,7 @@
 /** Describes the requests to which the runbooks of a product apply. */
 
 import type { Execution } from '../../engines/recovery/runbook.ts';
-import { REBUILDS, type Scenario } from '../../engines/recovery/scenarios.ts';
+import type { Scenario } from '../../engines/recovery/scenarios.ts';
 
 export interface RunbookScope {
   /** The runbooks that `npm run e2e -- recovery` follows. After changing their commands, run it again or remove them. */
@@ -55,11 +55,3 @@ export const NO_SPACE: Symptom = {
   conclusive: /^(?!.*shared-memory).*no-space-left/,
   scenario: 'disk-full',
 };
-
-/** For products whose emptied node does not rejoin by starting, as the generic runbooks assume. */
-export const MANUAL_REJOIN = Object.fromEntries(
-  REBUILDS.map((scenario) => [
-    scenario,
-    "You replace the last step with the manual's procedure for removing a member and adding it again.",
-  ]),
-);

@@ -3,8 +3,7 @@
  *
  * The procedures are data (each product's `recovery.yaml`): they are selected by scenario, filtered by version and
  * filled in for the nodes. If the version matters but is unknown, the steps for all versions are returned, each labeled
- * with its version range. A product without a runbook for the scenario gets the generic one, with its own service,
- * ports and checks.
+ * with its version range. `select-runbook.ts` decides whether a generic runbook can replace a missing one.
  */
 
 import { assembleCluster, type Cluster, type ClusterNode, type Groups, type Topology } from './cluster.ts';

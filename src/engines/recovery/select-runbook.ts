@@ -3,7 +3,7 @@ import { fail, renderReceived } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type { DeployedSystem } from './deployments.ts';
 import type { Runbook, RunbookStep, SystemRunbooks } from './runbook.ts';
-import type { Scenario } from './scenarios.ts';
+import { OUTAGES, type Scenario } from './scenarios.ts';
 
 export interface SelectedRunbook {
   readonly runbook: Runbook;
@@ -24,12 +24,31 @@ function findRunbook({ system, name }: DeployedSystem, scenario: string): Runboo
   return system.runbooks.find((each) => each.scenario === scenario && each.deployments.includes(name));
 }
 
-/** Generic runbooks assume services on machines. Operators and Helm charts need product-specific runbooks. */
+/**
+ * A product gets a generic runbook only if that consists of the product's own commands: a lossless restart, or a rebuild
+ * that ends with its procedure for replacing a node.
+ */
+export function fitsProduct(
+  { scenario, deployments, rebuild }: Runbook,
+  system: SystemRunbooks,
+  deployment: string,
+): boolean {
+  if (!deployments.includes(deployment)) return false;
+  if (system.id === 'generic' || RESTARTS.includes(scenario)) return true;
+  return rebuild !== undefined && replacementOf(system, deployment) !== undefined;
+}
+
+const RESTARTS: readonly string[] = [...OUTAGES, 'shards-unavailable'];
+
+function replacementOf({ runbooks }: SystemRunbooks, deployment: string): Runbook | undefined {
+  return runbooks.find(({ replacesNode, deployments }) => replacesNode && deployments.includes(deployment));
+}
+
 function genericRunbook(generic: SystemRunbooks, { system, name }: DeployedSystem, scenario: Scenario): Runbook {
-  const runbook = generic.runbooks.find((each) => each.scenario === scenario);
-  invariant(runbook !== undefined, `there is no generic runbook for ${scenario}`);
-  if (runbook.deployments.includes(name)) return runbook;
-  const available = [...system.runbooks, ...generic.runbooks]
+  const fitting = generic.runbooks.filter((each) => fitsProduct(each, system, name));
+  const runbook = fitting.find((each) => each.scenario === scenario);
+  if (runbook !== undefined) return runbook;
+  const available = [...system.runbooks, ...fitting]
     .filter(({ deployments }) => deployments.includes(name))
     .map((each) => each.scenario);
   return fail('input/invalid', {
@@ -50,7 +69,7 @@ function stepsOf(deployed: DeployedSystem, { steps, continuesWith, dataLoss }: R
 
 /** Returns the steps that rebuild the affected nodes after a generic runbook. */
 function rebuildOf({ system, name }: DeployedSystem, { rebuild = [], dataLoss }: Runbook): readonly RunbookStep[] {
-  const own = system.runbooks.find(({ replacesNode, deployments }) => replacesNode && deployments.includes(name));
+  const own = replacementOf(system, name);
   return rebuild.length === 0 || own === undefined ? rebuild : replacementSteps(own, rebuild[0]?.loses ?? dataLoss);
 }
 

@@ -1,4 +1,4 @@
-# Runbooks for any replicated system. A product without its own runbook for a scenario uses these, with its own service, ports and checks. Here those
+# Runbooks for any replicated system. A named product uses only the restarts and rebuilds (select-runbook.ts), with its own service and checks. Here those
 # are required shell variables, so the commands fail if they are unset.
 hasVotingNodes: true
 settings:

@@ -28,8 +28,7 @@ export const runbookScope: RunbookScope = {
     'split-brain': 'The sides have different cluster ids.',
     'replica-diverged': 'The log files of the broker are unusable, and every partition on it may be erased.',
     'shards-unavailable': 'The partitions have no leader, and are not merely under-replicated.',
-    'transaction-blocked':
-      'The blocked transaction is not a hanging Kafka transaction, which these steps do not abort.',
+    'transaction-blocked': 'The blocked transaction is not a hanging Kafka transaction.',
     'cluster-id-mismatch': 'The volume and the ZooKeeper or controller addresses of the rejected broker are correct.',
   },
 };

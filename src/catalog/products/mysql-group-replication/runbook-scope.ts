@@ -1,10 +1,9 @@
-import { ASYNCHRONOUS_REPLICA, MANUAL_REJOIN, type RunbookScope, SQL_DEADLOCK } from '../runbook-scope.ts';
+import { ASYNCHRONOUS_REPLICA, type RunbookScope, SQL_DEADLOCK } from '../runbook-scope.ts';
 
 export const runbookScope: RunbookScope = {
   symptoms: [ASYNCHRONOUS_REPLICA, SQL_DEADLOCK],
   withoutPeers: ['disk-full', 'all-down'],
   preconditions: {
-    ...MANUAL_REJOIN,
     'all-down': 'No server is ONLINE; otherwise use scenario quorum-lost or member-lost.',
     'quorum-lost': 'A server is ONLINE; otherwise use scenario all-down.',
   },

@@ -1,4 +1,5 @@
 /** Generates the plan for every combination of product, deployment, scenario and version. */
+import { fitsProduct } from '../select-runbook.ts';
 import { RUNBOOK_LIBRARY } from '../../../catalog/products/runbook-library.ts';
 import { productsWith } from '../../../catalog/products/catalog.ts';
 import { planRecovery, type RecoveryPlan } from '../plan-recovery.ts';
@@ -20,21 +21,21 @@ export function everyPlan(): readonly NamedPlan[] {
 }
 
 function allPlans(): readonly NamedPlan[] {
-  return productsWith('recovery').flatMap(({ id, versions, deployments, runbooks }) =>
-    Object.keys(deployments).flatMap((deployment) =>
+  return productsWith('recovery').flatMap((system) =>
+    Object.keys(system.deployments).flatMap((deployment) =>
       (Object.keys(SCENARIOS) as Scenario[])
         .filter(
           (scenario) =>
-            deployment === 'systemd' ||
-            [...runbooks, ...RUNBOOK_LIBRARY.generic.runbooks].some(
-              (each) => each.scenario === scenario && each.deployments.includes(deployment),
+            system.runbooks.some((each) => each.scenario === scenario && each.deployments.includes(deployment)) ||
+            RUNBOOK_LIBRARY.generic.runbooks.some(
+              (each) => each.scenario === scenario && fitsProduct(each, system, deployment),
             ),
         )
         .flatMap((scenario) =>
-          [undefined, ...versions].map((version) => ({
-            ...planRecovery({ system: id, scenario, version, deployment }, RUNBOOK_LIBRARY),
-            name: `${id} ${scenario}, ${deployment}, ${version ?? 'any version'}`,
-            system: id,
+          [undefined, ...system.versions].map((version) => ({
+            ...planRecovery({ system: system.id, scenario, version, deployment }, RUNBOOK_LIBRARY),
+            name: `${system.id} ${scenario}, ${deployment}, ${version ?? 'any version'}`,
+            system: system.id,
             scenario,
             deployment,
           })),
