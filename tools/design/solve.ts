@@ -6,6 +6,7 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
+import { isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution } from '../../src/runtime/schemas/solution.ts';
 import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
@@ -26,7 +27,7 @@ import { groupEvidence } from './solution/group-evidence.ts';
 import { nextCalls, nextSteps } from './solution/next-steps.ts';
 import { estimatePerformance } from './solution/performance.ts';
 import type { Plan, SolveContext } from './solution/plan.ts';
-import { productSolution } from './solution/product-solution.ts';
+import { declinedSolution, productSolution } from './solution/product-solution.ts';
 import { formalProof, proofText } from './solution/proof.ts';
 import type { ReplicaGroup } from './solution/replica-group.ts';
 import type { Requirements } from './solution/requirements.ts';
@@ -58,6 +59,11 @@ const PLANNERS: Readonly<Record<DistributedProblem['problem_type'], Planner>> = 
 
 /** Fails with `solution/infeasible` if no protocol can solve the problem. */
 export function solve(problem: DistributedProblem, context: SolveContext): SolveResult {
+  const { system, settings: _, ...withoutProduct } = problem;
+  if (system !== undefined && isUnmodeledProduct(system, 'replication')) {
+    const generic = solve(withoutProduct, context);
+    return { ...generic, solution: declinedSolution(generic.solution, system) };
+  }
   const requirements = designRequirements(problem);
   const plan = PLANNERS[requirements.type](requirements, context);
   const { group, layer } = plan;

@@ -1,4 +1,4 @@
-/** Adjusts problems whose `system` has no replication model, or whose model does not fit the problem. */
+/** Adjusts problems whose `system` is a protocol, or whose model does not fit the problem. */
 import { findProduct, isUnmodeledProduct, substitutionNote } from '../../src/catalog/products/catalog.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
@@ -7,14 +7,12 @@ import { nodesOf } from '../design/solution/requirements.ts';
 
 type Adjusted = Adjustment<DistributedProblem> | undefined;
 
-export function omitUnmodeledProduct({ system }: DistributedProblem): Adjusted {
+export function omitProtocolName({ system }: DistributedProblem): Adjusted {
   if (system === undefined || !isUnmodeledProduct(system, 'replication')) return undefined;
-  const isProtocol = /^(?:raft|(?:multi.?)?paxos|pbft)$/i.test(system);
+  if (!/^(?:generic|raft|(?:multi.?)?paxos|pbft)$/i.test(system)) return undefined;
   return {
     change: { system: undefined, settings: undefined },
-    note: isProtocol
-      ? `${system} is a protocol, not a product, so system and settings had no effect: the requirements determine the protocol.`
-      : `${system} and its settings are not modeled. The rest is a generic design, and does NOT describe ${system}.`,
+    note: `${system} is not a product, so system and settings had no effect: the requirements determine the protocol.`,
     isUndecided: true,
   };
 }

@@ -12,7 +12,7 @@ import { briefSolution } from '../design/solution/brief-solution.ts';
 import { handoffOf } from '../design/solution/follow-up.ts';
 import { solve } from '../design/solve.ts';
 import { startingSpecification } from '../design/starting-specification/starting-design.ts';
-import { completeRedisCluster, omitUnmodeledProduct, partitionRedisAsCluster } from './input-rules.ts';
+import { completeRedisCluster, omitProtocolName, partitionRedisAsCluster } from './input-rules.ts';
 
 const input = z.strictObject({
   ...problemFields,
@@ -65,7 +65,7 @@ export const solveProblem = defineTool({
       fails: 'solution/infeasible',
     },
   ],
-  inputRules: [omitUnmodeledProduct, partitionRedisAsCluster, normalizeProduct, completeRedisCluster],
+  inputRules: [omitProtocolName, partitionRedisAsCluster, normalizeProduct, completeRedisCluster],
   run: async (request, { budget, progress, runs }) => {
     const { response_format: _, include, ...problem } = request;
     const { solution, design, findings } = solve(problem, { budget, progress });
@@ -76,7 +76,7 @@ export const solveProblem = defineTool({
     const handoff = handoffOf(problem, result, reproduce);
     const specification =
       include?.includes('specification') === true ? startingSpecification(problem, design) : undefined;
-    const genericFields = specification && result.generic_fields?.concat('specification');
+    const genericFields = result.generic_fields?.concat(Object.keys(defined({ handoff, specification })));
     return { ...result, ...defined({ handoff, specification, generic_fields: genericFields }) };
   },
   brief: (solution) => ({

@@ -12,7 +12,7 @@ export function briefSolution(solution: SolutionResult): BriefResult<SolutionRes
     configuration,
     correctness_proof,
     failure_scenarios:
-      solution.premises !== undefined ? scenarios : scenarios.filter(({ scenario }) => limits.includes(scenario)),
+      solution.generic_fields !== undefined ? scenarios : scenarios.filter(({ scenario }) => limits.includes(scenario)),
     performance_characteristics,
     generic_fields: solution.generic_fields,
     // The first assumption lists the defaults for omitted arguments.

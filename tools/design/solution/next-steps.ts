@@ -30,8 +30,5 @@ export function fewerVoters({ candidate, replicas }: ReplicaGroup, failures: num
 function slowElections({ timeouts }: ReplicaGroup): string[] {
   const longest = timeouts?.election_timeout_max_ms ?? 0;
   if (longest <= ELECTION_TIMEOUT_MS_MAX) return [];
-  return [
-    `At this latency the election timeout is up to ${longest} ms; etcd allows at most ${ELECTION_TIMEOUT_MS_MAX} ms. ` +
-      'Place the voters closer together.',
-  ];
+  return [`At this latency the election timeout is up to ${longest} ms. Place the voters closer together.`];
 }

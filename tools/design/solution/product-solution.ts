@@ -19,8 +19,11 @@ type Product = ProductFacet<'replication'>;
 const TIMING_FIELDS = ['election_timeout_min_ms', 'election_timeout_max_ms', 'heartbeat_interval_ms'] as const;
 
 /** Released results have these fields for every product, so they stay, and `generic_fields` names them. */
-const DESIGN_FIELDS = ['performance_characteristics', 'checklist', 'evidence', 'configuration.retry'];
-const PROTOCOL_FIELDS = ['formal_proof', 'diagram', 'references'];
+const DESIGN_FIELDS = ['evidence', 'configuration.retry'];
+const ESTIMATED_FIELDS = ['performance_characteristics', 'checklist'];
+const PROTOCOL_FIELDS = ['diagram', 'references', 'alternatives'];
+
+const PLACEHOLDERS = 'in JSON, ignore the fields that generic_fields lists.';
 
 export function productSolution(
   generic: Solution,
@@ -33,7 +36,9 @@ export function productSolution(
   const { title, facts } = product;
   const { nodes } = group;
   const { failuresSurvived: failures = 0, layout = situation.formula } = situation;
-  const timing = generic.configuration.election_timeout_min_ms === undefined ? undefined : defaultTiming(system);
+  const isLeaderless = findProduct(product.id, 'log')?.isLeaderless === true;
+  const timing =
+    isLeaderless || generic.configuration.election_timeout_min_ms === undefined ? undefined : defaultTiming(product.id);
   const isOwnProtocol =
     productUsesProtocol(problem, group) &&
     layer === undefined &&
@@ -43,11 +48,16 @@ export function productSolution(
   );
   return {
     ...generic,
+    summary:
+      unmodeled.length === 0
+        ? generic.summary
+        : `${generic.summary} Only the quorums of ${title} are modeled here; ${PLACEHOLDERS}`,
     ...(!isOwnProtocol && {
-      protocol: `${title} replication (${layout})`,
+      ...unmodeledProse(generic, title),
+      formal_proof: [],
+      protocol: `${title.endsWith('Replication') ? title : `${title} replication`} (${layout})`,
       correctness_proof: `The protocol of ${title} was not verified. The failure scenarios are computed from its rule: ${facts[0]?.text}`,
       implementations: [title],
-      alternatives: [{ protocol: generic.protocol, why_not: `The problem names ${title}.` }, ...generic.alternatives],
       assumptions: [...situation.assumptions, 'Nodes fail independently of each other.'],
     }),
     configuration: { ...generic.configuration, ...sizesOf(generic, situation), ...timing },
@@ -56,15 +66,46 @@ export function productSolution(
       isOwnProtocol && situation.layout === undefined ? generic.claims : [{ kind: 'survives_failures', failures }],
     generic_fields: [
       ...DESIGN_FIELDS,
-      ...(isOwnProtocol ? [] : PROTOCOL_FIELDS),
+      ...(isOwnProtocol ? ESTIMATED_FIELDS : PROTOCOL_FIELDS),
       ...unmodeled.map((name) => `configuration.${name}`),
     ],
     premises: withRelease(facts, product.versions),
-    next_steps: [...(layer?.nextSteps ?? [])],
+    next_steps: [],
     next_calls: [
       { purpose: 'Other outages', tool: 'analyze_quorum', arguments: defined({ system, settings, node_count: nodes }) },
       { purpose: 'Timeouts for your network', tool: 'tune_timeouts', arguments: { system } },
     ],
+  };
+}
+
+/** Declines a product without a replication model. Only the fields that cannot hold a refusal keep the generic design. */
+export function declinedSolution(generic: Solution, system: string): Solution {
+  const refusal = `Not modeled for ${system}.`;
+  return {
+    ...generic,
+    ...unmodeledProse(generic, system),
+    summary: `${system} is not modeled, so there is no design for it; ${PLACEHOLDERS} Omit system for a generic design.`,
+    protocol: refusal,
+    correctness_proof: refusal,
+    formal_proof: [],
+    failure_scenarios: [{ scenario: 'Any failure', behavior: refusal, recovery: refusal }],
+    implementations: [],
+    assumptions: [],
+    generic_fields: ['configuration', 'claims', 'evidence', ...PROTOCOL_FIELDS],
+    next_steps: [],
+    next_calls: [],
+  };
+}
+
+/** The estimates and simulations of the generic design use its own timeouts and quorums. */
+function unmodeledProse(
+  { checklist }: Solution,
+  title: string,
+): Pick<Solution, 'performance_characteristics' | 'checklist'> {
+  const refusal = `Not modeled for ${title}.`;
+  return {
+    performance_characteristics: { latency: refusal, throughput: refusal, availability: refusal },
+    checklist: checklist.map(({ item }) => ({ item, status: 'open', answer: refusal })),
   };
 }
 

@@ -1,9 +1,7 @@
 /** The summary of a solution. Its figures describe one system: the named product, or else the design. */
 
 import { mainCaveatOf, resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
-import { isKnownDatabase, transactionLimitOf } from '../../../src/engines/transactions/local-transactions.ts';
 import { outboxCondition } from '../../../src/engines/transactions/outbox-steps.ts';
-import { participantOf } from '../../../src/engines/transactions/participant.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import { roundSignificant } from '../../../src/kernel/rounding.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
@@ -78,18 +76,7 @@ const TOOLS: Partial<Record<Requirements['type'], string>> = {
 function describeProductScope(title: string, { type }: Requirements): string[] {
   const tool = TOOLS[type];
   if (tool === undefined) return [];
-  const product = participantOf(title);
-  const transactionFacts = [
-    isKnownDatabase(product) && `Within one ${title} database, use its own transactions.`,
-    product.canPrepare === false && `${title} cannot take part in a two-phase commit with another system.`,
-    product.canPrepare === true && `${title} can take part in a two-phase commit under an external coordinator.`,
-    transactionLimitOf(product),
-    OUTBOX,
-  ].filter((sentence) => typeof sentence === 'string');
-  return [
-    ...(type === 'transaction' ? transactionFacts : []),
-    `The rest covers only the replication of ${title}; ask ${tool} about the ${type} problem.`,
-  ];
+  return [`This answer covers only the replication of ${title}; ask ${tool} about the ${type} problem.`];
 }
 
 /** The design meets the requirement, but the product need not. */

@@ -17,7 +17,7 @@ import type { Input } from '../advice/shell-command.ts';
 import { auditOverview } from './audit.ts';
 import { quorumOverview } from './quorum.ts';
 import { runbookOverview } from './runbook.ts';
-import { solutionOverview } from './solution.ts';
+import { solutionOverview, withoutGenericFields } from './solution.ts';
 import { specificationOverview } from './specification.ts';
 import { testOverview } from './test-run.ts';
 
@@ -44,6 +44,11 @@ export function overviewOf(tool: AnyTool, input: Input, result: ToolResult): Too
     premises: undefined,
     source: (result.premises as readonly Fact[] | undefined)?.[0]?.url,
   };
+}
+
+/** The result as `--detailed` prints it. */
+export function detailsOf(tool: AnyTool, result: ToolResult): ToolResult {
+  return tool.name === 'solve_problem' ? withoutGenericFields(result) : result;
 }
 
 /** Fields that are the purpose of the call: files to copy, lists of names, and pages of a stored run. */

@@ -11,7 +11,7 @@ import { pageFor } from '../render/page.ts';
 import { renderResult, resultSections } from '../render/result.ts';
 import { fitScreen } from '../render/screen.ts';
 import { hasOption } from '../tool-binding.ts';
-import { overviewOf, pinnedFields } from './overview.ts';
+import { detailsOf, overviewOf, pinnedFields } from './overview.ts';
 import { withoutReplay } from './test-run.ts';
 
 export const DETAILED_HINT = 'Add --detailed for the full result.';
@@ -30,7 +30,7 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     shell.command.opts().detailed === true ||
     input.response_format !== undefined;
   const selected = isFull
-    ? result
+    ? detailsOf(tool, result)
     : await withReplayStep({ ...overviewOf(tool, input, result), next_calls: result.next_calls }, result, cli);
   const shown = withShellAdvice(
     withoutDrawingAdvice(tool.name === 'test_implementation' ? withoutReplay(selected) : selected, shell),

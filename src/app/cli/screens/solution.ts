@@ -8,7 +8,7 @@ interface FailureScenario {
 
 export function solutionOverview(brief: ToolResult, result: ToolResult): ToolResult {
   const scenarios = result.failure_scenarios as readonly FailureScenario[];
-  return {
+  const overview = withoutGenericFields({
     summary: brief.summary,
     protocol: brief.protocol,
     implementations: result.implementations,
@@ -16,7 +16,18 @@ export function solutionOverview(brief: ToolResult, result: ToolResult): ToolRes
     failure_scenarios: scenarios.map(({ scenario, behavior }) => `${scenario} → ${firstSentence(behavior)}`),
     assumptions: brief.assumptions,
     next_steps: result.next_steps,
-  };
+    generic_fields: result.generic_fields,
+  });
+  const isDeclined = overview.configuration === undefined;
+  return isDeclined ? { summary: brief.summary, next_steps: result.next_steps } : overview;
+}
+
+/** Omits the fields that do not describe the named product, except for a requested specification. */
+export function withoutGenericFields({ generic_fields: paths = [], ...solution }: ToolResult): ToolResult {
+  const hidden = new Set((paths as readonly string[]).filter((path) => path !== 'specification'));
+  const visible = (fields: object, prefix: string): ToolResult =>
+    Object.fromEntries(Object.entries(fields).filter(([name]) => !hidden.has(prefix + name)));
+  return visible({ ...solution, configuration: visible(solution.configuration as object, 'configuration.') }, '');
 }
 
 /** The first sentence of a behavior states the outcome; the others explain it. */
