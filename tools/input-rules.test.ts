@@ -151,14 +151,13 @@ test.each<[string, object, RegExp, object]>([
     /100% of attempts time out/,
     { success_probability: 0 },
   ],
-  ['generate_retry_config', { operation: 'INCR visits', idempotent: false }, /^(?!.*idempotency key).*SET NX/, {}],
   [
     'plan_transaction',
     { steps: ['consume event', 'update order', 'publish event', 'commit offset'] },
     /inbox table/,
     { pattern: 'outbox' },
   ],
-  ['solve_problem', { problem_type: 'conflict', system: 'couchdb' }, /does NOT describe couchdb/, {}],
+  ['solve_problem', { problem_type: 'conflict', system: 'couchdb' }, /^couchdb is not modeled/, {}],
   ['plan_partitions', { system: 'graphite', nodes: 2 }, /^The placement and limits of graphite are not modeled/, {}],
   [
     'plan_recovery',

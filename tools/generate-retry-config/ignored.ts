@@ -8,7 +8,6 @@ import { formatList } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { ignoredWhen } from '../../src/kernel/ignored-when.ts';
 import { readRequest } from './request.ts';
-import { REDIS_OPERATION } from './retry-notes.ts';
 import type { RetryRequest } from './schema.ts';
 import { type TargetConfig, targetConfigs } from './target-configs.ts';
 
@@ -41,7 +40,7 @@ export function ignoredRetryArguments(request: RetryRequest): IgnoredArgument[] 
       'decorrelated jitter has its own growth',
     ),
     ...ignoredWhen(
-      request.idempotent !== undefined && targets.length === 0 && !REDIS_OPERATION.test(request.operation),
+      request.idempotent !== undefined && targets.length === 0,
       ['operation'],
       'idempotent is given, and no target uses the name',
     ),

@@ -77,25 +77,20 @@ function listErrors(errors: readonly RetryableError[], labels: TargetConfig['err
   return formatList(listed.map((error) => labels[error] ?? error).toSorted(), 'or');
 }
 
-export const REDIS_OPERATION =
-  /\b(?:[Rr]edis|[Vv]alkey|H?(?:INCR|DECR)\w*|ZINCRBY|B?[LR](?:PUSH|POP)|XADD|EVAL(?:SHA)?)\b/;
-const REDIS_REMEDY =
-  'Redis does not deduplicate commands: use one that is safe to repeat, such as SET or SADD, or a Lua script that first records a request ID with SET NX.';
-
 /** Explains why a non-idempotent operation gets fewer retries than the policy specifies, or warns that it should. */
 export function idempotencyNotes(
   policy: RetryPolicy,
   configs: readonly TargetConfig[],
-  { idempotent, operation, targets }: RetryRequest,
+  { idempotent, operation }: RetryRequest,
 ): string[] {
   if (policy.maxAttempts === 1 || !policy.retryOn.some(mayHaveTakenEffect)) return [];
   const premise =
     idempotent === false ? 'The operation is not idempotent' : 'The operation is assumed not to be idempotent';
-  const isRedis = targets.includes('ioredis') || REDIS_OPERATION.test(operation);
   if (configs.length === 0) {
-    const remedy = isRedis ? `. ${REDIS_REMEDY}` : ' unless the server deduplicates it, e.g. by an idempotency key.';
     return isKnownNonIdempotent({ idempotent, operation })
-      ? [`${premise}, so these retries can apply it twice${remedy}`]
+      ? [
+          `${premise}, so these retries can apply it twice unless the server deduplicates it, e.g. by an idempotency key.`,
+        ]
       : [];
   }
   const duplicating = configs.filter(({ canDuplicate }) => canDuplicate).map(({ title }) => title);
@@ -104,7 +99,7 @@ export function idempotencyNotes(
     duplicating.length === configs.length ? 'These retries' : `The settings for ${formatList(duplicating)}`;
   return [
     isRestricted &&
-      `${premise}, so errors that may follow its effect are not retried: set idempotent=true if it is safe to repeat${isRedis ? `. ${REDIS_REMEDY}` : ' or carries an idempotency key.'}`,
+      `${premise}, so errors that may follow its effect are not retried: set idempotent=true if it is safe to repeat or carries an idempotency key.`,
     duplicating.length > 0 &&
       `${subject} can apply the operation twice${idempotent === false ? '' : ': if it is not idempotent, set idempotent=false'}.`,
   ].filter((note) => note !== false);

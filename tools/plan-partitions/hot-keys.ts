@@ -55,7 +55,7 @@ function adviceOn(hot: readonly HotKey[], { nodes, loadMax, unit = 'node' }: Tar
 }
 
 /** Unlike hot key detection, this needs no large sample: the hottest key has at least the mean share. */
-export function describeKeyLimit({ workload, loadMax, system }: RequestLoad): string | undefined {
+export function describeKeyLimit({ workload, loadMax }: RequestLoad): string | undefined {
   if (workload === undefined) return undefined;
   const { keys, requests } = workload;
   const [hottest] = hotKeys(workload, loadMax);
@@ -65,6 +65,5 @@ export function describeKeyLimit({ workload, loadMax, system }: RequestLoad): st
     hottest === undefined
       ? `If there are no other keys, ${keys.length === 1 ? 'this key' : 'at least one key'}`
       : `The ${requests === undefined ? 'most popular key' : `key ${JSON.stringify(hottest.key)}`} alone`;
-  const remedy = system?.hotKeyNote ?? 'More partitions do not help: split the key.';
-  return `${subject} exceeds the limit of one partition, by a factor of ${rounded(share / loadMax)}. ${remedy}`;
+  return `${subject} exceeds the limit of one partition, by a factor of ${rounded(share / loadMax)}. Split the key.`;
 }

@@ -78,6 +78,6 @@ export function describeClients(algorithm: string, key: Uint8Array, partitions: 
   if (algorithm !== JAVA) return `${own} The Java client chooses partition ${partitionBy(JAVA)} for this key.`;
   return (
     `${own} For this key, most clients built on librdkafka (CRC32, unless partitioner=murmur2_random) choose partition ${partitionBy(LIBRDKAFKA)}, ` +
-    `Sarama ${partitionBy(SARAMA)} and older KafkaJS ${partitionBy(KAFKAJS_LEGACY)}; kafka-go ignores keys by default.`
+    `Sarama ${partitionBy(SARAMA)} and older KafkaJS ${partitionBy(KAFKAJS_LEGACY)}.`
   );
 }

@@ -71,14 +71,13 @@ test('Cassandra hashes a UUID as its 16 bytes, unless it is declared as text', a
 
 test.each([
   [{ algorithm: 'kafka', partitions: 12, change: { partitions: 6 } }, 'cannot reduce'],
-  [{ algorithm: 'kafka', nodes: 3, partitions: 12, change: { add: ['d'] } }, 'moves no partitions by itself'],
+  [{ algorithm: 'kafka', nodes: 3, partitions: 12, change: { add: ['d'] } }, 'you reassign the partitions'],
   [{ algorithm: 'kafka', nodes: 3, keys: ['k'] }, 'one per node is assumed'],
   [{ algorithm: 'kafka', partitions: 3, keys: [42] }, 'hashed as text'],
   [{ algorithm: 'kafka', partitions: 6, requests_per_second: 50, consumer_limit_per_second: 2 }, '6 is too low'],
   [{ algorithm: 'kafka', partitions: 3, keys: ['A', 'B'] }, 'use only 1 of 3 partitions'],
   [{ algorithm: 'redis', nodes: 3, keys: ['{a}1', '{a}2'] }, 'use only 1 of 3 nodes'],
   [{ algorithm: 'cassandra', nodes: 4, replicas: 3 }, 'stores 75% of the data'],
-  [{ algorithm: 'cassandra', nodes: 3, change: { add: ['d'] } }, 'nodetool cleanup'],
   [{ algorithm: 'maglev', nodes: 3, change: { add: ['d'] } }, 'loses its session affinity'],
   [{ system: 'kinesis', requests_per_second: 2800 }, 'The stream needs at least 3 shards'],
   [{ system: 'kinesis', partitions: 1, keys: ['k'], change: { partitions: 2 } }, 'add no throughput'],

@@ -15,7 +15,6 @@ import {
   HAPROXY_MAP,
   isCacheClient,
   isCassandra,
-  isEnvoy,
   isLoadBalancer,
   NGINX,
   REDIS,
@@ -39,7 +38,6 @@ export function productNotes(answer: Answer): string[] {
   return [
     ...(hasKeys ? lookupNotes(answer) : []),
     (placement.nodes.length > 0 || !hasKeys) && placement.assumption,
-    answer.algorithm === 'twemproxy' && (answer.request.hash ?? 'fnv1a_64') === 'fnv1a_64' && CLUSTERED_KEYS,
     isKafka(answer.algorithm) &&
       !hasKeys &&
       (answer.request.change ??
@@ -89,9 +87,8 @@ export function describeAssumedDistribution({ key_distribution: given }: Partiti
 function tokenNote({ request, algorithm, placement: { nodes } }: Answer): string | undefined {
   const virtualNodes = request.virtual_nodes ?? request.vnodes;
   if (!isCassandra(algorithm) || virtualNodes === undefined || nodes.length === 0) return undefined;
-  if (virtualNodes === 1)
-    return 'With one token per node, the load is even only if the tokens are evenly spaced and racks alternate around the ring; a new node then splits only one range, so the others need nodetool move.';
-  return `${describeRandomTokens(Math.max(2, nodes.length), virtualNodes)}; Cassandra’s allocate_tokens_for_local_replication_factor reduces that for new nodes.`;
+  if (virtualNodes === 1) return 'With one token per node, the tokens are assumed to be evenly spaced.';
+  return `${describeRandomTokens(Math.max(2, nodes.length), virtualNodes)}.`;
 }
 
 export function describeRandomTokens(nodes: number, virtualNodes: number): string {
@@ -100,10 +97,10 @@ export function describeRandomTokens(nodes: number, virtualNodes: number): strin
 
 function replicaNote({ request: { replicas, change }, algorithm, placement: { nodes } }: Answer): string | false {
   if (algorithm === ELASTICSEARCH && nodes.length > 0)
-    return 'The fields count only primary shards, assigned round robin; Elasticsearch balances the primaries and replicas of all indices together, and _cat/shards shows the result.';
+    return 'The fields count only primary shards, assigned round robin.';
   if (replicas === 1 || nodes.length === 0) return false;
   if (algorithm === REDIS)
-    return 'Redis replicas are additional nodes, so replicas changes no share, and placement.copies does not apply.';
+    return 'The nodes are masters, so replicas changes no share, and placement.copies does not apply.';
   if (isLoadBalancer(algorithm) || isCacheClient(algorithm))
     return 'The modeled product sends a key to one server, so placement.copies does not apply.';
   const count = change === undefined ? nodes.length : nodesAfter(change, nodes, algorithm).length;
@@ -116,17 +113,11 @@ function replicaNote({ request: { replicas, change }, algorithm, placement: { no
   return `Shares and lookups count only the first replica of a key; ${stored}.`;
 }
 
-const EQUAL_SHARDS =
-  'Shards are assumed to have equal hash key ranges, as in a new stream; resharding can leave them unequal, and ListShards shows them.';
+const EQUAL_SHARDS = 'Shards are assumed to have equal hash key ranges, as in a new stream.';
 
-const KEYLESS =
-  'Records without a key are not hashed: the client chooses, and a sticky partitioner (Java from 2.4) fills one partition at a time, so their load can be uneven.';
+const KEYLESS = 'Records without a key are not modeled.';
 
-const CLUSTERED_KEYS =
-  'fnv1a_64 tends to send keys that differ only in their last characters to the same server, so only a sample of real keys shows the balance.';
-
-const ENVOY_HOSTS =
-  'Envoy hashes the address of a host by default, so the result applies only if each node is given as its ip:port.';
+const ENVOY_HOSTS = 'The result applies only if each node is given as its ip:port.';
 
 const HAPROXY_SERVERS =
   'Nodes must be in the order of their server lines and all available; keys are hashed as text, which "balance source" does not do.';
@@ -169,7 +160,7 @@ const LOOKUP_NOTES: Readonly<Record<string, string>> = {
   libmemcached_consistent:
     'This is the unweighted ketama of libmemcached: ketama_weighted and other memcached clients choose other servers.',
   [ELASTICSEARCH]:
-    'This is the routing of OpenSearch and of indices created by Elasticsearch 7.0 to 9.3; for an older or newer index, set routing_shards to the shard count. _search_shards?routing=KEY confirms it.',
+    'The routing of OpenSearch and of indices created by Elasticsearch 7.0 to 9.3 is assumed; for an older or newer index, set routing_shards to the shard count.',
 };
 
 function lookupNotes(answer: Answer): (string | false | undefined)[] {
@@ -221,8 +212,8 @@ function describeSlots(lookups: Answer['lookups']): string | undefined {
   if (lookups.length < 2) return undefined;
   const slots = new Set(lookups.map(({ slot }) => slot)).size;
   return slots === 1
-    ? 'The keys share one slot, so one command, transaction or script can use them together. A slot cannot be split between masters, so a hash tag with many keys or requests becomes a hot spot.'
-    : `The keys are in ${slots} slots, so a command, transaction or script that uses them together fails with CROSSSLOT. Keys with the same hash tag share a slot, e.g. {user1}:a and {user1}:b.`;
+    ? 'The keys share one slot, so one command, transaction or script can use them together.'
+    : `The keys are in ${slots} slots, so a command, transaction or script that uses them together fails with CROSSSLOT.`;
 }
 
 /** These modulo placements keep the remainders of a server that is listed but unavailable. */
@@ -237,27 +228,21 @@ function failedServerNote({ request: { change }, algorithm, placement }: Answer)
   );
 }
 
-function changeNote({ request: { change }, algorithm, placement, partitions }: Answer): string | undefined {
+function changeNote({ request: { change }, algorithm, partitions }: Answer): string | undefined {
   if (change === undefined) return undefined;
   if (algorithm === REDIS)
-    return 'Redis Cluster moves no slots by itself: the movement is that of redis-cli --cluster rebalance, which needs --cluster-use-empty-masters for new nodes, and --cluster-weight to drain or reweight one.';
+    return 'The movement assumes that you run redis-cli --cluster rebalance over all masters, including empty ones.';
   if (isCacheClient(algorithm))
     return 'No data is copied: a moved key is a miss on its new server until it is written again.';
-  if (isEnvoy(algorithm))
-    return 'A moved key loses its session affinity, even if its host is still up; Envoy’s stateful session filter keeps it.';
-  if (algorithm === HAPROXY_MAP)
-    return 'A moved key loses its session affinity; with "hash-type consistent", only about the ideal share moves.';
   if (isLoadBalancer(algorithm)) return 'A moved key loses its session affinity.';
-  if (isCassandra(algorithm) && (change.add !== undefined || (change.nodes ?? 0) > placement.nodes.length))
-    return 'Cassandra keeps the moved data on the old nodes until nodetool cleanup runs there.';
   if (change.partitions === undefined)
     return isKafka(algorithm)
-      ? 'For brokers, Apache Kafka moves no partitions by itself: run kafka-reassign-partitions. A consumer group rebalances by itself, and moves only the minimum if its assignor is sticky.'
+      ? 'The movement assumes that you reassign the partitions, and move as few as possible.'
       : undefined;
   if (algorithm === ELASTICSEARCH)
-    return 'An index cannot change its shard count in place: split it into a multiple, shrink it to a factor, or reindex. Each builds a new index, so movement only counts the keys whose shard number changes.';
+    return 'The movement assumes a new index, and counts only the keys whose shard number changes.';
   if (algorithm === KINESIS)
-    return 'Kinesis moves no records: resharding closes shards and opens new ones for new records. To keep per-key ordering, read each parent shard to its end before its children.';
+    return 'Only new records move. To keep per-key ordering, read each parent shard to its end before its children.';
   if (!isKafka(algorithm)) return undefined;
   return change.partitions < (partitions ?? 0)
     ? 'Kafka cannot reduce the partition count of a topic: this change needs a new topic.'

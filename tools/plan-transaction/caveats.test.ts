@@ -58,7 +58,7 @@ test.each([
   [{ steps: ['a', 'b', 'publish'], pattern: 'outbox' }, 'assumes a separate system for each step'],
   [{ steps: ['write'], participants: ['cassandra'] }, 'atomic only if cassandra'],
   [{ participants: ['s3', 'stripe'], requirements: ['isolation'] }, 'only if every participant offers reserve'],
-  [{ steps: ['a', 'b'], participants: ['redis'] }, 'do not roll back'],
+  [{ steps: ['a', 'b'], participants: ['redis'] }, 'check that it can commit or roll back'],
   [{ steps: ['a', 'b'], participants: ['mysql', 'mysql'] }, 'uses the same database instance'],
   [{ pattern: '2pc', participants: ['mariadb galera', 'oracle'] }, 'only if mariadb galera can prepare'],
   [{ pattern: '2pc', participants: ['yugabytedb (postgres)', 'oracle'] }, 'which is not known'],
@@ -135,18 +135,15 @@ test.each([
   [{ steps: ['a', 'b'] }, 'saga', 'assumes a separate system for each step'],
   [{ steps: at('ledger', 'a', 'b') }, 'local', 'only if ledger can commit'],
   [{ steps: at('stripe', 'charge'), requirements: ['exactly-once'] }, 'local', 'Idempotency-Key'],
-  [{ participants: ['postgresql', 'postgresql'] }, '2pc', 'max_prepared_transactions'],
+  [{ participants: ['postgresql', 'postgresql'] }, '2pc', 'use one connection'],
 ])('%j is planned as %s', async (request, expectedPattern, sentence) => {
   const { pattern, summary, assumptions } = await resultOf(request);
   expect(pattern).toBe(expectedPattern);
   expect([summary, ...assumptions].join(' ')).toContain(sentence);
 });
 
-test.each([{}, { system: 'kafka' }])(
-  'solve_problem with %j states the same precondition of an outbox',
-  async (product) => {
-    const solver = toolCaller<{ summary: string }>('solve_problem');
-    const { summary } = await solver.resultOf({ problem_type: 'transaction', response_format: 'brief', ...product });
-    expect(summary).toContain(outboxCondition());
-  },
-);
+test('solve_problem states the same precondition of an outbox', async () => {
+  const solver = toolCaller<{ summary: string }>('solve_problem');
+  const { summary } = await solver.resultOf({ problem_type: 'transaction', response_format: 'brief' });
+  expect(summary).toContain(outboxCondition());
+});

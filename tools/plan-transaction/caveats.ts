@@ -1,4 +1,5 @@
 /** The conditions under which the result of a pattern applies to real participants and frameworks. */
+
 import { decidedSituation, firstParticipant, type Situation } from '../../src/engines/transactions/choice/situation.ts';
 import { isFenced } from '../../src/engines/transactions/crashes/tcc-model.ts';
 import {
@@ -7,9 +8,10 @@ import {
   lacksTransactions,
   transactionLimitOf,
 } from '../../src/engines/transactions/local-transactions.ts';
-import { participantOf } from '../../src/engines/transactions/participant.ts';
 import { isAtomicCommit, isSaga, type PatternName } from '../../src/engines/transactions/pattern.ts';
+import { type Fact, fact } from '../../src/kernel/fact.ts';
 import { formatList } from '../../src/kernel/format.ts';
+import { resolveParticipant } from './resolve-participant.ts';
 
 const PATTERN_CAVEATS: Partial<Record<PatternName, string>> = {
   '2pc':
@@ -57,12 +59,17 @@ export function startsWithSend({ steps: [first] }: Situation): boolean {
   return first?.kind === 'retriable' && (first.isMessage === true || first.hasExternalEffect);
 }
 
-export function providerCaveats({ participants }: Situation): string[] {
-  return participants.some(({ system = '' }) => /\bstripe\b/.test(system))
-    ? [
-        'Send Stripe the same Idempotency-Key on every retry, including a retry by the user; Stripe may forget it after 24 hours.',
-      ]
-    : [];
+const STRIPE_KEYS = fact(
+  'https://docs.stripe.com/api/idempotent_requests',
+  'Stripe deduplicates a retry only if it has the same Idempotency-Key, and may forget a key after 24 hours.',
+);
+
+export function providerFacts({ participants }: Situation): Fact[] {
+  return participants.some(({ system = '' }) => /\bstripe\b/.test(system)) ? [STRIPE_KEYS] : [];
+}
+
+export function providerCaveats(situation: Situation): string[] {
+  return providerFacts(situation).map(({ text }) => text);
 }
 
 /** The name of the first participant, unless it is known to be a database with transactions. */
@@ -88,7 +95,7 @@ export function impossiblePatternCaveats(pattern: PatternName, situation: Situat
       limit,
     ];
   const unable = participants.filter(({ canPrepare }) => isAtomicCommit(pattern) && canPrepare === false);
-  const productSupport = unable.map(({ name, system = name }) => participantOf(system).canPrepare);
+  const productSupport = unable.map(({ name, system = name }) => resolveParticipant(system).canPrepare);
   const disabled = unable.filter((_, index) => productSupport[index] === true).map(({ name }) => name);
   return [
     ...oneDatabaseCaveats(participants),
@@ -137,8 +144,6 @@ function prepareCaveats({ participants }: Situation): (string | false)[] {
   return [
     disputed.length > 0 &&
       `This relies on xa=true for ${formatList(disputed)}, whose product is not known to support XA: its own transactions are not enough.`,
-    participants.some(({ system = '' }) => /\bpostgres/.test(system)) &&
-      'PostgreSQL needs max_prepared_transactions above its default of 0.',
     ...oneDatabaseCaveats(participants),
   ];
 }

@@ -85,7 +85,7 @@ function recoveryOf(pattern: PatternName, row: MatrixRow, downtimeMs: number): s
 /** An operator cannot tell the crash points apart, so the advice must be safe for both outcomes. */
 const BLOCKED_RECOVERY = {
   commit:
-    'Restart the coordinator: it commits if its log says commit, and otherwise aborts. If the log is lost, check every participant first: if any has committed, commit the other prepared transactions; roll back only if none has (PostgreSQL: pg_prepared_xacts; MySQL: XA RECOVER).',
+    'Restart the coordinator: it commits if its log says commit, and otherwise aborts. If the log is lost, check every participant first: if any has committed, commit the other prepared transactions; roll back only if none has.',
   tcc: 'Restart the coordinator: it confirms if its log says confirm, and otherwise cancels. Reservations must not expire before that.',
 };
 

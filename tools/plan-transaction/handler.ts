@@ -7,6 +7,7 @@ import { choosePattern } from '../../src/engines/transactions/choice/choose-patt
 import { decidedSituation } from '../../src/engines/transactions/choice/situation.ts';
 import { lintSteps } from '../../src/engines/transactions/lint/lint-steps.ts';
 import { type Activity, planTransaction } from '../../src/engines/transactions/plan.ts';
+import { providerFacts } from './caveats.ts';
 import { runFaults } from './fault-report.ts';
 import { generateDefinitions } from './generate-definitions.ts';
 import { isOpenChoice, openChoiceLint } from './open-choice.ts';
@@ -28,6 +29,7 @@ export function handlePlanTransaction(request: TransactionRequest): TransactionR
   const plan = planTransaction('transaction', pattern, situation.steps);
   const analysis = { ...parsed, choice, matrix, lint, plan, isOpen };
   const summary = summaryOf(analysis);
+  const premises = providerFacts(situation);
   const report = {
     summary,
     pattern,
@@ -43,6 +45,7 @@ export function handlePlanTransaction(request: TransactionRequest): TransactionR
       gives_up: each.givesUp,
       why_not: [...each.objections],
     })),
+    ...(premises.length > 0 && { premises }),
     evidence: evidenceOf(analysis),
     assumptions: [...allCaveats(analysis).filter((caveat) => !summary.includes(caveat)), ...assumptionsOf(analysis)],
     references: referencesOf(pattern),

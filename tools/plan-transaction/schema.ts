@@ -2,9 +2,15 @@
  * Input and output schemas of `plan_transaction`. Steps, participants and requirements are free-form; the `parsing`
  * folder interprets them.
  */
+
 import * as z from 'zod';
 import { UNLISTED } from '../../src/kernel/unlisted.ts';
-import { responseFormatField, summaryField, trailingFields } from '../../src/runtime/schemas/common-fields.ts';
+import {
+  premisesField,
+  responseFormatField,
+  summaryField,
+  trailingFields,
+} from '../../src/runtime/schemas/common-fields.ts';
 
 const TEXT_LENGTH_MAX = 200;
 const ITEMS_MAX = 25;
@@ -154,6 +160,7 @@ export const transactionReportSchema = z.object({
       }),
     )
     .describe('The other patterns, best first.'),
+  premises: premisesField,
   ...trailingFields,
 });
 

@@ -1,11 +1,12 @@
 /** The input rule for a message consumer, whose receive and acknowledge steps are outside the transaction. */
+
 import { isKnownDatabase } from '../../src/engines/transactions/local-transactions.ts';
-import { participantOf } from '../../src/engines/transactions/participant.ts';
 import { findPattern, isAtomicCommit } from '../../src/engines/transactions/pattern.ts';
 import { wordsOf } from '../../src/engines/transactions/words.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { suggestsBroker, suggestsMessage, suggestsSending } from './parsing/name-hints.ts';
 import { type Adjusted, hasDescriptiveType, type Item, nameOf } from './request-items.ts';
+import { resolveParticipant } from './resolve-participant.ts';
 import type { TransactionRequest } from './schema.ts';
 
 type Participants = TransactionRequest['participants'];
@@ -105,7 +106,7 @@ function workParticipants(steps: readonly Item[], work: readonly Item[], partici
   // Position identifies the source only if no other participant could be the source.
   const isPositional =
     participants.length === steps.length &&
-    !sources.some((each) => isNamedIn(work, each) || isKnownDatabase(participantOf(wordsIn(each)))) &&
+    !sources.some((each) => isNamedIn(work, each) || isKnownDatabase(resolveParticipant(wordsIn(each)))) &&
     !inWorkPosition.some((each) => isBroker(each) || isNamedIn(delivery, each));
   if (isPositional) return inWorkPosition;
   const unlinked = work.filter((step) => participants.every((each) => !isNamedIn([step], each)));
@@ -142,7 +143,7 @@ function isBroker(item: Item): boolean {
 }
 
 function canPrepare(participant: Participants[number]): boolean {
-  if (typeof participant === 'string') return participantOf(participant).canPrepare === true;
+  if (typeof participant === 'string') return resolveParticipant(participant).canPrepare === true;
   const { xa, system = nameOf(participant) } = participant;
-  return (xa ?? participantOf(String(system)).canPrepare) === true;
+  return (xa ?? resolveParticipant(String(system)).canPrepare) === true;
 }

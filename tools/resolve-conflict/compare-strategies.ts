@@ -48,7 +48,6 @@ export async function compareStrategies(steps: readonly Step[], request: Conflic
       summaryOf(outcomes, featured, family, decode) +
       (hasAssignments ? ASSIGNMENT_NOTE : '') +
       (choices.libraries.length > 0 && mayTie(script) ? REPLICA_ID_NOTE : '') +
-      (featured.some((outcome) => keepsConflict(outcome, script)) ? CONFLICTS_NOTE : '') +
       wholeValueNote(family, chosen),
     merged: decode(chosen.merged),
     converges: chosen.converges,
@@ -95,23 +94,8 @@ function mayTie({ updates }: Script): boolean {
   );
 }
 
-/** True if Automerge hid a value behind a concurrent one for the same key or list element. */
-function keepsConflict({ strategy, lost }: Outcome, { updates }: Script): boolean {
-  const isWrite = ({ action, isAssignment }: CausalUpdate): boolean =>
-    action === 'set' || action === 'write' || (action === 'insert' && isAssignment === true);
-  const areRivals = (one: CausalUpdate, other: CausalUpdate): boolean =>
-    one.id !== other.id && one.key === other.key && !observes(one, other) && !observes(other, one);
-  return (
-    strategy.name === 'automerge' &&
-    lost.some(({ update }) => isWrite(update) && updates.some((other) => isWrite(other) && areRivals(update, other)))
-  );
-}
-
-const CONFLICTS_NOTE =
-  ' Automerge keeps the losing value of a key or element in getConflicts until the next write to it.';
-
 const ASSIGNMENT_NOTE =
-  ' Automerge assigns to a list element in place; the other strategies delete it and insert a new one.';
+  ' The strategy automerge runs set as an assignment in place; the others delete the element and insert a new one.';
 
 const REPLICA_ID_NOTE =
   ' If concurrent updates tie on one key or position, a library decides by replica ID, not by time. The ID is random by default, so a real run may choose the other winner or order.';

@@ -95,8 +95,7 @@ function causalityOf({ kind, counts }: VersionOrder): NonNullable<ConflictReport
   };
 }
 
-const RIAK_NOTE =
-  ' Riak keeps siblings only with allow_mult=true, whose default depends on the bucket type and version; otherwise the latest timestamp wins (strategy lww).';
+const RIAK_NOTE = ' The bucket is assumed to keep siblings (allow_mult=true); otherwise use strategy lww.';
 
 const STRATEGY_NAMES = Object.keys(STRATEGIES) as Strategy[];
 

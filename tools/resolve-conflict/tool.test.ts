@@ -240,7 +240,7 @@ test.each([
       { value: { a: 1 }, timestamp: 1 },
       { value: { b: 2 }, timestamp: 2 },
     ],
-    'timestamp per column',
+    'timestamps per column',
   ],
 ])('the summary says where stores differ in last write wins: %j', async (versions, expected) => {
   const { summary } = await toolCaller('resolve_conflict').resultOf({ strategy: 'lww', versions });
@@ -284,14 +284,13 @@ test.each([
 });
 
 test.each([
-  ['automerge', 'B: delete(0)', ['x', 'b'], false],
-  ['automerge', 'B: set(0, y)', [expect.stringMatching(/^[xy]$/), 'b'], true],
-  ['yjs', 'B: set(0, y)', ['x', 'y', 'b'], false],
-])('%s merges a list assignment with the concurrent "%s"', async (strategy, step, expected, isConflict) => {
+  ['automerge', 'B: delete(0)', ['x', 'b']],
+  ['automerge', 'B: set(0, y)', [expect.stringMatching(/^[xy]$/), 'b']],
+  ['yjs', 'B: set(0, y)', ['x', 'y', 'b']],
+])('%s merges a list assignment with the concurrent "%s"', async (strategy, step, expected) => {
   const operations = ['A: insert(0, ["a", "b"])', 'B merges A', 'A: set(0, x)', step];
-  const { merged, summary } = await resultOf({ operations, strategy });
+  const { merged } = await resultOf({ operations, strategy });
   expect(merged).toEqual(expected);
-  expect(summary.includes('getConflicts')).toBe(isConflict);
 });
 
 test.each([

@@ -12,8 +12,7 @@ import type { ConflictReport } from './schema.ts';
 
 const LISTED_IDS_MAX = 5;
 
-export const WHOLE_VALUE_NOTE =
-  ' This replaces the whole value; a store with a timestamp per column, such as Cassandra, keeps the columns that the winner did not write.';
+export const WHOLE_VALUE_NOTE = ' This replaces the whole value; timestamps per column are not modeled.';
 
 export function versionSummary(resolved: ResolvedVersions): string {
   const { order, chosen } = resolved;
@@ -38,7 +37,7 @@ function lastWriteSentence(resolved: ResolvedVersions): string {
       resolved,
       [last.winner, ...last.ties].toSorted((a, b) => a - b),
     );
-    return ` ${tied} have the same timestamp, so last write wins depends on the store: in Cassandra a deletion wins, then a value with a TTL, then the value with the larger bytes. The fields assume that ${namesOf(resolved, [last.winner])} wins.`;
+    return ` ${tied} have the same timestamp, so last write wins depends on the store. The fields assume that ${namesOf(resolved, [last.winner])} wins.`;
   }
   const keeps = chosen.strategy === 'lww' ? 'keeps' : 'would keep';
   const loses = chosen.strategy === 'lww' ? 'loses' : 'lose';
@@ -152,6 +151,6 @@ export function versionSteps({ order, last, versions }: ResolvedVersions): strin
     versions.length > 1 &&
       last !== undefined &&
       last.lost.length > 0 &&
-      'Keep siblings (allow_mult=true in Riak) or use a CRDT if losing these updates matters.',
+      'Keep siblings or use a CRDT if losing these updates matters.',
   ].filter((sentence) => sentence !== false);
 }

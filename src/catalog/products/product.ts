@@ -32,6 +32,8 @@ export interface Product extends Partial<Facets> {
   readonly qualifiers?: Qualifiers;
   /** The id of the database whose failover this product decides. A name that mentions both resolves to this product. */
   readonly manages?: string;
+  /** Set if the product has the SQL and local transactions of another database, but not necessarily its XA support. */
+  readonly isSqlCompatible?: true;
   readonly timeoutGuides?: readonly TimeoutGuide[];
   readonly runbookScope?: RunbookScope;
   /** Other products to which a facet also applies. For example, PostgreSQL uses Patroni's elections facet. */

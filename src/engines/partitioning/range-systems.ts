@@ -15,8 +15,6 @@ export interface RangeSystem {
   readonly requestsNote?: string;
   /** True if the ranges are of hashed keys, so that increasing keys cause no hot spot. */
   readonly isHashed?: boolean;
-  /** The remedy for a hot key, if the system can split one. */
-  readonly hotKeyNote?: string;
   /** The settings or documentation that define these limits. */
   readonly source: string;
 }
@@ -24,8 +22,7 @@ export interface RangeSystem {
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
 
-const TIKV_REQUESTS =
-  'Requests count as reads, for which 3,000 per second is the threshold of a split, not a limit. Write load does not trigger that split, so pre-split a table for heavy writes.';
+const TIKV_REQUESTS = 'Requests count as reads, for which 3,000 per second is the threshold of a split, not a limit.';
 
 export const RANGE_SYSTEMS: Readonly<Record<string, RangeSystem>> = {
   cockroachdb: {
@@ -58,8 +55,6 @@ export const RANGE_SYSTEMS: Readonly<Record<string, RangeSystem>> = {
     requestsNote:
       'Requests count as writes of up to 1 KB, of which one partition, and so one item, takes 1,000 per second; for strongly consistent reads of up to 4 KB, set limit_per_second=3000.',
     isHashed: true,
-    hotKeyNote:
-      'Split the key: DynamoDB spreads one partition key by sort key only if that is not monotonic and the table has no local secondary index, and never splits an item.',
     source: '1,000 write units per partition; reads may reach 3,000',
   },
 };

@@ -7,7 +7,7 @@ const WITHOUT_TRANSACTIONS =
 const EXTERNAL_SERVICE = /\b((payment|card|sms) (gateway|provider|processor)|third party|saas)\b/;
 
 const DATABASE =
-  /\b(postgres(ql)?|mysql|mariadb|oracle|mssql|sqlserver|h2|aurora|db2|informix|sqlite3?|galera|cockroach(db)?|yugabyte(db)?|tidb|spanner|mongo(db)?|dynamodb|cosmos(db)?|neo4j|firestore|sql|rdbms|jdbc|jpa)\b/;
+  /\b(postgres(ql)?|mysql|mariadb|oracle|mssql|sqlserver|h2|aurora|db2|informix|sqlite3?|cockroach(db)?|yugabyte(db)?|tidb|spanner|mongo(db)?|dynamodb|cosmos(db)?|neo4j|firestore|sql|rdbms|jdbc|jpa)\b/;
 
 const GENERIC_DATABASE = /\b(database|db)\b/;
 
@@ -15,27 +15,10 @@ const WITHOUT_ROLLBACK = /\b(redis|valkey|cassandra|scylla(db)?)\b/;
 
 const WITHOUT_ACID = /\b(rabbitmq|nats|couchdb|clickhouse(?! keeper))\b/;
 
-const LIMITS: readonly (readonly [system: RegExp, limit: string])[] = [
-  [
-    /\b(redis|valkey)\b/,
-    'In Redis, MULTI and scripts do not roll back after a failed command, and in a cluster all keys must share a slot.',
-  ],
-  [
-    /\b(cassandra|scylla(db)?)\b/,
-    'A logged batch in Cassandra or ScyllaDB eventually applies all writes, but it cannot roll back and is isolated only within one partition.',
-  ],
-  [/\bmongo(db)?\b/, 'A MongoDB transaction needs a replica set or a sharded cluster.'],
-  [/\bdynamodb\b/, 'In DynamoDB, the writes must be one TransactWriteItems call.'],
-  [/\bcosmos(db)?\b/, 'In Cosmos DB for NoSQL, a transactional batch covers one partition key of one container.'],
-  [
-    /\bkafka\b/,
-    'A Kafka transaction covers only one Kafka cluster, and consumers need isolation.level=read_committed.',
-  ],
-  [
-    /\b(https?|rest|grpc|api)\b/,
-    'Separate API calls are separate transactions: the service must make these writes in one call.',
-  ],
-];
+/** These systems commit several writes together only in some deployments, or within one partition or request. */
+const RESTRICTED = /\b(mongo(db)?|dynamodb|cosmos(db)?|kafka)\b/;
+
+const API = /\b(https?|rest|grpc|api)\b/;
 
 export function lacksTransactions({ system = '' }: Participant): boolean {
   // `payment gateway postgres` is the database of such a service.
@@ -54,10 +37,12 @@ export function lacksRollback(participant: Participant): boolean {
   return lacksTransactions(participant) || WITHOUT_ROLLBACK.test(participant.system ?? '');
 }
 
-/** A sentence about how the product's transactions fall short of ACID; undefined if no limit is known. */
+/** The precondition of a local transaction in a system without general ACID transactions; otherwise undefined. */
 export function transactionLimitOf({ system = '' }: Participant): string | undefined {
-  const product = WITHOUT_ACID.exec(system)?.[0];
+  const product = (WITHOUT_ACID.exec(system) ?? WITHOUT_ROLLBACK.exec(system) ?? RESTRICTED.exec(system))?.[0];
   if (product !== undefined)
-    return `There are no general ACID transactions in ${product}: check that it can make these writes atomically.`;
-  return LIMITS.find(([pattern]) => pattern.test(system))?.[1];
+    return `The limits of transactions in ${product} are not modeled: check that it can commit or roll back these writes together.`;
+  return API.test(system)
+    ? 'Separate API calls are separate transactions: the service must make these writes in one call.'
+    : undefined;
 }

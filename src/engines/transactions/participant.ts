@@ -38,7 +38,7 @@ const SYSTEMS: readonly { readonly pattern: RegExp; readonly canPrepare: boolean
 const DERIVED_SYSTEMS: readonly { readonly pattern: RegExp; readonly canPrepare?: boolean }[] = [
   { pattern: /\btidb\b/, canPrepare: false },
   {
-    pattern: /\b(galera|xtradb cluster|pxc|cockroach(db)?|yugabyte(db)?|vitess|planetscale|spanner|dsql|compatible)\b/,
+    pattern: /\b(cockroach(db)?|yugabyte(db)?|vitess|planetscale|spanner|dsql|compatible)\b/,
   },
   // Storage engines, distributed editions and change streams do not inherit the XA support of their database.
   { pattern: /\b(ndb|myisam|columnstore|xpand|(mysql|mariadb) cluster|bdr|citus|greenplum|oracle nosql|debezium)\b/ },

@@ -1,7 +1,9 @@
 /** Matches a separate list of participants to the steps that do not name their participant. */
+
 import { isKnownDatabase, lacksTransactions } from '../../../src/engines/transactions/local-transactions.ts';
-import { type Participant, participantOf } from '../../../src/engines/transactions/participant.ts';
+import type { Participant } from '../../../src/engines/transactions/participant.ts';
 import { wordsOf } from '../../../src/engines/transactions/words.ts';
+import { resolveParticipant } from '../resolve-participant.ts';
 import {
   suggestsBroker,
   suggestsDatabaseWrite,
@@ -93,5 +95,7 @@ function single<Item>(items: readonly Item[] = []): Item | undefined {
 
 /** A database does not send a message, cause an external effect or call an external service. */
 function isOutgoing(stepName: string): boolean {
-  return suggestsMessage(stepName) || suggestsExternalEffect(stepName) || lacksTransactions(participantOf(stepName));
+  return (
+    suggestsMessage(stepName) || suggestsExternalEffect(stepName) || lacksTransactions(resolveParticipant(stepName))
+  );
 }

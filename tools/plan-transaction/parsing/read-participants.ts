@@ -1,9 +1,10 @@
 /** Parses the participant list, and derives participants that appear only in steps. */
 
-import { type Participant, participantOf } from '../../../src/engines/transactions/participant.ts';
+import type { Participant } from '../../../src/engines/transactions/participant.ts';
 import type { Step } from '../../../src/engines/transactions/step.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail } from '../../../src/kernel/failure.ts';
+import { resolveParticipant } from '../resolve-participant.ts';
 import { TECHNOLOGY } from './field-aliases.ts';
 import { LooseFields, type LooseValue } from './loose-fields.ts';
 
@@ -19,7 +20,7 @@ export function readParticipants(
 } {
   const unread: string[] = [];
   const participants = inputs.flatMap((each, index) => {
-    if (typeof each === 'string') return participantOf(each);
+    if (typeof each === 'string') return resolveParticipant(each);
     const fields = new LooseFields(each, `participants[${index}]`);
     // The coordinator has no step, so it is not a participant.
     if (fields.value(['role']) === 'coordinator') return [];
@@ -42,14 +43,14 @@ function numberDuplicates(participants: readonly Participant[]): Participant[] {
 export function participantsOf(steps: readonly Step[], listed: readonly Participant[]): readonly Participant[] {
   if (listed.length > 0 && steps.every(({ name, participant }) => name === participant)) return listed;
   const names = [...new Set(steps.map(({ participant }) => participant))];
-  return names.map((name) => listed.find((each) => each.name === name) ?? participantOf(name));
+  return names.map((name) => listed.find((each) => each.name === name) ?? resolveParticipant(name));
 }
 
 function readParticipant(fields: LooseFields, index: number): Participant {
   const system = fields.string(TECHNOLOGY);
   const name = fields.string(['name', 'id', 'service', 'participant']) ?? system ?? failMissingName(index);
   fields.value(['description']);
-  return participantOf(
+  return resolveParticipant(
     name,
     defined({
       system,

@@ -5,13 +5,14 @@
 
 import { isKnownDatabase } from '../../../src/engines/transactions/local-transactions.ts';
 import { orderSteps } from '../../../src/engines/transactions/order-steps.ts';
-import { type Participant, participantOf } from '../../../src/engines/transactions/participant.ts';
+import type { Participant } from '../../../src/engines/transactions/participant.ts';
 import type { Action, Step } from '../../../src/engines/transactions/step.ts';
 import { COUNTERMEASURES } from '../../../src/engines/transactions/step.ts';
 import { wordsOf } from '../../../src/engines/transactions/words.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { fail } from '../../../src/kernel/failure.ts';
+import { resolveParticipant } from '../resolve-participant.ts';
 import { assignParticipants } from './assign-participants.ts';
 import { ACTIONS, COMPENSATIONS, DEPENDS_ON, IDEMPOTENT, NAMES, PARTICIPANT, TECHNOLOGY } from './field-aliases.ts';
 import { listedCompensations, nameOf } from './listed-compensations.ts';
@@ -80,7 +81,7 @@ function readStep(
   const isKey = typeof idempotent === 'string' && !['true', 'false', 'yes', 'no', 'none'].includes(idempotent);
   fields.skip(IGNORED_FIELDS);
   const participant = owner ?? assigned ?? name;
-  const performer = participants.find((each) => each.name === participant) ?? participantOf(participant);
+  const performer = participants.find((each) => each.name === participant) ?? resolveParticipant(participant);
   // A database write is neither a message nor an external effect, even if it is called "enqueue job".
   const isDatabaseWrite = owner !== undefined && isKnownDatabase(performer);
   const isExternal = readExternalEffect(fields);

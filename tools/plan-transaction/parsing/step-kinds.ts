@@ -5,10 +5,11 @@
  */
 
 import { isKnownDatabase } from '../../../src/engines/transactions/local-transactions.ts';
-import { type Participant, participantOf } from '../../../src/engines/transactions/participant.ts';
+import type { Participant } from '../../../src/engines/transactions/participant.ts';
 import type { Step, StepKind } from '../../../src/engines/transactions/step.ts';
 import { wordsOf } from '../../../src/engines/transactions/words.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
+import { resolveParticipant } from '../resolve-participant.ts';
 import { KIND } from './field-aliases.ts';
 import type { LooseFields } from './loose-fields.ts';
 import { suggestsDerivedData } from './name-hints.ts';
@@ -80,7 +81,7 @@ function cannotBeRejected(
   { name, participant, compensation, hasExternalEffect, isMessage }: KindlessStep,
   participants: readonly Participant[],
 ): boolean {
-  const owner = participants.find((each) => each.name === participant) ?? participantOf(participant);
+  const owner = participants.find((each) => each.name === participant) ?? resolveParticipant(participant);
   const isDerived = !isKnownDatabase(owner) && suggestsDerivedData(`${name} ${owner.system}`);
   return compensation === undefined && (hasExternalEffect || isMessage === true || isDerived);
 }

@@ -15,6 +15,7 @@ export const galera: Product = {
   alsoFor: { recovery: ['mariadb'] },
   qualifiers: { all: 'mysql mariadb percona', replication: 'replication', recovery: 'garbd haproxy proxysql' },
   manages: 'mysql',
+  isSqlCompatible: true,
   timeoutGuides: [
     {
       fact: fact(

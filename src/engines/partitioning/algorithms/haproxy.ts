@@ -22,11 +22,7 @@ export const haproxyMapBased: PlacementAlgorithm = (nodes, { hash = 'sdbm' }) =>
 export const haproxyConsistent: PlacementAlgorithm = (nodes, { hash = 'sdbm avalanche', configuredIds = [] }) => {
   const hashOf = haproxyHash(hash);
   const counts = nodes.map((node) => weightOf(node) * POINTS_PER_WEIGHT);
-  checkPointCount(
-    sumOf(counts),
-    'nodes',
-    'Retry with smaller weights: HAProxy allocates 16 points per unit of weight.',
-  );
+  checkPointCount(sumOf(counts), 'nodes', 'Retry with smaller weights.');
   const ids = new Set([...configuredIds, ...nodes.map(({ id }) => id)]);
   const numericIds = new Map([...ids].map((id, index) => [id, index + 1]));
   const points = nodes.flatMap(({ id }, owner) => {

@@ -22,12 +22,6 @@ const RETRIED: readonly RetryableError[] = [
   'rate_limited',
   'server_error',
 ];
-const WAITS =
-  'The waits cannot be configured: SDKs released before 2026 have longer initial waits, throttled calls start at 1 s, and DynamoDB calls at 25 ms.';
-const BARE_429 =
-  'Older botocore releases, such as 1.43.0, detect throttling only by AWS error code and do not retry a bare HTTP 429.';
-const QUOTA =
-  'AWS clients have a built-in retry budget that cannot be configured: they stop after about 35 retries without a success, or 100 if throttled.';
 
 function isThrottlingOnly(retryOn: readonly RetryableError[]): boolean {
   return retryOn.every((error) => error === 'rate_limited');
@@ -41,8 +35,6 @@ function standardMode(retryOn: readonly RetryableError[]): Omit<DeclaredBehavior
     waitRule: 'cannot configure waits, and standard mode uses full jitter',
     retriedErrors: RETRIED,
     hasDefaultBudget: true,
-    caveats: [WAITS],
-    notes: [QUOTA],
   };
 }
 
@@ -71,7 +63,6 @@ export const CLIENT_OPTIONS = {
       limits: ['attemptTimeoutMs', 'retryBudget'],
       retriedErrors: RETRIED,
       hasDefaultBudget: true,
-      notes: [QUOTA],
     };
   },
 );
@@ -110,7 +101,6 @@ CONFIG = Config(
     retries={"mode": "standard", "total_max_attempts": ${maxAttempts}},
 ${attemptTimeoutMs === undefined ? '' : timeouts.join('')})
 `,
-      caveats: [WAITS, ...(isThrottlingOnly(retryOn) ? [BARE_429] : [])],
       timeouts: { attemptTimeoutMs: attemptTimeoutMs ?? BOTO3_TIMEOUT_MS },
       limits: ['retryBudget', 'attemptTimeoutMs'],
     };

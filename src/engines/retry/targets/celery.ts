@@ -48,10 +48,7 @@ ${attemptTimeoutMs === undefined ? '' : `    "time_limit": ${Math.max(1, Math.ce
         ...(attemptTimeoutMs === undefined
           ? []
           : ['time_limit kills the worker process of the task, which is then not retried.']),
-        'Celery retries only the exceptions in autoretry_for: replace those of requests with the ones that the task raises.',
-        ...(longestS > BACKOFF_MAX_DEFAULT_S
-          ? [`Keep retry_backoff_max: its default caps every wait at ${BACKOFF_MAX_DEFAULT_S} s.`]
-          : []),
+        'Replace the exceptions of requests in autoretry_for with the ones that the task raises.',
         ...(longestS >= VISIBILITY_TIMEOUT_S
           ? [
               'With Redis or SQS, a wait longer than visibility_timeout runs the task more than once: raise that option.',
@@ -61,9 +58,6 @@ ${attemptTimeoutMs === undefined ? '' : `    "time_limit": ${Math.max(1, Math.ce
       limits: ['attemptTimeoutMs'],
       retriedErrors: effectiveErrors(PYTHON_EXCEPTIONS, retryOn),
       errorLabels: { unavailable: 'connect_failure' },
-      notes: [
-        'requests does not raise a specific exception for a status such as 503: raise one yourself and list it in autoretry_for.',
-      ],
     };
   },
 );

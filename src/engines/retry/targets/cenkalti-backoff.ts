@@ -7,8 +7,6 @@ import { goDuration, goErrorFunction, goImports } from './go-snippets.ts';
 import { jitterShape } from './jitter-shape.ts';
 import { defineTarget } from './target.ts';
 
-const MAX_ELAPSED_DEFAULT_MS = 900_000;
-
 export const CENKALTI_BACKOFF = defineTarget(
   {
     name: 'cenkalti-backoff',
@@ -23,10 +21,6 @@ export const CENKALTI_BACKOFF = defineTarget(
     const firstMs = initialDelayMs * mean;
     const capMs = maxDelayMs * mean;
     const intervalMs = (retry: number): number => Math.min(capMs, firstMs * multiplier ** (retry - 1));
-    const totalMs = Array.from({ length: maxAttempts - 1 }, (_, index) => intervalMs(index + 1)).reduce(
-      (sum, ms) => sum + ms,
-      0,
-    );
     const errors = goErrorFunction(retryOn);
     return {
       content: `package resilience
@@ -71,10 +65,6 @@ ${errors.source}
       wait: (retry) => ({ minMs: intervalMs(retry) * (1 - factor), maxMs: intervalMs(retry) * (1 + factor) }),
       waitRule: 'caps the wait before adding jitter, and has no decorrelated jitter',
       defaultMaxDelayMs: 60_000,
-      caveats:
-        totalMs > MAX_ELAPSED_DEFAULT_MS
-          ? ['Keep WithMaxElapsedTime: its default ends the retries within 15 minutes.']
-          : [],
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       deadlineLetsAttemptsHang: true,
     };

@@ -73,7 +73,6 @@ ${csharpWait(policy)}}
         ...(deadlineMs === undefined || attemptTimeoutMs === undefined
           ? [`The handler requires timeouts: ${totalMs / 1000} s in total and ${attemptMs / 1000} s per attempt.`]
           : []),
-        'The handler also has a circuit breaker: if 10% of at least 100 requests fail, it rejects all requests for 5 s.',
       ],
     };
   },

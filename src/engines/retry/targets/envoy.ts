@@ -8,7 +8,7 @@ import type { RetryPolicy } from '../policy.ts';
 import { seconds } from './durations.ts';
 import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
-import { PROXY_CONDITIONS, proxyBudget, serverErrorCaveats } from './proxy-retry-on.ts';
+import { PROXY_CONDITIONS, proxyBudget } from './proxy-retry-on.ts';
 import { defineTarget } from './target.ts';
 
 /** Envoy's default route timeout. */
@@ -56,7 +56,6 @@ circuit_breakers:
       hasDefaultBudget: true,
       limits: ['attemptTimeoutMs', 'deadlineMs', 'retryBudget', 'hedgeAfterMs'],
       retriedErrors: effectiveErrors(PROXY_CONDITIONS, retryOn),
-      caveats: serverErrorCaveats(retryOn),
       notes: notes(policy),
     };
   },
@@ -82,13 +81,7 @@ function notes(policy: RetryPolicy): string[] {
       : []),
     ...(hedgeAfterMs === undefined
       ? []
-      : [
-          'Envoy hedges when per_try_timeout expires and leaves the first attempt running, so the hedge delay replaces the attempt timeout.',
-        ]),
-    ...(retryBudget === undefined
-      ? [
-          'Retries are limited to 20% of the active requests, with a minimum of 3; without this budget, a cluster allows only 3 concurrent retries.',
-        ]
-      : ['Envoy’s budget is a share of the currently active requests; unused retries do not accumulate.']),
+      : ['These settings use per_try_timeout as the hedge delay, so it replaces the attempt timeout.']),
+    ...(retryBudget === undefined ? ['Retries are limited to 20% of the active requests, with a minimum of 3.'] : []),
   ];
 }

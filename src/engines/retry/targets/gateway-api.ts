@@ -34,7 +34,6 @@ ${maxAttempts === 1 ? '' : details}`,
       waitRule: 'guarantees only the minimum wait and leaves the rest to the gateway',
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       retriedErrors: retryOn.length === 0 ? [] : [...new Set([...CONNECTION_ERRORS, ...httpErrors(retryOn)])],
-      notes: ['Retry support is optional for gateways (GEP-1731): check the documentation of yours.'],
     };
   },
 );

@@ -132,23 +132,8 @@ function waits({
   };
 }
 
-function caveats({ maxAttempts, attemptTimeoutMs, hedgeAfterMs, retryOn }: RetryPolicy): string[] {
+function caveats({ hedgeAfterMs }: RetryPolicy): string[] {
   return [
-    ...(maxAttempts > ATTEMPTS_MAX && hedgeAfterMs === undefined
-      ? ['gRPC silently caps attempts at 5; the Go, Java, .NET and Node clients have an option to raise this limit.']
-      : []),
-    ...(maxAttempts > 1 && hedgeAfterMs === undefined
-      ? ['Older clients, such as grpc-java 1.60, wait a random time between 0 and the backoff.']
-      : []),
-    ...(maxAttempts === 1 ? [] : ['gRPC does not retry once response headers arrive, so it does not resume a stream.']),
-    ...(retryOn.includes('connect_failure')
-      ? ['Without a connection, each attempt fails at once: to wait for a restart, set waitForReady and a deadline.']
-      : []),
-    ...(attemptTimeoutMs === undefined
-      ? []
-      : [
-          'A service config has no portable timeout per attempt: to retry a slow attempt, retry in the application with a new deadline each time, or in a proxy such as Envoy.',
-        ]),
     ...(hedgeAfterMs === undefined
       ? []
       : [
@@ -157,9 +142,10 @@ function caveats({ maxAttempts, attemptTimeoutMs, hedgeAfterMs, retryOn }: Retry
   ];
 }
 
-function notes({ deadlineMs, retryBudget }: RetryPolicy): string[] {
+function notes({ retryBudget }: RetryPolicy): string[] {
   return [
-    ...(deadlineMs === undefined ? ['Without a deadline a gRPC call may hang forever: set one in the client.'] : []),
-    ...(retryBudget !== undefined && 2 * retryBudget.burst > TOKENS_MAX ? ['gRPC limits the retry burst to 500.'] : []),
+    ...(retryBudget !== undefined && 2 * retryBudget.burst > TOKENS_MAX
+      ? [`These settings limit the retry burst to ${TOKENS_MAX / 2}.`]
+      : []),
   ];
 }

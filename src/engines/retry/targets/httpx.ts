@@ -62,10 +62,9 @@ client = httpx.Client(transport=Retries(httpx.HTTPTransport())${attemptTimeoutMs
       limits: ['attemptTimeoutMs'],
       notes: [
         'With a custom transport, the client ignores HTTP_PROXY and related variables: pass the proxy to HTTPTransport.',
-        'A generator body can be sent only once.',
         ...(attemptTimeoutMs === undefined
-          ? ['httpx times out after 5 s without data: set attempt_timeout_ms to change that.']
-          : ['The timeout applies to connecting and to each read and write, so a slow body may take longer in total.']),
+          ? ['These settings keep the default timeout of 5 s without data: set attempt_timeout_ms to change that.']
+          : []),
       ],
     };
   },

@@ -31,13 +31,10 @@ export const REDIS_OPTIONS: RedisOptions = {
 };
 `,
       ...waits,
-      caveats: [
-        'Only the command fails after these attempts: the client reconnects until retryStrategy returns null. A BullMQ worker needs maxRetriesPerRequest: null instead.',
-      ],
+      caveats: ['Only the command fails after these attempts: the client reconnects until retryStrategy returns null.'],
       limits: ['deadlineMs'],
       retriedErrors: isIdempotent ? ['connect_failure', 'unavailable', 'connection_reset'] : ['connect_failure'],
       notes: [
-        'ioredis counts connection attempts, not attempts per command, so a command queued during reconnection gets fewer attempts.',
         ...(deadlineMs === undefined
           ? ['A command that the server never answers waits forever: set deadline_ms, which becomes commandTimeout.']
           : []),

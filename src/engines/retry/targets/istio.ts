@@ -8,7 +8,7 @@
 import { seconds } from './durations.ts';
 import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
-import { PROXY_CONDITIONS, proxyBudget, serverErrorCaveats } from './proxy-retry-on.ts';
+import { PROXY_CONDITIONS, proxyBudget } from './proxy-retry-on.ts';
 import { HOST, nameOrPlaceholder, resourceName } from './resource-name.ts';
 import { defineTarget } from './target.ts';
 
@@ -66,17 +66,9 @@ spec:
       hasDefaultBudget: true,
       limits: ['attemptTimeoutMs', 'deadlineMs', 'retryBudget'],
       retriedErrors: effectiveErrors(PROXY_CONDITIONS, retryOn),
-      caveats: [
-        ...serverErrorCaveats(retryOn),
-        'Fault injection on the same route disables its retries and timeouts.',
-        ...(attemptTimeoutMs === undefined
-          ? []
-          : ['perTryTimeout also limits the first attempt, so a request that always takes longer fails.']),
-      ],
       notes: [
         ...hostNotes,
         'retryBudget requires Istio 1.27 and backoff requires 1.26: omit them on older versions.',
-        'The DestinationRule limits retries to a share of the active requests; without it, Istio does not limit them.',
         ...(attemptTimeoutMs === undefined && maxAttempts > 1
           ? ['Without perTryTimeout a hanging attempt uses up the whole timeout, and nothing is retried.']
           : []),

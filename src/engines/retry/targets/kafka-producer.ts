@@ -52,14 +52,10 @@ retry.backoff.max.ms=${maxDelayMs}
       waitRule: 'always doubles the wait, with ±20% jitter',
       defaultMaxDelayMs: 1000,
       timeouts: { attemptTimeoutMs: requestTimeoutMs, deadlineMs: deliveryTimeoutMs },
-      caveats: [
-        'A few retries can end before a leader election does, and the send then fails: Kafka recommends leaving retries at its unlimited default and setting only delivery.timeout.ms. These settings do not affect consumers.',
-      ],
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       retriedErrors: RETRIED,
       notes: [
         'A retried record is written only once, because brokers deduplicate by producer id.',
-        'Clients before Kafka 3.7 wait retry.backoff.ms each time.',
         ...(deadlineMs !== undefined && deadlineMs < shortestMs
           ? [
               `Kafka requires delivery.timeout.ms to be at least request.timeout.ms + linger.ms, so it is set to ${shortestMs} ms instead of ${deadlineMs}.`,

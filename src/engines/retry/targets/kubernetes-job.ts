@@ -33,9 +33,5 @@ ${deadlineMs === undefined ? '' : `activeDeadlineSeconds: ${Math.max(1, Math.cei
     timeouts: defined({ attemptTimeoutMs: Infinity, deadlineMs: wholeSecondsMs(deadlineMs) }),
     limits: ['deadlineMs'],
     retriedErrors: ALL_ERRORS,
-    notes: [
-      'With restartPolicy: OnFailure, container restarts count toward backoffLimit, and the pod is deleted at the limit.',
-      'An evicted pod counts as a failure too, unless podFailurePolicy ignores DisruptionTarget.',
-    ],
   }),
 );

@@ -49,24 +49,10 @@ ${maxAttempts === 1 ? 'proxy_next_upstream off;\n' : retries}${attemptTimeoutMs 
           : [
               'These conditions replace the default, error timeout, so a request to a server that is down is no longer retried: add connect_failure to retry_on.',
             ]),
-        ...(deadlineMs === undefined
-          ? []
-          : ['proxy_next_upstream_timeout only prevents further attempts; proxy_read_timeout ends a slow one.']),
       ],
       limits: ['attemptTimeoutMs', 'deadlineMs'],
       deadlineLetsAttemptsHang: true,
       retriedErrors: keepsConditions ? effectiveErrors(CONDITIONS, retryOn) : nonIdempotentRetries(name, retryOn),
-      notes: [
-        ...(isIdempotent
-          ? []
-          : [
-              'NGINX resends a POST or PATCH only if it reached no server, so never after a status code, not even 503.',
-            ]),
-        'A server is skipped for 10 s after one failure, unless max_fails and fail_timeout are changed.',
-        ...(attemptTimeoutMs === undefined
-          ? []
-          : ['The timeouts apply to connecting and to each read and write, so a slow body may take longer in total.']),
-      ],
     };
   },
 );

@@ -50,8 +50,7 @@ ${csharpWait(policy)}}
         ...(policy.maxAttempts > 1 ? retryAfterCaveats(retryOn) : []),
         ...((attemptTimeoutMs ?? deadlineMs) === undefined
           ? []
-          : ['A timeout ends a call only if the callback passes on the CancellationToken that Polly gives it.']),
-        'HttpClient.Timeout (100 s by default) covers all attempts if this pipeline runs in a message handler.',
+          : ['A timeout ends a call only if the callback passes on its CancellationToken.']),
       ],
       timeouts: defined({ deadlineMs }),
       limits: ['attemptTimeoutMs', 'deadlineMs'],

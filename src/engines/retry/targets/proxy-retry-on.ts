@@ -21,10 +21,3 @@ export function proxyBudget(budget: RetryPolicy['retryBudget']): {
     ? { percent: 20, minConcurrency: 3 }
     : { percent: Math.min(100, budget.ratio * 100), minConcurrency: Math.max(1, Math.round(budget.burst)) };
 }
-
-/** A caller who asks for `server_error` often has the `5xx` condition in mind. */
-export function serverErrorCaveats(retryOn: RetryPolicy['retryOn']): string[] {
-  return retryOn.includes('server_error') && !retryOn.includes('timeout')
-    ? ['The condition 5xx is broader than these settings: it retries every 5xx status, reset and per-try timeout.']
-    : [];
-}

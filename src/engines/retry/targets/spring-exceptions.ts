@@ -5,7 +5,6 @@ const CLIENT = 'org.springframework.web.client';
 
 export const SPRING_CAVEATS: readonly string[] = [
   'Only the listed exceptions of RestClient and RestTemplate are retried: for Feign, WebClient or other code, list the exceptions that it throws.',
-  'The annotation retries no call from within the same class, which bypasses Spring’s proxy.',
 ];
 
 /** Binary class names, with `$` before nested classes. All failures without a response share one exception. */

@@ -23,7 +23,6 @@ export const SPRING_RETRY = defineTarget(
     // Scale the delay so that the mean of the random waits matches the policy.
     const scale = random ? jitterShape(policy).mean / ((1 + multiplier) / 2) : 1;
     const delayMs = Math.max(1, Math.round(initialDelayMs * scale));
-    const longestMs = Math.min(maxDelayMs, initialDelayMs * multiplier ** (maxAttempts - 2));
     const classes = namesOf(SPRING_EXCEPTIONS, retryOn).map((name) => `${name.replace('$', '.')}.class`);
     return {
       content: `// WithRetries.java
@@ -47,15 +46,7 @@ public @interface WithRetries {}
       waitRule: 'picks a wait between the current and the next backoff, so there is no jitter when the multiplier is 1',
       defaultMaxDelayMs: MAX_DELAY_DEFAULT_MS,
       retriedErrors: effectiveErrors(SPRING_EXCEPTIONS, retryOn),
-      caveats: [
-        ...(multiplier > 1 && longestMs > MAX_DELAY_DEFAULT_MS
-          ? ['Keep maxDelay: its default caps every wait at 30 s.']
-          : []),
-        ...SPRING_CAVEATS,
-      ],
-      notes: [
-        'Spring Retry is archived: with Spring Framework 7 (Spring Boot 4) or later, use the target spring-framework.',
-      ],
+      caveats: SPRING_CAVEATS,
     };
   },
 );

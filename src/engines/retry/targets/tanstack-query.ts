@@ -31,7 +31,6 @@ export const DEFAULT_OPTIONS: DefaultOptions = { queries: RETRIES, mutations: RE
       ...waits,
       defaultMaxDelayMs: 30_000,
       caveats: [IS_RETRYABLE_CAVEAT],
-      notes: ['Retries pause while the browser is offline or the page is hidden.'],
     };
   },
 );

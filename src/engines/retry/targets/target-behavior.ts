@@ -20,12 +20,12 @@ export interface TargetBehavior {
   readonly timeouts?: Timeouts;
   /** The target limits retries even if the policy has no budget. */
   readonly hasDefaultBudget?: true;
-  /** Pitfalls that change the answer; the summary states them. */
+  /** Limits of `content` that change the answer. */
   readonly caveats?: readonly string[];
   readonly retriedErrors: readonly RetryableError[];
   /** Narrower descriptions of the errors that the target retries only in part. */
   readonly errorLabels?: ErrorLabels;
-  /** Other production pitfalls, as complete sentences. */
+  /** Other limits of `content`, and the parts that the user must adapt. */
   readonly notes: readonly string[];
 }
 

@@ -84,9 +84,7 @@ impl<Request: Clone, Body, Error> Policy<Request, http::Response<Body>, Error> f
       retriedErrors: httpErrors(retryOn, TRANSPORT),
       notes: [
         'The policy and its random number generator are cloned for each request, so all requests in a process get the same jitter.',
-        ...(retryBudget === undefined
-          ? ['Tower’s budget is set to 20% of the requests plus 10 retries per second.']
-          : []),
+        ...(retryBudget === undefined ? ['The budget is set to 20% of the requests plus 10 retries per second.'] : []),
       ],
     };
   },

@@ -45,14 +45,6 @@ export const dispatcher = new RetryAgent(new Agent(${timeouts}), {
       timeouts: { attemptTimeoutMs: attemptTimeoutMs ?? TIMEOUT_MS },
       limits: ['attemptTimeoutMs'],
       caveats: ['The custom retry function replaces the built-in Retry-After handling, so the header is ignored.'],
-      notes: [
-        ...(attemptTimeoutMs === undefined
-          ? []
-          : [
-              'undici’s timers have one-second resolution, so an attempt may take up to a second longer.',
-              'undici times out an attempt when the headers or the next body chunk are late, so a slow body may take longer in total.',
-            ]),
-      ],
     };
   },
 );

@@ -24,7 +24,7 @@ export const PREPARED_TRANSACTIONS: DefinitionTarget = {
     const laterSteps = activities.filter(({ kind, name, step }) => kind === 'retriable' && name === step);
     const names = laterSteps.map(({ name }) => JSON.stringify(name)).join(', ');
     return [
-      'Other databases use other commands, e.g. XA PREPARE, XA COMMIT and XA RECOVER in MySQL.',
+      'Other databases use other commands.',
       ...(laterSteps.length === 0 ? [] : [`After the decision an outbox handles ${names}: see pattern "outbox".`]),
     ];
   },

@@ -28,7 +28,7 @@ export function commitRules(participants: readonly Participant[]): readonly Rule
       severity: 'advice',
       isViolated: ({ participant }) => canPrepare(participant) === undefined,
       why: 'Each participant must be able to prepare (XA, PREPARE TRANSACTION), and this is not specified.',
-      fix: 'Check that the participant supports it, and enable it: PostgreSQL has max_prepared_transactions = 0 by default.',
+      fix: 'Check that the participant supports it, and enable it.',
     },
   ];
 }

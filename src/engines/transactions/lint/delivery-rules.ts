@@ -19,10 +19,8 @@ export function exactlyOnceRule(participants: readonly Participant[]): Rule {
 }
 
 const KAFKA_DUPLICATE = {
-  why: 'Kafka processes a record exactly once only from topic to topic within one cluster, and a rebalance can leave two consumers active.',
-  fix:
-    'Read, process and write in one Kafka transaction: sendOffsetsToTransaction with the group metadata of the consumer, which fences the old one; ' +
-    'isolation.level=read_committed where the result is read. Brokers before 2.5 need one transactional.id for each input partition. Effects outside Kafka need an idempotency key.',
+  why: 'A rebalance can leave two consumers processing the same record.',
+  fix: 'Commit the offsets and the output in one Kafka transaction, with the group metadata of the consumer, and read with isolation.level=read_committed. Effects outside that cluster need an idempotency key.',
 };
 
 export const EXTERNAL_DUPLICATE = {
