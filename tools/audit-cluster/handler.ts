@@ -52,7 +52,7 @@ export function handleAuditCluster(
     incomplete: [...result.damage.map(describeUnused), ...result.gaps],
     unread: result.unread.slice(0, limit).map(({ location }) => location),
     evidence: [],
-    assumptions: result.assumptions,
+    assumptions: [...result.caveats.slice(1), ...result.assumptions],
     references: [],
     premises: [...result.premises],
     next_steps: [

@@ -22,12 +22,7 @@ export function describeAudit(audit: Audit, kinds: readonly DomainKind[], gaps: 
   const hasPlaceholder = audit.cluster.nodes.some(({ isPlaceholder }) => isPlaceholder === true);
   const inPart = coveredPart === undefined ? '' : ` in ${coveredPart}`;
   const noEffect = isStopped ? `stops nothing more${inPart}` : inPart === '' ? 'is safe' : `stops nothing${inPart}`;
-  const scope =
-    ifDown?.outcome === 'safe' &&
-    inPart === '' &&
-    audit.headlines.length + audit.caveats.length + audit.unproven.length > 0
-      ? ', as far as this output shows'
-      : '';
+  const scope = ifDown?.outcome === 'safe' && inPart === '' ? ', as far as this output shows' : '';
   const limits =
     gaps.length === 0 ? [] : [...gaps.slice(0, GAPS_QUOTED_MAX), `This covers only ${coveredPart ?? 'what was read'}.`];
   // An outage in the covered part decides the verdict, whatever else is missing.
@@ -43,7 +38,7 @@ export function describeAudit(audit: Audit, kinds: readonly DomainKind[], gaps: 
     // During an outage a restart may be the remedy, so the summary does not advise against one.
     isStopped ? '' : describeRestart(audit),
     ...(isDecided ? limits.slice(-1) : []),
-    ...audit.caveats,
+    ...audit.caveats.slice(0, 1),
     unmodeledSentence(audit.unmodeledSettings),
   ];
 }

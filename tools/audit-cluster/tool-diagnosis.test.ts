@@ -9,7 +9,7 @@ const health = (status: string, nodes: number, more = {}): string =>
   JSON.stringify({ status, number_of_nodes: nodes, number_of_data_nodes: nodes, ...more, timed_out: false }, null, 2);
 
 test.each<[object, string, string]>([
-  [{ text: health('yellow', 1) }, 'holds', 'set number_of_replicas to 0'],
+  [{ text: health('yellow', 1) }, 'holds', 'expected with 1 data node'],
   [{ text: health('yellow', 3), fully_replicated: true }, 'violated', 'number_of_replicas of at most 2'],
   [{ text: health('red', 3) }, 'violated', 'a primary shard is not active'],
   [{ text: health('green', 3, { discovered_master: false }) }, 'violated', 'master quorum'],
@@ -59,7 +59,7 @@ test.each<[string, string, string]>([
   [endpoints('2.1 GB'), 'unknown', 'e2:2379 is near or above the default quota'],
   [endpoints('1.9 GB'), 'holds', 'no replica is reported down'],
   [endpoints('3.0 GB', 'false, '), 'holds', 'no replica is reported down'],
-  [ALARMED.join('\n'), 'violated', 'compact, defragment'],
+  [ALARMED.join('\n'), 'violated', 'reached its quota'],
   [topology(6, 0), 'holds', 'b is on timeline 6 and the leader on 9'],
   [topology(9, 70), 'holds', 'b lags by 70 MB'],
   [topology(9, 0), 'holds', 'Patroni cluster shop'],

@@ -55,13 +55,18 @@ const endpointHealth = (...states: readonly boolean[]): string =>
     .join('\n');
 
 test.each<[string, string, string, RegExp]>([
-  ['an OSD that is down and out', osdTree('up 1.0', 'up 1.0', 'down 0'), 'unknown', /Restore osd\.2(?!.*add more)/],
-  ['too few hosts', osdTree('up 1.0', 'up 1.0'), 'holds', /add more/],
+  [
+    'an OSD that is down and out',
+    osdTree('up 1.0', 'up 1.0', 'down 0'),
+    'unknown',
+    /OSDs down: osd\.2(?!.*but the tree has)/,
+  ],
+  ['too few hosts', osdTree('up 1.0', 'up 1.0'), 'holds', /but the tree has 2/],
   [
     'an OSD that is up and out',
     cephStatus('3 osds: 3 up, 2 in', 'active+undersized'),
     'holds',
-    /OSDs out(?!.*add hosts)/,
+    /OSDs out(?!.*none down)/,
   ],
   ['laggy PGs', cephStatus('3 osds: 3 up, 3 in', 'active+clean+laggy'), 'violated', /7 slow ops/],
   ['one Kafka topic', topic(''), 'holds', /stated\. min.insync.replicas is assumed to be 1/],
@@ -71,7 +76,7 @@ test.each<[string, string, string, RegExp]>([
     'two suspected masters',
     redisMasters('myself,master', 'master,fail?', 'master,fail?'),
     'violated',
-    /TAKEOVER(?!.*Set it to no)/,
+    /cannot reach a majority(?!.*CLUSTERDOWN)/,
   ],
   ['one suspected master', redisMasters('myself,master', 'master,fail?', 'master'), 'unknown', /6379 is suspected/],
   ['effective ownership', ring('Owns (effective)', '66.7%'), 'violated', /replication factor 2 \(from Owns\)/],

@@ -56,9 +56,9 @@ test.each<[string, object, string]>([
   expect((await resultOf(input)).verdict).toBe(verdict);
 });
 
-test('undersized PGs with every OSD up point to the failure domains', async () => {
-  expect((await resultOf({ text: ceph('32 active+undersized') })).summary).toContain('failure domains');
-  expect((await resultOf({ text: ceph('32 active+clean') })).summary).not.toContain('failure domains');
+test('undersized PGs with every OSD up are reported', async () => {
+  expect((await resultOf({ text: ceph('32 active+undersized') })).summary).toContain('PGs are undersized');
+  expect((await resultOf({ text: ceph('32 active+clean') })).summary).not.toContain('PGs are undersized');
 });
 
 test('Nomad is recognized by its port, and its followers are not assumed to be up', async () => {

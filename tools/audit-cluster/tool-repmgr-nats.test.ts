@@ -40,7 +40,7 @@ test.each([
 });
 
 test.each([
-  [meta('true;true') + streams('a*, b, c'), 'holds', 'other accounts are not covered'],
+  [meta('true;true') + streams('a*, b, c'), 'holds', 'the listed streams'],
   [meta('true;true') + streams('b.example.net*'), 'violated', 'Losing node b leaves no up-to-date copy'],
   [meta('false;false'), 'violated', 'breaks the meta quorum'],
   [meta('true;true'), 'unknown', 'add nats stream report'],

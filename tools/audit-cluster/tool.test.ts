@@ -225,7 +225,7 @@ describe('Patroni', () => {
       text: list('Standby Leader', 'Replica'),
       settings: { synchronous_mode: true },
     });
-    expect(summary).toMatch(/does not restrict automatic failover.*no new standby leader/);
+    expect(summary).toMatch(/does not restrict automatic failover/);
     expect(summary).not.toMatch(/none is promoted|primary/);
   });
 

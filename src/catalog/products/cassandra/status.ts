@@ -86,12 +86,7 @@ export const status: StatusFormat = {
     findings.headlines.push(
       `The answer is for the worst-placed token range, with reads at ${levels.read}, writes at ${levels.write} and ${factor}; settings can give read, write and replication_factor.`,
     );
-    if (!given.has('read') && !given.has('write') && rows.some(({ code }) => code.startsWith('D')))
-      findings.headlines.push('LOCAL_QUORUM is an assumption; at ONE, a range needs only one live replica.');
-    findings.caveats.push(
-      'Other ranges may stay available, and other nodes may see other states.  Logins are not covered.',
-    );
-    findings.assumptions.push('Zones are racks. The output is the view of one node.');
+    findings.assumptions.push('Zones are racks. The output is the view of one node. Logins are not covered.');
     // Ownership also adds up without a whole data center, or without a node that owns 100%.
     return { unused, unproven: [LISTED_NODES] };
   },

@@ -63,7 +63,7 @@ export const status: StatusFormat = {
     readLines(sources, OTHER_LINE, () => true);
     for (const { line } of captures) readOtherSections(line);
     findings.scopes.push({ covered: 'the monitor quorum' });
-    findings.caveats.push('Losses and restarts cover only the monitors; for OSDs, run ceph osd ok-to-stop.');
+    findings.assumptions.push('Losses and restarts cover only the monitors; for OSDs, run ceph osd ok-to-stop.');
     // The output names no OSD.
     return { unused, unproven: [LISTED_NODES] };
   },
@@ -135,9 +135,7 @@ function addPlacementGroups(sources: readonly Source[], findings: Findings, unus
   const known = states.filter(({ name }) => name !== 'unknown' && !isCutState(name));
   const unknown = states.find(({ name }) => name === 'unknown');
   if (unknown !== undefined)
-    findings.gaps.push(
-      `The manager has no report on ${plural(unknown.count, 'PG')} (state unknown): check that their OSDs are up and can reach the active manager, and that the CRUSH rule maps them to OSDs.`,
-    );
+    findings.gaps.push(`The manager has no report on ${plural(unknown.count, 'PG')} (state unknown).`);
   if (states.reduce((sum, { count }) => sum + count, 0) !== Number(total))
     unused.push(missingRows('The output does not give the state of every PG'));
   findings.groups.push(...known.map(groupOfState));
@@ -152,16 +150,12 @@ function addPlacementGroups(sources: readonly Source[], findings: Findings, unus
       ? matchingLines(sources, /\d pgs? undersized/).length > 0
       : known.some(({ name }) => name.includes('undersized') && !/backfill|recover/.test(name));
   if (osds.up === 0) findings.groups.push(groupNamed('storage', 0, [stopped(STOPS)]));
-  if (osds.all === 0)
-    findings.headlines.push('The cluster has no OSDs, so no PG can become active; find out why none was created.');
+  if (osds.all === 0) findings.headlines.push('The cluster has no OSDs, so no PG can become active.');
   else if (osds.up < osds.all)
     findings.headlines.push(`OSDs down: ${osds.all - osds.up} of ${osds.all}; see ceph osd tree.`);
   else if (osds.in < osds.all)
     findings.headlines.push(`OSDs out, and so given no data: ${osds.all - osds.in} of ${osds.all}; see ceph osd tree.`);
-  else if (isUndersized)
-    findings.headlines.push(
-      `PGs are undersized with ${plural(osds.up, 'OSD')} up and none down. If this persists, the pool's size probably exceeds the number of failure domains (hosts, by default): compare ceph osd pool ls detail with ceph osd tree, then add hosts or lower size.`,
-    );
+  else if (isUndersized) findings.headlines.push(`PGs are undersized with ${plural(osds.up, 'OSD')} up and none down.`);
 }
 
 /** The flags that decide whether a PG serves I/O or lacks a copy. */

@@ -74,7 +74,9 @@ export const status: StatusFormat = {
       findings.gaps.push(
         'Some OSDs are out, and the tree does not show whether their data has moved; check ceph status for degraded PGs.',
       );
-    findings.caveats.push('Confirm with ceph osd ok-to-stop.');
+    findings.assumptions.push(
+      'The PG states are not covered: confirm with ceph osd ok-to-stop before you stop an OSD.',
+    );
     return account;
   },
 };
@@ -129,11 +131,11 @@ function explainOsds(osds: readonly Osd[], size: number, type: string): string[]
   const out = osds.filter(({ state, isIn }) => state === 'up' && !isIn);
   const [all, usable] = [domainsOf(osds), domainsOf(osds.filter(({ isIn }) => isIn))];
   const sentences = [
-    down.length > 0 && `Restore ${namesOf(down)} (down): restart the daemon, or replace the disk if it failed.`,
+    down.length > 0 && `OSDs down: ${namesOf(down)}.`,
     out.length > 0 && `Up, but out or without weight, and so given no data: ${namesOf(out)}.`,
     all < size &&
       osds.every(({ site }) => site !== undefined) &&
-      `size ${size} needs ${size} failure domains of type ${type}, but the tree has ${plural(all, 'such domain')} with OSDs: add more, or change the CRUSH rule's failure domain.`,
+      `size ${size} needs ${size} failure domains of type ${type}, but the tree has ${plural(all, 'such domain')} with OSDs.`,
     all >= size &&
       usable < size &&
       `Until these OSDs are up and in, size ${size} has only ${plural(usable, 'failure domain')} of type ${type}, so PGs stay undersized.`,

@@ -58,9 +58,7 @@ export const status: StatusFormat = {
     if (managers.filter(({ isLeader }) => isLeader).length !== 1)
       findings.gaps.push('The managers do not have exactly one leader; pass one complete capture of one swarm.');
     findings.scopes.push({ covered: 'the manager quorum' });
-    findings.caveats.push(
-      'Services are not audited: the tasks of a stopped node stop too. Without the manager quorum, tasks on other nodes continue.',
-    );
+    findings.assumptions.push('Services and their tasks are not covered.');
     if (managers.length > 0)
       findings.groups.push({ ...majorityGroup('', 'manager quorum', managers), controls: 'scheduling and changes' });
     return { unused, unproven: [LISTED_NODES] };

@@ -10,10 +10,8 @@ import { STOPS, stopped } from '../voting.ts';
 
 export const HEALTH_SIGNATURE = /"number_of_data_nodes"\s*:/;
 
-const RED =
-  'Red means that a primary shard is not active; the other shards still serve requests. GET _cluster/allocation/explain gives the reason.';
-const YELLOW =
-  'Yellow means that every primary is active, but a replica is not. If this persists, GET _cluster/allocation/explain gives the reason';
+const RED = 'Red means that a primary shard is not active; the other shards still serve requests.';
+const YELLOW = 'Yellow means that every primary is active, but a replica is not';
 /** OpenSearch adds the column discovered_cluster_manager. */
 const HEALTH_ROW =
   /^\s*\d{10}\s+\d\d:\d\d:\d\d\s+\S+\s+(green|yellow|red)\s+(\d+)\s+(\d+)\s+(?:(true|false)\s+)?(\d+)\s/;
@@ -90,7 +88,7 @@ export function addColors(captures: readonly Health[], indices: readonly IndexHe
   }
   if (indices.some(({ color }) => color === 'red')) findings.headlines.push(RED);
   else if (health === undefined && indices.some(({ color }) => color === 'yellow'))
-    findings.headlines.push(`${YELLOW}; each copy of a shard needs its own data node.`);
+    findings.headlines.push(`${YELLOW}.`);
 }
 
 export function addMissingMaster({ groups }: Findings): void {
@@ -107,7 +105,7 @@ function explainColor(color: string, dataNodes: number): string[] {
   if (color === 'red') return [RED];
   return [
     dataNodes === 1
-      ? 'Yellow is expected with 1 data node, because a replica is never placed with its primary: add a data node, or set number_of_replicas to 0 and accept a single copy.'
+      ? 'Yellow is expected with 1 data node, because a replica is never placed with its primary.'
       : `${YELLOW}; ${plural(dataNodes, 'data node')} allow a number_of_replicas of at most ${Math.max(0, dataNodes - 1)}.`,
   ];
 }

@@ -77,8 +77,8 @@ export const status: StatusFormat = {
     const errors = [...statuses.values()].map((each) => each.errors);
     errors.push(...alarms, ...readLines(sources, ERROR_LINE, (_, { text }) => text));
     addCluster([...listed.values()], { statuses, health, errors }, findings);
-    if (readLines(sources, /^\s*Error:\s+unhealthy cluster/, () => true).length > 0)
-      findings.caveats.push('etcdctl prints "unhealthy cluster" if any endpoint is unhealthy, even with a quorum.');
+    // etcdctl prints this line even with a quorum, so it is no evidence of an outage.
+    readLines(sources, /^\s*Error:\s+unhealthy cluster/, () => true);
     reportHiddenAlarm([...statuses.values()], errors, findings);
     const failing = [...statuses.values()].find((each) => each.errors !== '');
     if (failing !== undefined && !KNOWN_ERROR.test(errors.join(' ')))
@@ -139,7 +139,7 @@ function addCluster(listed: readonly EtcdMember[], observations: Observations, f
     voters(members).filter(({ state }) => state !== 'down').length < majorityOf(voters(members).length)
   ) {
     findings.gaps.push(
-      'A member leads although most did not answer. A leader without a quorum steps down within seconds, so they may be unreachable only for this client; check their client URLs and capture again.',
+      'A member leads although most did not answer. They may be unreachable only for this client; check their client URLs and capture again.',
     );
     return;
   }
@@ -193,7 +193,7 @@ function reportHiddenAlarm(statuses: readonly EndpointStatus[], errors: readonly
   const large = statuses.find(({ uncheckedBytes = 0 }) => uncheckedBytes >= DEFAULT_QUOTA_BYTES);
   if (large === undefined || errors.some((text) => text.includes('alarm:'))) return;
   gaps.push(
-    `The database of ${excerpt(withoutScheme(large.endpoint))} is near or above the default quota of 2 GiB, and this output shows no alarms. One member over its quota stops writes on all: if etcdctl alarm list shows NOSPACE, compact, defragment, then disarm the alarm.`,
+    `The database of ${excerpt(withoutScheme(large.endpoint))} is near or above the default quota of 2 GiB, and this output shows no alarms; add etcdctl alarm list.`,
   );
 }
 
@@ -206,9 +206,7 @@ function explainErrors({ errors, health }: Observations): string[] {
           'No endpoint answered as healthy. Running members without a quorum, and a client with wrong TLS flags, look the same as stopped ones.',
         ]
       : []),
-    ...(text.includes('alarm:NOSPACE')
-      ? ['The database has reached its quota (NOSPACE): compact, defragment, then disarm the alarm.']
-      : []),
+    ...(text.includes('alarm:NOSPACE') ? ['The database has reached its quota (NOSPACE).'] : []),
     ...(text.includes(NO_LEADER)
       ? ['A member reports "no leader": the quorum is lost, or that member is partitioned from it.']
       : []),

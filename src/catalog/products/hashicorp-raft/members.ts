@@ -50,9 +50,7 @@ export function readNomadServers(sources: readonly Source[], findings: Findings,
   const hasHeader = readLines(sources, NOMAD_HEADER, () => true).length > 0;
   unused.push(...malformedLines(sources, /\s4648\b/));
   if (hasHeader && rows.every(({ leader }) => leader === 'false'))
-    findings.headlines.push(
-      'No server is shown as the leader. If most are alive, check the RPC port and the Raft peer set, which may still list old servers.',
-    );
+    findings.headlines.push('No server is shown as the leader.');
   return serversOf(rows, !hasHeader, 'regions', findings);
 }
 

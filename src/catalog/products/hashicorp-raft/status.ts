@@ -33,10 +33,6 @@ const PEERS_WITH_IDS = /^\s*Node\s+ID\s+Address\s+State\s+Voter\b/m;
 const NO_LEADER = /^\s*(?:Error (?:getting peers|determining leaders): |\* Region ).*No cluster leader/;
 /** The name of a peer whose address no gossip member has. */
 const NOT_IN_GOSSIP = '(unknown)';
-const CAVEATS: Readonly<Record<string, readonly string[]>> = {
-  consul: ['Without a quorum, Consul still serves stale reads.'],
-  vault: ['A restarted Vault server does not count until it is unsealed.'],
-};
 /** The column Trails Leader By of Consul. */
 const LAG = /\s(\S+:\d+)\s+follower\s.*\s(\d+) commits?\s*$/;
 const LAG_END = /\s(?:\d+ commits?|-)(?:\s|$)/;
@@ -78,7 +74,8 @@ function peerStatus(
         unused,
         unproven: monitored.length > 0 && listed.length <= monitored.length ? [] : [LISTED_NODES],
       };
-      findings.caveats.push(...(CAVEATS[product] ?? []));
+      if (product === 'vault')
+        findings.assumptions.push('Each restarted server is unsealed before the next one stops.');
       const peers = listed.length > 0 ? listed : monitored;
       if (![...peers, ...gossip].some(({ isLeader }) => isLeader)) reportNoLeader(sources, findings);
       if (peers.length === 0) {
@@ -100,12 +97,12 @@ function peerStatus(
         gossipState(gossip, peer) ??
         (peer.isLeader ? 'up' : 'unknown');
       const members = addPeers(peers, stateOf, findings);
-      findings.headlines.push(...explainPeers(peers, members, product));
+      findings.headlines.push(...explainPeers(peers, members));
       if (monitored.length > 0) return account;
       if (members.some(({ state }) => state === 'unknown'))
         findings.caveats.push(`list-peers also lists dead servers as followers; ${remedy}.`);
       else if (gossip.length > 0)
-        findings.caveats.push('Servers that are alive in gossip are assumed to be caught up.');
+        findings.assumptions.push('Servers that are alive in gossip are assumed to be caught up.');
       return account;
     },
   };
@@ -189,17 +186,15 @@ function nameOf({ name, address }: Peer): string {
   return excerpt(name === NOT_IN_GOSSIP ? address : name);
 }
 
-function explainPeers(peers: readonly Peer[], members: readonly Member[], product: string): string[] {
+function explainPeers(peers: readonly Peer[], members: readonly Member[]): string[] {
   const namesOf = (matches: (peer: Peer) => boolean): string => excerpt(formatList(peers.filter(matches).map(nameOf)));
   const count = voters(members).length;
   const isLoopback = ({ address }: Peer): boolean => LOOPBACK.test(address);
   const isStale = ({ name, isVoter }: Peer): boolean => name === NOT_IN_GOSSIP && isVoter;
   const sentences = [
     count > 0 && `The quorum is ${majorityOf(count)} of ${plural(count, 'voter')}.`,
-    count < peers.length &&
-      `Non-voters add no fault tolerance: ${namesOf(({ isVoter }) => !isVoter)}. Autopilot promotes a new server only after it has stayed healthy.`,
-    peers.some(isStale) &&
-      `Not in gossip, but still counted as a voter: ${namesOf(isStale)}. If the server is gone, run ${product} operator raft remove-peer, which needs a leader.`,
+    count < peers.length && `Non-voters add no fault tolerance: ${namesOf(({ isVoter }) => !isVoter)}.`,
+    peers.some(isStale) && `Not in gossip, but still counted as a voter: ${namesOf(isStale)}.`,
     peers.some(isLoopback) &&
       peers.some((peer) => !isLoopback(peer) && peer.address.includes(':')) &&
       `Other hosts cannot reach the loopback Raft address of ${namesOf(isLoopback)}.`,

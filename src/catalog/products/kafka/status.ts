@@ -86,7 +86,7 @@ function explainOffline(partitions: PartitionsByTopic): string[] {
   const name = `${excerpt(topic)}-${number}`;
   const cause =
     lastInSync.length === 0
-      ? `Partition ${name} has no leader and no ISR: check that its brokers are registered and that a controller is active.`
+      ? `Partition ${name} has no leader and no ISR.`
       : `A partition without a leader resumes when its last in-sync replica returns (for ${name}, broker ${formatList(lastInSync.map(String), 'or')}).`;
   return partitions.get(OFFSETS_TOPIC)?.some(({ leader }) => leader === undefined) === true
     ? [
@@ -258,9 +258,11 @@ function addPartitions(
     findings.headlines.push(
       'min.insync.replicas is assumed to be 1 where Configs lacks it; a higher broker default stops writes sooner.',
     );
-  if (!given.has('acks') && partitions.size > 0) findings.caveats.push('Producers are assumed to use acks=all.');
+  if (!given.has('acks') && partitions.size > 0) findings.assumptions.push('Producers are assumed to use acks=all.');
   if (given.has('min.insync.replicas') && all.some(({ minIsr = defaultMinIsr }) => minIsr !== defaultMinIsr))
-    findings.caveats.push(`Topics whose Configs show min.insync.replicas keep that value instead of ${defaultMinIsr}.`);
+    findings.assumptions.push(
+      `Topics whose Configs show min.insync.replicas keep that value instead of ${defaultMinIsr}.`,
+    );
   return affected.capped;
 }
 

@@ -152,8 +152,8 @@ function headlinesOf(members: readonly Member[], isLeaderless: boolean, { w }: S
   const inSync = holders.filter(({ state }) => state === 'up');
   const running = voting.filter(({ state }) => state === 'up' || state === 'behind');
   return inSync.length < majorityOf(voting.length) && running.length >= majorityOf(voting.length)
-    ? ['The answer is for w: "majority", the default since 5.0; the primary still accepts writes with w: 1.']
-    : ['The answer is for w: "majority", the default since 5.0; with w: 1, a failover can roll back writes.'];
+    ? ['The answer is for w: "majority"; the primary still accepts writes with w: 1.']
+    : ['The answer is for w: "majority".'];
 }
 
 function addNode(

@@ -169,7 +169,7 @@ function describeCoverage(hasMeta: boolean, hasStreams: boolean, findings: Findi
     return;
   }
   findings.scopes.push({ covered: hasMeta ? 'the meta quorum and the listed streams' : 'the listed streams' });
-  findings.caveats.push('Consumers and the streams of other accounts are not covered.');
+  findings.assumptions.push('Consumers and the streams of other accounts are not covered.');
   if (hasMeta) return;
   findings.unseenQuorums.push(META_COMMAND);
   findings.caveats.push(

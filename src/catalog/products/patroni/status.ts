@@ -62,23 +62,15 @@ export const status: StatusFormat = {
     for (const cluster of groupBy(members.values(), (member) => member.cluster).values())
       addCluster(cluster, { isPaused, isIntact: unused.length === 0 }, settings, findings);
     if (isPaused) findings.headlines.push('Patroni is paused (maintenance mode), so it does not fail over.');
-    findings.caveats.push('The list does not show an unreachable REST API, which prevents a switchover.');
     const standbys = [...members.values()]
       .filter((member) => !isLeading(member) && !member.showsStreaming)
       .map(({ state }) => state);
     if (standbys.includes('running') && !standbys.includes('streaming'))
-      findings.caveats.push(
-        'Since Patroni 3.0.4, a standby that is "running" instead of "streaming" is not replicating.',
-      );
-    const leaders = [...members.values()].filter(isLeading);
-    const withoutDcs =
-      leaders.length > 0 && leaders.every(isStandbyLeader)
-        ? 'no new standby leader can be elected'
-        : 'the primary is demoted, unless failsafe_mode is on';
-    if (!findings.groups.some(({ kind }) => kind === 'etcd cluster'))
       findings.headlines.push(
-        `Patroni's DCS (etcd, Consul, ZooKeeper or Kubernetes) is not covered; without its quorum, ${withoutDcs}.`,
+        'Standbys shown as "running" are assumed to replicate; since Patroni 3.0.4, they do not.',
       );
+    if (!findings.groups.some(({ kind }) => kind === 'etcd cluster'))
+      findings.caveats.push('The DCS is not covered, and is assumed to keep its quorum.');
     // The list omits members whose Patroni has stopped, so not even a closed table proves that it is complete.
     return { unused, unproven: [LISTED_NODES] };
   },
@@ -214,7 +206,7 @@ function reportLeaderless(members: readonly Member[], isStandbyCluster: boolean,
   findings.warnings.push('No running member holds the leader key.');
   const canRead = members.some(({ state }) => state !== 'down');
   findings.headlines.push(
-    `There is no ${isStandbyCluster ? 'standby leader' : 'primary'}${canRead ? '; only clients that connect to a running standby can still read' : ', and PostgreSQL runs on no listed member; check the Patroni and PostgreSQL logs'}.`,
+    `There is no ${isStandbyCluster ? 'standby leader' : 'primary'}${canRead ? '; only clients that connect to a running standby can still read' : ', and PostgreSQL runs on no listed member'}.`,
   );
 }
 
@@ -235,9 +227,9 @@ function synchronousModeOf(
       `synchronous_mode is ${String(values.synchronous_mode)}, but the roles show mode ${shownMode}; pass the settings that are in effect.`,
     );
   if (!given.has('synchronous_mode') && shownMode === undefined)
-    findings.caveats.push('synchronous_mode is assumed off; add patronictl show-config to confirm.');
+    findings.assumptions.push('synchronous_mode is assumed off; add patronictl show-config to confirm.');
   if (!given.has('synchronous_mode') && !given.has('synchronous_mode_strict') && shownMode !== undefined)
-    findings.caveats.push('synchronous_mode_strict is assumed off; add patronictl show-config to confirm.');
+    findings.assumptions.push('synchronous_mode_strict is assumed off; add patronictl show-config to confirm.');
   return mode ?? 'off';
 }
 
@@ -247,14 +239,10 @@ function explainStandbys(all: readonly PatroniMember[], leader: PatroniMember, l
   const [stuck, ...others] = standbys.filter(({ timeline }) => Math.abs(timeline - leader.timeline) > 0);
   if (stuck !== undefined)
     return [
-      `${stuck.name} is on timeline ${stuck.timeline} and the leader on ${leader.timeline}${others.length === 0 ? '' : `; timelines also differ for ${plural(others.length, 'other standby')}`}. If this persists, the standby is not replicating, and its slot can fill the leader's disk with WAL. Its log gives the cause; patronictl reinit rebuilds it, and discards its data.`,
+      `${stuck.name} is on timeline ${stuck.timeline} and the leader on ${leader.timeline}${others.length === 0 ? '' : `; timelines also differ for ${plural(others.length, 'other standby')}`}.`,
     ];
   const lagging = standbys.find(({ lagMb }) => lagMb > lagMbMax);
-  return lagging === undefined
-    ? []
-    : [
-        `${lagging.name} lags by ${lagging.lagMb} MB. If the lag does not shrink, check its PostgreSQL log and pg_stat_replication on the leader.`,
-      ];
+  return lagging === undefined ? [] : [`${lagging.name} lags by ${lagging.lagMb} MB.`];
 }
 
 function stateOf(member: PatroniMember, all: readonly PatroniMember[], lagMbMax: number): NodeState {

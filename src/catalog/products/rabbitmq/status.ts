@@ -78,7 +78,9 @@ export const status: StatusFormat = {
     if (tables.length > 0) {
       if (nodes.length > 0 && pausesMinority(values)) findings.groups.push(nodeMajority(nodes));
       findings.scopes.push({ covered: 'the listed quorum queues' });
-      findings.caveats.push('For all queues, run rabbitmq-queues check_if_node_is_quorum_critical on the node.');
+      findings.assumptions.push(
+        'Other queues are not covered: run rabbitmq-queues check_if_node_is_quorum_critical before you stop a node.',
+      );
     } else if (nodes.length > 0) {
       findings.groups.push(
         ...replication
@@ -198,13 +200,9 @@ function addLine(view: ClusterView, section: string, text: string): boolean {
   return !isRepeated && !(section.endsWith(' Nodes') && names.length === 0 && text !== '(none)');
 }
 
-function reportClusterProblems(views: readonly ClusterView[], { gaps, headlines }: Findings): void {
+function reportClusterProblems(views: readonly ClusterView[], { gaps }: Findings): void {
   const problems = [...new Set(views.flatMap((view) => [...view.problems]))];
   if (problems.length > 0) gaps.push(`RabbitMQ reports ${formatList(problems)}; audit again once that is resolved.`);
-  if (problems.includes(PARTITION))
-    headlines.push(
-      'With Mnesia, a listed partition can outlast the network fault: choose the side to keep, and restart the nodes of the other, which lose their changes (plan_recovery, scenario split-brain).',
-    );
   if (new Set(views.map(({ running }) => [...running].sort().join())).size > 1)
     gaps.push('The outputs of cluster_status list different running nodes, as in a partition; the first was used.');
 }

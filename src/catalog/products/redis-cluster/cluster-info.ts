@@ -30,14 +30,8 @@ export function addClusterInfo(fields: ClusterInfo, findings: Findings): Account
   findings.groups.push({ name: '', kind: 'clients of this node', missingReplicas: 0, conditions });
   const unassigned = SLOTS - count('slots_assigned');
   const unreachable = count('slots_pfail') + count('slots_fail');
-  if (unassigned > 0)
-    findings.headlines.push(
-      `${unassigned} of the ${SLOTS} slots are unassigned: the cluster was not fully created, or this node has not joined it.`,
-    );
-  if (unreachable > 0)
-    findings.headlines.push(
-      `This node cannot reach the masters of ${unreachable} slots. If they run, check the cluster bus port; if all addresses changed, run CLUSTER MEET with the new ones.`,
-    );
+  if (unassigned > 0) findings.headlines.push(`${unassigned} of the ${SLOTS} slots are unassigned.`);
+  if (unreachable > 0) findings.headlines.push(`This node cannot reach the masters of ${unreachable} slots.`);
   findings.gaps.push('CLUSTER INFO is the view of one node, and names no others; add CLUSTER NODES.');
   return { unused: [], unproven: [LISTED_NODES] };
 }

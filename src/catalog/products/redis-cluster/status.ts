@@ -20,14 +20,13 @@ const NODE =
   /^\W{0,4}(\w[\w.-]{0,39})\s+(\S*:\d+\S*)\s+([a-z?,]+)\s+(-|\w[\w.-]*)\s+\d+\s+\d+\s+\d+\s+((?:dis)?connected)(.*)/;
 
 const CLUSTER_DOWN =
-  'With cluster-require-full-coverage, the default, healthy shards also answer CLUSTERDOWN until every slot has a master. Set it to no to serve their slots, or set cluster-allow-reads-when-down to serve only reads.';
+  'With cluster-require-full-coverage, the default, healthy shards also answer CLUSTERDOWN until every slot has a master.';
 
 const NO_MAJORITY =
-  'This node cannot reach a majority of the masters, so no replica on its side is promoted automatically. If the masters run, check the cluster bus port, or, if their addresses changed, run CLUSTER MEET with the new ones. Otherwise restart them, or, if they are certainly down, run CLUSTER FAILOVER TAKEOVER on one replica of each, the one with the highest replication offset; this loses unreplicated writes.';
+  'This node cannot reach a majority of the masters, so no replica on its side is promoted automatically.';
 const TOO_FEW_MASTERS =
   'Automatic failover needs at least 3 masters with slots; replicas and masters without slots do not vote.';
-const NOT_PROMOTED =
-  "A failed master's replica has not taken over. If this persists, its log gives the reason, such as cluster-replica-validity-factor; CLUSTER FAILOVER FORCE promotes it.";
+const NOT_PROMOTED = "A failed master's replica has not taken over.";
 
 export const status: StatusFormat = {
   product: 'redis-cluster',
@@ -88,7 +87,9 @@ export const status: StatusFormat = {
     if (!hasUnownedSlots) findings.headlines.push(...explainFailedMasters(all, needsCoverage && !keepsReads));
     if (!hasUnownedSlots && masters.length < 3 && all.length > masters.length) findings.headlines.push(TOO_FEW_MASTERS);
     if (all.some(({ master, state }) => master !== '-' && state === 'up'))
-      findings.caveats.push('Replicas are assumed to be in sync; confirm with master_link_status in INFO replication.');
+      findings.assumptions.push(
+        'Replicas are assumed to be in sync; confirm with master_link_status in INFO replication.',
+      );
     findings.assumptions.push(coverageRemark(values));
     return account;
   },

@@ -130,9 +130,7 @@ function addCluster(
   if (primary !== undefined) findings.headlines.push(...explainStandbys(nodes, primary));
   if (!given.has('failover'))
     findings.caveats.push('failover is assumed manual, the default; if repmgrd promotes, set failover=automatic.');
-  findings.caveats.push(
-    'The output shows no lag, and replication is assumed asynchronous. A running standby serves reads without the primary.',
-  );
+  findings.assumptions.push('The output shows no lag, and replication is assumed asynchronous.');
   // repmgrd does not count inactive nodes in an election.
   const active = members.filter((_, at) => nodes[at]?.status !== '- failed');
   // The rules presume exactly one primary.
@@ -184,6 +182,6 @@ function explainStandbys(nodes: readonly RepmgrNode[], primary: RepmgrNode): str
   return older === undefined
     ? []
     : [
-        `${older.name} shows timeline ${older.timeline} and the primary ${primary.timeline}. repmgr reads the timeline of the last checkpoint, which lags after a promotion; pg_stat_wal_receiver shows whether the standby is streaming.`,
+        `The last checkpoint of ${older.name} shows timeline ${older.timeline}, and that of the primary ${primary.timeline}; pg_stat_wal_receiver shows whether the standby is streaming.`,
       ];
 }

@@ -33,7 +33,7 @@ export interface Findings {
   readonly warnings: string[];
   /** The cause of an outage, or a premise without which the verdict would mislead. They follow the verdict directly. */
   readonly headlines: string[];
-  /** Other limits of the answer. The summary ends with them. */
+  /** Limits that depend on the input. The summary ends with the first; the others join the assumptions. */
   readonly caveats: string[];
   readonly assumptions: string[];
 }
