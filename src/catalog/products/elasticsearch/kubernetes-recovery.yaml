@@ -94,7 +94,7 @@ runbooks:
         check: '{{status}}'
         expect: '{{status_shows}}'
         waitSeconds: 600
-        danger: Dangling indices are not imported automatically; import them one by one after a check.
+        danger: Check each dangling index before you import or use it.
   - scenario: member-lost
     deployments: [kubernetes]
     summary: If the volume is intact, delete only the pod. Otherwise recreate each lost pod with an empty volume; missing replicas are rebuilt automatically.
