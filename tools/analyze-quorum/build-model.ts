@@ -15,6 +15,7 @@ import { createQuorumSystem, type QuorumNodeSpec, type QuorumSystem } from '../.
 import { withDataHolder } from '../../src/engines/quorum/witness.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { rejectContradictions } from './contradictions.ts';
 import { faultsOf } from './faults.ts';
 import { withRolesApplied } from './node-roles.ts';
@@ -46,7 +47,7 @@ function modelOfSizes(request: QuorumRequest): QuorumModel {
       message: 'the request does not specify a quorum system',
       path: 'node_count',
       expected: `node_count, nodes, failure_tolerance, reads, writes, construction or membership_change`,
-      nextStep: 'Example: analyze_quorum {"node_count":5}',
+      ...suggestCall('For example', 'analyze_quorum', { node_count: 5 }),
     });
   }
   const onlyCopies = listed === undefined && request.failure_tolerance === undefined;

@@ -11,6 +11,7 @@ import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatNumber, plural } from '../../src/kernel/format.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { nameNodes } from './describe-structure.ts';
 import { roundFloatError } from './round-float-error.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
@@ -54,8 +55,13 @@ export function requireLatencies(
     message: 'optimizing or limiting latency requires a latency for every node',
     path: `nodes[${missing}].latency_ms`,
     expected: 'latency_ms on every node',
-    nextStep:
-      'Example: analyze_quorum {"nodes":[{"id":"a","latency_ms":1},{"id":"b","latency_ms":2}],"optimize":"latency"}',
+    ...suggestCall('For example', 'analyze_quorum', {
+      nodes: [
+        { id: 'a', latency_ms: 1 },
+        { id: 'b', latency_ms: 2 },
+      ],
+      optimize: 'latency',
+    }),
   });
 }
 

@@ -2,7 +2,9 @@
  * Fault parameters for explicit quorums: the number of Byzantine nodes and the quorum overlap that they require.
  * D. Malkhi, M. Reiter, "Byzantine Quorum Systems", Distributed Computing 11(4), 1998, 10.1007/s004460050050.
  */
+
 import { fail } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import type { QuorumRequest } from './schema.ts';
 
 export interface FaultParameters {
@@ -41,6 +43,10 @@ function failOnOpaque(): never {
     path: 'byzantine_quorums',
     received: '"opaque"',
     expected: '"dissemination" or "masking"',
-    nextStep: 'Example: analyze_quorum {"node_count":6,"fault_model":"byzantine","byzantine_quorums":"opaque"}',
+    ...suggestCall('For example', 'analyze_quorum', {
+      node_count: 6,
+      fault_model: 'byzantine',
+      byzantine_quorums: 'opaque',
+    }),
   });
 }

@@ -5,6 +5,7 @@ import type { StrategyResult } from '../../src/engines/quorum/strategies/strateg
 import type { Budget, Progress } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { rejectContradictions } from './contradictions.ts';
 import { goalOf, requireLatencies } from './describe-strategy.ts';
 import { nodesOfRequest } from './nodes.ts';
@@ -53,7 +54,7 @@ function failOnMissingNodes(): never {
     message: 'a search requires nodes',
     path: 'nodes',
     expected: 'nodes or node_count',
-    nextStep: 'Example: analyze_quorum {"search":true,"node_count":5,"minimum_resilience":1}',
+    ...suggestCall('For example', 'analyze_quorum', { search: true, node_count: 5, minimum_resilience: 1 }),
   });
 }
 

@@ -1,8 +1,10 @@
 /** Reads the files and the text of a request into a cluster. */
+
 import { type ClusterStatus, readClusterStatus } from '../../src/catalog/products/status-formats.ts';
 import { createSource, type Source } from '../../src/engines/audit/status/source.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import type { AuditRequest } from './schema.ts';
 import { failOnUnreadable } from './unreadable-input.ts';
 
@@ -18,7 +20,7 @@ export function readInput(
       message: 'no status output was given',
       path: 'paths',
       expected: 'file names in paths, or the output in text',
-      nextStep: 'For example: audit_cluster {"paths":["topics.txt","racks.csv"],"survive":["zone"]}',
+      ...suggestCall('For example', 'audit_cluster', { paths: ['topics.txt', 'racks.csv'], survive: ['zone'] }),
     });
   }
   const sources = [...readFiles(paths, files), ...(text === undefined ? [] : [createSource('text', text)])];

@@ -36,7 +36,9 @@ export function briefRuns(runs: SpecificationResult['runs'] = []): Specification
 }
 
 /** The summary counts the other mutants. */
-export function briefMutants(mutants: SpecificationResult['mutants'] = []): BriefResult<SpecificationResult>['mutants'] {
+export function briefMutants(
+  mutants: SpecificationResult['mutants'] = [],
+): BriefResult<SpecificationResult>['mutants'] {
   const undetected = mutants
     .filter(({ status }) => status === 'survived' || status === 'unknown')
     .map(({ action, mutation, guard, status, detail, line }) => ({ action, mutation, guard, status, detail, line }));

@@ -59,9 +59,10 @@ test('the memory limit names the growing variable', async () => {
     'Init == x = 0 /\\ log = <<1>>',
     "Next == x' = x /\\ log' = log \\o log",
   );
-  const { summary, next_steps: nextSteps } = await call({ specification, max_memory_mb: 4 });
+  const { summary, next_steps: nextSteps, next_calls: nextCalls } = await call({ specification, max_memory_mb: 4 });
   expect(summary).toMatch(/^Undecided: memory limit of 4 MB reached.* The variable log holds a value of size \d+\./);
-  expect(nextSteps).toEqual([expect.stringContaining('size of log'), expect.stringContaining('"max_memory_mb":8')]);
+  expect(nextSteps?.[0]).toContain('size of log');
+  expect(nextCalls).toMatchObject([{ arguments: { max_memory_mb: 8 } }]);
 });
 
 describe('a checkpoint of another version', () => {

@@ -1,7 +1,9 @@
 /** Lists the logs of a request. Skips configuration and duplicate files, and joins rotated files. */
+
 import type { Budget } from '../../src/kernel/budget.ts';
 import type { TextFile, TextFiles } from '../../src/kernel/call-services.ts';
 import { attempt, type Failure, fail } from '../../src/kernel/failure.ts';
+import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { type FileRole, rolesOf } from './bundle-files.ts';
 import { originalsOf } from './copied-files.ts';
 import { joinRotated } from './rotated-files.ts';
@@ -47,7 +49,7 @@ export function filesOf({ logs, paths }: LogInput, files: TextFiles): TextFiles 
     message: 'no logs were given',
     path: 'logs',
     expected: 'log text in logs, or file names in paths',
-    nextStep: 'for example: interpret_logs {"paths": ["node1.log", "node2.log"]}',
+    ...suggestCall('For example', 'interpret_logs', { paths: ['node1.log', 'node2.log'] }),
   });
 }
 

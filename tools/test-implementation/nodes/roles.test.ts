@@ -194,7 +194,7 @@ test.each<[object, object, string]>([
   [{ roles: { a: { ...FRONT, faults: false } }, faults: ['kill'] }, {}, 'every role is spared'],
   [{ program: './node.mjs' }, {}, 'roles: { front'],
 ])('rejects %j with %j', async (document, input, text) => {
-  const { code, ...failure } = await callerIn(projectWith(document)).failureOf({ ...CALL, ...input });
+  const { code, nextCall: _, ...failure } = await callerIn(projectWith(document)).failureOf({ ...CALL, ...input });
   expect([code, Object.values(failure).join(' ')]).toEqual([
     expect.stringMatching(/^input/),
     expect.stringContaining(text),

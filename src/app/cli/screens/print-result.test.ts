@@ -58,7 +58,7 @@ test('a quorum analysis says which property holds, and takes its input from a fi
 
 test.each([
   ['simulate rfat', 'Did you mean raft?'],
-  ['test', '`quorate test ./node`'],
+  ['test', 'For example: quorate test ./node'],
   ['analyze_quorum', 'Did you mean quorate call analyze_quorum?'],
   ['call analyze-quorum', 'Did you mean analyze_quorum?'],
   ['solve concensus', 'Did you mean consensus?'],
