@@ -14,18 +14,18 @@ import { median } from './topic.ts';
 const MEDIAN_RATIO_MIN = 5;
 const RATIO_MIN = 2.5;
 
-/** Examples at 32a32c7, and TLC at cc6b616 with `-workers 1 -lncheck final`: one run each, on two busy cores. */
+/** Examples at 32a32c7, and TLC at cc6b616 with `-workers 1 -lncheck final`: one run each, on two cores. */
 const RECORDED: readonly (readonly [model: string, distinct: number, cpuMs: number])[] = [
-  ['SingleLaneBridge/MC', 3605, 16_551],
-  ['Disruptor/Disruptor_MPMC', 112_929, 10_359],
-  ['braf/BufferedRandomAccessFile', 3316, 79_094],
-  ['nbacg_guer01/nbacg_guer01', 24_922, 12_473],
-  ['ewd426/TokenRing', 46_656, 7081],
-  ['ReadersWriters/MC', 21_527, 11_417],
-  ['allocator/AllocatorImplementation', 17_701, 25_846],
-  ['GameOfLife/GameOfLife', 65_536, 23_452],
-  ['SpecifyingSystems/Liveness/MCLiveWriteThroughCache', 5196, 9225],
-  ['lamport_mutex/MCLamportMutex', 724_274, 36_471],
+  ['SingleLaneBridge/MC', 3605, 11_230],
+  ['Disruptor/Disruptor_MPMC', 112_929, 7933],
+  ['braf/BufferedRandomAccessFile', 3316, 69_715],
+  ['nbacg_guer01/nbacg_guer01', 24_922, 10_109],
+  ['ewd426/TokenRing', 46_656, 6035],
+  ['ReadersWriters/MC', 21_527, 7229],
+  ['allocator/AllocatorImplementation', 17_701, 19_050],
+  ['GameOfLife/GameOfLife', 65_536, 18_689],
+  ['SpecifyingSystems/Liveness/MCLiveWriteThroughCache', 5196, 6020],
+  ['lamport_mutex/MCLamportMutex', 724_274, 30_297],
 ];
 
 async function timeTlc(jar: string, path: string): Promise<number> {
