@@ -4,6 +4,11 @@ import type { Prng } from './prng.ts';
 /** The value of `TMPDIR` in a simulated process. The directory exists on every disk and starts empty. */
 export const SIMULATED_TMPDIR = '/tmp/quorate-simulated';
 
+/** The calls that change a disk. `create` and `remove` also apply to directories. */
+export const FILE_OPERATIONS = ['create', 'write', 'truncate', 'sync', 'rename', 'remove'] as const;
+export type FileOperation = (typeof FILE_OPERATIONS)[number];
+export type FileObserver = (operation: FileOperation, path: string) => void;
+
 export interface SimulatedDisk {
   /** The file system for a new process. */
   mount(): FileSystem;
@@ -17,6 +22,8 @@ export interface SimulatedDisk {
   /** Durably flips a bit in a file that a process wrote. Call it between mounts. Undefined if there is no such file. */
   corrupt(prng: Prng): Corruption | undefined;
   readonly usage: DiskUsage;
+  /** Called after each operation, before the process continues, so an observer can crash the disk at that point. */
+  readonly observers: FileObserver[];
 }
 
 /** `EIO` fails the syncs of files with unsynced changes, and `ENOSPC` the writes that extend a file. */
@@ -42,9 +49,7 @@ export interface DiskUsage {
   /** Bytes read from files that an earlier mount wrote. */
   readonly recoveredBytes: number;
   readonly writtenBytes: number;
-  /** The renames, removals and truncations, which mark a compaction. */
-  readonly discards: number;
-  readonly syncs: number;
+  readonly operations: Readonly<Record<FileOperation, number>>;
   /** The unsynced writes, truncations, renames and removals that power failures have discarded. */
   readonly lostChanges: number;
 }

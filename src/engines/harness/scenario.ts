@@ -2,6 +2,7 @@
  * The scenario language. People write scenarios, the search generates them, and the shrinker reduces them, so one
  * interpreter runs all three. Field names are those of the scenario file.
  */
+import type { FileOperation } from '../../kernel/simulated-disk.ts';
 import type { Value } from '../histories/history.ts';
 import type { Latency } from './network.ts';
 
@@ -35,6 +36,7 @@ export interface Step {
   readonly error?: (typeof DISK_FAULTS)[number] | undefined;
   readonly copy?: boolean | undefined;
   readonly power_loss?: boolean | undefined;
+  readonly after?: FileOperation | undefined;
   readonly ms?: number | undefined;
   readonly optional?: boolean | undefined;
 }
@@ -63,7 +65,7 @@ export const ACTION_FIELDS = {
   duplicate: [...RULE, 'ms'],
   delay: [...RULE, 'ms'],
   wait_for_message: [...MATCH, 'count', 'ms'],
-  crash: ['node', 'nodes', 'power_loss', 'ms', 'to', 'type', 'where'],
+  crash: ['node', 'nodes', 'power_loss', 'ms', 'to', 'type', 'where', 'after', 'skip'],
   restart: ['node'],
   stop: ['node', 'ms'],
   start: ['node'],
@@ -105,4 +107,9 @@ export function sendsRequests({ do: action }: Step): boolean {
 /** Whether the crash happens right after a matching send, instead of immediately. */
 export function isCrashAfterSend({ do: action, to, type, where }: Step): boolean {
   return action === 'crash' && (to ?? type ?? where) !== undefined;
+}
+
+/** Whether the crash waits for a send or a file operation. */
+export function isDeferredCrash(step: Step): boolean {
+  return isCrashAfterSend(step) || step.after !== undefined;
 }

@@ -180,8 +180,7 @@ describe.skipIf(process.platform === 'win32')('a simulated disk', () => {
       read: new Set([STATE]),
       recoveredBytes: 4,
       writtenBytes: 4,
-      discards: 1,
-      syncs: 0,
+      operations: { create: 1, write: 1, truncate: 0, sync: 0, rename: 1, remove: 0 },
       lostChanges: 0,
     });
   });
@@ -273,7 +272,7 @@ describe('a power loss', () => {
     disk.crash();
     disk.mount();
     disk.crash(createPrng(0));
-    expect([readText(disk.mount(), LOG), disk.usage.lostChanges, disk.usage.syncs]).toEqual(['a', 1, 1]);
+    expect([readText(disk.mount(), LOG), disk.usage.lostChanges, disk.usage.operations.sync]).toEqual(['a', 1, 1]);
   });
 });
 

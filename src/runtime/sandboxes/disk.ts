@@ -1,6 +1,8 @@
 /** Implements `SimulatedDisk` in memory. Error codes follow Linux. */
 import {
   DiskError,
+  type FileObserver,
+  type FileOperation,
   type FileStatus,
   type FileSystem,
   type OpenFlags,
@@ -14,8 +16,7 @@ interface Usage {
   readonly read: Set<string>;
   recoveredBytes: number;
   writtenBytes: number;
-  discards: number;
-  syncs: number;
+  readonly operations: Record<FileOperation, number>;
   lostChanges: number;
 }
 
@@ -37,18 +38,19 @@ export function createDisk(hidden: readonly string[]): SimulatedDisk {
     read: new Set(),
     recoveredBytes: 0,
     writtenBytes: 0,
-    discards: 0,
-    syncs: 0,
+    operations: { create: 0, write: 0, truncate: 0, sync: 0, rename: 0, remove: 0 },
     lostChanges: 0,
   };
   const faults = new DiskFaults(volume);
+  const observers: FileObserver[] = [];
   let current: Mount | undefined;
   let mounts = 0;
   return {
     usage,
+    observers,
     mount: () => {
       current?.end();
-      current = new Mount(volume, usage, faults, ++mounts);
+      current = new Mount(volume, usage, faults, observers, ++mounts);
       return current;
     },
     crash: (powerLoss) => {
@@ -65,14 +67,16 @@ class Mount implements FileSystem {
   private readonly volume: Volume;
   private readonly usage: Usage;
   private readonly faults: DiskFaults;
+  private readonly observers: readonly FileObserver[];
   private readonly number: number;
   private readonly openFiles: (OpenFile | undefined)[] = [];
   private hasEnded = false;
 
-  constructor(volume: Volume, usage: Usage, faults: DiskFaults, number: number) {
+  constructor(volume: Volume, usage: Usage, faults: DiskFaults, observers: readonly FileObserver[], number: number) {
     this.volume = volume;
     this.usage = usage;
     this.faults = faults;
+    this.observers = observers;
     this.number = number;
   }
 
@@ -124,6 +128,7 @@ class Mount implements FileSystem {
     if (position === undefined) file.offset = start + bytes.length;
     if (inode.firstWriter > this.number) inode.firstWriter = this.number;
     this.usage.written.add(path);
+    this.record('write', path);
     if (flags.sync) this.sync(descriptor);
   }
 
@@ -141,10 +146,10 @@ class Mount implements FileSystem {
   }
 
   sync(descriptor: number): void {
-    const { inode } = this.openFile(descriptor);
+    const { inode, path } = this.openFile(descriptor);
     this.faults.beforeSync(inode);
     this.volume.sync(inode);
-    this.usage.syncs += 1;
+    this.record('sync', path);
   }
 
   stat(pathOrDescriptor: string | number): FileStatus {
@@ -162,8 +167,8 @@ class Mount implements FileSystem {
     if (from.startsWith(`${to}/`)) throw new DiskError('ENOTEMPTY');
     if (target.inode !== undefined) this.checkRemovable(target.inode, inode instanceof Directory);
     this.volume.relink(inode, source, target);
-    this.usage.discards += 1;
     this.usage.written.add(to);
+    this.record('rename', from);
   }
 
   unlink(path: string): void {
@@ -174,6 +179,7 @@ class Mount implements FileSystem {
     const link = this.resolve(path);
     if (link.inode !== undefined) throw new DiskError('EEXIST');
     this.volume.relink(new Directory(), undefined, link);
+    this.record('create', path);
   }
 
   removeDirectory(path: string): void {
@@ -191,14 +197,16 @@ class Mount implements FileSystem {
     const file = new File();
     this.volume.relink(file, undefined, link);
     this.usage.written.add(path);
+    this.record('create', path);
     return file;
   }
 
   private resize(path: string, file: File, size: number): void {
-    if (size < file.size) this.usage.discards += 1;
+    const operation = size < file.size ? 'truncate' : 'write';
     this.volume.truncate(file, size);
     if (file.firstWriter > this.number) file.firstWriter = this.number;
     this.usage.written.add(path);
+    this.record(operation, path);
   }
 
   private remove(path: string, isDirectory: boolean): void {
@@ -206,7 +214,12 @@ class Mount implements FileSystem {
     const inode = existing(link);
     this.checkRemovable(inode, isDirectory);
     this.volume.relink(inode, link, undefined);
-    this.usage.discards += 1;
+    this.record('remove', path);
+  }
+
+  private record(operation: FileOperation, path: string): void {
+    this.usage.operations[operation] += 1;
+    for (const observer of this.observers) observer(operation, path);
   }
 
   private checkRemovable(inode: Inode, isDirectory: boolean): void {

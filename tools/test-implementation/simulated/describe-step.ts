@@ -3,7 +3,7 @@
 import { describeMessages } from '../../../src/engines/harness/describe-messages.ts';
 import type { SimulatedRun } from '../../../src/engines/harness/drivers/simulated/run-schedule.ts';
 import type { ClientOperation } from '../../../src/engines/harness/operation-log.ts';
-import { isCrashAfterSend, LEADER, type Step } from '../../../src/engines/harness/scenario.ts';
+import { isDeferredCrash, LEADER, type Step } from '../../../src/engines/harness/scenario.ts';
 import type { StepOutcome } from '../../../src/engines/harness/step-outcome.ts';
 import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { formatList, formatNumber, plural } from '../../../src/kernel/format.ts';
@@ -117,13 +117,19 @@ function describePartition({ groups, from, to }: Step): string {
 
 function describeCrash(step: Step): string {
   const { node, nodes, power_loss: isPowerLoss, ms } = step;
-  const isDeferred = isCrashAfterSend(step);
+  const isDeferred = isDeferredCrash(step);
   const target =
     nodes === undefined
       ? (node ?? (isDeferred ? 'a node' : 'all nodes'))
       : formatList(nodes, isDeferred ? 'or' : 'and');
-  const when = isDeferred ? ` right after it sends ${describeMessages({ ...step, count: 1 })}` : '';
+  const when = isDeferred ? ` right after ${describeTrigger(step)}` : '';
   return `${isPowerLoss === true ? 'cut the power of' : 'crash'} ${target}${when}${describeRestart(ms)}`;
+}
+
+function describeTrigger(step: Step): string {
+  const { after, skip = 0 } = step;
+  if (after === undefined) return `it sends ${describeMessages({ ...step, count: 1 })}`;
+  return skip === 0 ? `the next ${after} on its disk` : `${plural(skip + 1, `more ${after}`)} on its disk`;
 }
 
 function describeClock({ offset_ms: offsetMs, drift }: Step, node: string): string {

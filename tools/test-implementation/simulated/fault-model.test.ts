@@ -71,6 +71,38 @@ describe('a store with a disk', () => {
     expect((await simulate(source, { ...ONE, schedules: 100 })).verdict).toBe(expected);
   });
 
+  test.each([1, 97])(
+    'that rewrites its log in place every %i writes is violated, although it syncs',
+    async (period) => {
+      const rewrite = `if (++writes % ${period} === 0) {
+      fs.ftruncateSync(log);
+      fs.writeSync(log, [...values].map((entry) => JSON.stringify(entry)).join('\\n'));
+      ${SYNC}
+    }`;
+      const source = STORE.replace(SYNC, `${SYNC} ${rewrite}`);
+      const { scenario } = await simulate(source, { ...ONE, schedules: 400 });
+      expect(scenario!.steps).toContainEqual(expect.objectContaining({ do: 'crash', after: expect.any(String) }));
+      expect((await simulate(source, { scenario })).verdict).toBe('violated');
+    },
+  );
+
+  test.each([
+    [
+      'sync',
+      'holds',
+      'crash a node right after 2 more syncs on its disk, and restart at once: n0 crashed; sync of log',
+    ],
+    ['rename', 'unknown', 'the node made no such disk call'],
+  ])('with a crash after its second %s: %s', async (after, verdict, text) => {
+    const steps = [
+      { do: 'crash', after, skip: 1, ms: 0 },
+      { do: 'write', outcome: 'ok' },
+      { do: 'write', outcome: 'pending' },
+    ];
+    const report = await simulate(STORE, { scenario: { nodes: 1, steps }, schedules: 1 });
+    expect([report.verdict, JSON.stringify(report)]).toEqual([verdict, expect.stringContaining(text)]);
+  });
+
   test.each([
     ['disk-error', SYNC, `try { ${SYNC} } catch { ${SYNC} }`],
     ['disk-full', 'fs.writeSync(log, record);', 'try { fs.writeSync(log, record); } catch {}'],

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { ACTIONS, STEP_COUNT_MAX as COUNT_MAX, DISK_FAULTS } from '../../../src/engines/harness/scenario.ts';
 import type { Json } from '../../../src/kernel/canonical-json.ts';
+import { FILE_OPERATIONS } from '../../../src/kernel/simulated-disk.ts';
 import { unlisted } from '../../../src/runtime/schemas/unlisted.ts';
 
 const NAME_LENGTH_MAX = 200;
@@ -30,7 +31,7 @@ export const SCENARIO_LANGUAGE = [
   'partition(groups, or one-way from/to) also cuts messages in flight, and replaces the last groups;',
   'hold(copy), drop, duplicate(ms), delay(ms): for the next count (default all) messages that match from, to, type, where {field: value};',
   'release(same) delivers held messages now; heal ends all but holds; wait_for_message(same);',
-  'crash(node, power_loss, ms until restart; with type or to: right after such a send), restart, stop (graceful), start, upgrade, pause, resume, advance(ms), clock(node, offset_ms, drift), disk(node, error), expect_progress (of a connected majority).',
+  'crash(node, power_loss, ms until restart; with type or to: right after such a send; after: a file operation), restart, stop (graceful), start, upgrade, pause, resume, advance(ms), clock(node, offset_ms, drift), disk(node, error), expect_progress (of a connected majority).',
   'A step that cannot happen gives unknown, unless optional. Afterwards all faults heal and everything is read back.',
   'For a service, with actors A, B, … and at (part of a statement; count: the nth): start(nodes), hold(node, at), drop(to: the response, or from; at), crash, pause(node, at).',
 ].join(' ');
@@ -84,7 +85,12 @@ export const stepSchema = z.strictObject({
   where: z.record(name, scalar).optional().describe('Body fields, e.g. {"term":2,"entries.length":0}.'),
   count: z.int().min(1).max(COUNT_MAX).optional().describe('Messages (rules: default all), or writes.'),
   probability: z.number().gt(0).max(1).optional().describe('The share of matching messages that a rule affects.'),
-  skip: z.int().min(0).max(SESSION_MAX).optional().describe('Matching messages that pass before a rule applies.'),
+  skip: z
+    .int()
+    .min(0)
+    .max(SESSION_MAX)
+    .optional()
+    .describe('Matching messages or file operations that pass before the step applies.'),
   offset_ms: z
     .number()
     .min(-OFFSET_MS_MAX)
@@ -103,6 +109,7 @@ export const stepSchema = z.strictObject({
     .describe('disk: EIO fails count syncs, ENOSPC count writes; corrupt flips a bit and restarts the node.'),
   copy: z.boolean().optional().describe('hold: deliver the message, and hold a duplicate.'),
   power_loss: z.boolean().optional().describe('crash: unsynced writes are lost.'),
+  after: z.enum(FILE_OPERATIONS).optional().describe('crash: right after the next such file operation.'),
   ms: milliseconds
     .optional()
     .describe('Duration, delay or longest wait (0: none); latency is 1 ms. crash, stop, upgrade: restart after this.'),

@@ -80,7 +80,10 @@ function validateFields(step: Step, path: string): void {
 }
 
 /** Whether another field of the step overrides this one. */
-function isExcluded({ groups, nodes, error }: Step, field: string): boolean {
+function isExcluded(step: Step, field: string): boolean {
+  const { groups, nodes, error, after } = step;
+  if (after !== undefined && ['to', 'type', 'where'].includes(field)) return true;
+  if (step.do === 'crash' && field === 'skip') return after === undefined;
   if (error === 'corrupt') return field === 'count';
   return (groups !== undefined && (field === 'from' || field === 'to')) || (nodes !== undefined && field === 'node');
 }

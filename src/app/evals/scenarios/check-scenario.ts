@@ -33,7 +33,7 @@ export const TEST_ARGUMENTS = {
 /** These limits keep a scenario from being a random search. */
 export const LIMITS = {
   excludedActions: ['load', 'request'] as readonly Action[],
-  excludedFields: ['probability', 'body'] as readonly StepField[],
+  excludedFields: ['probability', 'body', 'after'] as readonly StepField[],
   countMax: 5,
   msMax: 3_000,
 } as const;

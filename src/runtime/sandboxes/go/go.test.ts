@@ -128,7 +128,7 @@ describe.skipIf(SKIP_GO)('the Go sandbox', () => {
     const disk = createDisk([]);
     start({ disk }).run(['save a unsynced', 'save b synced']);
     expect(disk.usage.written.size).toBe(2);
-    expect(disk.usage.syncs).toBe(1);
+    expect(disk.usage.operations.sync).toBe(1);
   });
 
   it('derives random numbers, map order and select from the seed', () => {

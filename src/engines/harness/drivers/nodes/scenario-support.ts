@@ -3,7 +3,13 @@
 import { isOneGroup } from '../../deployment.ts';
 import { handlerOf, whyUnsupported } from '../../faults/fault-table.ts';
 import type { LiveRun } from '../real-time/live-run.ts';
-import { type FindLeader, PERFORMED, type ScenarioSupport, type Stage } from '../real-time/real-time-driver.ts';
+import {
+  type FindLeader,
+  PERFORMED,
+  type ScenarioSupport,
+  type Stage,
+  whyNoFileTrigger,
+} from '../real-time/real-time-driver.ts';
 import { LeaderTracker } from '../simulated/leader-tracker.ts';
 import type { Packet } from '../simulated/packet.ts';
 import { UNKNOWN_PROFILE } from '../simulated/profile.ts';
@@ -41,7 +47,7 @@ export const NODE_SCENARIOS: ScenarioSupport = {
     duplicate: PERFORMED,
     delay: PERFORMED,
     wait_for_message: PERFORMED,
-    crash: (step) => (step.power_loss === true ? whyUnsupported(NODE_FAULTS, 'power-loss') : undefined),
+    crash: (step) => (step.power_loss === true ? whyUnsupported(NODE_FAULTS, 'power-loss') : whyNoFileTrigger(step)),
     restart: PERFORMED,
     stop: PERFORMED,
     start: PERFORMED,

@@ -110,3 +110,7 @@ export interface ActiveFault {
   readonly disk?: DiskEffect;
   readonly end: () => Promise<unknown>;
 }
+
+export function whyNoFileTrigger({ after }: Step): string | undefined {
+  return after === undefined ? undefined : 'a crash after a file operation needs the simulated disk';
+}

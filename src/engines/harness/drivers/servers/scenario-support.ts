@@ -5,7 +5,7 @@ import { isOneGroup } from '../../deployment.ts';
 import { handlerOf, whyUnsupported } from '../../faults/fault-table.ts';
 import { isCrashAfterSend } from '../../scenario.ts';
 import type { LiveRun } from '../real-time/live-run.ts';
-import { PERFORMED, type ScenarioSupport, type Stage } from '../real-time/real-time-driver.ts';
+import { PERFORMED, type ScenarioSupport, type Stage, whyNoFileTrigger } from '../real-time/real-time-driver.ts';
 import { dataNotes, dataRequirements } from './data-coverage.ts';
 import { SERVER_FAULTS } from './fault-actions.ts';
 import { relayRequirement } from './requirements.ts';
@@ -35,7 +35,7 @@ export const SERVER_SCENARIOS: ScenarioSupport = {
     duplicate: needsMessages,
     delay: needsMessages,
     wait_for_message: needsMessages,
-    crash: (step) => (isCrashAfterSend(step) ? needsMessages() : undefined),
+    crash: (step) => (isCrashAfterSend(step) ? needsMessages() : whyNoFileTrigger(step)),
     restart: PERFORMED,
     stop: PERFORMED,
     start: PERFORMED,

@@ -60,7 +60,7 @@ function probeWith(
     if (isHealthy) startSpares(world);
     if (isHealthy && usages().some(({ written }) => written.size > 0)) restartAll(world);
     const isDurable = usages().some(({ recoveredBytes }) => recoveredBytes > 0);
-    const syncsDisk = usages().some(({ syncs }) => syncs > 0);
+    const syncsDisk = usages().some(({ operations }) => operations.sync > 0);
     const writers = stateWriters(usages());
     const roles = {
       writing: rolesOf(plan, writers),
@@ -153,7 +153,9 @@ function observePartitions({ cluster, clients }: World, profile: Profile): Parti
 /** The nodes that sync, or write a file of their own. A file that several nodes write is a log, not a node's state. */
 function stateWriters(usages: readonly DiskUsage[]): number[] {
   const isPrivate = (path: string): boolean => usages.filter(({ written }) => written.has(path)).length === 1;
-  return usages.flatMap(({ written, syncs }, node) => (syncs > 0 || [...written].some(isPrivate) ? node : []));
+  return usages.flatMap(({ written, operations }, node) =>
+    operations.sync > 0 || [...written].some(isPrivate) ? node : [],
+  );
 }
 
 function restartAll(world: World): void {

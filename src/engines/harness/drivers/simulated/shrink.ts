@@ -159,6 +159,8 @@ function simplerSteps(step: Step, names: readonly string[]): Step[] {
       return smaller;
     case 'crash':
       return [
+        ...without('after', 'skip'),
+        ...without('skip'),
         ...without('power_loss'),
         ...fewerVictims(step, names),
         ...((step.ms ?? 0) > 0 ? [{ ...step, ms: 0 }] : []),

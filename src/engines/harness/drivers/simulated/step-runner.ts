@@ -6,7 +6,7 @@ import type { Finding } from '../../checks/finding.ts';
 import { isOneGroup } from '../../deployment.ts';
 import { areConnected } from '../../faults/connectivity.ts';
 import type { Body } from '../../message.ts';
-import { type Action, CLIENT, isCrashAfterSend, LEADER, type Step } from '../../scenario.ts';
+import { type Action, CLIENT, isDeferredCrash, LEADER, type Step } from '../../scenario.ts';
 import type { StepOutcome } from '../../step-outcome.ts';
 import type { Request } from '../../workloads/request.ts';
 import { PROBE_KEY } from '../../workloads/request.ts';
@@ -46,7 +46,7 @@ export class StepRunner {
   /** The number of elections that earlier steps have waited for. */
   private electionsSeen = 0;
   private nextValue = FIRST_AUTOMATIC_VALUE;
-  /** The crashes that wait for a matching send. */
+  /** The crashes that wait for a matching send or file operation. */
   private readonly armed = new Set<StepRecord>();
 
   private readonly actions: Readonly<Record<Action, (step: GeneratedStep, record: StepRecord) => void>> = {
@@ -109,7 +109,8 @@ export class StepRunner {
     if (trace !== undefined) trace.step = this.records.length + 1;
     for (const record of this.records) {
       if (record.effect?.affected !== 0 || isPrecaution(record.step)) continue;
-      record.impossible ??= record.step.do === 'disk' ? 'the node made no such disk call' : 'no message matched';
+      const isOnDisk = record.step.do === 'disk' || record.step.after !== undefined;
+      record.impossible ??= isOnDisk ? 'the node made no such disk call' : 'no message matched';
     }
   }
 
@@ -265,23 +266,32 @@ export class StepRunner {
       cluster.crash(node, step.power_loss === true);
       if (step.ms !== undefined) cluster.after(microseconds(step, 0), () => cluster.start(node));
     };
-    if (!isCrashAfterSend(step)) {
+    if (!isDeferredCrash(step)) {
       this.requireCrashBudget(nodes);
       for (const node of nodes) crashNode(node);
       if (step.ms === 0) cluster.advance(0);
       return;
     }
     const pattern = this.patternOf(step);
-    const effect = { affected: 0 };
-    record.effect = effect;
-    this.armed.add(record);
-    cluster.packetObservers.push((packet) => {
-      if (!this.armed.has(record) || !nodes.includes(packet.from) || !matches(pattern, packet)) return;
-      if (this.world.crashes.admit([packet.from]).length === 0) return;
+    let skip = step.skip ?? 0;
+    const trigger = (node: number, path?: string): void => {
+      if (!this.armed.has(record) || skip-- > 0 || this.world.crashes.admit([node]).length === 0) return;
       this.armed.delete(record);
-      effect.affected = 1;
-      crashNode(packet.from);
-    });
+      record.effect = { affected: 1 };
+      if (path !== undefined) record.result = `${step.after} of ${path.split('/').at(-1)}`;
+      crashNode(node);
+    };
+    record.effect = { affected: 0 };
+    this.armed.add(record);
+    if (step.after === undefined)
+      cluster.packetObservers.push((packet) => {
+        if (nodes.includes(packet.from) && matches(pattern, packet)) trigger(packet.from);
+      });
+    else
+      for (const node of nodes)
+        cluster.processAt(node).disk.observers.push((operation, path) => {
+          if (operation === step.after) trigger(node, path);
+        });
   }
 
   private restart(step: Step, record: StepRecord): void {
@@ -388,7 +398,8 @@ export class StepRunner {
     );
     record.nodes.push(...majority);
     if (stall === undefined) return;
-    // An earlier step may have crashed one of the nodes at a send.
+    // A deferred crash may have hit one of the nodes meanwhile.
+    for (const node of majority) this.runningProcess(node);
     if (world.crashes.isRecovering && cluster.network.hasFaults)
       throw new ImpossibleStep('a node was recovering from a crash');
     record.stall = stall;

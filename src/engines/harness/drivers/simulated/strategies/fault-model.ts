@@ -1,5 +1,5 @@
 /** The strategies use any fault. This filter keeps the selected kinds, and fits crashes into the crash budget. */
-import { isCrashAfterSend, type Step } from '../../../scenario.ts';
+import { isDeferredCrash, type Step } from '../../../scenario.ts';
 import { faultKindOf } from '../fault-kinds.ts';
 import type { Tools } from './moves.ts';
 import type { Steps } from './nemesis.ts';
@@ -11,7 +11,7 @@ export function* withinFaultModel(steps: Steps, tools: Tools): Steps {
     const kind = faultKindOf(step);
     // Leader churn consists of partitions.
     if (kind !== undefined && !nemesis.allows(kind) && !(kind === 'cut' && nemesis.allows('succession'))) continue;
-    if (hasBudget && step.do === 'crash' && !isCrashAfterSend(step)) yield* fitCrash(step, tools);
+    if (hasBudget && step.do === 'crash' && !isDeferredCrash(step)) yield* fitCrash(step, tools);
     else yield step;
   }
 }

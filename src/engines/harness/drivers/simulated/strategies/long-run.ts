@@ -1,4 +1,5 @@
 /** Schedules with enough requests for compaction, snapshots and the eviction of caches. */
+import type { NodeProcess } from '../node-process.ts';
 import type { World } from '../world.ts';
 import { episode } from './episodes.ts';
 import type { Tools } from './moves.ts';
@@ -15,6 +16,8 @@ const LENGTHS = [
   { requests: 140, first: 35, period: 30 },
 ] as const;
 const BATCH = 70;
+/** The file operations that mark a compaction. */
+const DISCARDS = ['truncate', 'rename', 'remove'] as const;
 /** A program that sends or rewrites its whole state for each request gets fewer requests. */
 const MESSAGES_MAX = 100_000;
 const OUTPUT_LENGTH_MAX = 30 * 1024 ** 2;
@@ -57,21 +60,31 @@ export function* longRun(tools: Tools, length: number): Steps {
   if (dice.chance(0.5)) yield* nemesis.restart(nemesis.all);
 }
 
-/** The sync of the next request would repair a compaction that omits its own, so the crash must come before it. */
+/** The sync of the next request would repair a compaction that omits its own, so the crash comes before it, or in the compaction. */
 function* fillAndCrashAtCompaction(tools: Tools, leader: number, length: number): Steps {
-  const { world, nemesis, requests } = tools;
+  const { world, dice, nemesis, requests } = tools;
   const { operations } = world.clients.log;
   const end = operations.length + length;
-  const usages = world.cluster.nodes.map(({ disk }) => disk.usage);
-  const before = usages.map(({ discards }) => discards);
+  const { nodes } = world.cluster;
+  const before = nodes.map(discardsOf);
+  const starts = nodes[leader]?.starts;
+  const isInterrupted = nemesis.canInterruptWrites && dice.chance(0.5);
+  if (isInterrupted)
+    for (const node of nemesis.all)
+      for (const after of DISCARDS) yield* nemesis.crashAfterOperation(node, after, { ms: 0 });
   const hasCompacted = (): boolean =>
-    usages.filter(({ discards }, node) => discards !== before[node]).length >= nemesis.majority;
+    nodes[leader]?.starts !== starts ||
+    nodes.filter((process, node) => discardsOf(process) !== before[node]).length >= nemesis.majority;
   yield* fill(tools, leader, length, hasCompacted);
   if (!hasCompacted()) return;
   yield* nemesis.restart(nemesis.all);
   yield* nemesis.changeLeader([leader, ...nemesis.others(leader)]);
   yield* requests.retry('read', nemesis.all);
   yield* fill(tools, nemesis.leader(), end - operations.length);
+}
+
+function discardsOf({ disk }: NodeProcess): number {
+  return DISCARDS.reduce((sum, operation) => sum + disk.usage.operations[operation], 0);
 }
 
 function* fill({ world, requests }: Tools, node: number, length: number, until?: () => boolean): Steps {

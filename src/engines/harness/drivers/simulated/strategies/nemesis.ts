@@ -1,6 +1,7 @@
 /** Generates fault steps that suit the cluster's current state. Every step that might not happen is optional. */
 
 import { itemAt } from '../../../../../kernel/invariant.ts';
+import type { FileOperation } from '../../../../../kernel/simulated-disk.ts';
 import { faultTargets } from '../../../deployment.ts';
 import { CLIENT, type Step } from '../../../scenario.ts';
 import { largestMinority } from '../crash-budget.ts';
@@ -59,7 +60,7 @@ export class Nemesis {
   }
 
   /** Tries the candidates that can reach a majority, until one of them is leader. */
-  *changeLeader(among = this.others(this.world.leaders.leader ?? -1)): Steps {
+  *changeLeader(among: readonly number[] = this.others(this.world.leaders.leader ?? -1)): Steps {
     const { leaders, profile, timing } = this.world;
     const candidates = among.filter((node) => this.reachable(node) >= this.majority);
     if (candidates.length === 0) return;
@@ -190,11 +191,41 @@ export class Nemesis {
     yield { ...this.crashStep(), ...(node !== undefined && { node: this.name(node) }), ...trigger, optional: true };
   }
 
+  /** A logged step or state counts as atomic, so it would not describe a node that crashes halfway through storing it. */
+  get canInterruptWrites(): boolean {
+    const { profile, cluster } = this.world;
+    return (
+      profile.writesFiles && cluster.logObservers.length === 0 && (this.allows('kill') || this.allows('power-loss'))
+    );
+  }
+
+  /**
+   * A kill keeps the operation, which a power loss often undoes. After a write or a rename, a kill would also require
+   * the recovery to sync what it reads, which a real kernel does by itself within seconds.
+   */
+  *crashAfterOperation(node: number, after: FileOperation, fields: Pick<Step, 'skip' | 'ms'>): Steps {
+    const isKill = this.allows('kill') && after !== 'write' && after !== 'rename' && this.dice.chance(0.7);
+    const isPowerLoss = this.allows('power-loss') && !isKill;
+    yield {
+      do: 'crash',
+      node: this.name(node),
+      after,
+      ...fields,
+      ...(isPowerLoss && { power_loss: true }),
+      optional: true,
+    };
+  }
+
+  *restartCrashed(): Steps {
+    const { nodes } = this.world.cluster;
+    if (nodes.some(({ isRunning, isSpare }) => !isRunning && !isSpare)) yield { do: 'restart', optional: true };
+  }
+
   /** Ends all faults of the network and of processes. */
   *healAll(): Steps {
     const { nodes, network } = this.world.cluster;
     if (nodes.some(({ isPaused }) => isPaused)) yield { do: 'resume' };
-    if (nodes.some(({ isRunning, isSpare }) => !isRunning && !isSpare)) yield { do: 'restart', optional: true };
+    yield* this.restartCrashed();
     if (network.hasFaults) yield { do: 'heal' };
     if (network.hasRules || network.heldPackets.length > 0) yield { do: 'release', optional: true };
   }

@@ -15,6 +15,7 @@ import { Dice } from './dice.ts';
 import { confirmingMinorities, episodes } from './episodes.ts';
 import { withinFaultModel } from './fault-model.ts';
 import { interleave } from './interleave.ts';
+import { interruptedWrites } from './interrupted-writes.ts';
 import { longRun, longRunLength } from './long-run.ts';
 import type { Tools } from './moves.ts';
 import { Nemesis, type Steps } from './nemesis.ts';
@@ -80,6 +81,7 @@ function anyStrategy(tools: Tools): Steps {
           : 1
         : 0,
     ],
+    [interruptedWrites, nemesis.canInterruptWrites ? 1.2 : 0],
     [episodes, hasPeers ? 5 : 0],
     [interleave, hasPeers && nemesis.allows('delay') ? 1.5 : 0],
   ]);
