@@ -2,10 +2,12 @@
  * Short sequences of faults that a random walk rarely assembles. Each attacks an argument that replication protocols
  * share, and needs no knowledge of the program's messages.
  */
+
 import { lacksMajority } from '../../../checks/minority-responses.ts';
 import type { Step } from '../../../scenario.ts';
 import { inspect, play, start, type Tools } from './moves.ts';
 import type { Steps } from './nemesis.ts';
+import { secondCampaign, secondTerm } from './second-terms.ts';
 
 /** A step completes few requests, so a new response is among the last ones. */
 const RECENT_OPERATIONS = 6;
@@ -26,14 +28,17 @@ export function* episodes(tools: Tools): Steps {
 
 export function* episode(tools: Tools): Steps {
   const { world, dice, nemesis } = tools;
+  const hasLeader = world.profile.leaderTypes.length > 0;
   yield* play(dice, [
     [() => splitBrain(tools, nemesis.minorityWith(nemesis.leader())), 1],
-    [() => rejoin(tools), world.profile.leaderTypes.length > 0 ? 1.5 : 0],
-    [() => earlyCandidate(tools), world.profile.leaderTypes.length > 0 ? 0.4 : 0],
+    [() => rejoin(tools), hasLeader ? 1.5 : 0],
+    [() => earlyCandidate(tools), hasLeader ? 0.4 : 0],
     [() => repeatedCrashes(tools), nemesis.allows('kill') || nemesis.allows('power-loss') ? 0.6 : 0],
-    [() => duel(tools), world.profile.leaderTypes.length > 0 ? 0.6 : 1.5],
+    [() => duel(tools), hasLeader ? 0.6 : 1.5],
     [() => staleMessages(tools), 1],
     [() => interruptedExchange(tools), 1],
+    [() => secondCampaign(tools), hasLeader ? 0.3 : 0],
+    [() => secondTerm(tools), hasLeader ? (nemesis.all.length > 4 ? 1.5 : 0.5) : 0],
   ]);
 }
 
