@@ -8,6 +8,7 @@ import (
 	"flag"
 	"io"
 	"log"
+	"math/rand"
 	"os"
 	"path/filepath"
 	"sync"
@@ -28,12 +29,18 @@ const (
 )
 
 type request struct {
-	Type      string `json:"type"`
-	Key       int    `json:"key"`
-	Value     int    `json:"value"`
-	From      int    `json:"from"`
-	To        int    `json:"to"`
-	Forwarded bool   `json:"forwarded,omitempty"`
+	Type    string     `json:"type"`
+	Key     int        `json:"key"`
+	Value   int        `json:"value"`
+	From    int        `json:"from"`
+	To      int        `json:"to"`
+	Forward *forwardID `json:"forward,omitempty"`
+}
+
+// forwardID lets the leader reject a duplicate. It is valid for one term, because a restart forgets the ids.
+type forwardID struct {
+	Term  uint64
+	Nonce uint64
 }
 
 type response struct {
@@ -100,6 +107,7 @@ type node struct {
 	transport   *transport
 	state       *registers
 	barrierTerm atomic.Uint64
+	forwards    sync.Map
 }
 
 func startNode(id string, members []string) *node {
@@ -131,6 +139,11 @@ func (n *node) serve(req request) response {
 	if n.raft.State() != raft.Leader {
 		return n.forward(req)
 	}
+	if id := req.Forward; id != nil {
+		if _, isDuplicate := n.forwards.LoadOrStore(*id, true); isDuplicate || id.Term != n.raft.CurrentTerm() {
+			return failure(codeIndefinite)
+		}
+	}
 	if req.Type == "read" && *verifyLeader {
 		return n.readFromMemory(req)
 	}
@@ -147,10 +160,14 @@ func (n *node) serve(req request) response {
 
 func (n *node) forward(req request) (res response) {
 	_, leader := n.raft.LeaderWithID()
-	if leader == "" || req.Forwarded {
+	if req.Forward != nil {
+		// This may be a duplicate of a request that the node applied while it was leader.
+		return failure(codeIndefinite)
+	}
+	if leader == "" {
 		return failure(codeUnavailable)
 	}
-	req.Forwarded = true
+	req.Forward = &forwardID{n.raft.CurrentTerm(), rand.Uint64()}
 	if n.transport.call(leader, req.Type, &res, req) != nil {
 		return failure(codeIndefinite)
 	}
