@@ -8,7 +8,7 @@
 import { fileURLToPath } from 'node:url';
 import { SEEDED_BUGS } from '../src/engines/harness/testdata/seeded-bugs.ts';
 import { stepBudget } from '../src/kernel/budget.ts';
-import { createPrograms } from '../src/runtime/processes/programs.ts';
+import { createPrograms } from '../src/runtime/programs/programs.ts';
 import { handleTestImplementation } from '../tools/test-implementation/handler.ts';
 import { type TestReport, testRequestSchema } from '../tools/test-implementation/schema.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { simulate } from '../../tools/test-implementation/simulated/testdata/simulate.ts';
+import { simulate } from '../../tools/test-implementation/modes/simulated/testdata/simulate.ts';
 import { TUNING_BUGS } from './bugs.ts';
 import { HELD_OUT_BUGS } from './held-out-bugs.ts';
 import { PROTOCOLS, type ProtocolBug, writeNode } from './protocols.ts';

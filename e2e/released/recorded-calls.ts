@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
 import { confinedTo } from '../../src/runtime/files/find-program.ts';
-import { createPrograms } from '../../src/runtime/processes/programs.ts';
+import { createPrograms } from '../../src/runtime/programs/programs.ts';
 import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../../tools/index.ts';

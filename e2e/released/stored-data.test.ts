@@ -11,9 +11,9 @@ import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
 import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
 import { loadScenarioFile } from '../../src/app/cli/commands/scenario-file.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
+import { loadTestFile } from '../../tools/test-implementation/modes/servers/load-test-file.ts';
+import { testFileSchema } from '../../tools/test-implementation/modes/servers/test-file-schema.ts';
 import { testRequestSchema } from '../../tools/test-implementation/schema.ts';
-import { loadTestFile } from '../../tools/test-implementation/servers/load-test-file.ts';
-import { testFileSchema } from '../../tools/test-implementation/servers/test-file-schema.ts';
 
 let folder: string;
 beforeEach(() => {

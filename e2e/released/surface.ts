@@ -21,7 +21,7 @@ import { FAILURE_CODES, type FailureCode } from '../../src/kernel/failure.ts';
 import { inputSchemaOf, type JsonSchema, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
 import { TOOL_GROUPS } from '../../src/runtime/registry/tool-groups.ts';
 import { registry } from '../../tools/index.ts';
-import { testFileSchema } from '../../tools/test-implementation/servers/test-file-schema.ts';
+import { testFileSchema } from '../../tools/test-implementation/modes/servers/test-file-schema.ts';
 import { type Direction, type Shape, shapeOf } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 

@@ -73,17 +73,17 @@ function modules(): GeneratedModule[] {
     },
     {
       path: 'src/runtime/processes/disks/supervisor-sources.generated.ts',
-      sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/processes/disks/power-loss', suffix)),
+      sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/native/power-loss', suffix)),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('SUPERVISOR_SOURCES', paths, read),
     },
     {
       path: 'src/runtime/processes/servers/skew-sources.generated.ts',
-      sources: filesIn('src/runtime/processes/servers/clock-skew', '.c'),
+      sources: filesIn('src/runtime/native/clock-skew', '.c'),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('SKEW_SOURCES', paths, read),
     },
     {
-      path: 'src/runtime/processes/services/clock/preload-sources.generated.ts',
-      sources: filesIn('src/runtime/processes/services/clock', '.c'),
+      path: 'src/runtime/services/host/clock/preload-sources.generated.ts',
+      sources: filesIn('src/runtime/native/clock', '.c'),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('PRELOAD_SOURCES', paths, read),
     },
   ];

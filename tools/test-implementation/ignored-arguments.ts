@@ -9,10 +9,10 @@ import { formatList } from '../../src/kernel/format.ts';
 import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import type { CheckedRun } from './check-run.ts';
 import { builtInWorkload } from './load-workload.ts';
-import type { NodeRequest } from './nodes/load-node-file.ts';
+import type { NodeRequest } from './modes/nodes/load-node-file.ts';
+import { applyScenario } from './modes/simulated/scenario-settings.ts';
 import { meanLatencyMs } from './plan.ts';
 import { SCENARIO_SETTINGS, type TestRequest } from './schema.ts';
-import { applyScenario } from './simulated/scenario-settings.ts';
 
 const OVERRIDDEN = 'the scenario has its own value';
 

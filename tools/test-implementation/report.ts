@@ -13,8 +13,8 @@ import { itemAt } from '../../src/kernel/invariant.ts';
 import type { Verdict } from '../../src/kernel/verdict.ts';
 import type { CheckedRun } from './check-run.ts';
 import { condenseTraces } from './log-excerpt.ts';
+import { STARTUP_STEPS, serverFields } from './modes/servers/server-notes.ts';
 import type { TestReport, TestRequest } from './schema.ts';
-import { STARTUP_STEPS, serverFields } from './servers/server-notes.ts';
 
 export function reportRuns(
   verdict: Verdict,

@@ -18,7 +18,13 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { copied, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { historyRequestSchema } from '../check-history/schema.ts';
-import { DRIFT_MAX, OFFSET_MS_MAX, SCENARIO_LANGUAGE, stepSchema, traceQuerySchema } from './simulated/step-schema.ts';
+import {
+  DRIFT_MAX,
+  OFFSET_MS_MAX,
+  SCENARIO_LANGUAGE,
+  stepSchema,
+  traceQuerySchema,
+} from './modes/simulated/step-schema.ts';
 
 export const NODES_MAX = 100;
 const CLIENTS_MAX = 1_000;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { REAL_TIME } from '../../scripts/testdata/real-time.ts';
-import { createPrograms } from '../../src/runtime/processes/programs.ts';
+import { createPrograms } from '../../src/runtime/programs/programs.ts';
 import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../index.ts';
@@ -149,7 +149,7 @@ test('no child process outlives its parent, even after SIGKILL', async () => {
     'tsx',
     '--input-type=module',
     '--eval',
-    `const { createPrograms } = await import(${JSON.stringify(new URL('../../src/runtime/processes/programs.ts', import.meta.url).href)});
+    `const { createPrograms } = await import(${JSON.stringify(new URL('../../src/runtime/programs/programs.ts', import.meta.url).href)});
      const programs = createPrograms({ directory: '.', isConfined: false, path: '' });
      programs.start([${JSON.stringify(program)}], { line() {}, log() {}, ended() {} });
      console.log('started');

@@ -2,8 +2,8 @@ import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { handleTestImplementation } from './handler.ts';
 import { ignoredArguments } from './ignored-arguments.ts';
+import { runCoveredJob } from './modes/simulated/coverage.ts';
 import { testRequestSchema, testResultSchema } from './schema.ts';
-import { runCoveredJob } from './simulated/coverage.ts';
 
 export const testImplementation = defineTool({
   name: 'test_implementation',

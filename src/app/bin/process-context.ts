@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { createTextFiles, rootsOfDirectory } from '../../runtime/files/text-files.ts';
-import { createPrograms } from '../../runtime/processes/programs.ts';
+import { createPrograms } from '../../runtime/programs/programs.ts';
 import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';

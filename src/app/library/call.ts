@@ -9,7 +9,7 @@ import { FailureError } from '../../kernel/failure.ts';
 import { expectKeys, expectObject, expectOptionalFunction, failOnArgument } from '../../kernel/javascript-values.ts';
 import { isDirectory } from '../../runtime/files/find-program.ts';
 import { createUnrestrictedFiles } from '../../runtime/files/text-files.ts';
-import { createPrograms } from '../../runtime/processes/programs.ts';
+import { createPrograms } from '../../runtime/programs/programs.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { type AnyTool, createRegistry } from '../../runtime/registry/tool-registry.ts';
 import { TIME_LIMIT_MS_MAX } from '../../runtime/schemas/common-fields.ts';

@@ -1,7 +1,7 @@
 /** The entry point `quorate/test`. */
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
-import { describesNodes } from '../../../tools/test-implementation/nodes/describes-nodes.ts';
+import { describesNodes } from '../../../tools/test-implementation/modes/nodes/describes-nodes.ts';
 import { expectObject, type Fields, failOnArgument, isPlainObject } from '../../kernel/javascript-values.ts';
 import type * as api from './api/test.ts';
 import { fromFileUrl } from './arguments.ts';

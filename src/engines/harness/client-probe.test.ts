@@ -2,9 +2,9 @@
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { createPrng } from '../../kernel/prng.ts';
-import { createPrograms, type StartedPrograms } from '../../runtime/processes/programs.ts';
 import { findSystemProgram } from '../../runtime/processes/servers/namespaces.ts';
 import { HAS_NAMESPACES } from '../../runtime/processes/servers/testdata/has-namespaces.ts';
+import { createPrograms, type StartedPrograms } from '../../runtime/programs/programs.ts';
 import { ServerGroup } from './drivers/servers/server-group.ts';
 import { minimalPlan, type ServerPlan } from './drivers/servers/server-plan.ts';
 

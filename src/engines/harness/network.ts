@@ -9,9 +9,9 @@ import type { Programs } from '../../kernel/programs.ts';
 import { type CausalContext, CausalityTracker, NODES_TRACKED_MAX } from './causality.ts';
 import { isClientName } from './deployment.ts';
 import { Leadership } from './leadership.ts';
+import { callService, createServices, type Service } from './maelstrom-services.ts';
 import type { Envelope } from './message.ts';
 import type { Role } from './roles.ts';
-import { callService, createServices, type Service } from './services.ts';
 
 export const LATENCY_DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const;
 

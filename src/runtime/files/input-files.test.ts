@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { NO_PROGRAMS } from '../processes/programs.ts';
+import { NO_PROGRAMS } from '../programs/programs.ts';
 import { createProject, writeFiles } from '../sweeps/testdata/project.ts';
 import { createInputRecorder, currentDigest, type InputSources } from './input-files.ts';
 import { createTextFiles } from './text-files.ts';

@@ -4,10 +4,10 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { NotSimulatable } from '../../kernel/sandbox.ts';
 import type { SimulatorRequest } from '../../kernel/simulator-pool.ts';
+import { createPrograms, NO_PROGRAMS } from '../programs/programs.ts';
 import type { TestJob } from '../sandboxes/testdata/simulator-script.ts';
 import { createProject, type Files } from '../sweeps/testdata/project.ts';
 import { bundle } from '../threads/testdata/bundle.ts';
-import { createPrograms, NO_PROGRAMS } from './programs.ts';
 
 const script = pathToFileURL(await bundle(new URL('../sandboxes/testdata/simulator-script.ts', import.meta.url))).href;
 

@@ -4,7 +4,7 @@
  */
 import type { CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
 import { createTextFiles } from '../files/text-files.ts';
-import type { StartedPrograms } from '../processes/programs.ts';
+import type { StartedPrograms } from '../programs/programs.ts';
 import { callTool } from '../registry/call-tool.ts';
 import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';
 import { createMemoryCheckpointStore } from '../store/checkpoint-store.ts';

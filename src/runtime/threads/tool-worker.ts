@@ -15,7 +15,7 @@ import { invariant } from '../../kernel/invariant.ts';
 import { confinedTo, type ProgramScope } from '../files/find-program.ts';
 import { createInputRecorder, type InputFile } from '../files/input-files.ts';
 import { createTextFiles } from '../files/text-files.ts';
-import { createPrograms } from '../processes/programs.ts';
+import { createPrograms } from '../programs/programs.ts';
 import { callTool } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';

@@ -1,9 +1,9 @@
 /** Scenarios on real processes in roles. */
 import { expect, test } from 'vitest';
 import { REAL_TIME } from '../../../scripts/testdata/real-time.ts';
-import { createPrograms } from '../../../src/runtime/processes/programs.ts';
+import { createPrograms } from '../../../src/runtime/programs/programs.ts';
 import { toolCaller } from '../../testdata/tool-caller.ts';
-import { projectWith } from '../nodes/testdata/project.ts';
+import { projectWith } from '../modes/nodes/testdata/project.ts';
 import type { TestReport } from '../schema.ts';
 
 const ADD = { do: 'request', node: 'coordinator', body: { type: 'add', element: 7 }, outcome: 'ok' };

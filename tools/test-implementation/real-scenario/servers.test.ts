@@ -1,6 +1,6 @@
 /** Scenarios on servers, with a model of a store on a virtual clock. */
 import { expect, test } from 'vitest';
-import { type Model, runModel } from '../servers/testdata/model-cluster.ts';
+import { type Model, runModel } from '../modes/servers/testdata/model-cluster.ts';
 
 const COMMANDS = { ready: 'ready {index}', leader: 'leader {index}' };
 const run = (steps: readonly object[], file: object = COMMANDS, model: Model = {}, settings: object = {}) =>

@@ -1,7 +1,7 @@
 /** Scenarios whose steps name the sessions of a workload module, on a virtual clock. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { runModel } from '../servers/testdata/model-cluster.ts';
+import { runModel } from '../modes/servers/testdata/model-cluster.ts';
 import { runSimulated } from '../testdata/run-simulated.ts';
 
 const workload = fileURLToPath(new URL('testdata/increments.mjs', import.meta.url));

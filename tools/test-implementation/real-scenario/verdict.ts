@@ -6,8 +6,8 @@ import type { TestRun } from '../../../src/engines/harness/test-plan.ts';
 import type { ScenarioRecord } from '../../../src/engines/harness/test-record.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import type { Requirement, UnusedInput } from '../../../src/kernel/verdict.ts';
-import { describeStep } from '../simulated/describe-step.ts';
-import { mismatchOf } from '../simulated/unused-steps.ts';
+import { describeStep } from '../modes/simulated/describe-step.ts';
+import { mismatchOf } from '../modes/simulated/unused-steps.ts';
 
 export function scenarioRequirements(testRun: TestRun, scenario: ScenarioRecord): [Requirement, ...Requirement[]] {
   const { plan, record } = testRun;

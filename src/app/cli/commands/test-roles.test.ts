@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtProgram } from '../../../../scripts/build/testdata/built-program.ts';
-import { projectWith } from '../../../../tools/test-implementation/nodes/testdata/project.ts';
+import { projectWith } from '../../../../tools/test-implementation/modes/nodes/testdata/project.ts';
 
 const program = join(await builtProgram(), 'quorate.mjs');
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { builtProgram } from '../../../../scripts/build/testdata/built-program.ts';
-import { nodeSource } from '../../../../tools/test-implementation/simulated/testdata/simulate.ts';
+import { nodeSource } from '../../../../tools/test-implementation/modes/simulated/testdata/simulate.ts';
 
 const program = join(await builtProgram(), 'quorate.mjs');
 const ECHO = ['--workload', 'echo', '--nodes', '1', '--seconds', '1', '--json'];

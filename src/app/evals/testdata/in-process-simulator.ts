@@ -1,13 +1,13 @@
 /** Simulates JavaScript nodes on the current thread, because starting a simulator thread from source takes seconds. */
 import { dirname } from 'node:path';
 import { registry } from '../../../../tools/index.ts';
-import { runCoveredJob } from '../../../../tools/test-implementation/simulated/coverage.ts';
+import { runCoveredJob } from '../../../../tools/test-implementation/modes/simulated/coverage.ts';
 import type { Sandbox } from '../../../kernel/sandbox.ts';
 import { SIMULATED_TMPDIR } from '../../../kernel/simulated-disk.ts';
 import type { SimulatorPool, SimulatorRequest } from '../../../kernel/simulator-pool.ts';
 import { createInProcessExecutor } from '../../../runtime/threads/in-process-executor.ts';
 import { createMemoryRunStore } from '../../../runtime/store/memory-run-store.ts';
-import { NO_PROGRAMS } from '../../../runtime/processes/programs.ts';
+import { NO_PROGRAMS } from '../../../runtime/programs/programs.ts';
 import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { createDisk } from '../../../runtime/sandboxes/disk.ts';
 import { loadLanguage, prepareProgram } from '../../../runtime/sandboxes/languages.ts';

@@ -4,7 +4,7 @@
  */
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { StartedPrograms } from '../../../runtime/processes/programs.ts';
+import type { StartedPrograms } from '../../../runtime/programs/programs.ts';
 import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { type NodeProgram, SimulatedPrograms } from '../../../engines/harness/testdata/simulated-programs.ts';
 import { createSimulatingExecutor } from './in-process-simulator.ts';

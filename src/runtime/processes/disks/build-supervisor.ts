@@ -1,6 +1,12 @@
 /** Compiles the power-loss supervisor into the user's cache, and checks that this machine can run it. */
 import { fail } from '../../../kernel/failure.ts';
-import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError, runCommand } from '../compile-c.ts';
+import {
+  COMPILER_PACKAGES,
+  type CommandError,
+  compileC,
+  describeCommandError,
+  runCommand,
+} from '../../native/compile-c.ts';
 import { SUPERVISOR_SOURCES } from './supervisor-sources.generated.ts';
 
 const ALTERNATIVE = 'or use the fault kill, which keeps unsynced writes.';

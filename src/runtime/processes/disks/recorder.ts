@@ -6,7 +6,7 @@ import { completeState } from '../../../kernel/disk-model/crash-state.ts';
 import { type DiskImage, imageOf } from '../../../kernel/disk-model/disk-image.ts';
 import { FileHistory } from '../../../kernel/disk-model/file-history.ts';
 import type { Recorder, Recording, RecordingOptions } from '../../../kernel/disks.ts';
-import { runCommand } from '../compile-c.ts';
+import { runCommand } from '../../native/compile-c.ts';
 import { readTrace, type Trace } from './read-trace.ts';
 import { differingPaths, replacePaths } from './write-image.ts';
 

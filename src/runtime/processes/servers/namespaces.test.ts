@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import type { RunningProgram } from '../../../kernel/programs.ts';
 import type { LaunchOptions, Namespaces, NamespacesRequest } from '../../../kernel/server-services.ts';
-import { createPrograms } from '../programs.ts';
+import { createPrograms } from '../../programs/programs.ts';
 import { HAS_NAMESPACES } from './testdata/has-namespaces.ts';
 
 const programs = createPrograms({ directory: '.', isConfined: false, path: process.env.PATH ?? '' });
@@ -139,7 +139,7 @@ test.runIf(HAS_NAMESPACES)('SIGTERM reaches only the main process, and the names
 test.runIf(HAS_NAMESPACES)('a daemon that hides from the watchdog does not survive SIGKILL of quorate', async () => {
   const mark = `601.${process.pid}`;
   const script = `
-    const { createPrograms } = await import(${JSON.stringify(new URL('../programs.ts', import.meta.url).href)});
+    const { createPrograms } = await import(${JSON.stringify(new URL('../../programs/programs.ts', import.meta.url).href)});
     const programs = createPrograms({ directory: '.', isConfined: false, path: process.env.PATH });
     const namespaces = await programs.servers.openNamespaces({ names: ['n0'] });
     const daemon = ['sh', '-c', 'cd / && env -i setsid -f sleep ${mark}; sleep 600'];

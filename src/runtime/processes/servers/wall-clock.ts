@@ -3,7 +3,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail } from '../../../kernel/failure.ts';
 import type { WallClock } from '../../../kernel/server-services.ts';
-import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../compile-c.ts';
+import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../../native/compile-c.ts';
 import { SKEW_SOURCES } from './skew-sources.generated.ts';
 
 export async function openWallClock(folder: string, env: NodeJS.ProcessEnv): Promise<WallClock> {

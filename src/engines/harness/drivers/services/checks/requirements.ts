@@ -1,0 +1,131 @@
+/** The conditions under which a service test without a violation may say `holds`. */
+import { formatList, plural } from '../../../../../kernel/format.ts';
+import type { Requirement, UnusedInput } from '../../../../../kernel/verdict.ts';
+import { TLS_REMEDY } from '../execution/boot.ts';
+import { exchangesOf, type ServiceRun } from '../schedule.ts';
+import type { SearchRecord } from '../search/search-record.ts';
+import type { ServicePlan } from '../service-plan.ts';
+import { readsView } from './run-checks.ts';
+
+const USE_PROXIES =
+  "take the addresses from DATABASE_URL, REDIS_URL and the stubs' URLs, or map them to your own variables with env";
+const RESPONSE_LENGTH_MAX = 200;
+
+/** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
+export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): string | undefined {
+  const exchanges = exchangesOf(run.events);
+  const bypass = run.bypasses.find(({ address }) => !plan.externalPorts.some((port) => address.endsWith(`:${port}`)));
+  if (demandsTls) return `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.`;
+  if (bypass !== undefined)
+    return `${bypass.actor} connected to ${bypass.address}, which bypasses the proxies: ${USE_PROXIES}. If that server holds no state of the test, list its port under external_ports.`;
+  if (run.violation?.when === 'never' && exchanges.some(({ role }) => role === 'round-trip')) return undefined;
+  if (run.pending !== undefined) return `Without any fault, ${run.pending}: see the steps and the log.`;
+  if (plan.actions.length > 0 && !run.responses.some(({ ok }) => ok))
+    return `No request succeeded without faults${lastResponse(run)}: correct the actions, or see the log.`;
+  return exchanges.some(({ role }) => role === 'round-trip')
+    ? undefined
+    : `No round trip passed through a proxy: ${USE_PROXIES}.`;
+}
+
+export function serviceRequirements(
+  plan: ServicePlan,
+  record: SearchRecord,
+  isSearch: boolean,
+): [Requirement, ...Requirement[]] {
+  const { activeActors, successes, serial, shown } = record;
+  const idle = plan.testbed.actors.filter((actor) => !activeActors.has(actor));
+  // One schedule cannot show that each of two competing actions can succeed.
+  const failing = plan.actions.filter(
+    ({ identity, requests }) =>
+      isSearch &&
+      !plan.actions.some((twin) => twin.identity === identity && successes.get(twin.actor) === requests.length),
+  );
+  return [
+    {
+      isMet: idle.length === 0,
+      missing: `${formatList(idle)} made no round trip through a proxy`,
+      remedy: USE_PROXIES,
+    },
+    ...failing.slice(0, 1).map(({ actor }) => ({
+      isMet: false,
+      missing: `The action ${actor} succeeded in no schedule${shown === undefined ? '' : lastResponse(shown, actor)}`,
+      remedy: 'correct the request, or give it the status that you expect',
+    })),
+    {
+      isMet: record.deviations.size > 0 || !isSearch,
+      missing: 'No schedule had an interleaving or a fault',
+      remedy: 'add a second action or times: 2, or add a check, which turns faults on',
+    },
+    {
+      isMet: serial === undefined || serial.compared > 0 || (isSearch && record.deviations.size === 0),
+      missing: 'No interleaving could be compared with a serial order',
+      remedy: 'add a check under never or finally',
+    },
+    {
+      isMet: !serial?.doubtfulKeys.size,
+      missing: `An interleaving left a value in the expiring key ${[...(serial?.doubtfulKeys ?? [])][0]} that no serial order gives it, as a stale cache does`,
+      remedy: 'add a check on quorate.redis that says which values are right',
+    },
+  ];
+}
+
+export function unusedServiceInput(
+  { testbed, checks }: ServicePlan,
+  { usedTargets, usedRoutes, serial }: SearchRecord,
+): UnusedInput[] {
+  const stubs = Object.keys(testbed.stubs);
+  const mayRead = (view: 'calls' | 'redis', name = ''): boolean =>
+    checks.some((check) => !('sql' in check) || (readsView(check, view) && check.sql.includes(name)));
+  const hasCalls = stubs.some((stub) => usedTargets.has(stub));
+  const targets = [
+    ...(testbed.database?.isExposed ? [{ name: testbed.database.kind, isChecked: true }] : []),
+    ...(testbed.hasRedis ? [{ name: 'redis', isChecked: mayRead('redis') }] : []),
+    ...stubs.map((name) => ({ name, isChecked: mayRead('calls', hasCalls ? name : '') })),
+  ];
+  const routes = Object.entries(testbed.stubs).flatMap(([stub, spec]) =>
+    Object.keys(spec)
+      .filter((route) => usedTargets.has(stub) && !usedRoutes.has(`${stub} ${route}`))
+      .map((route) => ({
+        what: `No call to ${stub} matched ${route}`,
+        ...(usedRoutes.has(`${stub} null`)
+          ? { remedy: 'correct or remove it, since other calls got the default response' }
+          : { harmlessBecause: 'every call matched another path' }),
+      })),
+  );
+  return [
+    ...targets
+      .filter(({ name }) => !usedTargets.has(name))
+      .map(({ name, isChecked }) => ({
+        what: `No schedule used ${name}`,
+        ...(isChecked
+          ? { remedy: `remove it from the test file, or ${USE_PROXIES}` }
+          : { harmlessBecause: 'no check reads it' }),
+      })),
+    ...routes,
+    ...(serial?.unstable.size
+      ? [
+          {
+            what: `The comparison ignored ${formatList([...serial.unstable])}`,
+            harmlessBecause: 'the values differ between two runs of one order',
+          },
+        ]
+      : []),
+    ...(serial?.refusals
+      ? [
+          {
+            what: `The comparison skipped ${plural(serial.refusals, 'interleaving')}`,
+            harmlessBecause: 'the service refused one of the concurrent requests',
+          },
+        ]
+      : []),
+  ];
+}
+
+function lastResponse({ events }: ServiceRun, actor?: string): string {
+  const response = exchangesOf(events).findLast(
+    (each) => each.role === 'response' && each.actor === (actor ?? each.actor),
+  );
+  return response === undefined
+    ? ''
+    : ` (the response ${response.name} was ${response.text.replaceAll(/\s+/g, ' ').trim().slice(0, RESPONSE_LENGTH_MAX)})`;
+}

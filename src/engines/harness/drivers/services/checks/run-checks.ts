@@ -1,0 +1,124 @@
+/** Evaluates the checks of a test file. A check that cannot run is an error in the input, never a violation. */
+import { fail } from '../../../../../kernel/failure.ts';
+import type { Observations, Row, ServiceCommand, Testbed } from '../../../../../kernel/testbed.ts';
+import type { UserModule } from '../../../../../kernel/user-module.ts';
+import type { Violation } from '../schedule.ts';
+import type { Check } from '../service-plan.ts';
+
+const ROWS_MAX = 10;
+const ITERATIONS_MAX = 100_000_000;
+const NO_COLUMNS = /^\s*select\s+(?=from\b)/i;
+const VIEWS = ['calls', 'responses', 'redis'] as const;
+/** The columns that a report shows. */
+const KEY_COLUMNS = {
+  calls: ['actor', 'method', 'path', 'key', 'replayed', 'body'],
+  responses: ['actor', 'path', 'status', 'body'],
+  redis: ['key', 'value', 'ttl_ms'],
+};
+
+export async function findViolation(
+  checks: readonly Check[],
+  testbed: Testbed,
+  responses: readonly Row[],
+): Promise<Violation | undefined> {
+  const needsRedis = checks.some((check) => !('sql' in check) || readsView(check, 'redis'));
+  const observations = { calls: testbed.calls(), responses, redis: needsRedis ? await testbed.redisKeys() : [] };
+  for (const check of checks) {
+    const rows = await offendingRows(check, testbed, observations);
+    if (rows !== undefined) return { check: check.name, when: check.when, rows: rows.slice(0, ROWS_MAX) };
+  }
+  return undefined;
+}
+
+export function readsView(check: Check, view: keyof Observations): boolean {
+  return 'sql' in check && new RegExp(`quorate\\W+${view}\\b`, 'i').test(check.sql);
+}
+
+function offendingRows(check: Check, testbed: Testbed, observations: Observations): Promise<string[] | undefined> {
+  if ('sql' in check) return runQuery(check, testbed, observations);
+  return 'command' in check ? runCommand(check, testbed, observations) : runModule(check, testbed, observations);
+}
+
+async function runQuery(
+  check: Check & { readonly sql: string },
+  testbed: Testbed,
+  observations: Observations,
+): Promise<string[] | undefined> {
+  const rows = await testbed.query(check.sql, observations);
+  if (typeof rows === 'string')
+    failCheck(check, rows, check.sql, 'one query over your tables, quorate.calls, quorate.responses and quorate.redis');
+  if (rows.length === 0) return undefined;
+  if (!NO_COLUMNS.test(check.sql)) return rows.map((row) => JSON.stringify(row));
+  // A query without columns has no values to show, so the report has its whole rows, or else the rows that it aggregates.
+  const views = VIEWS.filter((view) => readsView(check, view));
+  const whole = await testbed.query(check.sql.replace(NO_COLUMNS, 'select * '), observations);
+  if (typeof whole !== 'string' && !/\bhaving\b/i.test(check.sql))
+    return whole.map((row) => JSON.stringify(views.includes('calls') ? { ...row, headers: undefined } : row));
+  return views.flatMap((view) =>
+    observations[view].map(
+      (row) =>
+        `quorate.${view}: ${JSON.stringify(Object.fromEntries(KEY_COLUMNS[view].map((name) => [name, row[name]])))}`,
+    ),
+  );
+}
+
+/** A crashed script also exits with 1, so a violation needs a message on standard output. */
+async function runCommand(
+  check: Check & { readonly command: ServiceCommand },
+  testbed: Testbed,
+  observations: Observations,
+): Promise<string[] | undefined> {
+  const { isSuccess, reason, stdout, output } = await testbed.runCheck(check.command, observations);
+  const lines = stdout.split('\n').filter((line) => line.trim() !== '');
+  if (!isSuccess && (lines.length === 0 || reason !== 'exit code 1'))
+    failCheck(
+      check,
+      `it ended with ${reason}`,
+      output.slice(-1_000),
+      'a command that prints one line per violation, and otherwise prints nothing and exits with 0',
+    );
+  return lines.length > 0 ? lines : undefined;
+}
+
+async function runModule(
+  check: Check & { readonly module: UserModule },
+  testbed: Testbed,
+  observations: Observations,
+): Promise<string[] | undefined> {
+  const { module } = check;
+  const tables = Object.fromEntries(Object.entries(await testbed.tables()).map(([name, { rows }]) => [name, rows]));
+  const expected =
+    'export default ({ tables, calls, responses, redis }) => a message, the offending rows, or undefined';
+  let result: unknown;
+  try {
+    result = module.guarded(ITERATIONS_MAX, () => {
+      const exports: unknown = module.evaluate();
+      const run = typeof exports === 'function' ? exports : (exports as { default?: unknown }).default;
+      if (typeof run !== 'function') throw new TypeError('the default export is not a function');
+      return run(structuredClone({ tables, ...observations }));
+    });
+  } catch (error) {
+    if ((error as Error | undefined)?.name === 'AssertionError') return [(error as Error).message];
+    failCheck(check, `it threw in ${module.placeOf(error) ?? 'its module'}`, String(error), expected);
+  }
+  if (result === undefined || result === null) return undefined;
+  if (typeof result === 'string') return [result];
+  if (Array.isArray(result)) return result.length === 0 ? undefined : result.map((row) => JSON.stringify(row));
+  if (result instanceof Promise) result.catch(() => {});
+  return failCheck(
+    check,
+    'it returned another kind of value',
+    result instanceof Promise ? 'a promise' : typeof result,
+    expected,
+  );
+}
+
+function failCheck({ name, when }: Check, problem: string, received: string, expected: string): never {
+  return fail('input/invalid', {
+    message: `the check "${name}" cannot run: ${problem}`,
+    path: `field ${when}.${name}`,
+    received,
+    expected,
+    nextStep: 'For example: never: { charged twice: select from quorate.calls where not replayed having count(*) > 1 }',
+  });
+}

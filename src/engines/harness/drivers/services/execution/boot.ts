@@ -1,0 +1,110 @@
+/** Brings a testbed to the state in which every schedule begins: fresh processes, and the data after `setup`. */
+import { fail } from '../../../../../kernel/failure.ts';
+import { itemAt } from '../../../../../kernel/invariant.ts';
+import type { Testbed } from '../../../../../kernel/testbed.ts';
+import { exchangesOf } from '../schedule.ts';
+import type { Session } from './build-request.ts';
+import { Client } from './client.ts';
+import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
+import { Scheduler } from './scheduler.ts';
+import type { Supervisor } from './supervisor.ts';
+
+const STEPS_MAX = 20_000;
+const STARTUP_MS_MAX = 10 * MINUTE_MS;
+const FIRST_WAIT_MS = 20;
+/** Workers have no sign of readiness, so they get this much virtual time. */
+const WORKER_STARTUP_MS = 60;
+/** After a second of virtual time, a process may be waiting for something real, such as a DNS response. */
+const REAL_WAIT = { afterMs: 1_000, ms: 50 };
+const LOG_LENGTH_MAX = 1_500;
+
+export const TLS_REMEDY = 'turn TLS off for this test, for example with sslmode=disable and the schemes redis and http';
+
+export interface BootOptions {
+  /** Stops as soon as the replicas listen, so that all background work belongs to the schedules. */
+  readonly isLazy: boolean;
+  readonly sleep: (ms: number) => Promise<void>;
+}
+
+/** Round trips are released one actor at a time, so replicas that migrate at startup do not race. */
+export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: BootOptions): Promise<Supervisor> {
+  const { plan, testbed } = supervisor;
+  const scheduler = new Scheduler(supervisor);
+  await testbed.settle();
+  for (;;) {
+    for (const [actor, { reason }] of supervisor.exits)
+      failToStart(
+        supervisor,
+        actor,
+        `ended at startup with ${reason}`,
+        'It must keep running. A command that ends belongs under actions, as { run: COMMAND }.',
+      );
+    if (isLazy || scheduler.runnable().length === 0) await supervisor.probe();
+    const [starting] = supervisor.starting;
+    const point = scheduler.runnable().find(({ actor }) => !isLazy || supervisor.starting.has(actor));
+    if (point !== undefined && scheduler.events.length < STEPS_MAX) {
+      await scheduler.release(point);
+      continue;
+    }
+    if (starting === undefined && (plan.workers.length === 0 || scheduler.nowMs >= WORKER_STARTUP_MS))
+      return supervisor;
+    if (starting !== undefined && scheduler.nowMs > STARTUP_MS_MAX)
+      failToStart(
+        supervisor,
+        starting,
+        'never listened on its port',
+        'Listen on 127.0.0.1 at the port in PORT. Pass it as --port $PORT, or map it with env: { HTTP_PORT: $PORT }.',
+      );
+    if (scheduler.nowMs > REAL_WAIT.afterMs) await sleep(REAL_WAIT.ms);
+    await scheduler.advance(Math.max(FIRST_WAIT_MS, scheduler.nowMs / 10));
+    await testbed.settle();
+  }
+}
+
+/** Workers run only if a request needs them, so jobs that `setup` enqueues are left for the schedules. */
+export async function runSetup(supervisor: Supervisor): Promise<Session> {
+  const { plan, testbed } = supervisor;
+  const session: Session = { variables: new Map(), cookies: new Map() };
+  if (plan.setup.length === 0) return session;
+  await testbed.alignTimers();
+  const actor = itemAt(plan.testbed.actors, 0);
+  const scheduler = new Scheduler(supervisor);
+  const { progress, events, responses } = scheduler;
+  const client = new Client(actor, plan.setup, session, scheduler);
+  scheduler.clients.set(actor, client);
+  while (progress.quietMs < QUIET_MS_MAX && events.length < STEPS_MAX) {
+    const point = scheduler.runnable().find((each) => each.actor === actor || progress.quietMs >= REAL_WAIT.afterMs);
+    if (point !== undefined) await scheduler.release(point);
+    else if (client.state === 'done') break;
+    else await scheduler.advance(progress.jump('working'));
+  }
+  if (client.state === 'done' && client.problem === undefined && responses.every(({ ok }) => ok)) return client.session;
+  const last = exchangesOf(events).findLast(({ role }) => role !== 'round-trip');
+  return fail('program/not_started', {
+    message: `setup failed: ${client.problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
+    path: 'field setup',
+    received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, actor)}`,
+    nextStep: testbed.demandsTls()
+      ? `It demands TLS: ${TLS_REMEDY}.`
+      : 'Correct the request, so that it succeeds without any fault.',
+  });
+}
+
+function failToStart({ plan, testbed }: Supervisor, actor: string, problem: string, remedy: string): never {
+  const isWorker = plan.workers.includes(actor);
+  return fail('program/not_started', {
+    message: `${isWorker ? `the worker ${actor}` : 'the service'} ${problem}`,
+    path: `field ${isWorker ? `workers.${actor}` : 'service'}`,
+    received: logOf(testbed, actor) || 'no output',
+    expected: 'a process that takes its addresses from PORT, DATABASE_URL, REDIS_URL and the URLs of the stubs',
+    nextStep: testbed.demandsTls() ? `It demands TLS: ${TLS_REMEDY}.` : remedy,
+  });
+}
+
+function logOf(testbed: Testbed, actor: string): string {
+  return testbed
+    .log()
+    .flatMap((line) => (line.actor === actor ? line.text : []))
+    .join('\n')
+    .slice(-LOG_LENGTH_MAX);
+}

@@ -1,0 +1,32 @@
+/** Fills the variables and cookies of a client's session into a request of the test file. */
+import type { Json } from '../../../../../kernel/canonical-json.ts';
+import { expandVariables, variableText } from '../../../../../kernel/expand-variables.ts';
+import type { HttpRequest } from '../../../../../kernel/testbed.ts';
+import type { HttpAction } from '../service-plan.ts';
+
+export interface Session {
+  readonly variables: Map<string, Json>;
+  readonly cookies: Map<string, string>;
+}
+
+export function buildRequest(action: HttpAction, { variables, cookies }: Session): HttpRequest {
+  const expand = (text: string): string => expandVariables(text, (name) => variableText(variables.get(name)));
+  const { method, path, json, form } = action;
+  const headers: Record<string, string> = {};
+  let body = action.body && expand(action.body);
+  if (json !== undefined) {
+    headers['content-type'] = 'application/json';
+    // A string that is just one reference takes the type of the saved value.
+    const fill = (text: string): Json => variables.get(/^\$\{?(\w+)\}?$/.exec(text)?.[1] ?? '') ?? expand(text);
+    body = JSON.stringify(json, (_, value: Json) => (typeof value === 'string' ? fill(value) : value));
+  }
+  if (form !== undefined) {
+    headers['content-type'] = 'application/x-www-form-urlencoded';
+    body = String(
+      new URLSearchParams(Object.entries(form).map(([name, value]): [string, string] => [name, expand(value)])),
+    );
+  }
+  if (cookies.size > 0) headers.cookie = [...cookies.values()].join('; ');
+  for (const [name, value] of Object.entries(action.headers)) headers[name.toLowerCase()] = expand(value);
+  return { method, path: expand(path), headers, body };
+}

@@ -1,0 +1,304 @@
+/**
+ * Implements `Programs`, starting each program in its own process group.
+ *
+ * No group outlives this process. A watchdog shell reads from a pipe; when the pipe closes, even after SIGKILL, the
+ * watchdog kills the groups and removes their files.
+ */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { accessSync, constants, mkdirSync, mkdtempSync, rm, rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { performance } from 'node:perf_hooks';
+import { attempt, fail } from '../../kernel/failure.ts';
+import type { ProgramListener, Programs, RunningProgram } from '../../kernel/programs.ts';
+import type { Relay } from '../../kernel/relay.ts';
+import type { ServerServices } from '../../kernel/server-services.ts';
+import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
+import type { TestbedServices } from '../../kernel/testbed.ts';
+import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
+import { createConnectionOwners } from '../processes/connection-owners.ts';
+import { createDisks } from '../processes/disks/disks.ts';
+import { programEnvironment } from '../processes/program-environment.ts';
+import { freePort, openRelay } from '../processes/relay.ts';
+import { prepareLaunch } from '../processes/servers/launch.ts';
+import { openNamespaces } from '../processes/servers/namespaces.ts';
+import { createTestFiles, type TestFiles } from '../processes/servers/test-files.ts';
+import { type ProcessSpec, startProcess } from '../processes/start-process.ts';
+import { isStoreClient, startStoreClient } from '../processes/store-clients.ts';
+import type { Host } from '../services/host/launcher.ts';
+
+/**
+ * The watchdog script. It is notified when a group starts or ends, and finally kills the remaining groups one by one,
+ * since some shells accept only one group per `kill`.
+ *
+ * A program that daemonizes leaves its group, but on Linux it can still be found: its working directory or TMPDIR is
+ * inside our temporary directory.
+ */
+const WATCHDOG_SCRIPT = `
+groups=
+folder=
+while read -r what value; do
+  [ "$what" = folder ] && folder=$value && continue
+  others=
+  for each in $groups; do [ "$each" = "$value" ] || others="$others $each"; done
+  groups=$others
+  [ "$what" = ended ] || groups="$groups $value"
+done
+for group in $groups; do kill -9 "-$group"; done
+[ -z "$folder" ] && exit
+for process in $(
+  ls -l /proc/[0-9]*/cwd 2>/dev/null | sed -n "s|.* /proc/\\([0-9]*\\)/cwd -> $folder/.*|\\1|p"
+  grep -lsF "TMPDIR=$folder/" /proc/[0-9]*/environ | sed 's|[^0-9]||g'
+); do kill -9 "$process"; done
+rm -rf "$folder"`;
+
+const MEMORY_FOLDER = '/dev/shm';
+const MEMORY_FREE_BYTES_MIN = 2 * 1024 ** 3;
+
+/** Used when the operator has not allowed starting programs. */
+export const NO_PROGRAMS: Programs = {
+  nowMs: () => performance.now(),
+  calledMs: 0,
+  clockSpeed: 1,
+  after: () => () => {},
+  start: failNotAllowed,
+  openSimulator: async ({ command }) => failNotAllowed(command),
+  loadWorkload: async (path) => failNotAllowed([path]),
+  freePort,
+  folder: () => '',
+  relay: (port) => openRelay(port, () => false),
+};
+
+function failNotAllowed([name = '']: readonly string[]): never {
+  return fail('program/not_allowed', {
+    message: 'starting programs is not allowed on this server',
+    path: 'program',
+    received: JSON.stringify(name),
+    nextStep:
+      'The operator can allow it with quorate serve --run FOLDER, or you can run quorate test PROGRAM yourself.',
+  });
+}
+
+export interface StartedPrograms extends Programs {
+  /** Kills all running programs and simulators. */
+  close(): void;
+}
+
+/** Pausing and killing programs needs `sh`, process groups and signals. */
+const WINDOWS_PROGRAMS: StartedPrograms = {
+  ...NO_PROGRAMS,
+  start: failOnWindows,
+  openSimulator: async () => failOnWindows(),
+  loadWorkload: async () => failOnWindows(),
+  close: () => {},
+};
+
+function failOnWindows(): never {
+  return fail('program/not_started', {
+    message: 'programs cannot be tested on native Windows, which has no process groups or SIGSTOP',
+    received: 'win32',
+    expected: 'Linux or macOS',
+    nextStep: 'Install WSL (wsl --install), and run quorate and your program inside it.',
+  });
+}
+
+export function createPrograms(
+  scope: ProgramScope,
+  calledMs = performance.now(),
+  platform: NodeJS.Platform = process.platform,
+): StartedPrograms {
+  if (platform === 'win32') return WINDOWS_PROGRAMS;
+  const watchdog = createWatchdog();
+  const running = new Set<RunningProgram>();
+  const timers = createTimers();
+  /** The ports of this call's servers and relays. Built-in clients may connect only to these ports. */
+  const ports = new Set<number>();
+  const relays = new Set<Relay>();
+  /** Programs by process group id. */
+  const groups = new Map<number, RunningProgram>();
+  const ownerOf = createConnectionOwners(() => new Set(groups.keys()));
+  const folders = createFolders(watchdog);
+  const dataFolders = createFolders(createWatchdog(), memoryOrTemporaryFolder);
+  const simulators = createSimulators(scope, () => folders.create('build'));
+  const testFiles = createTestFiles(scope);
+  const start = (spec: ProcessSpec, listener: ProgramListener): RunningProgram => {
+    const program = startProcess(spec, listener, watchdog.notify, () => {
+      running.delete(program);
+      if (program.pid !== undefined) groups.delete(program.pid);
+    });
+    running.add(program);
+    if (program.pid !== undefined) groups.set(program.pid, program);
+    return program;
+  };
+  return {
+    nowMs: () => performance.now(),
+    calledMs,
+    deadlineMs: scope.timeLimitMs && calledMs + scope.timeLimitMs,
+    clockSpeed: 1,
+    after: timers.after,
+    freePort: async () => {
+      const port = await freePort();
+      ports.add(port);
+      return port;
+    },
+    folder: folders.create,
+    openSimulator: simulators.open,
+    loadWorkload: async (path) => loadModule(findModule('workload', path, scope)),
+    testbeds: createTestbedServices({ scope, folder: folders.create, dataFolder: dataFolders.create, start }),
+    relay: async (toPort, isOpen, latencyMs) => {
+      const relay = await openRelay(toPort, (port) => isOpen(() => groups.get(ownerOf(port) ?? 0)), latencyMs);
+      relays.add(relay);
+      ports.add(relay.port);
+      return relay;
+    },
+    servers: createServerServices(scope, testFiles, folders.create, start),
+    start: (command, listener, temporaryFolder, clockSpeed = 1, options) => {
+      if (isStoreClient(command)) return startStoreClient(command, options?.enter ? undefined : ports, listener);
+      const env = programEnvironment(process.env, { temporaryFolder, clockSpeed, path: scope.path });
+      if (options === undefined)
+        return start({ command: findProgram(command, scope), directory: scope.directory, env }, listener);
+      const launch = prepareLaunch(command, options, scope, testFiles.isRecipe(options.directory ?? ''));
+      return start({ ...launch, env: { ...env, ...launch.env } }, listener);
+    },
+    close: () => {
+      timers.cancelAll();
+      for (const program of running) program.kill();
+      for (const relay of relays) relay.close();
+      simulators.closeAll();
+      for (const each of [folders, dataFolders]) each.close();
+    },
+  };
+}
+
+function createServerServices(
+  scope: ProgramScope,
+  { readTestFile, readTemplate, isRecipe }: TestFiles,
+  createFolder: Programs['folder'],
+  start: (spec: ProcessSpec, listener: ProgramListener) => RunningProgram,
+): ServerServices {
+  return {
+    disks: createDisks(programEnvironment(process.env), () => createFolder('supervisor'), scope.directory),
+    readTestFile,
+    readTemplate,
+    // Looking a program up starts nothing, so a confined call may learn that a system command exists.
+    isInstalled: (program, options) => {
+      const mayLookUp = !program.includes('/') || isRecipe(options.directory ?? '');
+      return attempt(() => prepareLaunch([program], options, scope, mayLookUp)).ok;
+    },
+    writeFile: (folder, name, text) => {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), text, { mode: text.startsWith('#!') ? 0o700 : 0o600 });
+    },
+    removeFolder: (folder) => {
+      // A server that is still dying may add a file. The end of the call removes the rest.
+      rm(folder, { recursive: true, force: true, maxRetries: 3 }, () => {});
+    },
+    openWallClock: async (folder) =>
+      (await import('../processes/servers/wall-clock.ts')).openWallClock(folder, programEnvironment(process.env)),
+    openNamespaces: (request) => openNamespaces(request, { folder: createFolder('network'), start }),
+  };
+}
+
+function memoryOrTemporaryFolder(): string {
+  try {
+    accessSync(MEMORY_FOLDER, constants.W_OK);
+    const { bavail, bsize } = statfsSync(MEMORY_FOLDER);
+    return bavail * bsize >= MEMORY_FREE_BYTES_MIN ? MEMORY_FOLDER : tmpdir();
+  } catch {
+    return tmpdir();
+  }
+}
+
+/** Closing the folders closes their watchdog too. */
+function createFolders(
+  watchdog: Watchdog,
+  parent = tmpdir,
+): { readonly create: Programs['folder']; readonly close: () => void } {
+  let root: string | undefined;
+  return {
+    create: (name) => {
+      if (root === undefined) {
+        root = mkdtempSync(join(parent(), 'quorate-test-'));
+        watchdog.notify('folder', root);
+      }
+      return mkdtempSync(join(root, `${name}-`));
+    },
+    close: () => {
+      watchdog.close();
+      if (root !== undefined) rmSync(root, { recursive: true, force: true, maxRetries: 5 });
+    },
+  };
+}
+
+function createTestbedServices(host: Host): TestbedServices {
+  return {
+    openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
+    loadCheck: async (path) => loadModule(findModule('check', path, host.scope)),
+  };
+}
+
+async function loadModule(path: string): ReturnType<Programs['loadWorkload']> {
+  const { loadUserModule } = await import('../sandboxes/javascript/user-module.ts');
+  return loadUserModule(path);
+}
+
+function createSimulators(
+  scope: ProgramScope,
+  createScratchDirectory: () => string,
+): { readonly open: Programs['openSimulator']; readonly closeAll: () => void } {
+  const pools: SimulatorPool[] = [];
+  let isClosed = false;
+  return {
+    open: async (request) => {
+      const { openSimulator } = await import('../processes/open-simulator.ts');
+      const pool = await openSimulator(request, scope, createScratchDirectory);
+      pools.push(pool);
+      if (isClosed || request.signal?.aborted === true) await pool.close();
+      else request.signal?.addEventListener('abort', () => void pool.close(), { once: true });
+      return pool;
+    },
+    closeAll: () => {
+      isClosed = true;
+      for (const pool of pools) void pool.close();
+    },
+  };
+}
+
+interface Watchdog {
+  readonly notify: (event: 'began' | 'ended' | 'folder', value: number | string) => void;
+  readonly close: () => void;
+}
+
+/** The shell is started lazily, on the first notification. */
+function createWatchdog(): Watchdog {
+  let shell: ChildProcess | undefined;
+  return {
+    notify: (event, value) => {
+      const env = programEnvironment(process.env);
+      shell ??= spawn('/bin/sh', ['-c', WATCHDOG_SCRIPT], { detached: true, stdio: ['pipe', 'ignore', 'ignore'], env });
+      // Once closed, the shell has killed all remaining programs.
+      if (shell.stdin?.writable === true) shell.stdin.write(`${event} ${value}\n`);
+    },
+    close: () => shell?.stdin?.end(),
+  };
+}
+
+function createTimers(): Pick<Programs, 'after'> & { readonly cancelAll: () => void } {
+  const timers = new Set<NodeJS.Timeout>();
+  return {
+    after: (delayMs, callback) => {
+      const timer = setTimeout(() => {
+        timers.delete(timer);
+        callback();
+      }, delayMs);
+      timers.add(timer);
+      return () => {
+        clearTimeout(timer);
+        timers.delete(timer);
+      };
+    },
+    cancelAll: () => {
+      for (const timer of timers) clearTimeout(timer);
+    },
+  };
+}

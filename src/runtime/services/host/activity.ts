@@ -1,0 +1,118 @@
+/** Decides when a testbed is idle, from its threads and from the events on quorate's own sockets. */
+import type { Socket } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
+import { Inconclusive } from '../../../kernel/testbed.ts';
+import { sendSignal } from '../../processes/servers/process-tree.ts';
+import { ThreadMonitor } from './thread-monitor.ts';
+
+const POLL_MS_MAX = 10;
+const SCANS_PER_STALL = 15;
+
+export class Activity {
+  readonly monitor = new ThreadMonitor();
+  /** Messages that have arrived in part. Nagle's algorithm can delay the rest while the sender sleeps. */
+  readonly incomplete = new Set<object>();
+  readonly timeoutMs: number;
+  /** Called repeatedly while one of these owners stays busy. */
+  onStall: ((owners: ReadonlySet<string>) => void) | undefined;
+  private readonly sockets = new Map<Socket, { readonly peer: string; bytesWritten: number }>();
+  private readonly woken = new Set<string>();
+  private events = 0;
+  private wake: (() => void) | undefined;
+  private isClosed = false;
+
+  constructor(timeoutMs: number) {
+    this.timeoutMs = timeoutMs;
+  }
+
+  /** Records that the processes of an actor or store may have been woken. */
+  notify(owner: string): void {
+    this.woken.add(owner);
+    this.events += 1;
+    this.wake?.();
+  }
+
+  /** Counts the socket's traffic as activity of its peer, and closes it with the testbed. */
+  watch(socket: Socket, peer: string): Socket {
+    this.sockets.set(socket, { peer, bytesWritten: 0 });
+    for (const event of ['connect', 'data', 'drain', 'end', 'error', 'close'])
+      socket.on(event, () => this.notify(peer));
+    this.notify(peer);
+    return socket.setNoDelay().on('close', () => this.sockets.delete(socket));
+  }
+
+  /** A process or thread of the testbed must be signaled through this method, so that `idle` waits for it. */
+  signal(id: number, name: NodeJS.Signals): void {
+    const owner = this.monitor.threads.get(id)?.owner;
+    if (owner === undefined) return;
+    sendSignal(id, name);
+    this.notify(owner);
+  }
+
+  /** Scans only the owners that got a message or a signal, since no timer can wake the others. */
+  async idle(): Promise<void> {
+    const startMs = performance.now();
+    for (let scans = 1; ; scans++) {
+      this.throwIfClosed();
+      if (scans % SCANS_PER_STALL === 0) this.onStall?.(this.woken);
+      this.noticeWrites();
+      const { events } = this;
+      const isStillIdle = this.incomplete.size === 0 ? this.monitor.scan(this.woken) : undefined;
+      const waitedMs = performance.now() - startMs;
+      if (isStillIdle === undefined) await this.nextEvent(Math.min(POLL_MS_MAX, 1 + waitedMs / 20));
+      else {
+        // Only the second callback is certain to follow a poll of the sockets.
+        await setImmediate();
+        await setImmediate();
+        this.throwIfClosed();
+        this.noticeWrites();
+        if (events === this.events && isStillIdle()) return this.woken.clear();
+      }
+      if (waitedMs > this.timeoutMs) {
+        throw new Inconclusive(
+          `${this.monitor.busyOwner ?? 'A process'} was still busy after ${this.timeoutMs / 1_000} s: end its busy loop, or raise timeout_seconds in the test file.`,
+        );
+      }
+    }
+  }
+
+  /** Bounds an operation in real time. `what` is the subject of the message. */
+  async limit<Result>(what: string, operation: Promise<Result>): Promise<Result> {
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<never>((_, reject) => {
+      const message = `${what} did not finish within ${this.timeoutMs / 1_000} s: raise timeout_seconds in the test file.`;
+      timer = setTimeout(() => reject(new Inconclusive(message)), this.timeoutMs);
+    });
+    return Promise.race([operation, timeout]).finally(() => {
+      clearTimeout(timer);
+      this.throwIfClosed();
+    });
+  }
+
+  throwIfClosed(): void {
+    if (this.isClosed) throw new Inconclusive('The test was stopped.');
+  }
+
+  close(): void {
+    this.isClosed = true;
+    for (const socket of this.sockets.keys()) socket.destroy();
+    this.monitor.close();
+  }
+
+  private noticeWrites(): void {
+    for (const [{ bytesWritten }, seen] of this.sockets) {
+      if (bytesWritten !== seen.bytesWritten) this.notify(seen.peer);
+      seen.bytesWritten = bytesWritten;
+    }
+  }
+
+  private nextEvent(timeoutMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, timeoutMs);
+      this.wake = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    });
+  }
+}

@@ -1,0 +1,157 @@
+/** Starts the processes of a testbed: the user's commands within the operator's scope, and the installed stores. */
+import { resolve } from 'node:path';
+import { expandVariables } from '../../../kernel/expand-variables.ts';
+import { fail, renderReceived } from '../../../kernel/failure.ts';
+import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
+import { splitShellWords } from '../../../kernel/shell-words.ts';
+import type { Exit, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
+import { isAllowed, isFile, type ProgramScope } from '../../files/find-program.ts';
+import { programEnvironment } from '../../processes/program-environment.ts';
+import { prepareLaunch } from '../../processes/servers/launch.ts';
+import type { ProcessSpec } from '../../processes/start-process.ts';
+import type { Activity } from './activity.ts';
+
+export type Variables = Readonly<Record<string, string>>;
+
+export interface Host {
+  readonly scope: ProgramScope;
+  readonly folder: (name: string) => string;
+  /** Creates a folder in memory if there is room, because a database makes thousands of files. */
+  readonly dataFolder: (name: string) => string;
+  readonly start: (spec: ProcessSpec, listener: ProgramListener) => RunningProgram;
+}
+
+const SHELL_SYNTAX = /[|&;<>()`*~\n]|^\w+=|^exec /;
+const QUOTED = /'[^']*'|"[^"]*"/g;
+/** Running a file of the allowed folder with one of these grants no more than a shebang line in that file does. */
+const INTERPRETER = /^(?:node|python[\d.]*|ruby|php|perl|java|sh|bash)$/;
+const OUTPUT_LINES_MAX = 200;
+const LINE_LENGTH_MAX = 10_000;
+
+/** Resolves a command of the test file. It fails if the program is missing, or if the operator has not allowed it. */
+export function resolveCommand(
+  command: ServiceCommand,
+  directory: string,
+  scope: ProgramScope,
+  env: NodeJS.ProcessEnv,
+): ProcessSpec {
+  const needsShell = typeof command === 'string' && SHELL_SYNTAX.test(command.trim().replace(QUOTED, ''));
+  const words = needsShell
+    ? ['/bin/sh', '-c', command]
+    : (typeof command === 'string' ? splitShellWords(command) : command).map((word) =>
+        expandVariables(word, (name) => env[name]),
+      );
+  const [program = '', first = '', second = ''] = words;
+  const script = program === 'java' && first === '-jar' ? second : first;
+  const path = resolve(directory, script);
+  const isAllowedScript =
+    INTERPRETER.test(program) &&
+    !isFile(resolve(directory, program)) &&
+    /^[\w./]/.test(script) &&
+    isFile(path) &&
+    isAllowed(path, scope);
+  const launch = prepareLaunch(
+    words,
+    { directory },
+    scope.isConfined ? scope : { ...scope, path: env.PATH ?? scope.path },
+    isAllowedScript,
+  );
+  return { command: launch.command, directory, env: { ...launch.env, ...env }, signals: 'tree' };
+}
+
+/** Applies the `env` of the test file. */
+export function withFileVariables(
+  env: NodeJS.ProcessEnv,
+  spec: TestbedSpec,
+  onUnset: (key: string, name: string) => string,
+): NodeJS.ProcessEnv {
+  const mapped = Object.entries(spec.env).map(([key, value]) => [
+    key,
+    value === null ? undefined : expandVariables(value, (name) => env[name] ?? onUnset(key, name)),
+  ]);
+  return { ...env, ...Object.fromEntries(mapped) };
+}
+
+export class Launcher {
+  readonly host: Host;
+  readonly spec: TestbedSpec;
+  private readonly activity: Activity;
+  private readonly running = new Set<RunningProgram>();
+  private readonly inherited: NodeJS.ProcessEnv;
+
+  constructor(host: Host, spec: TestbedSpec, activity: Activity) {
+    this.host = host;
+    this.spec = spec;
+    this.activity = activity;
+    // The watchdog recognizes a process that has left its group by TMPDIR.
+    const inherited = programEnvironment(process.env, { temporaryFolder: host.folder('tmp') });
+    const direct = [inherited.no_proxy ?? inherited.NO_PROXY, '127.0.0.1'].filter(Boolean).join(',');
+    this.inherited = { PYTHONUNBUFFERED: '1', ...inherited, no_proxy: direct, NO_PROXY: direct };
+  }
+
+  /** The command gets the caller's environment, then `variables`, then the `env` of the test file. */
+  userProcess(command: ServiceCommand, variables: Variables): ProcessSpec {
+    const env = withFileVariables({ ...this.inherited, ...variables }, this.spec, (key, name) =>
+      failOnVariable(key, name, variables),
+    );
+    return resolveCommand(command, this.spec.directory, this.host.scope, env);
+  }
+
+  /** The exit has the last lines of the output. */
+  start(owner: string, spec: ProcessSpec, onLine?: (text: string) => void): Promise<Exit> {
+    const { activity, running } = this;
+    activity.throwIfClosed();
+    const [stdout, both]: [string[], string[]] = [[], []];
+    const collect = (text: string, ...lists: string[][]): void => {
+      const line = text.slice(0, LINE_LENGTH_MAX);
+      for (const list of lists) if (list.push(line) > OUTPUT_LINES_MAX) list.shift();
+      onLine?.(line);
+      activity.notify(owner);
+    };
+    return new Promise((onExit) => {
+      const program = this.host.start(spec, {
+        line: (text) => collect(text, stdout, both),
+        log: (text) => collect(text, both),
+        ended: (reason) => {
+          running.delete(program);
+          if (program.pid !== undefined) activity.monitor.onExit(program.pid);
+          activity.notify(owner);
+          onExit({ reason, isSuccess: reason === 'exit code 0', stdout: stdout.join('\n'), output: both.join('\n') });
+        },
+      });
+      running.add(program);
+      activity.notify(owner);
+      if (program.pid !== undefined) activity.monitor.add(program.pid, owner);
+    });
+  }
+
+  /** Runs a step of the preparation, which must succeed. `what` is the subject of the error message. */
+  async prepare(what: string, spec: ProcessSpec, nextStep: string): Promise<void> {
+    const exit = await this.activity.limit(what, this.start(what, spec));
+    if (!exit.isSuccess) failOnExit(what, exit, nextStep);
+  }
+
+  close(): void {
+    for (const program of this.running) program.kill();
+  }
+}
+
+export function failOnExit(what: string, { reason, output }: Exit, nextStep: string): never {
+  return fail('program/not_started', {
+    message: `${what} failed with ${reason}`,
+    received: output.slice(-1_500),
+    nextStep,
+  });
+}
+
+function failOnVariable(key: string, name: string, variables: Variables): never {
+  return fail('input/invalid', {
+    message: 'env refers to a variable that is not set',
+    path: `field env.${key}`,
+    received: renderReceived(`$${name}`),
+    expected: `a variable of your environment, or one of ${Object.keys(variables)
+      .filter((each) => !/^(?:LD|VIRTUAL)_/.test(each))
+      .join(', ')}`,
+    nextStep: 'For example: env: { DB_URL: $DATABASE_URL }. Write $$ for a dollar sign.',
+  });
+}

@@ -1,0 +1,47 @@
+/** The client's side of an action. Each request has its own connection, so none meets one that the service has closed. */
+import { request } from 'node:http';
+import { connect, type Socket } from 'node:net';
+import type { HttpRequest, HttpResponse } from '../../kernel/testbed.ts';
+import { LOOPBACK } from './proxy/link.ts';
+
+const BODY_BYTES_MAX = 4_000_000;
+
+/** Returns the loopback address on which the port accepts connections. */
+export async function findListener(port: number): Promise<string | undefined> {
+  for (const host of [LOOPBACK, '::1']) {
+    const socket = connect(port, host);
+    const isOpen = await new Promise((resolve) =>
+      socket.on('connect', () => resolve(true)).on('error', () => resolve(false)),
+    );
+    socket.destroy();
+    if (isOpen) return host;
+  }
+  return undefined;
+}
+
+/** Resolves to undefined after a connection error. */
+export function sendRequest(
+  address: { readonly host: string; readonly port: number },
+  { method, path, headers, body }: HttpRequest,
+  watch: (socket: Socket) => Socket,
+): Promise<HttpResponse | undefined> {
+  return new Promise((resolve) => {
+    const options = {
+      ...address,
+      method,
+      path: path.replaceAll(/[^\x21-\x7e]+/g, encodeURI),
+      headers: { ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }), ...headers },
+      createConnection: () => watch(connect(address)),
+    };
+    const outgoing = request(options, (response) => {
+      const { statusCode: status = 0, socket } = response;
+      const chunks: Buffer[] = [];
+      response.on('data', (chunk: Buffer) => socket.bytesRead <= BODY_BYTES_MAX && chunks.push(chunk));
+      response.on('error', () => resolve(undefined));
+      response.on('end', () =>
+        resolve({ status, body: Buffer.concat(chunks).toString(), cookies: response.headers['set-cookie'] ?? [] }),
+      );
+    });
+    outgoing.on('error', () => resolve(undefined)).end(body);
+  });
+}

@@ -1,0 +1,83 @@
+/** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
+import { chmodSync, copyFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { fail, renderReceived } from '../../kernel/failure.ts';
+import { Inconclusive, type TestbedSpec, type Testbeds } from '../../kernel/testbed.ts';
+import { isAllowed, isFile } from '../files/find-program.ts';
+import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
+import { programEnvironment } from '../processes/program-environment.ts';
+import { PRELOAD_SOURCES } from './host/clock/preload-sources.generated.ts';
+import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
+import { readProc } from './host/proc-files.ts';
+import { ProcessTestbed } from './process-testbed.ts';
+
+const PRELOAD = {
+  name: 'clock',
+  sources: PRELOAD_SOURCES,
+  args: ['-shared', '-fPIC', 'preload.c', '-ldl', '-lpthread'],
+};
+
+export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Testbeds> {
+  const env = programEnvironment(process.env);
+  const mapped = withFileVariables(env, spec, () => '');
+  for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
+  requireSchemaFile(spec, host);
+  if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
+  const readableFolder = (): string => {
+    const folder = host.folder('clock');
+    for (const each of [dirname(folder), folder]) chmodSync(each, 0o711);
+    return folder;
+  };
+  const folder = readableFolder();
+  const preload = join(folder, 'preload.so');
+  copyFileSync(await compileC(PRELOAD, env, folder).catch(failWithoutCompiler), preload);
+  chmodSync(preload, 0o755);
+  const testbeds: ProcessTestbed[] = [];
+  let isClosed = false;
+  return {
+    cores: Math.min(availableParallelism(), host.scope.simulator?.threadsMax ?? Infinity),
+    open: async () => {
+      if (isClosed) throw new Inconclusive('The test was stopped.');
+      const testbed = new ProcessTestbed(host, spec, preload, readableFolder());
+      testbeds.push(testbed);
+      await testbed.open();
+      return testbed;
+    },
+    close: () => {
+      isClosed = true;
+      for (const testbed of testbeds.splice(0)) testbed.close();
+    },
+  };
+}
+
+function requireSchemaFile({ database, directory }: TestbedSpec, { scope }: Host): void {
+  if (database?.schema === undefined || !('file' in database.schema)) return;
+  const path = resolve(directory, database.schema.file);
+  if (isFile(path) && isAllowed(path, scope)) return;
+  fail(scope.isConfined ? 'program/not_allowed' : 'file/unreadable', {
+    message: `there is no such schema file${scope.isConfined ? ' in the directory that the operator allowed' : ''}`,
+    path: `field ${database.kind}`,
+    received: renderReceived(database.schema.file),
+    expected: 'a path relative to the test file, a migration command, or true for an empty database',
+    nextStep: `For example: ${database.kind}: schema.sql`,
+  });
+}
+
+function failWithoutProc(): never {
+  return fail('program/not_started', {
+    message: 'a service test needs /proc, to see when the processes are idle',
+    received: `${process.platform} without /proc`,
+    expected: 'Linux',
+    nextStep: 'Run the test in a Linux container or virtual machine.',
+  });
+}
+
+function failWithoutCompiler(error: CommandError): never {
+  return fail('program/not_started', {
+    message: 'a service test needs a C compiler once, to build its virtual clock',
+    received: describeCommandError(error),
+    expected: 'cc, with the headers of the C library and of Linux',
+    nextStep: `Install them (${COMPILER_PACKAGES}).`,
+  });
+}

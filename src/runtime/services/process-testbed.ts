@@ -1,0 +1,339 @@
+/** Implements `Testbed` with real processes. */
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { variableText } from '../../kernel/expand-variables.ts';
+import { invariant } from '../../kernel/invariant.ts';
+import type {
+  CallRow,
+  Exit,
+  HttpRequest,
+  HttpResponse,
+  Observations,
+  RoundTrip,
+  Row,
+  ServiceCommand,
+  Testbed,
+  TestbedSpec,
+} from '../../kernel/testbed.ts';
+import { freePort } from '../processes/relay.ts';
+import { Activity } from './host/activity.ts';
+import { findBypasses } from './host/bypasses.ts';
+import { ActorTimers, LEAD_MS } from './host/clock/actor-timers.ts';
+import { VirtualClock } from './host/clock/virtual-clock.ts';
+import { type Host, Launcher, type Variables } from './host/launcher.ts';
+import { findListener, sendRequest } from './http-client.ts';
+import { type Link, LOOPBACK } from './proxy/link.ts';
+import { Proxies } from './proxy/proxies.ts';
+import { startPostgres } from './stores/postgres/server.ts';
+import { Redis } from './stores/redis/server.ts';
+import { type Database, requireVirtualTime, type Store, type StoreContext } from './stores/store.ts';
+
+const DATABASES = {
+  postgres: startPostgres,
+  mysql: async (context: StoreContext) => (await import('./stores/mariadb/server.ts')).startMariaDb(context),
+};
+/** Each step moves the time of day, so that timestamps order the steps. Timers become due only in a jump. */
+const STEP_MS = 1;
+const DEADLOCK_CHECK_MS = 2;
+const BRIEF_WAITS_MAX = 4;
+/** A schedule begins whole hours after the start of the processes, plus an offset at which no usual period ends. */
+const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
+/** A program that does not follow the virtual clock gets this much real time per jump. */
+const REAL_WAIT_MS_MAX = 200;
+const LOG_LINES_MAX = 1_000;
+
+interface Endpoint {
+  readonly variables: Variables;
+  readonly port: number;
+  host: string;
+}
+
+export class ProcessTestbed implements Testbed {
+  private readonly spec: TestbedSpec;
+  private readonly preload: string;
+  private readonly activity: Activity;
+  private readonly launcher: Launcher;
+  private readonly proxies: Proxies;
+  private readonly clock: VirtualClock;
+  private readonly timers: ActorTimers;
+  private readonly endpoints = new Map<string, Endpoint>();
+  /** The blocked requests for which the deadlock detector has run. */
+  private readonly checkedForDeadlock = new WeakSet<object>();
+  private database: Database | undefined;
+  private redis: Redis | undefined;
+  private stores: readonly Store[] = [];
+  /** The environment of migrations and checks, which use no proxy. */
+  private directVariables: Variables = {};
+  private lines: { readonly actor: string; readonly text: string }[] = [];
+  private startedNs = 0n;
+  private snapshotWallNs = 0n;
+
+  /** The stores' user must be able to read `preload` and `clockFolder`. */
+  constructor(host: Host, spec: TestbedSpec, preload: string, clockFolder: string) {
+    this.spec = spec;
+    this.preload = preload;
+    this.activity = new Activity(spec.timeoutMs);
+    this.launcher = new Launcher(host, spec, this.activity);
+    this.proxies = new Proxies(this.activity);
+    this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
+    this.timers = new ActorTimers(this.clock, this.activity, spec.actors);
+  }
+
+  async open(): Promise<void> {
+    const { spec, launcher, activity } = this;
+    const context = {
+      launcher,
+      activity,
+      clockVariables: { LD_PRELOAD: this.preload, VIRTUAL_WALL_CLOCK: this.clock.path },
+    };
+    [this.database, this.redis] = await Promise.all([
+      spec.database && DATABASES[spec.database.kind](context),
+      spec.hasRedis ? Redis.start(context) : undefined,
+    ]);
+    this.stores = [this.database, this.redis].filter((store) => store !== undefined);
+    for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor));
+    const [first] = this.endpoints.values();
+    this.directVariables = Object.assign(
+      {},
+      first?.variables,
+      ...this.stores.map((store) => store.variables(store.port)),
+    );
+    const schema = spec.database?.schema;
+    if (schema !== undefined && 'file' in schema) await this.database?.loadSchema(schema.file);
+    if (schema !== undefined && 'command' in schema) {
+      const migration = launcher.userProcess(schema.command, this.directVariables);
+      await launcher.prepare(
+        'The migration',
+        migration,
+        'It must set up the empty database at DATABASE_URL, without TLS; env maps other variable names.',
+      );
+    }
+    await this.idle(this.stores.map(({ name }) => name));
+    for (const store of this.stores) await store.seal();
+    await requireVirtualTime(this.stores, this.clock);
+  }
+
+  async recreate(): Promise<void> {
+    for (const actor of this.spec.actors) this.kill(actor);
+    await this.activity.idle();
+    this.clock.setWallToPresent();
+    this.startedNs = this.clock.monotonicNs;
+    this.timers.suspended = [];
+    this.proxies.stubLog.clear();
+    this.lines = [];
+    for (const store of this.stores) await store.recreate();
+  }
+
+  async snapshot(): Promise<void> {
+    this.snapshotWallNs = this.clock.wallNs;
+    this.proxies.stubLog.snapshot();
+    for (const store of this.stores) await store.snapshot();
+  }
+
+  /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */
+  async restore(): Promise<boolean> {
+    this.activity.throwIfClosed();
+    if ((await this.database?.canRestore(this.hasTransaction())) === false) return false;
+    this.clock.setWall(this.snapshotWallNs);
+    await this.alignTimers();
+    this.proxies.stubLog.restore();
+    this.lines = [];
+    await Promise.all(this.stores.map((store) => store.restore()));
+    return true;
+  }
+
+  async alignTimers(): Promise<void> {
+    this.activity.throwIfClosed();
+    this.timers.suspended = this.held().map(({ actor }) => actor);
+    const { periodMs, offsetMs } = ALIGNMENT;
+    const phaseMs = Number((this.clock.monotonicNs - this.startedNs) / 1_000_000n) % periodMs;
+    this.timers.advance(2 * periodMs - phaseMs + offsetMs, 0);
+    if (this.blockedLinks().length > 0) {
+      await this.redis?.unblock();
+      await this.idle(['redis']);
+    }
+    await this.fireTimers(periodMs);
+    this.timers.suspended = [];
+  }
+
+  start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
+    const spec = this.launcher.userProcess(command, {
+      ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
+      ...this.endpoint(actor).variables,
+      LD_PRELOAD: [this.preload, process.env.LD_PRELOAD].filter(Boolean).join(':'),
+      VIRTUAL_CLOCK: this.clock.path,
+    });
+    const onLine = (text: string): void => {
+      if (this.lines.push({ actor, text }) > LOG_LINES_MAX) this.lines.shift();
+    };
+    void this.launcher.start(actor, spec, onLine).then(onExit);
+  }
+
+  kill(actor: string): void {
+    for (const pid of this.activity.monitor.processesOf(actor)) this.activity.signal(pid, 'SIGKILL');
+    this.proxies.disconnect(actor);
+  }
+
+  async isListening(actor: string): Promise<boolean> {
+    const endpoint = this.endpoint(actor);
+    const host = await findListener(endpoint.port);
+    endpoint.host = host ?? endpoint.host;
+    await this.idle([actor]);
+    return host !== undefined;
+  }
+
+  send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void {
+    const { host, port } = this.endpoint(actor);
+    void sendRequest({ host, port }, request, (socket) => this.activity.watch(socket, actor)).then(
+      onResponse,
+      (error: Error) => {
+        this.lines.push({ actor, text: `The request could not be sent: ${error.message}` });
+        onResponse(undefined);
+      },
+    );
+  }
+
+  async settle(): Promise<void> {
+    await this.activity.idle();
+    await this.finishStep();
+    this.timers.advance(0, STEP_MS);
+  }
+
+  held(): readonly RoundTrip[] {
+    return this.proxies.held();
+  }
+
+  isBlocked(actor: string): boolean {
+    return this.blockedLinks().some(({ options }) => options.actor === actor);
+  }
+
+  /** The stores go first: a blocking read must time out in the server before its client gives up on it. */
+  async advance(ms: number, suspended: readonly string[]): Promise<void> {
+    this.activity.throwIfClosed();
+    this.timers.suspended = suspended;
+    this.timers.advance(ms === 0 ? 0 : ms + LEAD_MS);
+    await this.checkTimeouts(this.blockedLinks());
+    await this.fireTimers(ms);
+  }
+
+  calls(): readonly CallRow[] {
+    return this.proxies.stubLog.calls();
+  }
+
+  async redisKeys(): Promise<readonly Row[]> {
+    return (await this.redis?.keys()) ?? [];
+  }
+
+  async isLocked(): Promise<boolean> {
+    return this.hasTransaction() && (await this.database?.isLocked()) === true;
+  }
+
+  async tables(): ReturnType<Testbed['tables']> {
+    return (await this.database?.tables()) ?? {};
+  }
+
+  query(sql: string, observations: Observations): Promise<readonly Row[] | string> {
+    invariant(this.database !== undefined, 'a test with SQL checks has a database');
+    return this.database.query(sql, observations);
+  }
+
+  runCheck(command: ServiceCommand, observations: Observations): Promise<Exit> {
+    const spec = { ...this.launcher.userProcess(command, this.directVariables), input: JSON.stringify(observations) };
+    return this.activity.limit('A check', this.launcher.start('A check', spec));
+  }
+
+  log(): ReturnType<Testbed['log']> {
+    return [...this.lines];
+  }
+
+  bypasses(): ReturnType<Testbed['bypasses']> {
+    const processes = [...this.activity.monitor.owners].filter(([, owner]) => this.endpoints.has(owner));
+    return findBypasses(processes, this.proxies.ports);
+  }
+
+  realTimePrograms(): readonly string[] {
+    return this.timers.realTimePrograms();
+  }
+
+  demandsTls(): boolean {
+    return this.proxies.demandsTls;
+  }
+
+  close(): void {
+    this.launcher.close();
+    this.proxies.close();
+    this.activity.close();
+    this.clock.close();
+  }
+
+  private async openEndpoint(actor: string): Promise<Endpoint> {
+    const { proxies, spec } = this;
+    const port = await freePort();
+    const variables: Record<string, string> = {
+      ACTOR: actor,
+      PORT: String(port),
+      SERVICE_URL: `http://${LOOPBACK}:${port}`,
+    };
+    for (const store of this.stores.filter((each) => each !== this.database || spec.database?.isExposed))
+      Object.assign(
+        variables,
+        store.variables(await proxies.openProxy(actor, store.name, store.port, () => store.createProtocol())),
+      );
+    for (const [name, stub] of Object.entries(spec.stubs))
+      variables[`${name.toUpperCase().replaceAll('-', '_')}_URL`] =
+        `http://${LOOPBACK}:${await proxies.openStub(actor, name, stub)}`;
+    return { variables, port, host: LOOPBACK };
+  }
+
+  private endpoint(actor: string): Endpoint {
+    const endpoint = this.endpoints.get(actor);
+    invariant(endpoint !== undefined, 'every actor has an endpoint');
+    return endpoint;
+  }
+
+  /** `woken` names the processes that something other than a proxy or a signal may have woken. */
+  private idle(woken: readonly string[]): Promise<void> {
+    for (const owner of woken) this.activity.notify(owner);
+    return this.activity.idle();
+  }
+
+  private async fireTimers(jumpMs: number): Promise<void> {
+    await this.timers.fireDue();
+    if (this.timers.realTimePrograms().length > 0) {
+      await setTimeout(Math.min(jumpMs, REAL_WAIT_MS_MAX));
+      await this.idle(this.spec.actors);
+    }
+    await this.finishStep();
+  }
+
+  /** Ends the waits that belong to a step: a runtime's brief sleeps, and the delay of the deadlock detector. */
+  private async finishStep(): Promise<void> {
+    for (let waits = 0; waits < BRIEF_WAITS_MAX && (await this.timers.fireBrief()); waits++);
+    const blocked = this.blockedLinks().filter(
+      ({ unanswered }) => unanswered && !this.checkedForDeadlock.has(unanswered),
+    );
+    if (blocked.length === 0) return;
+    for (const { unanswered } of blocked) if (unanswered) this.checkedForDeadlock.add(unanswered);
+    this.timers.advance(0, DEADLOCK_CHECK_MS);
+    await this.checkTimeouts(blocked);
+  }
+
+  private async checkTimeouts(links: readonly Link[]): Promise<void> {
+    for (const { options } of links)
+      await this.stores.find(({ name }) => name === options.target)?.checkTimeouts?.(options.protocol);
+    if (links.length > 0) await this.idle(links.map(({ options }) => options.target));
+  }
+
+  /** The stores are idle too, so a request without a reply is waiting for a lock, for data or for time. */
+  private blockedLinks(): Link[] {
+    return [...this.proxies.links].filter(({ unanswered }) => unanswered !== undefined);
+  }
+
+  private hasTransaction(): boolean {
+    return [...this.proxies.links].some(
+      ({ options, unanswered }) =>
+        options.target === this.database?.name &&
+        (options.protocol.isInTransaction || options.protocol.hasTableLocks || unanswered),
+    );
+  }
+}

@@ -1,0 +1,66 @@
+/** quorate's own connection to its PostgreSQL server: one simple query at a time, with text values. */
+import { connect, type Socket } from 'node:net';
+import { DatabaseError, parse, serialize } from 'pg-protocol';
+import type { BackendMessage, DataRowMessage } from 'pg-protocol/dist/messages.js';
+import { Inconclusive } from '../../../../kernel/testbed.ts';
+import { LOOPBACK } from '../../proxy/link.ts';
+
+export interface Credentials {
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+}
+
+export class PostgresClient {
+  private readonly socket: Socket;
+  private values: string[] = [];
+  private error: Error | undefined;
+  private finish: (() => void) | undefined;
+
+  static async connect({ port, user, password }: Credentials, database: string): Promise<PostgresClient> {
+    const client = new PostgresClient(port, password);
+    await client.send(serialize.startup({ user, database }));
+    return client;
+  }
+
+  private constructor(port: number, password: string) {
+    this.socket = connect(port, LOOPBACK)
+      .setNoDelay()
+      .on('error', () => {});
+    this.socket.on('close', () => this.finish?.());
+    void parse(this.socket, (message: BackendMessage) => {
+      if (message instanceof DatabaseError) this.error = message;
+      if (message.name === 'authenticationCleartextPassword') this.socket.write(serialize.password(password));
+      if (message.name === 'dataRow') this.values.push(String((message as DataRowMessage).fields[0]));
+      if (message.name === 'readyForQuery') this.finish?.();
+    });
+  }
+
+  /** Returns the first column of all results. */
+  query(sql: string): Promise<string[]> {
+    return this.send(serialize.query(sql));
+  }
+
+  close(): void {
+    this.socket.end(serialize.end());
+  }
+
+  private send(message: Buffer): Promise<string[]> {
+    this.values = [];
+    this.error = undefined;
+    return new Promise((resolve, reject) => {
+      this.finish = () => {
+        if (this.socket.destroyed)
+          reject(
+            new Inconclusive(
+              'The private PostgreSQL server closed its connection: check the free memory and disk space.',
+            ),
+          );
+        else if (this.error === undefined) resolve(this.values);
+        else reject(this.error);
+      };
+      if (this.socket.destroyed) this.finish();
+      else this.socket.write(message);
+    });
+  }
+}

@@ -1,0 +1,136 @@
+/** Loads a test file or a recipe, and merges it with the arguments of the call. */
+
+import type { ServerPlan } from '../../../../src/engines/harness/drivers/servers/server-plan.ts';
+import { minimalPlan } from '../../../../src/engines/harness/drivers/servers/server-plan.ts';
+import { closestName } from '../../../../src/kernel/closest-name.ts';
+import { defined } from '../../../../src/kernel/defined.ts';
+import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
+import type { Programs } from '../../../../src/kernel/programs.ts';
+import type { TestFile } from '../../../../src/kernel/server-services.ts';
+import { shellQuote } from '../../../../src/kernel/shell-words.ts';
+import { checkDocument } from '../../../../src/runtime/registry/check-input.ts';
+import { workloadBeside } from '../../load-workload.ts';
+import { type RoleLayout, rejectOtherSize } from '../../roles/role-layout.ts';
+import type { TestRequest } from '../../schema.ts';
+import type { NodeRequest } from '../nodes/load-node-file.ts';
+import { checkPlaceholders } from './check-placeholders.ts';
+import { loadFaults } from './load-faults.ts';
+import { loadRoles } from './load-roles.ts';
+import { type ReadTemplate, toCommand, toSpec } from './server-spec.ts';
+import { FILE_ARGUMENTS, plainFileSchema, type TestFileContent, testFileSchema } from './test-file-schema.ts';
+
+/** A request whose test file has been loaded. */
+export interface LoadedRequest extends NodeRequest {
+  readonly servers?: ServerPlan;
+  /** Present if the servers have roles. */
+  readonly serverLayout?: RoleLayout | undefined;
+}
+
+const NODES_DEFAULT = 3;
+/** The released name of a recipe with a setting. */
+const STORE_ALIASES: Readonly<Record<string, { readonly store: string; readonly settings: TestRequest['settings'] }>> =
+  {
+    'etcd-serializable-reads': { store: 'etcd', settings: { reads: 'serializable' } },
+  };
+/** Settings end up in commands and configuration files, so a caller's value must not contain any syntax. */
+const PLAIN_VALUE = /^\w[\w.+-]*(?: \w[\w.+-]*)*$/;
+
+export async function loadTestFile(
+  request: TestRequest,
+  { programs, providedArguments = [] }: { readonly programs: Programs; readonly providedArguments?: readonly string[] },
+): Promise<LoadedRequest> {
+  const { file, store = '' } = request;
+  // `planOf` reports missing and conflicting targets.
+  const targets = [file, request.store, request.program, request.server, request.client];
+  if ((file ?? request.store) === undefined || targets.filter((each) => each !== undefined).length > 1) return request;
+  const alias = Object.hasOwn(STORE_ALIASES, store) ? STORE_ALIASES[store] : undefined;
+  const services = programs.servers ?? failNotAllowed();
+  const source = await services.readTestFile(file === undefined ? { store: alias?.store ?? store } : { file });
+  const hasRoles = Object.hasOwn(source.document ?? {}, 'roles');
+  const content: TestFileContent = checkDocument(hasRoles ? testFileSchema : plainFileSchema, source.document, {
+    name: source.name,
+    nextStep: 'Compare it with quorate example stores/etcd. Inside [ ] or { }, YAML needs quotes around placeholders.',
+  });
+  const settings = resolveSettings(content, { ...alias?.settings, ...request.settings });
+  const readTemplate: ReadTemplate = (path) => services.readTemplate(source.directory, path);
+  const { layout, roles } = loadRoles(content, source, readTemplate) ?? {};
+  const plan = { ...toPlan(content, settings, source, readTemplate), roles };
+  checkPlaceholders(plan, source.name);
+  const inherited = FILE_ARGUMENTS.filter(
+    (name) => !providedArguments.includes(name) && !Object.hasOwn(defined(request.scenario ?? {}), name),
+  );
+  const workload = content.workload && workloadBeside(source, content.workload);
+  const withDefaults = { ...content, workload, nodes: content.nodes ?? layout?.nodes.length ?? NODES_DEFAULT };
+  if (layout !== undefined)
+    rejectOtherSize(inherited.includes('nodes') ? withDefaults.nodes : request.nodes, layout.nodes.length, source.name);
+  return {
+    ...request,
+    ...defined(Object.fromEntries(inherited.map((name) => [name, withDefaults[name]]))),
+    timeouts: { ...content.timeouts, ...request.timeouts },
+    servers: plan,
+    serverLayout: layout,
+  };
+}
+
+function failNotAllowed(): never {
+  return fail('program/not_allowed', {
+    message: 'servers cannot be started here',
+    expected: 'Linux or macOS, and permission to start programs',
+    nextStep: 'The operator can allow it with quorate serve --run FOLDER. On Windows, run quorate inside WSL.',
+  });
+}
+
+export function resolveSettings(
+  { settings }: Pick<TestFileContent, 'settings'>,
+  overrides: NonNullable<TestRequest['settings']>,
+): ServerPlan['settings'] {
+  const names = Object.keys(settings);
+  const unknown = Object.keys(overrides).find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    const closest = closestName(unknown, names);
+    fail('input/invalid', {
+      message: `there is no such setting${closest === undefined ? '' : `; did you mean ${closest}?`}`,
+      path: 'settings',
+      received: renderReceived(unknown),
+      expected: names.length === 0 ? 'no settings' : `one of ${names.join(', ')}`,
+      nextStep: 'Remove the setting, or declare it under settings in the test file.',
+    });
+  }
+  const values = Object.entries(settings).map(([name, setting]) => {
+    const { default: defaultValue, choices } =
+      typeof setting === 'object' ? setting : { default: setting, choices: undefined };
+    const value = `${overrides[name] ?? defaultValue}`;
+    const isValid = choices?.map(String).includes(value) ?? (value === `${defaultValue}` || PLAIN_VALUE.test(value));
+    if (isValid) return [name, value] as const;
+    return fail('input/invalid', {
+      message: 'the setting cannot have this value',
+      path: `settings.${name}`,
+      received: renderReceived(value),
+      expected: choices === undefined ? 'words of letters, digits and _.+-' : `one of ${choices.join(', ')}`,
+      nextStep: `For example: --setting ${shellQuote(`${name}=${choices?.[0] ?? defaultValue}`)}`,
+    });
+  });
+  return Object.fromEntries(values);
+}
+
+function toPlan(
+  content: TestFileContent,
+  settings: ServerPlan['settings'],
+  { directory, name }: TestFile,
+  readTemplate: ReadTemplate,
+): ServerPlan {
+  return {
+    ...minimalPlan([], []),
+    ...toSpec(content, readTemplate),
+    ...loadFaults(content, name),
+    settings,
+    path: content.path,
+    directory,
+    version: content.version && toCommand(content.version),
+    requires: requiredPrograms(content),
+  };
+}
+
+export function requiredPrograms({ requires }: Pick<TestFileContent, 'requires'>): ServerPlan['requires'] {
+  return requires.map((each) => ('check' in each ? { ...each, check: toCommand(each.check) } : each));
+}

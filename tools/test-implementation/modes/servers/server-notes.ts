@@ -1,0 +1,89 @@
+/** The parts of a result that apply only to real servers: the network that was used, and the changes of leader. */
+
+import { hasTakeover, writeRequests } from '../../../../src/engines/harness/checks/coverage.ts';
+import { namesOf } from '../../../../src/engines/harness/checks/finding.ts';
+import { type RoleHistory, roleHistories } from '../../../../src/engines/harness/drivers/servers/role-coverage.ts';
+import { quoteLastLines } from '../../../../src/engines/harness/drivers/servers/server-commands.ts';
+import { successes } from '../../../../src/engines/harness/operation-log.ts';
+import type { TestRun } from '../../../../src/engines/harness/test-plan.ts';
+import { plural } from '../../../../src/kernel/format.ts';
+import type { TestReport } from '../../schema.ts';
+
+export function serverFields(
+  testRun: TestRun,
+): Pick<TestReport, 'network' | 'leader_changes' | 'tested' | 'disk_model' | 'steps'> {
+  const { servers, faults } = testRun.record;
+  const { command } = testRun.plan;
+  const calls = faults[0]?.disk?.calls;
+  const initialLeaders = roleHistories(testRun).filter(({ leaders }) => leaders.length > 0).length;
+  return {
+    ...(servers?.tested !== undefined && { tested: [...servers.tested] }),
+    ...('server' in command &&
+      faults.some(({ kind }) => kind === 'power-loss') && { disk_model: command.diskModel ?? 'ext4' }),
+    ...(calls !== undefined && { steps: [...calls] }),
+    ...(servers?.network !== undefined && { network: servers.network.kind }),
+    ...(servers !== undefined &&
+      servers.leaders.length > 0 && { leader_changes: servers.leaders.length - initialLeaders }),
+  };
+}
+
+/** Sentences for the summary of any verdict. */
+export function serverNotes(testRun: TestRun): string[] {
+  const { network, killedAtShutdown = [] } = testRun.record.servers ?? {};
+  if (network === undefined) return [];
+  const { kind, fallbackReason } = network;
+  const cause = fallbackReason === undefined ? '' : `, because namespaces are not available (${fallbackReason})`;
+  return [
+    ...lastOutput(testRun),
+    ...leaderNotes(testRun),
+    ...outsideStoreNotes(testRun),
+    ...(killedAtShutdown.length > 0
+      ? [
+          `The graceful shutdown of ${namesOf(testRun, killedAtShutdown)} timed out and ended in SIGKILL: check stop_signal, or raise timeouts.recovery.`,
+        ]
+      : []),
+    kind === 'namespaces' ? 'The servers ran in network namespaces.' : `The servers ran behind TCP relays${cause}.`,
+  ];
+}
+
+/** If nothing worked and no command failed, only the log can point to the cause. */
+function lastOutput({ record: { operations, nodeErrors, log }, plan }: TestRun): string[] {
+  if (successes(operations).length > 0 || nodeErrors.some(({ kind }) => kind === 'not-ready')) return [];
+  const { node = 0 } = log.at(-1) ?? {};
+  const lines = log.flatMap((line) => (line.node === node && /^\S/.test(line.text) ? [line.text] : []));
+  return lines.length === 0 ? [] : [`${plan.nodes[node]} did not serve${quoteLastLines(lines)}.`];
+}
+
+function outsideStoreNotes({ plan, record }: TestRun): string[] {
+  if (plan.nodes.length === 1 || record.peerTraffic > 0 || successes(record.operations).length === 0) return [];
+  return [
+    'No traffic between the servers was seen. Their links to outside stores, such as a database, were not tested: a service test does that (quorate example payments).',
+  ];
+}
+
+function leaderNotes(testRun: TestRun): string[] {
+  const { plan, record } = testRun;
+  const [first] = record.faults;
+  if (first === undefined || plan.nodes.length === 1 || record.scenario !== undefined) return [];
+  const histories = roleHistories(testRun);
+  const withLeader = histories.filter(({ role, faults }) => role.leader !== undefined && faults.length > 0);
+  if (histories.length > 1 || withLeader.length > 0) return withLeader.map((each) => describeLeaders(each, testRun));
+  const earlyWrites = successes(writeRequests(testRun)).filter(({ startMs }) => startMs < first.fromMs);
+  if (new Set(earlyWrites.map(({ node }) => node)).size > 1)
+    return ['Several servers accept writes, so only a leader command can show whether a leader changed.'];
+  const takeovers = record.faults.filter((fault) => hasTakeover(fault, testRun)).length;
+  return takeovers === 0 ? [] : [`Another server took over during ${plural(takeovers, 'fault')}.`];
+}
+
+function describeLeaders({ role, leaders }: RoleHistory, testRun: TestRun): string {
+  const ofRole = testRun.plan.roles === undefined ? '' : ` of ${role.name}`;
+  if (leaders.length > 1)
+    return `The leader${ofRole} changed ${leaders.length === 2 ? 'once' : `${leaders.length - 1} times`}.`;
+  if (leaders.length === 1) return `The leader${ofRole} never changed: it was always ${namesOf(testRun, leaders)}.`;
+  return `The leader command${ofRole} never succeeded for exactly one server, so the faults may have missed the leader.`;
+}
+
+export const STARTUP_STEPS = [
+  'Read the complete output of the servers and commands: "include":["log"].',
+  'If the servers only start slowly, raise the timeout: "timeouts":{"ready":120}.',
+];

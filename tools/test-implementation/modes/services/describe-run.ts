@@ -1,0 +1,172 @@
+/** Describes the run of a service schedule: its cause in one clause, its steps, and its sequence diagram. */
+
+import { maskTimesAndTokens } from '../../../../src/engines/harness/drivers/services/masks.ts';
+import {
+  type DeviationKind,
+  type Exchange,
+  exchangesOf,
+  type Message,
+  type ServiceEvent,
+  type ServiceRun,
+} from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import { formatList } from '../../../../src/kernel/format.ts';
+import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
+import type { SequenceDiagram, SequenceStep } from '../../../../src/render/diagrams/sequence-diagram.ts';
+
+type DeviationEvent = Extract<ServiceEvent, { kind: 'deviation' }>;
+
+const LENGTH_MAX = { name: 60, statement: 150, reply: 70 };
+const STEPS_MAX = 200;
+const UNITS = [
+  ['h', 3_600_000],
+  ['min', 60_000],
+  ['s', 1_000],
+] as const;
+
+/** `statement` names the point, and `others` the actors that ran instead. */
+const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, others: string) => string>> = {
+  switch: (actor, statement, others) => `${others} ran before ${actor}'s ${statement}`,
+  'lose-response': (_, statement) => `the response to ${statement} was lost`,
+  'lose-request': (actor, statement) => `${actor}'s ${statement} was lost`,
+  error: (actor, statement) => `${actor}'s ${statement} failed`,
+  pause: (actor, statement) => `${actor} paused before ${statement}`,
+  kill: (actor, statement) => `${actor} was killed after ${statement}`,
+};
+
+export function describeCause({ events }: ServiceRun): string {
+  const causes = events.flatMap((event, index) =>
+    event.kind === 'deviation' ? describeDeviation(event, events.slice(index + 1)) : [],
+  );
+  return causes.join('; then ') || 'the actors ran one after another, without any fault';
+}
+
+export function describeDeviation(
+  { deviation: { kind, actor }, message }: DeviationEvent,
+  later: readonly ServiceEvent[],
+): string {
+  const exchanges = exchangesOf(later);
+  const resumed = exchanges.findIndex((each) => each.actor === actor);
+  const meanwhile = resumed < 0 ? exchanges : exchanges.slice(0, resumed);
+  const others = formatList([...new Set(meanwhile.map((each) => each.actor))]);
+  const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
+  const cause = CAUSES[kind](actor, statement, others || 'no other actor');
+  if (kind === 'switch') return cause;
+  const [jump] = later;
+  if (kind === 'pause') return jump?.kind === 'clock' ? `${cause} for ${formatDuration(jump.ms)}` : cause;
+  // An equal statement to a store may belong to the next poll, so only a call to a stub counts as sent again.
+  const repeat = exchanges
+    .slice(1)
+    .find((each) =>
+      each.role === 'request' ? each.actor === actor && each.isRetry : each.isStubCall && each.text === message.text,
+    );
+  if (repeat === undefined) return cause;
+  return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${repeat.actor} sent it again`}`;
+}
+
+export function describeSteps(run: ServiceRun): string[] {
+  const steps = shownEvents(run).map(
+    (event, index) => `${index + 1}. ${event.kind === 'exchange' ? describeExchange(event) : noteOf(event)}`,
+  );
+  return steps.length <= STEPS_MAX ? steps : [...steps.slice(0, STEPS_MAX / 2), '…', ...steps.slice(-STEPS_MAX / 2)];
+}
+
+export function sequenceOf(run: ServiceRun): SequenceDiagram {
+  const events = shownEvents(run);
+  const exchanges = exchangesOf(events);
+  const targets = exchanges.map(({ target }) => target);
+  const actors = events.flatMap((event) => actorOf(event) ?? []);
+  const participants = [...new Set([...targets.filter((target) => target === 'client'), ...actors, ...targets])];
+  const steps = events.flatMap((event): SequenceStep[] => {
+    if (event.kind !== 'exchange')
+      return [{ kind: 'note', over: [actorOf(event) ?? participants[0] ?? ''], text: noteOf(event) }];
+    const { role, actor, target, text, reply, fault } = event;
+    const arrow = (from: string, to: string, label: string, lost: boolean): SequenceStep => ({
+      kind: 'message',
+      from,
+      to,
+      label: shorten(label, LENGTH_MAX.reply),
+      lost,
+    });
+    if (role === 'request') return [arrow(target, actor, text, false)];
+    const sent = arrow(actor, target, text, fault === (role === 'response' ? 'lose-response' : 'lose-request'));
+    return reply === undefined
+      ? [sent]
+      : [sent, arrow(target, actor, replyOf(event), fault === 'lose-response' || fault === 'kill')];
+  });
+  return { participants, steps };
+}
+
+/** Omits idle polling and the deviations that their exchange shows, and merges consecutive jumps of the clock. */
+function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
+  const shown: ServiceEvent[] = [];
+  for (const event of events) {
+    const last = shown.at(-1);
+    if (event.kind === 'clock' && last?.kind === 'clock') shown[shown.length - 1] = { ...last, ms: last.ms + event.ms };
+    else if (event.kind === 'deviation') {
+      if (['switch', 'pause'].includes(event.deviation.kind)) shown.push(event);
+    } else if (
+      event.kind !== 'exchange' ||
+      event.isSignificant ||
+      (violation?.when === 'never' && event === events.at(-1))
+    )
+      shown.push(event);
+  }
+  return shown.filter((event) => event.kind !== 'clock' || event.ms >= 1_000);
+}
+
+function describeExchange(exchange: Exchange): string {
+  const { role, actor, target, text, reply, fault, wasBlocked } = exchange;
+  const route = role === 'request' ? `${target} → ${actor}` : `${actor} → ${target}`;
+  const result = reply !== undefined || wasBlocked ? ` ⇒ ${replyOf(exchange)}` : '';
+  const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : fault === 'lose-response' ? ' [RESPONSE LOST]' : '';
+  return `${route}: ${shorten(text, LENGTH_MAX.statement)}${result}${loss}`;
+}
+
+function replyOf({ reply, wasBlocked }: Exchange): string {
+  return reply === undefined ? 'blocks' : `${wasBlocked ? 'blocks, later ' : ''}${oneLine(reply, LENGTH_MAX.reply)}`;
+}
+
+function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
+  if (event.kind === 'clock') return `the clock advances by ${formatDuration(event.ms)}`;
+  if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
+  if (event.kind !== 'deviation')
+    return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;
+  return `${event.message.actor} ${event.deviation.kind === 'pause' ? 'pauses' : 'is held'} before ${nameOf(event.message)}`;
+}
+
+function actorOf(event: ServiceEvent): string | undefined {
+  return event.kind === 'clock' ? undefined : event.kind === 'deviation' ? event.message.actor : event.actor;
+}
+
+function nameOf({ template, role }: Message): string {
+  const name = shorten(
+    role === 'response' ? template.replace(/^to /, '') : maskTimesAndTokens(template).replaceAll('"', ''),
+    LENGTH_MAX.name,
+  );
+  return name.split(' ').length > 2 ? `"${name}"` : name;
+}
+
+/** ORMs list every column, so that list goes first. The end of a statement has its conditions and values, and stays. */
+function shorten(text: string, lengthMax: number): string {
+  const line = oneLine(text, Infinity);
+  const short = line.length <= lengthMax ? line : line.replace(/^(select) .*? (from) /i, '$1 … $2 ');
+  const tail = Math.floor(lengthMax / 3);
+  return short.length <= lengthMax
+    ? short
+    : `${oneLine(short, lengthMax - tail)}${short.slice(-tail).replace(/^[\udc00-\udfff]/, '')}`;
+}
+
+export function formatDuration(ms: number): string {
+  const [unit, size] = UNITS.find(([, each]) => ms >= each) ?? ['ms', 1];
+  return `${Number((ms / size).toFixed(1))} ${unit}`;
+}
+
+/** A clause that says why the run neither passed nor failed. */
+export function describeIncomplete(run: ServiceRun): string {
+  if (run.pending !== undefined) return `${describeCause(run)}, and ${run.pending}`;
+  const points = run.missed.map(
+    ({ actor, at, occurrence }) =>
+      `${actor}'s "${shorten(at, LENGTH_MAX.name)}"${occurrence > 1 ? ` number ${occurrence}` : ''}`,
+  );
+  return `the step at ${formatList(points)} did not happen`;
+}

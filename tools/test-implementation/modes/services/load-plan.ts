@@ -1,0 +1,172 @@
+/** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
+import { readsView } from '../../../../src/engines/harness/drivers/services/checks/run-checks.ts';
+import type {
+  Action,
+  Check,
+  ClientRequest,
+  ServicePlan,
+} from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
+import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
+import type { DatabaseSpec, ServiceCommand, TestbedServices, TestbedSpec } from '../../../../src/kernel/testbed.ts';
+import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
+
+export const EXAMPLE = 'Compare it with the quorate.yaml of quorate example payments.';
+const RESERVED_NAMES = ['postgres', 'mysql', 'redis', 'database', 'service', 'client', 'request', 'response'];
+const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
+
+export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
+  const { service } = file;
+  const actions = actionsOf(file);
+  const setup = file.setup.map((request, index) => requestOf(request, `setup[${index}]`));
+  const workers = Object.entries(file.workers).flatMap(([name, worker]) => {
+    const { run, times } = typeof worker === 'object' && 'run' in worker ? worker : { run: worker, times: 1 };
+    return numbered(name, times).map((each) => [each, run] as const);
+  });
+  const replicas = service === undefined ? [] : actions.map(({ actor }) => [actor, service] as const);
+  const processes = new Map<string, ServiceCommand>([...replicas, ...workers]);
+  const checks = await checksOf(file, directory, services);
+  const database = databaseOf(file, checks);
+  const others = [
+    ...setup,
+    ...actions.flatMap(({ requests }) => requests),
+    ...checks,
+    ...(database?.schema ? [database.schema] : []),
+  ];
+  const plan: ServicePlan = {
+    testbed: {
+      directory,
+      actors: [...actions.map(({ actor }) => actor), ...workers.map(([name]) => name)],
+      commands: [...processes.values(), ...others.flatMap((each) => ('command' in each ? [each.command] : []))],
+      env: file.env,
+      database,
+      hasRedis: file.redis,
+      stubs: stubsOf(file),
+      timeoutMs: 1_000 * file.timeout_seconds,
+    },
+    processes,
+    workers: workers.map(([name]) => name),
+    setup,
+    actions,
+    checks,
+    retry: file.retry,
+    pauseMs: 1_000 * file.pause_seconds,
+    externalPorts: file.external_ports,
+  };
+  validate(plan, file);
+  return plan;
+}
+
+function actionsOf({ actions }: ServiceFile): Action[] {
+  const copies = Object.entries(actions).flatMap(([key, action]) => {
+    const steps = Array.isArray(action) ? action : 'steps' in action ? action.steps : [action];
+    const requests = steps.map((request) => requestOf(request, `actions[${key}]`));
+    return numbered(key, 'times' in action ? action.times : 1).map((name) => ({ name, requests }));
+  });
+  if (copies.length > ACTIONS_MAX)
+    reject(
+      'actions',
+      'there are too many actions to search',
+      copies.length,
+      `at most ${ACTIONS_MAX}; most bugs need two`,
+    );
+  return copies.map(({ name, requests }, index) => {
+    const actor = Array.isArray(actions) ? String.fromCharCode(65 + index) : name;
+    return { actor, requests, identity: canonicalJson(requests).replaceAll(/\$\{?ACTOR\b/g, actor) };
+  });
+}
+
+function numbered(name: string, times = 1): string[] {
+  return times === 1 ? [name] : Array.from({ length: times }, (_, index) => `${name}${index + 1}`);
+}
+
+function requestOf(request: FileRequest, field: string): ClientRequest {
+  const { run, headers, json, form, body, status, save = {} } = request;
+  const targets = METHODS.flatMap((method) =>
+    request[method] === undefined ? [] : { method: method.toUpperCase(), path: request[method] },
+  );
+  const bodies = [json, form, body].filter((each) => each !== undefined).length;
+  const [target] = targets;
+  if (run !== undefined && bodies === 0 && (target ?? headers ?? status) === undefined) return { command: run, save };
+  if (run === undefined && target !== undefined && targets.length === 1 && bodies <= 1)
+    return { ...target, headers: headers ?? {}, json, form, body, status, save };
+  return reject(
+    field,
+    'this is neither one HTTP request nor one command',
+    request,
+    `one of ${METHODS.join(', ')} with at most one of json, form and body; or run`,
+  );
+}
+
+function checksOf(file: ServiceFile, directory: string, services: TestbedServices): Promise<Check[]> {
+  const checks = (['never', 'finally'] as const).flatMap((when) =>
+    Object.entries(file[when]).map(async ([name, check]): Promise<Check> => {
+      if (typeof check === 'object' && 'run' in check) return { name, when, command: check.run };
+      if (typeof check === 'string' && !MODULE_PATH.test(check)) return { name, when, sql: check.replace(/;$/, '') };
+      const path = typeof check === 'string' ? check : check.module;
+      return { name, when, module: await services.loadCheck(path.startsWith('/') ? path : `${directory}/${path}`) };
+    }),
+  );
+  return Promise.all(checks);
+}
+
+function databaseOf({ postgres, mysql }: ServiceFile, checks: readonly Check[]): DatabaseSpec | undefined {
+  if (postgres && mysql) reject('mysql', 'a test has one SQL database', 'postgres and mysql', 'one of them');
+  const [kind, schema] = mysql ? (['mysql', mysql] as const) : (['postgres', postgres] as const);
+  if (schema === false) return checks.some((check) => 'sql' in check) ? { kind, isExposed: false } : undefined;
+  if (schema === true) return { kind, isExposed: true };
+  const isFile = typeof schema === 'string' && /^\S+\.sql$/i.test(schema);
+  return { kind, isExposed: true, schema: isFile ? { file: schema } : { command: schema } };
+}
+
+function stubsOf({ stubs }: ServiceFile): TestbedSpec['stubs'] {
+  return Object.fromEntries(
+    Array.isArray(stubs)
+      ? stubs.map((name) => [name, {}])
+      : Object.entries(stubs).map(([name, routes]) => [name, routes ?? {}]),
+  );
+}
+
+function validate({ testbed, actions, setup, checks }: ServicePlan, { service }: ServiceFile): void {
+  const stubs = Object.keys(testbed.stubs);
+  const names = [...RESERVED_NAMES, ...testbed.actors, ...stubs].map((name) => name.toLowerCase());
+  const duplicate = names.find((name, index) => names.indexOf(name) < index);
+  if (duplicate !== undefined)
+    reject(
+      'actions, workers or stubs',
+      'a name is used twice',
+      duplicate,
+      `distinct names other than ${RESERVED_NAMES.join(', ')}`,
+    );
+  if (actions.length === 0 && (service !== undefined || testbed.actors.length === 0))
+    reject('actions', 'the test has no actions', [], 'e.g. actions: [{ post: /pay, json: { amount: 50 }, times: 2 }]');
+  if (
+    service === undefined &&
+    [...setup, ...actions.flatMap(({ requests }) => requests)].some((request) => 'method' in request)
+  )
+    reject('service', 'an HTTP request needs a service', undefined, 'its command, e.g. service: node server.js');
+  if (!testbed.database?.isExposed && !testbed.hasRedis && stubs.length === 0)
+    reject(
+      'postgres',
+      'the test has no store or stub whose round trips it could schedule',
+      undefined,
+      'postgres, mysql, redis or stubs',
+    );
+  for (const check of checks) {
+    const field = `${check.when}.${check.name}`;
+    if (readsView(check, 'calls') && stubs.length === 0)
+      reject(field, 'the check reads quorate.calls, which would stay empty', [], 'e.g. stubs: [provider]');
+    if (readsView(check, 'redis') && !testbed.hasRedis)
+      reject(field, 'the check reads quorate.redis, which would stay empty', false, 'redis: true');
+  }
+}
+
+function reject(field: string, message: string, received: unknown, expected: string): never {
+  return fail('input/invalid', {
+    message,
+    path: `field ${field}`,
+    received: renderReceived(received),
+    expected,
+    nextStep: EXAMPLE,
+  });
+}

@@ -1,0 +1,134 @@
+/** Builds the result of a service test. */
+import { exchangesOf, type ServiceRun } from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import { plural } from '../../../../src/kernel/format.ts';
+import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
+import { renderSequenceDiagram } from '../../../../src/render/diagrams/sequence-diagram.ts';
+import { renderSequencePage, renderSequenceSvg } from '../../../../src/render/diagrams/sequence-page.ts';
+import type { TestReport, TestRequest } from '../../schema.ts';
+import { describeDeviation, describeSteps, formatDuration, sequenceOf } from './describe-run.ts';
+import { toScenario } from './scenario.ts';
+import { describeViolation, type ServiceResult, serviceVerdict } from './verdict.ts';
+
+const ROW_LENGTH_MAX = 300;
+const LOG_LINES_MAX = 8;
+
+export function reportService(result: ServiceResult, request: TestRequest): TestReport {
+  const { plan, record, isSearch } = result;
+  const verdict = serviceVerdict(result);
+  const [problem] = [
+    record.failure?.run,
+    ...record.unconfirmed,
+    ...record.levels.slice(0, 2).map((level) => level.firstIncomplete),
+  ].filter((run) => run !== undefined);
+  const run = problem ?? record.shown;
+  const isShown = run !== undefined && (verdict.verdict !== 'holds' || !isSearch || request.trace !== undefined);
+  const scenario = run && (problem !== undefined || !isSearch) ? toScenario(run.schedule) : undefined;
+  const rows = run?.violation?.rows.map((row) => oneLine(row, ROW_LENGTH_MAX)) ?? [];
+  const steps = run === undefined ? [] : describeSteps(run);
+  const diagram = run === undefined ? { participants: [], steps: [] } : sequenceOf(run);
+  const log = run?.log.map(({ actor, text }) => `${actor}: ${text}`) ?? [];
+  const { include } = request;
+  return {
+    ...verdict,
+    mode: 'real',
+    history: verdict.verdict,
+    findings: record.failure === undefined ? [] : [findingOf(record.failure.run)],
+    faults: run === undefined ? [] : faultsOf(run),
+    statistics: { ...record.responses, latency_ms: latenciesOf(run?.events ?? []) },
+    repeats: isSearch
+      ? { failed: Math.min(1, record.failures), runs: 1 }
+      : { failed: record.failures, runs: record.schedules },
+    ...(isShown && { steps, sequence_diagram: renderSequenceDiagram(diagram) }),
+    ...(rows.length > 0 && { rows }),
+    ...(isSearch && scenario && { scenario }),
+    replay: { seed: request.seed, faults: [], ...(scenario && { scenario }) },
+    ...(verdict.verdict === 'unknown' &&
+      log.length > 0 && {
+        log: log
+          .slice(-LOG_LINES_MAX)
+          .map((line) => oneLine(line, ROW_LENGTH_MAX))
+          .join('\n'),
+      }),
+    ...(include.includes('log') && { log: log.join('\n') }),
+    ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, verdict) }),
+    ...(include.includes('page_html') && {
+      page_html: renderSequencePage({ title: 'Service test', verdict, diagram, rows, steps }),
+    }),
+    evidence: [
+      {
+        kind: 'exploration',
+        claim:
+          plan.checks.length === 0
+            ? 'Every interleaving ends as a serial order does.'
+            : `These checks pass: ${plan.checks.map(({ name }) => name).join('; ')}.`,
+        method: `real processes and stores, with one round trip released at a time and ${record.reusesProcesses ? 'the data reset' : 'new processes'} for each schedule`,
+        result:
+          record.failure === undefined
+            ? `no violation in ${plural(record.schedules, 'schedule')}`
+            : 'a violation on fresh processes',
+      },
+    ],
+    assumptions: [
+      'each action has its own replica, so races on the memory of one process are not tested',
+      `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
+      'the stores do not fail over or lose data, and a statement or Redis pipeline is one step',
+    ],
+    references: [],
+    next_steps: nextSteps(result),
+  };
+}
+
+function findingOf(run: ServiceRun): TestReport['findings'][number] {
+  const crashed = run.events.flatMap((event) => (event.kind === 'exit' ? event.actor : []));
+  return {
+    kind: 'check-violated',
+    blame: 'program',
+    text: describeViolation(run),
+    at_ms: Math.round(run.events.at(-1)?.atMs ?? 0),
+    nodes: [...new Set(run.schedule.deviations.map(({ actor }) => actor))],
+    others: 0,
+    log_lines: run.log
+      .filter(({ actor }) => crashed.includes(actor))
+      .slice(-LOG_LINES_MAX)
+      .map(({ actor, text }) => oneLine(`${actor}: ${text}`, ROW_LENGTH_MAX)),
+  };
+}
+
+function faultsOf({ events }: ServiceRun): TestReport['faults'] {
+  return events.flatMap((event, index) => {
+    if (event.kind !== 'deviation') return [];
+    const atMs = Math.round(event.atMs);
+    return {
+      what: describeDeviation(event, events.slice(index + 1)),
+      from_ms: atMs,
+      to_ms: atMs,
+      messages_struck: 1,
+      answers: 0,
+      acknowledged_by: [],
+    };
+  });
+}
+
+/** In virtual time, so only sleeps and pauses count. */
+function latenciesOf(events: ServiceRun['events']): TestReport['statistics']['latency_ms'] {
+  const sentMs = new Map<string, number>();
+  const latencies: number[] = [];
+  for (const { role, actor, atMs } of exchangesOf(events)) {
+    if (role === 'request') sentMs.set(actor, atMs);
+    if (role === 'response') latencies.push(atMs - (sentMs.get(actor) ?? atMs));
+  }
+  const quantile = (share: number): number =>
+    latencies.sort((a, b) => a - b)[Math.floor(share * latencies.length)] ?? 0;
+  return { p50: quantile(0.5), p99: quantile(0.99) };
+}
+
+function nextSteps({ record, isSearch }: ServiceResult): string[] {
+  const when = record.failure?.run.violation?.when;
+  if (when === undefined)
+    return isSearch && record.levels[2]?.isExhausted === false ? ['Search longer: "seconds":40.'] : [];
+  return [
+    'After a fix, search again without the scenario.',
+    ...(when === 'never' ? ['If this state is acceptable while work is in progress, move the check to finally.'] : []),
+    ...(when === 'serial' ? ['If this difference is acceptable, state what must hold under never or finally.'] : []),
+  ];
+}

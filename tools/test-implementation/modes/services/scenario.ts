@@ -1,0 +1,91 @@
+/** Translates between the schedules of a service test and the steps of a scenario. */
+import type {
+  Deviation,
+  DeviationKind,
+  ServiceSchedule,
+} from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import type { ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import type { Action } from '../../../../src/engines/harness/scenario.ts';
+import { defined } from '../../../../src/kernel/defined.ts';
+import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
+import type { Scenario } from '../../schema.ts';
+
+type Step = Scenario['steps'][number];
+
+interface StepForm {
+  readonly do: Action;
+  /** The field that names the actor. */
+  readonly actor: 'node' | 'from' | 'to';
+  readonly outcome?: 'error';
+  readonly option?: 'nodes' | 'ms';
+}
+
+const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
+  switch: { do: 'hold', actor: 'node', option: 'nodes' },
+  'lose-response': { do: 'drop', actor: 'to' },
+  'lose-request': { do: 'drop', actor: 'from' },
+  error: { do: 'drop', actor: 'from', outcome: 'error' },
+  pause: { do: 'pause', actor: 'node', option: 'ms' },
+  kill: { do: 'crash', actor: 'node' },
+};
+const EXPECTED =
+  'start(nodes) first, then hold(node, at, nodes), drop(to, at), drop(from, at, outcome), pause(node, at, ms) or crash(node, at)';
+
+export function toScenario({ order, deviations }: ServiceSchedule): Scenario {
+  const steps = deviations.map(({ kind, actor, at, occurrence, first, pauseMs, isOptional }): Step => {
+    const form = FORMS[kind];
+    const options = {
+      count: occurrence > 1 ? occurrence : undefined,
+      outcome: form.outcome,
+      nodes: first && [...first],
+      ms: pauseMs,
+      optional: isOptional,
+    };
+    return { do: form.do, [form.actor]: actor, at, ...defined(options) };
+  });
+  return { steps: [{ do: 'start', nodes: [...order] }, ...steps] };
+}
+
+export function toSchedule({ steps }: Scenario, { testbed: { actors } }: ServicePlan): ServiceSchedule {
+  for (const [index, step] of steps.entries()) {
+    const stranger = [step.node, step.from, step.to, ...(step.nodes ?? [])].find(
+      (name) => name !== undefined && !actors.includes(name),
+    );
+    if (stranger !== undefined)
+      reject(step, index, `the test file has no actor ${stranger}`, `one of ${actors.join(', ')}`);
+  }
+  const [first] = steps;
+  const start = first?.do === 'start' && hasOnly(first, ['node', 'nodes']) ? first : undefined;
+  return {
+    order: [start?.node ?? [], start?.nodes ?? []].flat(),
+    deviations: steps.flatMap((step, index) => (step === start ? [] : toDeviation(step, index))),
+  };
+}
+
+function toDeviation(step: Step, index: number): Deviation {
+  const { at, count = 1, nodes, ms, optional } = step;
+  for (const [kind, form] of Object.entries(FORMS) as [DeviationKind, StepForm][]) {
+    const actor = step[form.actor];
+    const fits =
+      form.do === step.do &&
+      form.outcome === step.outcome &&
+      hasOnly(step, [form.actor, form.option, 'at', 'count', 'outcome', 'optional']);
+    if (fits && actor !== undefined && at !== undefined)
+      return { kind, actor, at, occurrence: count, first: nodes, pauseMs: ms, isOptional: optional };
+  }
+  return reject(step, index, 'a service test has no such step', EXPECTED);
+}
+
+function hasOnly(step: Step, fields: readonly (string | undefined)[]): boolean {
+  return Object.keys(defined(step)).every((field) => field === 'do' || fields.includes(field));
+}
+
+function reject(step: Step, index: number, message: string, expected: string): never {
+  return fail('input/invalid', {
+    message,
+    path: `scenario.steps[${index}]`,
+    received: renderReceived(step),
+    expected,
+    nextStep: 'For example, to lose a response: {"do":"drop","to":"A","at":"POST /charges"}',
+  });
+}

@@ -1,0 +1,111 @@
+/** The schema of a service's test file. */
+import * as z from 'zod';
+import type { Json } from '../../../../src/kernel/canonical-json.ts';
+import { SECONDS_MAX, testRequestSchema } from '../../schema.ts';
+
+export const ACTIONS_MAX = 6;
+export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
+const REQUESTS_MAX = 100;
+
+const text = z.string().trim().min(1);
+const name = z.string().regex(/^[A-Za-z][\w-]{0,39}$/);
+const scalar = z.union([z.string(), z.number(), z.boolean()]).transform(String);
+const fields = z.record(z.string(), scalar);
+const headers = z.record(z.string().regex(/^[\w!#$%&'*+.^`|~-]+$/), scalar.pipe(z.string().regex(/^[\t\x20-\x7e]*$/)));
+const json = z.json() as unknown as z.ZodType<Json, Json>;
+const command = z.union([text, z.array(scalar).min(1)]);
+const status = z.int().min(200).max(599);
+const path = z.string().startsWith('/').optional().describe('The path, with its query.');
+const times = z.int().min(1).max(ACTIONS_MAX).optional().describe('Concurrent copies; default 1.');
+
+const request = z.strictObject({
+  get: path,
+  post: path,
+  put: path,
+  patch: path,
+  delete: path,
+  run: command.optional().describe('A command instead of an HTTP request. It succeeds with exit code 0.'),
+  headers: headers.optional(),
+  json: json.optional().describe('A JSON body.'),
+  form: fields.optional().describe('A URL-encoded body.'),
+  body: z.string().optional().describe('Any other body.'),
+  status: status.optional().describe('The status that counts as success; default any below 400.'),
+  save: z
+    .record(z.string().regex(/^[A-Za-z_]\w*$/), text)
+    .optional()
+    .describe('Variables from fields of the response, e.g. { id: order.id }.'),
+});
+const sequence = z.array(request).min(1).max(REQUESTS_MAX);
+const action = z.union([request.extend({ times }), z.strictObject({ steps: sequence, times }), sequence]);
+
+const cannedResponse = z.strictObject({
+  status: status.optional().describe('Default 200.'),
+  headers: headers.optional(),
+  json: json.optional().describe('Default { id: $ID }, in which $ID is unique.'),
+  body: z.string().optional().describe('A text body instead.'),
+  idempotent: z.boolean().optional().describe('false ignores Idempotency-Key.'),
+});
+const routes = z.record(z.string().regex(/^(?:[A-Z]+ )?\//), cannedResponse);
+
+const checks = z
+  .record(text, z.union([text, z.strictObject({ run: command }), z.strictObject({ module: text })]))
+  .default({});
+const database = z.union([z.boolean(), text, z.array(scalar).min(1)]).default(false);
+
+export const serviceFileSchema = z.strictObject({
+  service: command.optional().describe('The command of the HTTP service. Each action gets its own replica.'),
+  workers: z
+    .record(name, z.union([text, z.array(scalar).min(1), z.strictObject({ run: command, times })]))
+    .default({})
+    .describe('Background processes by name.'),
+  postgres: database.describe('A .sql file, a migration command, or true for an empty database.'),
+  mysql: database.describe('The same for MariaDB, instead of postgres.'),
+  redis: z.boolean().default(false).describe('Starts Redis or Valkey.'),
+  stubs: z
+    .union([z.array(name), z.record(name, routes.nullable())])
+    .default([])
+    .describe('HTTP APIs that the service calls at NAME_URL.'),
+  env: z
+    .record(z.string(), scalar.nullable())
+    .default({})
+    .describe('Further variables, e.g. { DB_URL: $DATABASE_URL }; null removes one.'),
+  setup: z
+    .array(request)
+    .max(REQUESTS_MAX)
+    .default([])
+    .describe('Requests that run in order, before the actions and without faults.'),
+  actions: z
+    .union([z.array(action), z.record(name, action)])
+    .default([])
+    .describe('Requests, commands or sequences that run concurrently.'),
+  never: checks.describe('Queries that must return no rows at any step.'),
+  finally: checks.describe('Queries that must return no rows once all work has finished.'),
+  retry: z
+    .strictObject({
+      attempts: z.int().min(1).max(20).default(4),
+      statuses: z.array(z.union([status, z.literal('5xx')])).default([409, '5xx']),
+    })
+    .prefault({})
+    .describe('Clients retry after a connection error, or one of these statuses.'),
+  faults: testRequestSchema.shape.faults.describe('Some of loss, error, pause and kill; default all.'),
+  pause_seconds: z
+    .number()
+    .min(0.001)
+    .max(30 * 86_400)
+    .default(360)
+    .describe('The length of a pause, which should exceed every lease.'),
+  seconds: testRequestSchema.shape.seconds.describe('The search budget.'),
+  timeout_seconds: z
+    .number()
+    .min(1)
+    .max(SECONDS_MAX)
+    .default(120)
+    .describe('The real time that a migration, a check or a busy process may take.'),
+  external_ports: z
+    .array(z.int().min(1).max(65_535))
+    .default([])
+    .describe('Ports that the service may reach without a proxy.'),
+});
+
+export type ServiceFile = z.output<typeof serviceFileSchema>;
+export type FileRequest = z.output<typeof request>;

@@ -1,0 +1,142 @@
+/** The verdict of a service test. */
+import {
+  serviceRequirements,
+  unusedServiceInput,
+} from '../../../../src/engines/harness/drivers/services/checks/requirements.ts';
+import type { DeviationKind, ServiceRun } from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import type { SearchRecord } from '../../../../src/engines/harness/drivers/services/search/search-record.ts';
+import type { ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import { formatList, plural } from '../../../../src/kernel/format.ts';
+import {
+  holdsIfExercised,
+  type Requirement,
+  unknown,
+  type Verdict,
+  violated,
+  withNotes,
+} from '../../../../src/kernel/verdict.ts';
+import { describeCause, describeIncomplete } from './describe-run.ts';
+
+export interface ServiceResult {
+  readonly plan: ServicePlan;
+  readonly record: SearchRecord;
+  readonly isSearch: boolean;
+  /** The deviations of the faults that the caller named, each of which must take effect. */
+  readonly required: readonly DeviationKind[];
+  readonly stoppedBy: 'interrupt' | 'deadline' | undefined;
+}
+
+const NOUNS: Readonly<Record<DeviationKind, string>> = {
+  switch: 'preemption',
+  'lose-response': 'lost response',
+  pause: 'pause',
+  error: 'error',
+  'lose-request': 'lost request',
+  kill: 'kill',
+};
+
+const STOP_REMEDIES = {
+  budget: 'raise or remove seconds and schedules',
+  interrupt: 'it was interrupted',
+  deadline: 'the call reached its time limit, so name one fault per call, or use the command line',
+};
+
+export function serviceVerdict(result: ServiceResult): Verdict {
+  const { plan, record, isSearch, required, stoppedBy } = result;
+  const { failure, obstacle, schedules, planned, levels } = record;
+  const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replace(' ', '_')}s`, count]);
+  const exercised = { schedules, round_trips: record.roundTrips, ...Object.fromEntries(counts) };
+  if (failure !== undefined)
+    return violated({
+      summary: describeViolation(failure.run),
+      basis: 'observed',
+      exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
+    });
+  const evidence = { basis: isSearch ? 'exhaustive' : 'observed', exercised } as const;
+  if (obstacle !== undefined && stoppedBy === undefined) return unknown({ ...evidence, summary: obstacle });
+  const [suspect] = record.unconfirmed;
+  if (suspect !== undefined)
+    return unknown({
+      ...evidence,
+      summary: `A check failed once, but no second run confirmed it. ${describeViolation(suspect)} Repeat its scenario with runs, to see how often it fails.`,
+    });
+  if (!levels[isSearch ? 1 : 0]?.isExhausted) {
+    const share = `${schedules}${planned === undefined ? '' : ` of ${planned}`}`;
+    return unknown({
+      ...evidence,
+      summary: `The test stopped after ${share} schedules, without a violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.`,
+    });
+  }
+  const verdict = holdsIfExercised({
+    ...evidence,
+    summary: isSearch
+      ? describeBound(result)
+      : `No check failed in ${plural(schedules, 'run')} of the scenario${record.shown ? `, in which ${describeCause(record.shown)}` : ''}.`,
+    requires: [
+      ...serviceRequirements(plan, record, isSearch),
+      ...completeness(result),
+      ...required.map((kind) => ({
+        isMet: record.deviations.has(kind),
+        missing: `No round trip allowed a ${NOUNS[kind]}`,
+        remedy: 'remove that fault',
+      })),
+    ],
+    unused: unusedServiceInput(plan, record),
+  });
+  return withNotes(verdict, notesOf(record));
+}
+
+export function describeViolation(run: ServiceRun): string {
+  return `${run.violation?.check}: ${describeCause(run)}.`;
+}
+
+function completeness({ record, isSearch }: ServiceResult): Requirement[] {
+  return record.levels.slice(0, 2).flatMap(({ incomplete, firstIncomplete: run }) => {
+    if (run === undefined) return [];
+    const problem = run.pending === undefined ? 'diverged' : 'ended with work pending';
+    const ifDiverged = isSearch
+      ? 'make the service send the same statements in every run, for example by seeding its randomness'
+      : 'compare it with the steps, or search again if the code has changed';
+    return {
+      isMet: false,
+      missing: `${isSearch ? `${plural(incomplete, 'schedule')} gave no result, and the first` : 'The scenario'} ${problem} (${describeIncomplete(run)})`,
+      remedy:
+        run.pending === undefined ? ifDiverged : 'look for a wait without a timeout or an endless retry in the steps',
+    };
+  });
+}
+
+function describeBound({ plan, record }: ServiceResult): string {
+  const second = record.level(2);
+  const kinds = (Object.keys(NOUNS) as DeviationKind[]).filter((kind) => record.deviations.has(kind));
+  const actors = [plural(plan.actions.length, 'action'), plural(plan.workers.length, 'worker')].filter(
+    (text) => !text.startsWith('0 '),
+  );
+  const passed = second.schedules - second.incomplete;
+  const isAll = second.isExhausted && second.incomplete === 0;
+  return [
+    plan.checks.length > 0 ? 'No check failed' : 'The final state never differed from that of a serial order',
+    ` in all ${record.schedules - second.schedules} schedules of ${formatList(actors)} with at most one ${formatList(
+      kinds.map((kind) => NOUNS[kind]),
+      'or',
+    )}`,
+    passed === 0 ? '.' : `, nor in ${isAll ? `all ${passed}` : `${passed} of those`} with one more preemption.`,
+    plan.checks.length > 0 ? '' : ' No faults were injected: they need a check under never or finally.',
+  ].join('');
+}
+
+function notesOf({ levels: [, , second], artifacts, realTimePrograms, shown }: SearchRecord): string[] {
+  const exit = shown?.events.find((event) => event.kind === 'exit');
+  return [
+    exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
+    second?.firstIncomplete
+      ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
+      : '',
+    artifacts > 0
+      ? `${plural(artifacts, 'schedule')} failed on processes that had run earlier schedules, and passed twice on fresh ones.`
+      : '',
+    realTimePrograms.size > 0
+      ? `The timers of ${formatList([...realTimePrograms])} run in real time, so only the short ones fired.`
+      : '',
+  ];
+}
