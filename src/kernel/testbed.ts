@@ -42,7 +42,11 @@ export interface CannedResponse {
   readonly idempotent?: boolean | undefined;
 }
 
-export type Fate = 'deliver' | 'lose-request' | 'lose-response' | 'error';
+/**
+ * `defer-commit` needs `canDeferCommit`: the statement executes, and its commit is held as the next round trip.
+ * `error-after-effect` needs `isStubCall`: the call executes, and the caller gets a gateway error.
+ */
+export type Fate = 'deliver' | 'lose-request' | 'lose-response' | 'error' | 'defer-commit' | 'error-after-effect';
 
 export interface Statement {
   /** The SQL text, the Redis commands with their first keys, or the HTTP method and path. */
@@ -53,16 +57,36 @@ export interface Statement {
   readonly isStubCall?: true;
   /** Whether the proxy can answer with an error instead of executing it. */
   readonly canFail: boolean;
+  /** Tables, keys, channels, advisory locks or a stub's name. Without `reads` and `writes`, it may access anything. */
+  readonly reads?: readonly string[];
+  /** Row locks count as writes. The end of a transaction has the writes of the whole transaction. */
+  readonly writes?: readonly string[];
+  readonly isCommit?: true;
+  /** The statement may write, and would commit implicitly. */
+  readonly canDeferCommit?: true;
+  readonly isSubscription?: true;
 }
 
-/** `isTransient` says that the statement would leave no trace if its connection closed now. */
-export type OnReply = (reply: string, isTransient?: boolean) => void;
+export interface Reply {
+  readonly text: string;
+  /** The statement would leave no trace if its connection closed now. */
+  readonly isTransient: boolean;
+  readonly isError: boolean;
+  readonly isDeadlock: boolean;
+  /** False only if the statement certainly changed nothing. */
+  readonly hasEffect: boolean;
+  readonly isInTransaction: boolean;
+}
+
+export type OnReply = (reply: Reply) => void;
 
 /** A request that a proxy holds. */
 export interface RoundTrip extends Statement {
   readonly actor: string;
   /** The name of a store or a stub. */
   readonly target: string;
+  /** Identifies the connection within the testbed. */
+  readonly connection: number;
   /** `onReply` is called before the actor can see the end of the reply, or the loss of its connection. */
   release(fate: Fate, onReply: OnReply): void;
 }
@@ -127,6 +151,8 @@ export interface Testbed {
   held(): readonly RoundTrip[];
   /** Whether a store has not answered a released request of the actor. */
   isBlocked(actor: string): boolean;
+  /** An outage closes the store's connections, drops their held requests, and resets new connections. */
+  setAvailable(target: string, isAvailable: boolean): void;
   /** Moves the clock, fires the timers of all but the `suspended` actors, and settles. */
   advance(ms: number, suspended: readonly string[]): Promise<void>;
 

@@ -120,6 +120,7 @@ export class ProcessTestbed implements Testbed {
     this.startedNs = this.clock.monotonicNs;
     this.timers.suspended = [];
     this.proxies.stubLog.clear();
+    this.proxies.outages.clear();
     this.lines = [];
     for (const store of this.stores) await store.recreate();
   }
@@ -133,6 +134,7 @@ export class ProcessTestbed implements Testbed {
   /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */
   async restore(): Promise<boolean> {
     this.activity.throwIfClosed();
+    this.proxies.outages.clear();
     if ((await this.database?.canRestore(this.hasTransaction())) === false) return false;
     this.clock.setWall(this.snapshotWallNs);
     await this.alignTimers();
@@ -207,10 +209,15 @@ export class ProcessTestbed implements Testbed {
     return this.blockedLinks().some(({ options }) => options.actor === actor);
   }
 
+  setAvailable(target: string, isAvailable: boolean): void {
+    this.proxies.setAvailable(target, isAvailable);
+  }
+
   /** The stores go first: a blocking read must time out in the server before its client gives up on it. */
   async advance(ms: number, suspended: readonly string[]): Promise<void> {
     this.activity.throwIfClosed();
     this.timers.suspended = suspended;
+    this.proxies.outages.onClockAdvance();
     this.timers.advance(ms === 0 ? 0 : ms + LEAD_MS);
     await this.checkTimeouts(this.blockedLinks());
     await this.fireTimers(ms);

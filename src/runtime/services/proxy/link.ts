@@ -51,6 +51,7 @@ interface Forwarded {
 interface LinkOptions {
   readonly actor: string;
   readonly target: string;
+  readonly connection: number;
   readonly port: number;
   readonly protocol: Protocol;
   readonly activity: Activity;
@@ -72,9 +73,9 @@ export class Link {
   private head: RoundTrip | undefined;
 
   constructor(client: Socket, options: LinkOptions) {
-    const { activity, port, actor, target } = options;
+    const { activity, port, target } = options;
     this.options = options;
-    this.client = activity.watch(client, actor);
+    this.client = client;
     this.server = activity.watch(connect(port, LOOPBACK), target);
     client.on('data', (bytes: Buffer) => this.onClientData(bytes));
     client.on('close', () => {
@@ -94,14 +95,14 @@ export class Link {
     const [first] = this.queue;
     if (first === undefined || this.forwarded.length > 0) return undefined;
     if (this.head !== undefined) return this.head;
-    const { actor, target, protocol } = this.options;
+    const { actor, target, connection, protocol } = this.options;
     const { request, count } = protocol.batch?.(this.queue) ?? { request: first, count: 1 };
     const release: RoundTrip['release'] = (fate, onReply) => {
       this.head = undefined;
       this.queue.splice(0, count);
       this.release(request, fate, onReply);
     };
-    this.head = request.statement && { ...request.statement, actor, target, release };
+    this.head = request.statement && { ...request.statement, actor, target, connection, release };
     return this.head;
   }
 
@@ -185,7 +186,15 @@ export class Link {
     const { canFail, isRead } = entry.request.statement ?? {};
     // A SELECT may call a function that writes, so in SQL only an open transaction counts.
     const isTransient = canFail && (this.options.protocol.isInTransaction ?? isRead);
-    entry.onReply?.(entry.replies.filter((each) => each !== '').join('; '), isTransient);
+    const text = entry.replies.filter((each) => each !== '').join('; ');
+    entry.onReply?.({
+      text,
+      isTransient: isTransient === true,
+      isError: text.startsWith('ERR'),
+      isDeadlock: /^ERROR: deadlock/i.test(text),
+      hasEffect: !isRead,
+      isInTransaction: this.options.protocol.isInTransaction === true,
+    });
     if (entry.isLost) this.cut();
     return !entry.isLost;
   }

@@ -6,6 +6,7 @@ import type { HttpRequest, RoundTrip, StubSpec } from '../../../kernel/testbed.t
 import type { Activity } from '../host/activity.ts';
 import { StubLog, type StubResponse } from '../stubs/stub-log.ts';
 import { isTlsHandshake, Link, LOOPBACK, type Protocol } from './link.ts';
+import { Outages } from './outages.ts';
 
 const UNAVAILABLE: StubResponse = {
   status: 503,
@@ -17,7 +18,9 @@ export class Proxies {
   readonly links = new Set<Link>();
   readonly stubLog = new StubLog();
   readonly ports = new Set<number>();
+  readonly outages = new Outages();
   demandsTls = false;
+  private connections = 0;
   private readonly servers: Server[] = [];
   private readonly stubCalls = new Set<RoundTrip>();
   private readonly activity: Activity;
@@ -36,6 +39,7 @@ export class Proxies {
       const link = new Link(client, {
         actor,
         target,
+        connection: ++this.connections,
         port,
         protocol: createProtocol(),
         activity: this.activity,
@@ -43,7 +47,9 @@ export class Proxies {
       });
       this.links.add(link);
     };
-    return this.listen(createServer(accept));
+    return this.listen(
+      createServer((client) => this.outages.admit(actor, target, this.activity.watch(client, actor), accept)),
+    );
   }
 
   /** Returns the port. The server has no timeouts, because they would run in real time. */
@@ -77,6 +83,14 @@ export class Proxies {
     for (const call of this.stubCalls) if (call.actor === actor) this.stubCalls.delete(call);
   }
 
+  setAvailable(target: string, isAvailable: boolean): void {
+    if (isAvailable) this.outages.end(target);
+    else {
+      this.outages.begin(target);
+      for (const link of this.links) if (link.options.target === target) link.cut(false);
+    }
+  }
+
   close(): void {
     for (const server of this.servers) server.close();
   }
@@ -87,6 +101,7 @@ export class Proxies {
     const call: RoundTrip = {
       actor,
       target: stub,
+      connection: ++this.connections,
       template: `${method} ${path.replace(/\?.*/, '')}`,
       text: [method, path, key && `(key ${key})`, body].filter(Boolean).join(' '),
       isRead: method === 'GET',
@@ -96,7 +111,14 @@ export class Proxies {
         this.stubCalls.delete(call);
         if (fate === 'lose-request') return void response.destroy();
         const answer = fate === 'error' ? UNAVAILABLE : this.stubLog.answer(stub, spec, actor, request);
-        onReply(`${answer.status} ${answer.body}`);
+        onReply({
+          text: `${answer.status} ${answer.body}`,
+          isTransient: false,
+          isError: answer.status >= 400,
+          isDeadlock: false,
+          hasEffect: fate !== 'error',
+          isInTransaction: false,
+        });
         if (fate === 'lose-response') return void response.destroy();
         response.statusCode = answer.status;
         for (const [name, value] of Object.entries(answer.headers)) response.setHeader(name, value);

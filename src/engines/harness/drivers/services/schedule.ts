@@ -3,7 +3,7 @@
  * the default, in which an actor continues until it ends or blocks. Deviations name their point by actor and statement,
  * so a schedule survives unrelated changes to the service.
  */
-import type { CallRow, ResponseRow, Row, Statement, Testbed } from '../../../../kernel/testbed.ts';
+import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed } from '../../../../kernel/testbed.ts';
 
 export type DeviationKind = 'switch' | 'lose-response' | 'pause' | 'error' | 'lose-request' | 'kill';
 
@@ -38,14 +38,13 @@ export interface Message extends Statement {
   readonly isRetry?: boolean;
 }
 
-export interface Exchange extends Message {
+export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   readonly kind: 'exchange';
   readonly atMs: number;
   /** The other actors that could have run instead. */
   readonly rivals: readonly string[];
   readonly fault: DeviationKind | undefined;
   reply?: string;
-  isTransient?: boolean;
   wasBlocked?: boolean;
   /** False for polling that found nothing new. */
   isSignificant: boolean;

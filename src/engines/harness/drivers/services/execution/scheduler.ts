@@ -32,7 +32,7 @@ export class Scheduler implements ClientContext {
   order: readonly string[];
   private readonly supervisor: Supervisor;
   /** The held points in order of arrival. */
-  private readonly arrivals = new Map<RoundTrip, Point>();
+  private readonly arrivals = new Map<RoundTrip | Point, Point>();
 
   constructor(supervisor: Supervisor, first: readonly string[] = []) {
     this.supervisor = supervisor;
@@ -63,8 +63,8 @@ export class Scheduler implements ClientContext {
     this.progress.onRelease(exchange);
     this.prefer([point.actor]);
     if (!point.isRead) this.writes += 1;
-    release(fate, (reply, isTransient = false) => {
-      exchange.isTransient = isTransient;
+    release(fate, ({ text: reply, ...flags }) => {
+      Object.assign(exchange, flags);
       exchange.reply = reply;
       this.progress.onReply(exchange, reply);
       onDone?.();

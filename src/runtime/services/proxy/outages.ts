@@ -1,0 +1,49 @@
+/** Resets new connections to the stores that are unavailable. */
+import type { Socket } from 'node:net';
+
+/** A client that reconnects without sleeping is never idle, so further attempts wait for the next clock advance. */
+const ATTEMPTS_MAX = 40;
+
+interface Outage {
+  /** Connection attempts since the last clock advance, by actor. */
+  readonly attempts: Map<string, number>;
+  readonly waiting: Socket[];
+}
+
+export class Outages {
+  private readonly byTarget = new Map<string, Outage>();
+
+  begin(target: string): void {
+    if (!this.byTarget.has(target)) this.byTarget.set(target, { attempts: new Map(), waiting: [] });
+  }
+
+  end(target: string): void {
+    for (const client of this.byTarget.get(target)?.waiting ?? []) reset(client);
+    this.byTarget.delete(target);
+  }
+
+  clear(): void {
+    for (const target of this.byTarget.keys()) this.end(target);
+  }
+
+  onClockAdvance(): void {
+    for (const { attempts, waiting } of this.byTarget.values()) {
+      attempts.clear();
+      for (const client of waiting.splice(0)) reset(client);
+    }
+  }
+
+  /** Calls `accept` if the store is available. */
+  admit(actor: string, target: string, client: Socket, accept: (client: Socket) => void): void {
+    const outage = this.byTarget.get(target);
+    const attempts = (outage?.attempts.get(actor) ?? 0) + 1;
+    outage?.attempts.set(actor, attempts);
+    if (outage === undefined) accept(client);
+    else if (attempts > ATTEMPTS_MAX) outage.waiting.push(client);
+    else reset(client);
+  }
+}
+
+function reset(client: Socket): void {
+  if (!client.destroyed) client.resetAndDestroy();
+}
