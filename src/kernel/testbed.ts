@@ -91,6 +91,16 @@ export interface RoundTrip extends Statement {
   release(fate: Fate, onReply: OnReply): void;
 }
 
+/** The end of a timed wait in an actor, or a timeout of a store. */
+export interface Deadline {
+  /** Stable per thread, or per connection to a store. */
+  readonly id: number;
+  /** The name of an actor or a store. */
+  readonly owner: string;
+  /** Zero if the timer is due, but its actor was suspended. */
+  readonly remainingMs: number;
+}
+
 export interface HttpRequest {
   readonly method: string;
   readonly path: string;
@@ -155,6 +165,10 @@ export interface Testbed {
   setAvailable(target: string, isAvailable: boolean): void;
   /** Moves the clock, fires the timers of all but the `suspended` actors, and settles. */
   advance(ms: number, suspended: readonly string[]): Promise<void>;
+  /** Advancing by the smallest `remainingMs` skips no timer. Includes the timers of suspended actors. */
+  timers(): readonly Deadline[];
+  /** The virtual time of day, in milliseconds since 1970. */
+  wallMs(): number;
 
   calls(): readonly CallRow[];
   redisKeys(): Promise<readonly Row[]>;

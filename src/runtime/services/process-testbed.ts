@@ -1,6 +1,5 @@
 /** Implements `Testbed` with real processes. */
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { variableText } from '../../kernel/expand-variables.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type {
@@ -18,11 +17,11 @@ import type {
 import { freePort } from '../processes/relay.ts';
 import { Activity } from './host/activity.ts';
 import { findBypasses } from './host/bypasses.ts';
-import { ActorTimers, LEAD_MS } from './host/clock/actor-timers.ts';
+import { TimeController } from './host/clock/time-controller.ts';
 import { VirtualClock } from './host/clock/virtual-clock.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { findListener, sendRequest } from './http-client.ts';
-import { type Link, LOOPBACK } from './proxy/link.ts';
+import { LOOPBACK } from './proxy/link.ts';
 import { Proxies } from './proxy/proxies.ts';
 import { startPostgres } from './stores/postgres/server.ts';
 import { Redis } from './stores/redis/server.ts';
@@ -32,14 +31,6 @@ const DATABASES = {
   postgres: startPostgres,
   mysql: async (context: StoreContext) => (await import('./stores/mariadb/server.ts')).startMariaDb(context),
 };
-/** Each step moves the time of day, so that timestamps order the steps. Timers become due only in a jump. */
-const STEP_MS = 1;
-const DEADLOCK_CHECK_MS = 2;
-const BRIEF_WAITS_MAX = 4;
-/** A schedule begins whole hours after the start of the processes, plus an offset at which no usual period ends. */
-const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
-/** A program that does not follow the virtual clock gets this much real time per jump. */
-const REAL_WAIT_MS_MAX = 200;
 const LOG_LINES_MAX = 1_000;
 
 interface Endpoint {
@@ -55,18 +46,14 @@ export class ProcessTestbed implements Testbed {
   private readonly launcher: Launcher;
   private readonly proxies: Proxies;
   private readonly clock: VirtualClock;
-  private readonly timers: ActorTimers;
+  private readonly time: TimeController;
   private readonly endpoints = new Map<string, Endpoint>();
-  /** The blocked requests for which the deadlock detector has run. */
-  private readonly checkedForDeadlock = new WeakSet<object>();
   private database: Database | undefined;
   private redis: Redis | undefined;
   private stores: readonly Store[] = [];
   /** The environment of migrations and checks, which use no proxy. */
   private directVariables: Variables = {};
   private lines: { readonly actor: string; readonly text: string }[] = [];
-  private startedNs = 0n;
-  private snapshotWallNs = 0n;
 
   /** The stores' user must be able to read `preload` and `clockFolder`. */
   constructor(host: Host, spec: TestbedSpec, preload: string, clockFolder: string) {
@@ -76,7 +63,7 @@ export class ProcessTestbed implements Testbed {
     this.launcher = new Launcher(host, spec, this.activity);
     this.proxies = new Proxies(this.activity);
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
-    this.timers = new ActorTimers(this.clock, this.activity, spec.actors);
+    this.time = new TimeController(this.clock, this.activity, this.proxies, spec.actors, () => this.stores);
   }
 
   async open(): Promise<void> {
@@ -108,7 +95,7 @@ export class ProcessTestbed implements Testbed {
         'It must set up the empty database at DATABASE_URL, without TLS; env maps other variable names.',
       );
     }
-    await this.idle(this.stores.map(({ name }) => name));
+    await this.activity.idle(this.stores.map(({ name }) => name));
     for (const store of this.stores) await store.seal();
     await requireVirtualTime(this.stores, this.clock);
   }
@@ -116,9 +103,7 @@ export class ProcessTestbed implements Testbed {
   async recreate(): Promise<void> {
     for (const actor of this.spec.actors) this.kill(actor);
     await this.activity.idle();
-    this.clock.setWallToPresent();
-    this.startedNs = this.clock.monotonicNs;
-    this.timers.suspended = [];
+    this.time.reset();
     this.proxies.stubLog.clear();
     this.proxies.outages.clear();
     this.lines = [];
@@ -126,7 +111,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   async snapshot(): Promise<void> {
-    this.snapshotWallNs = this.clock.wallNs;
+    this.time.snapshot();
     this.proxies.stubLog.snapshot();
     for (const store of this.stores) await store.snapshot();
   }
@@ -136,26 +121,15 @@ export class ProcessTestbed implements Testbed {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
     if ((await this.database?.canRestore(this.hasTransaction())) === false) return false;
-    this.clock.setWall(this.snapshotWallNs);
-    await this.alignTimers();
+    await this.time.restore();
     this.proxies.stubLog.restore();
     this.lines = [];
     await Promise.all(this.stores.map((store) => store.restore()));
     return true;
   }
 
-  async alignTimers(): Promise<void> {
-    this.activity.throwIfClosed();
-    this.timers.suspended = this.held().map(({ actor }) => actor);
-    const { periodMs, offsetMs } = ALIGNMENT;
-    const phaseMs = Number((this.clock.monotonicNs - this.startedNs) / 1_000_000n) % periodMs;
-    this.timers.advance(2 * periodMs - phaseMs + offsetMs, 0);
-    if (this.blockedLinks().length > 0) {
-      await this.redis?.unblock();
-      await this.idle(['redis']);
-    }
-    await this.fireTimers(periodMs);
-    this.timers.suspended = [];
+  alignTimers(): Promise<void> {
+    return this.time.align();
   }
 
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
@@ -180,7 +154,7 @@ export class ProcessTestbed implements Testbed {
     const endpoint = this.endpoint(actor);
     const host = await findListener(endpoint.port);
     endpoint.host = host ?? endpoint.host;
-    await this.idle([actor]);
+    await this.activity.idle([actor]);
     return host !== undefined;
   }
 
@@ -195,10 +169,8 @@ export class ProcessTestbed implements Testbed {
     );
   }
 
-  async settle(): Promise<void> {
-    await this.activity.idle();
-    await this.finishStep();
-    this.timers.advance(0, STEP_MS);
+  settle(): Promise<void> {
+    return this.time.settle();
   }
 
   held(): readonly RoundTrip[] {
@@ -206,21 +178,23 @@ export class ProcessTestbed implements Testbed {
   }
 
   isBlocked(actor: string): boolean {
-    return this.blockedLinks().some(({ options }) => options.actor === actor);
+    return [...this.proxies.links].some(({ options, unanswered }) => options.actor === actor && unanswered);
   }
 
   setAvailable(target: string, isAvailable: boolean): void {
     this.proxies.setAvailable(target, isAvailable);
   }
 
-  /** The stores go first: a blocking read must time out in the server before its client gives up on it. */
-  async advance(ms: number, suspended: readonly string[]): Promise<void> {
-    this.activity.throwIfClosed();
-    this.timers.suspended = suspended;
-    this.proxies.outages.onClockAdvance();
-    this.timers.advance(ms === 0 ? 0 : ms + LEAD_MS);
-    await this.checkTimeouts(this.blockedLinks());
-    await this.fireTimers(ms);
+  advance(ms: number, suspended: readonly string[]): Promise<void> {
+    return this.time.advance(ms, suspended);
+  }
+
+  timers(): ReturnType<Testbed['timers']> {
+    return this.time.deadlines();
+  }
+
+  wallMs(): number {
+    return Number(this.clock.wallNs / 1_000_000n);
   }
 
   calls(): readonly CallRow[] {
@@ -259,7 +233,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   realTimePrograms(): readonly string[] {
-    return this.timers.realTimePrograms();
+    return this.time.realTimePrograms();
   }
 
   demandsTls(): boolean {
@@ -296,44 +270,6 @@ export class ProcessTestbed implements Testbed {
     const endpoint = this.endpoints.get(actor);
     invariant(endpoint !== undefined, 'every actor has an endpoint');
     return endpoint;
-  }
-
-  /** `woken` names the processes that something other than a proxy or a signal may have woken. */
-  private idle(woken: readonly string[]): Promise<void> {
-    for (const owner of woken) this.activity.notify(owner);
-    return this.activity.idle();
-  }
-
-  private async fireTimers(jumpMs: number): Promise<void> {
-    await this.timers.fireDue();
-    if (this.timers.realTimePrograms().length > 0) {
-      await setTimeout(Math.min(jumpMs, REAL_WAIT_MS_MAX));
-      await this.idle(this.spec.actors);
-    }
-    await this.finishStep();
-  }
-
-  /** Ends the waits that belong to a step: a runtime's brief sleeps, and the delay of the deadlock detector. */
-  private async finishStep(): Promise<void> {
-    for (let waits = 0; waits < BRIEF_WAITS_MAX && (await this.timers.fireBrief()); waits++);
-    const blocked = this.blockedLinks().filter(
-      ({ unanswered }) => unanswered && !this.checkedForDeadlock.has(unanswered),
-    );
-    if (blocked.length === 0) return;
-    for (const { unanswered } of blocked) if (unanswered) this.checkedForDeadlock.add(unanswered);
-    this.timers.advance(0, DEADLOCK_CHECK_MS);
-    await this.checkTimeouts(blocked);
-  }
-
-  private async checkTimeouts(links: readonly Link[]): Promise<void> {
-    for (const { options } of links)
-      await this.stores.find(({ name }) => name === options.target)?.checkTimeouts?.(options.protocol);
-    if (links.length > 0) await this.idle(links.map(({ options }) => options.target));
-  }
-
-  /** The stores are idle too, so a request without a reply is waiting for a lock, for data or for time. */
-  private blockedLinks(): Link[] {
-    return [...this.proxies.links].filter(({ unanswered }) => unanswered !== undefined);
   }
 
   private hasTransaction(): boolean {

@@ -49,8 +49,9 @@ export class Activity {
     this.notify(owner);
   }
 
-  /** Scans only the owners that got a message or a signal, since no timer can wake the others. */
-  async idle(): Promise<void> {
+  /** Scans only the owners that got a message or a signal, since no timer can wake the others. `woken` adds owners. */
+  async idle(woken: readonly string[] = []): Promise<void> {
+    for (const owner of woken) this.notify(owner);
     const startMs = performance.now();
     for (let scans = 1; ; scans++) {
       this.throwIfClosed();
