@@ -11,6 +11,17 @@ export interface Unsupported {
 
 export const NEEDS_SIMULATED_DISK: Unsupported = { unsupported: 'only a simulated disk can fail on request' };
 
+const NEEDS_PROXY: Unsupported = { unsupported: 'only a service test has proxies that can answer with an error' };
+const NEEDS_STORE: Unsupported = { unsupported: 'only a service test controls the stores of a program' };
+
+/** The entries with which all other drivers decline the faults of service tests. */
+export const SERVICE_ONLY_FAULTS = {
+  error: NEEDS_PROXY,
+  'error-after-effect': NEEDS_PROXY,
+  outage: NEEDS_STORE,
+  evict: NEEDS_STORE,
+} as const;
+
 export type FaultTable<Handler> = Readonly<Record<FaultKind, Handler | Unsupported>>;
 
 /** The kinds for which the table has a handler. */

@@ -116,6 +116,13 @@ const RECORDS = {
   wipe: { ...DAMAGE, names: ['wipe'], describe: processes('restarted with an empty data folder') },
   /** A store or an HTTP API answers with a transient error. */
   error: { ...ON_MESSAGES, names: ['error'], describe: () => 'requests answered with an error' },
+  'error-after-effect': {
+    ...ON_MESSAGES,
+    names: ['error-after-effect'],
+    describe: () => 'requests executed and then answered with an error',
+  },
+  outage: { ...ON_MESSAGES, names: ['outage'], describe: () => 'a store temporarily unavailable' },
+  evict: { ...DAMAGE, nodesMin: 1, names: ['evict'], describe: () => 'keys evicted from a cache' },
   /** A fault that a test file defines. */
   command: {
     names: ['command'],

@@ -4,7 +4,7 @@ import type { Prng } from '../../../../kernel/prng.ts';
 import { NodeNotReady } from '../../cluster.ts';
 import { topologyBody } from '../../deployment.ts';
 import type { FaultTable } from '../../faults/fault-table.ts';
-import { NEEDS_SIMULATED_DISK } from '../../faults/fault-table.ts';
+import { NEEDS_SIMULATED_DISK, SERVICE_ONLY_FAULTS } from '../../faults/fault-table.ts';
 import type { CreateInjection } from '../../faults/network-faults.ts';
 import {
   blockLinks,
@@ -62,7 +62,7 @@ export const NODE_FAULTS: FaultTable<StartFault> = {
     return stopNodes(processes, run);
   },
   'power-loss': { unsupported: 'the writes of real nodes are not intercepted' },
-  error: { unsupported: 'only a service test has proxies that can answer with an error' },
+  ...SERVICE_ONLY_FAULTS,
   'clock-jump': { unsupported: "real nodes use the machine's clock" },
   'clock-skew': { unsupported: "real nodes use the machine's clock" },
   'clock-drift': { unsupported: "real nodes use the machine's clock" },

@@ -5,7 +5,7 @@ import type { Prng } from '../../../../kernel/prng.ts';
 import type { Programs } from '../../../../kernel/programs.ts';
 import { NodeNotReady } from '../../cluster.ts';
 import type { FaultTable } from '../../faults/fault-table.ts';
-import { NEEDS_SIMULATED_DISK } from '../../faults/fault-table.ts';
+import { NEEDS_SIMULATED_DISK, SERVICE_ONLY_FAULTS } from '../../faults/fault-table.ts';
 import type { ChurnEnvironment } from '../../faults/leader-churn.ts';
 import type { CreateInjection, Injection } from '../../faults/network-faults.ts';
 import { blockLinks, churnLeaders } from '../../faults/network-faults.ts';
@@ -71,7 +71,7 @@ export const SERVER_FAULTS: FaultTable<StartFault> = {
     disk: await losePower(processes, environment),
     end: () => restart(processes, environment.group),
   }),
-  error: { unsupported: 'only a service test has proxies that can answer with an error' },
+  ...SERVICE_ONLY_FAULTS,
   'clock-jump': { unsupported: "servers use the machine's clock" },
   'clock-skew': skewClocks,
   'clock-drift': { unsupported: "servers use the machine's clock" },

@@ -2,7 +2,7 @@
 
 import { faultTargets } from '../../deployment.ts';
 import type { FaultTable, SupportedKind } from '../../faults/fault-table.ts';
-import { handlerOf, supportedKinds } from '../../faults/fault-table.ts';
+import { handlerOf, SERVICE_ONLY_FAULTS, supportedKinds } from '../../faults/fault-table.ts';
 import { type FaultName, withoutSkipped } from '../../faults/kinds.ts';
 import { type Action, type Step, sendsRequests } from '../../scenario.ts';
 import type { TestPlan } from '../../test-plan.ts';
@@ -49,7 +49,7 @@ export const SIMULATED_FAULTS = {
   'clock-drift': { isDefault: (_, { bounds }) => bounds?.drift !== 0 },
   'disk-error': ON_REQUEST,
   'disk-full': ON_REQUEST,
-  error: { unsupported: 'only a service test has proxies that can answer with an error' },
+  ...SERVICE_ONLY_FAULTS,
   truncate: NO_DAMAGE,
   corrupt: ON_REQUEST,
   wipe: NO_DAMAGE,

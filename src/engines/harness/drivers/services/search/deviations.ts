@@ -43,6 +43,9 @@ const FIXED_PROCESSES = { unsupported: 'a process is only killed and restarted' 
 export const SERVICE_FAULTS: FaultTable<{ readonly deviations: readonly DeviationKind[] }> = {
   loss: { deviations: ['lose-response', 'lose-request'] },
   error: { deviations: ['error'] },
+  'error-after-effect': { unsupported: 'the search does not schedule it' },
+  outage: { unsupported: 'the search does not schedule it' },
+  evict: { unsupported: 'the search does not schedule it' },
   pause: { deviations: ['pause'] },
   kill: { deviations: ['kill'] },
   delay: { unsupported: 'every search already delays each round trip' },
