@@ -28,9 +28,10 @@ test('all manifests have the same name, version and license', () => {
   expect(readJson('.claude-plugin/first-answers.json').initialize.serverInfo).toMatchObject({ name, version });
 });
 
-test('the newest version in the changelog is the version of the manifests, and has a date', () => {
-  const [newest] = read('CHANGELOG.md').match(/^## (?!Unreleased$).*/m) ?? [];
-  expect(newest?.replace(/\d{4}-\d\d-\d\d$/, 'DATE')).toBe(`## ${packageJson.version} — DATE`);
+test('the changelog starts with the version of the manifests and its date, unless that version is unreleased', () => {
+  const [first, ...older] = read('CHANGELOG.md').match(/(?<=^## ).*/gm) ?? [];
+  expect(['Unreleased', `${packageJson.version} — DATE`]).toContain(first?.replace(/\d{4}-\d\d-\d\d$/, 'DATE'));
+  expect(older.map((heading) => heading.split(' ')[0])).not.toContain(packageJson.version);
 });
 
 test('the registry entry satisfies the limits of its schema', () => {
