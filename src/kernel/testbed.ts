@@ -17,15 +17,32 @@ export interface TestbedSpec {
   readonly commands: readonly ServiceCommand[];
   /** Null removes a variable. */
   readonly env: Readonly<Record<string, string | null>>;
-  readonly database: DatabaseSpec | undefined;
-  readonly hasRedis: boolean;
+  readonly stores: Readonly<Record<string, StoreSpec>>;
   readonly stubs: Readonly<Record<string, StubSpec>>;
   /** The limit in real time for a migration, a check, or a process that stays busy. */
   readonly timeoutMs: number;
 }
 
-export interface DatabaseSpec {
-  readonly kind: 'postgres' | 'mysql';
+export interface StoreTraits {
+  /** The variable that gives the service the store's address. */
+  readonly urlVariable: string;
+  /** A SQL store takes a schema, has tables, and runs the SQL checks. A test has at most one. */
+  readonly isSql: boolean;
+  readonly canEvict: boolean;
+  /** The views that the store adds to the schema `quorate`. */
+  readonly views: Readonly<Record<string, ViewSpec>>;
+}
+
+export interface ViewSpec {
+  /** The columns, with PostgreSQL's types. */
+  readonly columns: Readonly<Record<string, string>>;
+  /** The columns that a report shows. */
+  readonly shown: readonly string[];
+  /** The columns by which two states are compared. The `ttl` of an entry that never expires is null. */
+  readonly entry: { readonly key: string; readonly value: string; readonly ttl: string };
+}
+
+export interface StoreSpec extends StoreTraits {
   /** False if only the checks need the database. */
   readonly isExposed: boolean;
   readonly schema?: { readonly file: string } | { readonly command: ServiceCommand } | undefined;
@@ -49,7 +66,7 @@ export interface CannedResponse {
 export type Fate = 'deliver' | 'lose-request' | 'lose-response' | 'error' | 'defer-commit' | 'error-after-effect';
 
 export interface Statement {
-  /** The SQL text, the Redis commands with their first keys, or the HTTP method and path. */
+  /** The SQL text, the commands with their first keys, or the HTTP method and path. */
   readonly template: string;
   /** The statement with its arguments. */
   readonly text: string;
@@ -133,13 +150,15 @@ export interface Table {
 export type CallRow = Row & Readonly<{ stub: string; method: string; path: string; route: string | null }>;
 export type ResponseRow = Row & Readonly<{ actor: string; ok: boolean }>;
 
+export type Views = Readonly<Record<string, readonly Row[]>>;
 /** The views of the schema `quorate`. */
-export type Observations = Readonly<Record<'calls' | 'responses' | 'redis', readonly Row[]>>;
+export type Observations = Views & Readonly<Record<'calls' | 'responses', readonly Row[]>>;
 
 /** The test cannot continue, through no violation of a check. The message is a sentence with the remedy. */
 export class Inconclusive extends Error {}
 
 export interface Testbed {
+  readonly spec: TestbedSpec;
   /** Kills all actors, and returns the stores to their state after the migration. */
   recreate(): Promise<void>;
   /** Saves the data and the time of day. */
@@ -171,7 +190,8 @@ export interface Testbed {
   wallMs(): number;
 
   calls(): readonly CallRow[];
-  redisKeys(): Promise<readonly Row[]>;
+  /** Reads the stores' views, by default all. The views of a store that the test lacks are empty. */
+  views(names?: readonly string[]): Promise<Views>;
   /** Whether a table lock would block `tables` and `query`. */
   isLocked(): Promise<boolean>;
   tables(): Promise<Readonly<Record<string, Table>>>;

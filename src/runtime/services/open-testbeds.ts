@@ -22,7 +22,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Testb
   const env = programEnvironment(process.env);
   const mapped = withFileVariables(env, spec, () => '');
   for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
-  requireSchemaFile(spec, host);
+  for (const name of Object.keys(spec.stores)) requireSchemaFile(name, spec, host);
   if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
   const readableFolder = (): string => {
     const folder = host.folder('clock');
@@ -51,16 +51,17 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Testb
   };
 }
 
-function requireSchemaFile({ database, directory }: TestbedSpec, { scope }: Host): void {
-  if (database?.schema === undefined || !('file' in database.schema)) return;
-  const path = resolve(directory, database.schema.file);
+function requireSchemaFile(name: string, { stores, directory }: TestbedSpec, { scope }: Host): void {
+  const schema = stores[name]?.schema;
+  if (schema === undefined || !('file' in schema)) return;
+  const path = resolve(directory, schema.file);
   if (isFile(path) && isAllowed(path, scope)) return;
   fail(scope.isConfined ? 'program/not_allowed' : 'file/unreadable', {
     message: `there is no such schema file${scope.isConfined ? ' in the directory that the operator allowed' : ''}`,
-    path: `field ${database.kind}`,
-    received: renderReceived(database.schema.file),
+    path: `field ${name}`,
+    received: renderReceived(schema.file),
     expected: 'a path relative to the test file, a migration command, or true for an empty database',
-    nextStep: `For example: ${database.kind}: schema.sql`,
+    nextStep: `For example: ${name}: schema.sql`,
   });
 }
 

@@ -23,14 +23,9 @@ import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { LOOPBACK } from './proxy/link.ts';
 import { Proxies } from './proxy/proxies.ts';
-import { startPostgres } from './stores/postgres/server.ts';
-import { Redis } from './stores/redis/server.ts';
-import { type Database, requireVirtualTime, type Store, type StoreContext } from './stores/store.ts';
+import { requireVirtualTime } from './stores/store.ts';
+import { StoreSet } from './stores/store-set.ts';
 
-const DATABASES = {
-  postgres: startPostgres,
-  mysql: async (context: StoreContext) => (await import('./stores/mariadb/server.ts')).startMariaDb(context),
-};
 const LOG_LINES_MAX = 1_000;
 
 interface Endpoint {
@@ -40,7 +35,7 @@ interface Endpoint {
 }
 
 export class ProcessTestbed implements Testbed {
-  private readonly spec: TestbedSpec;
+  readonly spec: TestbedSpec;
   private readonly preload: string;
   private readonly activity: Activity;
   private readonly launcher: Launcher;
@@ -48,9 +43,7 @@ export class ProcessTestbed implements Testbed {
   private readonly clock: VirtualClock;
   private readonly time: TimeController;
   private readonly endpoints = new Map<string, Endpoint>();
-  private database: Database | undefined;
-  private redis: Redis | undefined;
-  private stores: readonly Store[] = [];
+  private readonly stores: StoreSet;
   /** The environment of migrations and checks, which use no proxy. */
   private directVariables: Variables = {};
   private lines: { readonly actor: string; readonly text: string }[] = [];
@@ -63,41 +56,26 @@ export class ProcessTestbed implements Testbed {
     this.launcher = new Launcher(host, spec, this.activity);
     this.proxies = new Proxies(this.activity);
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
-    this.time = new TimeController(this.clock, this.activity, this.proxies, spec.actors, () => this.stores);
+    this.time = new TimeController(this.clock, this.activity, this.proxies, spec.actors, () => this.stores.all);
+    this.stores = new StoreSet({
+      launcher: this.launcher,
+      activity: this.activity,
+      clockVariables: { LD_PRELOAD: preload, VIRTUAL_WALL_CLOCK: this.clock.path },
+    });
   }
 
   async open(): Promise<void> {
-    const { spec, launcher, activity } = this;
-    const context = {
-      launcher,
-      activity,
-      clockVariables: { LD_PRELOAD: this.preload, VIRTUAL_WALL_CLOCK: this.clock.path },
-    };
-    [this.database, this.redis] = await Promise.all([
-      spec.database && DATABASES[spec.database.kind](context),
-      spec.hasRedis ? Redis.start(context) : undefined,
-    ]);
-    this.stores = [this.database, this.redis].filter((store) => store !== undefined);
+    const { spec } = this;
+    await this.stores.start();
     for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor));
     const [first] = this.endpoints.values();
     this.directVariables = Object.assign(
       {},
       first?.variables,
-      ...this.stores.map((store) => store.variables(store.port)),
+      ...this.stores.all.map((store) => store.variables(store.port)),
     );
-    const schema = spec.database?.schema;
-    if (schema !== undefined && 'file' in schema) await this.database?.loadSchema(schema.file);
-    if (schema !== undefined && 'command' in schema) {
-      const migration = launcher.userProcess(schema.command, this.directVariables);
-      await launcher.prepare(
-        'The migration',
-        migration,
-        'It must set up the empty database at DATABASE_URL, without TLS; env maps other variable names.',
-      );
-    }
-    await this.activity.idle(this.stores.map(({ name }) => name));
-    for (const store of this.stores) await store.seal();
-    await requireVirtualTime(this.stores, this.clock);
+    await this.stores.migrate(this.directVariables);
+    await requireVirtualTime(this.stores.all, this.clock);
   }
 
   async recreate(): Promise<void> {
@@ -107,24 +85,24 @@ export class ProcessTestbed implements Testbed {
     this.proxies.stubLog.clear();
     this.proxies.outages.clear();
     this.lines = [];
-    for (const store of this.stores) await store.recreate();
+    for (const store of this.stores.all) await store.recreate();
   }
 
   async snapshot(): Promise<void> {
     this.time.snapshot();
     this.proxies.stubLog.snapshot();
-    for (const store of this.stores) await store.snapshot();
+    for (const store of this.stores.all) await store.snapshot();
   }
 
   /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */
   async restore(): Promise<boolean> {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
-    if ((await this.database?.canRestore(this.hasTransaction())) === false) return false;
+    if ((await this.stores.database?.canRestore(this.hasTransaction())) === false) return false;
     await this.time.restore();
     this.proxies.stubLog.restore();
     this.lines = [];
-    await Promise.all(this.stores.map((store) => store.restore()));
+    await Promise.all(this.stores.all.map((store) => store.restore()));
     return true;
   }
 
@@ -201,21 +179,21 @@ export class ProcessTestbed implements Testbed {
     return this.proxies.stubLog.calls();
   }
 
-  async redisKeys(): Promise<readonly Row[]> {
-    return (await this.redis?.keys()) ?? [];
+  views(names?: readonly string[]): ReturnType<Testbed['views']> {
+    return this.stores.views(names);
   }
 
   async isLocked(): Promise<boolean> {
-    return this.hasTransaction() && (await this.database?.isLocked()) === true;
+    return this.hasTransaction() && (await this.stores.database?.isLocked()) === true;
   }
 
   async tables(): ReturnType<Testbed['tables']> {
-    return (await this.database?.tables()) ?? {};
+    return (await this.stores.database?.tables()) ?? {};
   }
 
   query(sql: string, observations: Observations): Promise<readonly Row[] | string> {
-    invariant(this.database !== undefined, 'a test with SQL checks has a database');
-    return this.database.query(sql, observations);
+    invariant(this.stores.database !== undefined, 'a test with SQL checks has a database');
+    return this.stores.database.query(sql, observations);
   }
 
   runCheck(command: ServiceCommand, observations: Observations): Promise<Exit> {
@@ -255,7 +233,7 @@ export class ProcessTestbed implements Testbed {
       PORT: String(port),
       SERVICE_URL: `http://${LOOPBACK}:${port}`,
     };
-    for (const store of this.stores.filter((each) => each !== this.database || spec.database?.isExposed))
+    for (const store of this.stores.all.filter(({ name }) => spec.stores[name]?.isExposed))
       Object.assign(
         variables,
         store.variables(await proxies.openProxy(actor, store.name, store.port, () => store.createProtocol())),
@@ -275,7 +253,7 @@ export class ProcessTestbed implements Testbed {
   private hasTransaction(): boolean {
     return [...this.proxies.links].some(
       ({ options, unanswered }) =>
-        options.target === this.database?.name &&
+        options.target === this.stores.database?.name &&
         (options.protocol.isInTransaction || options.protocol.hasTableLocks || unanswered),
     );
   }

@@ -1,7 +1,7 @@
 /** The interface of a private store, and the steps that all stores share at startup. */
 import { setTimeout } from 'node:timers/promises';
 import { attempt, fail } from '../../../kernel/failure.ts';
-import type { Exit, Testbed } from '../../../kernel/testbed.ts';
+import type { Exit, Row, Testbed } from '../../../kernel/testbed.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
@@ -23,6 +23,10 @@ export interface Store {
   recreate(): Promise<void>;
   snapshot(): Promise<void>;
   restore(): Promise<void>;
+  /** Reads one of the views that the catalog declares. */
+  readView?(name: string): Promise<Row[]>;
+  /** Ends every blocking read as if it had timed out. */
+  unblock?(): Promise<void>;
   /** Makes the server compare the timeouts of a blocked connection with the clock. Without it, they use real time. */
   checkTimeouts?(connection: Protocol): Promise<void>;
 }

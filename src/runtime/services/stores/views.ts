@@ -1,6 +1,7 @@
 /** The columns of the views that SQL checks can read, with PostgreSQL's types. */
+import type { TestbedSpec, ViewSpec } from '../../../kernel/testbed.ts';
 
-export const VIEWS = {
+const BUILT_IN_VIEWS = {
   calls: {
     seq: 'int',
     actor: 'text',
@@ -26,8 +27,14 @@ export const VIEWS = {
     body: 'jsonb',
     attempts: 'int',
   },
-  redis: { db: 'int', key: 'text', type: 'text', value: 'text', json: 'jsonb', ttl_ms: 'bigint' },
-} as const;
+};
+
+export type ViewColumns = readonly (readonly [view: string, columns: ViewSpec['columns']])[];
+
+export function viewColumns({ stores }: TestbedSpec): ViewColumns {
+  const ofStores = Object.values(stores).flatMap(({ views }) => Object.entries(views));
+  return [...Object.entries(BUILT_IN_VIEWS), ...ofStores.map(([name, { columns }]) => [name, columns] as const)];
+}
 
 /** The number of rows that a check returns. */
 export const ROWS_MAX = 10;

@@ -8,11 +8,13 @@ import type {
 } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
-import type { DatabaseSpec, ServiceCommand, TestbedServices, TestbedSpec } from '../../../../src/kernel/testbed.ts';
+import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../../src/kernel/testbed.ts';
+import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../../src/runtime/services/stores/catalog.ts';
 import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
+import { storeSpecsOf } from './store-specs.ts';
 
 export const EXAMPLE = 'Compare it with the quorate.yaml of quorate example payments.';
-const RESERVED_NAMES = ['postgres', 'mysql', 'redis', 'database', 'service', 'client', 'request', 'response'];
+const RESERVED_NAMES = [...STORE_NAMES, 'database', 'service', 'client', 'request', 'response'];
 const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
 
 export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
@@ -26,12 +28,15 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   const replicas = service === undefined ? [] : actions.map(({ actor }) => [actor, service] as const);
   const processes = new Map<string, ServiceCommand>([...replicas, ...workers]);
   const checks = await checksOf(file, directory, services);
-  const database = databaseOf(file, checks);
+  const stores = storeSpecsOf(
+    file,
+    checks.some((check) => 'sql' in check),
+  );
   const others = [
     ...setup,
     ...actions.flatMap(({ requests }) => requests),
     ...checks,
-    ...(database?.schema ? [database.schema] : []),
+    ...Object.values(stores).flatMap(({ schema }) => schema ?? []),
   ];
   const plan: ServicePlan = {
     testbed: {
@@ -39,8 +44,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
       actors: [...actions.map(({ actor }) => actor), ...workers.map(([name]) => name)],
       commands: [...processes.values(), ...others.flatMap((each) => ('command' in each ? [each.command] : []))],
       env: file.env,
-      database,
-      hasRedis: file.redis,
+      stores,
       stubs: stubsOf(file),
       timeoutMs: 1_000 * file.timeout_seconds,
     },
@@ -110,15 +114,6 @@ function checksOf(file: ServiceFile, directory: string, services: TestbedService
   return Promise.all(checks);
 }
 
-function databaseOf({ postgres, mysql }: ServiceFile, checks: readonly Check[]): DatabaseSpec | undefined {
-  if (postgres && mysql) reject('mysql', 'a test has one SQL database', 'postgres and mysql', 'one of them');
-  const [kind, schema] = mysql ? (['mysql', mysql] as const) : (['postgres', postgres] as const);
-  if (schema === false) return checks.some((check) => 'sql' in check) ? { kind, isExposed: false } : undefined;
-  if (schema === true) return { kind, isExposed: true };
-  const isFile = typeof schema === 'string' && /^\S+\.sql$/i.test(schema);
-  return { kind, isExposed: true, schema: isFile ? { file: schema } : { command: schema } };
-}
-
 function stubsOf({ stubs }: ServiceFile): TestbedSpec['stubs'] {
   return Object.fromEntries(
     Array.isArray(stubs)
@@ -128,6 +123,8 @@ function stubsOf({ stubs }: ServiceFile): TestbedSpec['stubs'] {
 }
 
 function validate({ testbed, actions, setup, checks }: ServicePlan, { service }: ServiceFile): void {
+  const [database, second] = STORE_NAMES.filter((name) => testbed.stores[name]?.isSql);
+  if (second !== undefined) reject(second, 'a test has one SQL database', `${database} and ${second}`, 'one of them');
   const stubs = Object.keys(testbed.stubs);
   const names = [...RESERVED_NAMES, ...testbed.actors, ...stubs].map((name) => name.toLowerCase());
   const duplicate = names.find((name, index) => names.indexOf(name) < index);
@@ -145,19 +142,22 @@ function validate({ testbed, actions, setup, checks }: ServicePlan, { service }:
     [...setup, ...actions.flatMap(({ requests }) => requests)].some((request) => 'method' in request)
   )
     reject('service', 'an HTTP request needs a service', undefined, 'its command, e.g. service: node server.js');
-  if (!testbed.database?.isExposed && !testbed.hasRedis && stubs.length === 0)
+  if (!Object.values(testbed.stores).some(({ isExposed }) => isExposed) && stubs.length === 0)
     reject(
-      'postgres',
+      DEFAULT_SQL_STORE,
       'the test has no store or stub whose round trips it could schedule',
       undefined,
-      'postgres, mysql, redis or stubs',
+      `${STORE_NAMES.join(', ')} or stubs`,
     );
   for (const check of checks) {
     const field = `${check.when}.${check.name}`;
     if (readsView(check, 'calls') && stubs.length === 0)
       reject(field, 'the check reads quorate.calls, which would stay empty', [], 'e.g. stubs: [provider]');
-    if (readsView(check, 'redis') && !testbed.hasRedis)
-      reject(field, 'the check reads quorate.redis, which would stay empty', false, 'redis: true');
+    for (const store of STORE_NAMES.filter((name) => !(name in testbed.stores))) {
+      const view = Object.keys(STORES[store].views).find((name) => readsView(check, name));
+      if (view !== undefined)
+        reject(field, `the check reads quorate.${view}, which would stay empty`, false, `${store}: true`);
+    }
   }
 }
 

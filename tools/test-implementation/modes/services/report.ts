@@ -71,7 +71,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
     assumptions: [
       'each action has its own replica, so races on the memory of one process are not tested',
       `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
-      'the stores do not fail over or lose data, and a statement or Redis pipeline is one step',
+      'the stores do not fail over or lose data, and a statement or pipeline is one step',
     ],
     references: [],
     next_steps: nextSteps(result),

@@ -1,6 +1,7 @@
 /** The schema of a service's test file. */
 import * as z from 'zod';
 import type { Json } from '../../../../src/kernel/canonical-json.ts';
+import { STORE_NAMES, STORES, type StoreName } from '../../../../src/runtime/services/stores/catalog.ts';
 import { SECONDS_MAX, testRequestSchema } from '../../schema.ts';
 
 export const ACTIONS_MAX = 6;
@@ -51,6 +52,12 @@ const checks = z
   .record(text, z.union([text, z.strictObject({ run: command }), z.strictObject({ module: text })]))
   .default({});
 const database = z.union([z.boolean(), text, z.array(scalar).min(1)]).default(false);
+const stores = Object.fromEntries(
+  STORE_NAMES.map((key) => [
+    key,
+    (STORES[key].isSql ? database : z.boolean().default(false)).describe(STORES[key].description),
+  ]),
+) as Record<StoreName, typeof database>;
 
 export const serviceFileSchema = z.strictObject({
   service: command.optional().describe('The command of the HTTP service. Each action gets its own replica.'),
@@ -58,9 +65,7 @@ export const serviceFileSchema = z.strictObject({
     .record(name, z.union([text, z.array(scalar).min(1), z.strictObject({ run: command, times })]))
     .default({})
     .describe('Background processes by name.'),
-  postgres: database.describe('A .sql file, a migration command, or true for an empty database.'),
-  mysql: database.describe('The same for MariaDB, instead of postgres.'),
-  redis: z.boolean().default(false).describe('Starts Redis or Valkey.'),
+  ...stores,
   stubs: z
     .union([z.array(name), z.record(name, routes.nullable())])
     .default([])

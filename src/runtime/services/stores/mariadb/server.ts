@@ -16,7 +16,7 @@ import {
   startServer,
   withArguments,
 } from '../store.ts';
-import { ROWS_MAX, VIEWS } from '../views.ts';
+import { ROWS_MAX, viewColumns } from '../views.ts';
 import { MysqlProtocol } from './protocol.ts';
 
 const INSTALLATION = {
@@ -151,7 +151,7 @@ class MariaDb implements Database {
   }
 
   async snapshot(): Promise<void> {
-    for (const [name, columns] of Object.entries(VIEWS)) {
+    for (const [name, columns] of viewColumns(this.context.launcher.spec)) {
       const definitions = Object.entries(columns).map(
         ([column, type]) => `${quote(column)} ${type.replace(/jsonb|text/, 'longtext')}`,
       );
@@ -214,11 +214,9 @@ class MariaDb implements Database {
   }
 
   async query(sql: string, observations: Observations): Promise<Row[] | string> {
-    const loads = (Object.keys(VIEWS) as (keyof Observations)[]).map((view) => {
-      const rows = observations[view].map((row) =>
-        Object.entries(VIEWS[view]).map(([column, type]) =>
-          type === 'jsonb' ? JSON.stringify(row[column]) : row[column],
-        ),
+    const loads = viewColumns(this.context.launcher.spec).map(([view, columns]) => {
+      const rows = (observations[view] ?? []).map((row) =>
+        Object.entries(columns).map(([column, type]) => (type === 'jsonb' ? JSON.stringify(row[column]) : row[column])),
       );
       return `delete from quorate.${view};${rows.length === 0 ? '' : `insert into quorate.${view} values ${this.client.escape(rows)};`}`;
     });

@@ -10,12 +10,12 @@ import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK, type Protocol } from '../../proxy/link.ts';
 import { type Database, SCHEMA_REMEDY, type StoreContext, startServer, withArguments } from '../store.ts';
-import { ROWS_MAX } from '../views.ts';
+import { ROWS_MAX, viewColumns } from '../views.ts';
 import { type Credentials, PostgresClient } from './client.ts';
 import { createCluster, postgresProgram, USER } from './cluster.ts';
 import { PostgresProtocol } from './protocol.ts';
 import {
-  CREATE_VIEWS,
+  createViews,
   DESCRIBE_TABLES,
   LIST_SEQUENCES,
   literal,
@@ -147,7 +147,7 @@ class Postgres implements Database {
     const isSeeded = await this.run(tables.map(({ name }) => `select exists (select from only ${name});`).join(''));
     const seeded = tables.filter((_, index) => isSeeded[index] === 't');
     await this.run(
-      CREATE_VIEWS +
+      createViews(viewColumns(this.context.launcher.spec)) +
         seeded
           .map(
             ({ name, columns }, index) => `create table quorate.seed_${index} as select ${columns} from only ${name};`,

@@ -1,10 +1,12 @@
 /** The SQL with which quorate saves, restores and reads the application's data in PostgreSQL. */
-import { VIEWS } from '../views.ts';
+import type { ViewColumns } from '../views.ts';
 
 /** The views read settings of the session, so a check writes nothing that the application could see. */
-export const CREATE_VIEWS = `create schema quorate; ${Object.entries(VIEWS).map(createView).join('')}`;
+export function createViews(views: ViewColumns): string {
+  return `create schema quorate; ${views.map(createView).join('')}`;
+}
 
-function createView([name, columns]: [string, object]): string {
+function createView([name, columns]: ViewColumns[number]): string {
   const definitions = Object.entries(columns).map((column) => column.join(' '));
   return `create view quorate.${name} as select * from jsonb_to_recordset(current_setting('quorate.${name}')::jsonb) as r(${definitions.join(', ')});`;
 }

@@ -117,13 +117,12 @@ export class Redis implements Store {
     await this.call(['PING']);
   }
 
-  /** Ends every blocking command as if it had timed out. */
   async unblock(): Promise<void> {
     const clients = ((await this.call(['CLIENT', 'LIST'])) as Buffer).toString();
     for (const [, id = ''] of clients.matchAll(/^id=(\d+) .* flags=\w*b/gm)) await this.call(['CLIENT', 'UNBLOCK', id]);
   }
 
-  async keys(): Promise<Row[]> {
+  async readView(): Promise<Row[]> {
     const entries = (await this.call(['EVAL', READ_KEYS, '0'])) as readonly Entry<RespValue>[];
     return entries.map(([db, key, typeName, ttlMs, raw]) => {
       const type = String(typeName);

@@ -6,9 +6,8 @@ import { exchangesOf, type ServiceRun } from '../schedule.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { ServicePlan } from '../service-plan.ts';
 import { readsView } from './run-checks.ts';
+import { addressVariables, storeViews } from './store-views.ts';
 
-const USE_PROXIES =
-  "take the addresses from DATABASE_URL, REDIS_URL and the stubs' URLs, or map them to your own variables with env";
 const RESPONSE_LENGTH_MAX = 200;
 
 /** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
@@ -17,14 +16,14 @@ export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boo
   const bypass = run.bypasses.find(({ address }) => !plan.externalPorts.some((port) => address.endsWith(`:${port}`)));
   if (demandsTls) return `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.`;
   if (bypass !== undefined)
-    return `${bypass.actor} connected to ${bypass.address}, which bypasses the proxies: ${USE_PROXIES}. If that server holds no state of the test, list its port under external_ports.`;
+    return `${bypass.actor} connected to ${bypass.address}, which bypasses the proxies: ${useProxies(plan.testbed)}. If that server holds no state of the test, list its port under external_ports.`;
   if (run.violation?.when === 'never' && exchanges.some(({ role }) => role === 'round-trip')) return undefined;
   if (run.pending !== undefined) return `Without any fault, ${run.pending}: see the steps and the log.`;
   if (plan.actions.length > 0 && !run.responses.some(({ ok }) => ok))
     return `No request succeeded without faults${lastResponse(run)}: correct the actions, or see the log.`;
   return exchanges.some(({ role }) => role === 'round-trip')
     ? undefined
-    : `No round trip passed through a proxy: ${USE_PROXIES}.`;
+    : `No round trip passed through a proxy: ${useProxies(plan.testbed)}.`;
 }
 
 export function serviceRequirements(
@@ -44,7 +43,7 @@ export function serviceRequirements(
     {
       isMet: idle.length === 0,
       missing: `${formatList(idle)} made no round trip through a proxy`,
-      remedy: USE_PROXIES,
+      remedy: useProxies(plan.testbed),
     },
     ...failing.slice(0, 1).map(({ actor }) => ({
       isMet: false,
@@ -64,7 +63,9 @@ export function serviceRequirements(
     {
       isMet: !serial?.doubtfulKeys.size,
       missing: `An interleaving left a value in the expiring key ${[...(serial?.doubtfulKeys ?? [])][0]} that no serial order gives it, as a stale cache does`,
-      remedy: 'add a check on quorate.redis that says which values are right',
+      remedy: `add a check on ${storeViews(plan.testbed)
+        .map(([view]) => `quorate.${view}`)
+        .join(' or ')} that says which values are right`,
     },
   ];
 }
@@ -74,12 +75,16 @@ export function unusedServiceInput(
   { usedTargets, usedRoutes, serial }: SearchRecord,
 ): UnusedInput[] {
   const stubs = Object.keys(testbed.stubs);
-  const mayRead = (view: 'calls' | 'redis', name = ''): boolean =>
+  const mayRead = (view: string, name = ''): boolean =>
     checks.some((check) => !('sql' in check) || (readsView(check, view) && check.sql.includes(name)));
   const hasCalls = stubs.some((stub) => usedTargets.has(stub));
   const targets = [
-    ...(testbed.database?.isExposed ? [{ name: testbed.database.kind, isChecked: true }] : []),
-    ...(testbed.hasRedis ? [{ name: 'redis', isChecked: mayRead('redis') }] : []),
+    ...Object.entries(testbed.stores)
+      .filter(([, { isExposed }]) => isExposed)
+      .map(([name, { isSql, views }]) => ({
+        name,
+        isChecked: isSql || Object.keys(views).some((view) => mayRead(view)),
+      })),
     ...stubs.map((name) => ({ name, isChecked: mayRead('calls', hasCalls ? name : '') })),
   ];
   const routes = Object.entries(testbed.stubs).flatMap(([stub, spec]) =>
@@ -98,7 +103,7 @@ export function unusedServiceInput(
       .map(({ name, isChecked }) => ({
         what: `No schedule used ${name}`,
         ...(isChecked
-          ? { remedy: `remove it from the test file, or ${USE_PROXIES}` }
+          ? { remedy: `remove it from the test file, or ${useProxies(testbed)}` }
           : { harmlessBecause: 'no check reads it' }),
       })),
     ...routes,
@@ -119,6 +124,10 @@ export function unusedServiceInput(
         ]
       : []),
   ];
+}
+
+function useProxies(spec: ServicePlan['testbed']): string {
+  return `take the addresses from ${addressVariables(spec)}, or map them to your own variables with env`;
 }
 
 function lastResponse({ events }: ServiceRun, actor?: string): string {

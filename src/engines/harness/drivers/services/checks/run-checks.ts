@@ -4,16 +4,15 @@ import type { Observations, Row, ServiceCommand, Testbed } from '../../../../../
 import type { UserModule } from '../../../../../kernel/user-module.ts';
 import type { Violation } from '../schedule.ts';
 import type { Check } from '../service-plan.ts';
+import { storeViews } from './store-views.ts';
 
 const ROWS_MAX = 10;
 const ITERATIONS_MAX = 100_000_000;
 const NO_COLUMNS = /^\s*select\s+(?=from\b)/i;
-const VIEWS = ['calls', 'responses', 'redis'] as const;
 /** The columns that a report shows. */
 const KEY_COLUMNS = {
   calls: ['actor', 'method', 'path', 'key', 'replayed', 'body'],
   responses: ['actor', 'path', 'status', 'body'],
-  redis: ['key', 'value', 'ttl_ms'],
 };
 
 export async function findViolation(
@@ -21,8 +20,11 @@ export async function findViolation(
   testbed: Testbed,
   responses: readonly Row[],
 ): Promise<Violation | undefined> {
-  const needsRedis = checks.some((check) => !('sql' in check) || readsView(check, 'redis'));
-  const observations = { calls: testbed.calls(), responses, redis: needsRedis ? await testbed.redisKeys() : [] };
+  const queried = storeViews(testbed.spec).flatMap(([view]) =>
+    checks.some((check) => readsView(check, view)) ? view : [],
+  );
+  const views = await testbed.views(checks.every((check) => 'sql' in check) ? queried : undefined);
+  const observations = { calls: testbed.calls(), responses, ...views };
   for (const check of checks) {
     const rows = await offendingRows(check, testbed, observations);
     if (rows !== undefined) return { check: check.name, when: check.when, rows: rows.slice(0, ROWS_MAX) };
@@ -30,7 +32,7 @@ export async function findViolation(
   return undefined;
 }
 
-export function readsView(check: Check, view: keyof Observations): boolean {
+export function readsView(check: Check, view: string): boolean {
   return 'sql' in check && new RegExp(`quorate\\W+${view}\\b`, 'i').test(check.sql);
 }
 
@@ -45,19 +47,21 @@ async function runQuery(
   observations: Observations,
 ): Promise<string[] | undefined> {
   const rows = await testbed.query(check.sql, observations);
+  const shown = new Map<string, readonly string[]>(Object.entries(KEY_COLUMNS));
+  for (const [name, view] of storeViews(testbed.spec)) shown.set(name, view.shown);
   if (typeof rows === 'string')
-    failCheck(check, rows, check.sql, 'one query over your tables, quorate.calls, quorate.responses and quorate.redis');
+    failCheck(check, rows, check.sql, `one query over your tables, quorate.${[...shown.keys()].join(', quorate.')}`);
   if (rows.length === 0) return undefined;
   if (!NO_COLUMNS.test(check.sql)) return rows.map((row) => JSON.stringify(row));
   // A query without columns has no values to show, so the report has its whole rows, or else the rows that it aggregates.
-  const views = VIEWS.filter((view) => readsView(check, view));
+  const views = [...shown.keys()].filter((view) => readsView(check, view));
   const whole = await testbed.query(check.sql.replace(NO_COLUMNS, 'select * '), observations);
   if (typeof whole !== 'string' && !/\bhaving\b/i.test(check.sql))
     return whole.map((row) => JSON.stringify(views.includes('calls') ? { ...row, headers: undefined } : row));
   return views.flatMap((view) =>
-    observations[view].map(
+    (observations[view] ?? []).map(
       (row) =>
-        `quorate.${view}: ${JSON.stringify(Object.fromEntries(KEY_COLUMNS[view].map((name) => [name, row[name]])))}`,
+        `quorate.${view}: ${JSON.stringify(Object.fromEntries((shown.get(view) ?? []).map((name) => [name, row[name]])))}`,
     ),
   );
 }
@@ -87,8 +91,7 @@ async function runModule(
 ): Promise<string[] | undefined> {
   const { module } = check;
   const tables = Object.fromEntries(Object.entries(await testbed.tables()).map(([name, { rows }]) => [name, rows]));
-  const expected =
-    'export default ({ tables, calls, responses, redis }) => a message, the offending rows, or undefined';
+  const expected = `export default ({ tables, ${Object.keys(observations).join(', ')} }) => a message, the offending rows, or undefined`;
   let result: unknown;
   try {
     result = module.guarded(ITERATIONS_MAX, () => {

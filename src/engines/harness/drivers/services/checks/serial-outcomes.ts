@@ -5,6 +5,7 @@ import type { Row, Testbed } from '../../../../../kernel/testbed.ts';
 import { maskTimesAndTokens } from '../masks.ts';
 import type { Outcome, Violation } from '../schedule.ts';
 import type { ServicePlan } from '../service-plan.ts';
+import { storeViews } from './store-views.ts';
 
 const SUCCESSES = 'successful request';
 const DIFFERENCES_MAX = 5;
@@ -28,7 +29,16 @@ export async function readOutcome(plan: ServicePlan, testbed: Testbed, responses
       ),
     ];
   });
-  const keys = await testbed.redisKeys();
+  const views = await testbed.views();
+  const expiringKeys: Record<string, string> = {};
+  for (const [name, { entry }] of storeViews(plan.testbed)) {
+    const persistent: Record<string, string>[] = [];
+    for (const { [entry.key]: key, [entry.value]: value, [entry.ttl]: ttl } of views[name] ?? []) {
+      if (ttl === null) persistent.push({ key: mask(key), value: mask(unordered(value)) });
+      else expiringKeys[mask(key)] = mask(value);
+    }
+    tables.push([`quorate.${name}`, persistent]);
+  }
   const representativeOf = (name: Json | undefined): string => {
     const identity = plan.actions.find(({ actor }) => actor === name)?.identity;
     return plan.actions
@@ -39,18 +49,13 @@ export async function readOutcome(plan: ServicePlan, testbed: Testbed, responses
   return {
     tables: {
       ...Object.fromEntries(tables),
-      'quorate.redis': keys
-        .filter(({ ttl_ms: ttl }) => ttl === null)
-        .map(({ key, json }) => ({ key: mask(key), value: mask(unordered(json)) })),
       'quorate.calls': testbed
         .calls()
         .filter(({ replayed, method }) => !replayed && method !== 'GET')
         .map(({ stub, method, path }) => ({ call: mask(`${stub} ${method} ${path}`).replaceAll(/\b\d+\b/g, '?') })),
       [SUCCESSES]: responses.filter(({ ok }) => ok).map(({ actor }) => ({ actor: representativeOf(actor) })),
     },
-    expiringKeys: Object.fromEntries(
-      keys.filter(({ ttl_ms: ttl }) => ttl !== null).map(({ key, json }) => [mask(key), mask(json)]),
-    ),
+    expiringKeys,
   };
 }
 

@@ -3,6 +3,7 @@ import { FailureError, fail } from '../../../../../kernel/failure.ts';
 import type { Testbed } from '../../../../../kernel/testbed.ts';
 import { findViolation } from '../checks/run-checks.ts';
 import { subtract } from '../checks/serial-outcomes.ts';
+import { storeViews } from '../checks/store-views.ts';
 import { exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import type { ServicePlan } from '../service-plan.ts';
 import { awaitStartup, type BootOptions, runSetup } from './boot.ts';
@@ -110,9 +111,11 @@ async function finishDeployment(supervisor: Supervisor): Promise<Deployment> {
 
 async function contentOf(testbed: Testbed): Promise<string[]> {
   const rows = Object.values(await testbed.tables()).flatMap((table) => table.rows);
-  return [...rows, ...(await testbed.redisKeys()).map(({ key, value }) => [key, value])].map((row) =>
-    JSON.stringify(row),
+  const views = await testbed.views();
+  const entries = storeViews(testbed.spec).flatMap(([name, { entry }]) =>
+    (views[name] ?? []).map((row) => [row[entry.key], row[entry.value]]),
   );
+  return [...rows, ...entries].map((row) => JSON.stringify(row));
 }
 
 /** A `finally` module or command may assume that the work is done, so only queries are tried early. */

@@ -1,0 +1,48 @@
+/** The stores of service tests, by their key in the test file. A server and its codec load only when a test uses them. */
+import type { StoreTraits } from '../../../kernel/testbed.ts';
+import type { Store, StoreContext } from './store.ts';
+
+interface StoreDefinition extends StoreTraits {
+  /** The description of the key in the test file. */
+  readonly description: string;
+  readonly start: (context: StoreContext) => Promise<Store>;
+}
+
+const DEFINITIONS = {
+  postgres: {
+    description: 'A .sql file, a migration command, or true for an empty database.',
+    urlVariable: 'DATABASE_URL',
+    isSql: true,
+    canEvict: false,
+    views: {},
+    start: async (context) => (await import('./postgres/server.ts')).startPostgres(context),
+  },
+  mysql: {
+    description: 'The same for MariaDB, instead of postgres.',
+    urlVariable: 'DATABASE_URL',
+    isSql: true,
+    canEvict: false,
+    views: {},
+    start: async (context) => (await import('./mariadb/server.ts')).startMariaDb(context),
+  },
+  redis: {
+    description: 'Starts Redis or Valkey.',
+    urlVariable: 'REDIS_URL',
+    isSql: false,
+    canEvict: true,
+    views: {
+      redis: {
+        columns: { db: 'int', key: 'text', type: 'text', value: 'text', json: 'jsonb', ttl_ms: 'bigint' },
+        shown: ['key', 'value', 'ttl_ms'],
+        entry: { key: 'key', value: 'json', ttl: 'ttl_ms' },
+      },
+    },
+    start: async (context) => (await import('./redis/server.ts')).Redis.start(context),
+  },
+} satisfies Record<string, StoreDefinition>;
+
+export type StoreName = keyof typeof DEFINITIONS;
+export const STORES: Readonly<Record<StoreName, StoreDefinition>> = DEFINITIONS;
+export const STORE_NAMES = Object.keys(STORES) as StoreName[];
+/** Runs the SQL checks of a test that has no SQL database. */
+export const DEFAULT_SQL_STORE: StoreName = 'postgres';
