@@ -146,6 +146,11 @@ export interface Table {
   readonly generated: readonly string[];
 }
 
+/** `rows` has the added rows. An update removes one row and adds another. */
+export interface TableChanges extends Table {
+  readonly removed: readonly Row[];
+}
+
 /** `route` is the pattern of the canned response, if one matched. */
 export type CallRow = Row & Readonly<{ stub: string; method: string; path: string; route: string | null }>;
 export type ResponseRow = Row & Readonly<{ actor: string; ok: boolean }>;
@@ -165,6 +170,10 @@ export interface Testbed {
   snapshot(): Promise<void>;
   /** Returns to the snapshot with the same processes. False if that is impossible. */
   restore(): Promise<boolean>;
+  /** Why `restore` last returned false, as a clause such as `a schedule changed the schema`. */
+  restoreObstacle(): string | undefined;
+  /** Drops the keys that a cache may evict, which are those with a time to live. False if there are none. */
+  evict(target: string): Promise<boolean>;
   /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */
   alignTimers(): Promise<void>;
 
@@ -194,7 +203,10 @@ export interface Testbed {
   views(names?: readonly string[]): Promise<Views>;
   /** Whether a table lock would block `tables` and `query`. */
   isLocked(): Promise<boolean>;
-  tables(): Promise<Readonly<Record<string, Table>>>;
+  /** Reads whole tables, by default all. Prefer `changes`, whose size does not depend on the seed. */
+  tables(names?: readonly string[]): Promise<Readonly<Record<string, Table>>>;
+  /** The difference of every table from its state after the migration. */
+  changes(): Promise<Readonly<Record<string, TableChanges>>>;
   /** Returns the first rows of a read-only query, or the database's error message. */
   query(sql: string, observations: Observations): Promise<readonly Row[] | string>;
   /** Runs a command with the stores' own addresses, and the observations as JSON on its standard input. */

@@ -85,7 +85,7 @@ export class ProcessTestbed implements Testbed {
     this.proxies.stubLog.clear();
     this.proxies.outages.clear();
     this.lines = [];
-    for (const store of this.stores.all) await store.recreate();
+    await this.stores.recreate();
   }
 
   async snapshot(): Promise<void> {
@@ -98,7 +98,7 @@ export class ProcessTestbed implements Testbed {
   async restore(): Promise<boolean> {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
-    if ((await this.stores.database?.canRestore(this.hasTransaction())) === false) return false;
+    if (!(await this.stores.canRestore(this.hasTransaction()))) return false;
     await this.time.restore();
     this.proxies.stubLog.restore();
     this.lines = [];
@@ -108,6 +108,14 @@ export class ProcessTestbed implements Testbed {
 
   alignTimers(): Promise<void> {
     return this.time.align();
+  }
+
+  restoreObstacle(): string | undefined {
+    return this.stores.obstacle;
+  }
+
+  async evict(target: string): Promise<boolean> {
+    return (await this.stores.named(target)?.evict?.()) ?? false;
   }
 
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
@@ -187,8 +195,12 @@ export class ProcessTestbed implements Testbed {
     return this.hasTransaction() && (await this.stores.database?.isLocked()) === true;
   }
 
-  async tables(): ReturnType<Testbed['tables']> {
-    return (await this.stores.database?.tables()) ?? {};
+  async tables(names?: readonly string[]): ReturnType<Testbed['tables']> {
+    return (await this.stores.database?.tables(names)) ?? {};
+  }
+
+  changes(): ReturnType<Testbed['changes']> {
+    return this.stores.changes();
   }
 
   query(sql: string, observations: Observations): Promise<readonly Row[] | string> {

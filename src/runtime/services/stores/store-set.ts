@@ -1,11 +1,13 @@
 /** Starts, migrates, resets and reads all stores of one testbed. */
-import type { Views } from '../../../kernel/testbed.ts';
+import type { Row, Table, Testbed, Views } from '../../../kernel/testbed.ts';
 import type { Variables } from '../host/launcher.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
 import type { Database, Store, StoreContext } from './store.ts';
 
 export class StoreSet {
   all: readonly Store[] = [];
+  obstacle: string | undefined;
+  private migrated: Readonly<Record<string, Table>> | undefined;
   private readonly context: StoreContext;
 
   constructor(context: StoreContext) {
@@ -38,6 +40,29 @@ export class StoreSet {
     for (const { name } of this.all) activity.notify(name);
     await activity.idle();
     for (const store of this.all) await store.seal();
+  }
+
+  async recreate(): Promise<void> {
+    for (const store of this.all) await store.recreate();
+    this.migrated ??= await this.database?.tables();
+  }
+
+  async canRestore(hasTransaction: boolean): Promise<boolean> {
+    if ((await this.database?.canRestore(hasTransaction)) !== false) return true;
+    this.obstacle = 'the database could not be reset in place';
+    return false;
+  }
+
+  async changes(): ReturnType<Testbed['changes']> {
+    const without = (rows: readonly Row[], others: readonly Row[]): Row[] => {
+      const texts = new Set(others.map((row) => JSON.stringify(row)));
+      return rows.filter((row) => !texts.has(JSON.stringify(row)));
+    };
+    const entries = Object.entries((await this.database?.tables()) ?? {}).map(([name, table]) => {
+      const before = this.migrated?.[name]?.rows ?? [];
+      return [name, { ...table, rows: without(table.rows, before), removed: without(before, table.rows) }];
+    });
+    return Object.fromEntries(entries);
   }
 
   async views(names?: readonly string[]): Promise<Views> {

@@ -23,6 +23,7 @@ export interface Store {
   recreate(): Promise<void>;
   snapshot(): Promise<void>;
   restore(): Promise<void>;
+  evict?(): Promise<boolean>;
   /** Reads one of the views that the catalog declares. */
   readView?(name: string): Promise<Row[]>;
   /** Ends every blocking read as if it had timed out. */

@@ -38,6 +38,17 @@ const READ_KEYS = `
   end
   return result`;
 
+/** Deletes what the volatile-* policies may evict. They are the default of the managed services. */
+const EVICT = `
+  local count = 0
+  for db = 0, 15 do
+    redis.call('SELECT', db)
+    for _, key in ipairs(redis.call('KEYS', '*')) do
+      if redis.call('PTTL', key) >= 0 then count = count + redis.call('DEL', key) end
+    end
+  end
+  return count`;
+
 type Entry<Value> = readonly [db: Buffer, key: Buffer, type: Buffer, ttlMs: Buffer, value: Value];
 
 export class Redis implements Store {
@@ -120,6 +131,10 @@ export class Redis implements Store {
   async unblock(): Promise<void> {
     const clients = ((await this.call(['CLIENT', 'LIST'])) as Buffer).toString();
     for (const [, id = ''] of clients.matchAll(/^id=(\d+) .* flags=\w*b/gm)) await this.call(['CLIENT', 'UNBLOCK', id]);
+  }
+
+  async evict(): Promise<boolean> {
+    return Number(await this.call(['EVAL', EVICT, '0'])) > 0;
   }
 
   async readView(): Promise<Row[]> {
