@@ -159,6 +159,23 @@ export type Views = Readonly<Record<string, readonly Row[]>>;
 /** The views of the schema `quorate`. */
 export type Observations = Views & Readonly<Record<'calls' | 'responses', readonly Row[]>>;
 
+/** An attempt to reach outside the test, or state that the test neither schedules nor resets. */
+export interface Escape {
+  readonly kind: 'connection' | 'protected-file' | 'file-state' | 'actor-call' | 'uninspectable';
+  /** For example `The migration (node)`. */
+  readonly process: string;
+  /** An address, a host name or a path. */
+  readonly target: string;
+  /** The actor that was called. */
+  readonly peer?: string | undefined;
+  /** The variable or `.env` line that holds the address. */
+  readonly source?: string | undefined;
+  /** The line of the test file that replaces the address by a private store or a stub. */
+  readonly replacement?: string | undefined;
+  /** The line of the test file that allows the target. */
+  readonly allowance?: string | undefined;
+}
+
 /** The test cannot continue, through no violation of a check. The message is a sentence with the remedy. */
 export class Inconclusive extends Error {}
 
@@ -214,8 +231,8 @@ export interface Testbed {
 
   /** The output of the actors since the last `recreate` or `restore`. */
   log(): readonly { readonly actor: string; readonly text: string }[];
-  /** Open TCP connections of the actors that pass through no proxy. */
-  bypasses(): readonly { readonly actor: string; readonly address: string }[];
+  /** What was refused or uncontrolled since the testbed opened. Call it after a schedule, when temporary files are gone. */
+  escapes(): readonly Escape[];
   /** The names of running programs that do not follow the virtual clock. */
   realTimePrograms(): readonly string[];
   /** Whether an actor asked for TLS and did not continue without it. */

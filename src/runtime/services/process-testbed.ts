@@ -217,7 +217,7 @@ export class ProcessTestbed implements Testbed {
     return [...this.lines];
   }
 
-  bypasses(): ReturnType<Testbed['bypasses']> {
+  escapes(): ReturnType<Testbed['escapes']> {
     const processes = [...this.activity.monitor.owners].filter(([, owner]) => this.endpoints.has(owner));
     return findBypasses(processes, this.proxies.ports);
   }

@@ -7,7 +7,7 @@ const LISTENING = '0A';
 export function findBypasses(
   processes: readonly (readonly [pid: number, actor: string])[],
   proxyPorts: ReadonlySet<number>,
-): ReturnType<Testbed['bypasses']> {
+): ReturnType<Testbed['escapes']> {
   const owners = new Map(processes.flatMap(([pid, actor]) => openFilesOf(pid).map((file) => [file, actor] as const)));
   const sockets = `${readProc('net/tcp')}${readProc('net/tcp6')}`.split('\n').flatMap((line) => {
     const [, local = '', remote = '', state, , , , , , inode] = line.trim().split(/\s+/);
@@ -18,7 +18,12 @@ export function findBypasses(
   const known = new Set([...proxyPorts, ...sockets.map(({ local }) => portOf(local))]);
   return sockets
     .filter(({ local, remote }) => !listening.has(portOf(local)) && !known.has(portOf(remote)))
-    .map(({ actor, remote }) => ({ actor, address: `${hostOf(remote)}:${portOf(remote)}` }));
+    .map(({ actor, remote }) => ({
+      kind: 'connection',
+      process: actor,
+      allowance: `external_ports: [${portOf(remote)}]`,
+      target: `${hostOf(remote)}:${portOf(remote)}`,
+    }));
 }
 
 function portOf(address: string): number {

@@ -62,7 +62,7 @@ test('a connection that bypasses the proxies withholds the verdict, unless it is
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const file = { ...KEYED, actions: [[{ post: `/dial/${port}` }, ...KEYED.actions]] };
-  expect((await run(file)).summary).toContain(`A connected to 127.0.0.1:${port}`);
+  expect((await run(file)).summary).toContain(`tried to reach 127.0.0.1:${port}`);
   expect((await run({ ...file, external_ports: [port] })).verdict).toBe('holds');
 });
 

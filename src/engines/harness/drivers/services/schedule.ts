@@ -83,7 +83,7 @@ export interface ServiceRun {
   readonly missed: readonly Deviation[];
   /** Present if the test has no checks. */
   readonly outcome: Outcome | undefined;
-  readonly bypasses: ReturnType<Testbed['bypasses']>;
+  readonly escapes: ReturnType<Testbed['escapes']>;
   readonly realTimePrograms: readonly string[];
   readonly log: ReturnType<Testbed['log']>;
 }

@@ -5,6 +5,7 @@ import { TLS_REMEDY } from '../execution/boot.ts';
 import { exchangesOf, type ServiceRun } from '../schedule.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { ServicePlan } from '../service-plan.ts';
+import { findEscapeObstacle } from './escapes.ts';
 import { readsView } from './run-checks.ts';
 import { addressVariables, storeViews } from './store-views.ts';
 
@@ -13,10 +14,11 @@ const RESPONSE_LENGTH_MAX = 200;
 /** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
 export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): string | undefined {
   const exchanges = exchangesOf(run.events);
-  const bypass = run.bypasses.find(({ address }) => !plan.externalPorts.some((port) => address.endsWith(`:${port}`)));
+  const escaped = findEscapeObstacle(
+    run.escapes.filter(({ target }) => !plan.externalPorts.some((port) => target.endsWith(`:${port}`))),
+  );
   if (demandsTls) return `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.`;
-  if (bypass !== undefined)
-    return `${bypass.actor} connected to ${bypass.address}, which bypasses the proxies: ${useProxies(plan.testbed)}. If that server holds no state of the test, list its port under external_ports.`;
+  if (escaped !== undefined) return escaped;
   if (run.violation?.when === 'never' && exchanges.some(({ role }) => role === 'round-trip')) return undefined;
   if (run.pending !== undefined) return `Without any fault, ${run.pending}: see the steps and the log.`;
   if (plan.actions.length > 0 && !run.responses.some(({ ok }) => ok))

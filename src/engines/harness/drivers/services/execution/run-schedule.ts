@@ -51,7 +51,6 @@ class Execution {
   private readonly unreached: Set<Deviation>;
   private readonly missed: Set<Deviation>;
   private readonly restarts: Restarts;
-  private readonly bypasses = new Map<string, ServiceRun['bypasses'][number]>();
   private paused: readonly string[] = [];
   private startupSteps = 0;
   private hasOverdueTimers = false;
@@ -75,14 +74,11 @@ class Execution {
   }
 
   async run(): Promise<ServiceRun> {
-    const { events, responses, testbed, progress } = this.scheduler;
+    const { events, responses, testbed } = this.scheduler;
     while (this.end === undefined) {
-      const { version } = progress;
       await this.step();
       if (this.end === undefined) await this.restarts.restartDue();
       await this.checkSafety();
-      if (this.isInspected && (version === 0 || version !== progress.version))
-        for (const bypass of testbed.bypasses()) this.bypasses.set(bypass.address, bypass);
       if (events.length > EVENTS_MAX)
         this.end ??= { pending: `the actors were still working after ${EVENTS_MAX} steps` };
     }
@@ -95,7 +91,7 @@ class Execution {
       pending: this.end.pending,
       missed: [...this.missed],
       outcome: this.outcome,
-      bypasses: [...this.bypasses.values()],
+      escapes: testbed.escapes(),
       realTimePrograms: testbed.realTimePrograms(),
       log: testbed.log(),
     };
