@@ -14,11 +14,14 @@ import type { CheckedRun } from './check-run.ts';
 import { rejectUnsupportedFaults, requestedFaults } from './driver-support.ts';
 import { ignoredWithFile } from './ignored-arguments.ts';
 import { loadWorkload } from './load-workload.ts';
+import { modeOfFile } from './modes/catalog.ts';
 import { runCommandTest } from './modes/crashes/command-test.ts';
-import { describesCrashTest } from './modes/crashes/crash-file-schema.ts';
+import { CRASH_MODE } from './modes/crashes/mode.ts';
 import { loadNodeFile, type NodeRequest } from './modes/nodes/load-node-file.ts';
-import { describesService } from './modes/services/describes-service.ts';
+import { NODE_MODE } from './modes/nodes/mode.ts';
+import { SERVICE_MODE } from './modes/services/mode.ts';
 import { runServiceTest } from './modes/services/service-test.ts';
+import { NEEDS_SIMULATION } from './modes/simulated/mode.ts';
 import { applyScenario } from './modes/simulated/scenario-settings.ts';
 import { runSimulatedTest } from './modes/simulated/simulated-test.ts';
 import { Simulator } from './modes/simulated/simulator.ts';
@@ -42,11 +45,17 @@ export async function handleTestImplementation(input: TestRequest, context: Test
   const { file, program, server, client, store } = input;
   const isFileOnly = file !== undefined && (program ?? server ?? client ?? store) === undefined;
   const source = isFileOnly ? await context.programs.servers?.readTestFile({ file }) : undefined;
-  if (source !== undefined && describesService(source.document)) return runServiceTest(source, input, context);
-  if (source !== undefined && describesCrashTest(source.document)) return runCommandTest(source, input, context);
-  const loaded = await loadNodeFile(input, context);
-  const report = await runInBestMode(applyScenario(loaded), context);
-  return input.file === undefined ? report : withNotes(report, ignoredWithFile(loaded, context.providedArguments));
+  if (source === undefined) return runClusterTest(input, context);
+  const mode = modeOfFile(source.document);
+  if (mode === SERVICE_MODE) return runServiceTest(source, input, context);
+  if (mode === CRASH_MODE) return runCommandTest(source, input, context);
+  return runClusterTest(mode === NODE_MODE ? loadNodeFile(source, input, context.providedArguments) : input, context);
+}
+
+async function runClusterTest(request: NodeRequest, context: TestContext): Promise<TestReport> {
+  const report = await runInBestMode(applyScenario(request), context);
+  const hasFile = (request.file ?? request.nodeFile) !== undefined;
+  return hasFile ? withNotes(report, ignoredWithFile(request, context.providedArguments)) : report;
 }
 
 async function runInBestMode(request: NodeRequest, context: TestContext): Promise<TestReport> {
@@ -94,7 +103,7 @@ async function runInBestMode(request: NodeRequest, context: TestContext): Promis
 }
 
 function argumentsForSimulation(request: TestRequest): string[] {
-  const fields = (['invariants', 'spec', 'schedules', 'trace'] as const).filter((name) => request[name] !== undefined);
+  const fields = NEEDS_SIMULATION.filter((name) => request[name] !== undefined);
   const faults = (request.program === undefined ? [] : requestedFaults(request)).filter(
     (kind) => whyUnsupported(NODES.faults, kind) !== undefined && whyUnsupported(SIMULATED.faults, kind) === undefined,
   );

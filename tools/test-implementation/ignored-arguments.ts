@@ -6,10 +6,14 @@ import { placeholdersIn } from '../../src/engines/harness/drivers/servers/placeh
 import { allTemplates } from '../../src/engines/harness/drivers/servers/server-roles.ts';
 import type { WorkloadOption } from '../../src/engines/harness/workloads/workload.ts';
 import { formatList } from '../../src/kernel/format.ts';
-import { describeIgnored, type IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import { describeIgnored, type IgnoredArgument, ignoredIf } from '../../src/kernel/ignored-arguments.ts';
 import type { CheckedRun } from './check-run.ts';
 import { builtInWorkload } from './load-workload.ts';
+import { foreignArguments } from './modes/catalog.ts';
 import type { NodeRequest } from './modes/nodes/load-node-file.ts';
+import { NODE_MODE } from './modes/nodes/mode.ts';
+import { SERVER_MODE } from './modes/servers/mode.ts';
+import { SIMULATED_MODE } from './modes/simulated/mode.ts';
 import { applyScenario } from './modes/simulated/scenario-settings.ts';
 import { meanLatencyMs } from './plan.ts';
 import { SCENARIO_SETTINGS, type TestRequest } from './schema.ts';
@@ -31,7 +35,7 @@ export function ignoredWithFile(request: NodeRequest, provided: readonly string[
 function findIgnored(request: NodeRequest): IgnoredArgument[] {
   const { program, replay, scenario, nodeFile } = request;
   const { workload, nodes, mode, replay: realReplay } = applyScenario(request);
-  const isReal = mode === 'real' || program === undefined || realReplay !== undefined;
+  const nodeMode = mode === 'real' || realReplay !== undefined ? NODE_MODE : SIMULATED_MODE;
   const { hasTopology, needsMajority, options = [] } = builtInWorkload(workload) ?? {};
   const unused = `the workload ${workload} has no such setting`;
   // A test file may set the workload.
@@ -39,57 +43,47 @@ function findIgnored(request: NodeRequest): IgnoredArgument[] {
   const lacks = (option: WorkloadOption): boolean => !hasFile && !options.includes(option);
   const hasNoFaults = (realReplay?.faults ?? request.faults)?.length === 0;
   return [
-    ...when(replay !== undefined, ['faults', 'seed'], 'replay supplies the faults and the seed'),
-    ...when(
+    ...ignoredIf(replay !== undefined, ['faults', 'seed'], 'replay supplies the faults and the seed'),
+    ...ignoredIf(
       scenario !== undefined,
       ['faults', 'skip_faults', 'clock_drift', 'rate', 'nodes_min'],
       'the scenario determines the run',
     ),
-    ...when(scenario?.seed !== undefined, ['seed'], OVERRIDDEN),
-    ...when(
+    ...ignoredIf(scenario?.seed !== undefined, ['seed'], OVERRIDDEN),
+    ...ignoredIf(
       true,
       SCENARIO_SETTINGS.filter((name) => (scenario?.[name] ?? request[name]) !== request[name]),
       OVERRIDDEN,
     ),
-    ...when(
-      isReal,
-      ['nodes_min', 'builtin_invariants', 'max_crashed', 'clock_skew_ms', 'clock_drift'],
-      'the test is not simulated',
-    ),
-    ...when(
+    ...ignoredIf(
       request.faults !== undefined || program === undefined,
       ['skip_faults'],
       'it applies to the default faults of nodes',
     ),
-    ...when(isReal && program !== undefined, ['threads'], 'the test is not simulated'),
-    ...when(request.spec === undefined, ['spec_config', 'unlogged_actions'], 'spec is not given'),
-    ...when(request.spec !== undefined, ['nodes_min'], 'the specification has one cluster size'),
-    ...when(
-      program !== undefined,
-      ['network', 'timeouts', 'disk_model', 'crash_states', 'keep'],
-      'the test has no servers',
-    ),
-    ...when(nodeFile !== undefined, ['nodes_min', 'first_node', 'settings'], 'the test file has roles of nodes'),
-    ...when(
+    ...ignoredIf(request.spec === undefined, ['spec_config', 'unlogged_actions'], 'spec is not given'),
+    ...ignoredIf(request.spec !== undefined, ['nodes_min'], 'the specification has one cluster size'),
+    ...ignoredIf(nodeFile !== undefined, ['nodes_min', 'first_node', 'settings'], 'the test file has roles of nodes'),
+    ...ignoredIf(
       nodeFile !== undefined && !isOneGroup(nodeFile.cluster),
       ['majority_for'],
       'the quorums of several roles or spare nodes are unknown',
     ),
-    ...when(!hasFile && nodeFile === undefined, ['settings'], 'there is no test file or recipe'),
-    ...when(!hasTopology, ['topology'], unused),
-    ...when(lacks('keys'), ['keys'], unused),
-    ...when(lacks('operationsPerTransactionMax'), ['transaction_length_max'], unused),
-    ...when(lacks('writesPerKeyMax'), ['writes_per_key_max'], unused),
-    ...when(!needsMajority, ['majority_for'], unused),
-    ...when(program === undefined, ['majority_for'], 'the messages between servers are not traced'),
-    ...when(nodes > NODES_TRACKED_MAX, ['majority_for'], `messages are traced for at most ${NODES_TRACKED_MAX} nodes`),
-    ...when(meanLatencyMs(request) === 0, ['latency_distribution'], 'the latency is 0'),
-    ...when(hasNoFaults, ['expect_failover', 'expect_traffic'], 'there are no faults'),
+    ...ignoredIf(!hasFile && nodeFile === undefined, ['settings'], 'there is no test file or recipe'),
+    ...ignoredIf(!hasTopology, ['topology'], unused),
+    ...ignoredIf(lacks('keys'), ['keys'], unused),
+    ...ignoredIf(lacks('operationsPerTransactionMax'), ['transaction_length_max'], unused),
+    ...ignoredIf(lacks('writesPerKeyMax'), ['writes_per_key_max'], unused),
+    ...ignoredIf(!needsMajority, ['majority_for'], unused),
+    ...ignoredIf(program === undefined, ['majority_for'], 'the messages between servers are not traced'),
+    ...ignoredIf(
+      nodes > NODES_TRACKED_MAX,
+      ['majority_for'],
+      `messages are traced for at most ${NODES_TRACKED_MAX} nodes`,
+    ),
+    ...ignoredIf(meanLatencyMs(request) === 0, ['latency_distribution'], 'the latency is 0'),
+    ...ignoredIf(hasNoFaults, ['expect_failover', 'expect_traffic'], 'there are no faults'),
+    ...foreignArguments(program === undefined ? SERVER_MODE : nodeMode),
   ];
-}
-
-function when(isIgnored: boolean, paths: readonly string[], reason: string): IgnoredArgument[] {
-  return isIgnored ? paths.map((path) => ({ path, reason })) : [];
 }
 
 /** Notes on arguments that turned out to have no effect in the reported run. `provided` lacks those of a test file. */

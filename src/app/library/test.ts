@@ -1,7 +1,8 @@
 /** The entry point `quorate/test`. */
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
-import { describesNodes } from '../../../tools/test-implementation/modes/nodes/describes-nodes.ts';
+import { modeOfFile } from '../../../tools/test-implementation/modes/catalog.ts';
+import { NODE_MODE } from '../../../tools/test-implementation/modes/nodes/mode.ts';
 import { expectObject, type Fields, failOnArgument, isPlainObject } from '../../kernel/javascript-values.ts';
 import type * as api from './api/test.ts';
 import { fromFileUrl } from './arguments.ts';
@@ -78,7 +79,7 @@ async function hasServers({ file, store, server }: Fields, cwd: string): Promise
   if (typeof path !== 'string') return (store ?? server) !== undefined;
   const { parseDocument } = await import('../cli/input/parse-document.ts');
   const { readText } = await import('../cli/input/read-input.ts');
-  return !describesNodes(await parseDocument(await readText(resolve(cwd, path), Readable.from([])), path));
+  return modeOfFile(await parseDocument(await readText(resolve(cwd, path), Readable.from([])), path)) !== NODE_MODE;
 }
 
 async function readScenario(file: string, cwd: string, specified: Fields): Promise<Fields> {

@@ -24,10 +24,3 @@ export const crashFileSchema = z.strictObject({
     'Exits with 0 if {folder} is valid after a crash. Its input is the output up to the crash.',
   ),
 });
-
-export function describesCrashTest(document: unknown): boolean {
-  if (typeof document !== 'object' || document === null) return false;
-  return (
-    'recover' in document || ('command' in document && !['server', 'client', 'roles'].some((key) => key in document))
-  );
-}

@@ -5,7 +5,6 @@ import { type FaultKind, resolveFaultName } from '../../../../src/engines/harnes
 import { createServices } from '../../../../src/engines/harness/maelstrom-services.ts';
 import { defined } from '../../../../src/kernel/defined.ts';
 import { createPrng } from '../../../../src/kernel/prng.ts';
-import type { Programs } from '../../../../src/kernel/programs.ts';
 import type { TestFile } from '../../../../src/kernel/server-services.ts';
 import { splitShellWords } from '../../../../src/kernel/shell-words.ts';
 import { checkDocument } from '../../../../src/runtime/registry/check-input.ts';
@@ -13,7 +12,6 @@ import { workloadBeside } from '../../load-workload.ts';
 import { layOutRoles, type RoleLayout, rejectOtherSize } from '../../roles/role-layout.ts';
 import { namedTargets } from '../../roles/role-targets.ts';
 import type { TestRequest } from '../../schema.ts';
-import { describesNodes } from './describes-nodes.ts';
 import { NODE_FILE_ARGUMENTS, type NodeFileContent, nodeFileSchema } from './node-file-schema.ts';
 
 export interface NodeFile {
@@ -29,15 +27,12 @@ export interface NodeRequest extends TestRequest {
 
 const EXAMPLE = 'roles: { front: { program: ./front.mjs }, shard: { program: ./shard.mjs, count: 2, clients: false } }';
 
-/** Returns any other request unchanged, also one whose file describes servers. */
-export async function loadNodeFile(
+export function loadNodeFile(
+  source: TestFile,
   request: TestRequest,
-  { programs, providedArguments = [] }: { readonly programs: Programs; readonly providedArguments?: readonly string[] },
-): Promise<NodeRequest> {
-  const { file, program, server, client, store, scenario, replay, schedules } = request;
-  if (file === undefined || (program ?? server ?? client ?? store) !== undefined) return request;
-  const source = await programs.servers?.readTestFile({ file });
-  if (source === undefined || !describesNodes(source.document)) return request;
+  providedArguments: readonly string[] = [],
+): NodeRequest {
+  const { scenario, replay, schedules } = request;
   const content = checkDocument(nodeFileSchema, source.document, {
     name: source.name,
     nextStep: `For example: ${EXAMPLE}`,

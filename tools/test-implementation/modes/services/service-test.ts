@@ -14,7 +14,9 @@ import { checkDocument } from '../../../../src/runtime/registry/check-input.ts';
 import { rejectUnsupportedFaults, requestedFaults } from '../../driver-support.ts';
 import type { TestContext } from '../../real-test.ts';
 import type { TestReport, TestRequest } from '../../schema.ts';
+import { hasArgument, rejectArguments } from '../test-mode.ts';
 import { EXAMPLE, loadPlan } from './load-plan.ts';
+import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
 import { reportService } from './report.ts';
 import { toSchedule } from './scenario.ts';
 import { serviceFileSchema } from './service-file-schema.ts';
@@ -25,13 +27,6 @@ const SECONDS_DEFAULT = 15;
 /** One thread drives all testbeds, and cannot keep more of them busy. */
 const TESTBEDS_DEFAULT_MAX = 8;
 const REPORT_RESERVE_MS = 1_500;
-const ARGUMENTS = {
-  always: ['file', 'mode', 'scenario', 'replay', 'trace', 'include', 'response_format'],
-  search: ['faults', 'seconds', 'schedules', 'threads'],
-  scenario: ['runs'],
-  /** These would add a check or change the program, so ignoring them could give a false `holds`. */
-  refused: ['workload', 'consistency', 'invariants', 'spec', 'settings', 'availability'],
-};
 
 export async function runServiceTest(
   source: TestFile,
@@ -45,7 +40,9 @@ export async function runServiceTest(
   const written = request.scenario ?? request.replay?.scenario;
   const scenario = written && toSchedule(written, plan);
   const isSearch = scenario === undefined;
-  const notes = argumentNotes(request, [...providedArguments, ...Object.keys(written ?? {})], isSearch);
+  const provided = [...providedArguments, ...Object.keys(written ?? {}).filter((name) => name !== 'steps')];
+  rejectArguments(SERVICE_MODE, request, provided);
+  const notes = argumentNotes(request, provided, isSearch);
   const { faults = file.faults, seconds = file.seconds, schedules } = request;
   const named = requestedFaults({ ...request, faults });
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, named, 'faults');
@@ -98,28 +95,13 @@ function deviationsOf(kinds: readonly FaultKind[]): DeviationKind[] {
   return kinds.flatMap((kind) => handlerOf(SERVICE_FAULTS, kind).deviations);
 }
 
-function argumentNotes(
-  { mode, include, trace }: TestRequest,
-  provided: readonly string[],
-  isSearch: boolean,
-): string[] {
-  const refused = [
-    ...provided.filter((name) => ARGUMENTS.refused.includes(name)),
-    ...(mode === 'simulated' ? ['mode simulated'] : []),
-    ...include.filter((name) => name === 'history' || name === 'coverage'),
-  ];
-  if (refused.length > 0) {
-    fail('input/conflict', {
-      message: `a service test does not support ${formatList(refused, 'or')}`,
-      received: refused.join(', '),
-      expected: formatList([...ARGUMENTS.search, 'scenario'], 'or'),
-      nextStep:
-        'Remove the argument. The test file has the requests under actions, the checks under never and finally, and variables under env.',
-    });
-  }
-  const used = [...ARGUMENTS.always, ...ARGUMENTS[isSearch ? 'search' : 'scenario'], 'steps'];
+function argumentNotes({ trace }: TestRequest, provided: readonly string[], isSearch: boolean): string[] {
+  const unused: readonly string[] = isSearch ? ['runs'] : SEARCH_ARGUMENTS;
   const filters = Object.keys(trace ?? {}).filter((name) => name !== 'offset' && name !== 'limit');
-  const ignored = [...provided.filter((name) => !used.includes(name)), ...filters.map((name) => `trace.${name}`)];
+  const ignored = [
+    ...provided.filter((name) => unused.includes(name) || !hasArgument(SERVICE_MODE, name)),
+    ...filters.map((name) => `trace.${name}`),
+  ];
   return ignored.length === 0
     ? []
     : [`${formatList(ignored)} had no effect on the ${isSearch ? 'search' : 'scenario'} of a service.`];

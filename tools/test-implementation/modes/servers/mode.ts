@@ -1,0 +1,20 @@
+/** Real servers with a client program, from arguments, a test file or a recipe. */
+import { CLUSTER_ARGUMENTS, type TestMode } from '../test-mode.ts';
+
+export const SERVER_MODE: TestMode = {
+  subject: 'servers',
+  arguments: [
+    ...CLUSTER_ARGUMENTS,
+    'server',
+    'client',
+    'store',
+    'settings',
+    'network',
+    'timeouts',
+    'disk_model',
+    'crash_states',
+    'keep',
+    'threads',
+  ],
+  whyUnused: 'the test has no servers',
+};
