@@ -60,6 +60,8 @@ const stores = Object.fromEntries(
 ) as Record<StoreName, typeof database>;
 
 export const serviceFileSchema = z.strictObject({
+  $schema: z.string().optional(),
+  description: z.string().optional(),
   service: command.optional().describe('The command of the HTTP service. Each action gets its own replica.'),
   workers: z
     .record(name, z.union([text, z.array(scalar).min(1), z.strictObject({ run: command, times })]))
