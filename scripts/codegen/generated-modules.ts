@@ -77,6 +77,11 @@ function modules(): GeneratedModule[] {
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('SUPERVISOR_SOURCES', paths, read),
     },
     {
+      path: 'src/runtime/services/host/isolation/sources.generated.ts',
+      sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/native/isolation', suffix)),
+      make: async (paths) => (await import('./c-sources.ts')).generateCSources('ISOLATION_SOURCES', paths, read),
+    },
+    {
       path: 'src/runtime/processes/servers/skew-sources.generated.ts',
       sources: filesIn('src/runtime/native/clock-skew', '.c'),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('SKEW_SOURCES', paths, read),

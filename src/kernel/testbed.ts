@@ -21,6 +21,16 @@ export interface TestbedSpec {
   readonly stubs: Readonly<Record<string, StubSpec>>;
   /** The limit in real time for a migration, a check, or a process that stays busy. */
   readonly timeoutMs: number;
+  readonly isolation?: IsolationSpec;
+}
+
+/** The exceptions to isolation that the test file lists. */
+export interface IsolationSpec {
+  readonly ports: readonly number[];
+  readonly hosts: readonly string[];
+  readonly sockets: readonly string[];
+  readonly expectedRefusals: readonly string[];
+  readonly writablePaths: readonly string[];
 }
 
 export interface StoreTraits {
@@ -240,7 +250,7 @@ export interface Testbed {
 }
 
 export interface TestbedServices {
-  openTestbeds(spec: TestbedSpec): Promise<Testbeds>;
+  openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
 }
@@ -251,4 +261,13 @@ export interface Testbeds {
   open(): Promise<Testbed>;
   /** Closes all testbeds. Their pending operations reject with `Inconclusive`. */
   close(): void;
+}
+
+export interface IsolatedTestbeds extends Testbeds {
+  /** False if the operator has switched isolation off. */
+  readonly isIsolated: boolean;
+  /** What all testbeds have recorded, including those that failed to open. */
+  escapes(): readonly Escape[];
+  /** The secret values of the environment and of `.env` files. */
+  secrets(): readonly string[];
 }

@@ -1,5 +1,6 @@
 /** Starts one program in its own process group, reads its output by line, and signals it. */
 import { spawn } from 'node:child_process';
+import type { Socket } from 'node:net';
 import type { ProgramListener, RunningProgram } from '../../kernel/programs.ts';
 import { descendantsOf, oldestDescendant, sendSignal } from './servers/process-tree.ts';
 
@@ -18,18 +19,22 @@ export interface ProcessSpec {
   readonly wrappers?: number;
   /** The whole standard input. */
   readonly input?: string;
+  /** Receives a socket whose other end is the program's file descriptor 3. */
+  readonly onChannel?: (channel: Socket) => void;
 }
 
 /** Maximum message length. */
 const LINE_LENGTH_MAX = 8_000_000;
 
 export function startProcess(
-  { command: [file = '', ...args], directory, env, id, signals, wrappers = 0, input }: ProcessSpec,
+  { command: [file = '', ...args], directory, env, id, signals, wrappers = 0, input, onChannel }: ProcessSpec,
   listener: ProgramListener,
   notifyWatchdog: (event: 'began' | 'ended', group: number) => void,
   onEnd: () => void,
 ): RunningProgram {
-  const child = spawn(file, args, { cwd: directory, detached: true, stdio: 'pipe', env, uid: id, gid: id });
+  const stdio = Array.from({ length: onChannel ? 4 : 3 }, () => 'pipe' as const);
+  const child = spawn(file, args, { cwd: directory, detached: true, stdio, env, uid: id, gid: id });
+  onChannel?.(child.stdio[3] as Socket);
   const { pid } = child;
   if (pid !== undefined) notifyWatchdog('began', pid);
   let hasEnded = false;

@@ -25,6 +25,8 @@ import { openNamespaces } from '../processes/servers/namespaces.ts';
 import { createTestFiles, type TestFiles } from '../processes/servers/test-files.ts';
 import { type ProcessSpec, startProcess } from '../processes/start-process.ts';
 import { isStoreClient, startStoreClient } from '../processes/store-clients.ts';
+import type { BuiltinGuard } from '../sandboxes/javascript/user-module.ts';
+import { guardCheckBuiltin } from '../services/host/isolation/module-guard.ts';
 import type { Host } from '../services/host/launcher.ts';
 
 /**
@@ -233,13 +235,13 @@ function createFolders(
 function createTestbedServices(host: Host): TestbedServices {
   return {
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
-    loadCheck: async (path) => loadModule(findModule('check', path, host.scope)),
+    loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),
   };
 }
 
-async function loadModule(path: string): ReturnType<Programs['loadWorkload']> {
+async function loadModule(path: string, guard?: BuiltinGuard): ReturnType<Programs['loadWorkload']> {
   const { loadUserModule } = await import('../sandboxes/javascript/user-module.ts');
-  return loadUserModule(path);
+  return loadUserModule(path, guard);
 }
 
 function createSimulators(

@@ -3,14 +3,17 @@ import { chmodSync, copyFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
-import { Inconclusive, type TestbedSpec, type Testbeds } from '../../kernel/testbed.ts';
+import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/testbed.ts';
 import { isAllowed, isFile } from '../files/find-program.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
 import { PRELOAD_SOURCES } from './host/clock/preload-sources.generated.ts';
+import { setUpIsolation } from './host/isolation/setup.ts';
+import { readVariables, secretsOf } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
 import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
+import { STORES } from './stores/catalog.ts';
 
 const PRELOAD = {
   name: 'clock',
@@ -18,7 +21,7 @@ const PRELOAD = {
   args: ['-shared', '-fPIC', 'preload.c', '-ldl', '-lpthread'],
 };
 
-export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Testbeds> {
+export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
   const env = programEnvironment(process.env);
   const mapped = withFileVariables(env, spec, () => '');
   for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
@@ -33,20 +36,24 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Testb
   const preload = join(folder, 'preload.so');
   copyFileSync(await compileC(PRELOAD, env, folder).catch(failWithoutCompiler), preload);
   chmodSync(preload, 0o755);
+  const isolation = await setUpIsolation(spec, STORES, folder);
   const testbeds: ProcessTestbed[] = [];
   let isClosed = false;
   return {
     cores: Math.min(availableParallelism(), host.scope.simulator?.threadsMax ?? Infinity),
     open: async () => {
       if (isClosed) throw new Inconclusive('The test was stopped.');
-      const testbed = new ProcessTestbed(host, spec, preload, readableFolder());
+      const testbed = new ProcessTestbed(host, spec, preload, readableFolder(), isolation);
       testbeds.push(testbed);
       await testbed.open();
       return testbed;
     },
+    isIsolated: isolation.supervisor !== undefined,
+    escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
+    secrets: () => readVariables(process.env, isolation.envFiles, spec.directory).flatMap(secretsOf),
     close: () => {
+      if (!isClosed) for (const testbed of testbeds) testbed.close();
       isClosed = true;
-      for (const testbed of testbeds.splice(0)) testbed.close();
     },
   };
 }

@@ -16,9 +16,10 @@ import type {
 } from '../../kernel/testbed.ts';
 import { freePort } from '../processes/relay.ts';
 import { Activity } from './host/activity.ts';
-import { findBypasses } from './host/bypasses.ts';
 import { TimeController } from './host/clock/time-controller.ts';
 import { VirtualClock } from './host/clock/virtual-clock.ts';
+import { Isolation } from './host/isolation/isolation.ts';
+import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { LOOPBACK } from './proxy/link.ts';
@@ -36,6 +37,7 @@ interface Endpoint {
 
 export class ProcessTestbed implements Testbed {
   readonly spec: TestbedSpec;
+  readonly isolation: Isolation;
   private readonly preload: string;
   private readonly activity: Activity;
   private readonly launcher: Launcher;
@@ -49,11 +51,16 @@ export class ProcessTestbed implements Testbed {
   private lines: { readonly actor: string; readonly text: string }[] = [];
 
   /** The stores' user must be able to read `preload` and `clockFolder`. */
-  constructor(host: Host, spec: TestbedSpec, preload: string, clockFolder: string) {
+  constructor(host: Host, spec: TestbedSpec, preload: string, clockFolder: string, isolation: IsolationSetup) {
     this.spec = spec;
     this.preload = preload;
     this.activity = new Activity(spec.timeoutMs);
-    this.launcher = new Launcher(host, spec, this.activity);
+    this.isolation = new Isolation(
+      isolation,
+      this.activity,
+      (port) => this.proxies.ports.has(port) || this.stores.all.some((store) => store.port === port),
+    );
+    this.launcher = new Launcher(host, spec, this.activity, this.isolation);
     this.proxies = new Proxies(this.activity);
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
     this.time = new TimeController(this.clock, this.activity, this.proxies, spec.actors, () => this.stores.all);
@@ -82,6 +89,7 @@ export class ProcessTestbed implements Testbed {
     for (const actor of this.spec.actors) this.kill(actor);
     await this.activity.idle();
     this.time.reset();
+    this.isolation.files.state.onStartup();
     this.proxies.stubLog.clear();
     this.proxies.outages.clear();
     this.lines = [];
@@ -90,6 +98,7 @@ export class ProcessTestbed implements Testbed {
 
   async snapshot(): Promise<void> {
     this.time.snapshot();
+    this.isolation.files.state.onSnapshot();
     this.proxies.stubLog.snapshot();
     for (const store of this.stores.all) await store.snapshot();
   }
@@ -132,7 +141,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   kill(actor: string): void {
-    for (const pid of this.activity.monitor.processesOf(actor)) this.activity.signal(pid, 'SIGKILL');
+    this.isolation.kill(actor);
     this.proxies.disconnect(actor);
   }
 
@@ -218,8 +227,8 @@ export class ProcessTestbed implements Testbed {
   }
 
   escapes(): ReturnType<Testbed['escapes']> {
-    const processes = [...this.activity.monitor.owners].filter(([, owner]) => this.endpoints.has(owner));
-    return findBypasses(processes, this.proxies.ports);
+    this.isolation.files.recordUncontrolledState();
+    return this.isolation.recorded();
   }
 
   realTimePrograms(): readonly string[] {

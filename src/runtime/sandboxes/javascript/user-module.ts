@@ -30,14 +30,17 @@ const HEAP_GROWTH_BYTES_MAX = 512 * 1024 ** 2;
 const ITERATIONS_PER_CHECK = 4_096;
 const STACK_FRAME = /^\s*at (?:.*? \()?(.+?):(\d+):\d+\)?$/gm;
 
+/** Replaces a global or a built-in module. */
+export type BuiltinGuard = (name: string, value: unknown) => unknown;
+
 /** `path` is the full path of a file. Errors of the compiler are thrown by the first `evaluate`. */
-export function loadUserModule(path: string): UserModule {
+export function loadUserModule(path: string, guard: BuiltinGuard = (_, value) => value): UserModule {
   const compiler = new Compiler({ provided: Object.keys(PROVIDED), isInstrumented: true });
   const require = createRequire(path);
   const loops = new LoopGuard();
   let yielded: readonly [path: string, line: number] | undefined;
   const prototype = Object.assign(
-    createGlobalPrototype((name) => restrict(name, Reflect.get(globalThis, name))),
+    createGlobalPrototype((name) => restrict(name, guard(name, Reflect.get(globalThis, name)))),
     {
       $loop: () => loops.iterate(),
       $yield: (value: unknown, file: string, line: number) => {
@@ -52,7 +55,7 @@ export function loadUserModule(path: string): UserModule {
       if (compiler.isAsynchronous(entry)) throw new Error('top-level await is not supported');
       const registry = new ModuleRegistry(compiler, {
         global: Object.create(prototype) as Exports,
-        builtin: (name) => PROVIDED[name] ?? restrict(name, require(`node:${name}`)),
+        builtin: (name) => PROVIDED[name] ?? restrict(name, guard(name, require(`node:${name}`))),
         refuse: (error) => {
           throw error;
         },

@@ -10,6 +10,7 @@ import { programEnvironment } from '../../processes/program-environment.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from './activity.ts';
+import type { IsolatedSpec, Isolation } from './isolation/isolation.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -75,18 +76,20 @@ export function withFileVariables(
 export class Launcher {
   readonly host: Host;
   readonly spec: TestbedSpec;
+  readonly isolation: Isolation;
   private readonly activity: Activity;
   private readonly running = new Set<RunningProgram>();
   private readonly inherited: NodeJS.ProcessEnv;
 
-  constructor(host: Host, spec: TestbedSpec, activity: Activity) {
+  constructor(host: Host, spec: TestbedSpec, activity: Activity, isolation: Isolation) {
+    this.isolation = isolation;
     this.host = host;
     this.spec = spec;
     this.activity = activity;
     // The watchdog recognizes a process that has left its group by TMPDIR.
     const inherited = programEnvironment(process.env, { temporaryFolder: host.folder('tmp') });
     const direct = [inherited.no_proxy ?? inherited.NO_PROXY, '127.0.0.1'].filter(Boolean).join(',');
-    this.inherited = { PYTHONUNBUFFERED: '1', ...inherited, no_proxy: direct, NO_PROXY: direct };
+    this.inherited = { PYTHONUNBUFFERED: '1', ...isolation.environment(inherited), no_proxy: direct, NO_PROXY: direct };
   }
 
   /** The command gets the caller's environment, then `variables`, then the `env` of the test file. */
@@ -98,7 +101,7 @@ export class Launcher {
   }
 
   /** The exit has the last lines of the output. */
-  start(owner: string, spec: ProcessSpec, onLine?: (text: string) => void): Promise<Exit> {
+  start(owner: string, spec: IsolatedSpec, onLine?: (text: string) => void): Promise<Exit> {
     const { activity, running } = this;
     activity.throwIfClosed();
     const [stdout, both]: [string[], string[]] = [[], []];
@@ -109,7 +112,7 @@ export class Launcher {
       activity.notify(owner);
     };
     return new Promise((onExit) => {
-      const program = this.host.start(spec, {
+      const program = this.host.start(this.isolation.confine(owner, spec), {
         line: (text) => collect(text, stdout, both),
         log: (text) => collect(text, both),
         ended: (reason) => {
@@ -126,13 +129,14 @@ export class Launcher {
   }
 
   /** Runs a step of the preparation, which must succeed. `what` is the subject of the error message. */
-  async prepare(what: string, spec: ProcessSpec, nextStep: string): Promise<void> {
+  async prepare(what: string, spec: IsolatedSpec, nextStep: string): Promise<void> {
     const exit = await this.activity.limit(what, this.start(what, spec));
     if (!exit.isSuccess) failOnExit(what, exit, nextStep);
   }
 
   close(): void {
     for (const program of this.running) program.kill();
+    this.isolation.close();
   }
 }
 

@@ -1,10 +1,12 @@
 /** The stores of service tests, by their key in the test file. A server and its codec load only when a test uses them. */
 import type { StoreTraits } from '../../../kernel/testbed.ts';
+import type { StoreAddress } from '../host/isolation/advice.ts';
 import type { Store, StoreContext } from './store.ts';
 
 interface StoreDefinition extends StoreTraits {
   /** The description of the key in the test file. */
   readonly description: string;
+  readonly address: StoreAddress;
   readonly start: (context: StoreContext) => Promise<Store>;
 }
 
@@ -12,6 +14,7 @@ const DEFINITIONS = {
   postgres: {
     description: 'A .sql file, a migration command, or true for an empty database.',
     urlVariable: 'DATABASE_URL',
+    address: { pattern: /postgres|pgsql|:5432$/i, prefix: 'PG' },
     isSql: true,
     canEvict: false,
     views: {},
@@ -20,6 +23,7 @@ const DEFINITIONS = {
   mysql: {
     description: 'The same for MariaDB, instead of postgres.',
     urlVariable: 'DATABASE_URL',
+    address: { pattern: /mysql|maria|:3306$/i, prefix: 'MYSQL_' },
     isSql: true,
     canEvict: false,
     views: {},
@@ -28,6 +32,7 @@ const DEFINITIONS = {
   redis: {
     description: 'Starts Redis or Valkey.',
     urlVariable: 'REDIS_URL',
+    address: { pattern: /redis|valkey|:6379$/i, prefix: 'REDIS_' },
     isSql: false,
     canEvict: true,
     views: {

@@ -10,6 +10,7 @@ import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
 import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
 import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../../src/kernel/testbed.ts';
 import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../../src/runtime/services/stores/catalog.ts';
+import { isolationOf } from './isolation.ts';
 import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
 import { storeSpecsOf } from './store-specs.ts';
 
@@ -47,6 +48,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
       stores,
       stubs: stubsOf(file),
       timeoutMs: 1_000 * file.timeout_seconds,
+      isolation: isolationOf(file),
     },
     processes,
     workers: workers.map(([name]) => name),
@@ -55,7 +57,6 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     checks,
     retry: file.retry,
     pauseMs: 1_000 * file.pause_seconds,
-    externalPorts: file.external_ports,
   };
   validate(plan, file);
   return plan;

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import type { Json } from '../../../../src/kernel/canonical-json.ts';
 import { STORE_NAMES, STORES, type StoreName } from '../../../../src/runtime/services/stores/catalog.ts';
 import { SECONDS_MAX, testRequestSchema } from '../../schema.ts';
+import { isolationFields } from './isolation.ts';
 
 export const ACTIONS_MAX = 6;
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
@@ -108,10 +109,7 @@ export const serviceFileSchema = z.strictObject({
     .max(SECONDS_MAX)
     .default(120)
     .describe('The real time that a migration, a check or a busy process may take.'),
-  external_ports: z
-    .array(z.int().min(1).max(65_535))
-    .default([])
-    .describe('Ports that the service may reach without a proxy.'),
+  ...isolationFields,
 });
 
 export type ServiceFile = z.output<typeof serviceFileSchema>;

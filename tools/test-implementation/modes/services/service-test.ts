@@ -15,6 +15,7 @@ import { rejectUnsupportedFaults, requestedFaults } from '../../driver-support.t
 import type { TestContext } from '../../real-test.ts';
 import type { TestReport, TestRequest } from '../../schema.ts';
 import { hasArgument, rejectArguments } from '../test-mode.ts';
+import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
 import { EXAMPLE, loadPlan } from './load-plan.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
 import { reportService } from './report.ts';
@@ -81,9 +82,20 @@ export async function runServiceTest(
         progress(Math.min(999, Math.round((900 * done) / planned)), 1_000, plural(done, 'schedule')),
     });
     return withNotes(
-      reportService({ plan, record, isSearch, stoppedBy, required: isSearch ? deviationsOf(named) : [] }, request),
-      notes,
+      reportService(
+        {
+          plan,
+          ...maskSecrets({ record, escapes: testbeds.escapes() }, testbeds),
+          isSearch,
+          stoppedBy,
+          required: isSearch ? deviationsOf(named) : [],
+        },
+        request,
+      ),
+      [...notes, ...isolationNotes(testbeds)],
     );
+  } catch (error) {
+    throw explainError(error, testbeds);
   } finally {
     cancelTimeout?.();
     signal.removeEventListener('abort', stop);

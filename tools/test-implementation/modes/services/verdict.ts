@@ -1,5 +1,9 @@
 /** The verdict of a service test. */
 import {
+  escapeRequirements,
+  findEscapeObstacle,
+} from '../../../../src/engines/harness/drivers/services/checks/escapes.ts';
+import {
   serviceRequirements,
   unusedServiceInput,
 } from '../../../../src/engines/harness/drivers/services/checks/requirements.ts';
@@ -7,6 +11,7 @@ import type { DeviationKind, ServiceRun } from '../../../../src/engines/harness/
 import type { SearchRecord } from '../../../../src/engines/harness/drivers/services/search/search-record.ts';
 import type { ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { formatList, plural } from '../../../../src/kernel/format.ts';
+import type { Escape } from '../../../../src/kernel/testbed.ts';
 import {
   holdsIfExercised,
   type Requirement,
@@ -20,6 +25,7 @@ import { describeCause, describeIncomplete } from './describe-run.ts';
 export interface ServiceResult {
   readonly plan: ServicePlan;
   readonly record: SearchRecord;
+  readonly escapes: readonly Escape[];
   readonly isSearch: boolean;
   /** The deviations of the faults that the caller named, each of which must take effect. */
   readonly required: readonly DeviationKind[];
@@ -46,6 +52,8 @@ export function serviceVerdict(result: ServiceResult): Verdict {
   const { failure, obstacle, schedules, planned, levels } = record;
   const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replace(' ', '_')}s`, count]);
   const exercised = { schedules, round_trips: record.roundTrips, ...Object.fromEntries(counts) };
+  const escaped = findEscapeObstacle(failure?.run.escapes ?? result.escapes);
+  if (escaped !== undefined) return unknown({ basis: 'observed', exercised, summary: escaped });
   if (failure !== undefined)
     return violated({
       summary: describeViolation(failure.run),
@@ -74,6 +82,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       : `No check failed in ${plural(schedules, 'run')} of the scenario${record.shown ? `, in which ${describeCause(record.shown)}` : ''}.`,
     requires: [
       ...serviceRequirements(plan, record, isSearch),
+      ...escapeRequirements(result.escapes),
       ...completeness(result),
       ...required.map((kind) => ({
         isMet: record.deviations.has(kind),

@@ -14,7 +14,6 @@ export interface ServicePlan {
   readonly retry: { readonly attempts: number; readonly statuses: readonly (number | '5xx')[] };
   readonly pauseMs: number;
   /** The ports that actors may reach without a proxy. */
-  readonly externalPorts: readonly number[];
 }
 
 export interface Action {

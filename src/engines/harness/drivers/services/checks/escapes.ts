@@ -28,7 +28,7 @@ function explain({ kind, process, target, peer, source, replacement, allowance }
     case 'connection':
       return {
         missing: `${process} tried to reach ${target}${source ? `, the address in ${source},` : ''} and was refused`,
-        remedy: `${replacement ? `add \`${replacement}\` to the test file` : 'make it use DATABASE_URL, REDIS_URL or the URL of a stub'}. If it works without that server, as with telemetry, add \`expected_refusals: [${JSON.stringify(target)}]\`. Only if the test may change that server, add \`${allowance}\``,
+        remedy: `${replacement ? `add \`${replacement}\` to the test file` : 'make it use the address of a store or stub from the environment, which no file may override'}. If it works without that server, as with telemetry, add \`expected_refusals: [${JSON.stringify(target)}]\`. Only if the test may change that server, add \`${allowance}\``,
       };
     case 'protected-file':
       return {

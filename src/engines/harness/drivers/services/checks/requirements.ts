@@ -14,9 +14,7 @@ const RESPONSE_LENGTH_MAX = 200;
 /** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
 export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): string | undefined {
   const exchanges = exchangesOf(run.events);
-  const escaped = findEscapeObstacle(
-    run.escapes.filter(({ target }) => !plan.externalPorts.some((port) => target.endsWith(`:${port}`))),
-  );
+  const escaped = findEscapeObstacle(run.escapes);
   if (demandsTls) return `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.`;
   if (escaped !== undefined) return escaped;
   if (run.violation?.when === 'never' && exchanges.some(({ role }) => role === 'round-trip')) return undefined;

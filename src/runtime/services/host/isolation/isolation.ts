@@ -1,0 +1,121 @@
+/** Runs each process of a testbed under the supervisor, and routes its system calls to the policies. */
+import { constants } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { ProcessSpec } from '../../../processes/start-process.ts';
+import type { Activity } from '../activity.ts';
+import { readProcLink } from '../proc-files.ts';
+import { parseAddress } from './addresses.ts';
+import { FilePolicy } from './file-policy.ts';
+import { NetworkPolicy } from './network-policy.ts';
+import type { IsolationSetup } from './setup.ts';
+import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
+import { ENV_FILE } from './variables.ts';
+
+/** Without these, common tools would cause a refusal in every test. */
+const NO_TELEMETRY = {
+  DO_NOT_TRACK: '1',
+  CHECKPOINT_DISABLE: '1',
+  NEXT_TELEMETRY_DISABLED: '1',
+  npm_config_update_notifier: 'false',
+};
+const WRITE_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT;
+
+export interface IsolatedSpec extends ProcessSpec {
+  /** Receives each path that the processes open, examine or execute, whether or not it exists. It slows them down. */
+  readonly onFile?: (path: string, isWrite: boolean) => void;
+}
+
+export class Isolation {
+  readonly isOn: boolean;
+  readonly files: FilePolicy;
+  private readonly network: NetworkPolicy;
+  private readonly setup: IsolationSetup;
+  private readonly spec: TestbedSpec;
+  private readonly activity: Activity;
+  private uninspectable: Escape[] = [];
+
+  constructor(setup: IsolationSetup, activity: Activity, isTestbedPort: (port: number) => boolean) {
+    this.isOn = setup.supervisor !== undefined;
+    this.files = new FilePolicy(setup);
+    this.network = new NetworkPolicy(setup, activity, isTestbedPort);
+    this.setup = setup;
+    this.spec = setup.spec;
+    this.activity = activity;
+  }
+
+  /** An HTTP proxy that is not listed would be refused, and would hide the host that the process wanted. */
+  environment(inherited: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+    const isUnlistedProxy = ([name, value = '']: [string, string | undefined]): boolean =>
+      this.isOn &&
+      /^(?:https?|all)_proxy$/i.test(name) &&
+      !this.network.isExternal(parseAddress(value.replace(/^.*(?:\/\/|@)|\/$/g, '')));
+    return {
+      ...NO_TELEMETRY,
+      ...Object.fromEntries(Object.entries(inherited).filter((entry) => !isUnlistedProxy(entry))),
+    };
+  }
+
+  /** A store runs in a private folder, so only its network is guarded. */
+  confine(owner: string, spec: IsolatedSpec): ProcessSpec {
+    const { supervisor } = this.setup;
+    if (supervisor === undefined) return spec;
+    const launch = { owner, isActor: this.spec.actors.includes(owner), env: spec.env };
+    const scope = spec.onFile ? 'trace' : spec.directory === this.spec.directory ? 'files' : 'network';
+    return {
+      ...spec,
+      command: [supervisor, scope, this.files.watchedNames, ...spec.command],
+      wrappers: 1,
+      onChannel: (channel) =>
+        serveSupervisor(this.activity.watch(channel, owner), async (call) => {
+          if (spec.onFile) reportFiles(call, spec.onFile);
+          return this.decide(call, launch);
+        }),
+    };
+  }
+
+  /** Kills the processes of an actor or store. A supervisor reaps its program first, and then exits. */
+  kill(owner: string): void {
+    for (const pid of this.activity.monitor.processesOf(owner))
+      this.activity.signal(pid, readProcLink(`${pid}/exe`) === this.setup.supervisor ? 'SIGPWR' : 'SIGKILL');
+  }
+
+  recorded(): Escape[] {
+    return [...this.uninspectable, ...this.network.escapes.values(), ...this.files.escapes.values()];
+  }
+
+  close(): void {
+    this.network.close();
+  }
+
+  private decide(call: SystemCall, launch: Launch): Decision | Promise<Decision> {
+    const { operation, thread, first } = call;
+    if (operation === 'examine') return 'proceed';
+    const caller = {
+      launch,
+      process: `${launch.owner} (${basename(readProcLink(`${thread}/exe`)) || 'unknown program'})`,
+    };
+    if (operation === 'connect' || operation === 'send') return this.network.decide(call, caller);
+    if (operation === 'uninspectable') {
+      this.uninspectable = [{ kind: operation, process: caller.process, target: launch.owner }];
+      return { error: 'EPERM' };
+    }
+    if (ENV_FILE.test(first.toString())) this.setup.envFiles.add(absolutePath(first));
+    return this.files.decide(call, caller);
+  }
+}
+
+function reportFiles(
+  { operation, thread, number, first, second }: SystemCall,
+  onFile: NonNullable<IsolatedSpec['onFile']>,
+): void {
+  const program = readProcLink(`${thread}/exe`);
+  if (program !== '') onFile(program, false);
+  if (operation === 'connect' || operation === 'send') return;
+  const isWrite = operation === 'open' ? (number & WRITE_FLAGS) !== 0 : operation !== 'examine';
+  for (const path of [first, second]) if (path.length > 0) onFile(absolutePath(path), isWrite);
+}
+
+function absolutePath(path: Buffer): string {
+  return resolve(path.toString().replace(/^\/proc\/(\d+\/(?:cwd|fd\/\d+))/, (_, link: string) => readProcLink(link)));
+}
