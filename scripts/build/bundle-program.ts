@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 import { bundlePageScript } from '../codegen/page-script.ts';
+import { inlineWasm } from './inline-wasm.ts';
 import { keepZod } from './keep-zod.ts';
 import { lazyModules } from './lazy-modules.ts';
 import { LIBRARY_ENTRIES, libraryFiles } from './library-files.ts';
@@ -51,9 +52,16 @@ export async function bundleProgram(root: string, registry: ToolRegistry, folder
     splitting: true,
     chunkNames: 'lib/[name]-[hash]',
     external: OPTIONAL_PACKAGES,
-    // The CommonJS build uses dynamic `require` calls that a bundler cannot resolve.
-    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
-    plugins: [keepZod, lazyModules, lightValidator, precomputedSchemas(registry), precomputedTools(registry)],
+    // The CommonJS builds use dynamic `require` calls, or lose their named exports in a chunk.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js', 'libpg-query': 'libpg-query/wasm/index.js' },
+    plugins: [
+      inlineWasm,
+      keepZod,
+      lazyModules,
+      lightValidator,
+      precomputedSchemas(registry),
+      precomputedTools(registry),
+    ],
     write: false,
     metafile: true,
   });

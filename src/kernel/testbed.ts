@@ -70,7 +70,7 @@ export interface CannedResponse {
 }
 
 /**
- * `defer-commit` needs `canDeferCommit`: the statement executes, and its commit is held as the next round trip.
+ * `defer-commit` needs `canDeferCommit`: the statement executes, and unless it fails, its commit is held next.
  * `error-after-effect` needs `isStubCall`: the call executes, and the caller gets a gateway error.
  */
 export type Fate = 'deliver' | 'lose-request' | 'lose-response' | 'error' | 'defer-commit' | 'error-after-effect';
@@ -107,7 +107,7 @@ export interface Reply {
 
 export type OnReply = (reply: Reply) => void;
 
-/** A request that a proxy holds. */
+/** A request, or an unsolicited message of a server, that a proxy holds. */
 export interface RoundTrip extends Statement {
   readonly actor: string;
   /** The name of a store or a stub. */
@@ -126,6 +126,14 @@ export interface Deadline {
   readonly owner: string;
   /** Zero if the timer is due, but its actor was suspended. */
   readonly remainingMs: number;
+}
+
+/** The error of a request that a proxy forwarded at once, such as the preparation of a statement. */
+export interface UnheldError {
+  readonly actor: string;
+  readonly target: string;
+  readonly text: string;
+  readonly reply: string;
 }
 
 export interface HttpRequest {
@@ -214,6 +222,8 @@ export interface Testbed {
   settle(): Promise<void>;
   /** The same object stands for a round trip until it is released. */
   held(): readonly RoundTrip[];
+  /** Returns the errors since the last call. */
+  takeUnheldErrors(): readonly UnheldError[];
   /** Whether a store has not answered a released request of the actor. */
   isBlocked(actor: string): boolean;
   /** An outage closes the store's connections, drops their held requests, and resets new connections. */

@@ -23,8 +23,9 @@ import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { LOOPBACK } from './proxy/link.ts';
+import type { Protocol } from './proxy/protocol.ts';
 import { Proxies } from './proxy/proxies.ts';
-import { requireVirtualTime } from './stores/store.ts';
+import { requireVirtualTime, type Store } from './stores/store.ts';
 import { StoreSet } from './stores/store-set.ts';
 
 const LOG_LINES_MAX = 1_000;
@@ -61,7 +62,7 @@ export class ProcessTestbed implements Testbed {
       (port) => this.proxies.ports.has(port) || this.stores.all.some((store) => store.port === port),
     );
     this.launcher = new Launcher(host, spec, this.activity, this.isolation);
-    this.proxies = new Proxies(this.activity);
+    this.proxies = new Proxies(this.activity, () => this.wallMs());
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
     this.time = new TimeController(this.clock, this.activity, this.proxies, spec.actors, () => this.stores.all);
     this.stores = new StoreSet({
@@ -74,7 +75,10 @@ export class ProcessTestbed implements Testbed {
   async open(): Promise<void> {
     const { spec } = this;
     await this.stores.start();
-    for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor));
+    const codecs = new Map<Store, () => Protocol>();
+    for (const store of this.stores.all)
+      if (spec.stores[store.name]?.isExposed) codecs.set(store, await store.loadCodec());
+    for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor, codecs));
     const [first] = this.endpoints.values();
     this.directVariables = Object.assign(
       {},
@@ -172,6 +176,10 @@ export class ProcessTestbed implements Testbed {
     return this.proxies.held();
   }
 
+  takeUnheldErrors(): ReturnType<Testbed['takeUnheldErrors']> {
+    return this.proxies.errors.splice(0);
+  }
+
   isBlocked(actor: string): boolean {
     return [...this.proxies.links].some(({ options, unanswered }) => options.actor === actor && unanswered);
   }
@@ -246,7 +254,7 @@ export class ProcessTestbed implements Testbed {
     this.clock.close();
   }
 
-  private async openEndpoint(actor: string): Promise<Endpoint> {
+  private async openEndpoint(actor: string, codecs: ReadonlyMap<Store, () => Protocol>): Promise<Endpoint> {
     const { proxies, spec } = this;
     const port = await freePort();
     const variables: Record<string, string> = {
@@ -254,11 +262,8 @@ export class ProcessTestbed implements Testbed {
       PORT: String(port),
       SERVICE_URL: `http://${LOOPBACK}:${port}`,
     };
-    for (const store of this.stores.all.filter(({ name }) => spec.stores[name]?.isExposed))
-      Object.assign(
-        variables,
-        store.variables(await proxies.openProxy(actor, store.name, store.port, () => store.createProtocol())),
-      );
+    for (const [store, createProtocol] of codecs)
+      Object.assign(variables, store.variables(await proxies.openProxy(actor, store.name, store.port, createProtocol)));
     for (const [name, stub] of Object.entries(spec.stubs))
       variables[`${name.toUpperCase().replaceAll('-', '_')}_URL`] =
         `http://${LOOPBACK}:${await proxies.openStub(actor, name, stub)}`;

@@ -1,51 +1,43 @@
-/** One proxied connection from an actor to a store. It holds each statement, and forwards the rest of the protocol. */
+/**
+ * One proxied connection from an actor to a store. It holds the requests and server messages to which the codec gives a
+ * statement, and forwards the rest of the protocol.
+ */
 import { connect, type Socket } from 'node:net';
-import type { Fate, OnReply, RoundTrip, Statement } from '../../../kernel/testbed.ts';
+import { invariant } from '../../../kernel/invariant.ts';
+import type { Fate, OnReply, Reply, RoundTrip, Statement, UnheldError } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
+import type { DeferredCommit, Protocol, Request, Result, ServerMessage } from './protocol.ts';
+import { joinStatements, NO_ACCESS, withWritesOf } from './statements.ts';
 
 export const LOOPBACK = '127.0.0.1';
 const TLS_HANDSHAKE = Buffer.of(0x16, 0x03);
+const IMPLICIT_COMMIT: Statement = {
+  template: 'implicit commit',
+  text: 'implicit commit',
+  isRead: false,
+  canFail: false,
+  isCommit: true,
+  ...NO_ACCESS,
+};
+const DELIVERED: Reply = {
+  text: '',
+  isTransient: false,
+  isError: false,
+  isDeadlock: false,
+  hasEffect: true,
+  isInTransaction: false,
+};
 
-export interface Request {
-  readonly bytes: Buffer;
-  /** The number of replies that end it. */
-  readonly replies: number;
-  /** Absent if the request cannot affect other actors, and is forwarded at once. */
-  readonly statement?: Statement | undefined;
-  /** The request blocks without a timeout, so its sender does not expect an empty reply. */
-  readonly waitsForever?: boolean;
-}
-
-export interface ServerMessage {
-  readonly length: number;
-  /** A summary, present if the message ends a reply. */
-  readonly reply?: string | undefined;
-  /** The message must reach the client even if the reply is lost. */
-  readonly isPrompt?: boolean;
-  readonly isEmpty?: boolean;
-}
-
-/** The state of a wire protocol on one connection. The readers return undefined until they have enough bytes. */
-export interface Protocol {
-  readRequest(bytes: Buffer): Request | undefined;
-  readMessage(bytes: Buffer): ServerMessage | undefined;
-  /** Joins the first queued requests into one round trip. */
-  batch?(queue: readonly Request[]): { readonly request: Request; readonly count: number };
-  /** Returns a request that makes the server answer with a transient error. */
-  failing(request: Request): Buffer;
-  /** The server process of the connection. */
-  readonly backend?: number | undefined;
-  readonly isInTransaction?: boolean;
-  readonly hasTableLocks?: boolean;
-  /** The client asked for TLS, and has not continued without it. */
-  readonly wantsTls?: boolean;
+interface Queued extends Request {
+  /** Replaces the messages of the reply. */
+  readonly rewrite?: (messages: readonly Buffer[]) => readonly Buffer[];
 }
 
 interface Forwarded {
-  readonly request: Request;
-  readonly replies: string[];
-  readonly isLost?: boolean;
-  readonly onReply?: OnReply;
+  readonly request: Queued;
+  /** If present, it collects the messages of the reply instead of the client. */
+  readonly withheld?: Buffer[] | undefined;
+  readonly onResult?: (result: Result) => void;
 }
 
 interface LinkOptions {
@@ -55,6 +47,7 @@ interface LinkOptions {
   readonly port: number;
   readonly protocol: Protocol;
   readonly activity: Activity;
+  readonly onError: (error: UnheldError) => void;
   readonly onClose: (wantedTls: boolean) => void;
 }
 
@@ -68,9 +61,13 @@ export class Link {
   private readonly server: Socket;
   private fromClient: Buffer = Buffer.alloc(0);
   private fromServer: Buffer = Buffer.alloc(0);
-  private readonly queue: Request[] = [];
+  /** Messages for the client, which are sent in one write. */
+  private output: Buffer[] = [];
+  private readonly queue: Queued[] = [];
   private readonly forwarded: Forwarded[] = [];
-  private head: RoundTrip | undefined;
+  private heldRequest: RoundTrip | undefined;
+  private heldMessage: RoundTrip | undefined;
+  private transaction: { readonly statements: Statement[]; hasEffect: boolean } = { statements: [], hasEffect: false };
 
   constructor(client: Socket, options: LinkOptions) {
     const { activity, port, target } = options;
@@ -82,7 +79,10 @@ export class Link {
       activity.incomplete.delete(this);
       this.forwardUnheld();
     });
-    this.server.on('data', (bytes: Buffer) => this.onServerData(bytes));
+    this.server.on('data', (bytes: Buffer) => {
+      this.fromServer = append(this.fromServer, bytes);
+      this.readMessages();
+    });
     this.server.on('close', () => this.cut());
   }
 
@@ -91,19 +91,10 @@ export class Link {
     return this.forwarded[0]?.request;
   }
 
-  held(): RoundTrip | undefined {
-    const [first] = this.queue;
-    if (first === undefined || this.forwarded.length > 0) return undefined;
-    if (this.head !== undefined) return this.head;
-    const { actor, target, connection, protocol } = this.options;
-    const { request, count } = protocol.batch?.(this.queue) ?? { request: first, count: 1 };
-    const release: RoundTrip['release'] = (fate, onReply) => {
-      this.head = undefined;
-      this.queue.splice(0, count);
-      this.release(request, fate, onReply);
-    };
-    this.head = request.statement && { ...request.statement, actor, target, connection, release };
-    return this.head;
+  /** At most one round trip per direction. */
+  held(): RoundTrip[] {
+    this.heldRequest ??= this.holdRequest();
+    return [this.heldMessage, this.heldRequest].filter((each) => each !== undefined);
   }
 
   cut(wantedTls = this.options.protocol.wantsTls === true): void {
@@ -112,28 +103,109 @@ export class Link {
     this.options.onClose(wantedTls);
   }
 
-  private release(request: Request, fate: Fate, onReply: OnReply): void {
-    if (fate === 'lose-request') {
-      this.cut();
-      return;
-    }
-    const sent = fate === 'error' ? { bytes: this.options.protocol.failing(request), replies: 1 } : request;
-    this.forward({ request: sent, replies: [], isLost: fate === 'lose-response', onReply });
-    this.forwardUnheld();
+  /** No request is in flight at this point, so the codec knows the state of the transaction. */
+  private holdRequest(): RoundTrip | undefined {
+    const [first] = this.queue;
+    if (first?.statement === undefined || this.forwarded.length > 0) return undefined;
+    const { protocol } = this.options;
+    const requests = this.queue.slice(0, protocol.batchSize?.(this.queue) ?? 1);
+    const own =
+      requests.length === 1 ? first.statement : joinStatements(requests.flatMap((each) => each.statement ?? []));
+    const statement = first.endsTransaction ? withWritesOf(this.transaction.statements, own) : own;
+    const deferred = protocol.deferCommit?.(first);
+    return this.roundTrip(deferred ? { ...statement, canDeferCommit: true } : statement, (fate, onReply) => {
+      this.heldRequest = undefined;
+      this.queue.splice(0, requests.length);
+      if (fate === 'lose-request') return this.cut();
+      this.transaction.statements.push(own);
+      // Without a reply, the effect is unknown.
+      this.transaction.hasEffect ||= !first.expectsReply && !own.isRead;
+      const onResults = (results: readonly Result[]): void =>
+        onReply(this.replyOf(fate === 'error' ? { ...own, canFail: false } : own, results));
+      if (fate === 'defer-commit') {
+        invariant(deferred !== undefined, 'only a statement with canDeferCommit is deferred');
+        this.executeUncommitted(deferred, onResults);
+      } else this.execute(fate === 'error' ? [protocol.failing] : requests, fate === 'lose-response', onResults);
+      return this.forwardUnheld();
+    });
   }
 
-  private forward(entry: Forwarded): void {
-    this.server.write(entry.request.bytes);
-    if (entry.request.replies > 0) this.forwarded.push(entry);
+  private roundTrip(statement: Statement, release: (fate: Fate, onReply: OnReply) => void): RoundTrip {
+    const { actor, target, connection } = this.options;
+    return { ...statement, actor, target, connection, release };
+  }
+
+  private execute(requests: readonly Queued[], isLost: boolean, onResults: (results: readonly Result[]) => void): void {
+    const results: Result[] = [];
+    const expected = requests.filter(({ expectsReply }) => expectsReply).length;
+    const rewrite = requests[0]?.rewrite;
+    const withheld = isLost || rewrite ? [] : undefined;
+    const onResult = (result: Result): void => {
+      if (results.push(result) < expected) return;
+      onResults(results);
+      if (isLost) this.cut();
+      else if (rewrite && withheld) this.output.push(Buffer.concat(rewrite(withheld)));
+    };
+    this.forward(requests.map((request) => ({ request, withheld, onResult })));
+  }
+
+  /** A failed statement has nothing to commit, so its transaction ends at once. */
+  private executeUncommitted(deferred: DeferredCommit, onResults: (results: readonly Result[]) => void): void {
+    const { begin, execute } = deferred;
+    const executed: Buffer[] = [];
+    this.queue.unshift({
+      ...deferred.commit,
+      statement: IMPLICIT_COMMIT,
+      endsTransaction: true,
+      rewrite: (committed) => deferred.merge(executed, committed),
+    });
+    const onResult = (result: Result): void => {
+      if (result.isError) this.execute(this.queue.splice(0, 1), false, () => onResults([result]));
+      else onResults([result]);
+      this.forwardUnheld();
+    };
+    this.forward([
+      ...(begin ? [{ request: begin, withheld: [] }] : []),
+      { request: execute, withheld: executed, onResult },
+    ]);
+  }
+
+  private replyOf({ canFail, isRead, isCommit }: Statement, results: readonly Result[]): Reply {
+    const { isInTransaction } = this.options.protocol;
+    const isError = results.some((result) => result.isError);
+    const commitsEffect = isCommit === true && !isError && this.transaction.hasEffect;
+    return {
+      text: results
+        .map(({ text }) => text)
+        .filter(Boolean)
+        .join('; '),
+      // A view may call a function that writes, so in SQL only an open transaction counts.
+      isTransient: canFail && (isInTransaction ?? isRead),
+      isError,
+      isDeadlock: results.some(({ isDeadlock }) => isDeadlock),
+      hasEffect: commitsEffect || results.some(({ hasEffect }) => hasEffect),
+      isInTransaction: isInTransaction === true,
+    };
+  }
+
+  /** One write keeps a pipeline together. */
+  private forward(entries: readonly Forwarded[]): void {
+    this.server.write(Buffer.concat(entries.map(({ request }) => request.bytes)));
+    for (const entry of entries) if (entry.request.expectsReply) this.forwarded.push(entry);
   }
 
   /** A request that was sent before the client closed its connection still reaches the server. */
   private forwardUnheld(): void {
-    for (let [request] = this.queue; request !== undefined && request.statement === undefined; [request] = this.queue) {
-      this.queue.shift();
-      this.forward({ request, replies: [] });
-    }
+    const firstHeld = this.queue.findIndex(({ statement }) => statement !== undefined);
+    const unheld = this.queue.splice(0, firstHeld < 0 ? this.queue.length : firstHeld);
+    if (unheld.length > 0)
+      this.forward(unheld.map((request) => ({ request, onResult: (result) => this.reportError(request, result) })));
     if (this.client.destroyed && this.queue.length === 0) this.server.end();
+  }
+
+  private reportError({ description }: Request, { isError, text }: Result): void {
+    const { actor, target, onError } = this.options;
+    if (isError && description) onError({ actor, target, text: description, reply: text });
   }
 
   private onClientData(bytes: Buffer): void {
@@ -142,12 +214,10 @@ export class Link {
       this.cut(true);
       return;
     }
-    this.fromClient = Buffer.concat([this.fromClient, bytes]);
-    for (
-      let request = protocol.readRequest(this.fromClient);
-      request;
-      request = protocol.readRequest(this.fromClient)
-    ) {
+    this.fromClient = append(this.fromClient, bytes);
+    while (this.fromClient.length > 0) {
+      const request = protocol.readRequest(this.fromClient);
+      if (request === undefined) break;
       this.queue.push(request);
       this.fromClient = this.fromClient.subarray(request.bytes.length);
     }
@@ -156,46 +226,47 @@ export class Link {
     this.forwardUnheld();
   }
 
-  private onServerData(bytes: Buffer): void {
-    const { protocol } = this.options;
-    this.fromServer = Buffer.concat([this.fromServer, bytes]);
-    this.client.cork();
-    for (
-      let message = protocol.readMessage(this.fromServer);
-      message;
-      message = protocol.readMessage(this.fromServer)
-    ) {
-      if (this.receive(message) && this.client.writable) this.client.write(this.fromServer.subarray(0, message.length));
+  private readMessages(): void {
+    while (this.fromServer.length > 0 && this.heldMessage === undefined) {
+      const message = this.options.protocol.readMessage(this.fromServer, this.unanswered);
+      if (message === undefined) break;
+      const bytes = this.fromServer.subarray(0, message.length);
       this.fromServer = this.fromServer.subarray(message.length);
+      if (message.statement === undefined) this.receive(message, bytes);
+      else this.holdMessage(message.statement, bytes);
     }
-    this.client.uncork();
+    if (this.output.length > 0 && this.client.writable) this.client.write(Buffer.concat(this.output));
+    this.output = [];
   }
 
-  /** Returns whether the client gets the message. */
-  private receive({ reply, isPrompt, isEmpty }: ServerMessage): boolean {
-    const [entry] = this.forwarded;
-    if (entry === undefined || isPrompt) return true;
-    if (reply !== undefined) entry.replies.push(reply);
-    if (entry.replies.length < entry.request.replies) return !entry.isLost;
-    this.forwarded.shift();
-    if (isEmpty && entry.request.waitsForever) {
-      // quorate unblocked the request between two schedules.
-      this.queue.unshift(entry.request);
-      return false;
-    }
-    const { canFail, isRead } = entry.request.statement ?? {};
-    // A SELECT may call a function that writes, so in SQL only an open transaction counts.
-    const isTransient = canFail && (this.options.protocol.isInTransaction ?? isRead);
-    const text = entry.replies.filter((each) => each !== '').join('; ');
-    entry.onReply?.({
-      text,
-      isTransient: isTransient === true,
-      isError: text.startsWith('ERR'),
-      isDeadlock: /^ERROR: deadlock/i.test(text),
-      hasEffect: !isRead,
-      isInTransaction: this.options.protocol.isInTransaction === true,
+  /** TCP loses a message only together with its connection. */
+  private holdMessage(statement: Statement, bytes: Buffer): void {
+    this.heldMessage = this.roundTrip(statement, (fate, onReply) => {
+      this.heldMessage = undefined;
+      if (fate !== 'lose-request') onReply(DELIVERED);
+      if (fate !== 'deliver') return this.cut();
+      this.output.push(bytes);
+      return this.readMessages();
     });
-    if (entry.isLost) this.cut();
-    return !entry.isLost;
   }
+
+  private receive({ result, isPrompt }: ServerMessage, bytes: Buffer): void {
+    const entry = isPrompt ? undefined : this.forwarded[0];
+    if (result?.isEmpty && entry?.request.waitsForever) {
+      // quorate unblocked the request between two schedules.
+      this.forwarded.shift();
+      this.queue.unshift(entry.request);
+      return;
+    }
+    (entry?.withheld ?? this.output).push(bytes);
+    if (entry === undefined || result === undefined) return;
+    this.forwarded.shift();
+    entry.onResult?.(result);
+    if (this.options.protocol.isInTransaction) this.transaction.hasEffect ||= result.hasEffect;
+    else this.transaction = { statements: [], hasEffect: false };
+  }
+}
+
+function append(buffered: Buffer, bytes: Buffer): Buffer {
+  return buffered.length === 0 ? bytes : Buffer.concat([buffered, bytes]);
 }

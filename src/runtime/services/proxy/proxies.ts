@@ -1,31 +1,29 @@
 /** The listening sockets of a testbed. Each actor has its own port per store and stub, so the port identifies the sender. */
 import { once } from 'node:events';
-import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import type { HttpRequest, RoundTrip, StubSpec } from '../../../kernel/testbed.ts';
+import type { RoundTrip, StubSpec, UnheldError } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
-import { StubLog, type StubResponse } from '../stubs/stub-log.ts';
-import { isTlsHandshake, Link, LOOPBACK, type Protocol } from './link.ts';
+import { StubLog } from '../stubs/stub-log.ts';
+import { createStubServer } from '../stubs/stub-server.ts';
+import { isTlsHandshake, Link, LOOPBACK } from './link.ts';
 import { Outages } from './outages.ts';
-
-const UNAVAILABLE: StubResponse = {
-  status: 503,
-  headers: { 'content-type': 'application/json' },
-  body: '{"error":"injected by quorate"}',
-};
+import type { Protocol } from './protocol.ts';
 
 export class Proxies {
   readonly links = new Set<Link>();
-  readonly stubLog = new StubLog();
+  readonly stubLog: StubLog;
+  readonly errors: UnheldError[] = [];
   readonly ports = new Set<number>();
   readonly outages = new Outages();
   demandsTls = false;
   private connections = 0;
+  private readonly connectionIds = new WeakMap<Socket, number>();
   private readonly servers: Server[] = [];
   private readonly stubCalls = new Set<RoundTrip>();
   private readonly activity: Activity;
 
-  constructor(activity: Activity) {
+  constructor(activity: Activity, wallMs: () => number) {
+    this.stubLog = new StubLog(wallMs);
     this.activity = activity;
   }
 
@@ -39,10 +37,11 @@ export class Proxies {
       const link = new Link(client, {
         actor,
         target,
-        connection: ++this.connections,
+        connection: this.connectionOf(client),
         port,
         protocol: createProtocol(),
         activity: this.activity,
+        onError: (error) => this.errors.push(error),
         onClose,
       });
       this.links.add(link);
@@ -52,19 +51,16 @@ export class Proxies {
     );
   }
 
-  /** Returns the port. The server has no timeouts, because they would run in real time. */
+  /** Returns the port. */
   openStub(actor: string, stub: string, spec: StubSpec): Promise<number> {
-    const { incomplete } = this.activity;
-    const server = createHttpServer(
-      { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: 0 },
-      (message, response) => {
-        const chunks: Buffer[] = [];
-        incomplete.add(message);
-        message.on('data', (chunk: Buffer) => chunks.push(chunk));
-        message.on('close', () => incomplete.delete(message));
-        message.on('end', () => this.holdCall(actor, stub, spec, requestOf(message, chunks), response));
-      },
-    );
+    const server = createStubServer({
+      actor,
+      stub,
+      activity: this.activity,
+      held: this.stubCalls,
+      connectionOf: (socket) => this.connectionOf(socket),
+      answer: (request) => this.stubLog.answer(stub, spec, actor, request),
+    });
     server.on('connection', (socket) =>
       this.activity.watch(socket, actor).once('data', (bytes: Buffer) => {
         this.demandsTls ||= isTlsHandshake(bytes);
@@ -74,7 +70,7 @@ export class Proxies {
   }
 
   held(): RoundTrip[] {
-    return [...[...this.links].flatMap((link) => link.held() ?? []), ...this.stubCalls];
+    return [...[...this.links].flatMap((link) => link.held()), ...this.stubCalls];
   }
 
   /** Closes the actor's connections, and drops its held requests. */
@@ -95,37 +91,10 @@ export class Proxies {
     for (const server of this.servers) server.close();
   }
 
-  private holdCall(actor: string, stub: string, spec: StubSpec, request: HttpRequest, response: ServerResponse): void {
-    const { method, path, headers, body } = request;
-    const key = headers['idempotency-key'];
-    const call: RoundTrip = {
-      actor,
-      target: stub,
-      connection: ++this.connections,
-      template: `${method} ${path.replace(/\?.*/, '')}`,
-      text: [method, path, key && `(key ${key})`, body].filter(Boolean).join(' '),
-      isRead: method === 'GET',
-      isStubCall: true,
-      canFail: true,
-      release: (fate, onReply) => {
-        this.stubCalls.delete(call);
-        if (fate === 'lose-request') return void response.destroy();
-        const answer = fate === 'error' ? UNAVAILABLE : this.stubLog.answer(stub, spec, actor, request);
-        onReply({
-          text: `${answer.status} ${answer.body}`,
-          isTransient: false,
-          isError: answer.status >= 400,
-          isDeadlock: false,
-          hasEffect: fate !== 'error',
-          isInTransaction: false,
-        });
-        if (fate === 'lose-response') return void response.destroy();
-        response.statusCode = answer.status;
-        for (const [name, value] of Object.entries(answer.headers)) response.setHeader(name, value);
-        response.end(answer.body);
-      },
-    };
-    this.stubCalls.add(call);
+  private connectionOf(socket: Socket): number {
+    const id = this.connectionIds.get(socket) ?? ++this.connections;
+    this.connectionIds.set(socket, id);
+    return id;
   }
 
   private async listen(server: Server): Promise<number> {
@@ -136,13 +105,4 @@ export class Proxies {
     this.ports.add(port);
     return port;
   }
-}
-
-function requestOf({ method = '', url = '', headers }: IncomingMessage, chunks: readonly Buffer[]): HttpRequest {
-  return {
-    method,
-    path: url,
-    headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, String(value)])),
-    body: Buffer.concat(chunks).toString(),
-  };
 }

@@ -1,40 +1,148 @@
 /** Classifies the SQL of a round trip. SQL that no rule recognizes is held, which costs schedules but hides no bug. */
 import type { Statement } from '../../../kernel/testbed.ts';
+import type { Request } from '../proxy/protocol.ts';
+import { type Access, joinAccess, NO_ACCESS } from '../proxy/statements.ts';
 
 export interface Execution {
   readonly sql: string;
   readonly values: readonly string[];
 }
 
+/** What a dialect's parser found in one SQL text. */
+export interface Analysis extends Access {
+  /** `counted` means that the SQL had no effect if its reply counts no rows. */
+  readonly effect: 'none' | 'counted' | 'possible';
+  /** False if the SQL only reads, locks or notifies. */
+  readonly mayModifyRows: boolean;
+}
+
+export interface SqlRequest extends Request {
+  readonly effect?: Analysis['effect'];
+  readonly mayModifyRows?: boolean;
+  /** The number of commands, present if all are queries or DML, which behave the same in a transaction block. */
+  readonly dmlCommands?: number | undefined;
+}
+
+interface Classification extends Analysis {
+  readonly commands: readonly string[];
+  /** The commands that can affect other sessions. */
+  readonly held: readonly string[];
+  readonly text: string;
+}
+
 /** The number of rows in the summary of a reply. */
 export const ROWS_SHOWN = 3;
+export const UNKNOWN: Analysis = { effect: 'possible', mayModifyRows: true };
+/** All advisory locks share one name, because their keys are often expressions. */
+export const ADVISORY_LOCKS = 'advisory locks';
 
+const NO_EFFECT: Analysis = { ...NO_ACCESS, effect: 'none', mayModifyRows: false };
+const CACHE_SIZE_MAX = 2_000;
+/** Longer SQL is bulk data, which is neither parsed nor cached. */
+const SQL_LENGTH_MAX = 50_000;
 const LITERAL_OR_COMMENT = /'[^']*'(?:'[^']*')*|--.*|\/\*[\s\S]*?\*\//g;
 const SESSION_COMMAND =
-  /^(?:begin|start transaction|set|reset|show|listen|unlisten|savepoint|release|deallocate|use)\b|^select @@/i;
+  /^(?:begin|start transaction|set|reset|show|unlisten|savepoint|release|deallocate|use)\b|^select @@/i;
 const PING =
   /^select (?:[\d?+ ]+|(?:pg_catalog\.)?(?:version|database|current_schema|current_database|current_setting|set_config)\([^()]*\))(?: as \S+)?$/i;
 const CATALOG_QUERY =
   /^(?:select|with)\b.*\b(?:from|join) (?:information_schema\.|(?:pg_catalog\.)?pg_(?:type|class|namespace|attribute|range|enum|settings)\b)/i;
 const TRANSACTION_END = /^(?:commit|end|rollback|abort)\b/i;
+const COMMIT = /^(?:commit|end)(?: work| transaction)?(?: and .*)?$/i;
+const ROLLBACK = /^(?:rollback|abort)\b(?! prepared)/i;
+const LISTEN = /^listen\b/i;
+export const DML = /^[( ]*(?:select|insert|update|delete|merge|replace|with)\b/i;
 
-/** Returns undefined for SQL that only concerns its own session, such as what drivers send on a new connection. */
-export function sqlStatement(executions: readonly Execution[]): Statement | undefined {
-  const commands = executions
-    .flatMap(({ sql }) => sql.replace(LITERAL_OR_COMMENT, (match) => (match.startsWith("'") ? '?' : ' ')).split(';'))
-    .map(collapse)
-    .filter((sql) => sql !== '' && ![SESSION_COMMAND, PING, CATALOG_QUERY].some((pattern) => pattern.test(sql)));
-  if (commands.length === 0) return undefined;
-  return {
-    template: commands.join('; '),
-    text: executions
-      .map(({ sql, values }) => collapse(values.length > 0 ? `${sql} [${values.join(', ')}]` : sql))
-      .join('; '),
-    isRead: commands.every((sql) => /^(?:select|rollback)\b/i.test(sql)),
-    canFail: !commands.some((sql) => TRANSACTION_END.test(sql)),
-  };
+/** The connections of one store share a classifier, which memoizes by SQL text and parses once per template. */
+export class SqlClassifier {
+  private readonly analyze: (sql: string) => Analysis;
+  private readonly byText = new Map<string, Classification>();
+  private readonly byTemplate = new Map<string, Analysis>();
+
+  /** `analyze` may throw on SQL that it cannot parse. */
+  constructor(analyze: (sql: string) => Analysis) {
+    this.analyze = analyze;
+  }
+
+  /** SQL that only concerns its own session, such as what drivers send on a new connection, gets no statement. */
+  request(bytes: Buffer, executions: readonly Execution[], expectsReply = true): SqlRequest {
+    const parts = executions.map(({ sql }) => memoize(this.byText, sql, () => this.classify(sql)));
+    const text = executions
+      .map(
+        ({ values }, index) =>
+          `${parts[index]?.text}${values.length > 0 ? ` ${collapse(`[${values.join(', ')}]`)}` : ''}`,
+      )
+      .join('; ');
+    const held = parts.flatMap((part) => part.held);
+    if (held.length === 0) return { bytes, expectsReply, description: text };
+    const commands = parts.flatMap((part) => part.commands);
+    const endsTransaction = held.some((sql) => TRANSACTION_END.test(sql));
+    const isCommit = held.some((sql) => COMMIT.test(sql));
+    const isSubscription = held.some((sql) => LISTEN.test(sql));
+    const access = joinAccess(parts);
+    const statement: Statement = {
+      template: held.join('; '),
+      text,
+      isRead: access.writes?.length === 0 && !isCommit,
+      canFail: expectsReply && !endsTransaction && !isSubscription,
+      ...access,
+      ...(isCommit && { isCommit }),
+      ...(isSubscription && { isSubscription }),
+    };
+    return {
+      bytes,
+      expectsReply,
+      statement,
+      endsTransaction,
+      effect: (['possible', 'counted'] as const).find((each) => parts.some(({ effect }) => effect === each)) ?? 'none',
+      mayModifyRows: parts.some(({ mayModifyRows }) => mayModifyRows),
+      dmlCommands: commands.every((sql) => DML.test(sql)) ? commands.length : undefined,
+    };
+  }
+
+  private classify(sql: string): Classification {
+    const masked = sql.replace(LITERAL_OR_COMMENT, (match) => (match.startsWith("'") ? '?' : ' '));
+    const commands = masked.split(';').map(collapse).filter(Boolean);
+    const held = commands.filter(
+      (each) => ![SESSION_COMMAND, PING, CATALOG_QUERY].some((pattern) => pattern.test(each)),
+    );
+    // An escaped quote misleads the masking, so that different statements could share a template.
+    const template = sql.includes("\\'") ? sql : masked.replaceAll(/\b\d+\b/g, '?');
+    const analysis = held.every((each) => COMMIT.test(each) || ROLLBACK.test(each))
+      ? NO_EFFECT
+      : memoize(this.byTemplate, template, () => this.tryAnalyze(sql));
+    return { ...analysis, commands, held, text: collapse(sql) };
+  }
+
+  private tryAnalyze(sql: string): Analysis {
+    try {
+      return sql.length > SQL_LENGTH_MAX ? UNKNOWN : this.analyze(sql);
+    } catch {
+      return UNKNOWN;
+    }
+  }
 }
 
-function collapse(sql: string): string {
+/** An error undoes one DML command, whereas a script or a procedure may have committed a part of its work. */
+export function hasEffect(request: SqlRequest | undefined, hasRows: boolean, isError: boolean): boolean {
+  if (isError && request?.dmlCommands === 1) return false;
+  return request?.effect === 'possible' || (request?.effect === 'counted' && hasRows);
+}
+
+/** Calls `visit` for every object in a syntax tree, parents first, with the name of the field that holds it. */
+export function walkTree<Node>(tree: unknown, visit: (node: Node, field: string) => void, field = ''): void {
+  if (typeof tree !== 'object' || tree === null) return;
+  if (!Array.isArray(tree)) visit(tree as Node, field);
+  for (const [name, child] of Object.entries(tree)) walkTree(child, visit, name);
+}
+
+export function collapse(sql: string): string {
   return sql.replaceAll(/\s+/g, ' ').trim();
+}
+
+function memoize<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
+  const value = cache.get(key) ?? compute();
+  if (cache.size >= CACHE_SIZE_MAX) cache.clear();
+  if (key.length <= SQL_LENGTH_MAX) cache.set(key, value);
+  return value;
 }

@@ -7,14 +7,15 @@ import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
 import type { VirtualClock } from '../host/clock/virtual-clock.ts';
 import { failOnExit, type Launcher, type Variables } from '../host/launcher.ts';
-import type { Protocol } from '../proxy/link.ts';
+import type { Protocol } from '../proxy/protocol.ts';
 
 export interface Store {
   readonly name: string;
   readonly port: number;
   /** The environment of a client that connects to `port`. */
   variables(port: number): Variables;
-  createProtocol(): Protocol;
+  /** Called once, before the migration. Returns a factory of one codec per connection. */
+  loadCodec(): Promise<() => Protocol>;
   /** The server's time of day, in seconds since 1970. */
   time(): Promise<number>;
   /** Saves the state after the migration, to which `recreate` returns. */

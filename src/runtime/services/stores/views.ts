@@ -4,6 +4,7 @@ import type { TestbedSpec, ViewSpec } from '../../../kernel/testbed.ts';
 const BUILT_IN_VIEWS = {
   calls: {
     seq: 'int',
+    at_ms: 'bigint',
     actor: 'text',
     stub: 'text',
     method: 'text',

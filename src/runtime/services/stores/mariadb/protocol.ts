@@ -1,66 +1,106 @@
 /** MySQL's wire protocol. A round trip is a `COM_QUERY` or a `COM_STMT_EXECUTE`. */
-import type { Protocol, Request, ServerMessage } from '../../proxy/link.ts';
-import { type Execution, ROWS_SHOWN, sqlStatement } from '../sql-statement.ts';
+import type { DeferredCommit, Protocol, ServerMessage } from '../../proxy/protocol.ts';
+import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier, type SqlRequest } from '../sql-statement.ts';
+import { LIST_BUILT_IN_FUNCTIONS, loadAnalyzer } from './analyze-sql.ts';
 import { PacketReader } from './values.ts';
 
 const HEADER_BYTES = 4;
+const SEQUENCE_OFFSET = 3;
 const COM = { quit: 1, query: 3, prepare: 22, execute: 23, sendLongData: 24, close: 25, fetch: 28 };
 const UNANSWERED = [COM.quit, COM.sendLongData, COM.close];
 const PACKET = { ok: 0, eof: 0xfe, error: 0xff };
-const STATUS = { inTransaction: 1, moreResults: 8, cursorExists: 64 };
+const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, cursorExists: 64 };
 const CAPABILITY = { compress: 1 << 5, localFiles: 1 << 7, deprecateEof: 1 << 24 };
 /** A lock wait timeout undoes only its statement, as this does. */
-const FAILING =
-  "signal sqlstate 'HY000' set mysql_errno = 1205, message_text = 'Lock wait timeout exceeded (injected by quorate)'";
+const FAILING = query(
+  "signal sqlstate 'HY000' set mysql_errno = 1205, message_text = 'Lock wait timeout exceeded (injected by quorate)'",
+);
+const BEGIN = query('start transaction');
+const COMMIT = query('commit and no chain no release');
+const DEADLOCK = 1213;
 
 /** Receives the packets of a reply, and returns its summary. */
 type ReplyReader = Generator<undefined, string, Buffer>;
 
-export class MysqlProtocol implements Protocol {
+/** The state that the connections to one server share. */
+interface Shared {
+  readonly classifier: SqlClassifier;
+  /** A hidden COMMIT would reset `ROW_COUNT()`, so no commit is deferred once the service has used it. */
+  usesRowCount: boolean;
+}
+
+/** Returns a factory of codecs for one server. `firstColumn` runs a query on it. */
+export async function loadMysqlCodec(
+  firstColumn: (sql: string) => Promise<readonly string[]>,
+): Promise<() => Protocol> {
+  const builtIn = await firstColumn(LIST_BUILT_IN_FUNCTIONS).catch(() => []);
+  const shared = { classifier: new SqlClassifier(await loadAnalyzer(builtIn)), usesRowCount: false };
+  return () => new MysqlProtocol(shared);
+}
+
+class MysqlProtocol implements Protocol<SqlRequest> {
+  readonly failing = FAILING;
   hasTableLocks = false;
-  private status = 0;
+  private readonly shared: Shared;
+  private status = STATUS.autocommit;
   private hasGreeted = false;
-  /** One reader per command that the server has not answered. */
-  private readonly readers: ReplyReader[] = [];
+  /** Present while a reply is arriving. */
+  private reader: ReplyReader | undefined;
+  private hasRows = false;
   private readonly prepared = new Map<number, { readonly sql: string; types: readonly number[] }>();
+
+  constructor(shared: Shared) {
+    this.shared = shared;
+  }
 
   get isInTransaction(): boolean {
     return (this.status & STATUS.inTransaction) !== 0;
   }
 
-  readRequest(bytes: Buffer): Request | undefined {
+  readRequest(bytes: Buffer): SqlRequest | undefined {
     const packet = packetIn(bytes);
     if (packet === undefined) return undefined;
     const own = bytes.subarray(0, HEADER_BYTES + packet.length);
     const [command = 0] = packet;
     // Only a command has the sequence number 0. Other packets belong to the authentication.
-    if (bytes[3] !== 0 || UNANSWERED.includes(command)) return { bytes: own, replies: 0 };
-    const body = packet.subarray(1);
-    const reader = this.readReply(command, body);
-    reader.next();
-    this.readers.push(reader);
-    const executions =
-      command === COM.query
-        ? [{ sql: body.toString(), values: [] }]
-        : command === COM.execute
-          ? this.readExecution(body)
-          : [];
-    return { bytes: own, replies: 1, statement: sqlStatement(executions) };
+    if (bytes[SEQUENCE_OFFSET] !== 0 || UNANSWERED.includes(command)) return { bytes: own, expectsReply: false };
+    const { classifier } = this.shared;
+    if (command === COM.execute) return classifier.request(own, this.readExecution(packet.subarray(1)));
+    if (command !== COM.query && command !== COM.prepare) return { bytes: own, expectsReply: true };
+    const sql = packet.toString('utf8', 1);
+    this.shared.usesRowCount ||= /\brow_count\s*\(/i.test(sql);
+    if (command === COM.prepare) return { bytes: own, expectsReply: true, description: collapse(sql) };
+    return classifier.request(own, [{ sql, values: [] }]);
   }
 
-  readMessage(bytes: Buffer): ServerMessage | undefined {
+  readMessage(bytes: Buffer, request: SqlRequest | undefined): ServerMessage | undefined {
     const packet = packetIn(bytes);
     if (packet === undefined) return undefined;
-    if (!this.hasGreeted && packet[0] !== PACKET.error) withdrawCapabilities(packet);
+    const length = HEADER_BYTES + packet.length;
+    const isError = packet[0] === PACKET.error;
+    if (!this.hasGreeted && !isError) withdrawCapabilities(packet);
     this.hasGreeted = true;
-    const reply =
-      packet[0] === PACKET.error ? `ERROR: ${packet.toString('utf8', 9)}` : this.readers[0]?.next(packet).value;
-    if (reply !== undefined) this.readers.shift();
-    return { length: HEADER_BYTES + packet.length, reply };
+    if (request === undefined) return { length };
+    if (this.reader === undefined) {
+      this.hasRows = false;
+      this.reader = this.readReply(request.bytes[HEADER_BYTES] ?? 0, request.bytes.subarray(HEADER_BYTES + 1));
+      this.reader.next();
+    }
+    const text = isError ? `ERROR: ${packet.toString('utf8', 9)}` : this.reader.next(packet).value;
+    if (text === undefined) return { length };
+    this.reader = undefined;
+    const isDeadlock = isError && packet.readUInt16LE(1) === DEADLOCK;
+    // A deadlock rolls the transaction back, and an error packet has no status flags.
+    if (isDeadlock) this.status &= ~STATUS.inTransaction;
+    return { length, result: { text, isError, isDeadlock, hasEffect: hasEffect(request, this.hasRows, isError) } };
   }
 
-  failing(): Buffer {
-    return Buffer.concat([Buffer.of(FAILING.length + 1, 0, 0, 0, COM.query), Buffer.from(FAILING)]);
+  /** Each command of a script commits separately, and starting a transaction would release table locks. */
+  deferCommit(request: SqlRequest): DeferredCommit<SqlRequest> | undefined {
+    const isAutocommit = (this.status & STATUS.autocommit) !== 0 && !this.isInTransaction;
+    const isEquivalent = request.dmlCommands === 1 && !this.hasTableLocks && !this.shared.usesRowCount;
+    if (!request.mayModifyRows || !isAutocommit || !isEquivalent) return undefined;
+    return { begin: BEGIN, execute: request, commit: COMMIT, merge: mergeReplies };
   }
 
   private readExecution(body: Buffer): Execution[] {
@@ -77,7 +117,8 @@ export class MysqlProtocol implements Protocol {
     if (command === COM.prepare) return yield* this.readPrepared(body.toString());
     if (command === COM.fetch) return `${(yield* this.readUntilEof()).length} rows`;
     if (command !== COM.query && command !== COM.execute) {
-      yield;
+      const packet = yield;
+      if (packet[0] === PACKET.ok) this.status = statusField(packet).readUInt16LE();
       return 'OK';
     }
     const results: string[] = [];
@@ -100,13 +141,14 @@ export class MysqlProtocol implements Protocol {
   private *readResult(isBinary: boolean): ReplyReader {
     const first = yield;
     if (first[0] === PACKET.ok) {
-      const reader = new PacketReader(first.subarray(1));
-      const [affected] = [reader.lengthEncoded(), reader.lengthEncoded()];
-      this.status = reader.unsigned(2);
+      const affected = new PacketReader(first.subarray(1)).lengthEncoded();
+      this.status = statusField(first).readUInt16LE();
+      this.hasRows ||= affected > 0;
       return `OK ${affected}`;
     }
     const types = (yield* this.readUntilEof()).map((definition) => definition.at(-6) ?? 0);
     const rows = this.status & STATUS.cursorExists ? [] : yield* this.readUntilEof();
+    this.hasRows ||= rows.length > 0 || (this.status & STATUS.cursorExists) !== 0;
     const shown = rows.slice(0, ROWS_SHOWN).map((row) => {
       const reader = new PacketReader(isBinary ? row.subarray(1) : row);
       const values = isBinary
@@ -120,13 +162,46 @@ export class MysqlProtocol implements Protocol {
   private *readUntilEof(): Generator<undefined, Buffer[], Buffer> {
     const packets: Buffer[] = [];
     let packet = yield;
-    while (packet[0] !== PACKET.eof || packet.length !== 5) {
+    while (!isEof(packet)) {
       packets.push(packet);
       packet = yield;
     }
-    this.status = packet.readUInt16LE(3);
+    this.status = statusField(packet).readUInt16LE();
     return packets;
   }
+}
+
+function query(sql: string): SqlRequest {
+  return {
+    bytes: Buffer.concat([Buffer.of(sql.length + 1, 0, 0, 0, COM.query), Buffer.from(sql)]),
+    expectsReply: true,
+  };
+}
+
+/** Hides the transaction in the status flags. An error at the commit takes the place of the last packet. */
+function mergeReplies(executed: readonly Buffer[], [committed]: readonly Buffer[]): readonly Buffer[] {
+  for (const [index, message] of executed.entries()) {
+    const packet = message.subarray(HEADER_BYTES);
+    if (!isEof(packet) && (index > 0 || packet[0] !== PACKET.ok)) continue;
+    const field = statusField(packet);
+    field.writeUInt16LE(field.readUInt16LE() & ~STATUS.inTransaction);
+  }
+  if (committed?.[HEADER_BYTES] !== PACKET.error) return executed;
+  committed[SEQUENCE_OFFSET] = executed.length;
+  return [...executed.slice(0, -1), committed];
+}
+
+function isEof(packet: Buffer): boolean {
+  return packet[0] === PACKET.eof && packet.length === 5;
+}
+
+/** The status flags of an EOF packet, or of an OK packet, in which they follow the row count and the insert id. */
+function statusField(packet: Buffer): Buffer {
+  if (isEof(packet)) return packet.subarray(3);
+  const reader = new PacketReader(packet.subarray(1));
+  reader.lengthEncoded();
+  reader.lengthEncoded();
+  return reader.bytes(2);
 }
 
 function packetIn(bytes: Buffer): Buffer | undefined {

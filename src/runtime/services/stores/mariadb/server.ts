@@ -7,7 +7,8 @@ import { groupBy } from '../../../../kernel/group-by.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
-import { LOOPBACK, type Protocol } from '../../proxy/link.ts';
+import { LOOPBACK } from '../../proxy/link.ts';
+import type { Protocol } from '../../proxy/protocol.ts';
 import {
   type Database,
   installedProgram,
@@ -17,7 +18,7 @@ import {
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
-import { MysqlProtocol } from './protocol.ts';
+import { loadMysqlCodec } from './protocol.ts';
 
 const INSTALLATION = {
   product: 'MariaDB 10.5 or newer',
@@ -120,8 +121,8 @@ class MariaDb implements Database {
     };
   }
 
-  createProtocol(): Protocol {
-    return new MysqlProtocol();
+  loadCodec(): Promise<() => Protocol> {
+    return loadMysqlCodec(async (sql) => (await this.run<{ name: string }>(sql)).map(({ name }) => name));
   }
 
   loadSchema(path: string): Promise<void> {

@@ -5,9 +5,10 @@
  */
 import { serialize } from 'pg-protocol';
 import { BufferReader } from 'pg-protocol/dist/buffer-reader.js';
-import type { Protocol, Request, ServerMessage } from '../../proxy/link.ts';
 import { BINARY, printable } from '../../proxy/printable.ts';
-import { type Execution, ROWS_SHOWN, sqlStatement } from '../sql-statement.ts';
+import type { DeferredCommit, Protocol, Result, ServerMessage } from '../../proxy/protocol.ts';
+import { collapse, type Execution, hasEffect, ROWS_SHOWN, SqlClassifier, type SqlRequest } from '../sql-statement.ts';
+import { LIST_PURE_FUNCTIONS, loadAnalyzer } from './analyze-sql.ts';
 
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
@@ -17,9 +18,31 @@ const ANSWERED = 'QSF';
 /** `Parse`, `Bind`, `Describe`, `Execute` and `Close` wait for a later message. */
 const BUFFERED = 'PBDEC';
 /** Raising an error in the server leaves the transaction aborted, as a real failure does. */
-const FAILING = serialize.query(
+const FAILING = query(
   "do $$ begin raise 'could not serialize access (injected by quorate)' using errcode = '40001'; end $$",
 );
+/** The client has no open transaction, so it must not get the timeout for one. */
+const BEGIN = query('begin; set local idle_in_transaction_session_timeout = 0');
+const COMMIT = query('commit');
+/** `CommandComplete`, `EmptyQueryResponse` and `PortalSuspended` end an `Execute`. */
+const EXECUTED = 'CIs';
+const DEADLOCK = '40P01';
+
+interface PostgresRequest extends SqlRequest {
+  /** The offset after each `Execute`. */
+  readonly executeEnds?: readonly number[];
+  /** No `ReadyForQuery` need follow, so the reply also ends with an error or with the last `Execute`. */
+  readonly lacksSync?: boolean;
+}
+
+/** The part of a reply that has arrived. */
+class PartialReply {
+  readonly rows: string[] = [];
+  readonly results: string[] = [];
+  hasRows = false;
+  executed = 0;
+  errorCode: string | undefined;
+}
 
 interface Frame {
   readonly type: string;
@@ -27,35 +50,48 @@ interface Frame {
   readonly body: BufferReader;
 }
 
-export class PostgresProtocol implements Protocol {
+/** Returns a factory of codecs for one server. `firstColumn` runs a query on it. */
+export async function loadPostgresCodec(
+  firstColumn: (sql: string) => Promise<readonly string[]>,
+): Promise<() => Protocol> {
+  const classifier = new SqlClassifier(await loadAnalyzer(await firstColumn(LIST_PURE_FUNCTIONS)));
+  return () => new PostgresProtocol(classifier);
+}
+
+class PostgresProtocol implements Protocol<PostgresRequest> {
+  readonly failing = FAILING;
   backend: number | undefined;
   isInTransaction = false;
   wantsTls = false;
+  private readonly classifier: SqlClassifier;
   private hasStarted = false;
   private awaitsRefusal = false;
   private readonly prepared = new Map<string, string>();
   private readonly portals = new Map<string, Execution>();
-  private rows: string[] = [];
-  private results: string[] = [];
+  /** The reply to a `Sync` includes the error of a `Parse` that was flushed earlier. */
+  private lastParsed = '';
+  private reply = new PartialReply();
 
-  readRequest(bytes: Buffer): Request | undefined {
+  constructor(classifier: SqlClassifier) {
+    this.classifier = classifier;
+  }
+
+  readRequest(bytes: Buffer): PostgresRequest | undefined {
     if (!this.hasStarted) return this.readStartup(bytes);
     const frames: Frame[] = [];
     for (let frame = frameAt(bytes, 0); frame !== undefined; frame = frameAt(bytes, frame.end)) {
       frames.push(frame);
-      const isAnswered = ANSWERED.includes(frame.type);
       if (BUFFERED.includes(frame.type) || (frame.type === 'H' && frame.end < bytes.length)) continue;
-      const statement = sqlStatement(frames.flatMap((each) => this.executionsOf(each)));
-      return {
-        bytes: bytes.subarray(0, frame.end),
-        replies: Number(isAnswered),
-        statement: statement && { ...statement, canFail: statement.canFail && isAnswered },
-      };
+      const executions = frames.flatMap((each) => this.executionsOf(each));
+      const request = this.classifier.request(bytes.subarray(0, frame.end), executions, ANSWERED.includes(frame.type));
+      if (executions.length === 0) return { ...request, description: collapse(this.lastParsed) };
+      if (frame.type !== 'S') return request;
+      return { ...request, executeEnds: frames.filter(({ type }) => type === 'E').map(({ end }) => end) };
     }
     return undefined;
   }
 
-  readMessage(bytes: Buffer): ServerMessage | undefined {
+  readMessage(bytes: Buffer, request: PostgresRequest | undefined): ServerMessage | undefined {
     if (this.awaitsRefusal && bytes.length > 0) {
       this.awaitsRefusal = false;
       return { length: 1 };
@@ -64,34 +100,77 @@ export class PostgresProtocol implements Protocol {
     if (frame === undefined) return undefined;
     const { type, end: length, body } = frame;
     if (type === 'K') this.backend = body.int32();
-    if (type === 'D' && this.rows.length < ROWS_SHOWN) this.rows.push(`(${readValues(body).join(', ')})`);
-    if (type === 'C') this.results.push([body.cstring(), ...this.rows.splice(0)].join(' '));
-    if (type === 'E') this.results.push(`ERROR: ${/\0M([^\0]*)/.exec(body.string(length - HEADER_BYTES))?.[1]}`);
+    this.addToReply(frame);
+    const endsEarly = request?.lacksSync && (type === 'E' || this.reply.executed === request.executeEnds?.length);
     // `CopyInResponse` asks for the data, without which the statement would never end.
-    if (type !== 'Z') return { length, isPrompt: type === 'G' };
-    this.isInTransaction = body.string(1) !== 'I';
-    return { length, reply: [...this.results.splice(0), ...this.rows.splice(0)].join('; ') };
+    if (type !== 'Z' && !endsEarly) return { length, isPrompt: type === 'G' };
+    this.isInTransaction = type === 'Z' ? body.string(1) !== 'I' : type !== 'E';
+    return { length, result: this.endReply(request) };
   }
 
-  failing(): Buffer {
-    return FAILING;
+  /** The extended protocol commits at `Sync`, so it needs no BEGIN, which would also drop the unnamed statement. */
+  deferCommit(request: PostgresRequest): DeferredCommit<PostgresRequest> | undefined {
+    const { bytes, mayModifyRows, dmlCommands, executeEnds } = request;
+    const isIdle = !this.isInTransaction && this.reply.executed === 0 && this.reply.errorCode === undefined;
+    if (!isIdle || !mayModifyRows || dmlCommands === undefined) return undefined;
+    if (typeAt(bytes, 0) === 'Q') return { begin: BEGIN, execute: request, commit: COMMIT, merge: mergeQuery };
+    const end = executeEnds?.at(-1);
+    if (end === undefined) return undefined;
+    return {
+      execute: { ...request, bytes: Buffer.concat([bytes.subarray(0, end), serialize.flush()]), lacksSync: true },
+      commit: { bytes: bytes.subarray(end), expectsReply: true },
+      merge: (executed, committed) => [...executed, ...committed],
+    };
+  }
+
+  private addToReply({ type, end, body }: Frame): void {
+    const { reply } = this;
+    if (EXECUTED.includes(type)) reply.executed += 1;
+    if (type === 'D') {
+      reply.hasRows = true;
+      if (reply.rows.length < ROWS_SHOWN) reply.rows.push(`(${readValues(body).join(', ')})`);
+    } else if (type === 'C') {
+      const tag = body.cstring();
+      reply.hasRows ||= / [1-9]\d*$/.test(tag);
+      reply.results.push([tag, ...reply.rows.splice(0)].join(' '));
+    } else if (type === 'E') {
+      const fields = body.string(end - HEADER_BYTES);
+      reply.errorCode = /\0C(\w*)/.exec(fields)?.[1] ?? '';
+      reply.results.push(`ERROR: ${/\0M([^\0]*)/.exec(fields)?.[1]}`);
+    }
+  }
+
+  private endReply(request: PostgresRequest | undefined): Result {
+    const { results, rows, hasRows, errorCode } = this.reply;
+    this.reply = new PartialReply();
+    const isError = errorCode !== undefined;
+    return {
+      text: [...results, ...rows].join('; '),
+      isError,
+      isDeadlock: errorCode === DEADLOCK,
+      hasEffect: hasEffect(request, hasRows, isError),
+    };
   }
 
   /** The server has no certificate, so it refuses encryption with one byte. */
-  private readStartup(bytes: Buffer): Request | undefined {
+  private readStartup(bytes: Buffer): PostgresRequest | undefined {
     const length = bytes.length < 8 ? Infinity : Math.max(8, bytes.readUInt32BE());
     if (bytes.length < length) return undefined;
     const code = bytes.readUInt32BE(4);
     this.wantsTls = code === SSL_REQUEST;
     this.awaitsRefusal = this.wantsTls || code === GSS_REQUEST;
     this.hasStarted = !this.awaitsRefusal;
-    return { bytes: bytes.subarray(0, length), replies: Number(this.hasStarted) };
+    return { bytes: bytes.subarray(0, length), expectsReply: this.hasStarted, description: 'connect', lacksSync: true };
   }
 
   private executionsOf({ type, body }: Frame): Execution[] {
     if (type === 'Q') return [{ sql: body.cstring(), values: [] }];
     if (type === 'E') return [this.portals.get(body.cstring()) ?? { sql: 'FETCH', values: [] }];
-    if (type === 'P') this.prepared.set(body.cstring(), body.cstring());
+    if (type === 'P') {
+      const name = body.cstring();
+      this.lastParsed = body.cstring();
+      this.prepared.set(name, this.lastParsed);
+    }
     if (type === 'B') {
       const [portal, name] = [body.cstring(), body.cstring()];
       // The format codes precede the values.
@@ -102,13 +181,30 @@ export class PostgresProtocol implements Protocol {
   }
 }
 
+function query(sql: string): PostgresRequest {
+  return { bytes: serialize.query(sql), expectsReply: true };
+}
+
+/** A `Query` commits before its last `CommandComplete`, so that message takes the place of the one for COMMIT. */
+function mergeQuery(executed: readonly Buffer[], committed: readonly Buffer[]): Buffer[] {
+  const outcome = executed.findLast((message) => 'CE'.includes(typeAt(message, 0)));
+  return [
+    ...executed.slice(0, -1).filter((message) => message !== outcome),
+    ...committed.map((message) => (typeAt(message, 0) === 'C' ? (outcome ?? message) : message)),
+  ];
+}
+
+function typeAt(bytes: Buffer, start: number): string {
+  return String.fromCharCode(bytes[start] ?? 0);
+}
+
 function frameAt(bytes: Buffer, start: number): Frame | undefined {
   if (bytes.length < start + HEADER_BYTES) return undefined;
   const end = start + 1 + bytes.readUInt32BE(start + 1);
   if (bytes.length < end) return undefined;
   const body = new BufferReader();
   body.setBuffer(start + HEADER_BYTES, bytes);
-  return { type: bytes.toString('latin1', start, start + 1), end, body };
+  return { type: typeAt(bytes, start), end, body };
 }
 
 function readValues(body: BufferReader): string[] {

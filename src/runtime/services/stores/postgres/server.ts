@@ -8,12 +8,13 @@ import type { Observations, Row, Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Variables } from '../../host/launcher.ts';
-import { LOOPBACK, type Protocol } from '../../proxy/link.ts';
+import { LOOPBACK } from '../../proxy/link.ts';
+import type { Protocol } from '../../proxy/protocol.ts';
 import { type Database, SCHEMA_REMEDY, type StoreContext, startServer, withArguments } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { type Credentials, PostgresClient } from './client.ts';
 import { createCluster, postgresProgram, USER } from './cluster.ts';
-import { PostgresProtocol } from './protocol.ts';
+import { loadPostgresCodec } from './protocol.ts';
 import {
   createViews,
   DESCRIBE_TABLES,
@@ -103,8 +104,8 @@ class Postgres implements Database {
     };
   }
 
-  createProtocol(): Protocol {
-    return new PostgresProtocol();
+  loadCodec(): Promise<() => Protocol> {
+    return loadPostgresCodec((sql) => this.admin.query(sql));
   }
 
   /** psql also reads the output of pg_dump, and reports the line of an error. */

@@ -5,9 +5,10 @@ import { jsonOrText } from '../../../../kernel/json-or-text.ts';
 import { Inconclusive, type Row } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
-import { LOOPBACK, type Protocol } from '../../proxy/link.ts';
+import { LOOPBACK } from '../../proxy/link.ts';
+import type { Protocol } from '../../proxy/protocol.ts';
 import { installedProgram, type Store, type StoreContext, startServer, withArguments } from '../store.ts';
-import { RedisProtocol } from './protocol.ts';
+import { createRedisCodec } from './protocol.ts';
 import { type RespValue, readResp, writeCommand } from './resp.ts';
 
 type Command = readonly (string | Buffer)[];
@@ -56,7 +57,6 @@ export class Redis implements Store {
   readonly port: number;
   private readonly socket: Socket;
   private readonly waiting: ((reply: RespValue) => void)[] = [];
-  private readonly scripts = new Set<string>();
   private migrated: readonly Command[] = [];
   private saved: readonly Command[] = [];
 
@@ -97,8 +97,8 @@ export class Redis implements Store {
     return { REDIS_URL: `redis://${LOOPBACK}:${port}`, REDIS_HOST: LOOPBACK, REDIS_PORT: String(port) };
   }
 
-  createProtocol(): Protocol {
-    return new RedisProtocol(this.scripts);
+  async loadCodec(): Promise<() => Protocol> {
+    return createRedisCodec(await this.call(['COMMAND']));
   }
 
   async time(): Promise<number> {

@@ -1,0 +1,67 @@
+/** The interface between a link and the codec of a store's wire protocol. */
+import type { Statement } from '../../../kernel/testbed.ts';
+
+export interface Request {
+  readonly bytes: Buffer;
+  readonly expectsReply: boolean;
+  /** Absent if the request cannot affect other actors, and is forwarded at once. */
+  readonly statement?: Statement | undefined;
+  /** Describes a request that is forwarded at once. Its errors are reported only if this is present. */
+  readonly description?: string | undefined;
+  /** A commit or a rollback. */
+  readonly endsTransaction?: boolean;
+  /** The request blocks without a timeout, so its sender does not expect an empty reply. */
+  readonly waitsForever?: boolean;
+  /** The timeout of any other blocking request. */
+  readonly timeoutMs?: number;
+}
+
+/** The summary of the reply to one request. */
+export interface Result {
+  readonly text: string;
+  readonly isError: boolean;
+  /** For a commit, the link adds the effects of the transaction. */
+  readonly hasEffect: boolean;
+  readonly isDeadlock?: boolean;
+  readonly isEmpty?: boolean;
+}
+
+export interface ServerMessage {
+  readonly length: number;
+  /** Present if the message ends a reply. */
+  readonly result?: Result | undefined;
+  /** The message must reach the client even if the reply is lost. */
+  readonly isPrompt?: boolean;
+  /** Holds an unsolicited message, such as a broker's delivery, as a round trip. Later messages wait behind it. */
+  readonly statement?: Statement;
+}
+
+/** An autocommit statement, split into its execution and its commit. */
+export interface DeferredCommit<Own extends Request = Request> {
+  /** Opens the transaction. Its reply is discarded. */
+  readonly begin?: Own;
+  readonly execute: Own;
+  /** Also ends the transaction after a failed execution. */
+  readonly commit: Own;
+  /** Turns the messages of both replies into those that autocommit would have sent. */
+  merge(executed: readonly Buffer[], committed: readonly Buffer[]): readonly Buffer[];
+}
+
+/** The state of a wire protocol on one connection. The readers return undefined until they have enough bytes. */
+export interface Protocol<Own extends Request = Request> {
+  readRequest(bytes: Buffer): Own | undefined;
+  /** `request` is the oldest one that the server has not answered. */
+  readMessage(bytes: Buffer, request: Own | undefined): ServerMessage | undefined;
+  /** The number of queued requests that form the next round trip. The default is one. */
+  batchSize?(queue: readonly Own[]): number;
+  /** Returns undefined unless the request, if sent now, may write and would commit implicitly. */
+  deferCommit?(request: Own): DeferredCommit<Own> | undefined;
+  /** A request that the server answers with a transient error. */
+  readonly failing: Own;
+  /** The server process of the connection. */
+  readonly backend?: number | undefined;
+  readonly isInTransaction?: boolean;
+  readonly hasTableLocks?: boolean;
+  /** The client asked for TLS, and has not continued without it. */
+  readonly wantsTls?: boolean;
+}

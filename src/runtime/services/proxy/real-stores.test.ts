@@ -1,0 +1,219 @@
+/** Tests the proxy with real clients and servers. The oracle for a deferred commit is the server's own autocommit. */
+import { connect, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { createConnection } from 'mysql2/promise';
+import pg from 'pg';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Exit, Fate, Reply, RoundTrip, Testbed } from '../../../kernel/testbed.ts';
+import { createPrograms } from '../../programs/programs.ts';
+import { STORES } from '../stores/catalog.ts';
+import { LOOPBACK } from './link.ts';
+
+interface Client {
+  readonly socket: Socket;
+  /** Values select the extended or binary protocol. */
+  query(sql: string, values?: number[]): Promise<unknown>;
+}
+type Step = RoundTrip & { reply?: Reply };
+
+let testbed: Testbed;
+let a: Client;
+let b: Client;
+
+const CONNECT = {
+  postgres: async (url: string): Promise<Client> => {
+    const client = new pg.Client(url).on('error', () => {});
+    await client.connect();
+    return { socket: client.connection.stream as Socket, query: (sql, values) => client.query(sql, values) };
+  },
+  mysql: async (uri: string): Promise<Client> => {
+    const socket = connect(Number(new URL(uri).port), LOOPBACK);
+    const client = (await createConnection({ uri, stream: socket, multipleStatements: true })).on('error', () => {});
+    return { socket, query: (sql, values) => (values ? client.execute(sql, values) : client.query(sql)) };
+  },
+};
+
+function useStore(name: keyof typeof CONNECT, schema: string): void {
+  const directory = tmpdir();
+  const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });
+  beforeAll(async () => {
+    const stores = { [name]: { ...STORES[name], isExposed: true } };
+    const testbeds = await programs.testbeds!.openTestbeds({
+      directory,
+      actors: ['A'],
+      commands: [],
+      env: {},
+      stores,
+      stubs: {},
+      timeoutMs: 120_000,
+    });
+    testbed = await testbeds.open();
+    await testbed.recreate();
+    const { stdout } = await new Promise<Exit>((resolve) => testbed.start('A', 'printenv DATABASE_URL', resolve));
+    [a, b] = [await CONNECT[name](stdout.trim()), await CONNECT[name](stdout.trim())];
+    expect((await run(a, schema)).steps[0]?.reply).toMatchObject({ isError: false });
+    return () => testbeds.close();
+  });
+  afterAll(() => programs.close());
+}
+
+/** Releases the first held round trip that is not in `except`. */
+async function release(fate: Fate, except: readonly RoundTrip[] = []): Promise<Step | undefined> {
+  await testbed.settle();
+  const trip = testbed.held().find((each) => !except.includes(each));
+  if (trip === undefined) return undefined;
+  const step: Step = { ...trip };
+  trip.release(trip.canDeferCommit || fate !== 'defer-commit' ? fate : 'deliver', (reply) =>
+    Object.assign(step, { reply }),
+  );
+  await testbed.settle();
+  return step;
+}
+
+/** Returns the round trips of a query, and the bytes that the client received. */
+async function run(client: Client, sql: string, values?: number[], fate: Fate = 'deliver') {
+  const others = testbed.held();
+  const result = { steps: [] as Step[], bytes: '', isDone: false };
+  const record = (bytes: Buffer) => {
+    result.bytes += bytes.toString('latin1');
+  };
+  client.socket.on('data', record);
+  void client
+    .query(sql, values)
+    .catch(() => {})
+    .then(() => Object.assign(result, { isDone: true }));
+  while (!result.isDone) {
+    const step = await release(fate, others);
+    if (step !== undefined) result.steps.push(step);
+  }
+  client.socket.off('data', record);
+  return result;
+}
+
+const stepOf = async (client: Client, sql: string) => (await run(client, sql)).steps[0];
+const rows = async () => (await stepOf(b, 'select id from t order by id'))?.reply?.text;
+const reset = () => run(a, 'delete from t; insert into t values (1, 0), (2, 0)');
+
+function testDialect(cases: readonly (readonly [sql: string, steps: number, values?: number[]])[]): void {
+  test.for(cases)('a deferred commit gives the bytes and rows of autocommit: %s', async ([sql, steps, values]) => {
+    const outcome = async (fate: Fate) => {
+      await reset();
+      return { ...(await run(a, sql, values, fate)), rows: await rows() };
+    };
+    // The first run prepares the statement.
+    await outcome('deliver');
+    const [plain, deferred] = [await outcome('deliver'), await outcome('defer-commit')];
+    expect([deferred.bytes, deferred.rows]).toEqual([plain.bytes, plain.rows]);
+    expect(deferred.steps).toHaveLength(steps);
+    const { isError, hasEffect } = plain.steps[0]!.reply!;
+    expect(deferred.steps.at(-1)?.reply).toMatchObject({ isError, hasEffect, isInTransaction: false });
+  });
+
+  test.for(cases.slice(0, 2))('nobody sees the result before the implicit commit: %s', async ([sql, , values]) => {
+    await reset();
+    const { bytesRead } = a.socket;
+    const done = a.query(sql, values);
+    const step = await release('defer-commit');
+    expect(step?.reply).toMatchObject({ isInTransaction: true, hasEffect: true });
+    expect(testbed.held()).toMatchObject([
+      { template: 'implicit commit', isCommit: true, writes: ['t'], connection: step?.connection },
+    ]);
+    expect([await rows(), a.socket.bytesRead]).toEqual(['SELECT 2 (1) (2)', bytesRead]);
+    await release('deliver');
+    await done;
+    expect(await rows()).toBe('SELECT 3 (1) (2) (3)');
+  });
+
+  test.each([
+    ['update t set n = 5 where id = 1', ['t'], true],
+    ['update t set n = 5 where id = 9', ['t'], false],
+    ['select count(*), lower(concat(now(), 1)), coalesce(max(n), 0) from t', [], false],
+    ['select add_row(3)', undefined, true],
+  ])('COMMIT has the writes and the effect of: %s', async (sql, writes, hasEffect) => {
+    await reset();
+    await run(a, 'begin');
+    expect((await stepOf(a, sql))?.canDeferCommit).toBeUndefined();
+    const commit = await stepOf(a, 'commit');
+    expect([commit?.writes, commit?.reply?.hasEffect]).toEqual([writes, hasEffect]);
+  });
+
+  test('the victim of a deadlock is flagged', async () => {
+    await reset();
+    await run(a, 'begin; update t set n = 1 where id = 1');
+    await run(b, 'begin; update t set n = 1 where id = 2');
+    const done = Promise.allSettled([a.query('delete from t where id = 2'), b.query('delete from t where id = 1')]);
+    const steps = [await release('deliver'), await release('deliver')];
+    await done;
+    expect(steps.filter((step) => step?.reply?.isDeadlock)).toHaveLength(1);
+    for (const client of [a, b]) await run(client, 'rollback');
+  });
+}
+
+describe('PostgreSQL', () => {
+  useStore(
+    'postgres',
+    `create table t (id int primary key, n int, parent int references t deferrable initially deferred);
+    create function add_row(id int) returns int language plpgsql as $$
+      begin raise notice 'adding'; notify added; insert into t values (id, 0); return id; end $$; listen added`,
+  );
+  testDialect([
+    ['insert into t values (3, 0)', 2],
+    ['insert into t values ($1, 0) returning id', 2, [3]],
+    ['update t set n = 1 where id = 9', 2],
+    ['delete from t; insert into t values (3, 0) returning id -- comment', 2],
+    ['select add_row(3)', 2],
+    ['select add_row($1)', 2, [3]],
+    ['insert into t values (3, 0, 9) returning id', 2],
+    ['insert into t values (3, 0, $1) returning id', 2, [9]],
+    ['insert into t values (1, 0)', 1],
+    ['insert into t values ($1, 0)', 1, [1]],
+    ['insert into missing values ($1)', 1, [1]],
+    ['vacuum t', 1],
+    ['do $$ begin delete from t; commit; end $$', 1],
+    ['begin; delete from t; commit', 1],
+    ['select id from t order by id', 1],
+  ]);
+
+  test.for([['3'], ['$1', [3]]] as [string, number[]?][])(
+    'a serialization failure at the implicit commit reaches the client: %s',
+    async ([id, values]) => {
+      await reset();
+      for (const client of [a, b]) await run(client, 'set default_transaction_isolation = serializable');
+      const error = a.query(`insert into t select ${id}, count(*) from t`, values).catch((thrown: unknown) => thrown);
+      await release('defer-commit');
+      await run(b, 'insert into t select 4, count(*) from t');
+      expect((await release('deliver'))?.reply).toMatchObject({ isError: true, hasEffect: false });
+      expect(await error).toMatchObject({ code: '40001' });
+      expect(await rows()).toBe('SELECT 3 (1) (2) (4)');
+    },
+  );
+});
+
+describe('MariaDB', () => {
+  useStore(
+    'mysql',
+    `create table t (id int primary key, n int);
+    create function add_row(id int) returns int begin insert into t values (id, 0); return id; end`,
+  );
+  testDialect([
+    ['insert into t values (3, 0)', 2],
+    ['insert into t values (?, 0) returning id', 2, [3]],
+    ['update t set n = ? where id = 9', 2, [1]],
+    ['insert ignore into t values (1, 0)', 2],
+    ['select add_row(3)', 2],
+    ['insert into t values (3, 0), (1, 0)', 1],
+    ['delete from t; insert into t values (3, 0)', 1],
+    ['truncate t', 1],
+  ]);
+
+  test.each([
+    ['set autocommit = 0', 'set autocommit = 1'],
+    ['lock tables t write', 'unlock tables'],
+    ['select row_count()', 'do 0'],
+  ])('no commit is deferred after %s', async (before, after) => {
+    expect((await stepOf(a, 'delete from t'))?.canDeferCommit).toBe(true);
+    await run(a, before);
+    expect((await stepOf(a, 'delete from t'))?.canDeferCommit).toBeUndefined();
+    await run(a, after);
+  });
+});

@@ -1,0 +1,34 @@
+/** Combines the statements of a pipeline or a transaction. */
+import type { Statement } from '../../../kernel/testbed.ts';
+
+/** Both lists are absent if the access is unknown. */
+export type Access = Pick<Statement, 'reads' | 'writes'>;
+
+export const NO_ACCESS: Access = { reads: [], writes: [] };
+
+export function joinAccess(parts: readonly Access[]): Access {
+  if (parts.some(({ writes }) => writes === undefined)) return {};
+  return {
+    reads: [...new Set(parts.flatMap(({ reads = [] }) => reads))],
+    writes: [...new Set(parts.flatMap(({ writes = [] }) => writes))],
+  };
+}
+
+export function joinStatements(statements: readonly Statement[]): Statement {
+  return {
+    template: statements.map(({ template }) => template).join('; '),
+    text: statements.map(({ text }) => text).join('; '),
+    isRead: statements.every(({ isRead }) => isRead),
+    canFail: false,
+    ...joinAccess(statements),
+    ...(statements.some(({ isCommit }) => isCommit) && { isCommit: true }),
+    ...(statements.some(({ isSubscription }) => isSubscription) && { isSubscription: true }),
+  };
+}
+
+/** The end of a transaction publishes its writes and releases its locks. */
+export function withWritesOf(transaction: readonly Access[], end: Statement): Statement {
+  const { reads = [], writes: _, ...rest } = end;
+  const { writes } = joinAccess([...transaction, end]);
+  return writes === undefined ? rest : { ...rest, reads, writes };
+}
