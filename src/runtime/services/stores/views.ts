@@ -28,6 +28,21 @@ const BUILT_IN_VIEWS = {
     body: 'jsonb',
     attempts: 'int',
   },
+  attempts: {
+    seq: 'int',
+    actor: 'text',
+    method: 'text',
+    path: 'text',
+    request: 'jsonb',
+    status: 'int',
+    ok: 'bool',
+    body: 'jsonb',
+    step: 'int',
+    attempt: 'int',
+    error: 'text',
+    start_ms: 'bigint',
+    end_ms: 'bigint',
+  },
 };
 
 export type ViewColumns = readonly (readonly [view: string, columns: ViewSpec['columns']])[];

@@ -5,6 +5,7 @@ import {
   type DeviationKind,
   type Exchange,
   exchangesOf,
+  isFault,
   type Message,
   type ServiceEvent,
   type ServiceRun,
@@ -26,11 +27,30 @@ const UNITS = [
 /** `statement` names the point, and `others` the actors that ran instead. */
 const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, others: string) => string>> = {
   switch: (actor, statement, others) => `${others} ran before ${actor}'s ${statement}`,
+  split: (actor, statement, others) => `${others} ran before ${actor}'s ${statement} had committed`,
+  overtake: (actor, statement) => `other work of its process overtook ${actor}'s ${statement}`,
+  'error-after-effect': (actor, statement) => `${actor}'s ${statement} took effect, but got a 5xx`,
+  outage: (actor, statement) => `an outage began at ${actor}'s ${statement}`,
+  late: (actor, statement) => `${actor}'s ${statement} arrived late`,
+  'client-timeout': (actor, statement) => `a request timed out before ${actor}'s ${statement}`,
+  evict: (actor, statement) => `the expiring keys were evicted before ${actor}'s ${statement}`,
   'lose-response': (_, statement) => `the response to ${statement} was lost`,
   'lose-request': (actor, statement) => `${actor}'s ${statement} was lost`,
   error: (actor, statement) => `${actor}'s ${statement} failed`,
   pause: (actor, statement) => `${actor} paused before ${statement}`,
   kill: (actor, statement) => `${actor} was killed after ${statement}`,
+};
+
+/** The steps for the deviations that no exchange shows. */
+const NOTES: Readonly<Partial<Record<DeviationKind, (actor: string, statement: string, target: string) => string>>> = {
+  switch: (actor, statement) => `${actor} is held before ${statement}`,
+  split: (actor) => `${actor} is held before the implicit commit of its next statement`,
+  overtake: (actor, statement) => `${actor}'s ${statement} is held, and its other connections continue`,
+  pause: (actor, statement) => `${actor} pauses before ${statement}`,
+  outage: (_actor, _statement, target) => `${target} becomes unavailable`,
+  late: (actor, statement) => `${actor}'s ${statement} is delayed in the network`,
+  'client-timeout': (actor, statement) => `${actor} is held before ${statement}, and its client times out`,
+  evict: (_actor, _statement, target) => `${target} evicts its expiring keys`,
 };
 
 export function describeCause({ events }: ServiceRun): string {
@@ -41,21 +61,23 @@ export function describeCause({ events }: ServiceRun): string {
 }
 
 export function describeDeviation(
-  { deviation: { kind, actor }, message }: DeviationEvent,
+  { deviation, message, pauseMs }: DeviationEvent,
   later: readonly ServiceEvent[],
 ): string {
-  const exchanges = exchangesOf(later);
+  const { kind, actor } = deviation;
+  const exchanges = exchangesOf(later).slice(kind === 'split' ? 1 : 0);
   const resumed = exchanges.findIndex((each) => each.actor === actor);
   const meanwhile = resumed < 0 ? exchanges : exchanges.slice(0, resumed);
-  const others = formatList([...new Set(meanwhile.map((each) => each.actor))]);
+  const others = formatList([
+    ...new Set(meanwhile.filter(({ isSignificant }) => isSignificant).map((each) => each.actor)),
+  ]);
   const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
   const cause = CAUSES[kind](actor, statement, others || 'no other actor');
-  if (kind === 'switch') return cause;
-  const [jump] = later;
-  if (kind === 'pause') return jump?.kind === 'clock' ? `${cause} for ${formatDuration(jump.ms)}` : cause;
+  if (!isFault(deviation)) return cause;
+  if (kind === 'pause') return `${cause} for ${formatDuration(pauseMs ?? 0)}`;
   // An equal statement to a store may belong to the next poll, so only a call to a stub counts as sent again.
   const repeat = exchanges
-    .slice(1)
+    .slice(kind === 'client-timeout' ? 0 : 1)
     .find((each) =>
       each.role === 'request' ? each.actor === actor && each.isRetry : each.isStubCall && each.text === message.text,
     );
@@ -103,7 +125,7 @@ function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
     const last = shown.at(-1);
     if (event.kind === 'clock' && last?.kind === 'clock') shown[shown.length - 1] = { ...last, ms: last.ms + event.ms };
     else if (event.kind === 'deviation') {
-      if (['switch', 'pause'].includes(event.deviation.kind)) shown.push(event);
+      if (event.deviation.kind in NOTES) shown.push(event);
     } else if (
       event.kind !== 'exchange' ||
       event.isSignificant ||
@@ -131,7 +153,7 @@ function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
   if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
   if (event.kind !== 'deviation')
     return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;
-  return `${event.message.actor} ${event.deviation.kind === 'pause' ? 'pauses' : 'is held'} before ${nameOf(event.message)}`;
+  return NOTES[event.deviation.kind]?.(event.message.actor, nameOf(event.message), event.message.target) ?? '';
 }
 
 function actorOf(event: ServiceEvent): string | undefined {

@@ -26,7 +26,8 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     const { run, times } = typeof worker === 'object' && 'run' in worker ? worker : { run: worker, times: 1 };
     return numbered(name, times).map((each) => [each, run] as const);
   });
-  const replicas = service === undefined ? [] : actions.map(({ actor }) => [actor, service] as const);
+  const replicas =
+    service === undefined ? [] : actions.slice(0, file.replicas).map(({ actor }) => [actor, service] as const);
   const processes = new Map<string, ServiceCommand>([...replicas, ...workers]);
   const checks = await checksOf(file, directory, services);
   const stores = storeSpecsOf(
@@ -55,8 +56,12 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     setup,
     actions,
     checks,
+    allowedErrors: file.allow_errors,
     retry: file.retry,
     pauseMs: 1_000 * file.pause_seconds,
+
+    outageMs: 1_000 * file.outage_seconds,
+    hasOneReplica: file.replicas === 1 && service !== undefined,
   };
   validate(plan, file);
   return plan;
@@ -86,15 +91,16 @@ function numbered(name: string, times = 1): string[] {
 }
 
 function requestOf(request: FileRequest, field: string): ClientRequest {
-  const { run, headers, json, form, body, status, save = {} } = request;
+  const { run, headers, json, form, body, status, expect, save = {} } = request;
   const targets = METHODS.flatMap((method) =>
     request[method] === undefined ? [] : { method: method.toUpperCase(), path: request[method] },
   );
   const bodies = [json, form, body].filter((each) => each !== undefined).length;
   const [target] = targets;
-  if (run !== undefined && bodies === 0 && (target ?? headers ?? status) === undefined) return { command: run, save };
+  if (run !== undefined && bodies === 0 && (target ?? headers ?? status ?? expect) === undefined)
+    return { command: run, save };
   if (run === undefined && target !== undefined && targets.length === 1 && bodies <= 1)
-    return { ...target, headers: headers ?? {}, json, form, body, status, save };
+    return { ...target, headers: headers ?? {}, json, form, body, status, expect, save };
   return reject(
     field,
     'this is neither one HTTP request nor one command',

@@ -1,5 +1,8 @@
 /** Builds the result of a service test. */
+
+import { QUIET_MS } from '../../../../src/engines/harness/drivers/services/execution/completion.ts';
 import { exchangesOf, type ServiceRun } from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import { STAGE } from '../../../../src/engines/harness/drivers/services/search/frontier.ts';
 import { plural } from '../../../../src/kernel/format.ts';
 import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../../src/render/diagrams/sequence-diagram.ts';
@@ -61,7 +64,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
           plan.checks.length === 0
             ? 'Every interleaving ends as a serial order does.'
             : `These checks pass: ${plan.checks.map(({ name }) => name).join('; ')}.`,
-        method: `real processes and stores, with one round trip released at a time and ${record.reusesProcesses ? 'the data reset' : 'new processes'} for each schedule`,
+        method: `real processes and stores, with one round trip released at a time and ${isSearch && record.restartReason === undefined ? 'the data reset' : 'new processes'} for each schedule`,
         result:
           record.failure === undefined
             ? `no violation in ${plural(record.schedules, 'schedule')}`
@@ -69,8 +72,11 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
       },
     ],
     assumptions: [
-      'each action has its own replica, so races on the memory of one process are not tested',
-      `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
+      plan.hasOneReplica
+        ? 'only one process of the service is deployed'
+        : 'the service may have several processes, and faults are injected with one for each action',
+      `the serial orders continue for a virtual day after their last work; other schedules for ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withoutFault.end))}, or ${formatDuration(Math.max(record.horizonMs, QUIET_MS.withFault.end))} after a fault`,
+      `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, an outage lasts ${formatDuration(plan.outageMs)}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
       'the stores do not fail over or lose data, and a statement or pipeline is one step',
     ],
     references: [],
@@ -125,7 +131,9 @@ function latenciesOf(events: ServiceRun['events']): TestReport['statistics']['la
 function nextSteps({ record, isSearch }: ServiceResult): string[] {
   const when = record.failure?.run.violation?.when;
   if (when === undefined)
-    return isSearch && record.levels[2]?.isExhausted === false ? ['Search longer: "seconds":40.'] : [];
+    return isSearch && record.lastStage !== STAGE.likely && record.levels[2]?.isExhausted === false
+      ? ['Search longer: "seconds":40.']
+      : [];
   return [
     'After a fix, search again without the scenario.',
     ...(when === 'never' ? ['If this state is acceptable while work is in progress, move the check to finally.'] : []),

@@ -17,33 +17,45 @@ interface StepForm {
   /** The field that names the actor. */
   readonly actor: 'node' | 'from' | 'to';
   readonly outcome?: 'error';
-  readonly option?: 'nodes' | 'ms';
+  readonly type?: string;
+  readonly options?: readonly ('nodes' | 'ms')[];
 }
 
 const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
-  switch: { do: 'hold', actor: 'node', option: 'nodes' },
+  switch: { do: 'hold', actor: 'node', options: ['nodes', 'ms'] },
+  split: { do: 'hold', actor: 'node', type: 'implicit-commit', options: ['nodes', 'ms'] },
+  overtake: { do: 'hold', actor: 'from', options: ['ms'] },
   'lose-response': { do: 'drop', actor: 'to' },
   'lose-request': { do: 'drop', actor: 'from' },
   error: { do: 'drop', actor: 'from', outcome: 'error' },
-  pause: { do: 'pause', actor: 'node', option: 'ms' },
+  'error-after-effect': { do: 'drop', actor: 'to', outcome: 'error' },
+  outage: { do: 'partition', actor: 'from', options: ['ms'] },
+  late: { do: 'delay', actor: 'from', options: ['ms'] },
+  'client-timeout': { do: 'timeout', actor: 'node' },
+  evict: { do: 'drop', actor: 'node', type: 'evict' },
+  pause: { do: 'pause', actor: 'node', options: ['ms'] },
   kill: { do: 'crash', actor: 'node' },
 };
 const EXPECTED =
-  'start(nodes) first, then hold(node, at, nodes), drop(to, at), drop(from, at, outcome), pause(node, at, ms) or crash(node, at)';
+  'start(nodes, where) first, then hold(node or from, at, nodes), drop(to or from, at, outcome), partition(from, at, ms), delay(from, at, ms), timeout(node, at), pause(node, at, ms) or crash(node, at)';
+/** The settings of a `start` step. */
+const WHERE: Readonly<Record<string, string | number>> = { replicas: 1, clock: 'exact' };
 
-export function toScenario({ order, deviations }: ServiceSchedule): Scenario {
+export function toScenario({ order, deviations, isShared, isExact }: ServiceSchedule): Scenario {
   const steps = deviations.map(({ kind, actor, at, occurrence, first, pauseMs, isOptional }): Step => {
     const form = FORMS[kind];
     const options = {
       count: occurrence > 1 ? occurrence : undefined,
       outcome: form.outcome,
+      type: form.type,
       nodes: first && [...first],
       ms: pauseMs,
       optional: isOptional,
     };
     return { do: form.do, [form.actor]: actor, at, ...defined(options) };
   });
-  return { steps: [{ do: 'start', nodes: [...order] }, ...steps] };
+  const where = { ...(isShared && { replicas: 1 }), ...(isExact && { clock: 'exact' }) };
+  return { steps: [{ do: 'start', nodes: [...order], ...((isShared || isExact) && { where }) }, ...steps] };
 }
 
 export function toSchedule({ steps }: Scenario, { testbed: { actors } }: ServicePlan): ServiceSchedule {
@@ -55,8 +67,13 @@ export function toSchedule({ steps }: Scenario, { testbed: { actors } }: Service
       reject(step, index, `the test file has no actor ${stranger}`, `one of ${actors.join(', ')}`);
   }
   const [first] = steps;
-  const start = first?.do === 'start' && hasOnly(first, ['node', 'nodes']) ? first : undefined;
+  const start = first?.do === 'start' && hasOnly(first, ['node', 'nodes', 'where']) ? first : undefined;
+  const where = start?.where ?? {};
+  if (start && Object.entries(where).some(([name, value]) => WHERE[name] !== value))
+    reject(start, 0, 'a service test has no such setting', `some of ${JSON.stringify(WHERE)}`);
   return {
+    ...('replicas' in where && { isShared: true }),
+    ...('clock' in where && { isExact: true }),
     order: [start?.node ?? [], start?.nodes ?? []].flat(),
     deviations: steps.flatMap((step, index) => (step === start ? [] : toDeviation(step, index))),
   };
@@ -69,14 +86,15 @@ function toDeviation(step: Step, index: number): Deviation {
     const fits =
       form.do === step.do &&
       form.outcome === step.outcome &&
-      hasOnly(step, [form.actor, form.option, 'at', 'count', 'outcome', 'optional']);
+      form.type === step.type &&
+      hasOnly(step, [form.actor, ...(form.options ?? []), 'at', 'type', 'count', 'outcome', 'optional']);
     if (fits && actor !== undefined && at !== undefined)
       return { kind, actor, at, occurrence: count, first: nodes, pauseMs: ms, isOptional: optional };
   }
   return reject(step, index, 'a service test has no such step', EXPECTED);
 }
 
-function hasOnly(step: Step, fields: readonly (string | undefined)[]): boolean {
+function hasOnly(step: Step, fields: readonly string[]): boolean {
   return Object.keys(defined(step)).every((field) => field === 'do' || fields.includes(field));
 }
 

@@ -32,6 +32,7 @@ const request = z.strictObject({
   form: fields.optional().describe('A URL-encoded body.'),
   body: z.string().optional().describe('Any other body.'),
   status: status.optional().describe('The status that counts as success; default any below 400.'),
+  expect: json.optional().describe('Text or JSON that the body must contain to count as success.'),
   save: z
     .record(z.string().regex(/^[A-Za-z_]\w*$/), text)
     .optional()
@@ -63,7 +64,8 @@ const stores = Object.fromEntries(
 export const serviceFileSchema = z.strictObject({
   $schema: z.string().optional(),
   description: z.string().optional(),
-  service: command.optional().describe('The command of the HTTP service. Each action gets its own replica.'),
+  service: command.optional().describe('The command of the HTTP service.'),
+  replicas: z.literal(1).optional().describe('1 if only one process of the service is deployed.'),
   workers: z
     .record(name, z.union([text, z.array(scalar).min(1), z.strictObject({ run: command, times })]))
     .default({})
@@ -88,6 +90,10 @@ export const serviceFileSchema = z.strictObject({
     .describe('Requests, commands or sequences that run concurrently.'),
   never: checks.describe('Queries that must return no rows at any step.'),
   finally: checks.describe('Queries that must return no rows once all work has finished.'),
+  allow_errors: z
+    .array(z.union([z.int().min(500).max(599), z.enum(['5xx', 'deadlock'])]))
+    .default([])
+    .describe('Errors that concurrent requests may get by design, e.g. [503, deadlock].'),
   retry: z
     .strictObject({
       attempts: z.int().min(1).max(20).default(4),
@@ -95,13 +101,21 @@ export const serviceFileSchema = z.strictObject({
     })
     .prefault({})
     .describe('Clients retry after a connection error, or one of these statuses.'),
-  faults: testRequestSchema.shape.faults.describe('Some of loss, error, pause and kill; default all.'),
+  faults: testRequestSchema.shape.faults.describe(
+    'Some of loss, error, error-after-effect, outage, delay, duplicate, pause, kill and evict; default all but evict.',
+  ),
   pause_seconds: z
     .number()
     .min(0.001)
     .max(30 * 86_400)
     .default(360)
     .describe('The length of a pause, which should exceed every lease.'),
+  outage_seconds: z
+    .number()
+    .min(0.001)
+    .max(86_400)
+    .default(45)
+    .describe("The length of an outage, which should exceed an SDK's retries."),
   seconds: testRequestSchema.shape.seconds.describe('The search budget.'),
   timeout_seconds: z
     .number()

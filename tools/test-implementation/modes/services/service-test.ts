@@ -1,7 +1,7 @@
 /** Runs the test file of a service within the budget of the call. */
 
+import { SERVICE_FAULTS } from '../../../../src/engines/harness/drivers/services/deviations.ts';
 import { type DeviationKind, isFault } from '../../../../src/engines/harness/drivers/services/schedule.ts';
-import { SERVICE_FAULTS } from '../../../../src/engines/harness/drivers/services/search/deviations.ts';
 import { searchService } from '../../../../src/engines/harness/drivers/services/search/search.ts';
 import { handlerOf, whyUnsupported } from '../../../../src/engines/harness/faults/fault-table.ts';
 import { FAULT_KINDS, type FaultKind } from '../../../../src/engines/harness/faults/kinds.ts';
@@ -49,7 +49,10 @@ export async function runServiceTest(
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, named, 'faults');
   if (plan.checks.length === 0 && (scenario?.deviations.some(isFault) ?? named.length > 0)) failWithoutChecks();
   const defaults = FAULT_KINDS.filter(
-    (kind) => plan.checks.length > 0 && whyUnsupported(SERVICE_FAULTS, kind) === undefined,
+    (kind) =>
+      plan.checks.length > 0 &&
+      whyUnsupported(SERVICE_FAULTS, kind) === undefined &&
+      !handlerOf(SERVICE_FAULTS, kind).isOptIn,
   );
 
   progress(0, 1_000, 'starting the stores and the service');
@@ -69,7 +72,8 @@ export async function runServiceTest(
   if (signal.aborted) stop();
   try {
     const record = await searchService(plan, testbeds, {
-      kinds: ['switch', ...deviationsOf(faults === undefined ? defaults : named)],
+      faults: deviationsOf(faults === undefined ? defaults : named),
+      depth: 'full',
       scenario,
       runs: request.runs,
       threads: Math.min(request.threads ?? TESTBEDS_DEFAULT_MAX, testbeds.cores),
@@ -88,7 +92,7 @@ export async function runServiceTest(
           ...maskSecrets({ record, escapes: testbeds.escapes() }, testbeds),
           isSearch,
           stoppedBy,
-          required: isSearch ? deviationsOf(named) : [],
+          required: isSearch ? named.map((kind) => deviationsOf([kind])) : [],
         },
         request,
       ),

@@ -7,7 +7,12 @@ import {
   serviceRequirements,
   unusedServiceInput,
 } from '../../../../src/engines/harness/drivers/services/checks/requirements.ts';
-import type { DeviationKind, ServiceRun } from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import {
+  type DeviationKind,
+  isFault,
+  type ServiceRun,
+} from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import { STAGE } from '../../../../src/engines/harness/drivers/services/search/frontier.ts';
 import type { SearchRecord } from '../../../../src/engines/harness/drivers/services/search/search-record.ts';
 import type { ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { formatList, plural } from '../../../../src/kernel/format.ts';
@@ -28,16 +33,23 @@ export interface ServiceResult {
   readonly escapes: readonly Escape[];
   readonly isSearch: boolean;
   /** The deviations of the faults that the caller named, each of which must take effect. */
-  readonly required: readonly DeviationKind[];
+  readonly required: readonly (readonly DeviationKind[])[];
   readonly stoppedBy: 'interrupt' | 'deadline' | undefined;
 }
 
 const NOUNS: Readonly<Record<DeviationKind, string>> = {
   switch: 'preemption',
+  split: 'held commit',
+  overtake: 'reordering',
   'lose-response': 'lost response',
   pause: 'pause',
   error: 'error',
   'lose-request': 'lost request',
+  'error-after-effect': 'gateway error',
+  outage: 'outage',
+  late: 'late request',
+  'client-timeout': 'client timeout',
+  evict: 'eviction',
   kill: 'kill',
 };
 
@@ -56,7 +68,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
   if (escaped !== undefined) return unknown({ basis: 'observed', exercised, summary: escaped });
   if (failure !== undefined)
     return violated({
-      summary: describeViolation(failure.run),
+      summary: describeViolation(failure.run) + describeReplicas(failure.run, record),
       basis: 'observed',
       exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
     });
@@ -84,9 +96,12 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       ...serviceRequirements(plan, record, isSearch),
       ...escapeRequirements(result.escapes),
       ...completeness(result),
-      ...required.map((kind) => ({
-        isMet: record.deviations.has(kind),
-        missing: `No round trip allowed a ${NOUNS[kind]}`,
+      ...required.map((kinds) => ({
+        isMet: kinds.some((kind) => record.deviations.has(kind)),
+        missing: `No round trip allowed any ${formatList(
+          kinds.map((kind) => NOUNS[kind]),
+          'or',
+        )}`,
         remedy: 'remove that fault',
       })),
     ],
@@ -97,6 +112,11 @@ export function serviceVerdict(result: ServiceResult): Verdict {
 
 export function describeViolation(run: ServiceRun): string {
   return `${run.violation?.check}: ${describeCause(run)}.`;
+}
+
+function describeReplicas({ schedule }: ServiceRun, { needsTwoReplicas }: SearchRecord): string {
+  if (schedule.isShared) return ' The actions shared one process.';
+  return needsTwoReplicas ? ' This schedule needs two processes: if only one is deployed, set replicas: 1.' : '';
 }
 
 function completeness({ record, isSearch }: ServiceResult): Requirement[] {
@@ -118,6 +138,9 @@ function completeness({ record, isSearch }: ServiceResult): Requirement[] {
 function describeBound({ plan, record }: ServiceResult): string {
   const second = record.level(2);
   const kinds = (Object.keys(NOUNS) as DeviationKind[]).filter((kind) => record.deviations.has(kind));
+  const nouns = formatList([...new Set(kinds.map((kind) => NOUNS[isFault({ kind }) ? kind : 'switch']))], 'or');
+  const count = record.schedules - second.schedules;
+  const remaining = record.frontier.count(STAGE.cold);
   const actors = [plural(plan.actions.length, 'action'), plural(plan.workers.length, 'worker')].filter(
     (text) => !text.startsWith('0 '),
   );
@@ -125,22 +148,34 @@ function describeBound({ plan, record }: ServiceResult): string {
   const isAll = second.isExhausted && second.incomplete === 0;
   return [
     plan.checks.length > 0 ? 'No check failed' : 'The final state never differed from that of a serial order',
-    ` in all ${record.schedules - second.schedules} schedules of ${formatList(actors)} with at most one ${formatList(
-      kinds.map((kind) => NOUNS[kind]),
-      'or',
-    )}`,
+    remaining > 0
+      ? ` in the ${count} quick schedules of ${formatList(actors)}, which have at most one ${nouns} at a request boundary, a conflicting statement, a durable write or an outside call. A full search adds at least ${remaining} at the other round trips`
+      : ` in all ${count} schedules of ${formatList(actors)} with at most one ${nouns}`,
     passed === 0 ? '.' : `, nor in ${isAll ? `all ${passed}` : `${passed} of those`} with one more preemption.`,
+    ' The serial orders ran for a virtual day.',
     plan.checks.length > 0 ? '' : ' No faults were injected: they need a check under never or finally.',
   ].join('');
 }
 
-function notesOf({ levels: [, , second], artifacts, realTimePrograms, shown }: SearchRecord): string[] {
+function notesOf(record: SearchRecord): string[] {
+  const {
+    levels: [, , second],
+    artifacts,
+    realTimePrograms,
+    shown,
+    restartReason,
+    restarts,
+  } = record;
   const exit = shown?.events.find((event) => event.kind === 'exit');
   return [
     exit ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
     second?.firstIncomplete
       ? `Beyond that bound, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
       : '',
+    restartReason ? `Each schedule restarted the processes, because ${restartReason}.` : '',
+    ...[...restarts].map(
+      ([reason, count]) => `The processes restarted for ${plural(count, 'schedule')}, because ${reason}.`,
+    ),
     artifacts > 0
       ? `${plural(artifacts, 'schedule')} failed on processes that had run earlier schedules, and passed twice on fresh ones.`
       : '',

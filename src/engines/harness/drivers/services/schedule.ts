@@ -3,9 +3,25 @@
  * the default, in which an actor continues until it ends or blocks. Deviations name their point by actor and statement,
  * so a schedule survives unrelated changes to the service.
  */
+import { SECRET_MASK } from '../../../../kernel/secret-mask.ts';
 import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed } from '../../../../kernel/testbed.ts';
+import type { AttemptRow } from './checks/client-views.ts';
 
-export type DeviationKind = 'switch' | 'lose-response' | 'pause' | 'error' | 'lose-request' | 'kill';
+/** A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first. */
+const PREEMPTIONS = ['switch', 'split', 'overtake'] as const;
+
+export type DeviationKind =
+  | (typeof PREEMPTIONS)[number]
+  | 'lose-response'
+  | 'lose-request'
+  | 'error'
+  | 'error-after-effect'
+  | 'outage'
+  | 'late'
+  | 'client-timeout'
+  | 'pause'
+  | 'evict'
+  | 'kill';
 
 export interface Deviation {
   readonly kind: DeviationKind;
@@ -14,8 +30,13 @@ export interface Deviation {
   readonly at: string;
   /** Selects the nth of the actor's statements that match, from 1. */
   readonly occurrence: number;
-  /** For `switch`: the actors that run first. */
+  /** The fingerprint of the point's position, which replaces `at` and `occurrence`. A scenario has none. */
+  readonly position?: string;
+  /** The point is a poll that must find work, or else the deviation has missed it. */
+  readonly expectsWork?: true;
+  /** For `switch` and `split`: the actors that run first. */
   readonly first?: readonly string[] | undefined;
+  /** The length of a pause, outage or delay. For a preemption, the longest wait for the next poll. */
   readonly pauseMs?: number | undefined;
   readonly isOptional?: boolean | undefined;
 }
@@ -25,6 +46,12 @@ export interface ServiceSchedule {
   readonly deviations: readonly Deviation[];
   /** Each action also waits for the background work of its predecessor. */
   readonly isSpaced?: true;
+  /** All actions use one replica. */
+  readonly isShared?: true;
+  /** The clock stops at each deadline, instead of jumping over timers. */
+  readonly isExact?: true;
+  /** The deviations are at statements that a process sends only for its first request. */
+  readonly isCold?: true;
 }
 
 /** A request of an actor's client, the response to it, or a round trip to a store or stub. */
@@ -38,14 +65,31 @@ export interface Message extends Statement {
   readonly isRetry?: boolean;
 }
 
+/** The alternatives to an exchange. */
+export interface Choice {
+  /** The other actors that could have run instead. */
+  readonly rivals: readonly string[];
+  /** The other tasks of the same actor that could have run. */
+  readonly siblings: readonly number[];
+  /** The previous actor had ended or blocked, so running a rival would not have been a preemption. */
+  readonly isFree: boolean;
+}
+
 export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   readonly kind: 'exchange';
   readonly atMs: number;
-  /** The other actors that could have run instead. */
-  readonly rivals: readonly string[];
+  readonly position: string;
+  /** The exchanges of a task follow from each other, without a sleep in between. */
+  readonly task: number;
+  readonly connection?: number;
+  /** The statement is periodic, and its task had found no work before it. */
+  readonly isPoll: boolean;
+  readonly choice: Choice;
   readonly fault: DeviationKind | undefined;
   reply?: string;
   wasBlocked?: boolean;
+  /** The idle period had the same statement and reply. */
+  isRoutine?: boolean;
   /** False for polling that found nothing new. */
   isSignificant: boolean;
 }
@@ -54,7 +98,12 @@ export type ServiceEvent =
   | Exchange
   | ({ readonly atMs: number } & (
       | { readonly kind: 'clock'; readonly ms: number }
-      | { readonly kind: 'deviation'; readonly deviation: Deviation; readonly message: Message }
+      | {
+          readonly kind: 'deviation';
+          readonly deviation: Deviation;
+          readonly message: Message;
+          readonly pauseMs?: number;
+        }
       | { readonly kind: 'kill' | 'restart'; readonly actor: string }
       | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
     ));
@@ -75,10 +124,15 @@ export interface ServiceRun {
   readonly schedule: ServiceSchedule;
   readonly events: readonly ServiceEvent[];
   readonly responses: readonly ResponseRow[];
+  readonly attempts: readonly AttemptRow[];
   readonly calls: readonly CallRow[];
   readonly violation: Violation | undefined;
   /** A clause that names the work that had not finished. */
   readonly pending: string | undefined;
+  /** Present if these actions had no response after a day. */
+  readonly unanswered?: readonly string[] | undefined;
+  /** The longest quiet period after which an actor changed data. */
+  readonly longestDelayMs: number;
   /** The deviations that did not happen. */
   readonly missed: readonly Deviation[];
   /** Present if the test has no checks. */
@@ -92,8 +146,8 @@ export function exchangesOf(events: readonly ServiceEvent[]): Exchange[] {
   return events.filter((event) => event.kind === 'exchange');
 }
 
-export function isFault({ kind }: Deviation): boolean {
-  return kind !== 'switch';
+export function isFault({ kind }: Pick<Deviation, 'kind'>): boolean {
+  return !PREEMPTIONS.some((each) => each === kind);
 }
 
 export function hasDiverged({ missed }: ServiceRun): boolean {
@@ -110,5 +164,14 @@ export function isMatch({ actor, at }: Pick<Deviation, 'actor' | 'at'>, message:
   const wanted = at.toLowerCase();
   const labels = [message.name, message.text].map((name) => labelOf({ ...message, name }).toLowerCase());
   // A client's message needs its prefix, because the service often calls a stub with the same path.
-  return labels.some((label) => (message.role === 'round-trip' ? label.includes(wanted) : label.startsWith(wanted)));
+  const isAnchored = message.role !== 'round-trip';
+  // A subscription is a point only if the step names its command, so that a channel's name keeps its count.
+  if (message.isSubscription && !/listen|subscribe/.test(wanted)) return false;
+  return labels.some((label) => containsInOrder(label, wanted.split(SECRET_MASK), isAnchored));
+}
+
+function containsInOrder(text: string, [first, ...rest]: readonly string[], isAnchored = false): boolean {
+  if (first === undefined) return true;
+  const index = text.indexOf(first);
+  return (isAnchored ? index === 0 : index >= 0) && containsInOrder(text.slice(index + first.length), rest);
 }

@@ -1,5 +1,5 @@
 /** The description of a service test, after the defaults of its test file have been applied. */
-import type { Json } from '../../../../kernel/canonical-json.ts';
+import { canonicalJson, type Json } from '../../../../kernel/canonical-json.ts';
 import type { ServiceCommand, TestbedSpec } from '../../../../kernel/testbed.ts';
 import type { UserModule } from '../../../../kernel/user-module.ts';
 
@@ -11,8 +11,13 @@ export interface ServicePlan {
   readonly setup: readonly ClientRequest[];
   readonly actions: readonly Action[];
   readonly checks: readonly Check[];
+  /** The errors that a race may cause without being a violation. */
+  readonly allowedErrors?: readonly (number | '5xx' | 'deadlock')[];
   readonly retry: { readonly attempts: number; readonly statuses: readonly (number | '5xx')[] };
   readonly pauseMs: number;
+  readonly outageMs: number;
+  /** Only one process of the service is deployed. It belongs to the first action. */
+  readonly hasOneReplica: boolean;
   /** The ports that actors may reach without a proxy. */
 }
 
@@ -37,6 +42,8 @@ export interface HttpAction {
   readonly body?: string | undefined;
   /** The status that counts as success, instead of any below 400. */
   readonly status?: number | undefined;
+  /** The text or JSON that the body of a successful response contains. */
+  readonly expect?: Json | undefined;
 }
 
 export type Check = { readonly name: string; readonly when: 'never' | 'finally' } & (
@@ -44,3 +51,17 @@ export type Check = { readonly name: string; readonly when: 'never' | 'finally' 
   | { readonly command: ServiceCommand }
   | { readonly module: UserModule }
 );
+
+export function isHttpAction({ requests }: Action): boolean {
+  return requests.every((request) => 'method' in request);
+}
+
+/** Whether the actions can also run on one replica, besides each on its own. */
+export function canShareReplica({ hasOneReplica, actions }: ServicePlan): boolean {
+  return !hasOneReplica && actions.filter(isHttpAction).length > 1;
+}
+
+/** Equal for copies of an action or a worker, even if they use `$ACTOR`. */
+export function programOf({ actions, processes }: ServicePlan, actor: string): string {
+  return canonicalJson(actions.find((action) => action.actor === actor)?.requests ?? processes.get(actor) ?? actor);
+}

@@ -1,9 +1,10 @@
 /** Evaluates the checks of a test file. A check that cannot run is an error in the input, never a violation. */
 import { fail } from '../../../../../kernel/failure.ts';
-import type { Observations, Row, ServiceCommand, Testbed } from '../../../../../kernel/testbed.ts';
+import type { Observations, ServiceCommand, Testbed } from '../../../../../kernel/testbed.ts';
 import type { UserModule } from '../../../../../kernel/user-module.ts';
 import type { Violation } from '../schedule.ts';
 import type { Check } from '../service-plan.ts';
+import type { ClientViews } from './client-views.ts';
 import { storeViews } from './store-views.ts';
 
 const ROWS_MAX = 10;
@@ -13,18 +14,19 @@ const NO_COLUMNS = /^\s*select\s+(?=from\b)/i;
 const KEY_COLUMNS = {
   calls: ['actor', 'method', 'path', 'key', 'replayed', 'body'],
   responses: ['actor', 'path', 'status', 'body'],
+  attempts: ['actor', 'path', 'attempt', 'status', 'body'],
 };
 
 export async function findViolation(
   checks: readonly Check[],
   testbed: Testbed,
-  responses: readonly Row[],
+  { responses, attempts }: ClientViews,
 ): Promise<Violation | undefined> {
   const queried = storeViews(testbed.spec).flatMap(([view]) =>
     checks.some((check) => readsView(check, view)) ? view : [],
   );
   const views = await testbed.views(checks.every((check) => 'sql' in check) ? queried : undefined);
-  const observations = { calls: testbed.calls(), responses, ...views };
+  const observations = { calls: testbed.calls(), responses, attempts, ...views };
   for (const check of checks) {
     const rows = await offendingRows(check, testbed, observations);
     if (rows !== undefined) return { check: check.name, when: check.when, rows: rows.slice(0, ROWS_MAX) };

@@ -2,9 +2,11 @@
 import { fail } from '../../../../../kernel/failure.ts';
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import type { Testbed } from '../../../../../kernel/testbed.ts';
-import { exchangesOf } from '../schedule.ts';
+import { addressVariables } from '../checks/store-views.ts';
+import { type Exchange, exchangesOf } from '../schedule.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
+import { IDLE_JUMPS_MS } from './housekeeping.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -12,8 +14,8 @@ import type { Supervisor } from './supervisor.ts';
 const STEPS_MAX = 20_000;
 const STARTUP_MS_MAX = 10 * MINUTE_MS;
 const FIRST_WAIT_MS = 20;
-/** Workers have no sign of readiness, so they get this much virtual time. */
-const WORKER_STARTUP_MS = 60;
+/** Workers have no sign of readiness. They get `lazy` virtual time, or else they start until they have only polled for `quiet`. */
+const WORKER_STARTUP_MS = { lazy: 60, quiet: 2_000, max: 30_000 };
 /** After a second of virtual time, a process may be waiting for something real, such as a DNS response. */
 const REAL_WAIT = { afterMs: 1_000, ms: 50 };
 const LOG_LENGTH_MAX = 1_500;
@@ -46,7 +48,7 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
       await scheduler.release(point);
       continue;
     }
-    if (starting === undefined && (plan.workers.length === 0 || scheduler.nowMs >= WORKER_STARTUP_MS))
+    if (starting === undefined && (plan.workers.length === 0 || haveWorkersStarted(scheduler, isLazy)))
       return supervisor;
     if (starting !== undefined && scheduler.nowMs > STARTUP_MS_MAX)
       failToStart(
@@ -55,10 +57,17 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
         'never listened on its port',
         'Listen on 127.0.0.1 at the port in PORT. Pass it as --port $PORT, or map it with env: { HTTP_PORT: $PORT }.',
       );
-    if (scheduler.nowMs > REAL_WAIT.afterMs) await sleep(REAL_WAIT.ms);
-    await scheduler.advance(Math.max(FIRST_WAIT_MS, scheduler.nowMs / 10));
+    if (starting !== undefined && scheduler.nowMs > REAL_WAIT.afterMs) await sleep(REAL_WAIT.ms);
+    await scheduler.advance(
+      Math.max(FIRST_WAIT_MS, starting === undefined && !isLazy ? scheduler.progress.quietMs : scheduler.nowMs / 10),
+    );
     await testbed.settle();
   }
+}
+
+function haveWorkersStarted({ nowMs, progress }: Scheduler, isLazy: boolean): boolean {
+  const { lazy, quiet, max } = WORKER_STARTUP_MS;
+  return isLazy ? nowMs >= lazy : progress.quietMs >= quiet || nowMs >= max;
 }
 
 /** Workers run only if a request needs them, so jobs that `setup` enqueues are left for the schedules. */
@@ -76,7 +85,7 @@ export async function runSetup(supervisor: Supervisor): Promise<Session> {
     const point = scheduler.runnable().find((each) => each.actor === actor || progress.quietMs >= REAL_WAIT.afterMs);
     if (point !== undefined) await scheduler.release(point);
     else if (client.state === 'done') break;
-    else await scheduler.advance(progress.jump('working'));
+    else await scheduler.advance(progress.nextStepMs('working') - progress.quietMs);
   }
   if (client.state === 'done' && client.problem === undefined && responses.every(({ ok }) => ok)) return client.session;
   const last = exchangesOf(events).findLast(({ role }) => role !== 'round-trip');
@@ -90,13 +99,26 @@ export async function runSetup(supervisor: Supervisor): Promise<Session> {
   });
 }
 
+/** Lets the processes run without any action, and returns their round trips. */
+export async function runIdlePeriod(supervisor: Supervisor): Promise<Exchange[]> {
+  const scheduler = new Scheduler(supervisor);
+  const jumps = [...IDLE_JUMPS_MS];
+  while (scheduler.events.length < STEPS_MAX) {
+    const [point] = scheduler.runnable();
+    if (point !== undefined) await scheduler.release(point);
+    else if (jumps.length > 0) await scheduler.advance(itemAt(jumps.splice(0, 1), 0));
+    else break;
+  }
+  return exchangesOf(scheduler.events).map((exchange) => ({ ...exchange }));
+}
+
 function failToStart({ plan, testbed }: Supervisor, actor: string, problem: string, remedy: string): never {
   const isWorker = plan.workers.includes(actor);
   return fail('program/not_started', {
     message: `${isWorker ? `the worker ${actor}` : 'the service'} ${problem}`,
     path: `field ${isWorker ? `workers.${actor}` : 'service'}`,
     received: logOf(testbed, actor) || 'no output',
-    expected: 'a process that takes its addresses from PORT, DATABASE_URL, REDIS_URL and the URLs of the stubs',
+    expected: `a process that takes its addresses from PORT, ${addressVariables(plan.testbed)}`,
     nextStep: testbed.demandsTls() ? `It demands TLS: ${TLS_REMEDY}.` : remedy,
   });
 }

@@ -9,16 +9,15 @@ export interface Session {
   readonly cookies: Map<string, string>;
 }
 
-export function buildRequest(action: HttpAction, { variables, cookies }: Session): HttpRequest {
-  const expand = (text: string): string => expandVariables(text, (name) => variableText(variables.get(name)));
+export function buildRequest(action: HttpAction, session: Session): HttpRequest {
+  const { cookies } = session;
+  const expand = (text: string): string => fillText(text, session);
   const { method, path, json, form } = action;
   const headers: Record<string, string> = {};
   let body = action.body && expand(action.body);
   if (json !== undefined) {
     headers['content-type'] = 'application/json';
-    // A string that is just one reference takes the type of the saved value.
-    const fill = (text: string): Json => variables.get(/^\$\{?(\w+)\}?$/.exec(text)?.[1] ?? '') ?? expand(text);
-    body = JSON.stringify(json, (_, value: Json) => (typeof value === 'string' ? fill(value) : value));
+    body = JSON.stringify(fillJson(json, session));
   }
   if (form !== undefined) {
     headers['content-type'] = 'application/x-www-form-urlencoded';
@@ -29,4 +28,15 @@ export function buildRequest(action: HttpAction, { variables, cookies }: Session
   if (cookies.size > 0) headers.cookie = [...cookies.values()].join('; ');
   for (const [name, value] of Object.entries(action.headers)) headers[name.toLowerCase()] = expand(value);
   return { method, path: expand(path), headers, body };
+}
+
+/** A string that is just one reference takes the type of the saved value. */
+export function fillJson(json: Json, session: Session): Json {
+  const fill = (text: string): Json =>
+    session.variables.get(/^\$\{?(\w+)\}?$/.exec(text)?.[1] ?? '') ?? fillText(text, session);
+  return JSON.parse(JSON.stringify(json), (_, value: Json) => (typeof value === 'string' ? fill(value) : value));
+}
+
+function fillText(text: string, { variables }: Session): string {
+  return expandVariables(text, (name) => variableText(variables.get(name)));
 }

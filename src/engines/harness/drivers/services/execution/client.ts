@@ -1,12 +1,14 @@
 /** The client of one action. It sends its requests in order, retries them with backoff, and stops at the first that fails. */
 import type { Json } from '../../../../../kernel/canonical-json.ts';
-import { itemAt } from '../../../../../kernel/invariant.ts';
+import { invariant, itemAt } from '../../../../../kernel/invariant.ts';
 import { jsonOrText } from '../../../../../kernel/json-or-text.ts';
 import { joinShellWords } from '../../../../../kernel/shell-words.ts';
 import type { HttpResponse, ResponseRow, RoundTrip, Row, Testbed } from '../../../../../kernel/testbed.ts';
+import type { AttemptRow } from '../checks/client-views.ts';
+import { graphqlField, isSuccess } from '../checks/success.ts';
 import type { Message } from '../schedule.ts';
-import type { ClientRequest, ServicePlan } from '../service-plan.ts';
-import { buildRequest, type Session } from './build-request.ts';
+import type { ClientRequest, HttpAction, ServicePlan } from '../service-plan.ts';
+import { buildRequest, fillJson, type Session } from './build-request.ts';
 import { MINUTE_MS } from './progress.ts';
 
 /** The waits before the first retries. Later ones wait for a minute. */
@@ -20,15 +22,22 @@ export interface ClientContext {
   readonly nowMs: number;
   /** The rows of `quorate.responses`. */
   readonly responses: ResponseRow[];
+  /** The rows of `quorate.attempts`. */
+  readonly attempts: AttemptRow[];
+  /** The actor whose process receives the HTTP requests of `actor`. */
+  processOf(actor: string): string;
 }
 
 interface Result extends Partial<HttpResponse> {
   readonly text: string;
   readonly isOk: boolean;
   readonly isRetried: boolean;
+  /** Why the attempt has no response. */
+  readonly error?: string;
 }
 
-const NO_RESPONSE: Result = { text: 'connection error', isOk: false, isRetried: true };
+const NO_RESPONSE: Result = { text: 'connection error', error: 'connection', isOk: false, isRetried: true };
+const TIMEOUT: Result = { ...NO_RESPONSE, error: 'timeout' };
 
 export class Client {
   readonly actor: string;
@@ -41,6 +50,9 @@ export class Client {
   private index = 0;
   private attempts = 0;
   private readyMs = 0;
+  private sentMs = 0;
+  /** The number of attempts that have ended, which identifies the pending one. */
+  private ended = 0;
   private next: Point | undefined;
 
   constructor(actor: string, requests: readonly ClientRequest[], inherited: Session, context: ClientContext) {
@@ -55,6 +67,21 @@ export class Client {
     return this.context.nowMs >= this.readyMs ? this.next : undefined;
   }
 
+  /** Whether an HTTP attempt is pending, and the retry policy allows another. */
+  get canRetry(): boolean {
+    const isPending = this.state === 'waiting' || this.state === 'receiving';
+    return (
+      isPending && 'method' in itemAt(this.requests, this.index) && this.attempts < this.context.plan.retry.attempts
+    );
+  }
+
+  /** Abandons the pending attempt, and offers the next without backoff. The service keeps its connection. */
+  timeOut(): void {
+    invariant(this.canRetry, 'only a client that can retry times out');
+    this.receive(itemAt(this.requests, this.index), TIMEOUT);
+    this.readyMs = this.context.nowMs;
+  }
+
   private prepare(): void {
     const request = itemAt(this.requests, this.index);
     const { method, path, body } = this.describe(request);
@@ -62,7 +89,10 @@ export class Client {
     this.offer('request', [method, path, body, attempt].filter(Boolean).join(' '), () => {
       this.state = 'waiting';
       this.attempts += 1;
+      this.sentMs = this.context.nowMs;
+      const { ended } = this;
       this.send(request, (result) => {
+        if (ended !== this.ended) return;
         this.state = 'receiving';
         this.offer('response', result.text, (fate) => this.receive(request, fate === 'deliver' ? result : NO_RESPONSE));
       });
@@ -71,7 +101,7 @@ export class Client {
 
   private offer(role: 'request' | 'response', text: string, proceed: Point['release']): void {
     const request = itemAt(this.requests, this.index);
-    const subject = 'command' in request ? this.describe(request).path : `${request.method} ${request.path}`;
+    const subject = 'command' in request ? this.describe(request).path : nameOf(request);
     const name = role === 'request' ? subject : `to ${subject}`;
     const release: Point['release'] = (fate, onReply) => {
       this.next = undefined;
@@ -107,43 +137,54 @@ export class Client {
       testbed.start(
         this.actor,
         request.command,
-        ({ reason, isSuccess, stdout }) =>
-          onResult({ text: `${reason} ${stdout}`, body: stdout, isOk: isSuccess, isRetried: !isSuccess }),
+        ({ reason, isSuccess: isOk, stdout }) =>
+          onResult({ text: `${reason} ${stdout}`, body: stdout, isOk, isRetried: !isOk }),
         Object.fromEntries(this.session.variables),
       );
       return;
     }
-    testbed.send(this.actor, buildRequest(request, this.session), (response) => {
+    testbed.send(this.context.processOf(this.actor), buildRequest(request, this.session), (response) => {
       if (response === undefined) return onResult(NO_RESPONSE);
       const { status, body } = response;
-      const isOk = request.status === undefined ? status < 400 : status === request.status;
+      const isOk = isSuccess(
+        { ...request, expect: request.expect && fillJson(request.expect, this.session) },
+        response,
+      );
       const isRetried = !isOk && plan.retry.statuses.some((each) => (each === '5xx' ? status >= 500 : each === status));
       return onResult({ ...response, text: `${status} ${body}`, isOk, isRetried });
     });
   }
 
-  private receive(request: ClientRequest, { isOk, isRetried, status, body = '', cookies = [] }: Result): void {
-    const { plan, nowMs, responses } = this.context;
-    this.state = 'sending';
-    if (isRetried && this.attempts < plan.retry.attempts) {
-      this.readyMs = nowMs + (BACKOFF_MS[this.attempts - 1] ?? MINUTE_MS);
-      this.prepare();
-      return;
-    }
+  private receive(request: ClientRequest, { isOk, isRetried, status, error, body = '', cookies = [] }: Result): void {
+    const { plan, nowMs, responses, attempts } = this.context;
     const { method, path, body: sent = '' } = this.describe(request);
-    const { actor, attempts } = this;
     const value = jsonOrText(body);
-    responses.push({
-      seq: responses.length + 1,
-      actor,
+    const row = {
+      actor: this.actor,
       method,
       path,
       request: jsonOrText(sent),
       status: status ?? null,
       ok: isOk,
       body: value,
-      attempts,
+    };
+    attempts.push({
+      seq: attempts.length + 1,
+      ...row,
+      step: this.index + 1,
+      attempt: this.attempts,
+      error: error ?? null,
+      start_ms: Math.round(this.sentMs),
+      end_ms: Math.round(nowMs),
     });
+    this.ended += 1;
+    this.state = 'sending';
+    if (isRetried && this.attempts < plan.retry.attempts) {
+      this.readyMs = nowMs + (BACKOFF_MS[this.attempts - 1] ?? MINUTE_MS);
+      this.prepare();
+      return;
+    }
+    responses.push({ seq: responses.length + 1, ...row, attempts: this.attempts });
     for (const cookie of cookies) this.session.cookies.set(cookie.replace(/=.*/, ''), cookie.replace(/;.*/, ''));
     for (const [name, field] of isOk ? Object.entries(request.save) : []) {
       const saved = valueAt(value, field);
@@ -155,6 +196,12 @@ export class Client {
     if (isOk && this.problem === undefined && this.index < this.requests.length) this.prepare();
     else this.state = 'done';
   }
+}
+
+/** All GraphQL requests share one path, so the name includes the field. */
+function nameOf(action: HttpAction): string {
+  const field = graphqlField(action);
+  return `${action.method} ${action.path}${field === undefined ? '' : ` (${field})`}`;
 }
 
 /** The path `.` is the whole value. */

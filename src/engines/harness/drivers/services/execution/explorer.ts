@@ -4,22 +4,25 @@ import type { Testbed } from '../../../../../kernel/testbed.ts';
 import { findViolation } from '../checks/run-checks.ts';
 import { subtract } from '../checks/serial-outcomes.ts';
 import { storeViews } from '../checks/store-views.ts';
-import { exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import { type Exchange, exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import type { ServicePlan } from '../service-plan.ts';
-import { awaitStartup, type BootOptions, runSetup } from './boot.ts';
+import { awaitStartup, type BootOptions, runIdlePeriod, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
-import { runSchedule } from './run-schedule.ts';
+import { Execution, type RunOptions } from './execution.ts';
+import { Housekeeping } from './housekeeping.ts';
 import { Supervisor } from './supervisor.ts';
 
 export interface ExploredRun extends ServiceRun {
   readonly isFresh: boolean;
+  /** A clause, present if the previous schedule left the processes or the stores unfit for this one. */
+  readonly restartReason: string | undefined;
 }
 
 interface Deployment {
   readonly supervisor: Supervisor;
   readonly session: Session;
   /** Absent while the processes are fresh. */
-  lastRun?: ServiceRun;
+  last?: { readonly run: ServiceRun; readonly execution: Execution };
 }
 
 export class Explorer {
@@ -32,11 +35,13 @@ export class Explorer {
 
   static async open(plan: ServicePlan, testbed: Testbed, sleep: BootOptions['sleep']): Promise<Explorer> {
     await testbed.recreate();
-    const seeds = await contentOf(testbed);
+    const seeds = await entriesOf(testbed);
     const supervisor = await awaitStartup(new Supervisor(plan, testbed), { isLazy: false, sleep });
     // Workers that consume seeded jobs at startup would leave nothing to test.
     const isLazy =
-      subtract(seeds, await contentOf(testbed)).length > 0 || (seeds.length > 0 && testbed.calls().length > 0);
+      Object.values(await testbed.changes()).some(({ removed }) => removed.length > 0) ||
+      subtract(seeds, await entriesOf(testbed)).length > 0 ||
+      testbed.calls().some(({ method }) => method !== 'GET');
     const options = { isLazy, sleep };
     const deployment = isLazy ? await deploy(plan, testbed, options) : await finishDeployment(supervisor);
     await validateChecks(plan, testbed);
@@ -50,50 +55,77 @@ export class Explorer {
     this.deployment = deployment;
   }
 
-  async run(schedule: ServiceSchedule, { needsFresh = false, isInspected = false } = {}): Promise<ExploredRun> {
-    const { lastRun } = this.deployment;
-    const isReused = lastRun !== undefined && !needsFresh && (await this.resetAfter(lastRun));
-    if (lastRun !== undefined && !isReused) this.deployment = await deploy(this.plan, this.testbed, this.options);
-    const run = await runSchedule(this.deployment.supervisor, this.deployment.session, schedule, isInspected);
-    this.deployment.lastRun = run;
-    return { ...run, isFresh: !isReused };
+  async learnHousekeeping(): Promise<Housekeeping> {
+    const { plan, testbed } = this;
+    const { supervisor } = this.deployment;
+    const exchanges = await runIdlePeriod(supervisor);
+    // A worker that has processed the seeded jobs may remember them.
+    const hasWorked = this.options.isLazy || plan.actions.length === 0;
+    if (hasWorked || supervisor.exits.size > 0 || !(await testbed.restore()))
+      this.deployment = await deploy(plan, testbed, this.options);
+    return new Housekeeping(exchanges, plan.actions.length > 0);
   }
 
-  /** Returns false if the next schedule needs a new deployment. */
-  private async resetAfter(run: ServiceRun): Promise<boolean> {
+  async run(
+    schedule: ServiceSchedule,
+    housekeeping: Housekeeping,
+    options: RunOptions & { readonly needsFresh: boolean },
+  ): Promise<ExploredRun> {
+    const { last } = this.deployment;
+    const restartReason = last && !options.needsFresh ? await this.reset(last) : undefined;
+    const isFresh = last === undefined || options.needsFresh || restartReason !== undefined;
+    if (last !== undefined && isFresh) this.deployment = await deploy(this.plan, this.testbed, this.options);
+    const execution = new Execution(this.deployment, housekeeping, schedule, options);
+    const run = await execution.run();
+    this.deployment.last = { run, execution };
+    return { ...run, isFresh, restartReason };
+  }
+
+  /** Returns the reason if the next schedule needs a new deployment. */
+  private async reset({ run, execution }: NonNullable<Deployment['last']>): Promise<string | undefined> {
     const { supervisor } = this.deployment;
-    const isClean = (run.violation ?? run.pending ?? run.missed[0]) === undefined;
-    if (!isClean || supervisor.exits.size + supervisor.starting.size > 0) return false;
-    for (const actor of this.unrecoveredActors(run)) {
-      await supervisor.restart(actor);
+    const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
+    if (isUnfinished) return 'a schedule left work unfinished';
+    if (supervisor.exits.size + supervisor.starting.size > 0) return 'a process had exited';
+    for (const process of new Set(this.unrecoveredActors(run).map((actor) => execution.processOf(actor)))) {
+      await supervisor.restart(process);
       try {
         await awaitStartup(supervisor, { ...this.options, isLazy: false });
       } catch (error) {
-        // The data that the fault left behind may keep the process from starting.
-        if (error instanceof FailureError) return false;
+        if (error instanceof FailureError) return `${process} did not start with the data that a fault had left`;
         throw error;
       }
     }
-    return this.testbed.restore();
+    return (await this.testbed.restore())
+      ? undefined
+      : (this.testbed.restoreObstacle() ?? 'the stores could not be reset');
   }
 
   /** A process may have a broken connection after a fault, unless its program is known to use the store again. */
   private unrecoveredActors({ events }: ServiceRun): string[] {
-    return exchangesOf(events).flatMap(({ actor, target, role, fault, isStubCall }, index, all) => {
+    const all = exchangesOf(events);
+    return all.flatMap((exchange, index) => {
+      const { actor, target, role, fault, isStubCall } = exchange;
       if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];
-      const key = JSON.stringify([this.plan.processes.get(actor), target, fault === 'error']);
-      const later = all.slice(index + 1).filter((each) => each.actor === actor);
-      const last = later.findLast((each) => each.target === target);
-      if (this.plan.workers.includes(actor)) {
-        // A worker's first statement is its poll. Its maintenance may continue although that loop has died.
-        const poll = all.find((each) => each.actor === actor);
-        if (last === undefined || !later.some(({ name }) => name === poll?.name)) return [actor];
-      }
-      if (last === undefined) return this.recoveries.has(key) ? [] : [actor];
-      if (last.reply?.startsWith('ERR')) return [actor];
-      this.recoveries.add(key);
-      return [];
+      const affected = fault === 'outage' ? all.flatMap((each) => (each.target === target ? each.actor : [])) : [actor];
+      return [...new Set(affected)].filter((each) => !this.hasRecovered(each, all, index, exchange));
     });
+  }
+
+  private hasRecovered(actor: string, all: readonly Exchange[], index: number, { target, fault }: Exchange): boolean {
+    const key = JSON.stringify([this.plan.processes.get(actor), target, fault === 'error']);
+    const later = all.slice(index + 1).filter((each) => each.actor === actor);
+    const last = later.findLast((each) => each.target === target);
+    if (this.plan.workers.includes(actor)) {
+      // The maintenance of a worker may continue although the loop that fetches its jobs has died.
+      const own = all.filter((each) => each.actor === actor);
+      const poll = own.find(({ isSignificant }) => isSignificant) ?? own[0];
+      if (last === undefined || !later.some(({ name }) => name === poll?.name)) return false;
+    }
+    // An outage also closes idle connections, which a process may notice only at its next request.
+    if (last === undefined) return fault !== 'outage' && this.recoveries.has(key);
+    if (!last.isError) this.recoveries.add(key);
+    return !last.isError;
   }
 }
 
@@ -109,19 +141,18 @@ async function finishDeployment(supervisor: Supervisor): Promise<Deployment> {
   return { supervisor, session };
 }
 
-async function contentOf(testbed: Testbed): Promise<string[]> {
-  const rows = Object.values(await testbed.tables()).flatMap((table) => table.rows);
+async function entriesOf(testbed: Testbed): Promise<string[]> {
   const views = await testbed.views();
   const entries = storeViews(testbed.spec).flatMap(([name, { entry }]) =>
     (views[name] ?? []).map((row) => [row[entry.key], row[entry.value]]),
   );
-  return [...rows, ...entries].map((row) => JSON.stringify(row));
+  return entries.map((row) => JSON.stringify(row));
 }
 
 /** A `finally` module or command may assume that the work is done, so only queries are tried early. */
 async function validateChecks({ checks }: ServicePlan, testbed: Testbed): Promise<void> {
   for (const check of checks.filter((each) => each.when === 'never' || 'sql' in each)) {
-    const violation = await findViolation([check], testbed, []);
+    const violation = await findViolation([check], testbed, { responses: [], attempts: [] });
     if (violation?.when !== 'never') continue;
     fail('input/invalid', {
       message: `the check "${check.name}" fails before any action has run`,

@@ -1,9 +1,12 @@
 /**
- * Tells work from polling, which never ends. A round trip is progress if its actor has not had this reply to this
- * statement before, apart from times and random tokens. While there is no progress, the clock jumps by growing steps.
+ * Tells work from polling, which never ends. A round trip is progress if it is not housekeeping, and its actor has not had
+ * this reply to this statement before, apart from times and random tokens. While there is no progress, the clock jumps by
+ * growing steps.
  */
+import { Counter } from '../counter.ts';
 import { maskTimes, maskTimesAndTokens } from '../masks.ts';
-import type { Exchange } from '../schedule.ts';
+import { type Exchange, labelOf, type Message } from '../schedule.ts';
+import type { Housekeeping } from './housekeeping.ts';
 
 export const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -22,40 +25,77 @@ const QUIET_STEPS_MS = {
 };
 /** A job that is delivered again has a known reply. A reply that keeps alternating is periodic. */
 const RECURRENCES_MAX = 3;
-/** A heartbeat with a counter is always new, so one statement can end only this many quiet periods. */
+/** An endless retry with a counter is always new, so one statement can end only this many quiet periods. */
 const RESTARTS_MAX = 20;
 
 export class Progress {
   quietMs = 0;
   /** Grows with every step that is progress. */
   version = 0;
+  /** The longest quiet period after which an actor changed data. */
+  longestDelayMs = 0;
+  private readonly housekeeping: Housekeeping;
   private readonly lastReplies = new Map<string, string>();
-  private readonly recurrences = new Map<string, number>();
-  private readonly restarts = new Map<string, number>();
+  private readonly recurrences = new Counter();
+  private readonly restarts = new Counter();
   /** The repetitions of each statement since the last progress or jump, by actor. */
-  private readonly repeats = new Map<string, Map<string, number>>();
-  /** The exchanges since the last jump. All of an actor's are significant once one of them is. */
+  private readonly repeats = new Map<string, Counter>();
+  /** The exchanges since the last jump. All of a task's are significant once one of them is. */
   private recent: Exchange[] = [];
-  private readonly activeActors = new Set<string>();
+  private readonly workingTasks = new Set<number>();
+  private delayMs = 0;
 
-  onRelease(exchange: Exchange): void {
+  private readonly statements = new Counter();
+  private readonly successfulPolls = new Counter();
+  /** The polls since the last progress. */
+  private readonly polls = new Counter();
+  private lastProgress = '';
+
+  constructor(housekeeping: Housekeeping) {
+    this.housekeeping = housekeeping;
+  }
+
+  /** Whether the message is periodic, and its task has found no work yet. */
+  isPoll(message: Message, task: number): boolean {
+    return !this.workingTasks.has(task) && this.housekeeping.isPeriodic(message);
+  }
+
+  /**
+   * Identifies a point in all runs with the same history. The number of empty polls may vary between them, so work is
+   * numbered without polls, and a poll is numbered from the last progress.
+   */
+  positionOf(message: Message, task: number): string {
+    const key = keyOf(message);
+    if (!this.isPoll(message, task)) return `${key} #${this.statements.of(key)}`;
+    const poll = key + this.housekeeping.variantOf(message);
+    return `${poll} #${this.polls.of(poll)} after ${this.lastProgress}`;
+  }
+
+  onRelease(exchange: Exchange, isDeviation: boolean): void {
     this.recent.push(exchange);
-    exchange.isSignificant = this.activeActors.has(exchange.actor);
-    if (exchange.role !== 'round-trip' || exchange.fault !== undefined) this.onProgress(exchange);
+    if (exchange.isPoll) this.polls.add(keyOf(exchange) + this.housekeeping.variantOf(exchange));
+    else this.statements.add(keyOf(exchange));
+    exchange.isSignificant = this.workingTasks.has(exchange.task);
+    if (exchange.role !== 'round-trip' || isDeviation) this.onProgress(exchange);
   }
 
   onReply(exchange: Exchange, rawReply: string): void {
-    const { actor, target, text } = exchange;
+    const { actor, target, text, task } = exchange;
     const statement = `${actor} ${target} ${maskTimesAndTokens(text)}`;
     const reply = maskTimes(rawReply);
     const hasChanged = this.lastReplies.get(statement) !== reply;
     this.lastReplies.set(statement, reply);
-    if (hasChanged && increment(this.recurrences, `${statement} ${reply}`) <= RECURRENCES_MAX) {
+    exchange.isRoutine = this.housekeeping.isRoutine(exchange, rawReply);
+    // The task was waiting for its next job, so it has finished the previous one.
+    if (exchange.isRoutine && exchange.wasBlocked) this.workingTasks.delete(task);
+    const isNew = !exchange.isRoutine && hasChanged && this.recurrences.add(`${statement} ${reply}`) <= RECURRENCES_MAX;
+    if (isNew && (this.quietMs === 0 || this.restarts.add(keyOf(exchange)) <= RESTARTS_MAX)) {
       this.onProgress(exchange);
+      if (exchange.hasEffect) this.longestDelayMs = Math.max(this.longestDelayMs, this.delayMs);
       return;
     }
-    const repeats = this.repeats.get(actor) ?? new Map<string, number>();
-    increment(repeats, statement);
+    const repeats = this.repeats.get(actor) ?? new Counter();
+    repeats.add(exchange.isPoll ? `${task} ${labelOf(exchange)}${this.housekeeping.variantOf(exchange)}` : statement);
     this.repeats.set(actor, repeats);
   }
 
@@ -64,30 +104,35 @@ export class Progress {
     return Math.max(0, ...(this.repeats.get(actor)?.values() ?? []));
   }
 
-  /** Returns the length of the next jump. */
-  jump(state: keyof typeof QUIET_STEPS_MS): number {
-    const before = this.quietMs;
-    this.quietMs = QUIET_STEPS_MS[state].find((ms) => ms > before) ?? before;
+  /** The quiet period at which the next jump ends. */
+  nextStepMs(state: keyof typeof QUIET_STEPS_MS): number {
+    return QUIET_STEPS_MS[state].find((ms) => ms > this.quietMs) ?? this.quietMs + QUIET_MS_MAX;
+  }
+
+  onJump(ms: number): void {
+    this.quietMs += ms;
+    this.delayMs = this.quietMs;
     this.repeats.clear();
-    this.activeActors.clear();
     this.recent = [];
-    return this.quietMs - before;
   }
 
   private onProgress(exchange: Exchange): void {
-    const { actor, name } = exchange;
+    const { task, isPoll, position } = exchange;
     this.version += 1;
+    this.quietMs = 0;
     this.repeats.clear();
-    if (this.quietMs > 0 && increment(this.restarts, `${actor} ${name}`) <= RESTARTS_MAX) this.quietMs = 0;
+    // Only a change can give a poll something new to find, and a process with a cold cache makes more reads.
+    if (exchange.hasEffect !== false) {
+      this.polls.clear();
+      this.lastProgress = isPoll ? `${keyOf(exchange)} poll ${this.successfulPolls.add(keyOf(exchange))}` : position;
+    }
     exchange.isSignificant = true;
-    if (this.activeActors.has(actor)) return;
-    this.activeActors.add(actor);
-    for (const each of this.recent) each.isSignificant ||= each.actor === actor;
+    if (this.workingTasks.has(task)) return;
+    this.workingTasks.add(task);
+    for (const each of this.recent) each.isSignificant ||= each.task === task;
   }
 }
 
-function increment(counts: Map<string, number>, key: string): number {
-  const count = (counts.get(key) ?? 0) + 1;
-  counts.set(key, count);
-  return count;
+function keyOf(message: Message): string {
+  return `${message.actor} ${labelOf(message)}`;
 }

@@ -1,9 +1,19 @@
 /** The findings of a service search so far, and what its runs exercised. */
 
 import type { SerialOutcomes } from '../checks/serial-outcomes.ts';
+import { Counter } from '../counter.ts';
 import { type DeviationKind, exchangesOf, hasDiverged, type ServiceRun } from '../schedule.ts';
+import { type Candidate, Frontier, STAGE, type Stage, scheduleKey } from './frontier.ts';
 
-/** The schedules with the same number of deviations. */
+/** The progress of a search after its serial orders, as plain JSON. A resumed search runs those orders again. */
+export interface SearchCheckpoint {
+  readonly pending: readonly Candidate[];
+  readonly covered: readonly string[];
+  readonly deviations: readonly (readonly [DeviationKind, number])[];
+  readonly artifacts: number;
+}
+
+/** The schedules with the same number of preemptions and faults. */
 interface Level {
   schedules: number;
   isExhausted: boolean;
@@ -15,8 +25,19 @@ interface Level {
 export class SearchRecord {
   readonly levels: Level[] = [];
   schedules = 0;
-  /** The number of schedules with at most one deviation, once it is known. */
-  planned: number | undefined;
+  readonly frontier = new Frontier();
+  /** The last stage within the bound of the search. */
+  readonly lastStage: Stage;
+  /** Equal in all shards of one search. Empty until the serial orders have run. */
+  planDigest = '';
+  /** The keys of the schedules within the bound that passed. */
+  covered: string[] = [];
+  /** The number of runs of a scenario. */
+  repeats: number | undefined;
+  /** The quiet period after which a serial order last changed data. No run ends earlier. */
+  horizonMs = 0;
+  /** The failing schedule passes if all actions use one replica. */
+  needsTwoReplicas = false;
   failure: { readonly run: ServiceRun; readonly index: number } | undefined;
   failures = 0;
   /** The run to report if none failed. */
@@ -27,7 +48,10 @@ export class SearchRecord {
   readonly unconfirmed = new Set<ServiceRun>();
   /** The number of violations that happened only on processes that had run other schedules. */
   artifacts = 0;
-  reusesProcesses = false;
+  /** A clause, present if every schedule needs fresh processes. */
+  restartReason: string | undefined;
+  /** The single schedules that needed fresh processes, by reason. */
+  readonly restarts = new Counter();
   serial: SerialOutcomes | undefined;
 
   roundTrips = 0;
@@ -40,12 +64,45 @@ export class SearchRecord {
   readonly successes = new Map<string, number>();
   readonly realTimePrograms = new Set<string>();
 
+  /** The candidates that gave no result, which a resumed search tries again. */
+  private readonly undecided: Candidate[] = [];
+
+  constructor(depth: 'quick' | 'full') {
+    this.lastStage = depth === 'quick' ? STAGE.likely : STAGE.cold;
+  }
+
+  /** The number of schedules within the bound, as far as it is known. It grows if a run has further free choices. */
+  get planned(): number | undefined {
+    return this.planDigest === ''
+      ? this.repeats
+      : this.schedules - this.level(2).schedules + this.frontier.count(this.lastStage);
+  }
+
+  /** Undefined before the plan is known, and if the search has a finding that a checkpoint would lose. */
+  checkpoint(): SearchCheckpoint | undefined {
+    const hasFinding = this.failure !== undefined || this.unconfirmed.size > 0 || this.serial?.doubtfulKeys.size;
+    if (this.planDigest === '' || hasFinding) return undefined;
+    const pending = [...this.undecided, ...this.frontier.list(STAGE.cold)];
+    return { pending, covered: [...this.covered], deviations: [...this.deviations], artifacts: this.artifacts };
+  }
+
+  restore({ pending, covered, deviations, artifacts }: SearchCheckpoint): void {
+    const earlier = covered.length - this.covered.length;
+    for (const candidate of pending) this.frontier.add(candidate);
+    for (const [kind, count] of deviations) this.deviations.set(kind, count);
+    this.frontier.isTruncated = true;
+    this.covered = [...covered];
+    this.artifacts += artifacts;
+    this.schedules += earlier;
+    this.level(1).schedules += earlier;
+  }
+
   level(deviations: number): Level {
     this.levels[deviations] ??= { schedules: 0, isExhausted: false, incomplete: 0 };
     return this.levels[deviations];
   }
 
-  add(run: ServiceRun, deviations: number, index: number): void {
+  add(run: ServiceRun, deviations: number, index: number, candidate?: Candidate): void {
     const level = this.level(deviations);
     this.schedules += 1;
     level.schedules += 1;
@@ -55,7 +112,8 @@ export class SearchRecord {
     } else if (run.pending !== undefined || hasDiverged(run)) {
       level.incomplete += 1;
       level.firstIncomplete ??= run;
-    }
+      if (candidate !== undefined && deviations < 2) this.undecided.push(candidate);
+    } else if (deviations < 2) this.covered.push(scheduleKey(run.schedule));
     this.count(run);
   }
 

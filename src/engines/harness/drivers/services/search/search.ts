@@ -1,35 +1,35 @@
 /**
- * Searches the schedules of a service breadth first: the serial orders, then every schedule with one deviation, then those
- * with two. The first failure is therefore already small. Testbeds take schedules from one sequence, and the earliest
- * failure in it wins, so the result does not depend on their number.
+ * Searches the schedules of a service: the serial orders, the likely schedules with one deviation, the others with one,
+ * and then those with two. The first failure is therefore already small. Testbeds take schedules from one sequence, and
+ * the earliest failure in it wins, so the result does not depend on their number.
  */
+import { fingerprint } from '../../../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../../../kernel/failure.ts';
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import { Inconclusive, type Testbeds } from '../../../../../kernel/testbed.ts';
 import { findObstacle } from '../checks/requirements.ts';
 import { SerialOutcomes } from '../checks/serial-outcomes.ts';
 import { type ExploredRun, Explorer } from '../execution/explorer.ts';
-import {
-  type DeviationKind,
-  exchangesOf,
-  hasDiverged,
-  type Outcome,
-  type ServiceRun,
-  type ServiceSchedule,
-} from '../schedule.ts';
-import type { ServicePlan } from '../service-plan.ts';
-import { extensions, serialOrders } from './deviations.ts';
-import { SearchRecord } from './search-record.ts';
+import type { DeviationKind, Outcome, ServiceRun, ServiceSchedule } from '../schedule.ts';
+import { canShareReplica, type ServicePlan } from '../service-plan.ts';
+import { serialOrders } from './branching.ts';
+import { type Candidate, STAGE, scheduleKey } from './frontier.ts';
+import { Planner } from './planner.ts';
+import { isPassed, Runner } from './runner.ts';
+import { type SearchCheckpoint, SearchRecord } from './search-record.ts';
+import { warmUp } from './warm-up.ts';
 
-const DEVIATIONS_MAX = 2;
+const COST_MAX = 2;
 /** Most failures come early, and starting more testbeds would only delay them. */
 const HEAD_START_MS = 1_000;
-const FRESH_ATTEMPTS = 2;
-/** Processes are no longer reused after this many results that fresh ones contradicted. */
-const CONTRADICTIONS_MAX = 3;
 
 export interface SearchOptions {
-  readonly kinds: readonly DeviationKind[];
+  readonly faults: readonly DeviationKind[];
+  /** `quick` stops after the likely schedules. */
+  readonly depth: 'quick' | 'full';
+  /** Every shard runs the serial orders. `index` starts at 1. */
+  readonly shard?: { readonly index: number; readonly count: number } | undefined;
+  readonly resume?: SearchCheckpoint | undefined;
   /** Replaces the search, and runs `runs` times. */
   readonly scenario: ServiceSchedule | undefined;
   readonly runs: number;
@@ -56,10 +56,13 @@ export async function searchService(
 }
 
 class Search {
-  readonly record = new SearchRecord();
+  readonly record: SearchRecord;
   private readonly plan: ServicePlan;
   private readonly testbeds: Testbeds;
   private readonly options: SearchOptions;
+  private readonly runner: Runner;
+  private readonly orders: readonly ServiceSchedule[];
+  private readonly exactOrders = new Set<string>();
   private others: readonly Promise<Explorer | undefined>[] = [];
   private started = 0;
 
@@ -67,33 +70,26 @@ class Search {
     this.plan = plan;
     this.testbeds = testbeds;
     this.options = options;
+    this.record = new SearchRecord(options.depth);
+    this.runner = new Runner(plan, this.record);
+    const orders = serialOrders(plan.actions, ({ identity }) => identity).map((order) => ({ order, deviations: [] }));
+    const isShared = canShareReplica(plan) && (options.scenario === undefined || options.scenario.isShared);
+    this.orders = [...orders, ...(isShared ? orders.map((order) => ({ ...order, isShared: true as const })) : [])];
   }
 
   async run(): Promise<void> {
-    const { plan, record } = this;
-    const { kinds, scenario, threads } = this.options;
+    const { record, runner, options } = this;
     const explorer = await this.open();
-    const orders = serialOrders(plan.actions).map((order) => ({ order, deviations: [] }));
-    const first = await explorer.run(itemAt(orders, 0), { isInspected: true });
-    record.shown = first;
-    record.obstacle = findObstacle(plan, first, explorer.testbed.demandsTls());
+    runner.housekeeping = await explorer.learnHousekeeping();
+    const first = await this.runFirst(explorer);
     if (record.obstacle !== undefined) return;
-    if (scenario === undefined && first.violation === undefined)
-      record.reusesProcesses = effectsOf(await explorer.run(first.schedule)) === effectsOf(first);
-    if (plan.checks.length === 0) await this.learnSerialOutcomes(explorer, orders);
-    if (scenario !== undefined) return this.replay(explorer, scenario);
-    let runs = await this.runLevel(explorer, orders.values(), 0, first);
-    for (
-      let level = 1;
-      level <= DEVIATIONS_MAX && record.failure === undefined && record.levels[level - 1]?.isExhausted;
-      level++
-    ) {
-      if (level === 1) {
-        record.planned = runs.length + [...extensions(runs, kinds, plan.actions)].length;
-        this.others = Array.from({ length: threads - 1 }, () => this.openAdditional());
-      }
-      runs = await this.runLevel(explorer, extensions(runs, kinds, plan.actions), level);
-    }
+    if (options.scenario !== undefined) return this.replay(explorer, first, options.scenario);
+    const planner = await this.runSerialOrders(explorer, first);
+    if (planner !== undefined) await this.explore(explorer, planner);
+    const { failure } = record;
+    if (failure === undefined) return;
+    record.failure = { ...failure, run: await runner.withoutNeedlessFaults(explorer, failure.run) };
+    record.needsTwoReplicas = await runner.needsTwoReplicas(explorer, record.failure.run);
   }
 
   private async open(): Promise<Explorer> {
@@ -101,40 +97,124 @@ class Search {
   }
 
   /** A service with a fixed port or lock file cannot run twice, and then the first testbed does all the work. */
-  private openAdditional(): Promise<Explorer | undefined> {
-    const opening = this.options
-      .sleep(HEAD_START_MS)
-      .then(() => this.open())
-      .catch((error: unknown) => {
-        if (error instanceof FailureError || error instanceof Inconclusive) return undefined;
-        throw error;
-      });
+  private openAdditional(warmUpSchedule: ServiceSchedule): Promise<Explorer | undefined> {
+    const open = async (): Promise<Explorer | undefined> => {
+      await this.options.sleep(HEAD_START_MS);
+      if (this.record.unconfirmed.size > 0 || this.record.failure !== undefined) return undefined;
+      const explorer = await this.open();
+      if (this.record.restartReason === undefined) await this.runner.attempt(explorer, warmUpSchedule);
+      return explorer;
+    };
+    const opening = open().catch((error: unknown) => {
+      if (error instanceof FailureError || error instanceof Inconclusive) return undefined;
+      throw error;
+    });
     // The search may end before it awaits this testbed.
     opening.catch(() => {});
     return opening;
   }
 
+  private async runFirst(explorer: Explorer): Promise<ExploredRun> {
+    const { plan, record, runner } = this;
+    const order = itemAt(this.orders, 0);
+    let run = await runner.attempt(explorer, order);
+    // A request may wait for a job that the jumps have skipped.
+    if (run.unanswered !== undefined) run = await runner.attempt(explorer, { ...order, isExact: true });
+    record.shown = run;
+    record.horizonMs = run.longestDelayMs;
+    record.obstacle = findObstacle(plan, run, explorer.testbed.demandsTls());
+    return run;
+  }
+
+  /** Fills the frontier. Returns undefined if an order failed, or the budget ended. */
+  private async runSerialOrders(explorer: Explorer, first: ExploredRun): Promise<Planner | undefined> {
+    const { plan, record, runner, options } = this;
+    const { run: cold } = await runner.resolve(explorer, first);
+    const clock = cold.schedule.isExact && { isExact: true as const };
+    if (isPassed(cold))
+      this.others = Array.from({ length: options.threads - 1 }, () => this.openAdditional(cold.schedule));
+    const warm = isPassed(cold) ? await this.warmUp(explorer, cold) : cold;
+    const resolve = async (schedule: ServiceSchedule): Promise<ServiceRun> =>
+      (await runner.resolve(explorer, await runner.attempt(explorer, schedule))).run;
+    const runs: ServiceRun[] = [];
+    for (const [index, order] of this.orders.entries()) {
+      if (index > 0 && !options.hasBudget(0, this.started)) return undefined;
+      const run = index === 0 ? warm : await resolve({ ...order, ...clock });
+      record.add(run, 0, this.started++);
+      options.onProgress(record);
+      if (record.failure !== undefined) return undefined;
+      if (isPassed(run)) runs.push(run);
+    }
+    // A scheduler may skip a job that is late, and that job may be the one with the bug.
+    const exact = clock ? warm : await resolve({ ...warm.schedule, isExact: true });
+    if (!isPassed(exact) && exact !== warm) record.add(exact, 0, this.started++);
+    if (record.failure !== undefined) return undefined;
+    record.horizonMs = Math.max(exact.longestDelayMs, ...runs.map(({ longestDelayMs }) => longestDelayMs));
+    await this.learnSerialOutcomes(
+      explorer,
+      runs.map(({ schedule }) => schedule),
+    );
+    record.level(0).isExhausted = true;
+    const planner = new Planner({ plan, faults: options.faults, polls: runner.housekeeping.polls }, runs);
+    this.fillFrontier(planner.initial([exact, { ...cold, schedule: { ...cold.schedule, isCold: true } }]));
+    return planner;
+  }
+
+  private async warmUp(explorer: Explorer, cold: ServiceRun): Promise<ServiceRun> {
+    const result = await warmUp(this.plan, cold, () => this.runner.attempt(explorer, cold.schedule));
+    if ('warm' in result) return result.warm;
+    this.record.restartReason = result.restartReason;
+    return cold;
+  }
+
+  /** A candidate's descendants stay in its shard. */
+  private fillFrontier(candidates: readonly Candidate[]): void {
+    const { record } = this;
+    const { shard = { index: 1, count: 1 }, resume, onProgress } = this.options;
+    const keys = candidates.map(({ schedule }) => scheduleKey(schedule));
+    record.planDigest = fingerprint(
+      keys.filter((_, index) => itemAt(candidates, index).stage <= record.lastStage).sort(),
+    );
+    const own = candidates.filter(
+      (_, index) => Number.parseInt(itemAt(keys, index), 16) % shard.count === shard.index - 1,
+    );
+    if (resume === undefined) for (const candidate of own) record.frontier.add(candidate);
+    else record.restore(resume);
+    onProgress(record);
+  }
+
+  /** The second runs are on other processes, so that their ids and ports show as variation. */
   private async learnSerialOutcomes(explorer: Explorer, orders: readonly ServiceSchedule[]): Promise<void> {
-    const outcomesOf = async (schedules: readonly ServiceSchedule[], needsFresh: boolean): Promise<Outcome[]> => {
+    if (this.plan.checks.length > 0) return;
+    const { horizonMs } = this.record;
+    const outcomesOf = async (schedules: readonly ServiceSchedule[], startsFresh: boolean): Promise<Outcome[]> => {
       const outcomes: Outcome[] = [];
       for (const schedule of schedules) {
-        const { outcome, pending } = await explorer.run(schedule, { needsFresh });
+        const needsFresh = startsFresh && outcomes.length === 0;
+        const { outcome, pending } = await this.runner.attempt(explorer, schedule, { needsFresh, horizonMs });
         if (outcome === undefined) throw new Inconclusive(`A serial order did not finish: ${pending}.`);
         outcomes.push(outcome);
       }
       return outcomes;
     };
     const spaced = orders.map((order) => ({ ...order, isSpaced: true as const }));
-    const outcomes = await outcomesOf([...orders, ...spaced], !this.record.reusesProcesses);
-    this.record.serial = new SerialOutcomes(outcomes, await outcomesOf(orders, true));
+    this.record.serial = new SerialOutcomes(
+      await outcomesOf([...orders, ...spaced], false),
+      await outcomesOf(orders, true),
+    );
   }
 
-  private async replay(explorer: Explorer, scenario: ServiceSchedule): Promise<void> {
-    const { record, options } = this;
-    record.planned = options.runs;
-    record.reusesProcesses = false;
+  private async replay(explorer: Explorer, first: ServiceRun, scenario: ServiceSchedule): Promise<void> {
+    const { plan, record, runner, options } = this;
+    if (plan.checks.length === 0) await this.warmUp(explorer, first);
+    await this.learnSerialOutcomes(explorer, this.orders);
+    record.repeats = options.runs;
     for (let index = 0; index < options.runs; index++) {
-      const run = this.judge(await explorer.run(scenario, { needsFresh: true, isInspected: true }));
+      const attempt = await runner.attempt(explorer, scenario, { needsFresh: true, isConfirming: true });
+      const isFirstFailure = attempt.violation !== undefined && record.failure === undefined;
+      const hasJumped = !scenario.isExact && attempt.events.some(({ kind }) => kind === 'clock');
+      let run = isFirstFailure && hasJumped ? (await runner.confirm(explorer, attempt)).run : attempt;
+      if (isFirstFailure && run.violation !== undefined) run = await runner.withoutNeedlessFaults(explorer, run);
       record.shown = run;
       record.add(run, 0, index);
       options.onProgress(record);
@@ -142,79 +222,45 @@ class Search {
     record.level(0).isExhausted = true;
   }
 
-  /** Returns the runs that the next level extends. `known` is a run of the first schedule. */
-  private async runLevel(
-    first: Explorer,
-    schedules: Iterator<ServiceSchedule>,
-    level: number,
-    known?: ExploredRun,
-  ): Promise<ServiceRun[]> {
+  private async explore(first: Explorer, planner: Planner): Promise<void> {
     const { record, options } = this;
-    const runs = new Map<number, ServiceRun>();
-    let next = schedules.next();
-    const work = async (explorer: Explorer | undefined): Promise<undefined> => {
-      while (
-        explorer !== undefined &&
-        !next.done &&
-        record.failure === undefined &&
-        options.hasBudget(level, this.started)
-      ) {
-        const [schedule, index] = [next.value, this.started++];
-        next = schedules.next();
-        const attempt =
-          known?.schedule === schedule ? known : await explorer.run(schedule, { needsFresh: !record.reusesProcesses });
-        const run = await this.confirm(explorer, this.judge(attempt));
-        record.add(run, level, index);
-        if (level < DEVIATIONS_MAX && run.pending === undefined && !hasDiverged(run))
-          runs.set(index, { ...run, log: [], outcome: undefined });
-        options.onProgress(record);
-      }
-    };
-    const main = work(first);
-    await Promise.all([main, ...this.others.map(async (other) => work(await Promise.race([other, main])))]);
-    record.level(level).isExhausted = next.done === true;
-    return [...runs].sort(([a], [b]) => a - b).map(([, run]) => run);
-  }
-
-  /** Repeats a run that did not pass on fresh processes. A violation counts once it has happened twice. */
-  private async confirm(explorer: Explorer, attempt: ExploredRun): Promise<ServiceRun> {
-    const { record } = this;
-    const isPassed = (run: ServiceRun): boolean =>
-      run.violation === undefined && run.pending === undefined && !hasDiverged(run);
-    if (isPassed(attempt) || (attempt.isFresh && attempt.pending !== undefined)) return attempt;
-    let suspect = attempt.violation && attempt;
-    let run = attempt;
-    for (let count = 0; count < FRESH_ATTEMPTS; count++) {
-      if (suspect !== undefined) record.unconfirmed.add(suspect);
-      run = this.judge(await explorer.run(attempt.schedule, { needsFresh: true }));
-      if (run.violation !== undefined && suspect !== undefined) return run;
-      suspect ??= run.violation && run;
-      if (suspect === undefined && !hasDiverged(run)) break;
+    const { frontier } = record;
+    const mayStart = (candidate: Candidate | undefined): boolean =>
+      candidate !== undefined && record.failure === undefined && options.hasBudget(candidate.cost, this.started);
+    for (;;) {
+      record.level(1).isExhausted ||= frontier.count(record.lastStage) === 0;
+      const queue = frontier.generation(options.depth === 'quick' ? STAGE.likely : STAGE.beyond).reverse();
+      if (!mayStart(queue.at(-1))) break;
+      const work = async (explorer: Explorer | undefined): Promise<undefined> => {
+        while (explorer !== undefined && mayStart(queue.at(-1)))
+          await this.runCandidate(explorer, itemAt(queue.splice(-1), 0), planner);
+      };
+      const main = work(first);
+      await Promise.all([main, ...this.others.map(async (other) => work(await Promise.race([other, main])))]);
     }
-    if (suspect?.isFresh) record.unconfirmed.add(suspect);
-    else if (suspect !== undefined) {
-      record.unconfirmed.delete(suspect);
-      record.artifacts += 1;
-      record.reusesProcesses &&= record.artifacts < CONTRADICTIONS_MAX;
-    }
-    return { ...run, violation: undefined };
+    record.level(2).isExhausted = frontier.count(STAGE.beyond) === 0 && !frontier.isTruncated;
   }
 
-  private judge(run: ExploredRun): ExploredRun {
-    const { outcome, schedule, pending } = run;
-    if (outcome === undefined || pending !== undefined || schedule.deviations.length === 0) return run;
-    return { ...run, violation: this.record.serial?.judge(outcome) };
+  private async runCandidate(explorer: Explorer, candidate: Candidate, planner: Planner): Promise<void> {
+    const { record, runner, options } = this;
+    const { frontier } = record;
+    const index = this.started++;
+    const { run, needsExactClock } = await runner.resolve(explorer, await runner.attempt(explorer, candidate.schedule));
+    frontier.remove(candidate);
+    if (needsExactClock) return this.addExactOrder(candidate);
+    record.add(run, candidate.cost, index, candidate);
+    frontier.isTruncated ||= options.depth === 'quick' || !options.hasBudget(COST_MAX, this.started);
+    const costMax = frontier.isTruncated ? Math.max(1, candidate.cost) : COST_MAX;
+    if (isPassed(run)) for (const child of planner.childrenOf(run, candidate, costMax)) frontier.add(child);
+    options.onProgress(record);
   }
-}
 
-/** Reads are left out, because frameworks cache metadata after the first request. */
-function effectsOf({ events, responses, violation, pending }: ServiceRun): string {
-  const roundTrips = exchangesOf(events).filter(({ role, isSignificant }) => role === 'round-trip' && isSignificant);
-  return JSON.stringify([
-    roundTrips.filter(({ isRead }) => !isRead).map(({ actor, name }) => [actor, name]),
-    [...new Set(roundTrips.map(({ actor, target }) => `${actor} ${target}`))].sort(),
-    responses.map(({ status }) => status),
-    violation?.check,
-    pending,
-  ]);
+  /** Searches the candidate's serial order again, with the exact clock. */
+  private addExactOrder({ schedule, stage, path }: Candidate): void {
+    const order = { ...schedule, deviations: [], isExact: true } as const;
+    const known = this.exactOrders.size;
+    if (stage === STAGE.beyond) this.record.frontier.isTruncated = true;
+    else if (this.exactOrders.add(scheduleKey(order)).size > known)
+      this.record.frontier.add({ schedule: order, cost: 0, stage, rank: 0, path });
+  }
 }

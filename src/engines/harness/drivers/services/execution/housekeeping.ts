@@ -1,0 +1,74 @@
+/** The heartbeats and empty polls of the actors, learned from a period in which no action runs. */
+import { groupBy } from '../../../../../kernel/group-by.ts';
+import { maskTimesAndTokens, maskValues } from '../masks.ts';
+import { type Exchange, labelOf, type Message } from '../schedule.ts';
+
+/** A hold waits this long for the next poll of a worker. A longer stall is the fault `pause`. */
+export const POLL_WAIT_MS = 5_000;
+/** The jumps of the idle period. Each length repeats, so that a periodic statement does too. */
+export const IDLE_JUMPS_MS = [POLL_WAIT_MS, 60_000, 600_000].flatMap((ms) => [ms, ms, ms]);
+const RECURRENCES_MIN = 3;
+
+interface Pattern {
+  readonly replies: ReadonlySet<string>;
+  /** The replies without their numbers, if the statement counts or measures something. */
+  readonly shapes: ReadonlySet<string>;
+  /** The recurring arguments, which tell apart the loops that share one statement or script. */
+  readonly variants: ReadonlySet<string>;
+}
+
+export class Housekeeping {
+  /** The statements that each actor sends within `POLL_WAIT_MS` after a sleep. */
+  readonly polls: ReadonlyMap<string, readonly Message[]>;
+  private readonly patterns = new Map<string, Pattern>();
+
+  /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
+  constructor(idle: readonly Exchange[] = [], hasActions = true) {
+    for (const [key, exchanges] of groupBy(idle, keyOf)) {
+      const replies = recurring(exchanges, ({ reply = '' }) => maskTimesAndTokens(reply));
+      const isCounter = hasActions && replies.size === 0;
+      const shapes = recurring(isCounter ? exchanges : [], ({ reply = '' }) => maskValues(reply));
+      const isWaiting = exchanges.some(({ reply, wasBlocked }) => wasBlocked && reply === undefined);
+      if (isWaiting || replies.size + shapes.size > 0)
+        this.patterns.set(key, { replies, shapes, variants: recurring(exchanges, ({ text }) => maskValues(text)) });
+    }
+    const early = idle.filter(({ atMs, wasBlocked }) => atMs <= RECURRENCES_MIN * POLL_WAIT_MS && !wasBlocked);
+    const frequent = recurring(early, keyOf);
+    this.polls = groupBy(
+      early.filter((exchange) => frequent.delete(keyOf(exchange))),
+      ({ actor }) => actor,
+    );
+  }
+
+  isPeriodic(message: Message): boolean {
+    return this.patterns.has(keyOf(message));
+  }
+
+  /** Whether the idle period had this reply to this statement. */
+  isRoutine(message: Message, reply: string): boolean {
+    const pattern = this.patterns.get(keyOf(message));
+    return (
+      pattern !== undefined && (pattern.replies.has(maskTimesAndTokens(reply)) || pattern.shapes.has(maskValues(reply)))
+    );
+  }
+
+  /** The arguments of a periodic statement, if several loops send it. */
+  variantOf(message: Message): string {
+    const variants = this.patterns.get(keyOf(message))?.variants;
+    const text = maskValues(message.text);
+    return variants !== undefined && variants.size > 1 && variants.has(text) ? text : '';
+  }
+}
+
+function keyOf(message: Message): string {
+  return `${message.actor} ${labelOf(message)}`;
+}
+
+/** The values that occur at several different times. */
+function recurring(exchanges: readonly Exchange[], valueOfExchange: (exchange: Exchange) => string): Set<string> {
+  return new Set(
+    [...groupBy(exchanges, valueOfExchange)]
+      .filter(([, group]) => new Set(group.map(({ atMs }) => atMs)).size >= RECURRENCES_MIN)
+      .map(([value]) => value),
+  );
+}

@@ -1,0 +1,82 @@
+/**
+ * The exact clock, which stops at each deadline. A periodic timer is followed for a limited number of periods without
+ * progress. After those, the clock stops at whole seconds and minutes, so that cron jobs on its thread still run on time.
+ */
+import type { Deadline } from '../../../../../kernel/testbed.ts';
+import { Counter } from '../counter.ts';
+import { MINUTE_MS } from './progress.ts';
+
+export interface Patience {
+  /** The wakeups of a thread, and the polls of an actor. */
+  readonly periods: number;
+  /** The consecutive wakeups of a thread that lead to no round trip. */
+  readonly silentPeriods: number;
+}
+
+export const PATIENCE = {
+  /** While work is in progress or a check fails. */
+  full: { periods: 3_000, silentPeriods: 300 },
+  /** While all actors are idle and all checks pass. */
+  brief: { periods: 20, silentPeriods: 20 },
+} as const satisfies Record<string, Patience>;
+
+/** A thread with a long period keeps its deadlines when another thread of its actor has used up the polls. */
+const OWN_PERIODS_SHARE = 1 / 20;
+/** A runtime may start a new thread for each period, so the wakeups of all threads have a limit too. */
+const TOTAL_PERIODS_FACTOR = 4;
+
+export class Pacing {
+  /** The actors that have reached their limit of polls, so that the clock has skipped some. */
+  readonly skipped = new Set<string>();
+  private readonly wakeups = new Counter<number>();
+  private readonly silentWakeups = new Counter<number>();
+  private readonly polls = new Counter();
+  private total = 0;
+  private due: readonly Deadline[] = [];
+
+  /** Returns the part of `ms` by which the clock may move now. */
+  limit(
+    ms: number,
+    deadlines: readonly Deadline[],
+    { wallMs, quietMs }: { readonly wallMs: number; readonly quietMs: number },
+    patience: Patience,
+  ): number {
+    const passed = deadlines.filter(({ remainingMs }) => remainingMs < ms);
+    const followed = passed.filter((deadline) => this.isFollowed(deadline, patience));
+    const stops = followed.map(({ remainingMs }) => Math.max(1, Math.ceil(remainingMs)));
+    if (followed.length < passed.length) {
+      for (const { owner } of passed) if (this.polls.of(owner) >= patience.periods) this.skipped.add(owner);
+      const gridMs = this.gridMs(quietMs, patience);
+      stops.push(gridMs - (Math.floor(wallMs) % gridMs));
+    }
+    const stepMs = Math.min(ms, ...stops);
+    this.due = followed.filter(({ remainingMs }) => remainingMs <= stepMs);
+    return stepMs;
+  }
+
+  /** `senders` are the actors that began a round trip in that step. */
+  onWake(senders: readonly string[]): void {
+    this.total += 1;
+    for (const actor of new Set(senders)) this.polls.add(actor);
+    for (const { id, owner } of this.due) {
+      this.wakeups.add(id);
+      if (senders.includes(owner)) this.silentWakeups.delete(id);
+      else this.silentWakeups.add(id);
+    }
+  }
+
+  private isFollowed({ id, owner }: Deadline, { periods, silentPeriods }: Patience): boolean {
+    const limit = this.polls.of(owner) < periods ? periods : periods * OWN_PERIODS_SHARE;
+    return (
+      this.total < TOTAL_PERIODS_FACTOR * periods &&
+      this.wakeups.of(id) < limit &&
+      this.silentWakeups.of(id) < silentPeriods
+    );
+  }
+
+  private gridMs(quietMs: number, patience: Patience): number {
+    if (patience === PATIENCE.brief) return quietMs < 60 * MINUTE_MS ? 5 * MINUTE_MS : 60 * MINUTE_MS;
+    if (quietMs < 2 * MINUTE_MS) return 1_000;
+    return [...this.polls.values()].some((count) => count >= patience.periods) ? 15 * MINUTE_MS : MINUTE_MS;
+  }
+}
