@@ -208,10 +208,12 @@ function frameAt(bytes: Buffer, start: number): Frame | undefined {
 }
 
 function readValues(body: BufferReader): string[] {
-  return Array.from({ length: body.int16() & 0xffff }, () => {
+  const values: string[] = [];
+  for (let count = body.int16() & 0xffff; count > 0; count--) {
     const length = body.int32();
-    return length < 0 ? 'NULL' : describeValue(body.bytes(length));
-  });
+    values.push(length < 0 ? 'NULL' : describeValue(body.bytes(length)));
+  }
+  return values;
 }
 
 /** The messages do not carry types, so a binary value of an integer's size is shown as one. */
