@@ -82,6 +82,8 @@ function legalFilesIn(folder: string): string[] {
 }
 
 function embeddedNames(file: string): string[] {
+  // WebAssembly has no source map.
+  if (file.endsWith('libpg-query.js')) return ['libpg_query', 'postgresql'];
   if (!existsSync(`${file}.map`)) return [];
   const { sources = [] } = JSON.parse(readFileSync(`${file}.map`, 'utf8')) as { sources?: readonly string[] };
   return sources.flatMap((source) => PACKAGE.exec(source)?.[1] ?? []);
