@@ -133,7 +133,7 @@ export function hasEffect(request: SqlRequest | undefined, hasRows: boolean, isE
 export function walkTree<Node>(tree: unknown, visit: (node: Node, field: string) => void, field = ''): void {
   if (typeof tree !== 'object' || tree === null) return;
   if (!Array.isArray(tree)) visit(tree as Node, field);
-  for (const [name, child] of Object.entries(tree)) walkTree(child, visit, name);
+  for (const name of Object.keys(tree)) walkTree((tree as Record<string, unknown>)[name], visit, name);
 }
 
 export function collapse(sql: string): string {

@@ -21,6 +21,7 @@ const HARMLESS = /^(?:Select|Transaction|VariableSet|VariableShow|Unlisten|Close
 interface Node {
   readonly relname?: string;
   readonly ctename?: string;
+  readonly ctequery?: unknown;
   readonly relation?: Node;
   readonly funcname?: readonly { readonly String: { readonly sval: string } }[];
   readonly lockingClause?: unknown;
@@ -73,9 +74,9 @@ function analyze(tree: unknown, pureFunctions: ReadonlySet<string>): Analysis {
 function tablesIn(tree: unknown): string[] {
   const names: string[] = [];
   const aliases = new Set<string>();
-  walkTree(tree, ({ relname, ctename, ...rest }: Node) => {
+  walkTree(tree, ({ relname, ctename, ctequery }: Node) => {
     if (relname !== undefined) names.push(relname);
-    if (ctename !== undefined && !tablesIn(rest).includes(ctename)) aliases.add(ctename);
+    if (ctename !== undefined && !tablesIn(ctequery).includes(ctename)) aliases.add(ctename);
   });
   return names.filter((name) => !aliases.has(name));
 }
