@@ -46,7 +46,12 @@ function lineProtocol(): Protocol {
       const text = lineIn(bytes);
       if (text === undefined) return undefined;
       const statement = text === 'write' ? statementOf(text) : undefined;
-      return { bytes: bytes.subarray(0, text.length + 1), expectsReply: text !== 'delivery', statement, description: text };
+      return {
+        bytes: bytes.subarray(0, text.length + 1),
+        expectsReply: text !== 'delivery',
+        statement,
+        description: text,
+      };
     },
     readMessage: (bytes: Buffer) => {
       const text = lineIn(bytes);
@@ -65,7 +70,12 @@ async function openStore() {
   const record = (side: keyof typeof seen) => (bytes: Buffer | string) => {
     seen[side] += bytes.toString();
   };
-  const server = createServer((socket) => socket.on('error', () => {}).on('data', record('server')).pipe(socket));
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => {})
+      .on('data', record('server'))
+      .pipe(socket),
+  );
   onTestFinished(() => void server.close());
   await once(server.listen(0, LOOPBACK), 'listening');
   const port = await proxies.openProxy('A', 'store', (server.address() as AddressInfo).port, lineProtocol);

@@ -21,7 +21,8 @@ function decode(protocol: Protocol, chunks: readonly Chunk[]): string[] {
   };
   for (const [sender, bytes] of chunks) {
     buffered[sender] = Buffer.concat([buffered[sender], Buffer.from(bytes, 'latin1')]);
-    for (let length = read[sender](); length; length = read[sender]()) buffered[sender] = buffered[sender].subarray(length);
+    for (let length = read[sender](); length; length = read[sender]())
+      buffered[sender] = buffered[sender].subarray(length);
   }
   return pending.length + buffered.client.length + buffered.server.length > 0 ? [...lines, 'incomplete'] : lines;
 }
@@ -35,55 +36,79 @@ function linesOf({ statement, description }: Request, { text, isError, hasEffect
 }
 
 describe.each([
-  ['pg', CODECS.postgres, [
-    'create table t (id int primary key, name text) => CREATE TABLE | unknown hasEffect',
-    'insert into t values ($1, $2) [1, Zoë] => INSERT 0 1 | r(t) w(t) hasEffect',
-    'insert into t values ($1, $2) [1, Zoë] => ERROR: duplicate key value violates unique constraint "t_pkey" | r(t) w(t) isError',
-    'listen jobs => LISTEN | r(notification channels) w() isRead isSubscription hasEffect',
-    'notify jobs => NOTIFY | r() w(notification channels) hasEffect',
-  ]],
-  ['psycopg2', CODECS.postgres, [
-    'select name from t where id = 1 for update => SELECT 1 (Zoë) | r(t) w(t) hasEffect',
-    "update t set name = 'it''s' where id = 9 => UPDATE 0 | r(t) w(t)",
-    'copy t from stdin => COPY 1 | unknown hasEffect',
-    'COMMIT => COMMIT | r() w() isCommit',
-  ]],
-  ['asyncpg', CODECS.postgres, [
-    'select id from t where id = $1 [1] => SELECT 1 (1) | r(t) w() isRead',
-    'unheld: select * from missing => ERROR: relation "missing" does not exist',
-    'delete from t where id = $1 [7]; delete from t where id = $1 [8] => DELETE 1; DELETE 0 | r(t) w(t) hasEffect',
-  ]],
-  ['mysql2', CODECS.mysql, [
-    'create table t (id int primary key, name text) => OK 0 | unknown hasEffect',
-    'insert into t values (?, ?) [1, NULL] => OK 1 | r(t) w(t) hasEffect',
-    'select * from t where id = ? [1] => SELECT 1 (1, NULL) | r(t) w() isRead',
-    "unheld: select * from missing => ERROR: Table 'app.missing' doesn't exist",
-    'delete from t where id = 9; delete from t where id = 8 => OK 0; OK 0 | r(t) w(t)',
-    'commit => OK 0 | r() w() isCommit',
-  ]],
-  ['ioredis', CODECS.redis, [
-    'SADD s x => 1 | r(s) w(s) hasEffect',
-    'MULTI => OK | r() w() isRead',
-    'SADD s x =>  | r(s) w(s)',
-    'GET k =>  | r(k) w() isRead',
-    'EXEC => [0, nil] | r(s,k) w(s) isCommit',
-    'MSET k 1 l 2 => OK | r(k,l) w(k,l) hasEffect',
-    'SET k 2 NX => nil | r(k) w(k)',
-    'INCR s => WRONGTYPE Operation against a key holding the wrong kind of value | r(s) w(s) isError',
-    'EVAL k arg => 1 | r(k) w(k) hasEffect',
-    'RPUSH q2 job => 1 | r(q2) w(q2) hasEffect',
-    'BLPOP q1 q2 5 => [q2, job] | r(q1,q2) w(q1,q2) hasEffect',
-    'SUBSCRIBE a => OK | r(a) w() isRead isSubscription hasEffect',
-    'SUBSCRIBE b c => OK | r(b,c) w() isRead isSubscription hasEffect',
-    'GET k => 1 | r(k) w() isRead',
-  ]],
-  ['redis-py', CODECS.redis, [
-    'HSET h f a\r\nb => 1 | r(h) w(h) hasEffect',
-    'HGETALL h => [f, a\r\nb] | r(h) w() isRead',
-    'XREAD STREAMS s1 s2 0 0 => nil | r(s1,s2) w() isRead',
-    'LPOP empty => nil | r(empty) w(empty)',
-    'SUBSCRIBE a b => OK | r(a,b) w() isRead isSubscription hasEffect',
-  ]],
+  [
+    'pg',
+    CODECS.postgres,
+    [
+      'create table t (id int primary key, name text) => CREATE TABLE | unknown hasEffect',
+      'insert into t values ($1, $2) [1, Zoë] => INSERT 0 1 | r(t) w(t) hasEffect',
+      'insert into t values ($1, $2) [1, Zoë] => ERROR: duplicate key value violates unique constraint "t_pkey" | r(t) w(t) isError',
+      'listen jobs => LISTEN | r(notification channels) w() isRead isSubscription hasEffect',
+      'notify jobs => NOTIFY | r() w(notification channels) hasEffect',
+    ],
+  ],
+  [
+    'psycopg2',
+    CODECS.postgres,
+    [
+      'select name from t where id = 1 for update => SELECT 1 (Zoë) | r(t) w(t) hasEffect',
+      "update t set name = 'it''s' where id = 9 => UPDATE 0 | r(t) w(t)",
+      'copy t from stdin => COPY 1 | unknown hasEffect',
+      'COMMIT => COMMIT | r() w() isCommit',
+    ],
+  ],
+  [
+    'asyncpg',
+    CODECS.postgres,
+    [
+      'select id from t where id = $1 [1] => SELECT 1 (1) | r(t) w() isRead',
+      'unheld: select * from missing => ERROR: relation "missing" does not exist',
+      'delete from t where id = $1 [7]; delete from t where id = $1 [8] => DELETE 1; DELETE 0 | r(t) w(t) hasEffect',
+    ],
+  ],
+  [
+    'mysql2',
+    CODECS.mysql,
+    [
+      'create table t (id int primary key, name text) => OK 0 | unknown hasEffect',
+      'insert into t values (?, ?) [1, NULL] => OK 1 | r(t) w(t) hasEffect',
+      'select * from t where id = ? [1] => SELECT 1 (1, NULL) | r(t) w() isRead',
+      "unheld: select * from missing => ERROR: Table 'app.missing' doesn't exist",
+      'delete from t where id = 9; delete from t where id = 8 => OK 0; OK 0 | r(t) w(t)',
+      'commit => OK 0 | r() w() isCommit',
+    ],
+  ],
+  [
+    'ioredis',
+    CODECS.redis,
+    [
+      'SADD s x => 1 | r(s) w(s) hasEffect',
+      'MULTI => OK | r() w() isRead',
+      'SADD s x =>  | r(s) w(s)',
+      'GET k =>  | r(k) w() isRead',
+      'EXEC => [0, nil] | r(s,k) w(s) isCommit',
+      'MSET k 1 l 2 => OK | r(k,l) w(k,l) hasEffect',
+      'SET k 2 NX => nil | r(k) w(k)',
+      'INCR s => WRONGTYPE Operation against a key holding the wrong kind of value | r(s) w(s) isError',
+      'EVAL k arg => 1 | r(k) w(k) hasEffect',
+      'RPUSH q2 job => 1 | r(q2) w(q2) hasEffect',
+      'BLPOP q1 q2 5 => [q2, job] | r(q1,q2) w(q1,q2) hasEffect',
+      'SUBSCRIBE a => OK | r(a) w() isRead isSubscription hasEffect',
+      'SUBSCRIBE b c => OK | r(b,c) w() isRead isSubscription hasEffect',
+      'GET k => 1 | r(k) w() isRead',
+    ],
+  ],
+  [
+    'redis-py',
+    CODECS.redis,
+    [
+      'HSET h f a\r\nb => 1 | r(h) w(h) hasEffect',
+      'HGETALL h => [f, a\r\nb] | r(h) w() isRead',
+      'XREAD STREAMS s1 s2 0 0 => nil | r(s1,s2) w() isRead',
+      'LPOP empty => nil | r(empty) w(empty)',
+      'SUBSCRIBE a b => OK | r(a,b) w() isRead isSubscription hasEffect',
+    ],
+  ],
 ])('the traffic of %s', (name, createProtocol, expected) => {
   const chunks = readRecording(name);
 
@@ -94,7 +119,10 @@ describe.each([
 
   test('is decoded when each chunk is whole, or split at any offset', () => {
     for (let offset = Math.max(...chunks.map(([, bytes]) => bytes.length)); offset > 0; offset--) {
-      const split = chunks.flatMap(([sender, bytes]): Chunk[] => [[sender, bytes.slice(0, offset)], [sender, bytes.slice(offset)]]);
+      const split = chunks.flatMap(([sender, bytes]): Chunk[] => [
+        [sender, bytes.slice(0, offset)],
+        [sender, bytes.slice(offset)],
+      ]);
       expect(decode(createProtocol(), split)).toEqual(expected);
     }
   });

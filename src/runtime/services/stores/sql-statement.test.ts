@@ -16,7 +16,10 @@ function summarize(classifier: SqlClassifier, sql: string): string {
 }
 
 test.each([
-  ['SELECT "a"."id" FROM "a" WHERE "a"."at" < \'2020-01-01\'::timestamptz LIMIT 21 FOR NO KEY UPDATE OF "a"', 'r(a) w(a) counted'],
+  [
+    'SELECT "a"."id" FROM "a" WHERE "a"."at" < \'2020-01-01\'::timestamptz LIMIT 21 FOR NO KEY UPDATE OF "a"',
+    'r(a) w(a) counted',
+  ],
   ['SELECT COUNT(*) FROM (SELECT "public"."A"."id" FROM "public"."A" WHERE 1=1 OFFSET $1) AS "sub"', 'r(A) w() none'],
   ['select a1_0.id from A a1_0 join b b1_0 on b1_0.id=any($1) fetch first $2 rows only', 'r(a,b) w() none'],
   ['INSERT INTO "a"("id", "n") VALUES (DEFAULT, $1) ON CONFLICT ("id") DO NOTHING RETURNING "id"', 'r(a) w(a) counted'],
@@ -38,7 +41,10 @@ test.each([
 });
 
 test.each([
-  ['SELECT `a`.`id` FROM `app`.`a` INNER JOIN `b` ON (`a`.`id` = `b`.`id`) WHERE NOT (`a`.`n` LIKE BINARY \'a%\') LIMIT ? OFFSET ?', 'r(a,b) w() none'],
+  [
+    "SELECT `a`.`id` FROM `app`.`a` INNER JOIN `b` ON (`a`.`id` = `b`.`id`) WHERE NOT (`a`.`n` LIKE BINARY 'a%') LIMIT ? OFFSET ?",
+    'r(a,b) w() none',
+  ],
   ['select a1_0.id from a a1_0 limit ?,? for update skip locked', 'r(a) w(a) counted'],
   ['select * from a lock in share mode', 'r(a) w(a) counted'],
   ['insert into a(n) values (?) on duplicate key update n = values(n)', 'r(a) w(a) counted'],
@@ -55,6 +61,7 @@ test.each([
 test('SQL is parsed once per template', () => {
   const analyze = vi.fn(() => UNKNOWN);
   const classifier = new SqlClassifier(analyze);
-  for (const rest of ["t1 values (1, 'a')", "t1 values (2, 'b')", "t2 values (2, 'b')"]) summarize(classifier, `insert into ${rest}`);
+  for (const rest of ["t1 values (1, 'a')", "t1 values (2, 'b')", "t2 values (2, 'b')"])
+    summarize(classifier, `insert into ${rest}`);
   expect(analyze).toHaveBeenCalledTimes(2);
 });
