@@ -8,6 +8,7 @@
 import { connect } from 'node:net';
 import { fail } from '../../kernel/failure.ts';
 import type { ProgramListener, RunningProgram } from '../../kernel/programs.ts';
+import { type RespValue, readResp, writeCommand } from '../../kernel/resp.ts';
 
 interface Operation {
   readonly id: number;
@@ -145,32 +146,28 @@ async function callRedis(address: string, operation: Operation): Promise<Outcome
         ? ['SET', name, JSON.stringify(value)]
         : ['EVAL', COMPARE_AND_SET, '1', name, JSON.stringify(from), JSON.stringify(to)];
   const reply = await redisReply(address, command);
-  if (reply.startsWith('-')) {
-    const error = reply.slice(1).trim();
-    return { outcome: DEFINITE_FAILURE.test(error) ? 'failed' : 'unknown', error };
-  }
-  if (f === 'read')
-    return { outcome: 'ok', value: reply.startsWith('$-1') ? null : JSON.parse(reply.split('\r\n')[1] ?? '') };
-  return reply.startsWith(':0') ? { outcome: 'failed', error: 'value mismatch' } : { outcome: 'ok' };
+  if (reply instanceof Error)
+    return { outcome: DEFINITE_FAILURE.test(reply.message) ? 'failed' : 'unknown', error: reply.message };
+  const text = Buffer.isBuffer(reply) ? reply.toString() : 'null';
+  if (f === 'read') return { outcome: 'ok', value: JSON.parse(text) };
+  return text === '0' ? { outcome: 'failed', error: 'value mismatch' } : { outcome: 'ok' };
 }
 
 /** Uses one connection per command, so that replies cannot be mismatched. */
-function redisReply(address: string, command: readonly string[]): Promise<string> {
+function redisReply(address: string, command: readonly string[]): Promise<RespValue> {
   const [host = '', port = ''] = address.split(':');
-  const lines = command.flatMap((word) => [`$${Buffer.byteLength(word)}`, word]);
   return new Promise((resolve, reject) => {
     const socket = connect({ host, port: Number(port) });
     // A paused server must not keep this process alive.
     socket.unref();
-    let text = '';
+    let received = Buffer.alloc(0);
     const giveUp = (cause: unknown): void => reject(new Error('no response', { cause }));
-    socket.on('connect', () => socket.write(`*${command.length}\r\n${lines.join('\r\n')}\r\n`));
-    socket.on('data', (chunk) => {
-      text += chunk.toString();
-      const isComplete =
-        text.startsWith('$') && !text.startsWith('$-1') ? text.split('\r\n').length > 2 : text.endsWith('\r\n');
-      if (!isComplete) return;
-      resolve(text);
+    socket.on('connect', () => socket.write(writeCommand(command)));
+    socket.on('data', (chunk: Buffer) => {
+      received = Buffer.concat([received, chunk]);
+      const reply = readResp(received);
+      if (reply === undefined) return;
+      resolve(reply.value);
       socket.destroy();
     });
     socket.on('error', giveUp);

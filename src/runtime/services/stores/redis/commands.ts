@@ -1,6 +1,7 @@
 /** Finds the keys that a Redis command reads and writes, from the server's reply to `COMMAND`. */
+
+import type { RespValue } from '../../../../kernel/resp.ts';
 import type { Access } from '../../proxy/statements.ts';
-import type { RespValue } from './resp.ts';
 
 type List = readonly RespValue[];
 

@@ -1,11 +1,11 @@
 /** Redis's wire protocol. A round trip is a pipeline: all commands that are queued once the client is idle. */
 import { createHash } from 'node:crypto';
+import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
 import type { Statement } from '../../../../kernel/testbed.ts';
 import { printable } from '../../proxy/printable.ts';
 import type { Protocol, Request, ServerMessage } from '../../proxy/protocol.ts';
 import { joinAccess, NO_ACCESS } from '../../proxy/statements.ts';
 import { CommandTable, listOf, textOf } from './commands.ts';
-import { type RespValue, readResp, writeCommand } from './resp.ts';
 
 const SESSION_COMMAND = /^(?:HELLO|AUTH|CLIENT|INFO|SELECT|PING|ECHO|SCRIPT|COMMAND|CONFIG|QUIT|READONLY|UNWATCH)$/;
 /** Clients probe the server with the other session commands, and expect errors. */

@@ -2,6 +2,7 @@
 import { connect, type Socket } from 'node:net';
 import type { Json } from '../../../../kernel/canonical-json.ts';
 import { jsonOrText } from '../../../../kernel/json-or-text.ts';
+import { type RespValue, readResp, writeCommand } from '../../../../kernel/resp.ts';
 import { Inconclusive, type Row } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
@@ -9,7 +10,6 @@ import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
 import { installedProgram, type Store, type StoreContext, startServer, withArguments } from '../store.ts';
 import { createRedisCodec } from './protocol.ts';
-import { type RespValue, readResp, writeCommand } from './resp.ts';
 
 type Command = readonly (string | Buffer)[];
 

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { loadMysqlCodec } from '../mariadb/protocol.ts';
 import { loadPostgresCodec } from '../postgres/protocol.ts';
 import { createRedisCodec } from '../redis/protocol.ts';
-import { readResp } from '../redis/resp.ts';
+import { readResp } from '../../../../kernel/resp.ts';
 
 export type Chunk = readonly [sender: 'client' | 'server', bytes: string];
 
