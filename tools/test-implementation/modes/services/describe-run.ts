@@ -150,6 +150,8 @@ function replyOf({ reply, wasBlocked }: Exchange): string {
 
 function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
   if (event.kind === 'clock') return `the clock advances by ${formatDuration(event.ms)}`;
+  if (event.kind === 'unheld-error')
+    return `${event.actor} → ${event.target}: ${shorten(event.text, LENGTH_MAX.statement)} ⇒ ${oneLine(event.reply, LENGTH_MAX.statement)}`;
   if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
   if (event.kind !== 'deviation')
     return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;

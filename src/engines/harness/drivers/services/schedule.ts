@@ -4,7 +4,7 @@
  * so a schedule survives unrelated changes to the service.
  */
 import { SECRET_MASK } from '../../../../kernel/secret-mask.ts';
-import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed } from '../../../../kernel/testbed.ts';
+import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../../../kernel/testbed.ts';
 import type { AttemptRow } from './checks/client-views.ts';
 
 /** A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first. */
@@ -105,6 +105,7 @@ export type ServiceEvent =
           readonly pauseMs?: number;
         }
       | { readonly kind: 'kill' | 'restart'; readonly actor: string }
+      | ({ readonly kind: 'unheld-error' } & UnheldError)
       | { readonly kind: 'exit'; readonly actor: string; readonly reason: string }
     ));
 

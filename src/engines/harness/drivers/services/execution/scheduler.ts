@@ -52,12 +52,15 @@ export class Scheduler implements ClientContext {
   private readonly attribution = new Attribution((actor) => this.processOf(actor));
   /** The held points in order of arrival. */
   private readonly arrivals = new Map<RoundTrip | Point, Arrival>();
+  private readonly recordedErrors = new Set<string>();
 
   constructor(supervisor: Supervisor, schedule?: ServiceSchedule, housekeeping = new Housekeeping()) {
     const { plan, testbed } = supervisor;
     this.supervisor = supervisor;
     this.plan = plan;
     this.testbed = testbed;
+    // Earlier errors belong to the startup or to another schedule.
+    testbed.takeUnheldErrors();
     this.progress = new Progress(housekeeping);
     this.order = [...new Set([...(schedule?.order ?? []), ...plan.testbed.actors])];
     const sharing = plan.actions.filter(
@@ -74,6 +77,7 @@ export class Scheduler implements ClientContext {
 
   /** The points that can run, by the priority of their actor and then by age. */
   runnable(): Arrival[] {
+    this.recordUnheldErrors();
     this.collectArrivals();
     const points = [...this.arrivals.values()];
     return this.order.flatMap((actor) => {
@@ -149,6 +153,15 @@ export class Scheduler implements ClientContext {
 
   defer(actor: string): void {
     this.order = [...this.order.filter((each) => each !== actor), actor];
+  }
+
+  /** Records each error once, because a polling worker repeats it. */
+  private recordUnheldErrors(): void {
+    for (const error of this.testbed.takeUnheldErrors()) {
+      const key = JSON.stringify(error);
+      if (!this.recordedErrors.has(key)) this.events.push({ kind: 'unheld-error', atMs: this.nowMs, ...error });
+      this.recordedErrors.add(key);
+    }
   }
 
   /** Points that arrive in one step raced each other, so they are sorted. A response precedes the work that follows it. */

@@ -141,6 +141,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   };
   tables = this.changes;
   held = (): RoundTrip[] => [...this.trips];
+  takeUnheldErrors = (): [] => [];
   isBlocked = (actor: string): boolean => this.waiters.some((thread) => thread.actor === actor);
   wallMs = (): number => this.nowMs;
   isListening = async (): Promise<boolean> => true;
