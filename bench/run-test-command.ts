@@ -58,11 +58,12 @@ export async function runTest(
   command: string,
   parameters: readonly string[],
   build = 'quorate.mjs',
+  env: NodeJS.ProcessEnv = {},
 ): Promise<TestMeasurement> {
   const startMs = performance.now();
   const child = spawn(process.execPath, ['--import', REPORT_USAGE, build, command, '--json', ...parameters], {
     cwd: folder,
-    env: { ...process.env, QUORATE_STATE_DIR: join(folder, 'state') },
+    env: { ...process.env, QUORATE_STATE_DIR: join(folder, 'state'), ...env },
   });
   const [output, errors] = await Promise.all([
     text(child.stdout),

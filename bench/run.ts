@@ -7,7 +7,9 @@
  * npm run bench -- test-bugs [--seed=SEED] [--schedules=COUNT] [--seconds=SECONDS]
  *   [--sets=raft,tuning,held-out,correct] [--protocols=NAME,NAME…] [--bugs=BUG,BUG…]
  * npm run bench -- test-apis [--seed=SEED] [--schedules=COUNT] [--rows=BUG,SYSTEM…]
- * npm run bench -- services [--rows=ROW,ROW…] [--stress-seconds=SECONDS]
+ * npm run bench -- services [--rows=ROW,ROW…] [--stress-seconds=SECONDS] [--baseline=OTHER/dist/quorate.mjs]
+ * npm run bench -- applications [--cases=CASE,SET…] [--versions=buggy,fixed] [--arms=quorate,stress,baseline]
+ *   [--baseline=OTHER/dist/quorate.mjs] [--cache=cold,warm] [--seconds=SECONDS]
  *
  * `--readme` records the targets and measurements in bench/README.md.
  * Exits with 1 if a topic could not be measured or missed a target.
@@ -15,6 +17,7 @@
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { cpus, loadavg } from 'node:os';
+import { applications } from './applications.ts';
 import { audit } from './audit.ts';
 import { consistency } from './consistency.ts';
 import { crash } from './crash.ts';
@@ -46,6 +49,7 @@ const TOPICS: readonly Topic[] = [
   testBugs,
   testApis,
   services,
+  applications,
   crash,
   knownBugs,
   knownBugChecks,

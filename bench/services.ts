@@ -1,9 +1,9 @@
 /** Measures how many seeded bugs `quorate test` finds in four services, next to a stress-and-kill test. */
 import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { type RunTest, type TestMeasurement, withTestCommand } from './run-test-command.ts';
+import { join, resolve } from 'node:path';
+import { type RunTest, runTest, type TestMeasurement, withTestCommand } from './run-test-command.ts';
 import { buildService, SERVICES, type Service } from './services/catalog.ts';
-import { type StressResult, stress } from './services/stress.ts';
+import { describeStress, type StressResult, stress } from './services/stress.ts';
 import { type Check, median, type Options, type Topic } from './topic.ts';
 
 const CORRECT = 'correct';
@@ -16,28 +16,32 @@ interface Trial {
   readonly service: string;
   readonly version: string;
   readonly ours: TestMeasurement;
+  readonly baseline: TestMeasurement | undefined;
   readonly peer: StressResult | undefined;
 }
 
 export const services: Topic = {
   name: 'services',
   compares: 'the seeded bugs in services with ORMs that `quorate test` and a stress-and-kill test find',
-  options: ['rows', 'stress-seconds'],
+  options: ['rows', 'stress-seconds', 'baseline'],
   run(note, options) {
     const selected = selectedVersions(options);
     const stressMs = 1_000 * Number(options.get('stress-seconds') ?? STRESS_SECONDS_DEFAULT);
     if (!(stressMs >= 0))
       throw new Error(`received --stress-seconds=${options.get('stress-seconds')}; expected a number such as 10, or 0`);
-    return withTestCommand(async (run) => {
+    const build = options.get('baseline');
+    return withTestCommand(async (run, scratch) => {
       const trials: Trial[] = [];
       const speeds: Check[] = [];
       for (const { service, versions } of selected) {
         const folder = await buildService(service, note);
         for (const version of versions) {
           process.env.BUG = version;
-          const ours = await run(join(folder, 'quorate.yaml'));
-          const peer = stressMs > 0 ? await stress(folder, stressMs) : undefined;
-          const trial = { service: service.name, version, ours, peer };
+          const file = join(folder, 'quorate.yaml');
+          const ours = await run(file);
+          const baseline = build === undefined ? undefined : await runTest(scratch, 'test', [file], resolve(build));
+          const peer = stressMs > 0 ? await stress(file, stressMs) : undefined;
+          const trial = { service: service.name, version, ours, baseline, peer };
           trials.push(trial);
           note(`${service.name} ${version}: ${describe(trial)}\n  ${ours.summary}`);
           if (version === CORRECT) speeds.push(await speedCheck(run, service, folder));
@@ -63,11 +67,12 @@ function selectedVersions(options: Options): { service: Service; versions: strin
   })).filter(({ versions }) => versions.length > 0);
 }
 
-function describe({ ours, peer }: Trial): string {
-  const search = `${ours.verdict} after ${ours.exercised.schedules ?? 0} schedules, ${formatSeconds(ours.wallMs)}`;
-  if (peer === undefined) return search;
-  const outcome = peer.violation === undefined ? 'no violation' : `"${peer.violation}"`;
-  return `${search}; stress: ${outcome} after ${peer.rounds} rounds, ${peer.kills} kills, ${formatSeconds(peer.wallMs)}`;
+function describe({ ours, baseline, peer }: Trial): string {
+  const search = ({ verdict, exercised, wallMs }: TestMeasurement): string =>
+    `${verdict} after ${exercised.schedules ?? 0} schedules, ${formatSeconds(wallMs)}`;
+  return [search(ours), baseline && `baseline: ${search(baseline)}`, peer && `stress: ${describeStress(peer)}`]
+    .filter(Boolean)
+    .join('; ');
 }
 
 async function speedCheck(run: RunTest, { name }: Service, folder: string): Promise<Check> {

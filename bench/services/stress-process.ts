@@ -1,6 +1,7 @@
 /** A restartable child process of the stress test. */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -17,7 +18,9 @@ export function startProcess(command: string, options: SpawnOptions): StressProc
   const start = (): ChildProcess => spawn('sh', ['-c', `exec ${command}`], { ...options, stdio: 'ignore' });
   let child = start();
   const stop = async (signal: NodeJS.Signals = 'SIGKILL'): Promise<void> => {
-    if (child.kill(signal)) await once(child, 'exit');
+    if (child.exitCode !== null || child.signalCode !== null) return;
+    killTree(child.pid!, signal);
+    await once(child, 'exit');
   };
   return {
     stop,
@@ -33,6 +36,17 @@ export function startProcess(command: string, options: SpawnOptions): StressProc
       }
     },
   };
+}
+
+/** Also signals the workers of a prefork server. A separate process group would survive Ctrl-C. */
+function killTree(pid: number, signal: NodeJS.Signals): void {
+  try {
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [];
+    process.kill(pid, signal);
+    for (const child of children) killTree(Number(child), signal);
+  } catch {
+    // The process has already exited.
+  }
 }
 
 function acceptsConnections(port: number): Promise<boolean> {

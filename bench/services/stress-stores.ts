@@ -17,8 +17,9 @@ const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 /** Latency widens the window in which a kill interrupts a call. */
 const STUB_LATENCY_MS_MAX = 20;
 const CHECK_SCHEMA = `create schema quorate;
-  create table quorate.calls (path text, body jsonb, replayed boolean);
-  create table quorate.redis (key text, value text, ttl_ms bigint)`;
+  create table quorate.calls (path text, key text, body jsonb, replayed boolean);
+  create table quorate.responses (actor text, path text, ok boolean, body jsonb);
+  create table quorate.redis (key text, value text, json jsonb, ttl_ms bigint)`;
 
 /** Registers a cleanup, which runs before those registered earlier. */
 export type Defer = (cleanup: () => unknown) => void;
@@ -27,9 +28,11 @@ export type Checks = Readonly<Record<string, string>>;
 export interface Stores {
   readonly env: Readonly<Record<string, string>>;
   readonly db: pg.Client;
+  /** Saves the rows that `reset` restores. */
+  readonly snapshot: () => Promise<void>;
   readonly reset: () => Promise<void>;
   /** Returns the name of the first check that selects a row. */
-  readonly violation: (checks: Checks) => Promise<string | undefined>;
+  readonly violation: (checks: Checks, responses: readonly object[]) => Promise<string | undefined>;
 }
 
 interface Call {
@@ -49,23 +52,38 @@ export async function startStores(stubs: readonly string[], defer: Defer): Promi
   const stub = createStub(calls);
   const stubUrl = `http://127.0.0.1:${await listenOnFreePort(stub)}`;
   defer(() => stub.close());
+  const restores: string[] = [];
   return {
     db,
     env: {
-      DATABASE_URL: `postgres://postgres@127.0.0.1:${db.port}/postgres`,
+      DATABASE_URL: `postgresql://postgres@127.0.0.1:${db.port}/postgres`,
       JDBC_DATABASE_URL: `jdbc:postgresql://127.0.0.1:${db.port}/postgres`,
+      PGHOST: '127.0.0.1',
+      PGPORT: `${db.port}`,
+      PGDATABASE: 'postgres',
       PGUSER: 'postgres',
       PGPASSWORD: 'unused',
+      REDIS_HOST: '127.0.0.1',
+      REDIS_PORT: `${redis.options.port}`,
       REDIS_URL: `redis://127.0.0.1:${redis.options.port}`,
       ...Object.fromEntries(stubs.map((name) => [`${name.toUpperCase()}_URL`, stubUrl])),
     },
-    async reset() {
+    async snapshot() {
+      // The replica role disables foreign keys and triggers, so that tables can be restored in any order.
+      await db.query('create schema snapshot; set session_replication_role = replica');
       const { rows } = await db.query<{ tablename: string }>("select * from pg_tables where schemaname = 'public'");
-      for (const { tablename } of rows) await db.query(`delete from ${tablename}`);
+      for (const table of rows.map(({ tablename }) => db.escapeIdentifier(tablename))) {
+        await db.query(`create table snapshot.${table} as table ${table}`);
+        restores.push(`begin; delete from ${table}; insert into ${table} table snapshot.${table}; commit;`);
+      }
+    },
+    async reset() {
+      await db.query(restores.join(''));
       await redis.flushall();
       calls.length = 0;
     },
-    async violation(checks) {
+    async violation(checks, responses) {
+      await replaceRows(db, 'quorate.responses', responses);
       await replaceRows(db, 'quorate.calls', calls);
       await replaceRows(db, 'quorate.redis', await redisRows(redis));
       for (const [name, query] of Object.entries(checks)) if ((await db.query(query)).rowCount !== 0) return name;
@@ -120,7 +138,8 @@ function createStub(calls: Call[]): Server {
 async function replaceRows(db: pg.Client, table: string, rows: readonly object[]): Promise<void> {
   await db.query(
     `with deleted as (delete from ${table}) insert into ${table} select * from jsonb_populate_recordset(null::${table}, $1)`,
-    [JSON.stringify(rows)],
+    // PostgreSQL rejects the NUL characters of binary Redis values.
+    [JSON.stringify(rows, (_, value: unknown) => (typeof value === 'string' ? value.replaceAll('\0', '') : value))],
   );
 }
 
@@ -128,7 +147,8 @@ async function redisRows(redis: Redis): Promise<object[]> {
   const rows = (await redis.keys('*')).map(async (key) => {
     // Unlike GET, MGET returns null for a key that is not a string.
     const [[value], ttlMs] = await Promise.all([redis.mget(key), redis.pttl(key)]);
-    return { key, value, ttl_ms: ttlMs === -1 ? null : ttlMs };
+    const json = (await redis.type(key)) === 'hash' ? await redis.hgetall(key) : null;
+    return { key, value, json, ttl_ms: ttlMs === -1 ? null : ttlMs };
   });
   return Promise.all(rows);
 }

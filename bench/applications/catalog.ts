@@ -1,0 +1,132 @@
+/** The benchmark's cases. Each has a folder with a test file and the glue code that starts the published package. */
+import { npmInstall, pipInstall } from './install.ts';
+
+export const VERSIONS = ['buggy', 'fixed'] as const;
+export type Version = (typeof VERSIONS)[number];
+
+export interface Application {
+  /** The name of its folder. */
+  readonly name: string;
+  /** `tuning` and `held-out` are reported bugs. A `jobs` case has one version, and only counts for its own target. */
+  readonly set: 'tuning' | 'held-out' | 'jobs';
+  readonly releases: Readonly<Partial<Record<Version, string>>>;
+  readonly installCommand: (release: string) => string;
+  /** The real time that the stress test gives the package to recover a job, since it cannot move the clock. */
+  readonly recoverySeconds?: number;
+}
+
+const DJANGO = 'django==5.2.20 psycopg2-binary==2.9.13';
+const DJANGO_3 = 'django==3.2.25 psycopg2-binary==2.9.13';
+const KINTO_DEPENDENCIES =
+  'pyramid==1.10.8 pyramid-multiauth==0.9.0 cornice==3.6.1 cornice-swagger==0.7.0 colander==1.8.3 jsonschema==3.2.0 sqlalchemy==1.3.24 zope.sqlalchemy==1.1 psycopg2-binary==2.9.13 setuptools==69.5.1';
+/** Generating a client does not use the schema engine. Setting its path prevents the download. */
+const PRISMA_GENERATE = 'CHECKPOINT_DISABLE=1 PRISMA_SCHEMA_ENGINE_BINARY=/bin/true node_modules/.bin/prisma generate';
+
+export const APPLICATIONS: readonly Application[] = [
+  {
+    name: 'wagtail',
+    set: 'tuning',
+    releases: { buggy: '4.8.0', fixed: '5.3.1' },
+    installCommand: (release) => pipInstall(`${DJANGO} wagtail==8.1.1 django-treebeard==${release}`),
+  },
+  {
+    name: 'oscar',
+    set: 'tuning',
+    releases: { buggy: '4.1', fixed: '4.2.1' },
+    installCommand: (release) =>
+      pipInstall(`${DJANGO} django-oscar==${release} django-treebeard==7.0.3 sorl-thumbnail==12.11.0`),
+  },
+  {
+    name: 'vendure',
+    set: 'tuning',
+    releases: { buggy: '3.6.1', fixed: '3.6.3' },
+    installCommand: (release) => npmInstall(`@vendure/core@${release} pg@8.16.3`),
+  },
+  {
+    name: 'better-auth',
+    set: 'tuning',
+    releases: { buggy: '1.6.10', fixed: '1.6.11' },
+    installCommand: (release) => npmInstall(`better-auth@${release} pg@8.16.3`),
+  },
+  {
+    name: 'kombu',
+    recoverySeconds: 20,
+    set: 'tuning',
+    releases: { buggy: '5.3.7', fixed: '5.4.2' },
+    installCommand: (release) => pipInstall(`celery==5.4.0 kombu==${release} redis==5.0.8`),
+  },
+  {
+    name: 'asynq',
+    recoverySeconds: 130,
+    set: 'tuning',
+    releases: { buggy: '0.9.4', fixed: '0.10.0' },
+    installCommand: (release) => `go mod init jobs && go get github.com/hibiken/asynq@v${release} && go build`,
+  },
+  {
+    name: 'spring-session',
+    set: 'tuning',
+    releases: { buggy: '2.4.6', fixed: '2.5.6' },
+    installCommand: (release) =>
+      `mvn --quiet --batch-mode -Drelease=${release} compile dependency:copy-dependencies >&2 && jar xf target/dependency/spring-session-jdbc-${release}.jar org/springframework/session/jdbc/schema-postgresql.sql`,
+  },
+  {
+    name: 'prisma',
+    set: 'tuning',
+    releases: { buggy: '7.8.0', fixed: '7.10.1' },
+    installCommand: (release) =>
+      `${npmInstall(`prisma@${release} @prisma/client@${release} @prisma/adapter-pg@${release}`)} && ${PRISMA_GENERATE}`,
+  },
+  {
+    name: 'kinto',
+    set: 'held-out',
+    releases: { buggy: '8.2.0', fixed: '9.0.1' },
+    installCommand: (release) => pipInstall(`kinto==${release} ${KINTO_DEPENDENCIES}`),
+  },
+  {
+    name: 'rq',
+    set: 'held-out',
+    releases: { buggy: '1.10.1', fixed: '1.11.1' },
+    installCommand: (release) => pipInstall(`rq==${release} redis==4.6.0 click==8.1.7 setuptools==69.5.1`),
+  },
+  {
+    name: 'arq',
+    recoverySeconds: 30,
+    set: 'held-out',
+    releases: { buggy: '0.26.1', fixed: '0.26.3' },
+    installCommand: (release) => pipInstall(`arq==${release} redis==4.6.0`),
+  },
+  {
+    name: 'axes',
+    set: 'held-out',
+    releases: { buggy: '5.24.0', fixed: '5.26.0' },
+    installCommand: (release) => pipInstall(`${DJANGO_3} django-axes==${release} setuptools==69.5.1`),
+  },
+  {
+    name: 'oidc-provider',
+    set: 'held-out',
+    releases: { buggy: '0.8.0', fixed: '0.8.2' },
+    installCommand: (release) => pipInstall(`${DJANGO_3} django-oidc-provider==${release}`),
+  },
+  {
+    name: 'bullmq',
+    recoverySeconds: 100,
+    set: 'jobs',
+    releases: { fixed: '6.7.12' },
+    installCommand: (release) => npmInstall(`bullmq@${release} ioredis@6.2.0`),
+  },
+  {
+    name: 'celery',
+    recoverySeconds: 130,
+    set: 'jobs',
+    releases: { fixed: '5.7.0' },
+    installCommand: (release) => pipInstall(`celery==${release} kombu==${release} redis==8.2.1`),
+  },
+  {
+    name: 'sidekiq',
+    recoverySeconds: 20,
+    set: 'jobs',
+    releases: { buggy: '6.4.1' },
+    installCommand: (release) =>
+      `puma --version && sidekiq --version | grep -F ${release} || { echo 'install the Debian 12 packages ruby-sidekiq and puma' >&2; exit 1; }`,
+  },
+];
