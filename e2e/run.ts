@@ -30,6 +30,7 @@ import { recoveryChecks } from './recovery.ts';
 import { retryTargetChecks } from './retry-targets.ts';
 import { runToSuccess } from './run-program.ts';
 import { serverChecks } from './server.ts';
+import { serviceOracleChecks } from './service-oracle.ts';
 import { shutdownChecks } from './shutdown.ts';
 import { storeChecks } from './stores.ts';
 import { sweepChecks } from './sweep.ts';
@@ -42,6 +43,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   audit: auditChecks,
   stores: storeChecks,
   crash: crashChecks,
+  'service-oracle': serviceOracleChecks,
   outbox: outboxChecks,
   'two-phase-commit': twoPhaseCommitChecks,
   temporal: temporalChecks,

@@ -1,0 +1,14 @@
+create table accounts (name text primary key, balance int not null, is_admin boolean not null default true);
+insert into accounts values ('ann', 100), ('bob', 100);
+create table bookings (guest text, nights int4range);
+create table invoices (number int, customer text);
+create table tags (name text primary key);
+create table teams (name text primary key, size int not null);
+insert into teams values ('red', 0);
+create table members (team text, name text);
+create table vouchers (code text primary key, owner text);
+insert into vouchers values ('v1', null), ('v2', null);
+create table jobs (id serial primary key, name text, state text not null default 'new');
+create table positions (last_id int not null);
+insert into positions values (0);
+create table audit (who text, what text);
