@@ -140,10 +140,10 @@ static long on_path(const char *operation, int folder, uintptr_t pointer, long n
   return read_path(folder, pointer, path) ? ask(operation, number, path, strlen(path), "", 0) : on_unreadable();
 }
 
-static long on_rename(int from_folder, uintptr_t from_pointer, int to_folder, uintptr_t to_pointer, int flags) {
+static long on_paths(const char *operation, int from_folder, uintptr_t from_pointer, int to_folder, uintptr_t to_pointer, int flags) {
   char from[PATH_BYTES], to[PATH_BYTES];
   if (!read_path(from_folder, from_pointer, from) || !read_path(to_folder, to_pointer, to)) return on_unreadable();
-  return ask("rename", flags, from, strlen(from), to, strlen(to));
+  return ask(operation, flags, from, strlen(from), to, strlen(to));
 }
 
 static long on_lock(int descriptor, uintptr_t pointer) {
@@ -165,11 +165,11 @@ static long on_call(void) {
     case __NR_openat2: return read_memory(args[2], &flags, sizeof flags) < 0 ? on_unreadable() : on_open(args[0], args[1], flags);
     case __NR_truncate: return on_path("truncate", AT_FDCWD, args[0], args[1]);
     case __NR_unlinkat: return on_path("unlink", args[0], args[1], 0);
-    case __NR_renameat: return on_rename(args[0], args[1], args[2], args[3], 0);
-    case __NR_renameat2: return on_rename(args[0], args[1], args[2], args[3], args[4]);
+    case __NR_renameat: return on_paths("rename", args[0], args[1], args[2], args[3], 0);
+    case __NR_renameat2: return on_paths("rename", args[0], args[1], args[2], args[3], args[4]);
     case __NR_mkdirat: return on_path("create", args[0], args[1], 0);
     case __NR_symlinkat: return on_path("create", args[1], args[2], 0);
-    case __NR_linkat: return on_path("create", args[2], args[3], 0);
+    case __NR_linkat: return on_paths("link", args[0], args[1], args[2], args[3], 0);
     case __NR_fcntl: return on_lock(args[0], args[2]);
     case __NR_newfstatat:
     case __NR_statx:
@@ -182,10 +182,10 @@ static long on_call(void) {
     case __NR_open: return on_open(AT_FDCWD, args[0], args[1]);
     case __NR_creat: return on_open(AT_FDCWD, args[0], O_WRONLY | O_CREAT | O_TRUNC);
     case __NR_unlink: return on_path("unlink", AT_FDCWD, args[0], 0);
-    case __NR_rename: return on_rename(AT_FDCWD, args[0], AT_FDCWD, args[1], 0);
+    case __NR_rename: return on_paths("rename", AT_FDCWD, args[0], AT_FDCWD, args[1], 0);
     case __NR_mkdir: return on_path("create", AT_FDCWD, args[0], 0);
-    case __NR_symlink:
-    case __NR_link: return on_path("create", AT_FDCWD, args[1], 0);
+    case __NR_link: return on_paths("link", AT_FDCWD, args[0], AT_FDCWD, args[1], 0);
+    case __NR_symlink: return on_path("create", AT_FDCWD, args[1], 0);
 #endif
     default: return -ENOSYS;
   }

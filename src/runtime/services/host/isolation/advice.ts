@@ -1,11 +1,11 @@
 /** Finds the variable that holds a refused address, and the lines of the test file that would replace or allow it. */
 import { dirname } from 'node:path';
-import type { Escape, TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { Escape, StoreTraits, TestbedSpec } from '../../../../kernel/testbed.ts';
 import { type Address, formatAddress, isLocalhost, isUnixSocket, matchesAddress, parseAddress } from './addresses.ts';
 import type { Variable } from './variables.ts';
 
 /** How to recognize the address of a store, by its key in the test file. */
-export type StoreAddresses = Readonly<Record<string, { readonly urlVariable: string; readonly address: StoreAddress }>>;
+export type StoreAddresses = Readonly<Record<string, StoreTraits & { readonly address: StoreAddress }>>;
 
 export interface StoreAddress {
   /** Matches its URL scheme, its default port or the name of its socket. */
@@ -14,19 +14,22 @@ export interface StoreAddress {
   readonly prefix: string;
 }
 
+type Targets = Pick<TestbedSpec, 'stores' | 'stubs'>;
+
 const AUTHORITY = /(?:^|\/\/|[@,=(])(\[[\da-f:]+\](?::\d+)?|[\w.-]+(?::\d+)?)(?=$|[/?,;)\s])/gi;
 const HOST_VARIABLE = /(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/;
+const SQL_VARIABLE = /DB|DATABASE|SQL/;
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
 
 export function adviseOn(
   address: Address,
   variables: readonly Variable[],
-  spec: TestbedSpec,
+  spec: Targets,
   stores: StoreAddresses,
 ): Pick<Escape, 'source' | 'replacement' | 'allowance'> {
   const [holder] = variables
     .filter(({ name }) => !/^(?:no_proxy|(?:old)?pwd|home)$/i.test(name))
-    .map((variable) => ({ ...variable, score: scoreOf(variable, address, variables) }))
+    .map((variable) => ({ ...variable, score: scoreOf(variable, address, variables, stores) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score);
   return {
@@ -41,7 +44,7 @@ export function allowanceOf(address: Address): string {
 }
 
 /** Ranks host and port above either alone, because many variables say localhost. 0 is no match. */
-function scoreOf({ name, value, place }: Variable, address: Address, variables: readonly Variable[]): number {
+function scoreOf({ name, value, place }: Variable, address: Address, variables: readonly Variable[], stores: StoreAddresses): number {
   if (isUnixSocket(address)) {
     const paths: string[] = value.replaceAll(/%2f/gi, '/').match(/(?:\/[\w.-]+)+/g) ?? [];
     return paths.includes(address.host)
@@ -57,11 +60,13 @@ function scoreOf({ name, value, place }: Variable, address: Address, variables: 
   );
   const impliedPort =
     Number(sibling?.value ?? /\bport=(\d+)/i.exec(value)?.[1]) || DEFAULT_PORTS[value.split(':')[0] ?? ''];
+  // Without a port, localhost is a match only if the variable is about the kind of store that has this port.
+  const store = Object.values(stores).find((each) => each.address.pattern.test(formatAddress(address)));
+  const isPlausible = !isLocalhost(address.host) || store?.address.pattern.test(`${name} ${value}`) || (store?.isSql && SQL_VARIABLE.test(name));
   const scores = [...value.matchAll(AUTHORITY)].map(([, text = '']) => {
     const { host, port = impliedPort } = parseAddress(text);
-    if (!matchesAddress({ host, port }, address))
-      return port !== undefined && port === address.port && !isLocalhost(host) && port > 443 ? 0.5 : 0;
-    return port === undefined ? Number(name !== 'HOST') : 3;
+    if (!matchesAddress({ host, port }, address)) return 0;
+    return port === undefined ? Number(isPlausible === true) : 3;
   });
   return Math.max(0, ...scores);
 }
@@ -69,7 +74,7 @@ function scoreOf({ name, value, place }: Variable, address: Address, variables: 
 function replacementOf(
   { name, value }: Variable,
   address: Address,
-  spec: TestbedSpec,
+  spec: Targets,
   stores: StoreAddresses,
 ): string | undefined {
   if (/^https?:/.test(value)) {
@@ -80,7 +85,7 @@ function replacementOf(
   const entries = Object.entries(stores);
   const found =
     entries.find(([, store]) => store.address.pattern.test(clues)) ??
-    entries.find(([key]) => spec.stores[key]?.isSql && /DB|DATABASE|SQL/.test(name));
+    entries.find(([key]) => spec.stores[key]?.isSql && SQL_VARIABLE.test(name));
   if (found === undefined) return undefined;
   const [
     key,

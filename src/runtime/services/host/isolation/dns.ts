@@ -19,7 +19,7 @@ export function parseDnsQuery(packet: Buffer): DnsQuery | undefined {
     offset += 1 + length;
   }
   const name = labels.join('.').toLowerCase();
-  if (offset + 5 > packet.length || !/^[\w.-]+$/.test(name)) return undefined;
+  if (offset + 5 > packet.length || packet.readUInt16BE(4) !== 1 || !/^[\w.-]+$/.test(name)) return undefined;
   const respond = (addresses: readonly string[]): Buffer => {
     const answers = packet.readUInt16BE(offset + 1) === TYPE_A ? addresses : [];
     const head = Buffer.from(packet.subarray(0, offset + 5)).fill(0, 6, HEADER_BYTES);

@@ -17,7 +17,7 @@ import type { Escape } from '../../../../kernel/testbed.ts';
 import { type Access, FileState } from './file-state.ts';
 import { classifyFile, type FileKind, wildcardPattern } from './paths.ts';
 import type { IsolationSetup } from './setup.ts';
-import type { Caller, Decision, SystemCall } from './supervisor-channel.ts';
+import type { Caller, Decision, Launch, SystemCall } from './supervisor-channel.ts';
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_TRUNC, O_WRONLY } = constants;
 const RENAME_NOREPLACE = 1;
@@ -52,7 +52,7 @@ export class FilePolicy {
   constructor({ spec: { directory, isolation }, created, folder }: IsolationSetup) {
     this.project = realpathSync(directory);
     this.writable = (isolation?.writablePaths ?? []).map((path) =>
-      wildcardPattern(realPathIfExists(resolve(this.project, path))),
+      wildcardPattern(path.startsWith('$TMPDIR') ? path : realPathIfExists(resolve(this.project, path))),
     );
     this.watchedNames = mkdtempSync(`${folder}-watched-`);
     this.copyFolder = mkdtempSync(`${folder}-copies-`);
@@ -67,16 +67,22 @@ export class FilePolicy {
     // A name that is not UTF-8 cannot be looked up, so it may be any file.
     if (`${entry}${destination}`.includes('\ufffd')) return this.refuse(entry, caller);
     if (operation === 'open') return this.open(entry, number, caller);
+    // A hard link shares the content of its source, and so its protection.
+    if (operation === 'link') return this.existedBefore(entry) ? 'proceed' : this.create(entryOf(destination));
     if (operation === 'unlink') return this.unlink(entry, caller);
     if (operation === 'rename') return this.rename(entry, entryOf(destination), number, caller);
     if (operation === 'truncate')
       return onCopy(this.open(entry, O_WRONLY, caller), (copy) => truncateSync(copy, number));
-    if (statOf(entry) === undefined) this.created.add(entry);
-    return 'proceed';
+    return this.create(entry);
   }
 
   recordUncontrolledState(): void {
     for (const { path, writer } of this.state.uncontrolled()) this.record('file-state', path, writer);
+  }
+
+  private create(path: string): Decision {
+    if (statOf(path) === undefined) this.created.add(path);
+    return 'proceed';
   }
 
   private open(entry: string, flags: number, caller: Caller): Decision {
@@ -123,7 +129,10 @@ export class FilePolicy {
   }
 
   private remove(path: string, caller: Caller): Decision {
-    if (this.kindOf(path, caller) !== 'data') {
+    const kind = this.kindOf(path, caller);
+    // The old content is the baseline, so that a clean build at each restart is no change.
+    if (kind === 'build-data') this.state.onWrite(path, path, 'replace', caller, false);
+    if (kind !== 'data') {
       this.copies.delete(path);
       return 'proceed';
     }
@@ -146,12 +155,13 @@ export class FilePolicy {
     return 'proceed';
   }
 
-  private kindOf(path: string, { launch: { env } }: Caller): FileKind {
+  private kindOf(path: string, { launch }: Caller): FileKind {
+    const { env } = launch;
     const main = path.replace(SIDE_FILE, '');
     const caches = CACHE_VARIABLES.flatMap((name) => env[name] || []).filter(
       (folder) => !isInside(this.project, folder),
     );
-    const isDeclared = this.writable.some((pattern) => pattern.test(main) || pattern.test(path));
+    const isDeclared = this.writable.some((pattern) => pattern.test(portablePath(main, launch)) || pattern.test(path));
     // The clock library shares its files with quorate.
     const isOurs = env.VIRTUAL_CLOCK !== undefined && isInside(path, realPathIfExists(dirname(env.VIRTUAL_CLOCK)));
     return isDeclared || isOurs || caches.some((folder) => isInside(path, folder))
@@ -184,12 +194,10 @@ export class FilePolicy {
     return { error: 'EROFS' };
   }
 
-  private record(kind: Escape['kind'], path: string, { process, launch: { env } }: Caller): void {
+  private record(kind: Escape['kind'], path: string, { process, launch }: Caller): void {
     const main = path.replace(SIDE_FILE, '');
-    const isTemporary = env.TMPDIR !== undefined && isInside(main, env.TMPDIR);
-    const target = isInside(main, this.project) ? relative(this.project, main) : main;
-    // TMPDIR differs in each run.
-    const allowance = `writable_paths: [${JSON.stringify(isTemporary ? `/*/${basename(main)}` : target)}]`;
+    const target = isInside(main, this.project) ? relative(this.project, main) : portablePath(main, launch);
+    const allowance = `writable_paths: [${JSON.stringify(target)}]`;
     if (!this.escapes.has(main)) this.escapes.set(main, { kind, process, target, allowance });
   }
 }
@@ -217,6 +225,11 @@ function realPathIfExists(path: string): string {
   } catch {
     return path;
   }
+}
+
+/** The temporary folder has another name in each run. */
+function portablePath(path: string, { env: { TMPDIR } }: Launch): string {
+  return TMPDIR && isInside(path, TMPDIR) ? join('$TMPDIR', relative(TMPDIR, path)) : path;
 }
 
 function statOf(path: string): Stats | undefined {

@@ -23,7 +23,6 @@ import type { Caller, Decision, SystemCall } from './supervisor-channel.ts';
 import { readVariables } from './variables.ts';
 
 const LOOPBACK = '127.0.0.1';
-const DNS_PORT = 53;
 const REFUSED: Decision = { error: 'ECONNREFUSED' };
 /** The C library works without these daemons. Some would resolve names on behalf of the process. */
 const SYSTEM_SOCKET = /^\/dev\/log$|^(?:\/var)?\/run\/(?:nscd|systemd|dbus|avahi-daemon|samba)\/|^\/var\/lib\/sss\//;
@@ -55,9 +54,9 @@ export class NetworkPolicy {
     if (peer !== undefined) return this.allowInternal(address, peer, caller);
     // Connecting a UDP socket sends nothing, and resolvers do it to sort addresses. Only a datagram is a refusal.
     if (isUdp && operation === 'connect') return { sinkPort: (await this.sinkFor(address, caller)).address().port };
-    const query = isUdp && port === DNS_PORT ? parseDnsQuery(second) : undefined;
+    const query = isUdp ? parseDnsQuery(second) : undefined;
     if (query === undefined) this.recordRefusal(address, caller);
-    else if (this.isExternal({ host: withoutSearchDomain(query.name) })) return 'proceed';
+    else if ([query.name, withoutSearchDomain(query.name)].some((name) => this.isExternal({ host: name }))) return 'proceed';
     else this.lookUp(query.name, caller);
     return REFUSED;
   }
@@ -112,7 +111,7 @@ export class NetworkPolicy {
   private async openSink(address: Address, caller: Caller): Promise<Socket> {
     this.activity.throwIfClosed();
     const socket = createSocket('udp4', (packet, sender) => {
-      const query = address.port === DNS_PORT ? parseDnsQuery(packet) : undefined;
+      const query = parseDnsQuery(packet);
       if (query === undefined) this.recordRefusal(address, caller);
       else socket.send(query.respond(this.lookUp(query.name, caller)), sender.port, LOOPBACK, () => {});
       this.activity.notify(caller.launch.owner);

@@ -16,7 +16,7 @@ export interface SystemCall {
     | 'create'
     | 'truncate'
     | 'unlink'
-    | 'rename'
+    | 'rename' | 'link'
     | 'sqlite-write'
     | 'uninspectable';
   readonly thread: number;
@@ -24,7 +24,7 @@ export interface SystemCall {
   readonly number: number;
   /** A socket address or a path. */
   readonly first: Buffer;
-  /** The start of a datagram, or the destination of `rename`. */
+  /** The start of a datagram, or the destination of `rename` and `link`. */
   readonly second: Buffer;
 }
 
