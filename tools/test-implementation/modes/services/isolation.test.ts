@@ -26,7 +26,7 @@ test.each([
 test('a refused migration names the .env line and the line to add', async () => {
   const { tcp, contacts } = await startStandIns();
   const files = {
-    'prod.env': `A=1\nDIRECT_URL=postgres://ann:${SECRETS.inherited}@localhost:${tcp}/dev`,
+    'prod.env': `DATABASE_URL=postgres://localhost:${tcp}/dev\nDIRECT_URL=postgres://ann:${SECRETS.inherited}@localhost:${tcp}/dev`,
     'migrate.cjs': "process.loadEnvFile('prod.env'); console.log(process.env.DIRECT_URL); require('net').connect(new URL(process.env.DIRECT_URL).port);",
   };
   const failure = await failureOf({ ...CHARGE, postgres: 'node migrate.cjs' }, files);

@@ -27,11 +27,13 @@ export function adviseOn(
   spec: Targets,
   stores: StoreAddresses,
 ): Pick<Escape, 'source' | 'replacement' | 'allowance'> {
+  // Most loaders let the environment win over a file.
+  const isShadowed = ({ name, value }: Variable): number => Number(variables.some((each) => each.name === name && !each.place && each.value !== value));
   const [holder] = variables
     .filter(({ name }) => !/^(?:no_proxy|(?:old)?pwd|home)$/i.test(name))
     .map((variable) => ({ ...variable, score: scoreOf(variable, address, variables, stores) }))
     .filter(({ score }) => score > 0)
-    .sort((a, b) => b.score - a.score);
+    .sort((a, b) => b.score - a.score || isShadowed(a) - isShadowed(b));
   return {
     source: holder && (holder.place ? `${holder.name} (${holder.place})` : `the variable ${holder.name}`),
     replacement: holder && replacementOf(holder, address, spec, stores),

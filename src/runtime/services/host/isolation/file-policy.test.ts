@@ -55,11 +55,17 @@ test.each(['events.log', '$TMPDIR/events'])('%s is state once another process re
 });
 
 test('a file that is generated at startup is no state', async () => {
-  const { run, testbed, escapes } = await openProject(folderWith({ 'x.js': 'old' }));
+  const { run, read, testbed, escapes } = await openProject(folderWith({ 'x.js': 'old', 'x.conf': 'old' }));
   await testbed.recreate();
-  await run('echo new > x.js');
+  await run('printf new | tee x.js x.conf');
   await testbed.snapshot();
-  expect([(await run('cat x.js')).stdout, escapes()]).toEqual(['new', []]);
+  expect([(await run('cat x.conf')).stdout, read('x.conf'), read('x.js'), escapes()]).toEqual(['new', 'old', 'new', []]);
+});
+
+test('a SQLite file in the temporary folder is state', async () => {
+  const { run, escapes } = await openProject(folderWith());
+  await run(python('import os, sqlite3; sqlite3.connect(os.environ["TMPDIR"] + "/a").execute("create table t (n)")'));
+  expect(escapes()).toEqual(['file-state $TMPDIR/a']);
 });
 
 test('a project in a build folder, and a database in its cache, are protected', async () => {

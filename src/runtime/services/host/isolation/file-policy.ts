@@ -102,17 +102,19 @@ export class FilePolicy {
   private write(path: string, access: Access, caller: Caller): Decision {
     const stats = statOf(path);
     const kind = this.kindOf(path, caller);
-    const needsCopy = (kind === 'data' || kind === 'build-data') && this.existedBefore(path);
+    const isRebuild = kind === 'code' && !this.state.isInSchedules && !this.copies.has(path);
+    const needsCopy = kind !== 'disposable' && kind !== 'log' && !isRebuild && this.existedBefore(path);
     if (needsCopy && stats !== undefined && (!stats.isFile() || stats.size > COPY_BYTES_MAX))
       return this.refuse(path, caller);
     if (!needsCopy && stats === undefined) this.created.add(path);
     if (kind === 'disposable') return 'proceed';
     const location = needsCopy ? this.copyOf(path) : path;
-    const isScratch =
+    const isScratch = this.state.isInSchedules && !SIDE_FILE.test(path) &&
       !needsCopy &&
       !isInside(path, this.project) &&
       ['/tmp', '/dev/shm', dirname(this.copyFolder)].some((folder) => isInside(path, folder));
     this.watch(path);
+    if (SIDE_FILE.test(path)) this.state.onJournal(path.replace(SIDE_FILE, ''));
     // SQLite's readers write to its shared memory file too.
     if (!path.endsWith('-shm'))
       this.state.onWrite(path, location, kind === 'log' ? 'append' : access, caller, isScratch);
@@ -132,7 +134,7 @@ export class FilePolicy {
     const kind = this.kindOf(path, caller);
     // The old content is the baseline, so that a clean build at each restart is no change.
     if (kind === 'build-data') this.state.onWrite(path, path, 'replace', caller, false);
-    if (kind !== 'data') {
+    if (kind !== 'data' && kind !== 'code') {
       this.copies.delete(path);
       return 'proceed';
     }

@@ -22,13 +22,13 @@ interface WrittenFile {
   hasChanged: boolean;
   /** Whether a process may depend on the content. */
   isUsed: boolean;
-  /** A temporary file that only its writer has opened is a leftover, for example of a kill. */
+  /** A temporary file that only its writer has opened, in one schedule, is a leftover, for example of a kill. */
   isScratch: boolean;
 }
 
 export class FileState {
   private readonly files = new Map<string, WrittenFile>();
-  private isInSchedules = false;
+  isInSchedules = false;
 
   /** Call it before the write takes effect. */
   onWrite(path: string, location: string, access: Access, writer: Caller, isScratch: boolean): void {
@@ -51,7 +51,13 @@ export class FileState {
     const file = this.files.get(path);
     if (file === undefined) return;
     file.isUsed = true;
-    file.isScratch &&= launch === file.writer.launch;
+    file.isScratch &&= launch === file.writer.launch && !file.hasChanged;
+  }
+
+  /** A database stays open, so it is state even if nothing opens it again. */
+  onJournal(database: string): void {
+    const file = this.files.get(database);
+    if (file !== undefined) file.isScratch = false;
   }
 
   onStartup(): void {

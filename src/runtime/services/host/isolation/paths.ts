@@ -6,8 +6,9 @@ import { relative } from 'node:path';
  * - `disposable`: a cache, build output or a file in a log folder, which the test may change freely.
  * - `log`: may change too, but is state if a process reads it back.
  * - `build-data`: data in a build folder, which a clean build may delete.
+ * - `code`: a build at startup may overwrite it. With a private copy, an incremental build would leave it stale.
  */
-export type FileKind = 'disposable' | 'log' | 'build-data' | 'data';
+export type FileKind = 'disposable' | 'log' | 'build-data' | 'code' | 'data';
 
 const CACHE = new RegExp(
   `/(?:${[
@@ -20,7 +21,8 @@ const LOG_FOLDER = /\/logs?\//;
 const LOG = /[./_-]log(?:[.-][\d_-]+)*(?:\.gz)?$/;
 const BUILD_FOLDER = /\/(?:dist|_?build|target|out|obj|bin\/(?:Debug|Release)|generated|node_modules)(?:\/|$)/;
 const DATABASE = /\.(?:db|sqlite3?|duckdb|mdb|rdb)$/;
-const DATA = /\.(?:jsonl?|ndjson|[ct]sv|txt|dat|parquet|xlsx)$/;
+const CODE = /\.(?:[cm]?js|map|d\.[cm]?ts|jar)$/;
+const DATA = /\.(?:jsonl?|ndjson|[ct]sv|txt|dat|pkl|pickle|parquet|xlsx)$/;
 
 export function classifyFile(path: string, project: string): FileKind {
   // Only the part outside the project's own path counts, since the project may be in a folder such as /build.
@@ -31,7 +33,7 @@ export function classifyFile(path: string, project: string): FileKind {
     return name.startsWith('/../') && CACHE.test(name) ? 'disposable' : 'data';
   if (CACHE.test(name) || LOG_FOLDER.test(name) || head.startsWith('\x7fELF')) return 'disposable';
   if (LOG.test(name)) return 'log';
-  if (!BUILD_FOLDER.test(name)) return 'data';
+  if (!BUILD_FOLDER.test(name)) return CODE.test(name) ? 'code' : 'data';
   return DATA.test(name) ? 'build-data' : 'disposable';
 }
 
