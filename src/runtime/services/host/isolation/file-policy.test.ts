@@ -33,6 +33,7 @@ test.each([
   ['echo er >> app.log', 'app.log', 'older\n'],
   ['mv app.log app.log.1', 'app.log.1', 'old'],
   ['echo new >> audit.jsonl', 'audit.jsonl', 'new\n'],
+  ['cp /bin/true server && ./server', 'app.log', 'old'],
   ['echo 1 > server.pid', 'server.pid', '1\n'],
   ['rm -r dist && mkdir dist && printf new > dist/x.js && printf old > dist/x.json', 'dist/x.js', 'new'],
   ['printf new > __pycache__/x', '__pycache__/x', 'new'],
@@ -54,12 +55,16 @@ test.each(['events.log', '$TMPDIR/events'])('%s is state once another process re
   expect(escapes()).toEqual([`file-state ${name}`]);
 });
 
-test('a file that is generated at startup is no state', async () => {
+test('a file that is generated at startup is state only if a change is read', async () => {
   const { run, read, testbed, escapes } = await openProject(folderWith({ 'x.js': 'old', 'x.conf': 'old' }));
   await testbed.recreate();
   await run('printf new | tee x.js x.conf');
   await testbed.snapshot();
   expect([(await run('cat x.conf')).stdout, read('x.conf'), read('x.js'), escapes()]).toEqual(['new', 'old', 'new', []]);
+  await run('echo restarted > x.conf');
+  expect(escapes()).toEqual([]);
+  await run('cat x.conf');
+  expect(escapes()).toEqual(['file-state x.conf']);
 });
 
 test('a SQLite file in the temporary folder is state', async () => {

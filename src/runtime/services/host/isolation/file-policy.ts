@@ -77,7 +77,8 @@ export class FilePolicy {
   }
 
   recordUncontrolledState(): void {
-    for (const { path, writer } of this.state.uncontrolled()) this.record('file-state', path, writer);
+    // A new executable is recognizable only after it has been written.
+    for (const { path, writer } of this.state.uncontrolled()) if (this.kindOf(path, writer) !== 'disposable') this.record('file-state', path, writer);
   }
 
   private create(path: string): Decision {

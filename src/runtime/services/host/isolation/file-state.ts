@@ -28,12 +28,14 @@ interface WrittenFile {
 
 export class FileState {
   private readonly files = new Map<string, WrittenFile>();
+  /** Files that a startup writes. They exist in every schedule, so only a read can reveal a change. */
+  private readonly generated = new Set<string>();
   isInSchedules = false;
 
   /** Call it before the write takes effect. */
   onWrite(path: string, location: string, access: Access, writer: Caller, isScratch: boolean): void {
-    // Files that a startup generates are the same for every schedule.
-    if (!writer.launch.isActor || (access === 'replace' && !this.isInSchedules)) return;
+    if (!writer.launch.isActor) return;
+    if (access === 'replace' && !this.isInSchedules) return void this.generated.add(path);
     const file = this.files.get(path) ?? {
       location,
       writer,
@@ -44,7 +46,7 @@ export class FileState {
       isScratch,
     };
     this.files.set(path, file);
-    if (access !== 'append') this.onUse(path, writer);
+    if (access === 'update' || (access === 'replace' && !this.generated.has(path))) this.onUse(path, writer);
   }
 
   onUse(path: string, { launch }: Caller): void {
