@@ -80,6 +80,7 @@ const LONG = [
   'tools/run-simulation/tool.test.ts',
   'tools/solve-problem/tool-types.test.ts',
   'tools/test-implementation/modes/servers/server-test.test.ts',
+  'src/runtime/services/host/isolation/*-policy.test.ts',
   'tools/test-implementation/modes/services/*.test.ts',
   'tools/solve-problem/tool.test.ts',
   'tools/test-implementation/handler.test.ts',
