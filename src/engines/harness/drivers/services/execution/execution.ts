@@ -26,8 +26,10 @@ const RECENT_EVENTS = 200;
 export interface RunOptions {
   /** A passing run ends after a quiet period of at least this length. */
   readonly horizonMs: number;
-  /** The run must show whether a violation is real, so it follows all timers even while the checks pass. */
+  /** The run may be the one that the report shows. */
   readonly isConfirming?: boolean;
+  /** Until this time, the exact clock follows all timers even while the checks pass. */
+  readonly suspectUntilMs?: number;
 }
 
 export class Execution {
@@ -44,7 +46,7 @@ export class Execution {
   private running: string | undefined;
   private startupSteps = 0;
   private hasOverdueTimers = false;
-  private pacing = { version: 0, clock: new Pacing() };
+  private pacing = { version: 0, effects: 0, clock: new Pacing() };
   /** The first jump of the exact clock that could have let a lease expire. */
   private skip: { readonly actors: readonly string[]; readonly version: number } | undefined;
 
@@ -210,9 +212,11 @@ export class Execution {
     const suspended = [...injector.paused, ...held];
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return scheduler.advance(ms, suspended);
-    if (this.pacing.version !== progress.version) this.pacing = { version: progress.version, clock: new Pacing() };
+    if (this.pacing.version !== progress.version) this.pacing = { version: progress.version, effects: scheduler.effects, clock: new Pacing() };
     const { clock } = this.pacing;
-    const isBrief = !options.isConfirming && this.completion.isPassing;
+    // A long job makes no progress, but renews its lease.
+    const isAtRest = progress.quietMs >= MINUTE_MS && scheduler.effects === this.pacing.effects;
+    const isBrief = isAtRest && this.completion.isPassing && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
     const stepMs = clock.limit(ms, deadlines, now, PATIENCE[isBrief ? 'brief' : 'full']);

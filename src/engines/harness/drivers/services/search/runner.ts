@@ -4,10 +4,11 @@
  */
 import { Inconclusive } from '../../../../../kernel/testbed.ts';
 import { findEscapeObstacle } from '../checks/escapes.ts';
+import type { RunOptions } from '../execution/execution.ts';
 import type { ExploredRun, Explorer } from '../execution/explorer.ts';
 import { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
-import { hasDiverged, isFault, type ServiceRun, type ServiceSchedule, type Violation } from '../schedule.ts';
+import { exchangesOf, hasDiverged, isFault, type ServiceRun, type ServiceSchedule, type Violation } from '../schedule.ts';
 import { canShareReplica, type ServicePlan } from '../service-plan.ts';
 import type { SearchRecord } from './search-record.ts';
 
@@ -24,7 +25,7 @@ export class Runner {
   housekeeping = new Housekeeping();
   private readonly plan: ServicePlan;
   private readonly record: SearchRecord;
-  private hasClockArtifacts = false;
+  
 
   constructor(plan: ServicePlan, record: SearchRecord) {
     this.plan = plan;
@@ -35,7 +36,7 @@ export class Runner {
   async attempt(
     explorer: Explorer,
     schedule: ServiceSchedule,
-    options: { readonly needsFresh?: boolean; readonly isConfirming?: boolean; readonly horizonMs?: number } = {},
+    options: Partial<RunOptions> & { readonly needsFresh?: boolean } = {},
   ): Promise<ExploredRun> {
     const { record } = this;
     const run = await explorer.run(schedule, this.housekeeping, {
@@ -76,11 +77,14 @@ export class Runner {
       return result;
     };
     record.unconfirmed.add(suspect);
-    if (this.hasClockArtifacts && hasJumped && !schedule.isExact) {
-      const run = await this.attempt(explorer, exact);
+    const suspectUntilMs = exchangesOf(events).findLast(({ isSignificant }) => isSignificant)?.atMs ?? 0;
+    const runExactly = (): Promise<ServiceRun> => this.attempt(explorer, exact, { needsFresh: true, isConfirming: true, suspectUntilMs });
+    if (record.clockArtifacts > 0 && hasJumped) {
+      const run = await this.attempt(explorer, exact, { suspectUntilMs });
+      record.clockArtifacts += Number(isPassed(run));
       if (isPassed(run)) return dismiss({ run });
     }
-    const run = await this.attempt(explorer, exact, { needsFresh: true, isConfirming: true });
+    const run = await runExactly();
     if (run.violation !== undefined) return dismiss({ run: withPlainestClock(run, suspect) });
     if (run.pending !== undefined) return dismiss({ run });
     const again = await this.attempt(explorer, schedule, { needsFresh: true });
@@ -90,9 +94,12 @@ export class Runner {
       return dismiss({ run: again });
     }
     if (!hasJumped) return dismiss({ run: again });
-    if (schedule.isExact) return { run };
-    this.hasClockArtifacts = true;
-    return dismiss({ run, ...(hasDiverged(run) && { needsExactClock: true }) });
+    // A bug that depends on chance can also pass once.
+    const last = await runExactly();
+    if (last.violation !== undefined) return dismiss({ run: withPlainestClock(last, suspect) });
+    if (hasDiverged(last)) return schedule.isExact ? { run: last } : dismiss({ run: last, needsExactClock: true });
+    record.clockArtifacts += 1;
+    return dismiss({ run: last });
   }
 
   /** Returns the failing run without its faults if they are not needed. */
