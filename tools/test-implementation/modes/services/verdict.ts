@@ -176,8 +176,10 @@ function notesOf(record: SearchRecord): string[] {
     ...[...restarts].map(
       ([reason, count]) => `The processes restarted for ${plural(count, 'schedule')}, because ${reason}.`,
     ),
-    record.clockArtifacts > 0 ? `${plural(record.clockArtifacts, 'schedule')} failed when the clock jumped over timers, and passed when each timer fired on time.` : '',
-artifacts > 0
+    record.clockArtifacts > 0
+      ? `${plural(record.clockArtifacts, 'schedule')} failed when the clock jumped over timers, and passed when each timer fired on time.`
+      : '',
+    artifacts > 0
       ? `${plural(artifacts, 'schedule')} failed on processes that had run earlier schedules, and passed twice on fresh ones.`
       : '',
     realTimePrograms.size > 0

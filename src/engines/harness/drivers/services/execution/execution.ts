@@ -46,7 +46,7 @@ export class Execution {
   private running: string | undefined;
   private startupSteps = 0;
   private hasOverdueTimers = false;
-  private pacing = { version: 0, effects: 0, clock: new Pacing() };
+  private pacing = { version: 0, clock: new Pacing() };
   /** The first jump of the exact clock that could have let a lease expire. */
   private skip: { readonly actors: readonly string[]; readonly version: number } | undefined;
 
@@ -212,10 +212,10 @@ export class Execution {
     const suspended = [...injector.paused, ...held];
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return scheduler.advance(ms, suspended);
-    if (this.pacing.version !== progress.version) this.pacing = { version: progress.version, effects: scheduler.effects, clock: new Pacing() };
+    if (this.pacing.version !== progress.version) this.pacing = { version: progress.version, clock: new Pacing() };
     const { clock } = this.pacing;
     // A long job makes no progress, but renews its lease.
-    const isAtRest = progress.quietMs >= MINUTE_MS && scheduler.effects === this.pacing.effects;
+    const isAtRest = Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isBrief = isAtRest && this.completion.isPassing && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };

@@ -44,6 +44,7 @@ export class Scheduler implements ClientContext {
   writes = 0;
   /** The number of replies that may have changed data, without housekeeping. */
   effects = 0;
+  lastEffectMs = 0;
   /** The actors by priority. The one that ran last is first. */
   order: readonly string[];
   private readonly supervisor: Supervisor;
@@ -120,7 +121,10 @@ export class Scheduler implements ClientContext {
       Object.assign(exchange, flags, { reply });
       progress.onReply(exchange, reply);
       attribution.onDelivery(exchange);
-      if (flags.hasEffect && (exchange.isSignificant || !exchange.isRoutine)) this.effects += 1;
+      if (flags.hasEffect && (exchange.isSignificant || !exchange.isRoutine)) {
+        this.effects += 1;
+        this.lastEffectMs = this.nowMs;
+      }
       onDone?.(exchange);
     });
     const awaitsReply = point.role === 'round-trip' && fate !== 'lose-request';

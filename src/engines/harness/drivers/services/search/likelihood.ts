@@ -111,6 +111,7 @@ export class Likelihood {
     } = branch;
     const { plan, seen } = this;
     const tier = this.faultTiers(exchange, context)[kind];
+    if (kind === 'evict') return tier;
     const isPerStore = kind === 'outage' && !exchange.isStubCall;
     const point = isPerStore ? exchange.target : `${labelOf(exchange)} ${context.iteration}`;
     // Another serial order lets other actions run during a pause.

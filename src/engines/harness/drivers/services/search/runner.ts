@@ -8,7 +8,14 @@ import type { RunOptions } from '../execution/execution.ts';
 import type { ExploredRun, Explorer } from '../execution/explorer.ts';
 import { Housekeeping } from '../execution/housekeeping.ts';
 import { QUIET_MS_MAX } from '../execution/progress.ts';
-import { exchangesOf, hasDiverged, isFault, type ServiceRun, type ServiceSchedule, type Violation } from '../schedule.ts';
+import {
+  exchangesOf,
+  hasDiverged,
+  isFault,
+  type ServiceRun,
+  type ServiceSchedule,
+  type Violation,
+} from '../schedule.ts';
 import { canShareReplica, type ServicePlan } from '../service-plan.ts';
 import type { SearchRecord } from './search-record.ts';
 
@@ -25,7 +32,6 @@ export class Runner {
   housekeeping = new Housekeeping();
   private readonly plan: ServicePlan;
   private readonly record: SearchRecord;
-  
 
   constructor(plan: ServicePlan, record: SearchRecord) {
     this.plan = plan;
@@ -78,7 +84,8 @@ export class Runner {
     };
     record.unconfirmed.add(suspect);
     const suspectUntilMs = exchangesOf(events).findLast(({ isSignificant }) => isSignificant)?.atMs ?? 0;
-    const runExactly = (): Promise<ServiceRun> => this.attempt(explorer, exact, { needsFresh: true, isConfirming: true, suspectUntilMs });
+    const runExactly = (): Promise<ServiceRun> =>
+      this.attempt(explorer, exact, { needsFresh: true, isConfirming: true, suspectUntilMs });
     if (record.clockArtifacts > 0 && hasJumped) {
       const run = await this.attempt(explorer, exact, { suspectUntilMs });
       record.clockArtifacts += Number(isPassed(run));

@@ -48,8 +48,8 @@ export class SearchRecord {
   readonly unconfirmed = new Set<ServiceRun>();
   /** The number of violations that happened only on processes that had run other schedules. */
   artifacts = 0;
-/** The number of violations that happened only if the clock jumped over timers. */
-clockArtifacts = 0;
+  /** The number of violations that happened only if the clock jumped over timers. */
+  clockArtifacts = 0;
   /** A clause, present if every schedule needs fresh processes. */
   restartReason: string | undefined;
   /** The single schedules that needed fresh processes, by reason. */

@@ -41,11 +41,11 @@ interface Thread {
 export class MemoryTestbed implements Partial<Testbed> {
   readonly spec: TestbedSpec;
   deployments = 0;
-  readonly starts: string[] = [];
   private readonly world: World;
   private data: Data = {};
   private saved: Data = {};
   private trace: State['trace'][number][] = [];
+  private paths: string[] = [];
   private readonly threads = new Set<Thread>();
   private readonly trips = new Set<RoundTrip>();
   private readonly memories = new Map<string, Data>();
@@ -74,6 +74,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   async restore(): Promise<boolean> {
     this.data = { ...this.saved };
     this.trace = [];
+    this.paths = [];
     this.isDown = false;
     await this.alignTimers();
     return true;
@@ -88,7 +89,6 @@ export class MemoryTestbed implements Partial<Testbed> {
   }
 
   start: Testbed['start'] = (actor, command, onExit) => {
-    this.starts.push(actor);
     this.memories.set(actor, {});
     this.launch(actor, String(command), (status) => {
       if (status === 500) onExit({ reason: 'exit code 1', isSuccess: false, stdout: '', output: '' });
@@ -120,13 +120,10 @@ export class MemoryTestbed implements Partial<Testbed> {
 
   query: Testbed['query'] = async (sql, { responses }) => {
     const { data, trace } = this;
-    return this.world.checks[sql]?.({ data, trace, responses, calls: this.calls().map(({ path }) => path) }) ? [data] : [];
+    return this.world.checks[sql]?.({ data, trace, responses, calls: this.paths }) ? [data] : [];
   };
 
-  calls = (): CallRow[] =>
-    this.trace.flatMap(({ operation: [kind, path] }) =>
-      kind === 'call' ? { stub: 'api', method: 'POST', path, route: null } : [],
-    );
+  calls = (): CallRow[] => this.paths.map((path) => ({ stub: 'api', method: 'POST', path, route: null }));
 
   changes: Testbed['changes'] = async () => {
     const rowsOf = (data: Data, other: Data): Row[] =>
@@ -138,6 +135,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   evict = async (): Promise<boolean> => 'cache' in this.data && delete this.data.cache;
   setAvailable = (_: string, isAvailable: boolean): void => {
     this.isDown = !isAvailable;
+    for (const trip of [...this.trips]) if (this.isDown && trip.target === 'db') trip.release('lose-request', () => {});
   };
   tables = this.changes;
   held = (): RoundTrip[] => [...this.trips];
@@ -225,6 +223,7 @@ export class MemoryTestbed implements Partial<Testbed> {
     } else {
       const values = { get: old, call: old, set: argument, lock: 1, unlock: 0, push: old + 1, claim: old || 1 };
       const value = kind === 'pop' || kind === 'take' ? Math.max(0, old - 1) : values[kind];
+      if (kind === 'call') this.paths.push(key);
       if (value !== old) this.data[key] = value;
       reply(kind === 'set' ? 'OK' : String(old), value !== old || kind === 'set' || kind === 'call');
       this.resume(thread, fate === 'deliver' ? old : new Error(fate));
