@@ -119,7 +119,7 @@ function testDialect(cases: readonly (readonly [sql: string, steps: number, valu
       { template: 'implicit commit', isCommit: true, writes: ['t'], connection: step?.connection },
     ]);
     expect([await rows(), a.socket.bytesRead]).toEqual(['SELECT 2 (1) (2)', bytesRead]);
-    await release('deliver');
+    expect((await release('deliver'))?.reply?.text).toMatch(/^(?:COMMIT|OK 0)$/);
     await done;
     expect(await rows()).toBe('SELECT 3 (1) (2) (3)');
   });

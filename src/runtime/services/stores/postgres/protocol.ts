@@ -145,7 +145,8 @@ class PostgresProtocol implements Protocol<PostgresRequest> {
     this.reply = new PartialReply();
     const isError = errorCode !== undefined;
     return {
-      text: [...results, ...rows].join('; '),
+      // A `Sync` commits without a command tag.
+      text: [...results, ...rows].join('; ') || (request?.endsTransaction ? 'COMMIT' : ''),
       isError,
       isDeadlock: errorCode === DEADLOCK,
       hasEffect: hasEffect(request, hasRows, isError),
