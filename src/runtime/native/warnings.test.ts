@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
 const cwd = fileURLToPath(new URL('.', import.meta.url));
-const sources = readdirSync(cwd, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.c') && !path.includes('testdata'));
+const sources = readdirSync(cwd, { recursive: true, encoding: 'utf8' }).filter(
+  (path) => path.endsWith('.c') && !path.includes('testdata'),
+);
 
 test.runIf(process.platform === 'linux').each(sources)('%s compiles without warnings', (source) => {
   const args = ['-O2', '-Wall', '-Wextra', '-Werror', '-fPIC', '-S', '-o', '-', source];

@@ -28,7 +28,8 @@ export function adviseOn(
   stores: StoreAddresses,
 ): Pick<Escape, 'source' | 'replacement' | 'allowance'> {
   // Most loaders let the environment win over a file.
-  const isShadowed = ({ name, value }: Variable): number => Number(variables.some((each) => each.name === name && !each.place && each.value !== value));
+  const isShadowed = ({ name, value }: Variable): number =>
+    Number(variables.some((each) => each.name === name && !each.place && each.value !== value));
   const [holder] = variables
     .filter(({ name }) => !/^(?:no_proxy|(?:old)?pwd|home)$/i.test(name))
     .map((variable) => ({ ...variable, score: scoreOf(variable, address, variables, stores) }))
@@ -46,7 +47,12 @@ export function allowanceOf(address: Address): string {
 }
 
 /** Ranks host and port above either alone, because many variables say localhost. 0 is no match. */
-function scoreOf({ name, value, place }: Variable, address: Address, variables: readonly Variable[], stores: StoreAddresses): number {
+function scoreOf(
+  { name, value, place }: Variable,
+  address: Address,
+  variables: readonly Variable[],
+  stores: StoreAddresses,
+): number {
   if (isUnixSocket(address)) {
     const paths: string[] = value.replaceAll(/%2f/gi, '/').match(/(?:\/[\w.-]+)+/g) ?? [];
     return paths.includes(address.host)
@@ -64,7 +70,10 @@ function scoreOf({ name, value, place }: Variable, address: Address, variables: 
     Number(sibling?.value ?? /\bport=(\d+)/i.exec(value)?.[1]) || DEFAULT_PORTS[value.split(':')[0] ?? ''];
   // Without a port, localhost is a match only if the variable is about the kind of store that has this port.
   const store = Object.values(stores).find((each) => each.address.pattern.test(formatAddress(address)));
-  const isPlausible = !isLocalhost(address.host) || store?.address.pattern.test(`${name} ${value}`) || (store?.isSql && SQL_VARIABLE.test(name));
+  const isPlausible =
+    !isLocalhost(address.host) ||
+    store?.address.pattern.test(`${name} ${value}`) ||
+    (store?.isSql && SQL_VARIABLE.test(name));
   const scores = [...value.matchAll(AUTHORITY)].map(([, text = '']) => {
     const { host, port = impliedPort } = parseAddress(text);
     if (!matchesAddress({ host, port }, address)) return 0;

@@ -19,7 +19,8 @@ test.each([
 });
 
 test.each(['delete', 'wal'])('a SQLite file in %s mode can be read, and a write is named', async (mode) => {
-  const sqlite = (sql: string): string => `import sqlite3; db = sqlite3.connect("app"); db.executescript("${sql}"); db.close()`;
+  const sqlite = (sql: string): string =>
+    `import sqlite3; db = sqlite3.connect("app"); db.executescript("${sql}"); db.close()`;
   const cwd = folderWith();
   execFileSync('python3', ['-c', sqlite(`pragma journal_mode = ${mode}; create table t (n)`)], { cwd });
   const { run, read, testbed } = await openProject(cwd);
@@ -60,7 +61,12 @@ test('a file that is generated at startup is state only if a change is read', as
   await testbed.recreate();
   await run('printf new | tee x.js x.conf');
   await testbed.snapshot();
-  expect([(await run('cat x.conf')).stdout, read('x.conf'), read('x.js'), escapes()]).toEqual(['new', 'old', 'new', []]);
+  expect([(await run('cat x.conf')).stdout, read('x.conf'), read('x.js'), escapes()]).toEqual([
+    'new',
+    'old',
+    'new',
+    [],
+  ]);
   await run('echo restarted > x.conf');
   expect(escapes()).toEqual([]);
   await run('cat x.conf');

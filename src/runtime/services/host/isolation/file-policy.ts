@@ -78,7 +78,8 @@ export class FilePolicy {
 
   recordUncontrolledState(): void {
     // A new executable is recognizable only after it has been written.
-    for (const { path, writer } of this.state.uncontrolled()) if (this.kindOf(path, writer) !== 'disposable') this.record('file-state', path, writer);
+    for (const { path, writer } of this.state.uncontrolled())
+      if (this.kindOf(path, writer) !== 'disposable') this.record('file-state', path, writer);
   }
 
   private create(path: string): Decision {
@@ -110,7 +111,9 @@ export class FilePolicy {
     if (!needsCopy && stats === undefined) this.created.add(path);
     if (kind === 'disposable') return 'proceed';
     const location = needsCopy ? this.copyOf(path) : path;
-    const isScratch = this.state.isInSchedules && !SIDE_FILE.test(path) &&
+    const isScratch =
+      this.state.isInSchedules &&
+      !SIDE_FILE.test(path) &&
       !needsCopy &&
       !isInside(path, this.project) &&
       ['/tmp', '/dev/shm', dirname(this.copyFolder)].some((folder) => isInside(path, folder));

@@ -53,7 +53,11 @@ test('a lookup is answered without the name server, and names the .env line', as
   const folder = folderWith({ '.env': '# vendors\nMAIL_API=https://mail.test/v1\n' });
   const { run, testbed } = await openProject(folder, { expectedRefusals: ['*.telemetry.test'] });
   const { stdout } = await run(['node', '-e', script]);
-  expect(stdout.split('\n').sort()).toEqual(['a.telemetry.test ENOTFOUND', 'app.localhost 127.0.0.1', 'mail.test ENOTFOUND']);
+  expect(stdout.split('\n').sort()).toEqual([
+    'a.telemetry.test ENOTFOUND',
+    'app.localhost 127.0.0.1',
+    'mail.test ENOTFOUND',
+  ]);
   expect(testbed.escapes()).toMatchObject([{ target: 'mail.test', source: 'MAIL_API (.env:2)' }]);
   expect(contacts()).toBe(0);
 });

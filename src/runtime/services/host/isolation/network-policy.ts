@@ -56,7 +56,8 @@ export class NetworkPolicy {
     if (isUdp && operation === 'connect') return { sinkPort: (await this.sinkFor(address, caller)).address().port };
     const query = isUdp ? parseDnsQuery(second) : undefined;
     if (query === undefined) this.recordRefusal(address, caller);
-    else if ([query.name, withoutSearchDomain(query.name)].some((name) => this.isExternal({ host: name }))) return 'proceed';
+    else if ([query.name, withoutSearchDomain(query.name)].some((name) => this.isExternal({ host: name })))
+      return 'proceed';
     else this.lookUp(query.name, caller);
     return REFUSED;
   }

@@ -16,7 +16,8 @@ export interface SystemCall {
     | 'create'
     | 'truncate'
     | 'unlink'
-    | 'rename' | 'link'
+    | 'rename'
+    | 'link'
     | 'sqlite-write'
     | 'uninspectable';
   readonly thread: number;

@@ -26,8 +26,21 @@ test.each([
   ['mail.test', { MAIL_URL: 'https://mail.test/v1' }, 'stubs: [mail]'],
   ['127.0.0.1:7000', {}, undefined],
 ])('a refusal of %s with %o', (address, env, replacement) => {
-  const others = { NO_PROXY: '127.0.0.1', PGHOST: '127.0.0.1', PGPORT: '4000', SITE: 'http://localhost', CACHE: 'redis://localhost', ALLOWED_HOSTS: 'localhost' };
-  const spec: Pick<TestbedSpec, 'stores' | 'stubs'> = { stores: { postgres: { ...STORES.postgres, isExposed: true } }, stubs: {} };
+  const others = {
+    NO_PROXY: '127.0.0.1',
+    PGHOST: '127.0.0.1',
+    PGPORT: '4000',
+    SITE: 'http://localhost',
+    CACHE: 'redis://localhost',
+    ALLOWED_HOSTS: 'localhost',
+  };
+  const spec: Pick<TestbedSpec, 'stores' | 'stubs'> = {
+    stores: { postgres: { ...STORES.postgres, isExposed: true } },
+    stubs: {},
+  };
   const [name] = Object.keys(env);
-  expect(adviseOn(parseAddress(address), readVariables({ ...others, ...env }, [], '/'), spec, STORES)).toMatchObject({ source: name && `the variable ${name}`, replacement });
+  expect(adviseOn(parseAddress(address), readVariables({ ...others, ...env }, [], '/'), spec, STORES)).toMatchObject({
+    source: name && `the variable ${name}`,
+    replacement,
+  });
 });
