@@ -10,6 +10,7 @@ export function addSynonymFlags(command: Command): void {
     const synonym = synonymOf(long);
     if (synonym === undefined || hasOption(command, synonym)) continue;
     const added = command.createOption(synonym + flags.slice(flags.indexOf(long) + long.length), `same as ${long}`);
+    if (option.helpGroupHeading !== undefined) added.helpGroup(option.helpGroupHeading);
     command.addOption(added).on(`option:${added.name()}`, (value) => {
       (command as unknown as NodeJS.EventEmitter).emit(`option:${option.name()}`, value);
     });

@@ -7,10 +7,9 @@ import { splitShellWords } from '../../../kernel/shell-words.ts';
 import { withNotes } from '../../../kernel/verdict.ts';
 import { inputSchemaOf, type JsonSchema } from '../../../runtime/registry/json-schema.ts';
 import type { CommandContext } from '../context.ts';
-import { addCommand, DETAILED, type Examples } from '../help.ts';
+import { addCommand, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
-import { repeatable } from '../input/repeatable.ts';
 import { loadReplayInput, TARGET_FIELDS } from '../input/replay-input.ts';
 import { shippedPath } from '../input/shipped-path.ts';
 import { renderTestRunJunit } from '../render/test-run-junit.ts';
@@ -19,6 +18,7 @@ import { restoreResult } from './restore-result.ts';
 import { runCall } from './run-call.ts';
 import { failingScenarioOf, loadScenarioFile, overrideScenarioFile, saveScenario } from './scenario-file.ts';
 import { specificationFiles } from './spec-files.ts';
+import { addTestOptions } from './test-options.ts';
 
 const FIELDS = {
   mode: 'mode',
@@ -93,6 +93,7 @@ const EXAMPLES: Examples = [
     'quorate test --scenario failing.yaml --trace step=2',
     'run the failing schedule, and show the messages of one step',
   ],
+  ['quorate example payments && cd payments && npm install && quorate test', 'find a double charge in a web service'],
   ['quorate test --store etcd --scenario failover.yaml', 'run your own fault schedule on real servers'],
   ['quorate test examples/broadcast/broadcast.py --workload broadcast --nodes 3', 'another workload'],
   ['quorate test examples/bank/node.mjs --workload examples/bank/bank.ts --nodes 1', 'your own API'],
@@ -126,96 +127,7 @@ export function addTestCommand(program: Command, cli: CommandContext): void {
     '[program...]',
     'the command that starts a node, e.g. ./raft.mjs, or a test file; default ./quorate.yaml',
   );
-  addCrashOptions(addSimulationOptions(command))
-    .option('--server <command>', 'test your own store instead, e.g. ./kv --port {port} --peers {peers}')
-    .option('--client <command>', 'client for --server: reads one operation per line and writes one outcome per line')
-    .option('--store <name>', 'test an installed store with its recipe, e.g. etcd; quorate example stores copies them')
-    .option('--setting <name=value>', 'override a setting of the test file or recipe; repeatable', repeatable, [])
-    .option('--network <kind>', 'between servers: auto, namespaces or relays; default auto')
-    .option(
-      '-w, --workload <name or file>',
-      'a JavaScript or TypeScript module for your own API, or lin-kv, lin-kv-rw, queue, bank, lock, broadcast, g-set, g-counter, pn-counter, kafka, unique-ids, echo, txn-…; for servers also set, log',
-    )
-    .option('-n, --nodes <count>', 'number of nodes; default 5')
-    .option(
-      '--faults <kinds>',
-      'none, or a list of partition,one-way,bridge,leader-churn,loss,delay,duplicate,pause,kill,stop,start,upgrade,power-loss,truncate,corrupt,wipe,clock-jump,clock-skew,clock-drift,disk-error,disk-full,error; each must take effect',
-    )
-    .option(
-      '--seconds <count>',
-      'search budget, or in real time the workload duration; default 7, or as long as real --faults require',
-    )
-    .option('--latency <ms>', 'mean latency between nodes; default 0, 10 between servers, 1 to 5 in simulation')
-    .option('--clients <count>', 'number of concurrent clients; default 20, 9 for servers, 4 in simulation')
-    .option('--rate <count>', 'total operations per second; default 200')
-    .option('-c, --consistency <name>', 'the isolation level to check; default strict-serializable')
-    .option(
-      '--majority-for <operations>',
-      'operations that require a majority: all; writes if leases allow local reads; none for a single primary; default all',
-    )
-    .option(
-      '--speed <times>',
-      'clock speedup for timer-driven programs, e.g. 4; requires libfaketime and does not work for Go or Java',
-    )
-    .option('--runs <count>', 'repeat with different seeds, and report how many runs fail')
-    .option('--seed <number>', 'random seed for workload and faults')
-    .option('--shrink', 'minimize a failing real run or scenario; a simulated search always does')
-    .option('--replay <file>', 'rerun a test with the same faults, from a result saved with --json')
-    .option(
-      '--set <field=value>',
-      'another input field, e.g. keys=2 or expect_failover=false; repeatable',
-      repeatable,
-      [],
-    )
-    .option('--html <file>', 'write an HTML page with the verdict, the findings and a diagram')
-    .option('--svg <file>', 'write only the diagram')
-    .option('--history <file>', 'write the client history, for quorate check')
-    .option('--log <file>', 'write the log of all nodes')
-    .option('--junit <file>', 'write a JUnit XML report')
-    .option('--detailed', DETAILED)
-    .option('--json', 'print the result as JSON, as an agent receives it')
-    .action((programArgs: string[], flags: TestFlags) => runTest(cli, programArgs, flags));
-}
-
-function addSimulationOptions(command: Command): Command {
-  return command
-    .option('--mode <mode>', 'auto, simulated or real; default auto, which simulates when it can')
-    .option(
-      '--scenario <file>',
-      'run the steps in a YAML or JSON file instead of a search, also on real nodes and servers',
-    )
-    .option(
-      '--save <file>',
-      'where to save a failing scenario; default quorate-scenario-ID.yaml, unless --json is given',
-    )
-    .option(
-      '--trace [filters]',
-      'show the messages and logs before the violation, or e.g. step=3,node=n1,type=vote,offset=40',
-    )
-    .option('--skip-faults <kinds>', 'default faults that the nodes need not tolerate, e.g. duplicate,power-loss')
-    .option('--max-crashed <count>', 'nodes that may be down or recovering at once, or minority; default all')
-    .option('--clock-skew <ms>', 'the largest difference between wall clocks that the program assumes; default 100')
-    .option('--clock-drift <rate>', "the largest error of a clock's rate that the program assumes; default 0.01")
-    .option('--invariants <file>', 'a JavaScript or TypeScript file that checks every message and logged state')
-    .option('--spec <file>', 'a TLA+ specification; the steps that the nodes log must be one of its behaviors')
-    .option('--spec-config <file>', 'the configuration of --spec; default: the .cfg file beside it')
-    .option('--unlogged <action>', 'an action of --spec that the nodes do not log; repeatable', repeatable, [])
-    .option(
-      '--schedules <count>',
-      'search this many schedules instead of for a time, which makes the result repeatable',
-    )
-    .option('--coverage <file>', 'write the code coverage of the simulated program, in lcov format')
-    .option('--threads <count>', 'simulation threads, or copies of a service; default one per core');
-}
-
-function addCrashOptions(command: Command): Command {
-  return command
-    .option('--disk-model <name>', 'the guarantees of the file system at a power loss: ext4 or posix; default ext4')
-    .option(
-      '--crash-states <count>',
-      'check this many crash states of a command or a single server, with no time budget',
-    )
-    .option('--keep', 'save the crashed data folders in ./quorate-crash-*');
+  addTestOptions(command).action((programArgs: string[], flags: TestFlags) => runTest(cli, programArgs, flags));
 }
 
 async function runTest(cli: CommandContext, programArgs: readonly string[], flags: TestFlags): Promise<void> {
