@@ -7,7 +7,7 @@ import { IS_FULL_SIZE } from './scripts/testdata/test-size.ts';
  * test:long` runs them. CI runs both.
  */
 const LONG = [
-  'e2e/released/{fields,released,stored-data}.test.ts',
+  'e2e/released/{fields,released,stored-data,test-files}.test.ts',
   'scripts/build/bundle-program.test.ts',
   'scripts/build/crlf-checkout.test.ts',
   'scripts/docs.test.ts',

@@ -93,3 +93,4 @@ c8bd43fd:
     because: a scenario repeats the requested workload, which may now be a file. A released call still gets a name.
   - change: 'answers test_implementation.*scenario.steps[].body{}: was object, is any'
     because: the requests of a workload file may contain any JSON. Those of the released workloads are unchanged.
+d08a1168: []

@@ -7,11 +7,13 @@ quorate/histories:
   types:
     [CustomModelCheck, Effect, HistoryCheck, HistoryResult, Invocation, Model, ModelOperation, Operation, Recorder, RecorderOptions]
 quorate/tla:
-  values: [checkSpecification]
-  types: [SpecificationInput, SpecificationResult]
+  values: [checkSpecification, replayBehaviors, replayCounterexample]
+  types: [CounterexampleReplay, Driver, Mismatch, ReplayModel, ReplayResult, SpecificationInput, SpecificationResult, Values]
 quorate/quorum:
   values: [analyzeQuorum]
   types: [QuorumInput, QuorumResult]
 quorate/test:
-  values: [VerdictError, assertHolds, testNode]
-  types: [CheckResult, NodeTest, NodeTestResult, Scenario]
+  values: [VerdictError, assertHolds, defineWorkload, testNode, testService]
+  types:
+    [CheckResult, CheckedRun, Entry, Instruction, NodeTest, NodeTestResult, RequestBody, RequestError, ResponseBody, Scenario, Script,
+    ScriptContext, ServiceTest, SuccessfulEntry, UnsuccessfulEntry, WorkloadDefinition]

@@ -18,7 +18,7 @@ import { testRequestSchema } from '../../tools/test-implementation/schema.ts';
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-released-'));
-  for (const release of ['c8bd43fd', '215af5a5'])
+  for (const release of ['c8bd43fd', '215af5a5', 'd08a1168'])
     cpSync(new URL(`${release}/testdata`, import.meta.url), folder, { recursive: true });
 });
 afterEach(() => rmSync(folder, { recursive: true }));
@@ -96,8 +96,8 @@ test('a saved scenario reproduces its violation', async () => {
   expect(result.reproduce).toContain(program[0]);
 });
 
-const filesIn = (name: string): string[] =>
-  readdirSync(new URL(`215af5a5/testdata/${name}`, import.meta.url)).map((file) => `${name}/${file}`);
+const filesIn = (name: string, release = '215af5a5'): string[] =>
+  readdirSync(new URL(`${release}/testdata/${name}`, import.meta.url)).map((file) => `${name}/${file}`);
 
 test.each(filesIn('scenarios'))('%s loads with every field', async (path) => {
   const loaded = await loadScenarioFile(join(folder, path), Readable.from([]));
@@ -105,11 +105,14 @@ test.each(filesIn('scenarios'))('%s loads with every field', async (path) => {
   expect({ ...others, ...scenario }).toMatchObject(parse(read(path)));
 });
 
-test.each(filesIn('test-files'))('%s loads with every field and placeholder', async (path) => {
-  const document = parse(read(path), { merge: true });
-  expect(testFileSchema.parse(document)).toMatchObject(document);
-  // The templates that a recipe includes are not recorded.
-  const servers = { readTestFile: async () => ({ name: path, directory: folder, document }), readTemplate: () => '' };
-  const programs = { servers } as unknown as Programs;
-  expect(await loadTestFile(testRequestSchema.parse({ file: path }), { programs })).toHaveProperty('servers');
-});
+test.each([...filesIn('test-files'), ...filesIn('test-files', 'd08a1168')])(
+  '%s loads with every field and placeholder',
+  async (path) => {
+    const document = parse(read(path), { merge: true });
+    expect(testFileSchema.parse(document)).toMatchObject(document);
+    // The templates that a recipe includes are not recorded.
+    const servers = { readTestFile: async () => ({ name: path, directory: folder, document }), readTemplate: () => '' };
+    const programs = { servers } as unknown as Programs;
+    expect(await loadTestFile(testRequestSchema.parse({ file: path }), { programs })).toHaveProperty('servers');
+  },
+);

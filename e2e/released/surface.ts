@@ -21,7 +21,10 @@ import { FAILURE_CODES, type FailureCode } from '../../src/kernel/failure.ts';
 import { inputSchemaOf, type JsonSchema, outputSchemaOf } from '../../src/runtime/registry/json-schema.ts';
 import { TOOL_GROUPS } from '../../src/runtime/registry/tool-groups.ts';
 import { registry } from '../../tools/index.ts';
+import { crashFileSchema } from '../../tools/test-implementation/modes/crashes/crash-file-schema.ts';
+import { nodeFileSchema } from '../../tools/test-implementation/modes/nodes/node-file-schema.ts';
 import { testFileSchema } from '../../tools/test-implementation/modes/servers/test-file-schema.ts';
+import { serviceFileSchema } from '../../tools/test-implementation/modes/services/service-file-schema.ts';
 import { type Direction, type Shape, shapeOf } from './shape.ts';
 import { shapeChanges } from './shape-changes.ts';
 
@@ -66,7 +69,12 @@ export async function currentSurface(): Promise<Surface> {
     commands: commandShapes(createProgram(SILENT, () => {})),
     choices: choiceShapes(),
     prompts: Object.fromEntries(PROMPTS.map(({ name, arguments: parameters }) => [name, namesOf(parameters)])),
-    files: { 'quorate.yaml': shapeOf(z.toJSONSchema(testFileSchema, { io: 'input' }) as JsonSchema, 'input') },
+    files: {
+      'quorate.yaml': fileShape(testFileSchema),
+      'quorate.yaml of services': fileShape(serviceFileSchema),
+      'quorate.yaml of crashes': fileShape(crashFileSchema),
+      'quorate.yaml of nodes': fileShape(nodeFileSchema),
+    },
     resources: resourceShapes(),
     environment: Object.fromEntries(variablesRead().map((name) => [name, 'variable'])),
     names: productNames(),
@@ -86,6 +94,10 @@ export async function currentSurface(): Promise<Surface> {
       ]),
     ),
   };
+}
+
+function fileShape(schema: z.ZodType): Shape {
+  return shapeOf(z.toJSONSchema(schema, { io: 'input' }) as JsonSchema, 'input');
 }
 
 /** A minimal stub that is enough to build the commands and reject an unknown flag. */

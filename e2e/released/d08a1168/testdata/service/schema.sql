@@ -1,0 +1,1 @@
+create table stock (sold int); insert into stock values (0);
