@@ -328,6 +328,7 @@ export const testRequestSchema = setup.extend({
   schedules: terse(
     schedules.optional().describe('A number of schedules instead of a time budget, for a repeatable result.'),
   ),
+  depth: z.enum(['quick', 'full']).optional().describe('quick: only the likely schedules of a service.'),
   nodes_min: terse(
     z
       .int()

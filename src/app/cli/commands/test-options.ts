@@ -1,5 +1,5 @@
 /** The flags of `quorate test`. The help groups them by the test modes that use their arguments. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { MODES } from '../../../../tools/test-implementation/modes/catalog.ts';
 import { hasArgument } from '../../../../tools/test-implementation/modes/test-mode.ts';
 import { FAULT_KINDS, preferredFaultName } from '../../../engines/harness/faults/kinds.ts';
@@ -14,6 +14,7 @@ const FAULT_LIST = FAULT_KINDS.filter((kind) => kind !== 'command')
 
 /** For each flag that is not bound to an argument, an argument that the same modes use. */
 const GROUPED_WITH: Readonly<Record<string, string>> = {
+  quick: 'depth',
   setting: 'settings',
   unlogged: 'unlogged_actions',
   history: 'workload',
@@ -73,6 +74,8 @@ function addGeneralOptions(command: Command): void {
 
 function addServiceOptions(command: Command): void {
   command
+    .addOption(new Option('--quick', 'search only the likely schedules').implies({ depth: 'quick' }))
+    .option('--depth <depth>', 'quick or full; overrides --quick and the test file; default full')
     .option(
       '--schedules <count>',
       'search this many schedules instead of for a time, which makes the result repeatable',

@@ -23,6 +23,7 @@ import { addTestOptions } from './test-options.ts';
 const FIELDS = {
   mode: 'mode',
   schedules: 'schedules',
+  depth: 'depth',
   invariants: 'invariants',
   spec: 'spec',
   specConfig: 'spec_config',

@@ -116,6 +116,7 @@ export const serviceFileSchema = z.strictObject({
     .max(86_400)
     .default(45)
     .describe("The length of an outage, which should exceed an SDK's retries."),
+  depth: testRequestSchema.shape.depth.describe('quick searches only the likely schedules; default full.'),
   seconds: testRequestSchema.shape.seconds.describe('The search budget.'),
   timeout_seconds: z
     .number()

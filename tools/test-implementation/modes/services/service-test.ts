@@ -73,7 +73,7 @@ export async function runServiceTest(
   try {
     const record = await searchService(plan, testbeds, {
       faults: deviationsOf(faults === undefined ? defaults : named),
-      depth: 'full',
+      depth: request.depth ?? file.depth ?? 'full',
       scenario,
       runs: request.runs,
       threads: Math.min(request.threads ?? TESTBEDS_DEFAULT_MAX, testbeds.cores),
