@@ -129,7 +129,7 @@ function latenciesOf(events: ServiceRun['events']): TestReport['statistics']['la
 }
 
 function nextSteps({ record, isSearch }: ServiceResult): string[] {
-  const when = record.failure?.run.violation?.when;
+  const { when, errors } = record.failure?.run.violation ?? {};
   if (when === undefined)
     return isSearch && record.lastStage !== STAGE.likely && record.levels[2]?.isExhausted === false
       ? ['Search longer: "seconds":40.']
@@ -137,6 +137,9 @@ function nextSteps({ record, isSearch }: ServiceResult): string[] {
   return [
     'After a fix, search again without the scenario.',
     ...(when === 'never' ? ['If this state is acceptable while work is in progress, move the check to finally.'] : []),
-    ...(when === 'serial' ? ['If this difference is acceptable, state what must hold under never or finally.'] : []),
+    ...(errors ? [`If this error is by design, add allow_errors: [${errors.join(', ')}] to the test file.`] : []),
+    ...(when === 'serial' && !errors
+      ? ['If this difference is acceptable, state what must hold under never or finally.']
+      : []),
   ];
 }

@@ -113,6 +113,8 @@ export interface Violation {
   readonly check: string;
   readonly when: 'never' | 'finally' | 'serial';
   readonly rows: readonly string[];
+  /** Present if the violation is an error that `allow_errors` can accept. */
+  readonly errors?: readonly (number | 'deadlock')[];
 }
 
 /** A final state without its generated values. */

@@ -4,6 +4,7 @@
  */
 import { Inconclusive } from '../../../../../kernel/testbed.ts';
 import { findEscapeObstacle } from '../checks/escapes.ts';
+import { RaceErrors } from '../checks/race-errors.ts';
 import type { RunOptions } from '../execution/execution.ts';
 import type { ExploredRun, Explorer } from '../execution/explorer.ts';
 import { Housekeeping } from '../execution/housekeeping.ts';
@@ -32,10 +33,12 @@ export class Runner {
   housekeeping = new Housekeeping();
   private readonly plan: ServicePlan;
   private readonly record: SearchRecord;
+  private readonly raceErrors: RaceErrors;
 
   constructor(plan: ServicePlan, record: SearchRecord) {
     this.plan = plan;
     this.record = record;
+    this.raceErrors = new RaceErrors(plan);
   }
 
   /** Runs the schedule once. By default, a serial order continues for a day. */
@@ -56,7 +59,8 @@ export class Runner {
       throw new Inconclusive(obstacle);
     }
     if (run.restartReason !== undefined) record.restarts.add(run.restartReason);
-    const violation = run.violation ?? this.compareWithSerial(run);
+    if (schedule.deviations.length === 0) this.raceErrors.learn(run);
+    const violation = run.violation ?? this.raceErrors.judge(run) ?? this.compareWithSerial(run);
     return violation === undefined ? run : { ...run, violation, pending: undefined };
   }
 

@@ -10,7 +10,7 @@ import { Inconclusive, type Testbeds } from '../../../../../kernel/testbed.ts';
 import { findObstacle } from '../checks/requirements.ts';
 import { SerialOutcomes } from '../checks/serial-outcomes.ts';
 import { type ExploredRun, Explorer } from '../execution/explorer.ts';
-import type { DeviationKind, Outcome, ServiceRun, ServiceSchedule } from '../schedule.ts';
+import { type DeviationKind, isFault, type Outcome, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import { canShareReplica, type ServicePlan } from '../service-plan.ts';
 import { serialOrders } from './branching.ts';
 import { type Candidate, STAGE, scheduleKey } from './frontier.ts';
@@ -207,6 +207,9 @@ class Search {
   private async replay(explorer: Explorer, first: ServiceRun, scenario: ServiceSchedule): Promise<void> {
     const { plan, record, runner, options } = this;
     if (plan.checks.length === 0) await this.warmUp(explorer, first);
+    // An error counts as the result of a race only if no serial order has it.
+    else if (!scenario.deviations.some(isFault))
+      for (const order of this.orders.slice(1)) await runner.attempt(explorer, order, { horizonMs: 0 });
     await this.learnSerialOutcomes(explorer, this.orders);
     record.repeats = options.runs;
     for (let index = 0; index < options.runs; index++) {
