@@ -13,13 +13,13 @@ async function failureOf(document: object, files = {}): Promise<string> {
 }
 
 test.each([
-  ['holds', 0],
-  ['violated', 1],
-])('a refusal on the error path withholds %s, unless it is expected', async (verdict, exitCode) => {
+  ['holds', 'ignored'],
+  ['violated', 'failed'],
+])('a refusal on the error path withholds %s, unless it is expected', async (verdict, output) => {
   const { tcp, contacts } = await startStandIns();
   const files = {
-    'failed.mjs': 'export default ({ responses }) => responses.filter(({ ok, body }) => !ok && body !== null);',
-    'job.cjs': `${POST} post(process.env.PROVIDER_URL).on('error', () => post('http://127.0.0.1:${tcp}').on('error', () => process.exit(${exitCode})));`,
+    'failed.mjs': 'export default ({ responses }) => responses.filter(({ body }) => /failed/.test(body));',
+    'job.cjs': `${POST} post(process.env.PROVIDER_URL).on('error', () => post('http://127.0.0.1:${tcp}').on('error', () => console.log('${output}')));`,
   };
   const file = { ...JOB, never: { failed: 'failed.mjs' }, retry: { attempts: 1 } };
   expect(await run(file, {}, files)).toMatchObject({

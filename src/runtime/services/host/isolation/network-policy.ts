@@ -25,7 +25,9 @@ import { readVariables } from './variables.ts';
 const LOOPBACK = '127.0.0.1';
 const REFUSED: Decision = { error: 'ECONNREFUSED' };
 /** The C library works without these daemons. Some would resolve names on behalf of the process. */
-const SYSTEM_SOCKET = /^\/dev\/log$|^(?:\/var)?\/run\/(?:nscd|systemd|dbus|avahi-daemon|samba)\/|^\/var\/lib\/sss\//;
+const SYSTEM_SOCKET = /^\/dev\/log$|^(?:\/var)?\/run\/(?:nscd|systemd|dbus|avahi-daemon)\//;
+/** initdb fails without the name of its user, which only a directory service may know. */
+const USER_DIRECTORY = /^(?:\/var)?\/(?:run\/(?:systemd\/userdb|nslcd|samba\/winbindd)\/|lib\/sss\/pipes\/nss$)/;
 
 export class NetworkPolicy {
   readonly escapes = new Map<string, Escape>();
@@ -46,7 +48,7 @@ export class NetworkPolicy {
     const address = decodeAddress(first, thread);
     const { host, port } = address;
     const isUdp = number === 1;
-    if (this.isExternal(address)) return 'proceed';
+    if (this.isExternal(address) || USER_DIRECTORY.test(host)) return 'proceed';
     if (SYSTEM_SOCKET.test(host)) return { error: 'ENOENT' };
     if (!isUdp && port !== undefined && isLocalhost(host) && this.isTestbedPort(port))
       return host === LOOPBACK ? 'proceed' : REFUSED;
