@@ -57,9 +57,9 @@ export const APPLICATIONS: readonly Application[] = [
   },
   {
     name: 'asynq',
-    recoverySeconds: 130,
+    recoverySeconds: 210,
     set: 'tuning',
-    releases: { buggy: '0.9.4', fixed: '0.10.0' },
+    releases: { buggy: '0.18.0', fixed: '0.18.1' },
     installCommand: (release) => `go mod init jobs && go get github.com/hibiken/asynq@v${release} && go build`,
   },
   {
@@ -80,7 +80,9 @@ export const APPLICATIONS: readonly Application[] = [
     name: 'kinto',
     set: 'held-out',
     releases: { buggy: '8.2.0', fixed: '9.0.1' },
-    installCommand: (release) => pipInstall(`kinto==${release} ${KINTO_DEPENDENCIES}`),
+    // uv rejects the wheel tag of these releases.
+    installCommand: (release) =>
+      `${pipInstall(`pip==23.2.1 wheel==0.42.0 ${KINTO_DEPENDENCIES}`)} && venv/bin/pip install --no-compile kinto==${release}`,
   },
   {
     name: 'rq',
@@ -119,7 +121,7 @@ export const APPLICATIONS: readonly Application[] = [
     recoverySeconds: 130,
     set: 'jobs',
     releases: { fixed: '5.7.0' },
-    installCommand: (release) => pipInstall(`celery==${release} kombu==${release} redis==8.2.1`),
+    installCommand: (release) => pipInstall(`celery==${release} kombu==${release} redis==8.2.1 packaging==26.3`),
   },
   {
     name: 'sidekiq',

@@ -18,23 +18,17 @@ func main() {
 	}
 	client := asynq.NewClient(redis)
 	http.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
-		task := asynq.NewTask("notify", map[string]any{"order": r.URL.Path})
-		if failed(client.Enqueue(task, asynq.Timeout(10*time.Second))) {
+		task := asynq.NewTask("notify", []byte(r.URL.Path))
+		if _, err := client.Enqueue(task, asynq.Timeout(time.Minute)); err != nil {
 			w.WriteHeader(http.StatusServiceUnavailable)
 		}
 	})
 	log.Fatal(http.ListenAndServe("127.0.0.1:"+os.Getenv("PORT"), nil))
 }
 
-// failed accepts the results of Enqueue in both releases: an error, or a value and an error.
-func failed(results ...any) bool {
-	return results[len(results)-1] != nil
-}
-
 func notify(ctx context.Context, task *asynq.Task) error {
-	order, _ := task.Payload.GetString("order")
 	request, _ := http.NewRequestWithContext(ctx, "POST", os.Getenv("MAIL_URL")+"/send", nil)
-	request.Header.Set("Idempotency-Key", order)
+	request.Header.Set("Idempotency-Key", string(task.Payload()))
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
 		return err
