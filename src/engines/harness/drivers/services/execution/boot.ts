@@ -6,7 +6,7 @@ import { addressVariables } from '../checks/store-views.ts';
 import { type Exchange, exchangesOf } from '../schedule.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
-import { IDLE_JUMPS_MS } from './housekeeping.ts';
+
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -100,9 +100,9 @@ export async function runSetup(supervisor: Supervisor): Promise<Session> {
 }
 
 /** Lets the processes run without any action, and returns their round trips. */
-export async function runIdlePeriod(supervisor: Supervisor): Promise<Exchange[]> {
+export async function runIdlePeriod(supervisor: Supervisor, jumpsMs: readonly number[]): Promise<Exchange[]> {
   const scheduler = new Scheduler(supervisor);
-  const jumps = [...IDLE_JUMPS_MS];
+  const jumps = [...jumpsMs];
   while (scheduler.events.length < STEPS_MAX) {
     const [point] = scheduler.runnable();
     if (point !== undefined) await scheduler.release(point);

@@ -60,8 +60,8 @@ export class Completion {
     return violation && { violation };
   }
 
-  /** No point can run during this call. */
-  async checkEnd(): Promise<End | undefined> {
+  /** No point can run during this call. A run that `awaitsPoint` continues for up to a day. */
+async checkEnd(awaitsPoint: boolean): Promise<End | undefined> {
     const { testbed, clients, progress } = this.scheduler;
     const isOver = progress.quietMs >= QUIET_MS_MAX;
     const unanswered = [...clients.values()].filter(({ state }) => state !== 'done').map(({ actor }) => actor);
@@ -75,7 +75,7 @@ export class Completion {
     const violation = this.final?.violation;
     if (violation?.when === 'never') return { violation };
     this.hasPassed = violation === undefined && (this.hasPassed || progress.quietMs >= this.quietMs.end);
-    if (violation === undefined ? progress.quietMs < this.horizonMs : !isOver) return undefined;
+    if (violation === undefined && !awaitsPoint ? progress.quietMs < this.horizonMs : !isOver) return undefined;
     const pending = this.whyUnfinished(violation);
     return pending === undefined ? { violation } : { pending };
   }

@@ -9,7 +9,7 @@ import type { ServicePlan } from '../service-plan.ts';
 import { awaitStartup, type BootOptions, runIdlePeriod, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
 import { Execution, type RunOptions } from './execution.ts';
-import { Housekeeping } from './housekeeping.ts';
+import { Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS, silencedActors } from './housekeeping.ts';
 import { Supervisor } from './supervisor.ts';
 
 export interface ExploredRun extends ServiceRun {
@@ -58,12 +58,17 @@ export class Explorer {
   async learnHousekeeping(): Promise<Housekeeping> {
     const { plan, testbed } = this;
     const { supervisor } = this.deployment;
-    const exchanges = await runIdlePeriod(supervisor);
+    const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
+    const housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
+    let obstacle = await this.restore([]);
+    if (obstacle === undefined && exchanges.length > 0) {
+      housekeeping.schedulers = silencedActors(exchanges, await runIdlePeriod(supervisor, IDLE_JUMPS_MS));
+      obstacle = await this.restore(housekeeping.schedulers);
+    }
     // A worker that has processed the seeded jobs may remember them.
     const hasWorked = this.options.isLazy || plan.actions.length === 0;
-    if (hasWorked || supervisor.exits.size > 0 || !(await testbed.restore()))
-      this.deployment = await deploy(plan, testbed, this.options);
-    return new Housekeeping(exchanges, plan.actions.length > 0);
+    if (hasWorked || obstacle !== undefined) this.deployment = await deploy(plan, testbed, this.options);
+    return housekeeping;
   }
 
   async run(
@@ -72,7 +77,7 @@ export class Explorer {
     options: RunOptions & { readonly needsFresh: boolean },
   ): Promise<ExploredRun> {
     const { last } = this.deployment;
-    const restartReason = last && !options.needsFresh ? await this.reset(last) : undefined;
+    const restartReason = last && !options.needsFresh ? await this.reset(last, housekeeping) : undefined;
     const isFresh = last === undefined || options.needsFresh || restartReason !== undefined;
     if (last !== undefined && isFresh) this.deployment = await deploy(this.plan, this.testbed, this.options);
     const execution = new Execution(this.deployment, housekeeping, schedule, options);
@@ -82,23 +87,29 @@ export class Explorer {
   }
 
   /** Returns the reason if the next schedule needs a new deployment. */
-  private async reset({ run, execution }: NonNullable<Deployment['last']>): Promise<string | undefined> {
-    const { supervisor } = this.deployment;
+  private async reset({ run, execution }: NonNullable<Deployment['last']>, { schedulers }: Housekeeping): Promise<string | undefined> {
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
+    return this.restore([...schedulers, ...this.unrecoveredActors(run).map((actor) => execution.processOf(actor))]);
+  }
+
+  /** The `restarted` processes start with the data and time of the snapshot, and what they write is then undone. */
+  private async restore(restarted: readonly string[]): Promise<string | undefined> {
+    const { testbed } = this;
+    const { supervisor } = this.deployment;
     if (supervisor.exits.size + supervisor.starting.size > 0) return 'a process had exited';
-    for (const process of new Set(this.unrecoveredActors(run).map((actor) => execution.processOf(actor)))) {
-      await supervisor.restart(process);
-      try {
-        await awaitStartup(supervisor, { ...this.options, isLazy: false });
-      } catch (error) {
-        if (error instanceof FailureError) return `${process} did not start with the data that a fault had left`;
-        throw error;
-      }
+    for (const process of restarted) testbed.kill(process);
+    if (restarted.length > 0) await testbed.settle();
+    if (!(await testbed.restore())) return testbed.restoreObstacle() ?? 'the stores could not be reset';
+    if (restarted.length === 0) return undefined;
+    for (const process of new Set(restarted)) await supervisor.restart(process);
+    try {
+      await awaitStartup(supervisor, this.options);
+    } catch (error) {
+      if (error instanceof FailureError) return 'a process did not start with the data of the setup';
+      throw error;
     }
-    return (await this.testbed.restore())
-      ? undefined
-      : (this.testbed.restoreObstacle() ?? 'the stores could not be reset');
+    return this.restore([]);
   }
 
   /** A process may have a broken connection after a fault, unless its program is known to use the store again. */

@@ -7,6 +7,8 @@ import { type Exchange, labelOf, type Message } from '../schedule.ts';
 export const POLL_WAIT_MS = 5_000;
 /** The jumps of the idle period. Each length repeats, so that a periodic statement does too. */
 export const IDLE_JUMPS_MS = [POLL_WAIT_MS, 60_000, 600_000].flatMap((ms) => [ms, ms, ms]);
+/** Further jumps for hourly maintenance, and for that at every tenth poll. */
+export const LONG_IDLE_JUMPS_MS = Array.from({ length: 27 }, (_, index) => (index < 4 ? 7_200_000 : 60_000));
 const RECURRENCES_MIN = 3;
 
 interface Pattern {
@@ -20,7 +22,9 @@ interface Pattern {
 export class Housekeeping {
   /** The statements that each actor sends within `POLL_WAIT_MS` after a sleep. */
   readonly polls: ReadonlyMap<string, readonly Message[]>;
-  private readonly patterns = new Map<string, Pattern>();
+  /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
+schedulers: readonly string[] = [];
+private readonly patterns = new Map<string, Pattern>();
 
   /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
   constructor(idle: readonly Exchange[] = [], hasActions = true) {
@@ -58,6 +62,17 @@ export class Housekeeping {
     const text = maskValues(message.text);
     return variants !== undefined && variants.size > 1 && variants.has(text) ? text : '';
   }
+}
+
+/** The actors with a statement that recurs in the first idle period, and is missing from the second. */
+export function silencedActors(first: readonly Exchange[], second: readonly Exchange[]): string[] {
+  const endMs = IDLE_JUMPS_MS.reduce((sum, ms) => sum + ms);
+  const missing = recurring(first.filter(({ atMs }) => atMs <= endMs), keyOf);
+  for (const exchange of second) missing.delete(keyOf(exchange));
+  const actors = [...new Set(first.filter((each) => missing.has(keyOf(each))).map(({ actor }) => actor))];
+  // The others may only lack the jobs that a silent actor would have sent them.
+  const silent = actors.filter((actor) => !second.some((each) => each.actor === actor));
+  return silent.length > 0 ? silent : actors;
 }
 
 function keyOf(message: Message): string {

@@ -137,14 +137,16 @@ class Walk {
 
   locate(exchange: Exchange): Omit<Deviation, 'kind'> {
     const { actor, position, isPoll, isRoutine } = exchange;
-    const at = labelOf(exchange).slice(0, LABEL_LENGTH_MAX);
+    // The phase of a periodic statement may depend on earlier schedules.
+const poll = isRoutine === false ? ({ expectsWork: true } as const) : { isOptional: true };
+const at = labelOf(exchange).slice(0, LABEL_LENGTH_MAX);
     const occurrence = 1 + this.occurrences.of(keyOf(exchange));
     return {
       actor,
       at,
       occurrence,
       position: fingerprint(position),
-      ...(isPoll && isRoutine === false && { expectsWork: true }),
+      ...(isPoll && poll),
     };
   }
 

@@ -123,8 +123,7 @@ export class Likelihood {
   }
 
   private faultTiers(exchange: Exchange, context: Context): FaultTiers {
-    const { role, actor, isStubCall, isRead, isRoutine, isCommit } = exchange;
-    const { plan } = this;
+    const { role, actor, isStubCall, isRead, isRoutine, isCommit, isPoll } = exchange; const { plan } = this;
     if (role === 'response') return { ...FAULT_TIERS.response, ...(!context.isLast && { kill: 4 }) };
     // A second copy of the action already races with it.
     const hasCopy = plan.actions.some(
@@ -133,7 +132,7 @@ export class Likelihood {
     const isRaced = !hasCopy && context.hasAccessed && (context.isReadModifyWrite || isStubCall);
     const common: FaultTiers = { ...(isRaced && { 'client-timeout': 2 }), ...(!isRoutine && { evict: 2 }) };
     if (isStubCall) return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
-    return isDurable(exchange) && (isCommit || !isRoutine) ? { ...common, ...FAULT_TIERS.write, outage: 4 } : common;
+    return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll)) ? { ...common, ...FAULT_TIERS.write, outage: 4 } : common;
   }
 
   private contextsOf(exchanges: readonly Exchange[]): Map<Exchange, Context> {
