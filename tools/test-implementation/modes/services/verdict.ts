@@ -176,8 +176,10 @@ function notesOf(record: SearchRecord): string[] {
     ...[...restarts].map(
       ([reason, count]) => `The processes restarted for ${plural(count, 'schedule')}, because ${reason}.`,
     ),
-    record.missedPolls > 0 ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat or empty poll that was to get the fault did not recur.` : '',
-record.clockArtifacts > 0
+    record.missedPolls > 0
+      ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat or empty poll that was to get the fault did not recur.`
+      : '',
+    record.clockArtifacts > 0
       ? `${plural(record.clockArtifacts, 'schedule')} failed when the clock jumped over timers, and passed when each timer fired on time.`
       : '',
     artifacts > 0

@@ -61,7 +61,7 @@ export class Completion {
   }
 
   /** No point can run during this call. A run that `awaitsPoint` continues for up to a day. */
-async checkEnd(awaitsPoint: boolean): Promise<End | undefined> {
+  async checkEnd(awaitsPoint: boolean): Promise<End | undefined> {
     const { testbed, clients, progress } = this.scheduler;
     const isOver = progress.quietMs >= QUIET_MS_MAX;
     const unanswered = [...clients.values()].filter(({ state }) => state !== 'done').map(({ actor }) => actor);

@@ -190,7 +190,9 @@ export class Execution {
       return undefined;
     }
     if (await injector.endDue()) return undefined;
-    const end = injector.isActive ? undefined : await this.completion.checkEnd(this.unreached[0]?.position !== undefined);
+    const end = injector.isActive
+      ? undefined
+      : await this.completion.checkEnd(this.unreached[0]?.position !== undefined);
     if (end !== undefined) return end;
     const isWorking = injector.remainingMs < Infinity || this.isAnyoneWorking();
     this.running = undefined;

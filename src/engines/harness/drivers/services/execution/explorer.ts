@@ -87,7 +87,10 @@ export class Explorer {
   }
 
   /** Returns the reason if the next schedule needs a new deployment. */
-  private async reset({ run, execution }: NonNullable<Deployment['last']>, { schedulers }: Housekeeping): Promise<string | undefined> {
+  private async reset(
+    { run, execution }: NonNullable<Deployment['last']>,
+    { schedulers }: Housekeeping,
+  ): Promise<string | undefined> {
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
     return this.restore([...schedulers, ...this.unrecoveredActors(run).map((actor) => execution.processOf(actor))]);

@@ -23,8 +23,8 @@ export class Housekeeping {
   /** The statements that each actor sends within `POLL_WAIT_MS` after a sleep. */
   readonly polls: ReadonlyMap<string, readonly Message[]>;
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
-schedulers: readonly string[] = [];
-private readonly patterns = new Map<string, Pattern>();
+  schedulers: readonly string[] = [];
+  private readonly patterns = new Map<string, Pattern>();
 
   /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
   constructor(idle: readonly Exchange[] = [], hasActions = true) {
@@ -67,7 +67,10 @@ private readonly patterns = new Map<string, Pattern>();
 /** The actors with a statement that recurs in the first idle period, and is missing from the second. */
 export function silencedActors(first: readonly Exchange[], second: readonly Exchange[]): string[] {
   const endMs = IDLE_JUMPS_MS.reduce((sum, ms) => sum + ms);
-  const missing = recurring(first.filter(({ atMs }) => atMs <= endMs), keyOf);
+  const missing = recurring(
+    first.filter(({ atMs }) => atMs <= endMs),
+    keyOf,
+  );
   for (const exchange of second) missing.delete(keyOf(exchange));
   const actors = [...new Set(first.filter((each) => missing.has(keyOf(each))).map(({ actor }) => actor))];
   // The others may only lack the jobs that a silent actor would have sent them.

@@ -138,8 +138,8 @@ class Walk {
   locate(exchange: Exchange): Omit<Deviation, 'kind'> {
     const { actor, position, isPoll, isRoutine } = exchange;
     // The phase of a periodic statement may depend on earlier schedules.
-const poll = isRoutine === false ? ({ expectsWork: true } as const) : { isOptional: true };
-const at = labelOf(exchange).slice(0, LABEL_LENGTH_MAX);
+    const poll = isRoutine === false ? ({ expectsWork: true } as const) : { isOptional: true };
+    const at = labelOf(exchange).slice(0, LABEL_LENGTH_MAX);
     const occurrence = 1 + this.occurrences.of(keyOf(exchange));
     return {
       actor,

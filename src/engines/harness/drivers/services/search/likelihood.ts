@@ -123,7 +123,8 @@ export class Likelihood {
   }
 
   private faultTiers(exchange: Exchange, context: Context): FaultTiers {
-    const { role, actor, isStubCall, isRead, isRoutine, isCommit, isPoll } = exchange; const { plan } = this;
+    const { role, actor, isStubCall, isRead, isRoutine, isCommit, isPoll } = exchange;
+    const { plan } = this;
     if (role === 'response') return { ...FAULT_TIERS.response, ...(!context.isLast && { kill: 4 }) };
     // A second copy of the action already races with it.
     const hasCopy = plan.actions.some(
@@ -132,7 +133,9 @@ export class Likelihood {
     const isRaced = !hasCopy && context.hasAccessed && (context.isReadModifyWrite || isStubCall);
     const common: FaultTiers = { ...(isRaced && { 'client-timeout': 2 }), ...(!isRoutine && { evict: 2 }) };
     if (isStubCall) return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
-    return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll)) ? { ...common, ...FAULT_TIERS.write, outage: 4 } : common;
+    return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))
+      ? { ...common, ...FAULT_TIERS.write, outage: 4 }
+      : common;
   }
 
   private contextsOf(exchanges: readonly Exchange[]): Map<Exchange, Context> {

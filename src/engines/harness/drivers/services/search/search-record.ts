@@ -48,8 +48,8 @@ export class SearchRecord {
   readonly unconfirmed = new Set<ServiceRun>();
   /** The number of violations that happened only on processes that had run other schedules. */
   artifacts = 0;
-/** The schedules whose deviation was at a heartbeat or an empty poll that did not recur. */
-missedPolls = 0;
+  /** The schedules whose deviation was at a heartbeat or an empty poll that did not recur. */
+  missedPolls = 0;
   /** The number of violations that happened only if the clock jumped over timers. */
   clockArtifacts = 0;
   /** A clause, present if every schedule needs fresh processes. */
@@ -118,8 +118,9 @@ missedPolls = 0;
       level.firstIncomplete ??= run;
       if (candidate !== undefined && deviations < 2) this.undecided.push(candidate);
     } else if (deviations < 2) this.covered.push(scheduleKey(run.schedule));
-    if (candidate !== undefined && run.missed.some(({ kind, isOptional }) => isOptional && kind !== 'evict')) this.missedPolls += 1;
-this.count(run);
+    if (candidate !== undefined && run.missed.some(({ kind, isOptional }) => isOptional && kind !== 'evict'))
+      this.missedPolls += 1;
+    this.count(run);
   }
 
   private count({ schedule, missed, events, responses, calls, realTimePrograms }: ServiceRun): void {

@@ -254,7 +254,8 @@ class Search {
     record.add(run, candidate.cost, index, candidate);
     frontier.isTruncated ||= options.depth === 'quick' || !options.hasBudget(COST_MAX, this.started);
     const costMax = frontier.isTruncated ? Math.max(1, candidate.cost) : COST_MAX;
-    if (isPassed(run) && run.missed.length === 0) for (const child of planner.childrenOf(run, candidate, costMax)) frontier.add(child);
+    if (isPassed(run) && run.missed.length === 0)
+      for (const child of planner.childrenOf(run, candidate, costMax)) frontier.add(child);
     options.onProgress(record);
   }
 
