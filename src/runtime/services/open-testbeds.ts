@@ -1,6 +1,6 @@
 /** Implements `TestbedServices.openTestbeds`: checks the system and the commands, and builds the clock library. */
 import { chmodSync, copyFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../kernel/testbed.ts';
@@ -14,6 +14,7 @@ import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts
 import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
 import { STORES } from './stores/catalog.ts';
+import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
 
 const PRELOAD = {
   name: 'clock',
@@ -27,6 +28,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   for (const command of spec.commands) resolveCommand(command, spec.directory, host.scope, mapped);
   for (const name of Object.keys(spec.stores)) requireSchemaFile(name, spec, host);
   if (readProc(`${process.pid}/stat`) === '') failWithoutProc();
+  requireFreeSpace(tmpdir());
   const readableFolder = (): string => {
     const folder = host.folder('clock');
     for (const each of [dirname(folder), folder]) chmodSync(each, 0o711);
@@ -38,6 +40,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   chmodSync(preload, 0o755);
   const isolation = await setUpIsolation(spec, STORES, folder);
   const testbeds: ProcessTestbed[] = [];
+  const migration = {};
   let isClosed = false;
   return {
     cores: Math.min(availableParallelism(), host.scope.simulator?.threadsMax ?? Infinity),
@@ -45,7 +48,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       if (isClosed) throw new Inconclusive('The test was stopped.');
       const testbed = new ProcessTestbed(host, spec, preload, readableFolder(), isolation);
       testbeds.push(testbed);
-      await testbed.open();
+      await testbed.open(migration).catch(explainFullDisk);
       return testbed;
     },
     isIsolated: isolation.supervisor !== undefined,

@@ -26,7 +26,7 @@ import { LOOPBACK } from './proxy/link.ts';
 import type { Protocol } from './proxy/protocol.ts';
 import { Proxies } from './proxy/proxies.ts';
 import { requireVirtualTime, type Store } from './stores/store.ts';
-import { StoreSet } from './stores/store-set.ts';
+import { type SharedMigration, StoreSet } from './stores/store-set.ts';
 
 const LOG_LINES_MAX = 1_000;
 
@@ -47,8 +47,6 @@ export class ProcessTestbed implements Testbed {
   private readonly time: TimeController;
   private readonly endpoints = new Map<string, Endpoint>();
   private readonly stores: StoreSet;
-  /** The environment of migrations and checks, which use no proxy. */
-  private directVariables: Variables = {};
   private lines: { readonly actor: string; readonly text: string }[] = [];
 
   /** The stores' user must be able to read `preload` and `clockFolder`. */
@@ -72,27 +70,22 @@ export class ProcessTestbed implements Testbed {
     });
   }
 
-  async open(): Promise<void> {
+  async open(shared: SharedMigration): Promise<void> {
     const { spec } = this;
-    await this.stores.start();
-    const codecs = new Map<Store, () => Protocol>();
-    for (const store of this.stores.all)
-      if (spec.stores[store.name]?.isExposed) codecs.set(store, await store.loadCodec());
-    for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor, codecs));
-    const [first] = this.endpoints.values();
-    this.directVariables = Object.assign(
-      {},
-      first?.variables,
-      ...this.stores.all.map((store) => store.variables(store.port)),
-    );
-    await this.stores.migrate(this.directVariables);
+    await this.stores.open(shared, async () => {
+      const codecs = new Map<Store, () => Protocol>();
+      for (const store of this.stores.all)
+        if (spec.stores[store.name]?.isExposed) codecs.set(store, await store.loadCodec());
+      for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor, codecs));
+      return this.directVariables();
+    });
     await requireVirtualTime(this.stores.all, this.clock);
   }
 
   async recreate(): Promise<void> {
     for (const actor of this.spec.actors) this.kill(actor);
     await this.activity.idle();
-    this.time.reset();
+    this.time.reset(this.stores.image.wallMs);
     this.isolation.files.state.onStartup();
     this.proxies.stubLog.clear();
     this.proxies.outages.clear();
@@ -104,19 +97,19 @@ export class ProcessTestbed implements Testbed {
     this.time.snapshot();
     this.isolation.files.state.onSnapshot();
     this.proxies.stubLog.snapshot();
-    for (const store of this.stores.all) await store.snapshot();
+    await this.stores.snapshot();
   }
 
   /** The time of day returns too, because seeded rows and tokens would otherwise expire after a few schedules. */
   async restore(): Promise<boolean> {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
-    if (!(await this.stores.canRestore(this.hasTransaction()))) return false;
-    await this.time.restore();
-    this.proxies.stubLog.restore();
-    this.lines = [];
-    await Promise.all(this.stores.all.map((store) => store.restore()));
-    return true;
+    return this.stores.restore(this.hasTransaction(), async () => {
+      await this.time.restore();
+      this.proxies.stubLog.restore();
+      this.lines = [];
+      return undefined;
+    });
   }
 
   alignTimers(): Promise<void> {
@@ -216,8 +209,8 @@ export class ProcessTestbed implements Testbed {
     return (await this.stores.database?.tables(names)) ?? {};
   }
 
-  changes(): ReturnType<Testbed['changes']> {
-    return this.stores.changes();
+  async changes(): ReturnType<Testbed['changes']> {
+    return (await this.stores.database?.changes()) ?? {};
   }
 
   query(sql: string, observations: Observations): Promise<readonly Row[] | string> {
@@ -226,7 +219,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   runCheck(command: ServiceCommand, observations: Observations): Promise<Exit> {
-    const spec = { ...this.launcher.userProcess(command, this.directVariables), input: JSON.stringify(observations) };
+    const spec = { ...this.launcher.userProcess(command, this.directVariables()), input: JSON.stringify(observations) };
     return this.activity.limit('A check', this.launcher.start('A check', spec));
   }
 
@@ -268,6 +261,12 @@ export class ProcessTestbed implements Testbed {
       variables[`${name.toUpperCase().replaceAll('-', '_')}_URL`] =
         `http://${LOOPBACK}:${await proxies.openStub(actor, name, stub)}`;
     return { variables, port, host: LOOPBACK };
+  }
+
+  /** The environment of migrations and checks, which use no proxy. */
+  private directVariables(): Variables {
+    const [first] = this.endpoints.values();
+    return Object.assign({}, first?.variables, ...this.stores.all.map((store) => store.variables(store.port)));
   }
 
   private endpoint(actor: string): Endpoint {

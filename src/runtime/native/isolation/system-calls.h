@@ -116,10 +116,10 @@ static int read_path(int folder, uintptr_t pointer, char *path) {
   return 1;
 }
 
-static long on_examine(int folder, uintptr_t pointer) {
+static long on_examine(int folder, uintptr_t pointer, int is_open) {
   char path[PATH_BYTES], first;
   /* With an empty path, the call examines a file that is already open. */
-  if (traces_files && read_memory(pointer, &first, 1) == 1 && first && read_path(folder, pointer, path)) ask("examine", 0, path, strlen(path), "", 0);
+  if (traces_files && read_memory(pointer, &first, 1) == 1 && first && read_path(folder, pointer, path)) ask("examine", is_open, path, strlen(path), "", 0);
   return PROCEED;
 }
 
@@ -128,7 +128,7 @@ static int is_watched(const char *name) { return traces_files || strstr(name, ".
 static long on_open(int folder, uintptr_t pointer, int flags) {
   char path[PATH_BYTES];
   int is_read = !(flags & (O_WRONLY | O_RDWR | O_CREAT | O_TRUNC));
-  if (flags & (O_DIRECTORY | O_PATH)) return on_examine(folder, pointer);
+  if (flags & (O_DIRECTORY | O_PATH)) return on_examine(folder, pointer, 1);
   if (!read_path(folder, pointer, path)) return is_read ? PROCEED : on_unreadable();
   if (is_read && !is_watched(strrchr(path, '/') + 1)) return PROCEED;
   long result = ask("open", flags, path, strlen(path), "", 0);
@@ -174,11 +174,11 @@ static long on_call(void) {
     case __NR_newfstatat:
     case __NR_statx:
     case __NR_faccessat:
-    case __NR_faccessat2: return on_examine(args[0], args[1]);
+    case __NR_faccessat2: return on_examine(args[0], args[1], 0);
 #ifdef __x86_64__
     case __NR_stat:
     case __NR_lstat:
-    case __NR_access: return on_examine(AT_FDCWD, args[0]);
+    case __NR_access: return on_examine(AT_FDCWD, args[0], 0);
     case __NR_open: return on_open(AT_FDCWD, args[0], args[1]);
     case __NR_creat: return on_open(AT_FDCWD, args[0], O_WRONLY | O_CREAT | O_TRUNC);
     case __NR_unlink: return on_path("unlink", AT_FDCWD, args[0], 0);

@@ -1,13 +1,31 @@
 /** Starts, migrates, resets and reads all stores of one testbed. */
-import type { Row, Table, Testbed, Views } from '../../../kernel/testbed.ts';
+import { join } from 'node:path';
+import { invariant } from '../../../kernel/invariant.ts';
+import type { Views } from '../../../kernel/testbed.ts';
 import type { Variables } from '../host/launcher.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
+import { explainFullDisk } from './disk-space.ts';
+import { migrate, migrationKey, schemaOf } from './migration.ts';
+import { type Image, loadImage, saveImage } from './migration-cache.ts';
 import type { Database, Store, StoreContext } from './store.ts';
+
+/** A schema file that loads faster is not worth an entry in the cache. */
+const CACHED_SCHEMA_MS_MIN = 500;
+
+/** The state that the testbeds of one run share. */
+export interface SharedMigration {
+  /** The image of the first testbed, for which the others wait. Undefined if they cannot use it. */
+  image?: Promise<Image | undefined>;
+}
+
+/** Is called once the servers run, and returns the environment of the migration. */
+type Connect = () => Promise<Variables>;
 
 export class StoreSet {
   all: readonly Store[] = [];
   obstacle: string | undefined;
-  private migrated: Readonly<Record<string, Table>> | undefined;
+  private loaded: Image | undefined;
+  private isUnused = true;
   private readonly context: StoreContext;
 
   constructor(context: StoreContext) {
@@ -18,51 +36,51 @@ export class StoreSet {
     return this.all.find((store): store is Database => 'query' in store);
   }
 
+  get image(): Image {
+    invariant(this.loaded !== undefined, 'the stores are open');
+    return this.loaded;
+  }
+
   named(name: string): Store | undefined {
     return this.all.find((store) => store.name === name);
   }
 
-  async start(): Promise<void> {
-    const names = STORE_NAMES.filter((name) => name in this.context.launcher.spec.stores);
+  async open(shared: SharedMigration, connect: Connect): Promise<void> {
+    const { launcher } = this.context;
+    const names = STORE_NAMES.filter((name) => name in launcher.spec.stores);
     this.all = await Promise.all(names.map((name) => STORES[name].start(this.context)));
+    const key = shared.image === undefined ? migrationKey(launcher, this.all) : undefined;
+    if (key === undefined) await this.openFrom(await shared.image, connect);
+    else {
+      const opening = this.openFrom(loadImage(key, launcher.host.dataFolder('image')), connect, key);
+      shared.image = opening.catch(() => undefined);
+      await opening;
+    }
   }
 
-  async migrate(variables: Variables): Promise<void> {
-    const { launcher, activity } = this.context;
-    const schema = this.database && launcher.spec.stores[this.database.name]?.schema;
-    if (schema !== undefined && 'file' in schema) await this.database?.loadSchema(schema.file);
-    if (schema !== undefined && 'command' in schema)
-      await launcher.prepare(
-        'The migration',
-        launcher.userProcess(schema.command, variables),
-        'It must set up the empty database at DATABASE_URL, without TLS; env maps other variable names.',
-      );
-    for (const { name } of this.all) activity.notify(name);
-    await activity.idle();
-    for (const store of this.all) await store.seal();
-  }
-
+  /** The database has just loaded its image at the first call. Other stores count expiry from the time of loading. */
   async recreate(): Promise<void> {
-    for (const store of this.all) await store.recreate();
-    this.migrated ??= await this.database?.tables();
+    const stores = this.all.filter((store) => !this.isUnused || store !== this.database);
+    this.isUnused = false;
+    await this.load(stores).catch(explainFullDisk);
   }
 
-  async canRestore(hasTransaction: boolean): Promise<boolean> {
-    if ((await this.database?.canRestore(hasTransaction)) !== false) return true;
-    this.obstacle = 'the database could not be reset in place';
-    return false;
+  async snapshot(): Promise<void> {
+    for (const store of this.all) await store.snapshot().catch(explainFullDisk);
   }
 
-  async changes(): ReturnType<Testbed['changes']> {
-    const without = (rows: readonly Row[], others: readonly Row[]): Row[] => {
-      const texts = new Set(others.map((row) => JSON.stringify(row)));
-      return rows.filter((row) => !texts.has(JSON.stringify(row)));
-    };
-    const entries = Object.entries((await this.database?.tables()) ?? {}).map(([name, table]) => {
-      const before = this.migrated?.[name]?.rows ?? [];
-      return [name, { ...table, rows: without(table.rows, before), removed: without(before, table.rows) }];
-    });
-    return Object.fromEntries(entries);
+  /**
+   * The database goes before `restoreTime`, whose timers make workers take locks. The other stores go after it, because
+   * it ends their blocking reads and sets the time from which their keys expire.
+   */
+  async restore(hasTransaction: boolean, restoreTime: () => Promise<string | undefined>): Promise<boolean> {
+    const { database } = this;
+    let obstacle = (await database?.restore(hasTransaction).catch(describeFailure)) ?? (await restoreTime());
+    for (const store of this.all)
+      if (store !== database) obstacle ??= await store.restore(false).catch(describeFailure);
+    this.context.activity.throwIfClosed();
+    this.obstacle = obstacle ?? this.obstacle;
+    return obstacle === undefined;
   }
 
   async views(names?: readonly string[]): Promise<Views> {
@@ -73,4 +91,39 @@ export class StoreSet {
     );
     return Object.fromEntries(await Promise.all(entries));
   }
+
+  /** Migrates if there is no image. Returns the image if others may use it. */
+  private async openFrom(image: Image | undefined, connect: Connect, key?: string): Promise<Image | undefined> {
+    if (image === undefined) return this.createImage(connect, key);
+    this.loaded = image;
+    await this.load(this.all);
+    await connect();
+    return image;
+  }
+
+  private async createImage(connect: Connect, key: string | undefined): Promise<Image | undefined> {
+    const { launcher, activity } = this.context;
+    const { all: stores, database } = this;
+    const startMs = Date.now();
+    for (const store of stores) await store.initialize?.();
+    const inputs = await migrate({ launcher, stores, database, variables: await connect() }, key !== undefined);
+    await activity.idle(stores.map(({ name }) => name));
+    const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now() };
+    for (const store of stores) await store.seal(join(image.folder, store.name));
+    const isWorthCaching = 'command' in (schemaOf(launcher) ?? {}) || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN;
+    this.loaded = image;
+    await this.load(stores);
+    // A schema file may have been edited while it loaded.
+    if (key === undefined || inputs === undefined || key !== migrationKey(launcher, stores)) return undefined;
+    if (isWorthCaching && schemaOf(launcher) !== undefined) saveImage(key, image, inputs);
+    return image;
+  }
+
+  private async load(stores: readonly Store[]): Promise<void> {
+    for (const store of stores) await store.recreate(join(this.image.folder, store.name));
+  }
+}
+
+function describeFailure({ message }: Error): string {
+  return `a reset failed (${message})`;
 }

@@ -1,5 +1,8 @@
 /** The interface of a private store, and the steps that all stores share at startup. */
+
+import { readFileSync, statSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
+import { gunzipSync } from 'node:zlib';
 import { attempt, fail } from '../../../kernel/failure.ts';
 import type { Exit, Row, Testbed } from '../../../kernel/testbed.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
@@ -12,18 +15,25 @@ import type { Protocol } from '../proxy/protocol.ts';
 export interface Store {
   readonly name: string;
   readonly port: number;
+  /** Identifies the installed server. */
+  readonly version: string;
   /** The environment of a client that connects to `port`. */
   variables(port: number): Variables;
-  /** Called once, before the migration. Returns a factory of one codec per connection. */
+  /** Called once, while the server runs. Returns a factory of one codec per connection. */
   loadCodec(): Promise<() => Protocol>;
   /** The server's time of day, in seconds since 1970. */
   time(): Promise<number>;
-  /** Saves the state after the migration, to which `recreate` returns. */
-  seal(): Promise<void>;
-  /** No actor is connected during this call. */
-  recreate(): Promise<void>;
+  /** Starts an empty server for the migration, unless one is already running. */
+  initialize?(): Promise<void>;
+  /** Writes all content to a text file, and returns its path. */
+  dumpText(): Promise<string>;
+  /** Saves the migrated state at the path `image`. */
+  seal(image: string): Promise<void>;
+  /** Loads an image, which another testbed may have sealed. It is always the same one, and no actor is connected. */
+  recreate(image: string): Promise<void>;
   snapshot(): Promise<void>;
-  restore(): Promise<void>;
+  /** Returns to the snapshot while the actors stay connected, or returns the reason why only `recreate` can. */
+  restore(hasTransaction: boolean): Promise<string | undefined>;
   evict?(): Promise<boolean>;
   /** Reads one of the views that the catalog declares. */
   readView?(name: string): Promise<Row[]>;
@@ -33,10 +43,8 @@ export interface Store {
   checkTimeouts?(connection: Protocol): Promise<void>;
 }
 
-export interface Database extends Store, Pick<Testbed, 'tables' | 'query' | 'isLocked'> {
+export interface Database extends Store, Pick<Testbed, 'tables' | 'changes' | 'query' | 'isLocked'> {
   loadSchema(path: string): Promise<void>;
-  /** False if only `recreate` can undo the last schedule, for example because a transaction still holds locks. */
-  canRestore(hasTransaction: boolean): Promise<boolean>;
 }
 
 export interface StoreContext {
@@ -54,6 +62,11 @@ interface Installation {
 }
 
 export const SCHEMA_REMEDY = 'Fix the statement, so that the file loads into an empty database.';
+export const OBSTACLES = {
+  transaction: 'a transaction was still open between two schedules',
+  settings: "a schedule changed the server's settings",
+  mismatch: 'the data differed from the snapshot after a reset',
+};
 const CLOCK_PROBE_MS = 600_000;
 const CONNECT_INTERVAL_MS = 5;
 
@@ -76,20 +89,41 @@ export function installedProgram(
   });
 }
 
+/** Decompresses the file if it is in gzip format. */
+export function readSchema(path: string): Buffer {
+  const bytes = readFileSync(path);
+  try {
+    return gunzipSync(bytes);
+  } catch {
+    return bytes;
+  }
+}
+
+export function programVersion({ command: [path = ''] }: ProcessSpec): string {
+  const { size, mtimeMs } = statSync(path);
+  return `${path} ${size} ${mtimeMs}`;
+}
+
+/** A comparison of all data costs as much as the seed, so it follows only the resets number 1, 2, 4, 8 and so on. */
+export function isVerificationDue(restores: number): boolean {
+  return Number.isInteger(Math.log2(restores));
+}
+
 export function withArguments(spec: ProcessSpec, args: readonly string[], env: Variables = {}): ProcessSpec {
   return { ...spec, command: [...spec.command, ...args], env: { ...spec.env, ...env } };
 }
 
 /** Starts a server, and calls `connect` until it succeeds. */
-export function startServer<Client>(
+export async function startServer<Client>(
   { launcher, activity, clockVariables }: StoreContext,
   name: string,
   spec: ProcessSpec,
   connect: () => Promise<Client>,
-): Promise<Client> {
+): Promise<{ readonly client: Client; readonly exit: Promise<Exit> }> {
   let exit: Exit | undefined;
-  void launcher.start(name, withArguments(spec, [], clockVariables)).then((result) => {
+  const exited = launcher.start(name, withArguments(spec, [], clockVariables)).then((result) => {
     exit = result;
+    return result;
   });
   const poll = async (): Promise<Client> => {
     while (exit === undefined) {
@@ -98,7 +132,7 @@ export function startServer<Client>(
     }
     return failOnExit(name, exit, `Check the installation of ${spec.command[0]}.`);
   };
-  return activity.limit(`The start of ${name}`, poll());
+  return { client: await activity.limit(`The start of ${name}`, poll()), exit: exited };
 }
 
 /** The dynamic linker ignores a library that it cannot preload, and then no lease would ever expire. */

@@ -16,5 +16,7 @@ export function storeSpecsOf(file: ServiceFile, hasSqlChecks: boolean): TestbedS
 
 function schemaOf(value: boolean | string | readonly string[]): StoreSpec['schema'] {
   if (typeof value === 'boolean') return undefined;
-  return typeof value === 'string' && /^\S+\.sql$/i.test(value) ? { file: value } : { command: value };
+  return typeof value === 'string' && /^\S+(?:\.(?:sql(?:\.gz)?|dump|pgdump|backup|tar)|\/toc\.dat)$/i.test(value)
+    ? { file: value }
+    : { command: value };
 }

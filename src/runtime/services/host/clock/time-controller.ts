@@ -40,8 +40,8 @@ export class TimeController {
     this.timers = new ActorTimers(clock, activity, actors);
   }
 
-  reset(): void {
-    this.clock.setWallToPresent();
+  reset(wallMs: number): void {
+    this.clock.setWall(BigInt(Math.ceil(wallMs / 1_000)) * 1_000_000_000n);
     this.startedNs = this.clock.monotonicNs;
     this.timers.suspended = [];
   }

@@ -23,7 +23,7 @@ const WRITE_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT;
 
 export interface IsolatedSpec extends ProcessSpec {
   /** Receives each path that the processes open, examine or execute, whether or not it exists. It slows them down. */
-  readonly onFile?: (path: string, isWrite: boolean) => void;
+  readonly onFile?: (path: string, isWrite: boolean, isOpen: boolean) => void;
 }
 
 export class Isolation {
@@ -110,10 +110,11 @@ function reportFiles(
   onFile: NonNullable<IsolatedSpec['onFile']>,
 ): void {
   const program = readProcLink(`${thread}/exe`);
-  if (program !== '') onFile(program, false);
+  if (program !== '') onFile(program, false, false);
   if (operation === 'connect' || operation === 'send') return;
   const isWrite = operation === 'open' ? (number & WRITE_FLAGS) !== 0 : operation !== 'examine';
-  for (const path of [first, second]) if (path.length > 0) onFile(absolutePath(path), isWrite);
+  for (const path of [first, second])
+    if (path.length > 0) onFile(absolutePath(path), isWrite, operation === 'open' || (!isWrite && number === 1));
 }
 
 function absolutePath(path: Buffer): string {

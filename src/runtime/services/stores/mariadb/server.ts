@@ -1,32 +1,34 @@
 /** A private MariaDB server in a temporary folder, for services that use MySQL's protocol. */
-import { randomBytes } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { type Connection, createConnection, type QueryError } from 'mysql2/promise';
-import { groupBy } from '../../../../kernel/group-by.ts';
+import { invariant } from '../../../../kernel/invariant.ts';
 import { Inconclusive, type Observations, type Row, type Table } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
+import { DiskServer } from '../disk-server.ts';
 import {
   type Database,
   installedProgram,
+  OBSTACLES,
+  programVersion,
+  readSchema,
   SCHEMA_REMEDY,
   type StoreContext,
-  startServer,
   withArguments,
 } from '../store.ts';
 import { ROWS_MAX, viewColumns } from '../views.ts';
 import { loadMysqlCodec } from './protocol.ts';
+import { type Baseline, copyMigratedTables, Rewinder, readMigrated } from './rewind.ts';
+import { NAME, quote, type Run } from './schema.ts';
 
 const INSTALLATION = {
   product: 'MariaDB 10.5 or newer',
   folders: ['/usr/sbin', '/usr/libexec'],
   install: 'Debian: apt install mariadb-server; Fedora: dnf install mariadb-server',
 };
-/** The name of the user and of the database. */
-const NAME = 'app';
 const SETTINGS = [
   '--skip-name-resolve',
   '--character-set-server=utf8mb4',
@@ -36,75 +38,48 @@ const SETTINGS = [
   '--innodb-flush-method=nosync',
   '--innodb-file-per-table=0',
   '--debug-no-sync',
+  '--innodb-buffer-pool-load-at-startup=0',
+  '--aria-pagecache-buffer-size=8M',
+  '--key-buffer-size=1M',
   // A thread that waits for asynchronous I/O would look idle.
   '--innodb-use-native-aio=0',
 ];
 
-const COLUMNS = `
-  select c.table_name as tableName, c.column_name as name, c.is_generated = 'NEVER' as isStored,
-    c.extra like '%auto_increment%' as isSerial, c.data_type in ('timestamp', 'datetime', 'time', 'uuid') as isVolatile
-  from information_schema.columns c join information_schema.tables t using (table_name)
-  where c.table_schema = '${NAME}' and t.table_schema = '${NAME}' and t.table_type = 'BASE TABLE'`;
-const REFERENCES = `
-  select concat(table_name, '.', column_name) as source, concat(referenced_table_name, '.', referenced_column_name) as target
-  from information_schema.key_column_usage where table_schema = '${NAME}'`;
-const COUNTERS = `select table_name as name, auto_increment as next from information_schema.tables where table_schema = '${NAME}' and auto_increment > 0`;
-
-type Column = Readonly<Record<'tableName' | 'name', string> & Record<'isStored' | 'isSerial' | 'isVolatile', number>>;
-type Counter = Readonly<{ name: string; next: number }>;
-type Server = Readonly<{ folder: string; port: number; password: string }>;
+const BINLOG = [
+  '--log-bin=binlog',
+  '--binlog-format=ROW',
+  '--binlog-checksum=NONE',
+  '--binlog-annotate-row-events=0',
+  '--log-bin-trust-function-creators',
+];
+/** quorate's own statements are not logged, take no shared locks, and copy values unchanged. */
+const SESSION = `set sql_log_bin = 0, autocommit = 1, foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO';
+  set session transaction isolation level read committed`;
+const GLOBALS = `select variable_name as name, global_value as value, variable_type rlike 'INT|DOUBLE' as isNumber
+  from information_schema.system_variables where global_value_origin = 'SQL'`;
+const GLOBALS_FILE = 'globals.sql';
 
 export async function startMariaDb(context: StoreContext): Promise<Database> {
-  const folder = context.launcher.host.dataFolder('mysql');
-  const [port, password] = [await freePort(), randomBytes(12).toString('hex')];
-  writeFileSync(
-    join(folder, 'init.sql'),
-    `create database ${NAME};\ngrant all on *.* to ${NAME} identified by '${password}' with grant option;\n`,
-  );
-  const common = ['--no-defaults', `--datadir=${folder}/data`, `--tmpdir=${folder}`, ...SETTINGS];
-  const program = (name: string, args: readonly string[]): ReturnType<typeof withArguments> =>
-    withArguments(installedProgram(context, INSTALLATION, [name], folder), [...common, ...args]);
-  await context.launcher.prepare(
-    'mariadb-install-db',
-    program('mariadb-install-db', ['--skip-test-db']),
-    'Check the installation of MariaDB.',
-  );
-  const server = program('mariadbd', [
-    `--port=${port}`,
-    `--bind-address=${LOOPBACK}`,
-    '--socket=socket',
-    '--skip-ssl',
-    `--init-file=${folder}/init.sql`,
-  ]);
-  const client = await startServer(context, 'mysql', server, () =>
-    createConnection({
-      host: LOOPBACK,
-      port,
-      user: NAME,
-      password,
-      multipleStatements: true,
-      dateStrings: true,
-      disableEval: true,
-    }),
-  );
-  client.on('error', () => {});
-  return new MariaDb(context, { folder, port, password }, client);
+  return new MariaDb(context, await freePort());
 }
 
 class MariaDb implements Database {
   readonly name = 'mysql';
   readonly port: number;
+  readonly version: string;
   private readonly context: StoreContext;
-  private readonly server: Server;
-  private readonly client: Connection;
-  private restoreSql = '';
-  private counters: readonly Counter[] = [];
+  private readonly folder: string;
+  private readonly server: DiskServer;
+  private connection: Connection | undefined;
+  private migrated: Baseline | undefined;
+  private loaded: Rewinder | undefined;
 
-  constructor(context: StoreContext, server: Server, client: Connection) {
+  constructor(context: StoreContext, port: number) {
     this.context = context;
-    this.server = server;
-    this.port = server.port;
-    this.client = client;
+    this.port = port;
+    this.folder = context.launcher.host.dataFolder('mysql');
+    this.server = new DiskServer(context, this.name, this.serverProgram('mariadbd'), 'pid');
+    this.version = programVersion(this.server.program);
   }
 
   variables(port: number): Variables {
@@ -125,30 +100,61 @@ class MariaDb implements Database {
     return loadMysqlCodec(async (sql) => (await this.run<{ name: string }>(sql)).map(({ name }) => name));
   }
 
+  async initialize(): Promise<void> {
+    const install = withArguments(this.serverProgram('mariadb-install-db'), ['--skip-test-db']);
+    await this.server.initialize(SETTINGS, () =>
+      this.context.launcher.prepare('mariadb-install-db', install, 'Check the installation of MariaDB.'),
+    );
+    const script = join(this.folder, 'init.sql');
+    writeFileSync(
+      script,
+      `create database ${NAME};\ngrant all on *.* to ${NAME} identified by '${this.server.password}' with grant option;\n`,
+    );
+    // The folder is private to the server's user, who may not be ours.
+    chmodSync(script, 0o644);
+    await this.start([`--init-file=${script}`]);
+  }
+
   loadSchema(path: string): Promise<void> {
-    return this.runClient('mariadb', [NAME], readFileSync(resolve(this.context.launcher.spec.directory, path), 'utf8'));
+    return this.runClient(
+      'mariadb',
+      [NAME],
+      readSchema(resolve(this.context.launcher.spec.directory, path)).toString(),
+    );
+  }
+
+  async dumpText(): Promise<string> {
+    await this.runClient('mariadb-dump', [
+      '--all-databases',
+      '--ignore-database=mysql',
+      '--routines',
+      '--result-file=dump.sql',
+    ]);
+    return join(this.folder, 'dump.sql');
   }
 
   async time(): Promise<number> {
     return Number((await this.run('select unix_timestamp() as seconds'))[0]?.seconds);
   }
 
-  seal(): Promise<void> {
-    return this.runClient('mariadb-dump', [
-      '--routines',
-      '--hex-blob',
-      '--add-drop-database',
-      '--result-file=migrated.sql',
-      '--databases',
-      NAME,
-    ]);
+  async seal(image: string): Promise<void> {
+    await copyMigratedTables(this.run);
+    // SET GLOBAL does not survive a restart.
+    const globals = (await this.run<{ name: string; value: string; isNumber: number }>(GLOBALS)).map(
+      ({ name, value, isNumber }) => `set global ${name} = ${isNumber ? value : this.client.escape(value)};`,
+    );
+    writeFileSync(join(this.server.data, GLOBALS_FILE), globals.join(''));
+    await this.stop('SIGTERM');
+    this.server.save(image);
   }
 
-  async recreate(): Promise<void> {
-    await this.runClient('mariadb', [], readFileSync(join(this.server.folder, 'migrated.sql'), 'utf8'));
-    await this.run(
-      `use ${NAME}; create or replace database quorate; set foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO'`,
-    );
+  async recreate(image: string): Promise<void> {
+    await this.stop('SIGKILL');
+    this.server.load(image);
+    await this.start(BINLOG);
+    await this.run(`${readFileSync(join(image, GLOBALS_FILE), 'utf8')} create database quorate`);
+    this.migrated ??= await readMigrated(this.run);
+    this.loaded = new Rewinder(this.run, join(this.server.data, 'binlog.000001'), this.migrated);
   }
 
   async snapshot(): Promise<void> {
@@ -158,60 +164,32 @@ class MariaDb implements Database {
       );
       await this.run(`create table quorate.${name} (${definitions.join(', ')}) engine = MyISAM`);
     }
-    this.restoreSql = 'do 0;';
-    for (const [index, [table, columns]] of [...(await this.columnsByTable())].entries()) {
-      const names = columns
-        .filter(({ isStored }) => isStored)
-        .map(({ name }) => quote(name))
-        .join(', ');
-      await this.run(`create table quorate.seed_${index} engine = MyISAM as select ${names} from ${quote(table)}`);
-      this.restoreSql += `delete from ${quote(table)}; insert into ${quote(table)} (${names}) select * from quorate.seed_${index};`;
-    }
-    this.counters = await this.run<Counter>(COUNTERS);
+    await this.rewinder.snapshot();
   }
 
-  async restore(): Promise<void> {
-    await this.run(this.restoreSql);
-    const current = await this.run<Counter>(COUNTERS);
-    for (const { name, next } of this.counters)
-      if (current.some((each) => each.name === name && each.next !== next))
-        await this.run(`alter table ${quote(name)} auto_increment = ${next}`);
-  }
-
-  /** Any transaction blocks ALTER TABLE, and MariaDB can neither turn triggers off nor reset a sequence with its table. */
-  async canRestore(hasTransaction: boolean): Promise<boolean> {
-    const obstacles = `select 1 from information_schema.triggers where event_object_schema = '${NAME}'
-      union select 1 from information_schema.tables where table_schema = '${NAME}' and table_type not in ('BASE TABLE', 'VIEW')`;
-    return !hasTransaction && (await this.run(obstacles)).length === 0;
+  /** Any transaction blocks the ALTER TABLE that resets a counter. */
+  async restore(hasTransaction: boolean): Promise<string | undefined> {
+    return hasTransaction ? OBSTACLES.transaction : this.rewinder.restore();
   }
 
   async isLocked(): Promise<boolean> {
-    return (await this.run(`show open tables from ${NAME} where in_use > 0`)).length > 0;
+    return (await this.run('show open tables where in_use > 0')).length > 0;
   }
 
-  async tables(): Promise<Record<string, Table>> {
-    const byTable = await this.columnsByTable();
-    const idOf = ({ tableName, name }: Column): string => `${tableName}.${name}`;
-    const serials = [...byTable.values()]
-      .flat()
-      .filter(({ isSerial }) => isSerial)
-      .map(idOf);
-    const references = await this.run<Record<'source' | 'target', string>>(REFERENCES);
-    const numbered = [
-      ...serials,
-      ...references.filter(({ target }) => serials.includes(target)).map(({ source }) => source),
-    ];
-    const tables: Record<string, Table> = {};
-    for (const [table, columns] of byTable) {
-      const generated = columns
-        .filter((column) => column.isVolatile || numbered.includes(idOf(column)))
-        .map(({ name }) => name);
-      tables[table] = {
-        generated,
-        rows: JSON.parse(JSON.stringify(await this.run(`select * from ${quote(table)}`))) as Row[],
-      };
+  async tables(names?: readonly string[]): Promise<Record<string, Table>> {
+    const tables: [string, Table][] = [];
+    for (const { label, quoted, type, traits } of (await this.rewinder.schema()).values()) {
+      if (type === 'SEQUENCE' || names?.includes(label) === false) continue;
+      tables.push([
+        label,
+        { ...traits, rows: JSON.parse(JSON.stringify(await this.run(`select * from ${quoted}`))) as Row[] },
+      ]);
     }
-    return tables;
+    return Object.fromEntries(tables);
+  }
+
+  changes(): ReturnType<Database['changes']> {
+    return this.rewinder.changes();
   }
 
   async query(sql: string, observations: Observations): Promise<Row[] | string> {
@@ -229,12 +207,53 @@ class MariaDb implements Database {
     );
   }
 
-  private async columnsByTable(): Promise<Map<string, Column[]>> {
-    return groupBy(await this.run<Column>(COLUMNS), ({ tableName }) => tableName);
+  private get client(): Connection {
+    invariant(this.connection !== undefined, 'the server has started');
+    return this.connection;
+  }
+
+  private get rewinder(): Rewinder {
+    invariant(this.loaded !== undefined, 'the server has loaded its image');
+    return this.loaded;
+  }
+
+  private serverProgram(name: string): ReturnType<typeof withArguments> {
+    const { context, folder } = this;
+    return withArguments(installedProgram(context, INSTALLATION, [name], folder), [
+      '--no-defaults',
+      `--datadir=${folder}/data`,
+      `--tmpdir=${folder}`,
+      ...SETTINGS,
+    ]);
+  }
+
+  private async start(args: readonly string[]): Promise<void> {
+    const { port, server } = this;
+    const listen = [`--port=${port}`, `--bind-address=${LOOPBACK}`, '--socket=socket', '--pid-file=pid', '--skip-ssl'];
+    this.connection = await server.start([...listen, ...args], async () => {
+      const login = { host: LOOPBACK, port, user: NAME, password: server.password, database: NAME };
+      const client = await createConnection({
+        ...login,
+        multipleStatements: true,
+        dateStrings: true,
+        disableEval: true,
+      });
+      client.on('error', () => {});
+      // Another server may have taken the port, and must never be changed.
+      if (JSON.stringify((await client.query('select @@datadir'))[0]).includes(basename(this.folder))) return client;
+      client.destroy();
+      throw new Error('the port belongs to another server');
+    });
+    await this.run(SESSION);
+  }
+
+  private stop(signal: NodeJS.Signals): Promise<void> {
+    this.connection?.destroy();
+    return this.server.stop(signal);
   }
 
   private runClient(name: string, args: readonly string[], input = ''): Promise<void> {
-    const { folder, port, password } = this.server;
+    const { folder, port, server } = this;
     const login = [
       '--no-defaults',
       `--host=${LOOPBACK}`,
@@ -244,19 +263,15 @@ class MariaDb implements Database {
       '--default-character-set=utf8mb4',
     ];
     const spec = withArguments(installedProgram(this.context, INSTALLATION, [name], folder), [...login, ...args], {
-      MYSQL_PWD: password,
+      MYSQL_PWD: server.password,
     });
     return this.context.launcher.prepare('The schema', { ...spec, input }, SCHEMA_REMEDY);
   }
 
-  private async run<Result = Row>(sql: string): Promise<Result[]> {
+  private readonly run: Run = async <Result>(sql: string) => {
     const [rows] = await this.context.activity.limit('A query', this.client.query(sql)).catch((error: QueryError) => {
       throw error.fatal ? new Inconclusive(`The private MariaDB server failed: ${error.message}.`) : error;
     });
     return rows as Result[];
-  }
-}
-
-function quote(identifier: string): string {
-  return `\`${identifier.replaceAll('`', '``')}\``;
+  };
 }

@@ -5,7 +5,17 @@ import type { BackendMessage, DataRowMessage } from 'pg-protocol/dist/messages.j
 import { Inconclusive } from '../../../../kernel/testbed.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 
-export interface Credentials {
+/** The defaults that a migration sets must not apply to quorate, nor may its queries cause serialization failures. */
+const SESSION = {
+  default_transaction_isolation: 'read committed',
+  default_transaction_read_only: 'off',
+  synchronous_commit: 'on',
+  statement_timeout: '0',
+  // This setting turns event triggers off.
+  session_replication_role: 'replica',
+};
+
+interface Credentials {
   readonly port: number;
   readonly user: string;
   readonly password: string;
@@ -19,7 +29,7 @@ export class PostgresClient {
 
   static async connect({ port, user, password }: Credentials, database: string): Promise<PostgresClient> {
     const client = new PostgresClient(port, password);
-    await client.send(serialize.startup({ user, database }));
+    await client.send(serialize.startup({ user, database, ...SESSION }));
     return client;
   }
 
@@ -34,6 +44,10 @@ export class PostgresClient {
       if (message.name === 'dataRow') this.values.push(String((message as DataRowMessage).fields[0]));
       if (message.name === 'readyForQuery') this.finish?.();
     });
+  }
+
+  get isOpen(): boolean {
+    return this.socket.writable;
   }
 
   /** Returns the first column of all results. */

@@ -1,103 +1,71 @@
 /** A private PostgreSQL server in a temporary folder. */
-import { execFile } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { DatabaseError } from 'pg-protocol';
-import type { Observations, Row, Table } from '../../../../kernel/testbed.ts';
+import { invariant } from '../../../../kernel/invariant.ts';
+import type { Observations, Row } from '../../../../kernel/testbed.ts';
 import { freePort } from '../../../processes/relay.ts';
-import type { ProcessSpec } from '../../../processes/start-process.ts';
 import type { Variables } from '../../host/launcher.ts';
 import { LOOPBACK } from '../../proxy/link.ts';
 import type { Protocol } from '../../proxy/protocol.ts';
-import { type Database, SCHEMA_REMEDY, type StoreContext, startServer, withArguments } from '../store.ts';
-import { ROWS_MAX, viewColumns } from '../views.ts';
-import { type Credentials, PostgresClient } from './client.ts';
-import { createCluster, postgresProgram, USER } from './cluster.ts';
-import { loadPostgresCodec } from './protocol.ts';
 import {
-  createViews,
-  DESCRIBE_TABLES,
-  LIST_SEQUENCES,
-  literal,
-  OPEN_WRITES,
-  TABLE_LOCKS,
-  type TableDescription,
-} from './sql.ts';
-
-const DATABASE = 'app';
-const SETTINGS = {
-  listen_addresses: LOOPBACK,
-  unix_socket_directories: '',
-  max_connections: 300,
-  shared_buffers: '32MB',
-  // Files in the data folder are removed with it, unlike POSIX shared memory.
-  dynamic_shared_memory_type: 'mmap',
-  fsync: 'off',
-  full_page_writes: 'off',
-  autovacuum: 'off',
-  jit: 'off',
-  checkpoint_timeout: '1d',
-  // The detector runs as soon as a statement blocks, so the statement that closes a cycle is always the victim.
-  deadlock_timeout: '1ms',
-  log_min_messages: 'fatal',
-  timezone: 'UTC',
-};
+  type Database,
+  programVersion,
+  readSchema,
+  SCHEMA_REMEDY,
+  type StoreContext,
+  withArguments,
+} from '../store.ts';
+import { ROWS_MAX, viewColumns } from '../views.ts';
+import { Cluster, DATABASE } from './cluster.ts';
+import { adaptDump } from './dump.ts';
+import { loadPostgresCodec } from './protocol.ts';
+import { Rewinder } from './rewind.ts';
+import {
+  ADMIN,
+  CHECKER,
+  createRoles,
+  dropSuperuser,
+  FORCED_POLICIES,
+  inheritSettings,
+  setPasswords,
+  USER,
+} from './roles.ts';
+import { COPY_PREFIX, createViews, literal, SEEDED_TABLES, setHintBits, TABLE_LOCKS } from './sql.ts';
+import { describeSchema, type Schema, TableReader } from './tables.ts';
 
 export async function startPostgres(context: StoreContext): Promise<Database> {
-  const { folder, password } = await createCluster(context);
-  const initial = { port: await freePort(), user: USER, password };
-  const credentials = { ...initial, password: randomBytes(12).toString('hex') };
-  const program = (name: string): ProcessSpec => postgresProgram(context, name, folder);
-  const settings = Object.entries({ ...SETTINGS, port: credentials.port }).map(([name, value]) => `--${name}=${value}`);
-  const server = withArguments(program('postgres'), ['-D', 'data', ...settings]);
-  const admin = await startServer(context, 'postgres', server, async () => {
-    const client = await PostgresClient.connect(initial, 'postgres');
-    // Another server may have taken the port, and must never be changed.
-    if ((await client.query('show data_directory'))[0]?.includes(basename(folder))) return client;
-    client.close();
-    throw new Error('the port belongs to another server');
-  });
-  releaseSharedMemory(join(folder, 'data'));
-  // Verifying a SCRAM secret would cost each new connection several milliseconds.
-  await admin.query(`set password_encryption = md5; alter user ${USER} password '${credentials.password}'`);
-  await admin.query(`create database ${DATABASE}`);
-  return new Postgres(context, credentials, admin, () => program('psql'));
-}
-
-/** A killed server would leave its System V segment behind. A segment that is marked for removal ends with its last user. */
-function releaseSharedMemory(data: string): void {
-  const id = readFileSync(join(data, 'postmaster.pid'), 'utf8').split('\n')[6]?.trim().split(/\s+/)[1];
-  if (id !== undefined) execFile('ipcrm', ['-m', id], () => {});
+  return new Postgres(context, await freePort());
 }
 
 class Postgres implements Database {
   readonly name = 'postgres';
   readonly port: number;
+  readonly version: string;
   private readonly context: StoreContext;
-  private readonly credentials: Credentials;
-  private readonly admin: PostgresClient;
-  private readonly findPsql: () => ProcessSpec;
-  private client: PostgresClient | undefined;
-  private restoreSql = '';
+  private readonly cluster: Cluster;
+  private migrated: Schema | undefined;
+  private loaded: { readonly rewinder: Rewinder; readonly reader: TableReader } | undefined;
+  private hasRowSecurity = false;
 
-  constructor(context: StoreContext, credentials: Credentials, admin: PostgresClient, findPsql: () => ProcessSpec) {
+  constructor(context: StoreContext, port: number) {
     this.context = context;
-    this.credentials = credentials;
-    this.port = credentials.port;
-    this.admin = admin;
-    this.findPsql = findPsql;
+    this.port = port;
+    this.cluster = new Cluster(context, port);
+    this.version = programVersion(this.cluster.server.program);
   }
 
   variables(port: number): Variables {
-    const { password } = this.credentials;
+    const { password } = this.cluster.server;
+    // A check command, which uses no proxy, must see all rows.
+    const user = this.hasRowSecurity && port === this.port ? CHECKER : USER;
     const location = `${LOOPBACK}:${port}/${DATABASE}`;
     return {
-      DATABASE_URL: `postgresql://${USER}:${password}@${location}`,
-      JDBC_DATABASE_URL: `jdbc:postgresql://${location}?user=${USER}&password=${password}`,
+      DATABASE_URL: `postgresql://${user}:${password}@${location}`,
+      JDBC_DATABASE_URL: `jdbc:postgresql://${location}?user=${user}&password=${password}`,
       PGHOST: LOOPBACK,
       PGPORT: String(port),
-      PGUSER: USER,
+      PGUSER: user,
       PGPASSWORD: password,
       PGDATABASE: DATABASE,
       PGSSLMODE: 'disable',
@@ -105,98 +73,103 @@ class Postgres implements Database {
   }
 
   loadCodec(): Promise<() => Protocol> {
-    return loadPostgresCodec((sql) => this.admin.query(sql));
+    return loadPostgresCodec((sql) => this.cluster.admin(sql));
   }
 
-  /** psql also reads the output of pg_dump, and reports the line of an error. */
-  loadSchema(path: string): Promise<void> {
-    const { launcher } = this.context;
-    const { command, env } = withArguments(
-      this.findPsql(),
-      ['-Xq', '-v', 'ON_ERROR_STOP=1', '-f', path],
-      this.variables(this.port),
-    );
-    return launcher.prepare('The schema', { command, env, directory: launcher.spec.directory }, SCHEMA_REMEDY);
+  async initialize(): Promise<void> {
+    const { cluster } = this;
+    await cluster.initialize();
+    await cluster.start();
+    await cluster.admin(createRoles(cluster.adminPassword(), cluster.server.password));
+    await cluster.admin(`create database ${DATABASE} owner ${USER}`);
+  }
+
+  async loadSchema(path: string): Promise<void> {
+    const { host, spec } = this.context.launcher;
+    const copy = join(host.folder('schema'), basename(path));
+    let text = readSchema(resolve(spec.directory, path)).toString('latin1');
+    // The custom, directory and tar formats of pg_dump.
+    if (/^(?:PGDMP|toc\.dat\0)/.test(text)) {
+      await this.runClient('pg_restore', ['-f', copy, '--', basename(path) === 'toc.dat' ? dirname(path) : path]);
+      text = readFileSync(copy, 'latin1');
+    }
+    const adapted = adaptDump(text) ?? (path.endsWith('.gz') ? text : undefined);
+    if (adapted !== undefined) writeFileSync(copy, adapted, 'latin1');
+    await this.runClient('psql', [
+      '-Xq',
+      '-o',
+      '/dev/null',
+      '-v',
+      'ON_ERROR_STOP=1',
+      '-f',
+      adapted === undefined ? path : copy,
+    ]);
+  }
+
+  async dumpText(): Promise<string> {
+    const path = join(this.context.launcher.host.folder('dump'), 'dump.sql');
+    await this.runClient('pg_dumpall', ['--no-sync', '-f', path]);
+    return path;
   }
 
   async time(): Promise<number> {
-    return Number(await this.admin.query('select extract(epoch from now())'));
+    return Number(await this.cluster.admin('select extract(epoch from now())'));
   }
 
-  async seal(): Promise<void> {
-    await this.admin.query(`alter database ${DATABASE} rename to migrated`);
+  async seal(image: string): Promise<void> {
+    const { cluster } = this;
+    await cluster.admin(`${setPasswords(cluster.server.password)}; ${inheritSettings(ADMIN)}`);
+    for (const { name, oid } of await cluster.databases()) {
+      if ((await cluster.query(name, `${setHintBits('true')}; ${SEEDED_TABLES}`)).length === 0) continue;
+      const copy = COPY_PREFIX + oid;
+      await cluster.copyDatabase(name, copy);
+      // Lists of databases usually omit templates. A copy does not inherit the settings of ALTER DATABASE.
+      await cluster.admin(`alter database ${copy} is_template true; insert into pg_db_role_setting
+        select oid, setrole, setconfig from pg_db_role_setting, pg_database where setdatabase = ${oid} and datname = '${copy}'`);
+    }
+    await cluster.stop('fast');
+    cluster.server.save(image);
   }
 
-  async recreate(): Promise<void> {
-    this.client?.close();
-    this.client = undefined;
-    // A drop sleeps for 100 ms if a backend has not yet exited.
-    this.context.activity.notify(this.name);
-    await this.context.activity.idle();
-    await this.admin.query(`drop database if exists ${DATABASE} with (force)`);
-    await this.admin.query(`create database ${DATABASE} template migrated`);
-    // A copy does not inherit the settings that a migration made with ALTER DATABASE.
-    const oid = (name: string): string => `(select oid from pg_database where datname = '${name}')`;
-    await this.admin.query(
-      `insert into pg_db_role_setting select ${oid(DATABASE)}, setrole, setconfig from pg_db_role_setting where setdatabase = ${oid('migrated')}`,
-    );
+  async recreate(image: string): Promise<void> {
+    const { cluster } = this;
+    await cluster.stop('immediate');
+    cluster.server.load(image);
+    await cluster.start();
+    this.hasRowSecurity = false;
+    this.migrated ??= await describeSchema(cluster, true);
+    const rewinder = await Rewinder.open(cluster, image);
+    this.loaded = { rewinder, reader: new TableReader(cluster, rewinder, this.migrated) };
   }
 
-  /** DELETE and INSERT are much faster than TRUNCATE or a new database, and the application keeps its connections. */
+  /** The application is a superuser until here, because its startup and the setup may migrate and seed too. */
   async snapshot(): Promise<void> {
-    const tables = await this.describeTables();
-    const isSeeded = await this.run(tables.map(({ name }) => `select exists (select from only ${name});`).join(''));
-    const seeded = tables.filter((_, index) => isSeeded[index] === 't');
-    await this.run(
-      createViews(viewColumns(this.context.launcher.spec)) +
-        seeded
-          .map(
-            ({ name, columns }, index) => `create table quorate.seed_${index} as select ${columns} from only ${name};`,
-          )
-          .join(''),
-    );
-    const sequences = (await this.run(LIST_SEQUENCES)).map(
-      (name) => `select format('select setval(%L, %s, %L)', ${literal(name)}, last_value, is_called) from ${name};`,
-    );
-    this.restoreSql = [
-      // This setting turns triggers and foreign keys off.
-      'set local session_replication_role = replica',
-      ...tables.map(({ name }) => `delete from only ${name}`),
-      ...seeded.map(
-        ({ name, columns }, index) =>
-          `insert into ${name} (${columns}) overriding system value table quorate.seed_${index}`,
-      ),
-      ...(await this.run(sequences.join(''))),
-    ].join(';');
+    const { cluster } = this;
+    await this.run(createViews(viewColumns(this.context.launcher.spec)));
+    for (const { name } of await cluster.databases())
+      this.hasRowSecurity ||= (await cluster.query(name, FORCED_POLICIES)).length > 0;
+    if (this.hasRowSecurity) await cluster.admin(dropSuperuser(cluster.server.password));
+    await this.running.rewinder.snapshot();
   }
 
-  async restore(): Promise<void> {
-    await this.run(this.restoreSql);
+  restore(): Promise<string | undefined> {
+    return this.running.rewinder.restore();
   }
 
   async checkTimeouts({ backend }: Protocol): Promise<void> {
     if (backend !== undefined) this.context.activity.signal(backend, 'SIGALRM');
   }
 
-  async canRestore(hasTransaction: boolean): Promise<boolean> {
-    return !hasTransaction || (await this.run(OPEN_WRITES)).length === 0;
-  }
-
   async isLocked(): Promise<boolean> {
     return (await this.run(TABLE_LOCKS)).length > 0;
   }
 
-  async tables(): Promise<Record<string, Table>> {
-    const tables = await this.describeTables();
-    const rows = await this.run(
-      tables.map(({ name }) => `select coalesce(json_agg(t.*), '[]') from only ${name} t;`).join(''),
-    );
-    return Object.fromEntries(
-      tables.map(({ name, generated }, index) => [
-        name.replaceAll('"', ''),
-        { generated, rows: JSON.parse(rows[index] ?? '[]') as Row[] },
-      ]),
-    );
+  tables(names?: readonly string[]): ReturnType<Database['tables']> {
+    return this.running.reader.tables(names);
+  }
+
+  changes(): ReturnType<Database['changes']> {
+    return this.running.reader.changes();
   }
 
   async query(sql: string, observations: Observations): Promise<Row[] | string> {
@@ -214,13 +187,20 @@ class Postgres implements Database {
     }
   }
 
-  private async describeTables(): Promise<TableDescription[]> {
-    return (await this.run(DESCRIBE_TABLES)).map((row) => JSON.parse(row) as TableDescription);
+  private get running(): NonNullable<Postgres['loaded']> {
+    invariant(this.loaded !== undefined, 'the server has loaded its image');
+    return this.loaded;
   }
 
-  private async run(sql: string): Promise<string[]> {
-    this.client ??= await PostgresClient.connect(this.credentials, DATABASE);
-    return this.context.activity.limit('A query', this.client.query(sql));
+  /** The client runs as the caller, who can read the project. */
+  private runClient(name: string, args: readonly string[]): Promise<void> {
+    const { launcher } = this.context;
+    const { command, env } = withArguments(this.cluster.program(name), args, this.variables(this.port));
+    return launcher.prepare('The schema', { command, env, directory: launcher.spec.directory }, SCHEMA_REMEDY);
+  }
+
+  private run(sql: string): Promise<string[]> {
+    return this.cluster.query(DATABASE, sql);
   }
 }
 

@@ -1,0 +1,154 @@
+/** Checks the reset and the fates for every store of the catalog. The oracle is what a real client reads. */
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { Fate, Reply, Row, Testbed } from '../../../kernel/testbed.ts';
+import { STORE_NAMES, STORES, type StoreName } from './catalog.ts';
+import { CONTRACTS } from './testdata/contracts.ts';
+import { CLIENTS, type Client, directUrl, proxiedUrl, StoreProject } from './testdata/store-project.ts';
+
+const FATES: readonly (readonly [Fate, hasEffect: boolean, isAcknowledged: boolean])[] = [
+  ['deliver', true, true],
+  ['lose-request', false, false],
+  ['lose-response', true, false],
+  ['error', false, false],
+];
+
+let store: StoreName;
+let testbed: Testbed;
+let urls: { readonly direct: string; readonly proxied: string };
+/** Stays connected across each `restore`, as an application does. */
+let client: Client;
+let migrated: Awaited<ReturnType<Testbed['tables']>>;
+let initial: string;
+
+describe.each(STORE_NAMES)('%s', (name) => {
+  const { schema, writes, restorable, unrestorable } = CONTRACTS[name];
+  beforeAll(async () => {
+    const project = new StoreProject();
+    store = name;
+    testbed = await project.open(name, schema);
+    urls = { direct: await directUrl(testbed, name), proxied: await proxiedUrl(testbed, name) };
+    migrated = await testbed.tables();
+    await deploy();
+    initial = await observe();
+    return () => project.close();
+  });
+  afterAll(() => client.close());
+
+  test.each([...writes, ...restorable])('restore undoes %s', async (change) => {
+    const first = await apply(change);
+    await expectChangesToMatchTables();
+    await expectRestore();
+    expect(await apply(change)).toBe(first);
+    await expectRestore();
+  });
+
+  test.each(writes.flatMap((write) => FATES.map((fate) => [write, ...fate] as const)))(
+    '%s with the fate %s',
+    async (write, fate, hasEffect, isAcknowledged) => {
+      const { outcome } = await hold(write);
+      expect(await observe()).toBe(initial);
+      const reply = await release(fate);
+      expect(await outcome).toBe(isAcknowledged);
+      expect((await observe()) !== initial).toBe(hasEffect);
+      if (hasEffect) expect(reply).toMatchObject({ hasEffect: true, isTransient: false, isError: false });
+      if (fate === 'error') expect(reply).toMatchObject({ hasEffect: false, isError: true });
+      await expectRestore();
+    },
+  );
+
+  test.runIf(STORES[name].isSql)('a deferred commit takes effect in a second step', async () => {
+    const { outcome } = await hold(writes[1]!);
+    expect(await release('defer-commit')).toMatchObject({ isTransient: true });
+    expect(await observe()).toBe(initial);
+    await release('deliver');
+    expect(await outcome).toBe(true);
+    expect(await observe()).not.toBe(initial);
+    await expectRestore();
+  });
+
+  test('eviction drops exactly the entries that expire', async () => {
+    const before = await testbed.views();
+    expect([await testbed.evict(name), await testbed.evict(name)]).toEqual([STORES[name].canEvict, false]);
+    for (const [view, { entry }] of Object.entries(STORES[name].views))
+      expect((await testbed.views())[view]).toEqual(before[view]?.filter((row) => row[entry.ttl] === null));
+    await expectRestore();
+  });
+
+  test.each(unrestorable)('only recreate undoes %s', async (change) => {
+    await apply(change);
+    if (!change.includes('sql_log_bin')) await expectChangesToMatchTables();
+    expect(await testbed.restore()).toBe(false);
+    expect(testbed.restoreObstacle()).not.toMatch(/^a reset failed/);
+    client.close();
+    await testbed.recreate();
+    await deploy();
+    expect(await observe()).toBe(initial);
+  });
+});
+
+async function deploy(): Promise<void> {
+  client = await CLIENTS[store](urls.direct);
+  await run(CONTRACTS[store].setup);
+  await testbed.snapshot();
+}
+
+function run(command: string): Promise<unknown> {
+  return client.run(command.replace('$URL', urls.direct));
+}
+
+async function observe(): Promise<string> {
+  const results: unknown[] = [];
+  for (const read of CONTRACTS[store].reads) results.push(await run(read).catch(String));
+  return JSON.stringify(results, null, 1);
+}
+
+async function apply(change: string): Promise<string> {
+  await run(change);
+  const state = await observe();
+  expect(state !== initial, 'the reads observe the change').toBe(true);
+  return state;
+}
+
+async function expectRestore(): Promise<void> {
+  expect((await testbed.restore()) || testbed.restoreObstacle()).toBe(true);
+  expect(await observe()).toBe(initial);
+}
+
+/** The migrated and the added rows together are the current and the removed ones. */
+async function expectChangesToMatchTables(): Promise<void> {
+  const [changes, current] = [await testbed.changes(), await testbed.tables()];
+  const sorted = (a: readonly Row[] = [], b: readonly Row[] = []): string[] =>
+    [...a, ...b].map((row) => JSON.stringify(row)).sort();
+  // The changes of this partitioned table are listed under its partition.
+  for (const table of Object.keys({ ...migrated, ...current }).filter((name) => name !== 'logs'))
+    expect(sorted(migrated[table]?.rows, changes[table]?.rows), table).toEqual(
+      sorted(current[table]?.rows, changes[table]?.removed),
+    );
+}
+
+/** Sends a command through the proxy. The outcome says whether the client saw it succeed. */
+async function hold(command: string): Promise<{ readonly outcome: Promise<boolean> }> {
+  const actor = await CLIENTS[store](urls.proxied);
+  onTestFinished(() => actor.close());
+  let isDone = false;
+  const outcome = actor
+    .run(command)
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => {
+      isDone = true;
+    });
+  const isInTransit = (): boolean => !isDone && testbed.held().length === 0;
+  while (isInTransit()) await testbed.settle();
+  expect(testbed.held()).toHaveLength(1);
+  return { outcome };
+}
+
+async function release(fate: Fate): Promise<Reply | undefined> {
+  const replies: Reply[] = [];
+  testbed.held()[0]?.release(fate, (reply) => replies.push(reply));
+  await testbed.settle();
+  return replies[0];
+}

@@ -1,0 +1,80 @@
+/** Records the files that a migration command used, as a build system does, so that a later run can tell if any changed. */
+import { readdirSync, statSync } from 'node:fs';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import type { ProcessSpec } from '../../processes/start-process.ts';
+import { classifyFile } from '../host/isolation/paths.ts';
+
+/** Python examines the source of each compiled file, and npm lists its logs only to delete old ones. */
+const IRRELEVANT = /^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)|\/(?:__pycache__|_logs)(?:\/|$)/;
+const LOG = /\.log$/;
+
+/** A signature for each path. For a folder, it covers its existence; with `/`, its list; and with `/.`, its times. */
+export type Inputs = readonly (readonly [path: string, signature: string])[];
+
+export class FileTrace {
+  /** The signatures at the first access. */
+  private readonly seen = new Map<string, string>();
+  private readonly written = new Set<string>();
+
+  /** The trace lacks the search for programs, so any change to a folder of PATH counts. */
+  constructor({ command: [program = ''], directory, env }: ProcessSpec) {
+    const folders = (env.PATH ?? '').split(delimiter).map((folder) => `${resolve(directory, folder)}/.`);
+    for (const path of [resolve(directory, program), ...folders]) this.seen.set(path, signatureOf(path));
+  }
+
+  readonly onFile = (path: string, isWrite: boolean, isOpen: boolean): void => {
+    if (isWrite) this.written.add(path);
+    if (IRRELEVANT.test(path)) return;
+    if (!this.seen.has(path)) this.seen.set(path, signatureOf(path));
+    if (isOpen && this.seen.get(path) === 'folder' && !this.seen.has(`${path}/`))
+      this.seen.set(`${path}/`, signatureOf(`${path}/`));
+  };
+
+  /**
+   * The files that the migration wrote count as inputs too, since a run that skips it needs them unchanged. Returns
+   * undefined if an input changed meanwhile, or if an output belongs to one testbed.
+   */
+  finish(
+    project: string,
+    temporaryFolder: string,
+  ): { readonly inputs: Inputs; readonly outputs: readonly string[] } | undefined {
+    const writtenFolders = new Set([...this.written].map((path) => `${dirname(path)}/`));
+    const [inputs, outputs]: [[string, string][], string[]] = [[], []];
+    for (const [path, first] of this.seen) {
+      const [last, isWritten] = [signatureOf(path), this.written.has(path)];
+      const isTemporary = path.startsWith(dirname(temporaryFolder));
+      if (isWritten && LOG.test(path)) continue;
+      if (isWritten && last.startsWith('file')) {
+        // A write to an existing file that left it unchanged went to the testbed's private copy.
+        if ((isTemporary || first === last) && classifyFile(path, project) !== 'disposable') return undefined;
+        if (!isTemporary) outputs.push(path);
+      }
+      if (isTemporary) continue;
+      if (first !== last && !isWritten && !writtenFolders.has(path)) return undefined;
+      inputs.push([path, last]);
+    }
+    return { inputs, outputs };
+  }
+}
+
+export function areUnchanged(inputs: Inputs): boolean {
+  return inputs.every(([path, signature]) => signatureOf(path) === signature);
+}
+
+/** The status change time reveals an edit that preserves the size and the modification time. */
+function signatureOf(path: string): string {
+  try {
+    if (path.endsWith('/'))
+      return readdirSync(path)
+        .filter((name) => !IRRELEVANT.test(join(path, name)))
+        .sort()
+        .join('/');
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (stats === undefined) return 'missing';
+    return stats.isDirectory() && !path.endsWith('/.')
+      ? 'folder'
+      : `file ${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`;
+  } catch (error) {
+    return String((error as NodeJS.ErrnoException).code);
+  }
+}

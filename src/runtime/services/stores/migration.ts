@@ -1,0 +1,105 @@
+/** Runs the migration of a test, and decides whether other testbeds and later runs may reuse its result. */
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import { canonicalJson } from '../../../kernel/canonical-json.ts';
+import type { StoreSpec } from '../../../kernel/testbed.ts';
+import { programEnvironment } from '../../processes/program-environment.ts';
+import type { Launcher, Variables } from '../host/launcher.ts';
+import { FileTrace, type Inputs } from './migration-inputs.ts';
+import { type Database, readSchema, type Store } from './store.ts';
+
+/** Raise it when the content of an image changes. */
+const IMAGE_FORMAT = 1;
+/** The shell changes these by itself. */
+const SHELL_VARIABLES = ['_', 'SHLVL', 'PWD', 'OLDPWD'];
+/** The commands with which a schema file reads other files, variables or the output of programs. */
+const OUTSIDE_INPUT =
+  /\\(?:i|ir|include\w*|copy|getenv|cd)\s|\\!|\\\. +\S|\\set .*`|:['"]?PORT\b|(?:^|;)\s*(?:source|system) +\S*[./]|\b(?:infile|load_file|lo_import|pg_read_\w*file)\b|\bcopy\b[^;]{0,2000}\bfrom\s+(?:program\b|E?')/im;
+const REMEDY = 'It must set up the empty database at DATABASE_URL, without TLS; env maps other variable names.';
+
+export function schemaOf({ spec }: Launcher): StoreSpec['schema'] {
+  return Object.values(spec.stores).find(({ isSql }) => isSql)?.schema;
+}
+
+/** Hashes what a migration depends on, apart from the files that a command uses. Undefined if that is unknown. */
+export function migrationKey(launcher: Launcher, stores: readonly Store[]): string | undefined {
+  if (process.env.QUORATE_MIGRATION_CACHE === 'off') return undefined;
+  const { directory, env, actors, stubs, isolation } = launcher.spec;
+  const schema = schemaOf(launcher);
+  const hash = createHash('sha256').update(canonicalJson([IMAGE_FORMAT, stores.map(({ version }) => version)]));
+  if (schema !== undefined && 'file' in schema) {
+    const bytes = readSchema(resolve(directory, schema.file));
+    if (schema.file.endsWith('toc.dat') || OUTSIDE_INPUT.test(bytes.toString('latin1'))) return undefined;
+    hash.update(directory).update(bytes);
+  } else if (schema !== undefined) {
+    const hasExternalServers = [isolation?.ports, isolation?.hosts, isolation?.sockets].some((list) => list?.length);
+    if (!launcher.isolation.isOn || hasExternalServers) return undefined;
+    const inherited = Object.entries(programEnvironment(process.env)).filter(
+      ([name]) => !SHELL_VARIABLES.includes(name),
+    );
+    hash.update(
+      canonicalJson([
+        directory,
+        schema.command,
+        env,
+        Object.fromEntries(inherited),
+        actors[0] ?? '',
+        Object.keys(stubs),
+        isolation ?? null,
+      ]),
+    );
+  }
+  return hash.digest('hex').slice(0, 32);
+}
+
+interface Migration {
+  readonly launcher: Launcher;
+  readonly stores: readonly Store[];
+  readonly database: Database | undefined;
+  readonly variables: Variables;
+}
+
+/** Returns the files on which the result depends, or undefined if the result cannot be reused. */
+export async function migrate(
+  { launcher, stores, database, variables }: Migration,
+  isTraced: boolean,
+): Promise<Inputs | undefined> {
+  const schema = schemaOf(launcher);
+  if (schema === undefined || 'file' in schema) {
+    if (schema !== undefined) await database?.loadSchema(schema.file);
+    return launcher.isolation.recorded().length > 0 ? undefined : [];
+  }
+  const spec = launcher.userProcess(schema.command, variables);
+  const trace = new FileTrace(spec);
+  await launcher.prepare('The migration', isTraced ? { ...spec, onFile: trace.onFile } : spec, REMEDY);
+  if (!isTraced || launcher.isolation.recorded().length > 0) return undefined;
+  const files = trace.finish(spec.directory, spec.env.TMPDIR ?? '');
+  if (files === undefined) return undefined;
+  const ports = Object.values(variables)
+    .flatMap((value) => /(?:^|:)(\d{4,5})(?:\/|$)/.exec(value)?.[1] ?? [])
+    .map(Number);
+  const dumps = await Promise.all(stores.map((store) => store.dumpText().catch(() => undefined)));
+  for (const path of [...dumps, ...files.outputs])
+    if (path === undefined || (await mentionsTestbed(path, ports, spec.env.TMPDIR ?? ''))) return undefined;
+  return files.inputs;
+}
+
+/** Serial numbers run through the ports too, so a port counts only if it is more frequent than a number next to it. */
+async function mentionsTestbed(path: string, ports: readonly number[], temporaryFolder: string): Promise<boolean> {
+  const pattern = new RegExp(
+    `(?<!\\d)(?:${ports.flatMap((port) => [port - 1, port, port + 1]).join('|')})(?!\\d)`,
+    'g',
+  );
+  const counts = new Map<number, number>();
+  const countOf = (number: number): number => counts.get(number) ?? 0;
+  let hasFolder = false;
+  for await (const line of createInterface({ input: createReadStream(path) })) {
+    hasFolder ||= line.includes(temporaryFolder);
+    // Random digits also occur in UUIDs, hashes and fractions of a second.
+    for (const [number] of line.replaceAll(/[\da-f-]{32,}|:\d\d\.\d+/g, '').matchAll(pattern))
+      counts.set(Number(number), countOf(Number(number)) + 1);
+  }
+  return hasFolder || ports.some((port) => countOf(port) > Math.min(countOf(port - 1), countOf(port + 1)));
+}

@@ -1,0 +1,218 @@
+/**
+ * Returns a running cluster to a snapshot as pg_rewind does: the write-ahead log names the changed pages, which are
+ * copied back. The cost follows the changes, no trigger fires, and rows keep their physical order.
+ *
+ * The server still has the newer pages in its buffers. A restored file therefore gets a new number in pg_class, as after
+ * VACUUM FULL, which makes every session reopen it. Sessions also cache the catalogs, so those are never rewound.
+ */
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { groupBy } from '../../../../kernel/group-by.ts';
+import { isUnchangedCopy } from '../data-folder.ts';
+import { isVerificationDue, OBSTACLES } from '../store.ts';
+import type { Cluster } from './cluster.ts';
+import {
+  copyRelation,
+  emptyRelation,
+  hasSameBytes,
+  isWrittenSinceSaved,
+  markAsSaved,
+  patchRelation,
+} from './relation-files.ts';
+import {
+  ADVISORY_LOCKS,
+  FLUSH_WAL,
+  LIST_RELATIONS,
+  LOCKED_RELATIONS,
+  OPEN_WRITES,
+  setHintBits,
+  WAL_POSITION,
+} from './sql.ts';
+import { readWal } from './wal.ts';
+
+/** Far above the numbers that the server assigns. */
+const FIRST_FILE_NUMBER = 3_000_000_000;
+const ALWAYS_VERIFIED_BYTES = 262_144;
+
+interface Relation {
+  readonly database: string;
+  readonly oid: string;
+  readonly isUnlogged: boolean;
+  /** The file at the time of the snapshot, relative to the data folder. */
+  readonly file: string;
+  /** The absolute path of its content at that time. */
+  readonly saved: string;
+}
+
+/** The changed blocks by file. Undefined if a part of the log was unavailable. */
+type Blocks = Map<string, Set<number>> | undefined;
+
+export class Rewinder {
+  /** Whether a catalog may have changed since the snapshot. True before it. */
+  hasCatalogChanges = true;
+  private readonly cluster: Cluster;
+  private readonly data: string;
+  private readonly image: string;
+  /** The relations of the snapshot, by their current file. */
+  private readonly relations = new Map<string, Relation>();
+  private position = 0;
+  private beforeSnapshot: Blocks = new Map();
+  private recent: Blocks = new Map();
+  private permanentObstacle: string | undefined;
+  private advisoryLocks = '';
+  private settings = '';
+  private nextFileNumber = FIRST_FILE_NUMBER;
+  private restores = 0;
+
+  /** The cluster has just started from `image`. */
+  static async open(cluster: Cluster, image: string): Promise<Rewinder> {
+    const rewinder = new Rewinder(cluster, image);
+    await rewinder.skipLog();
+    return rewinder;
+  }
+
+  private constructor(cluster: Cluster, image: string) {
+    this.cluster = cluster;
+    this.data = cluster.server.data;
+    this.image = image;
+  }
+
+  async snapshot(): Promise<void> {
+    const { cluster, data } = this;
+    if ((await cluster.admin(OPEN_WRITES)).length > 0) {
+      this.permanentObstacle = OBSTACLES.transaction;
+      return;
+    }
+    await this.readLog();
+    const relations = await this.prepareRelations();
+    await this.readLog();
+    await cluster.checkpoint(relations.some(({ isUnlogged }) => isUnlogged));
+    mkdirSync(join(data, 'snapshot'));
+    for (const [index, relation] of relations.entries()) {
+      const path = join(data, relation.file);
+      const isChanged = !isUnchangedCopy(path);
+      const saved = isChanged ? join(data, 'snapshot', String(index)) : join(this.image, relation.file);
+      if (isChanged) {
+        copyRelation(path, saved, undefined);
+        markAsSaved(path);
+      }
+      this.relations.set(relation.file, { ...relation, saved });
+    }
+    this.advisoryLocks = String(await cluster.admin(ADVISORY_LOCKS));
+    this.settings = this.readSettings();
+    this.beforeSnapshot = this.recent;
+    this.hasCatalogChanges = false;
+    await this.skipLog();
+  }
+
+  /** Returns the obstacle if the cluster must be recreated. */
+  async restore(): Promise<string | undefined> {
+    const { cluster, data } = this;
+    const obstacle = this.permanentObstacle ?? (await this.findObstacle());
+    if (obstacle !== undefined) return obstacle;
+    await cluster.checkpoint(false);
+    // The modification time reveals a write that is missing from the log, and the verification then fails.
+    const changed = [...this.relations].filter(
+      ([current, { file, isUnlogged }]) =>
+        isUnlogged || this.recent?.has(file) || isWrittenSinceSaved(`${data}/${current}`),
+    );
+    // A session that holds a lock does not notice the new file.
+    const locked = await cluster.admin(LOCKED_RELATIONS);
+    if (changed.some(([, { oid }]) => locked.includes(oid))) return OBSTACLES.transaction;
+    if (changed.some(([current]) => existsSync(`${data}/${current}.1`))) return 'a changed table is larger than 1 GB';
+    this.restores += 1;
+    for (const [database, relations] of groupBy(changed, ([, relation]) => relation.database)) {
+      const updates: string[] = [];
+      for (const [current, relation] of relations) {
+        const number = this.nextFileNumber++;
+        if (!this.restoreRelation(relation, current, `${dirname(current)}/${number}`)) return OBSTACLES.mismatch;
+        updates.push(`update pg_class set relfilenode = ${number} where oid = ${relation.oid};`);
+      }
+      await cluster.query(database, updates.join(''));
+    }
+    await this.skipLog();
+    return undefined;
+  }
+
+  /** Updates `hasCatalogChanges` and `changedBlocks`. */
+  async readLog(): Promise<void> {
+    const end = Number(await this.cluster.admin(FLUSH_WAL));
+    const isComplete = readWal(this.data, this.position, end, ({ file, block, writesRow }) => {
+      if (writesRow && !this.relations.has(file)) this.hasCatalogChanges = true;
+      const original = this.originalFile(file);
+      const blocks = this.recent?.get(original) ?? new Set();
+      this.recent?.set(original, block === undefined ? blocks : blocks.add(block));
+    });
+    this.position = end;
+    if (isComplete) return;
+    this.recent = undefined;
+    this.hasCatalogChanges = true;
+  }
+
+  /** The name that a file had before any `restore`. */
+  originalFile(current: string): string {
+    return this.relations.get(current)?.file ?? current;
+  }
+
+  /** The blocks of an original file that may differ from the migrated state. Undefined if any may. */
+  changedBlocks(file: string): number[] | undefined {
+    const { beforeSnapshot, recent } = this;
+    return beforeSnapshot && recent && [...new Set([...(beforeSnapshot.get(file) ?? []), ...(recent.get(file) ?? [])])];
+  }
+
+  private async prepareRelations(): Promise<Omit<Relation, 'saved'>[]> {
+    const all: Omit<Relation, 'saved'>[] = [];
+    for (const { name: database } of await this.cluster.databases()) {
+      const relations = await this.cluster.queryJson<Omit<Relation, 'saved'>>(database, LIST_RELATIONS);
+      const oids = relations.filter(({ file }) => this.recent?.has(file) ?? true).map(({ oid }) => oid);
+      const isWritten = `oid = any ('{${oids.join(',')}}')`;
+      // The update makes sessions forget the page of their last insert, as they do after each restore.
+      if (oids.length > 0)
+        await this.cluster.query(
+          database,
+          `${setHintBits(isWritten)}; update pg_class set relfilenode = relfilenode where ${isWritten}`,
+        );
+      all.push(...relations);
+    }
+    return all;
+  }
+
+  private async findObstacle(): Promise<string | undefined> {
+    if ((await this.cluster.admin(OPEN_WRITES)).length > 0) return OBSTACLES.transaction;
+    await this.readLog();
+    if (this.recent === undefined) return 'a schedule wrote more than the write-ahead log keeps';
+    if (this.hasCatalogChanges)
+      return 'a schedule changed the system catalogs, as DDL, TRUNCATE, REFRESH, temporary tables and large objects do';
+    if (this.readSettings() !== this.settings) return OBSTACLES.settings;
+    return String(await this.cluster.admin(ADVISORY_LOCKS)) === this.advisoryLocks
+      ? undefined
+      : 'a schedule ended with other advisory locks than it began with';
+  }
+
+  /** Returns false if the result differs from the snapshot. */
+  private restoreRelation(relation: Relation, current: string, next: string): boolean {
+    const { saved, file, isUnlogged } = relation;
+    const [from, to, owner] = [join(this.data, current), join(this.data, next), this.cluster.server.program.id];
+    const blocks = this.recent?.get(file);
+    const { size } = statSync(saved);
+    const isDoubtful = blocks === undefined || statSync(from).size < size;
+    if (isUnlogged) {
+      copyRelation(saved, to, owner);
+      emptyRelation(from);
+    } else patchRelation(saved, from, to, blocks ?? [], owner);
+    markAsSaved(to);
+    this.relations.delete(current);
+    this.relations.set(next, relation);
+    const isVerified = isDoubtful || size <= ALWAYS_VERIFIED_BYTES || isVerificationDue(this.restores);
+    return !isVerified || hasSameBytes(saved, to);
+  }
+
+  private async skipLog(): Promise<void> {
+    this.position = Number(await this.cluster.admin(WAL_POSITION));
+    this.recent = new Map();
+  }
+
+  private readSettings(): string {
+    return readFileSync(join(this.data, 'postgresql.auto.conf'), 'utf8');
+  }
+}

@@ -1,0 +1,93 @@
+/** Reads the application's tables, or their changes since the migration. Only changed pages are read for the latter. */
+import type { Row, Table, TableChanges } from '../../../../kernel/testbed.ts';
+import { rowDifference } from '../row-difference.ts';
+import { type Cluster, DATABASE } from './cluster.ts';
+import type { Rewinder } from './rewind.ts';
+import { COPY_PREFIX, DESCRIBE_TABLES, type TableDescription } from './sql.ts';
+
+const ROWS_PER_PAGE_MAX = 291;
+
+type Located = TableDescription & { readonly database: string };
+/** By the name that checks and reports use. */
+export type Schema = ReadonlyMap<string, Located>;
+
+/** Describes the tables of all databases, or of their migrated copies. */
+export async function describeSchema(cluster: Cluster, ofCopies: boolean): Promise<Schema> {
+  const schema = new Map<string, Located>();
+  for (const { name, oid, hasCopy } of await cluster.databases()) {
+    if (ofCopies && !hasCopy) continue;
+    const database = ofCopies ? COPY_PREFIX + oid : name;
+    for (const table of await cluster.queryJson<TableDescription>(database, DESCRIBE_TABLES)) {
+      const label = `${name === DATABASE ? '' : `${name}.`}${table.name.replaceAll('"', '')}`;
+      schema.set(label, { ...table, database, file: `base/${oid}/${table.file}` });
+    }
+  }
+  return schema;
+}
+
+export class TableReader {
+  private readonly cluster: Cluster;
+  private readonly rewinder: Rewinder;
+  private readonly migrated: Schema;
+  private described: Schema | undefined;
+
+  constructor(cluster: Cluster, rewinder: Rewinder, migrated: Schema) {
+    this.cluster = cluster;
+    this.rewinder = rewinder;
+    this.migrated = migrated;
+  }
+
+  async tables(names?: readonly string[]): Promise<Record<string, Table>> {
+    const tables: [string, Table][] = [];
+    for (const [label, { database, name, isPartitioned, traits }] of await this.schema()) {
+      if (names?.includes(label) === false) continue;
+      const rows = await this.cluster.queryJson<Row>(
+        database,
+        `select to_json(t.*) from ${isPartitioned ? '' : 'only'} ${name} t`,
+      );
+      tables.push([label, { ...traits, rows }]);
+    }
+    return Object.fromEntries(tables);
+  }
+
+  /** The changes of a partitioned table are listed under its partitions. */
+  async changes(): Promise<Record<string, TableChanges>> {
+    const current = await this.schema();
+    const tables: [string, TableChanges][] = [];
+    for (const [label, { traits, file, isUnlogged }] of new Map([...this.migrated, ...current])) {
+      const [before, after] = [this.migrated.get(label), current.get(label)];
+      const isTracked = after !== undefined && !isUnlogged && (before?.file ?? file) === file;
+      const blocks = isTracked ? this.rewinder.changedBlocks(file) : undefined;
+      const [old, now] = [await this.readVersions(before, blocks), await this.readVersions(after, blocks)];
+      for (const version of old.keys()) if (now.delete(version)) old.delete(version);
+      tables.push([label, { ...traits, ...rowDifference([...old.values()], [...now.values()]) }]);
+    }
+    return Object.fromEntries(tables);
+  }
+
+  private async schema(): Promise<Schema> {
+    const { rewinder } = this;
+    await rewinder.readLog();
+    if (this.described !== undefined && !rewinder.hasCatalogChanges) return this.described;
+    const tables = [...(await describeSchema(this.cluster, false))];
+    const schema = new Map(
+      tables.map(([label, table]) => [label, { ...table, file: rewinder.originalFile(table.file) }]),
+    );
+    if (!rewinder.hasCatalogChanges) this.described = schema;
+    return schema;
+  }
+
+  /** Returns the rows in JSON, by their position and the transaction that wrote them. */
+  private async readVersions(
+    table: Located | undefined,
+    blocks: readonly number[] | undefined,
+  ): Promise<Map<string, string>> {
+    if (table === undefined || table.isPartitioned || blocks?.length === 0) return new Map();
+    const positions = `select format('(%s,%s)', block, item)::tid from unnest('{${blocks?.join(',')}}'::int[]) block, generate_series(1, ${ROWS_PER_PAGE_MAX}) item`;
+    const rows = await this.cluster.query(
+      table.database,
+      `set local enable_seqscan = off; select concat(t.ctid, t.xmin, to_json(t.*)) from only ${table.name} t ${blocks ? `where ctid = any (array(${positions}))` : ''}`,
+    );
+    return new Map(rows.map((row) => [row.slice(0, row.indexOf('{')), row.slice(row.indexOf('{'))]));
+  }
+}
