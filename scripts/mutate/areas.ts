@@ -17,14 +17,14 @@ export interface Area {
 export const AREAS: readonly Area[] = [
   {
     name: 'tla',
-    share: 0.3,
+    share: 0.25,
     sources: /^src\/engines\/tla\/(check|compile|values)\//,
     excludedSources: /\/(trace|trace-lanes|changes|largest-variable|render-.*|value-error)\.ts$/,
     tests: /^(src\/engines\/tla\/|tools\/check-specification)/,
   },
   {
     name: 'model-checker',
-    share: 0.23,
+    share: 0.18,
     sources:
       /^src\/engines\/model-checker\/([^/]*$|(explore|liveness|actors|cluster)\/|expressions\/(compile-|evaluation|functions|values))|^tools\/check-model\/(requirements|.*verdict)/,
     excludedSources: /\/(path|shorten-path)\.ts$/,
@@ -33,7 +33,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: 'histories',
-    share: 0.3,
+    share: 0.25,
     sources:
       /^src\/engines\/histories\/([^/]*$|(linearizability|object-consistency|transactions|messages|models)\/)|^tools\/check-history\/(check-(?!plan)|coverage|requirements|.*verdict)/,
     excludedSources: /\/(explain-.*|culprit|.*-reasons|guess-.*)\.ts$/,
@@ -47,6 +47,12 @@ export const AREAS: readonly Area[] = [
       /^src\/engines\/harness\/(checks\/|causality)|^tools\/test-implementation\/(check-|explain-by-client|requirements|.*verdict)/,
     tests: /^(src\/engines\/harness\/|tools\/test-implementation\/(?!tool))/,
     excludedTests: /\/seeded-bugs\.test\.ts$/,
+  },
+  {
+    name: 'services',
+    share: 0.15,
+    sources: /^src\/engines\/harness\/drivers\/services\//,
+    tests: /^src\/engines\/harness\/drivers\/services\//,
   },
   {
     name: 'verdict',
