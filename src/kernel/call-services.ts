@@ -8,6 +8,16 @@ export interface CheckpointStore {
   save(bytes: Uint8Array): Promise<string>;
   /** Undefined if no checkpoint with that id is stored: it never existed, expired, or was damaged. */
   load(id: string): Promise<Uint8Array | undefined>;
+  slot(key: string): CheckpointSlot;
+}
+
+/** Holds the latest checkpoint of one search, as JSON. */
+export interface CheckpointSlot {
+  /** Undefined if the checkpoint is missing, expired, unreadable or damaged. */
+  read(): Promise<unknown>;
+  /** Fails with `run/store_unavailable`. */
+  write(value: object): Promise<void>;
+  remove(): Promise<void>;
 }
 
 /**

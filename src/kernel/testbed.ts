@@ -263,6 +263,18 @@ export interface TestbedServices {
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
+  projectState(testFile: string, outputPaths: readonly string[]): ProjectState;
+}
+
+export interface ProjectState {
+  /** The version of quorate. */
+  readonly version: string;
+  /** Fingerprints the files as of the creation of this state, which may take seconds. Undefined if there are too many. */
+  readonly code: () => string | undefined;
+  /** A fingerprint of the variables that its processes inherit. */
+  readonly environment: string;
+  /** The paths that quorate itself writes, which `code` leaves out. */
+  readonly outputs: readonly string[];
 }
 
 export interface Testbeds {

@@ -13,6 +13,7 @@ import { type Budget, createBudget } from '../../src/kernel/budget.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { Programs } from '../../src/kernel/programs.ts';
 import { type Verdict, withNotes } from '../../src/kernel/verdict.ts';
+import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import type { HistoryContext } from '../check-history/history-case.ts';
 import { violationDetector } from './check-recorded-history.ts';
 import { type CheckedRun, checkRun } from './check-run.ts';
@@ -31,7 +32,9 @@ import type { TestReport, TestRequest } from './schema.ts';
 import { shrinkFaults } from './shrink-faults.ts';
 import { isWorse, verdictOfRun, verdictOfRuns } from './verdict.ts';
 
-export interface TestContext extends HistoryContext {
+export interface TestContext
+  extends HistoryContext,
+    Partial<Pick<ToolContext, 'checkpoints' | 'notice' | 'outputPaths'>> {
   readonly programs: Programs;
   readonly signal: AbortSignal;
   /** Makes Ctrl-C abort the signal, so that the test can report a partial result. */

@@ -90,6 +90,7 @@ const timeoutsSchema = z.strictObject({
 
 const seed = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
 const faultNames = z.array(z.enum(FAULT_NAMES)).max(FAULTS_MAX);
+const depth = z.enum(['quick', 'full']);
 const schedules = z.int().min(1).max(SCHEDULES_MAX);
 
 /** The arguments that determine the cluster and its workload. */
@@ -328,7 +329,11 @@ export const testRequestSchema = setup.extend({
   schedules: terse(
     schedules.optional().describe('A number of schedules instead of a time budget, for a repeatable result.'),
   ),
-  depth: z.enum(['quick', 'full']).optional().describe('quick: only the likely schedules of a service.'),
+  depth: depth.optional().describe('quick: only the likely schedules of a service.'),
+  shard: z.string().max(WORD_LENGTH_MAX).optional().describe('E.g. "2/8".'),
+  restart: terse(
+    z.boolean().optional().describe('true to start over instead of resuming the stopped search of a service.'),
+  ),
   nodes_min: terse(
     z
       .int()
@@ -428,6 +433,20 @@ export const testResultSchema = z.object({
   repeats: z
     .object({ failed: count.describe('Runs with a violation.'), runs: count.describe('All runs.') })
     .describe('The failure rate across runs.'),
+  search: z
+    .object({
+      depth: depth.describe('The depth of the search.'),
+      shard: z.string().optional().describe('The only part of the plan that the verdict covers.'),
+      plan: z.string().describe('A digest. Shards cover the bound together only if theirs are equal.'),
+      planned: count.describe('The schedules within the bound and the shard, as far as they are known.'),
+      resumed: count.describe('The schedules that only earlier calls ran.'),
+      covered: z
+        .array(z.string())
+        .optional()
+        .describe('The keys of the planned schedules that passed; only in the detailed format.'),
+    })
+    .optional()
+    .describe('The plan and the progress of the search of a service.'),
   steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
   rows: z.array(z.string()).optional().describe('The offending rows of the check that a service violated.'),
   sequence_diagram: z.string().optional().describe("A service's steps as a Mermaid sequence diagram."),

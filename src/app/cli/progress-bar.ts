@@ -45,3 +45,11 @@ function barLine(done: number, total: number, message: string, { columns = COLUM
   const line = barColumns === 0 ? text.trimStart() : `${bar} ${text}`;
   return padEnd(line.slice(0, columns - 1), columns - 1);
 }
+
+/** Unlike the progress bar, notices also go to a pipe. */
+export function noticeWriter({ err }: Terminal, bar: ProgressBar): (text: string) => void {
+  return (text) => {
+    bar.clear();
+    err.write(`${withoutControls(text)}\n`);
+  };
+}

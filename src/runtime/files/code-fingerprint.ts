@@ -11,9 +11,14 @@ const FILES_MAX = 300_000;
 
 /**
  * Hashes the files under `directory`, following links. Large files and installed packages count by their metadata, and
- * a node_modules folder further up by its own. Returns undefined if there are too many files.
+ * a node_modules folder further up by its own. Returns undefined if there are too many files. If a file was modified
+ * after `asOfMs`, its content at that time is unknown, and the result matches no other.
  */
-export function codeFingerprint(directory: string, isIgnored?: (path: string) => boolean): string | undefined {
+export function codeFingerprint(
+  directory: string,
+  isIgnored?: (path: string) => boolean,
+  asOfMs: number = Infinity,
+): string | undefined {
   const hash = createHash('sha256');
   const visited = new Set<string>();
   let files = 0;
@@ -22,6 +27,7 @@ export function codeFingerprint(directory: string, isIgnored?: (path: string) =>
     try {
       const stats = statSync(path);
       if (stats.isFile()) {
+        if (stats.mtimeMs > asOfMs && stats.mtimeMs <= Date.now() + 1) hash.update(String(asOfMs));
         hash.update(`${relative(directory, path)}\0${stats.size}\0`);
         hash.update(isPackage || stats.size > CONTENT_BYTES_MAX ? String(stats.mtimeMs) : readFileSync(path));
       }

@@ -7,7 +7,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { accessSync, constants, mkdirSync, mkdtempSync, rm, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { attempt, fail } from '../../kernel/failure.ts';
 import type { ProgramListener, Programs, RunningProgram } from '../../kernel/programs.ts';
@@ -16,6 +16,7 @@ import type { ServerServices } from '../../kernel/server-services.ts';
 import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
 import type { TestbedServices } from '../../kernel/testbed.ts';
 import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
+import { projectState } from '../files/project-state.ts';
 import { createConnectionOwners } from '../processes/connection-owners.ts';
 import { createDisks } from '../processes/disks/disks.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -235,6 +236,7 @@ function createFolders(
 function createTestbedServices(host: Host): TestbedServices {
   return {
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
+    projectState: (testFile, outputs) => projectState(resolve(host.scope.directory, testFile), outputs),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),
   };
 }

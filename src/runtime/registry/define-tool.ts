@@ -79,6 +79,10 @@ export interface ToolContext {
   readonly isUndecided?: boolean;
   /** Reports that `done` of `total` units of work are finished. Cheap enough to call often. */
   readonly progress: (done: number, total: number, message: string) => void;
+  /** Prints a line on standard error, also if that is redirected. Absent outside the command line. */
+  readonly notice?: ((text: string) => void) | undefined;
+  /** The files to which the command line writes the result. They are not part of the code under test. */
+  readonly outputPaths?: readonly string[] | undefined;
   readonly signal: AbortSignal;
   /**
    * Makes Ctrl-C abort `signal` instead of terminating the process, for a phase that waits for other threads and can

@@ -3,11 +3,11 @@
  *
  * Checkpoints are content-addressed: a file whose hash does not match its name is removed and treated as missing. Each
  * resumed call writes a new checkpoint, and the previous checkpoint may be needed again, so eviction is based only on
- * age and total size.
+ * age and total size. A slot is instead named by its key, and starts with the hash of its content.
  */
 import { createHash } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
-import type { CheckpointStore } from '../../kernel/call-services.ts';
+import type { CheckpointSlot, CheckpointStore } from '../../kernel/call-services.ts';
 import { RUN_AGE_MAX_MS } from './run-store.ts';
 import { type FileKind, fileOf, freshSize, ignoreNotFound, storeFile, withStoreErrors } from './stored-files.ts';
 
@@ -40,12 +40,14 @@ export function createFileCheckpointStore(options: FileCheckpointStoreOptions): 
         return id;
       }),
     load: (id) => withStoreErrors(directory, () => loadFile(kind, id)),
+    slot: (key) => fileSlot(kind, `slot-${idOf(key)}`),
   };
 }
 
 /** For one-shot processes and tests. */
 export function createMemoryCheckpointStore(bytesMax = CHECKPOINT_BYTES_MAX): CheckpointStore {
   const stored = new Map<string, Uint8Array>();
+  const slots = new Map<string, object>();
   return {
     bytesMax,
     save: async (bytes) => {
@@ -56,6 +58,29 @@ export function createMemoryCheckpointStore(bytesMax = CHECKPOINT_BYTES_MAX): Ch
       return id;
     },
     load: async (id) => stored.get(id),
+    slot: (key) => ({
+      read: async () => slots.get(key),
+      write: async (value) => void slots.set(key, structuredClone(value)),
+      remove: async () => void slots.delete(key),
+    }),
+  };
+}
+
+/** An unusable store must not fail a search, so only a write reports it. */
+function fileSlot(kind: FileKind, name: string): CheckpointSlot {
+  const file = fileOf(kind, name);
+  const read = async (): Promise<unknown> => {
+    if ((await freshSize(kind, file)) === undefined) return undefined;
+    const [hash, text = ''] = (await readFile(file, 'utf8')).split('\n');
+    return idOf(text) === hash ? JSON.parse(text) : undefined;
+  };
+  return {
+    read: () => read().catch(() => undefined),
+    write: (value) => {
+      const text = JSON.stringify(value);
+      return withStoreErrors(kind.directory, () => storeFile(kind, name, Buffer.from(`${idOf(text)}\n${text}`)));
+    },
+    remove: () => rm(file, { force: true }).catch(() => {}),
   };
 }
 
@@ -80,6 +105,6 @@ function evictOldest(stored: Map<string, Uint8Array>, bytesMax: number): void {
   }
 }
 
-function idOf(bytes: Uint8Array): string {
+function idOf(bytes: Uint8Array | string): string {
   return createHash('sha256').update(bytes).digest('hex').slice(0, 32);
 }

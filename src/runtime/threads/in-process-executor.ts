@@ -30,12 +30,12 @@ export function createInProcessExecutor({ registry, ...overrides }: InProcessExe
   const services = { checkpoints: createMemoryCheckpointStore(), files: createTextFiles([]), ...overrides };
   return {
     call: async (toolName, args, options = {}) => {
-      const { signal = new AbortController().signal, interruption, listenForInterrupt, progress, showPage } = options;
+      const { signal = new AbortController().signal, interruption, progress } = options;
       const tool = await tryFindTool(registry.find, toolName);
       if (!tool.ok) return tool;
       if (signal.aborted) return cancelledCall(toolName);
       const isCancelled = (): boolean => signal.aborted || interruption?.aborted === true;
-      const environment = { ...services, progress, showPage, signal, isCancelled, listenForInterrupt };
+      const environment = { ...services, ...options, progress, signal, isCancelled };
       const outcome = await callTool(
         tool.value,
         args,

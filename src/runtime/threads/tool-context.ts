@@ -18,7 +18,7 @@ import { createToolThreads, NO_THREADS, type ToolThreadOptions } from './tool-th
 const STEPS_MAX = 1_000_000_000_000;
 const PROGRESS_INTERVAL_MS = 100;
 
-export interface CallEnvironment {
+export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPaths'> {
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
   readonly files: TextFiles;
@@ -67,6 +67,8 @@ export function createToolContext(
     seed: input.seed ?? 0,
     budget,
     progress: progress === undefined ? () => {} : throttleProgress(progress, nowMs, PROGRESS_INTERVAL_MS),
+    notice: environment.notice,
+    outputPaths: environment.outputPaths,
     showPage,
     ...interruptible(environment),
     runs,

@@ -13,6 +13,9 @@ export interface CallOptions {
   readonly listenForInterrupt?: (() => AbortSignal) | undefined;
   /** Receives progress: `done` of `total` units. */
   readonly progress?: (done: number, total: number, message: string) => void;
+  /** For an in-process tool; see `ToolContext`. */
+  readonly notice?: ((text: string) => void) | undefined;
+  readonly outputPaths?: readonly string[] | undefined;
   /** Receives the HTML page for the user, if the tool renders one; see `ToolContext.showPage`. */
   readonly showPage?: ((html: string) => void) | undefined;
 }

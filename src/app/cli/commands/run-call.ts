@@ -12,7 +12,7 @@ import type { ToolExecutor } from '../../../runtime/threads/tool-executor.ts';
 import { type Input, isInput, shellCommand } from '../advice/shell-command.ts';
 import type { CommandContext } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
-import { createProgressBar } from '../progress-bar.ts';
+import { createProgressBar, noticeWriter } from '../progress-bar.ts';
 import { printResult } from '../screens/print-result.ts';
 import { restoreResult } from './restore-result.ts';
 
@@ -20,6 +20,8 @@ export interface RunCallOptions {
   readonly json: boolean;
   /** Paths that the call may read in addition to the working directory. */
   readonly folders?: readonly string[];
+  /** The files that `postProcess` may write. */
+  readonly outputPaths?: readonly string[];
   readonly timeLimitMs?: number;
   /** False for a result that goes to a file and is too large to page through a stored run. */
   readonly limitsResultSize?: boolean;
@@ -36,6 +38,7 @@ export async function runCall(
   {
     json,
     folders,
+    outputPaths,
     timeLimitMs,
     limitsResultSize,
     nextInput = () => undefined,
@@ -52,7 +55,13 @@ export async function runCall(
   // Other tools have no state to save, so Ctrl-C terminates the process unless they ask to handle it.
   const interruption = isResumable(tool) ? listenForInterrupt() : undefined;
   const call = async (request: unknown): Promise<ToolResult> => {
-    const options = defined({ progress: bar.report, interruption, listenForInterrupt });
+    const options = defined({
+      progress: bar.report,
+      notice: noticeWriter(terminal, bar),
+      outputPaths,
+      interruption,
+      listenForInterrupt,
+    });
     const outcome = await executor.call(tool.name, withFormat(request), options);
     bar.clear();
     if (!outcome.ok) throw new FailureError(outcome.failure);

@@ -76,6 +76,8 @@ function addServiceOptions(command: Command): void {
   command
     .addOption(new Option('--quick', 'search only the likely schedules').implies({ depth: 'quick' }))
     .option('--depth <depth>', 'quick or full; overrides --quick and the test file; default full')
+    .option('--shard <index/count>', 'search one part of the schedules, e.g. 2/8; all parts together cover the bound')
+    .option('--restart', 'start over instead of resuming a stopped search')
     .option(
       '--schedules <count>',
       'search this many schedules instead of for a time, which makes the result repeatable',

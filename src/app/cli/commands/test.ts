@@ -24,6 +24,8 @@ const FIELDS = {
   mode: 'mode',
   schedules: 'schedules',
   depth: 'depth',
+  shard: 'shard',
+  restart: 'restart',
   invariants: 'invariants',
   spec: 'spec',
   specConfig: 'spec_config',
@@ -146,13 +148,14 @@ async function runTest(cli: CommandContext, programArgs: readonly string[], flag
   const code = await runCall(cli, tool, input, {
     json: flags.json === true,
     folders: specificationFolders(input),
+    outputPaths: [...files.map(({ path }) => path), flags.junit ?? [], flags.save ?? []].flat(),
     postProcess: async (result, executor) => {
       const { terminal } = cli;
       const seconds = (terminal.nowMs() - startMs) / 1_000;
       const isSaved =
         flags.save !== undefined ||
         (flags.json !== true && (flags.scenario === undefined || flags.shrink !== undefined));
-      const full = await restoreResult(result, executor, (name) => /^(?:scenario|steps|replay)\b/.test(name));
+      const full = await restoreResult(result, executor, (name) => /^(?:scenario|steps|replay|search)\b/.test(name));
       const saveNotes = isSaved ? await saveScenario(failingScenarioOf(full), input, flags.save, terminal) : [];
       const annotated = withNotes({ ...full, summary: String(result.summary) }, [...notes, ...saveNotes]);
       const report = renderTestRunJunit(annotated, `quorate test ${programArgs.join(' ')}`.trim(), seconds);

@@ -32,6 +32,6 @@ function findingsOverview(findings: TestReport['findings'], summary: string): To
  * file. The steps of a scenario already describe its faults.
  */
 export function withoutReplay(result: ToolResult): ToolResult {
-  const omitted = ['replay', 'scenario', ...(result.steps === undefined ? [] : ['faults'])];
+  const omitted = ['replay', 'scenario', 'search', ...(result.steps === undefined ? [] : ['faults'])];
   return Object.fromEntries(Object.entries(result).filter(([name]) => !omitted.includes(name)));
 }

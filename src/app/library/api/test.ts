@@ -36,7 +36,10 @@ export type NodeTestResult = ToolOutput<'test_implementation'>;
 export declare function testNode(test: NodeTest, options?: CallOptions): Promise<NodeTestResult>;
 
 export interface ServiceTest
-  extends Pick<NodeTest, 'scenario' | 'faults' | 'seconds' | 'schedules' | 'threads' | 'runs' | 'include'> {
+  extends Pick<
+    NodeTest,
+    'scenario' | 'faults' | 'seconds' | 'schedules' | 'depth' | 'shard' | 'restart' | 'threads' | 'runs' | 'include'
+  > {
   /** The test file of the service. A scenario file can supply it instead. */
   readonly file?: Path | undefined;
 }

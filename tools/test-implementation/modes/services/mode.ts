@@ -4,7 +4,15 @@ import { type Argument, COMMON_ARGUMENTS, type TestMode } from '../test-mode.ts'
 const FILE_KEYS = ['service', 'actions', 'postgres', 'mysql', 'stubs', 'never', 'finally'];
 
 /** These have no effect on a scenario. */
-export const SEARCH_ARGUMENTS: readonly Argument[] = ['faults', 'seconds', 'schedules', 'threads', 'depth'];
+export const SEARCH_ARGUMENTS: readonly Argument[] = [
+  'faults',
+  'seconds',
+  'schedules',
+  'threads',
+  'depth',
+  'shard',
+  'restart',
+];
 
 export const SERVICE_MODE: TestMode = {
   subject: 'services',

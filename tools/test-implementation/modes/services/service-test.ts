@@ -2,11 +2,12 @@
 
 import { SERVICE_FAULTS } from '../../../../src/engines/harness/drivers/services/deviations.ts';
 import { type DeviationKind, isFault } from '../../../../src/engines/harness/drivers/services/schedule.ts';
-import { searchService } from '../../../../src/engines/harness/drivers/services/search/search.ts';
+import type { SearchRecord } from '../../../../src/engines/harness/drivers/services/search/search-record.ts';
 import { handlerOf, whyUnsupported } from '../../../../src/engines/harness/faults/fault-table.ts';
 import { FAULT_KINDS, type FaultKind } from '../../../../src/engines/harness/faults/kinds.ts';
-import { fail } from '../../../../src/kernel/failure.ts';
-import { formatList, plural } from '../../../../src/kernel/format.ts';
+import { fingerprint } from '../../../../src/kernel/canonical-json.ts';
+import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
+import { formatList } from '../../../../src/kernel/format.ts';
 import { invariant } from '../../../../src/kernel/invariant.ts';
 import type { TestFile } from '../../../../src/kernel/server-services.ts';
 import { withNotes } from '../../../../src/kernel/verdict.ts';
@@ -19,22 +20,17 @@ import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
 import { EXAMPLE, loadPlan } from './load-plan.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
 import { reportService } from './report.ts';
+import { runSearch, type SearchSettings } from './run-search.ts';
+import { SavedSearch } from './saved-search.ts';
 import { toSchedule } from './scenario.ts';
 import { serviceFileSchema } from './service-file-schema.ts';
-import type { ServiceResult } from './verdict.ts';
-
-/** Without a budget, the search finishes the first deviation, and tries a second until this time has passed. */
-const SECONDS_DEFAULT = 15;
-/** One thread drives all testbeds, and cannot keep more of them busy. */
-const TESTBEDS_DEFAULT_MAX = 8;
-const REPORT_RESERVE_MS = 1_500;
 
 export async function runServiceTest(
   source: TestFile,
   request: TestRequest,
   context: TestContext,
 ): Promise<TestReport> {
-  const { programs, signal, progress, providedArguments = [] } = context;
+  const { programs, providedArguments = [] } = context;
   const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
   invariant(programs.testbeds !== undefined, 'a call that can read a test file can open testbeds');
   const plan = await loadPlan(file, source.directory, programs.testbeds);
@@ -44,7 +40,14 @@ export async function runServiceTest(
   const provided = [...providedArguments, ...Object.keys(written ?? {}).filter((name) => name !== 'steps')];
   rejectArguments(SERVICE_MODE, request, provided);
   const notes = argumentNotes(request, provided, isSearch);
-  const { faults = file.faults, seconds = file.seconds, schedules } = request;
+  const {
+    faults = file.faults,
+    seconds = file.seconds,
+    depth = file.depth ?? 'full',
+    schedules,
+    threads,
+    runs,
+  } = request;
   const named = requestedFaults({ ...request, faults });
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, named, 'faults');
   if (plan.checks.length === 0 && (scenario?.deviations.some(isFault) ?? named.length > 0)) failWithoutChecks();
@@ -54,57 +57,67 @@ export async function runServiceTest(
       whyUnsupported(SERVICE_FAULTS, kind) === undefined &&
       !handlerOf(SERVICE_FAULTS, kind).isOptIn,
   );
-
-  progress(0, 1_000, 'starting the stores and the service');
+  const shard = request.shard === undefined ? undefined : parseShard(request.shard);
+  const deviations = deviationsOf(faults === undefined ? defaults : named);
+  const settings = { faults: deviations, depth, shard, scenario, runs, seconds, schedules, threads };
+  const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
   const testbeds = await programs.testbeds.openTestbeds(plan.testbed);
-  const startMs = programs.nowMs();
-  let stoppedBy: ServiceResult['stoppedBy'];
-  const stop = (): void => {
-    stoppedBy = signal.aborted ? 'interrupt' : 'deadline';
-    testbeds.close();
-  };
-  const cancelTimeout =
-    programs.deadlineMs === undefined
-      ? undefined
-      : programs.after(programs.deadlineMs - REPORT_RESERVE_MS - startMs, stop);
-  context.abortOnInterrupt?.();
-  signal.addEventListener('abort', stop);
-  if (signal.aborted) stop();
   try {
-    const record = await searchService(plan, testbeds, {
-      faults: deviationsOf(faults === undefined ? defaults : named),
-      depth: request.depth ?? file.depth ?? 'full',
-      scenario,
-      runs: request.runs,
-      threads: Math.min(request.threads ?? TESTBEDS_DEFAULT_MAX, testbeds.cores),
-      hasBudget: (deviations, started) => {
-        const limit = seconds ?? (deviations > 1 && schedules === undefined ? SECONDS_DEFAULT : Infinity);
-        return started < (schedules ?? Infinity) && programs.nowMs() - startMs < 1_000 * limit;
-      },
-      sleep: (ms) => new Promise((resolve) => programs.after(ms, resolve)),
-      onProgress: ({ schedules: done, planned = Infinity }) =>
-        progress(Math.min(999, Math.round((900 * done) / planned)), 1_000, plural(done, 'schedule')),
-    });
-    return withNotes(
-      reportService(
-        {
-          plan,
-          ...maskSecrets({ record, escapes: testbeds.escapes() }, testbeds),
-          isSearch,
-          stoppedBy,
-          required: isSearch ? named.map((kind) => deviationsOf([kind])) : [],
-        },
-        request,
-      ),
-      [...notes, ...isolationNotes(testbeds)],
-    );
+    const { record, stoppedBy, notes: searchNotes } = await runSearch(plan, testbeds, settings, saved, context);
+    const result = {
+      plan,
+      ...maskSecrets({ record, escapes: testbeds.escapes() }, testbeds),
+      isSearch,
+      stoppedBy,
+      shard: shard?.count === 1 ? undefined : request.shard,
+      required: isSearch ? named.map((kind) => deviationsOf([kind])) : [],
+    };
+    const report = { ...reportService(result, request), ...searchField(record, settings, request) };
+    return withNotes(report, [...searchNotes, ...notes, ...isolationNotes(testbeds)]);
   } catch (error) {
     throw explainError(error, testbeds);
   } finally {
-    cancelTimeout?.();
-    signal.removeEventListener('abort', stop);
     testbeds.close();
   }
+}
+
+function parseShard(text: string): SearchSettings['shard'] {
+  const [, index = 0, count = 0] = /^(\d{1,6})\/(\d{1,6})$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  return fail('input/invalid', {
+    message: 'there is no such shard',
+    path: 'shard',
+    received: renderReceived(text),
+    expected: 'INDEX/COUNT, with an index from 1 to COUNT',
+    nextStep: 'For the second of eight shards: "shard":"2/8".',
+  });
+}
+
+/** Each depth and shard of a test file has its own checkpoint, so that they can run side by side. */
+async function openSavedSearch(
+  { directory, name, document }: TestFile,
+  { depth, shard, faults }: SearchSettings,
+  { restart }: TestRequest,
+  { programs: { testbeds }, checkpoints, outputPaths = [] }: TestContext,
+): Promise<SavedSearch | undefined> {
+  if (checkpoints === undefined || testbeds === undefined) return undefined;
+  const slot = checkpoints.slot(JSON.stringify(['service search 1', directory, name.split('/').at(-1), depth, shard]));
+  return SavedSearch.open(slot, restart !== true, (earlierOutputs) => ({
+    ...testbeds.projectState(name, [...earlierOutputs, ...outputPaths]),
+    file: fingerprint(JSON.stringify(document)),
+    faults: faults.toSorted().join(),
+  }));
+}
+
+function searchField(
+  { planDigest: plan, planned = 0, resumed, covered }: SearchRecord,
+  { depth }: SearchSettings,
+  { shard, response_format: format }: TestRequest,
+): Pick<TestReport, 'search'> {
+  if (plan === '') return {};
+  return {
+    search: { depth, shard, plan, planned, resumed, ...(format === 'detailed' && { covered: covered.toSorted() }) },
+  };
 }
 
 function deviationsOf(kinds: readonly FaultKind[]): DeviationKind[] {

@@ -34,6 +34,8 @@ export interface ServiceResult {
   readonly isSearch: boolean;
   /** The deviations of the faults that the caller named, each of which must take effect. */
   readonly required: readonly (readonly DeviationKind[])[];
+  /** Present if other shards run the rest of the plan, e.g. `2/8`. */
+  readonly shard?: string | undefined;
   readonly stoppedBy: 'interrupt' | 'deadline' | undefined;
 }
 
@@ -53,10 +55,12 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
   kill: 'kill',
 };
 
+const PLAN_LENGTH = 8;
+
 const STOP_REMEDIES = {
   budget: 'raise or remove seconds and schedules',
   interrupt: 'it was interrupted',
-  deadline: 'the call reached its time limit, so name one fault per call, or use the command line',
+  deadline: 'the call reached its time limit, so repeat it, or use the command line',
 };
 
 export function serviceVerdict(result: ServiceResult): Verdict {
@@ -72,7 +76,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       basis: 'observed',
       exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
     });
-  const evidence = { basis: isSearch ? 'exhaustive' : 'observed', exercised } as const;
+  const evidence = { basis: isSearch ? (result.shard ? 'sampled' : 'exhaustive') : 'observed', exercised } as const;
   if (obstacle !== undefined && stoppedBy === undefined) return unknown({ ...evidence, summary: obstacle });
   const [suspect] = record.unconfirmed;
   if (suspect !== undefined)
@@ -97,7 +101,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       ...escapeRequirements(result.escapes),
       ...completeness(result),
       ...required.map((kinds) => ({
-        isMet: kinds.some((kind) => record.deviations.has(kind)),
+        isMet: kinds.some((kind) => record.deviations.has(kind) || record.delegated.has(kind)),
         missing: `No round trip allowed any ${formatList(
           kinds.map((kind) => NOUNS[kind]),
           'or',
@@ -135,7 +139,9 @@ function completeness({ record, isSearch }: ServiceResult): Requirement[] {
   });
 }
 
-function describeBound({ plan, record }: ServiceResult): string {
+function describeBound({ plan, record, shard }: ServiceResult): string {
+  if (shard !== undefined)
+    return `Shard ${shard} found no violation in its ${plural(record.covered.length, 'schedule')}. That is only a part of the ${record.lastStage === STAGE.likely ? 'quick ' : ''}search, which holds if all shards pass with the plan ${record.planDigest.slice(0, PLAN_LENGTH)}.`;
   const second = record.level(2);
   const kinds = (Object.keys(NOUNS) as DeviationKind[]).filter((kind) => record.deviations.has(kind));
   const nouns = formatList([...new Set(kinds.map((kind) => NOUNS[isFault({ kind }) ? kind : 'switch']))], 'or');

@@ -51,7 +51,7 @@ export function serviceRequirements(
       remedy: 'correct the request, or give it the status that you expect',
     })),
     {
-      isMet: record.deviations.size > 0 || !isSearch,
+      isMet: record.deviations.size + record.delegated.size > 0 || !isSearch,
       missing: 'No schedule had an interleaving or a fault',
       remedy: 'add a second action or times: 2, or add a check, which turns faults on',
     },

@@ -5,8 +5,15 @@ import { Counter } from '../counter.ts';
 import { type DeviationKind, exchangesOf, hasDiverged, type ServiceRun } from '../schedule.ts';
 import { type Candidate, Frontier, STAGE, type Stage, scheduleKey } from './frontier.ts';
 
+const USAGE = ['activeActors', 'usedTargets', 'usedRoutes'] as const;
+
 /** The progress of a search after its serial orders, as plain JSON. A resumed search runs those orders again. */
 export interface SearchCheckpoint {
+  readonly planDigest: string;
+  /** What the earlier schedules exercised, which `holds` requires. */
+  readonly usage: Readonly<Record<(typeof USAGE)[number], readonly string[]>>;
+  readonly successes: readonly (readonly [string, number])[];
+  readonly compared: number;
   readonly pending: readonly Candidate[];
   readonly covered: readonly string[];
   readonly deviations: readonly (readonly [DeviationKind, number])[];
@@ -32,6 +39,10 @@ export class SearchRecord {
   planDigest = '';
   /** The keys of the schedules within the bound that passed. */
   covered: string[] = [];
+  /** The number of schedules that only earlier calls ran. */
+  resumed = 0;
+  /** The kinds of deviation that the plan assigns to other shards. */
+  readonly delegated = new Set<DeviationKind>();
   /** The number of runs of a scenario. */
   repeats: number | undefined;
   /** The quiet period after which a serial order last changed data. No run ends earlier. */
@@ -87,16 +98,33 @@ export class SearchRecord {
     const hasFinding = this.failure !== undefined || this.unconfirmed.size > 0 || this.serial?.doubtfulKeys.size;
     if (this.planDigest === '' || hasFinding) return undefined;
     const pending = [...this.undecided, ...this.frontier.list(STAGE.cold)];
-    return { pending, covered: [...this.covered], deviations: [...this.deviations], artifacts: this.artifacts };
+    return {
+      planDigest: this.planDigest,
+      usage: {
+        activeActors: [...this.activeActors],
+        usedTargets: [...this.usedTargets],
+        usedRoutes: [...this.usedRoutes],
+      },
+      successes: [...this.successes],
+      compared: this.serial?.compared ?? 0,
+      pending,
+      covered: [...this.covered],
+      deviations: [...this.deviations],
+      artifacts: this.artifacts,
+    };
   }
 
-  restore({ pending, covered, deviations, artifacts }: SearchCheckpoint): void {
+  restore({ usage, successes, compared, pending, covered, deviations, artifacts }: SearchCheckpoint): void {
     const earlier = covered.length - this.covered.length;
     for (const candidate of pending) this.frontier.add(candidate);
     for (const [kind, count] of deviations) this.deviations.set(kind, count);
     this.frontier.isTruncated = true;
     this.covered = [...covered];
     this.artifacts += artifacts;
+    for (const name of USAGE) for (const each of usage[name]) this[name].add(each);
+    for (const [actor, count] of successes) this.successes.set(actor, count);
+    if (this.serial !== undefined) this.serial.compared += compared;
+    this.resumed = earlier;
     this.schedules += earlier;
     this.level(1).schedules += earlier;
   }

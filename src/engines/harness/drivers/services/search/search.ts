@@ -175,11 +175,14 @@ class Search {
     record.planDigest = fingerprint(
       keys.filter((_, index) => itemAt(candidates, index).stage <= record.lastStage).sort(),
     );
-    const own = candidates.filter(
-      (_, index) => Number.parseInt(itemAt(keys, index), 16) % shard.count === shard.index - 1,
-    );
-    if (resume === undefined) for (const candidate of own) record.frontier.add(candidate);
-    else record.restore(resume);
+    const isResumed = resume?.planDigest === record.planDigest;
+    if (isResumed) record.restore(resume);
+    for (const [index, candidate] of candidates.entries()) {
+      const isOwn = Number.parseInt(itemAt(keys, index), 16) % shard.count === shard.index - 1;
+      if (isOwn && !isResumed) record.frontier.add(candidate);
+      if (!isOwn && candidate.stage <= record.lastStage)
+        for (const { kind } of candidate.schedule.deviations) record.delegated.add(kind);
+    }
     onProgress(record);
   }
 
