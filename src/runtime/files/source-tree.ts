@@ -7,7 +7,7 @@ import { type Dirent, existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isInside } from './is-inside.ts';
 
-const SOURCE_NAME = /\.(?:[cm]?[jt]sx?|py|go)$/;
+const SOURCE_NAME = /\.(?:[cm]?[jt]sx?|py|go|rb|php|java|kt|cs|rs|sql|prisma)$/;
 /** These files pin the dependencies, which are not read. */
 const MANIFEST_NAME =
   /^(?:go\.(?:mod|sum)|(?:package|package-lock|tsconfig)\.json|(?:yarn|uv|poetry)\.lock|pnpm-lock\.yaml|pyproject\.toml|requirements\.txt)$/;

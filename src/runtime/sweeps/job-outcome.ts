@@ -23,6 +23,8 @@ const outcomeSchema = z.object({
   /** The scenario of a violation that a simulation found, and its steps in words. */
   scenario: z.json().optional(),
   steps: z.array(z.string()).optional(),
+  /** Present for the search of a service. */
+  search: z.object({ depth: z.string(), plan: z.string(), covered: z.array(z.string()).optional() }).optional(),
   failure: z
     .object({
       code: z.string(),
@@ -47,7 +49,7 @@ const SUMMED_FIELDS = ['runs_done', 'runs_broken', 'states', 'claims_checked', '
 
 export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile[] | undefined): JobOutcome {
   if (!result.ok) return { ...failedOutcome(result.failure), ...defined({ inputs }) };
-  const { summary, verdict, basis, exercised, hash, reproduce, scenario, steps } = result.value;
+  const { summary, verdict, basis, exercised, hash, reproduce, scenario, steps, search } = result.value;
   const counts = SUMMED_FIELDS.flatMap((name) => {
     const value = name === 'schedules' ? (exercised as ToolResult | undefined)?.schedules : result.value[name];
     const count = typeof value === 'object' && value !== null ? (value as { distinct?: unknown }).distinct : value;
@@ -57,6 +59,7 @@ export function outcomeOf(result: Result<ToolResult>, inputs: readonly InputFile
     summary: String(summary),
     counts: Object.fromEntries(counts),
     ...defined({ verdict, basis, exercised, hash: typeof hash === 'string' ? hash : undefined, reproduce, inputs }),
+    ...defined({ search: outcomeSchema.shape.search.safeParse(search).data }),
     ...(verdict === 'violated' && scenario !== undefined && defined({ scenario, steps })),
   });
 }

@@ -23,6 +23,8 @@ export function createJobRunner(start: WorkerStart, threads: number): JobRunner 
   const pool = startThreads({
     ...start,
     threads,
+    // An outcome needs complete lists, and drops the other large fields.
+    limitsResultSize: false,
     threadsPerCall: 1,
     timeLimitMs: TIME_LIMIT_MS,
     waitingMax: Number.POSITIVE_INFINITY,

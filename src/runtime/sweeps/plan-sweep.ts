@@ -16,6 +16,7 @@ export interface SweepRequest {
   /** Arguments that vary, with their values: every combination is tried. */
   readonly axes: readonly Axis[];
   readonly seeds: Seeds | undefined;
+  readonly shards?: Shards | undefined;
   /** The shared arguments that no job uses. */
   readonly unused?: readonly UnusedInput[];
 }
@@ -33,6 +34,13 @@ export interface Seeds {
   readonly perJob: number;
 }
 
+/** The jobs are the parts of one service search. */
+export interface Shards {
+  readonly count: number;
+  /** A fingerprint of the project and its environment, so that no outcome is reused after a change. */
+  readonly project: string;
+}
+
 export interface SweepJob {
   readonly index: number;
   /** Equal for jobs that differ only in their seeds. */
@@ -48,6 +56,7 @@ export interface Sweep {
   readonly fingerprint: string;
   /** The version of quorate that runs the jobs. */
   readonly version: string;
+  readonly shards?: Shards | undefined;
   readonly jobs: readonly SweepJob[];
   readonly unused: readonly UnusedInput[];
 }
@@ -56,7 +65,7 @@ const SWEEP_JOBS_MAX = 100_000;
 /** This version hashed its number into the fingerprint, and stored outcomes without it. */
 export const FIRST_VERSION = '0.1.0';
 
-export function planSweep({ tool, common, axes, seeds, unused = [] }: SweepRequest, version: string): Sweep {
+export function planSweep({ tool, common, axes, seeds, shards, unused = [] }: SweepRequest, version: string): Sweep {
   const jobsPerConfiguration = seeds === undefined ? 1 : Math.ceil(seeds.count / seeds.perJob);
   const count = axes.reduce((product, { values }) => product * values.length, jobsPerConfiguration);
   if (count > SWEEP_JOBS_MAX) return failOnCount(count, seeds === undefined ? '--each' : '--seeds');
@@ -70,7 +79,8 @@ export function planSweep({ tool, common, axes, seeds, unused = [] }: SweepReque
     tool,
     version,
     unused,
-    fingerprint: fingerprint({ version: FIRST_VERSION, tool, common, jobs }),
+    shards,
+    fingerprint: fingerprint({ version: FIRST_VERSION, tool, common, jobs, ...shards }),
     jobs: jobs.map((varied, index) => ({
       index,
       configuration: Math.floor(index / jobsPerConfiguration),

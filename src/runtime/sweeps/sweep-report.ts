@@ -18,6 +18,7 @@ import {
 } from '../../kernel/verdict.ts';
 import { type JobOutcome, statusOf } from './job-outcome.ts';
 import type { Arguments, Sweep } from './plan-sweep.ts';
+import { coveredByShards, describeShardedBound, shardRequirements } from './shards.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
@@ -40,6 +41,8 @@ export type SweepReport = Verdict & {
     readonly verdict?: VerdictStatus;
     readonly summary: string;
   }[];
+  /** The keys of the schedules that passed in any shard. */
+  readonly covered?: readonly string[];
   /** Fingerprint of all outcomes in their order. */
   readonly hash: string;
 };
@@ -74,6 +77,7 @@ export function reportOnSweep(sweep: Sweep, outcomes: ReadonlyMap<number, JobOut
         ...defined({ reproduce, steps, scenario }),
       },
       failure: failed?.outcome.failure && { arguments: failed.varied, ...failed.outcome.failure },
+      covered: sweep.shards && coveredByShards([...outcomes.values()]),
       rows:
         jobs.length <= ROWS_MAX
           ? done.map(({ varied, outcome: { verdict, summary } }) => ({
@@ -93,7 +97,7 @@ export function describeCounts(counts: Counts): string {
   return parts.join(', ') || 'none';
 }
 
-function verdictOf({ tool, jobs, unused }: Sweep, done: readonly FinishedJob[]): Verdict {
+function verdictOf({ tool, jobs, unused, shards }: Sweep, done: readonly FinishedJob[]): Verdict {
   const verdicts = tally(done);
   const doneText = done.length < jobs.length ? `${done.length} of ${jobs.length}` : `All ${jobs.length}`;
   const { schedules } = sum(done.map(({ outcome }) => outcome.counts));
@@ -116,10 +120,12 @@ function verdictOf({ tool, jobs, unused }: Sweep, done: readonly FinishedJob[]):
   const claim = hasVerdicts
     ? `The first job: ${firstWith('holds', done)?.outcome.summary}`
     : `No property was checked: ${tool} returns no verdicts, so the verdict of the sweep only means that every job completed.`;
+  const outcomes = done.map(({ outcome }) => outcome);
   const verdict = holdsIfExercised({
     ...evidence,
     summary: `${progress} ${claim}`,
-    requires: requirementsOf(jobs.length, done),
+    ...(shards && { basis: 'exhaustive', summary: `${progress} ${describeShardedBound(outcomes)}` }),
+    requires: [...requirementsOf(jobs.length, done), ...(shards ? shardRequirements(outcomes) : [])],
     unused: [...unused, ...(hasVerdicts ? jobsWithoutVerdict(done) : [])],
   });
   if (verdict.verdict === 'holds') return verdict;

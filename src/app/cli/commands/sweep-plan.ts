@@ -2,11 +2,13 @@
  * Turns the arguments of `quorate sweep` into jobs, and names the arguments that have no effect.
  */
 
+import { randomUUID } from 'node:crypto';
 import type { Json } from '../../../kernel/canonical-json.ts';
 import { fail } from '../../../kernel/failure.ts';
 import { type IgnoredArgument, unusedArguments } from '../../../kernel/ignored-arguments.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import { splitAtCommas } from '../../../kernel/split-at-commas.ts';
+import { projectState } from '../../../runtime/files/project-state.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import type { ListedTool } from '../../../runtime/registry/tool-registry.ts';
 import {
@@ -15,6 +17,7 @@ import {
   keysOfPath,
   planSweep,
   type Seeds,
+  type Shards,
   type Sweep,
 } from '../../../runtime/sweeps/plan-sweep.ts';
 import { applyAssignments } from '../input/assignments.ts';
@@ -23,6 +26,7 @@ import { parseInteger } from './parse-integer.ts';
 export interface SweepFlags {
   readonly each: readonly string[];
   readonly seeds?: string;
+  readonly shards?: string;
   readonly firstSeed: string;
   readonly perJob: string;
   readonly queue?: string;
@@ -43,6 +47,7 @@ export interface SweepPlan {
 
 /** Maximum number of seeds that a tool runs per call. */
 const SEEDS_PER_JOB_MAX = 10_000;
+const SHARDS_MAX = 1_000;
 const SEED_FIELDS = ['seed', 'runs'];
 
 export function planOf(
@@ -62,8 +67,14 @@ export function planOf(
     ...seedFields.map((path) => ({ path, reason: '--seeds sets seed and runs, starting at --first-seed' })),
     { path: 'include', reason: 'a sweep keeps only the summary, verdict and counts of a job' },
   ]);
+  const shards = shardsOf(tool, common, flags);
+  // Only a detailed result lists the schedules that a shard covered.
+  const jobs =
+    shards === undefined
+      ? { common, axes }
+      : { common: { ...common, response_format: 'detailed' }, axes: [shardAxis(shards)] };
   return {
-    sweep: planSweep({ tool: tool.name, common, axes, seeds, unused }, version),
+    sweep: planSweep({ tool: tool.name, ...jobs, seeds, shards, unused }, version),
     notes: ignoredFlags(flags, isExplicit),
   };
 }
@@ -122,6 +133,34 @@ function seedsOf(
     count: parseInteger('--seeds', seeds),
     perJob: isOnePerJob ? 1 : parseInteger('--per-job', perJob, { max: SEEDS_PER_JOB_MAX }),
   };
+}
+
+function shardsOf(tool: ListedTool, common: Arguments, { shards, each, seeds }: SweepFlags): Shards | undefined {
+  if (shards === undefined) return undefined;
+  const { file } = common;
+  const conflicts = [
+    ...('shard' in (inputSchemaOf(tool).properties ?? {}) ? [] : [tool.name]),
+    ...(each.length > 0 ? ['--each'] : []),
+    ...(seeds === undefined ? [] : ['--seeds']),
+    ...['shard', 'scenario', 'replay'].filter((name) => name in common),
+  ];
+  if (conflicts.length > 0 || typeof file !== 'string') {
+    return fail('input/conflict', {
+      message: '--shards splits one search of a service',
+      path: '--shards',
+      received: conflicts.join(', ') || 'no file',
+      expected: 'test_implementation with a test file, and nothing else that selects the jobs or schedules',
+      nextStep: 'For example: quorate sweep test_implementation file=quorate.yaml --shards 8',
+    });
+  }
+  const count = parseInteger('--shards', shards, { max: SHARDS_MAX });
+  // A project that is too large to fingerprint never resumes.
+  const { code, environment } = projectState(file, []);
+  return { count, project: (code() ?? randomUUID()) + environment };
+}
+
+function shardAxis({ count }: Shards): Axis {
+  return { name: 'shard', values: Array.from({ length: count }, (_, index) => `${index + 1}/${count}`) };
 }
 
 function failOnAxis(argument: string): never {

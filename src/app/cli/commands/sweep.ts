@@ -16,11 +16,10 @@ import type { CliContext, CommandContext } from '../context.ts';
 import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { addCommand, DETAILED } from '../help.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { createProgressBar, type ProgressBar } from '../progress-bar.ts';
+import { createProgressBar, noticeWriter } from '../progress-bar.ts';
 import { pageFor } from '../render/page.ts';
 import { resultSections } from '../render/result.ts';
 import { fitScreen, joinSections } from '../render/screen.ts';
-import { withoutControls } from '../render/wrap.ts';
 import { DETAILED_HINT, shellOf } from '../screens/print-result.ts';
 import type { Terminal } from '../terminal.ts';
 import { parseInteger } from './parse-integer.ts';
@@ -60,6 +59,7 @@ export function addSweepCommand(program: Command, cli: CommandContext): void {
     .option('-s, --seeds <count>', 'number of seeds to run')
     .option('--first-seed <number>', 'seed of the first run', '1')
     .option('--per-job <seeds>', 'seeds per job (1 for test_implementation)', '1000')
+    .option('--shards <count>', 'split the search of a service into this many jobs; for test_implementation')
     .option('-q, --queue <address>', 'Redis or Valkey server that holds the jobs, e.g. redis://127.0.0.1:6379')
     .option('--name <name>', 'name of the sweep in the queue; default: derived from the arguments')
     .option('-t, --threads <count>', 'number of local threads, without --queue; default: one per core')
@@ -125,24 +125,26 @@ function renderReport(report: SweepReport, cli: CommandContext): string {
 }
 
 /** Saves the scenario of the first violation as `quorate test` does, and returns a note for the summary. */
-async function saveViolation({ violation }: SweepReport, { jobs }: Sweep, terminal: Terminal): Promise<string[]> {
+async function saveViolation(
+  { violation }: SweepReport,
+  { jobs, shards }: Sweep,
+  terminal: Terminal,
+): Promise<string[]> {
   if (violation?.scenario === undefined) return [];
   const { scenario, steps = [], summary } = violation;
   const input = jobs.find(({ varied }) => varied === violation.arguments)?.input ?? {};
-  return saveScenario({ scenario, steps, violation: summary }, input, undefined, terminal);
+  // The steps of a service's result are its statements, not those of the scenario.
+  return saveScenario(
+    { scenario, steps: shards === undefined ? steps : [], violation: summary },
+    input,
+    undefined,
+    terminal,
+  );
 }
 
-/** The steps already describe the scenario in words. */
-function withoutScenario(report: SweepReport): ToolResult {
+/** The steps already describe the scenario in words, and the summary counts the covered schedules. */
+function withoutScenario({ covered: _, ...report }: SweepReport): ToolResult {
   return { ...report, ...(report.violation && { violation: defined({ ...report.violation, scenario: undefined }) }) };
-}
-
-/** Unlike the progress bar, notices also go to a pipe. */
-function noticeWriter({ err }: Terminal, bar: ProgressBar): (text: string) => void {
-  return (text) => {
-    bar.clear();
-    err.write(`${withoutControls(text)}\n`);
-  };
 }
 
 function threadsOf(threads: string | undefined): number {
