@@ -162,6 +162,8 @@ export interface Table {
   readonly rows: readonly Row[];
   /** Columns that hold serial numbers, references to them, times or UUIDs. */
   readonly generated: readonly string[];
+  /** For each serial column and each reference to one, that serial column as `table.column`. */
+  readonly serials?: Readonly<Record<string, string>>;
 }
 
 /** `rows` has the added rows. An update removes one row and adds another. */

@@ -1,5 +1,5 @@
 /** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
-import { readsView } from '../../../../src/engines/harness/drivers/services/checks/run-checks.ts';
+import { readsView } from '../../../../src/engines/harness/drivers/services/checks/check-inputs.ts';
 import type {
   Action,
   Check,

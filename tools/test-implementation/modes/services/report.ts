@@ -37,7 +37,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
     history: verdict.verdict,
     findings: record.failure === undefined ? [] : [findingOf(record.failure.run)],
     faults: run === undefined ? [] : faultsOf(run),
-    statistics: { ...record.responses, latency_ms: latenciesOf(run?.events ?? []) },
+    statistics: { ...record.coverage.responses, latency_ms: latenciesOf(run?.events ?? []) },
     repeats: isSearch
       ? { failed: Math.min(1, record.failures), runs: 1 }
       : { failed: record.failures, runs: record.schedules },

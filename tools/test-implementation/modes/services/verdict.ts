@@ -7,6 +7,7 @@ import {
   serviceRequirements,
   unusedServiceInput,
 } from '../../../../src/engines/harness/drivers/services/checks/requirements.ts';
+import { coverageNotes, replicaRequirements } from '../../../../src/engines/harness/drivers/services/checks/vacuity.ts';
 import {
   type DeviationKind,
   isFault,
@@ -67,12 +68,12 @@ export function serviceVerdict(result: ServiceResult): Verdict {
   const { plan, record, isSearch, required, stoppedBy } = result;
   const { failure, obstacle, schedules, planned, levels } = record;
   const counts = [...record.deviations].map(([kind, count]) => [`${NOUNS[kind].replace(' ', '_')}s`, count]);
-  const exercised = { schedules, round_trips: record.roundTrips, ...Object.fromEntries(counts) };
+  const exercised = { schedules, round_trips: record.coverage.roundTrips, ...Object.fromEntries(counts) };
   const escaped = findEscapeObstacle(failure?.run.escapes ?? result.escapes);
   if (escaped !== undefined) return unknown({ basis: 'observed', exercised, summary: escaped });
   if (failure !== undefined)
     return violated({
-      summary: describeViolation(failure.run) + describeReplicas(failure.run, record),
+      summary: describeViolation(failure.run) + describeReplicas(failure.run, result),
       basis: 'observed',
       exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
     });
@@ -85,10 +86,12 @@ export function serviceVerdict(result: ServiceResult): Verdict {
       summary: `A check failed once, but no second run confirmed it. ${describeViolation(suspect)} Repeat its scenario with runs, to see how often it fails.`,
     });
   if (!levels[isSearch ? 1 : 0]?.isExhausted) {
+    const undecided = levels.find((level) => level?.firstIncomplete)?.firstIncomplete;
+    const note = undecided ? ` One schedule gave no result: ${describeIncomplete(undecided)}.` : '';
     const share = `${schedules}${planned === undefined ? '' : ` of ${planned}`}`;
     return unknown({
       ...evidence,
-      summary: `The test stopped after ${share} schedules, without a violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.`,
+      summary: `The test stopped after ${share} schedules, without a ${undecided ? 'confirmed ' : ''}violation: ${STOP_REMEDIES[stoppedBy ?? 'budget']}.${note}`,
     });
   }
   const verdict = holdsIfExercised({
@@ -111,16 +114,17 @@ export function serviceVerdict(result: ServiceResult): Verdict {
     ],
     unused: unusedServiceInput(plan, record),
   });
-  return withNotes(verdict, notesOf(record));
+  return withNotes(verdict, [...coverageNotes(plan, record.coverage), ...notesOf(record)]);
 }
 
 export function describeViolation(run: ServiceRun): string {
   return `${run.violation?.check}: ${describeCause(run)}.`;
 }
 
-function describeReplicas({ schedule }: ServiceRun, { needsTwoReplicas }: SearchRecord): string {
-  if (schedule.isShared) return ' The actions shared one process.';
-  return needsTwoReplicas ? ' This schedule needs two processes: if only one is deployed, set replicas: 1.' : '';
+function describeReplicas({ schedule }: ServiceRun, { plan, record }: ServiceResult): string {
+  const sessions = replicaRequirements(plan, record.coverage).map(({ missing, remedy }) => ` ${missing}: ${remedy}.`);
+  if (schedule.isShared) return ` The actions shared one process.${sessions.join('')}`;
+  return record.needsTwoReplicas ? ' This schedule needs two processes: if only one is deployed, set replicas: 1.' : '';
 }
 
 function completeness({ record, isSearch }: ServiceResult): Requirement[] {

@@ -4,8 +4,18 @@
  * so a schedule survives unrelated changes to the service.
  */
 import { SECRET_MASK } from '../../../../kernel/secret-mask.ts';
-import type { CallRow, Reply, ResponseRow, Row, Statement, Testbed, UnheldError } from '../../../../kernel/testbed.ts';
+import type {
+  CallRow,
+  Reply,
+  ResponseRow,
+  Row,
+  Statement,
+  TableChanges,
+  Testbed,
+  UnheldError,
+} from '../../../../kernel/testbed.ts';
 import type { AttemptRow } from './checks/client-views.ts';
+import type { Entry } from './checks/store-views.ts';
 
 /** A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first. */
 const PREEMPTIONS = ['switch', 'split', 'overtake'] as const;
@@ -46,6 +56,8 @@ export interface ServiceSchedule {
   readonly deviations: readonly Deviation[];
   /** Each action also waits for the background work of its predecessor. */
   readonly isSpaced?: true;
+  /** Each action sends only this many of its requests. */
+  readonly requestCounts?: Readonly<Record<string, number>>;
   /** All actions use one replica. */
   readonly isShared?: true;
   /** The clock stops at each deadline, instead of jumping over timers. */
@@ -88,6 +100,8 @@ export interface Exchange extends Message, Partial<Omit<Reply, 'text'>> {
   readonly fault: DeviationKind | undefined;
   reply?: string;
   wasBlocked?: boolean;
+  /** The rows that the exchange committed. Only a confirming run records them. */
+  changes?: readonly RowChanges[];
   /** The idle period had the same statement and reply. */
   isRoutine?: boolean;
   /** False for polling that found nothing new. */
@@ -117,10 +131,20 @@ export interface Violation {
   readonly errors?: readonly (number | 'deadlock')[];
 }
 
-/** A final state without its generated values. */
+/** The final state of a run. */
 export interface Outcome {
-  readonly tables: Readonly<Record<string, readonly Row[]>>;
-  readonly expiringKeys: Readonly<Record<string, string>>;
+  readonly tables: Readonly<Record<string, TableChanges>>;
+  readonly entries: readonly Entry[];
+  /** The number of successful requests of each action. */
+  readonly successes: Readonly<Record<string, number>>;
+  readonly wallMs: number;
+}
+
+/** An update removes one row and adds another. */
+export interface RowChanges {
+  readonly table: string;
+  readonly added: readonly Row[];
+  readonly removed: readonly Row[];
 }
 
 export interface ServiceRun {

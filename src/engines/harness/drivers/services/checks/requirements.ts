@@ -5,9 +5,11 @@ import { TLS_REMEDY } from '../execution/boot.ts';
 import { exchangesOf, type ServiceRun } from '../schedule.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { ServicePlan } from '../service-plan.ts';
+import { readsView } from './check-inputs.ts';
 import { findEscapeObstacle } from './escapes.ts';
-import { readsView } from './run-checks.ts';
+import type { SerialOutcomes } from './serial-outcomes.ts';
 import { addressVariables, storeViews } from './store-views.ts';
+import { vacuityRequirements } from './vacuity.ts';
 
 const RESPONSE_LENGTH_MAX = 200;
 
@@ -31,13 +33,12 @@ export function serviceRequirements(
   record: SearchRecord,
   isSearch: boolean,
 ): [Requirement, ...Requirement[]] {
-  const { activeActors, successes, serial, shown } = record;
-  const idle = plan.testbed.actors.filter((actor) => !activeActors.has(actor));
+  const { coverage, serial, shown } = record;
+  const idle = plan.testbed.actors.filter((actor) => !coverage.has('roundTrip', actor));
   // One schedule cannot show that each of two competing actions can succeed.
   const failing = plan.actions.filter(
-    ({ identity, requests }) =>
-      isSearch &&
-      !plan.actions.some((twin) => twin.identity === identity && successes.get(twin.actor) === requests.length),
+    ({ identity }) =>
+      isSearch && !plan.actions.some((twin) => twin.identity === identity && coverage.has('success', twin.actor)),
   );
   return [
     {
@@ -50,6 +51,7 @@ export function serviceRequirements(
       missing: `The action ${actor} succeeded in no schedule${shown === undefined ? '' : lastResponse(shown, actor)}`,
       remedy: 'correct the request, or give it the status that you expect',
     })),
+    ...vacuityRequirements(plan, coverage, isSearch),
     {
       isMet: record.deviations.size + record.delegated.size > 0 || !isSearch,
       missing: 'No schedule had an interleaving or a fault',
@@ -72,9 +74,10 @@ export function serviceRequirements(
 
 export function unusedServiceInput(
   { testbed, checks }: ServicePlan,
-  { usedTargets, usedRoutes, serial }: SearchRecord,
+  { coverage, serial }: SearchRecord,
 ): UnusedInput[] {
   const stubs = Object.keys(testbed.stubs);
+  const usedTargets = new Set(coverage.find('roundTrip').map(([, target]) => target));
   const mayRead = (view: string, name = ''): boolean =>
     checks.some((check) => !('sql' in check) || (readsView(check, view) && check.sql.includes(name)));
   const hasCalls = stubs.some((stub) => usedTargets.has(stub));
@@ -89,10 +92,10 @@ export function unusedServiceInput(
   ];
   const routes = Object.entries(testbed.stubs).flatMap(([stub, spec]) =>
     Object.keys(spec)
-      .filter((route) => usedTargets.has(stub) && !usedRoutes.has(`${stub} ${route}`))
+      .filter((route) => usedTargets.has(stub) && !coverage.has('route', stub, route))
       .map((route) => ({
         what: `No call to ${stub} matched ${route}`,
-        ...(usedRoutes.has(`${stub} null`)
+        ...(coverage.has('route', stub, null)
           ? { remedy: 'correct or remove it, since other calls got the default response' }
           : { harmlessBecause: 'every call matched another path' }),
       })),
@@ -107,22 +110,21 @@ export function unusedServiceInput(
           : { harmlessBecause: 'no check reads it' }),
       })),
     ...routes,
-    ...(serial?.unstable.size
-      ? [
-          {
-            what: `The comparison ignored ${formatList([...serial.unstable])}`,
-            harmlessBecause: 'the values differ between two runs of one order',
-          },
-        ]
-      : []),
-    ...(serial?.refusals
-      ? [
-          {
-            what: `The comparison skipped ${plural(serial.refusals, 'interleaving')}`,
-            harmlessBecause: 'the service refused one of the concurrent requests',
-          },
-        ]
-      : []),
+    ...(serial === undefined ? [] : uncompared(serial)),
+  ];
+}
+
+function uncompared({ normalizer, skipped }: SerialOutcomes): UnusedInput[] {
+  const ignored = (fields: ReadonlySet<string>, harmlessBecause: string): UnusedInput[] =>
+    fields.size === 0 ? [] : [{ what: `The comparison ignored ${formatList([...fields])}`, harmlessBecause }];
+  const refusals = {
+    what: `The comparison skipped ${plural(skipped, 'interleaving')}`,
+    harmlessBecause: 'the service refused a request, and the others do not all succeed without it',
+  };
+  return [
+    ...ignored(normalizer.unstable, 'the values differ between two runs of one order'),
+    ...ignored(normalizer.unixTimes, 'the values are Unix times near the clock'),
+    ...(skipped > 0 ? [refusals] : []),
   ];
 }
 

@@ -4,6 +4,7 @@ import type { Observations, ServiceCommand, Testbed } from '../../../../../kerne
 import type { UserModule } from '../../../../../kernel/user-module.ts';
 import type { Violation } from '../schedule.ts';
 import type { Check } from '../service-plan.ts';
+import { readsView } from './check-inputs.ts';
 import type { ClientViews } from './client-views.ts';
 import { storeViews } from './store-views.ts';
 
@@ -32,10 +33,6 @@ export async function findViolation(
     if (rows !== undefined) return { check: check.name, when: check.when, rows: rows.slice(0, ROWS_MAX) };
   }
   return undefined;
-}
-
-export function readsView(check: Check, view: string): boolean {
-  return 'sql' in check && new RegExp(`quorate\\W+${view}\\b`, 'i').test(check.sql);
 }
 
 function offendingRows(check: Check, testbed: Testbed, observations: Observations): Promise<string[] | undefined> {

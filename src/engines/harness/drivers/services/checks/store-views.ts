@@ -1,5 +1,6 @@
 /** Describes the stores of a test without naming any. */
-import type { TestbedSpec, ViewSpec } from '../../../../../kernel/testbed.ts';
+import type { Json } from '../../../../../kernel/canonical-json.ts';
+import type { Testbed, TestbedSpec, ViewSpec } from '../../../../../kernel/testbed.ts';
 
 export function storeViews({ stores }: TestbedSpec): [name: string, view: ViewSpec][] {
   return Object.values(stores).flatMap(({ views }) => Object.entries(views));
@@ -9,4 +10,24 @@ export function storeViews({ stores }: TestbedSpec): [name: string, view: ViewSp
 export function addressVariables({ stores }: TestbedSpec): string {
   const names = Object.values(stores).flatMap(({ isExposed, urlVariable }) => (isExposed ? urlVariable : []));
   return [names.join(', '), "the stubs' URLs"].filter(Boolean).join(' and ');
+}
+
+/** A key of a store without tables. */
+export interface Entry {
+  readonly view: string;
+  readonly key: string;
+  readonly value: Json;
+  readonly expires: boolean;
+}
+
+export async function readEntries(testbed: Testbed): Promise<Entry[]> {
+  const views = await testbed.views();
+  return storeViews(testbed.spec).flatMap(([name, { entry }]) =>
+    (views[name] ?? []).map((row) => ({
+      view: `quorate.${name}`,
+      key: row[entry.key] as string,
+      value: row[entry.value] ?? null,
+      expires: row[entry.ttl] !== null,
+    })),
+  );
 }

@@ -7,6 +7,8 @@ import type { HttpAction } from '../service-plan.ts';
 export interface Session {
   readonly variables: Map<string, Json>;
   readonly cookies: Map<string, string>;
+  /** The time of day at the end of `setup`, from which the views count their times. */
+  readonly epochMs?: number;
 }
 
 export function buildRequest(action: HttpAction, session: Session): HttpRequest {

@@ -59,7 +59,11 @@ export class Client {
     this.actor = actor;
     this.requests = requests;
     this.context = context;
-    this.session = { variables: new Map(inherited.variables).set('ACTOR', actor), cookies: new Map(inherited.cookies) };
+    this.session = {
+      ...inherited,
+      variables: new Map(inherited.variables).set('ACTOR', actor),
+      cookies: new Map(inherited.cookies),
+    };
     this.prepare();
   }
 
@@ -82,6 +86,10 @@ export class Client {
     this.readyMs = this.context.nowMs;
   }
 
+  private elapsedMs(): number {
+    return Math.round(this.context.testbed.wallMs() - (this.session.epochMs ?? 0));
+  }
+
   private prepare(): void {
     const request = itemAt(this.requests, this.index);
     const { method, path, body } = this.describe(request);
@@ -89,7 +97,7 @@ export class Client {
     this.offer('request', [method, path, body, attempt].filter(Boolean).join(' '), () => {
       this.state = 'waiting';
       this.attempts += 1;
-      this.sentMs = this.context.nowMs;
+      this.sentMs = this.elapsedMs();
       const { ended } = this;
       this.send(request, (result) => {
         if (ended !== this.ended) return;
@@ -174,8 +182,8 @@ export class Client {
       step: this.index + 1,
       attempt: this.attempts,
       error: error ?? null,
-      start_ms: Math.round(this.sentMs),
-      end_ms: Math.round(nowMs),
+      start_ms: this.sentMs,
+      end_ms: this.elapsedMs(),
     });
     this.ended += 1;
     this.state = 'sending';

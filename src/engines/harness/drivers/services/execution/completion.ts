@@ -1,7 +1,7 @@
 /** Evaluates the checks during a run, and decides when and how the run ends. */
 import { formatList } from '../../../../../kernel/format.ts';
+import { readOutcome } from '../checks/outcome.ts';
 import { findViolation } from '../checks/run-checks.ts';
-import { readOutcome } from '../checks/serial-outcomes.ts';
 import type { ServiceRun, Violation } from '../schedule.ts';
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import type { Restarts } from './restarts.ts';

@@ -1,6 +1,7 @@
 /** Runs one schedule to its end or its first violation. */
 import { fingerprint } from '../../../../../kernel/canonical-json.ts';
 import { formatList } from '../../../../../kernel/format.ts';
+import { ChangeRecorder } from '../checks/data-changes.ts';
 import { type Deviation, exchangesOf, isFault, isMatch, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import { choose, type Decision, type Offer } from '../search/strategy.ts';
 import type { Session } from './build-request.ts';
@@ -69,14 +70,19 @@ export class Execution {
       options.horizonMs,
     );
     this.unreached = schedule.deviations;
-    for (const { actor, requests } of supervisor.plan.actions)
-      this.scheduler.clients.set(actor, new Client(actor, requests, session, this.scheduler));
+    for (const { actor, requests } of supervisor.plan.actions) {
+      const sent = requests.slice(0, schedule.requestCounts?.[actor]);
+      if (sent.length > 0) this.scheduler.clients.set(actor, new Client(actor, sent, session, this.scheduler));
+    }
   }
 
   async run(): Promise<ServiceRun> {
     let end: End | undefined;
+    const changes = this.options.isConfirming ? new ChangeRecorder(this.scheduler.testbed) : undefined;
+    await changes?.record(this.scheduler.events);
     while (end === undefined) {
       if (!(await this.step())) end = await this.onIdle();
+      await changes?.record(this.scheduler.events);
       if (end === undefined) await this.restarts.restartDue();
       // In a search, the parent of a schedule has passed the steps before its last deviation.
       if (this.unreached[0]?.position === undefined) end = (await this.completion.checkSafety()) ?? end;

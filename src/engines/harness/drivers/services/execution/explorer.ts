@@ -2,7 +2,7 @@
 import { FailureError, fail } from '../../../../../kernel/failure.ts';
 import type { Testbed } from '../../../../../kernel/testbed.ts';
 import { findViolation } from '../checks/run-checks.ts';
-import { subtract } from '../checks/serial-outcomes.ts';
+import { subtract } from '../checks/state-difference.ts';
 import { storeViews } from '../checks/store-views.ts';
 import { type Exchange, exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import type { ServicePlan } from '../service-plan.ts';
@@ -151,8 +151,9 @@ async function deploy(plan: ServicePlan, testbed: Testbed, options: BootOptions)
 async function finishDeployment(supervisor: Supervisor): Promise<Deployment> {
   const session = await runSetup(supervisor);
   await supervisor.testbed.snapshot();
+  const epochMs = supervisor.testbed.wallMs();
   await supervisor.testbed.alignTimers();
-  return { supervisor, session };
+  return { supervisor, session: { ...session, epochMs } };
 }
 
 async function entriesOf(testbed: Testbed): Promise<string[]> {

@@ -13,11 +13,13 @@ import {
   exchangesOf,
   hasDiverged,
   isFault,
+  type Outcome,
   type ServiceRun,
   type ServiceSchedule,
   type Violation,
 } from '../schedule.ts';
 import { canShareReplica, type ServicePlan } from '../service-plan.ts';
+import { serialOrders } from './branching.ts';
 import type { SearchRecord } from './search-record.ts';
 
 /** Processes are no longer reused after this many results that fresh ones contradicted. */
@@ -59,8 +61,8 @@ export class Runner {
       throw new Inconclusive(obstacle);
     }
     if (run.restartReason !== undefined) record.restarts.add(run.restartReason);
-    if (schedule.deviations.length === 0) this.raceErrors.learn(run);
-    const violation = run.violation ?? this.raceErrors.judge(run) ?? this.compareWithSerial(run);
+    if (schedule.deviations.length === 0 && !schedule.requestCounts) this.raceErrors.learn(run);
+    const violation = run.violation ?? this.raceErrors.judge(run) ?? (await this.compareWithSerial(explorer, run));
     return violation === undefined ? run : { ...run, violation, pending: undefined };
   }
 
@@ -134,7 +136,7 @@ export class Runner {
     return (violation ?? pending) === undefined;
   }
 
-  private compareWithSerial(run: ServiceRun): Violation | undefined {
+  private async compareWithSerial(explorer: Explorer, run: ServiceRun): Promise<Violation | undefined> {
     const { outcome, schedule, pending, unanswered, realTimePrograms } = run;
     if (schedule.deviations.length === 0 || schedule.deviations.some(isFault)) return undefined;
     if (unanswered !== undefined && realTimePrograms.length === 0)
@@ -143,7 +145,24 @@ export class Runner {
         when: 'serial',
         rows: unanswered.map((actor) => `${actor} got no response within a day`),
       };
-    return outcome === undefined || pending !== undefined ? undefined : this.record.serial?.judge(outcome);
+    if (outcome === undefined || pending !== undefined) return undefined;
+    return this.record.serial?.judge(outcome, (requestCounts) => this.partialOutcomes(explorer, requestCounts));
+  }
+
+  /** Runs the serial orders without the requests that an interleaving refused. */
+  private async partialOutcomes(explorer: Explorer, requestCounts: Outcome['successes']): Promise<Outcome[]> {
+    const { plan, record } = this;
+    const actions = plan.actions.filter(({ actor }) => requestCounts[actor] !== 0);
+    const variants = [{}, { isSpaced: true }, ...(canShareReplica(plan) ? [{ isShared: true } as const] : [])] as const;
+    const outcomes: Outcome[] = [];
+    for (const order of serialOrders(actions, ({ actor }) => actor)) {
+      for (const variant of variants) {
+        const schedule = { order, deviations: [], requestCounts, ...variant };
+        const { outcome } = await this.attempt(explorer, schedule, { horizonMs: record.horizonMs });
+        if (outcome !== undefined) outcomes.push(outcome);
+      }
+    }
+    return outcomes;
   }
 }
 

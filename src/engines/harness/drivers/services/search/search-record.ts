@@ -1,23 +1,22 @@
 /** The findings of a service search so far, and what its runs exercised. */
 
+import { Coverage, type CoverageState } from '../checks/coverage.ts';
 import type { SerialOutcomes } from '../checks/serial-outcomes.ts';
 import { Counter } from '../counter.ts';
-import { type DeviationKind, exchangesOf, hasDiverged, type ServiceRun } from '../schedule.ts';
+import { type DeviationKind, hasDiverged, type ServiceRun } from '../schedule.ts';
+import type { ServicePlan } from '../service-plan.ts';
 import { type Candidate, Frontier, STAGE, type Stage, scheduleKey } from './frontier.ts';
-
-const USAGE = ['activeActors', 'usedTargets', 'usedRoutes'] as const;
 
 /** The progress of a search after its serial orders, as plain JSON. A resumed search runs those orders again. */
 export interface SearchCheckpoint {
   readonly planDigest: string;
-  /** What the earlier schedules exercised, which `holds` requires. */
-  readonly usage: Readonly<Record<(typeof USAGE)[number], readonly string[]>>;
-  readonly successes: readonly (readonly [string, number])[];
-  readonly compared: number;
   readonly pending: readonly Candidate[];
   readonly covered: readonly string[];
   readonly deviations: readonly (readonly [DeviationKind, number])[];
   readonly artifacts: number;
+  readonly coverage: CoverageState;
+  /** The number of interleavings that were compared with the serial orders. */
+  readonly compared: number;
 }
 
 /** The schedules with the same number of preemptions and faults. */
@@ -69,20 +68,15 @@ export class SearchRecord {
   readonly restarts = new Counter();
   serial: SerialOutcomes | undefined;
 
-  roundTrips = 0;
-  readonly responses = { ok: 0, failed: 0, unknown: 0 };
+  readonly coverage: Coverage;
   readonly deviations = new Map<DeviationKind, number>();
-  readonly activeActors = new Set<string>();
-  readonly usedTargets = new Set<string>();
-  readonly usedRoutes = new Set<string>();
-  /** The most requests of each actor that succeeded in one run. */
-  readonly successes = new Map<string, number>();
   readonly realTimePrograms = new Set<string>();
 
   /** The candidates that gave no result, which a resumed search tries again. */
   private readonly undecided: Candidate[] = [];
 
-  constructor(depth: 'quick' | 'full') {
+  constructor(plan: ServicePlan, depth: 'quick' | 'full') {
+    this.coverage = new Coverage(plan);
     this.lastStage = depth === 'quick' ? STAGE.likely : STAGE.cold;
   }
 
@@ -100,29 +94,23 @@ export class SearchRecord {
     const pending = [...this.undecided, ...this.frontier.list(STAGE.cold)];
     return {
       planDigest: this.planDigest,
-      usage: {
-        activeActors: [...this.activeActors],
-        usedTargets: [...this.usedTargets],
-        usedRoutes: [...this.usedRoutes],
-      },
-      successes: [...this.successes],
-      compared: this.serial?.compared ?? 0,
       pending,
       covered: [...this.covered],
       deviations: [...this.deviations],
       artifacts: this.artifacts,
+      coverage: this.coverage.state(),
+      compared: this.serial?.compared ?? 0,
     };
   }
 
-  restore({ usage, successes, compared, pending, covered, deviations, artifacts }: SearchCheckpoint): void {
+  restore({ pending, covered, deviations, artifacts, coverage, compared }: SearchCheckpoint): void {
     const earlier = covered.length - this.covered.length;
     for (const candidate of pending) this.frontier.add(candidate);
     for (const [kind, count] of deviations) this.deviations.set(kind, count);
     this.frontier.isTruncated = true;
     this.covered = [...covered];
     this.artifacts += artifacts;
-    for (const name of USAGE) for (const each of usage[name]) this[name].add(each);
-    for (const [actor, count] of successes) this.successes.set(actor, count);
+    this.coverage.restore(coverage);
     if (this.serial !== undefined) this.serial.compared += compared;
     this.resumed = earlier;
     this.schedules += earlier;
@@ -149,22 +137,12 @@ export class SearchRecord {
     if (candidate !== undefined && run.missed.some(({ kind, isOptional }) => isOptional && kind !== 'evict'))
       this.missedPolls += 1;
     this.count(run);
+    this.coverage.add(run);
   }
 
-  private count({ schedule, missed, events, responses, calls, realTimePrograms }: ServiceRun): void {
+  private count({ schedule, missed, realTimePrograms }: ServiceRun): void {
     for (const { kind } of schedule.deviations.filter((each) => !missed.includes(each)))
       this.deviations.set(kind, (this.deviations.get(kind) ?? 0) + 1);
-    for (const { actor, target } of exchangesOf(events).filter(({ role }) => role === 'round-trip')) {
-      this.roundTrips += 1;
-      this.activeActors.add(actor);
-      this.usedTargets.add(target);
-    }
-    for (const { stub, route } of calls) this.usedRoutes.add(`${stub} ${route}`);
-    for (const { actor, ok, status, body } of responses) {
-      this.responses[ok ? 'ok' : (status ?? body) === null ? 'unknown' : 'failed'] += 1;
-      const count = responses.filter((each) => each.actor === actor && each.ok).length;
-      this.successes.set(actor, Math.max(count, this.successes.get(actor) ?? 0));
-    }
     for (const program of realTimePrograms) this.realTimePrograms.add(program);
   }
 }

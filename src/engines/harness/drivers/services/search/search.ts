@@ -7,6 +7,7 @@ import { fingerprint } from '../../../../../kernel/canonical-json.ts';
 import { FailureError } from '../../../../../kernel/failure.ts';
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import { Inconclusive, type Testbeds } from '../../../../../kernel/testbed.ts';
+import { sampleData } from '../checks/data-changes.ts';
 import { findObstacle } from '../checks/requirements.ts';
 import { SerialOutcomes } from '../checks/serial-outcomes.ts';
 import { type ExploredRun, Explorer } from '../execution/explorer.ts';
@@ -70,7 +71,7 @@ class Search {
     this.plan = plan;
     this.testbeds = testbeds;
     this.options = options;
-    this.record = new SearchRecord(options.depth);
+    this.record = new SearchRecord(plan, options.depth);
     this.runner = new Runner(plan, this.record);
     const orders = serialOrders(plan.actions, ({ identity }) => identity).map((order) => ({ order, deviations: [] }));
     const isShared = canShareReplica(plan) && (options.scenario === undefined || options.scenario.isShared);
@@ -81,8 +82,10 @@ class Search {
     const { record, runner, options } = this;
     const explorer = await this.open();
     runner.housekeeping = await explorer.learnHousekeeping();
+    const initial = await sampleData(explorer.testbed);
     const first = await this.runFirst(explorer);
     if (record.obstacle !== undefined) return;
+    record.coverage.addData(initial, await sampleData(explorer.testbed));
     if (options.scenario !== undefined) return this.replay(explorer, first, options.scenario);
     const planner = await this.runSerialOrders(explorer, first);
     if (planner !== undefined) await this.explore(explorer, planner);
@@ -202,6 +205,7 @@ class Search {
     };
     const spaced = orders.map((order) => ({ ...order, isSpaced: true as const }));
     this.record.serial = new SerialOutcomes(
+      this.plan,
       await outcomesOf([...orders, ...spaced], false),
       await outcomesOf(orders, true),
     );
