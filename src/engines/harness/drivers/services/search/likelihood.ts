@@ -5,6 +5,7 @@
  */
 import { groupBy } from '../../../../../kernel/group-by.ts';
 import { Counter } from '../counter.ts';
+import { maskValues } from '../masks.ts';
 import { type DeviationKind, type Exchange, exchangesOf, isFault, labelOf, type ServiceRun } from '../schedule.ts';
 import { programOf, type ServicePlan } from '../service-plan.ts';
 import type { Branch } from './branching.ts';
@@ -113,7 +114,7 @@ export class Likelihood {
     const tier = this.faultTiers(exchange, context)[kind];
     if (kind === 'evict') return tier;
     const isPerStore = kind === 'outage' && !exchange.isStubCall;
-    const point = isPerStore ? exchange.target : `${labelOf(exchange)} ${context.iteration}`;
+    const point = isPerStore ? exchange.target : `${kindOf(exchange)} ${context.iteration}`;
     // Another serial order lets other actions run during a pause.
     const others = kind === 'pause' ? exchange.choice.rivals.map((rival) => programOf(plan, rival)) : [];
     const keys = ['', ...others].map((other) => `${kind} ${programOf(plan, actor)} ${point} ${other}`);
@@ -147,7 +148,7 @@ export class Likelihood {
     const [accessed, read, iterations] = [new Set<string>(), new Set<string>(), new Counter()];
     let start = 0;
     return exchanges.map((exchange, index) => {
-      const { role, writes = [], isRead, isCommit, target } = exchange;
+      const { role, writes = [], isRead, target } = exchange;
       if (role === 'request') {
         start = index + 1;
         for (const each of [accessed, read, iterations]) each.clear();
@@ -157,7 +158,7 @@ export class Likelihood {
       const [previous, next] = [exchanges[index - 1], exchanges[index + 1]];
       const context = {
         index: index - start,
-        iteration: iterations.add(`${labelOf(exchange)} ${isCommit ? writes.join() : ''}`),
+        iteration: iterations.add(kindOf(exchange)),
         hasAccessed: accessed.size > 0,
         followsDurableWrite: previous !== undefined && isDurable(previous),
         isReadModifyWrite: writes.filter((name) => read.delete(name)).length > 0,
@@ -169,4 +170,9 @@ export class Likelihood {
       return [exchange, context];
     });
   }
+}
+
+/** Commits differ by what their transactions wrote. */
+function kindOf(exchange: Exchange): string {
+  return `${labelOf(exchange)} ${exchange.isCommit ? maskValues(String(exchange.writes)) : ''}`;
 }
