@@ -92,6 +92,8 @@ export interface Statement {
   /** The statement may write, and would commit implicitly. */
   readonly canDeferCommit?: true;
   readonly isSubscription?: true;
+  /** The line of the application that sent the statement, if sources are traced and it is certain. */
+  readonly source?: { readonly file: string; readonly line: number };
 }
 
 export interface Reply {

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { NETWORK_MODES } from '../../src/engines/harness/drivers/servers/server-plan.ts';
+import { ANOMALIES } from '../../src/engines/harness/drivers/services/checks/conflict.ts';
 import { FAULT_KINDS, FAULT_NAMES } from '../../src/engines/harness/faults/kinds.ts';
 import type { Latency } from '../../src/engines/harness/network.ts';
 import { TOPOLOGIES } from '../../src/engines/harness/topology.ts';
@@ -448,6 +449,23 @@ export const testResultSchema = z.object({
     .optional()
     .describe('The plan and the progress of the search of a service.'),
   steps: z.array(z.string()).optional().describe("The scenario's steps in words, each with what came of it."),
+  conflict: z
+    .object({
+      anomaly: z.enum(ANOMALIES).optional().describe('Present if the steps show its whole pattern.'),
+      text: z.string().describe('The conflict in one sentence.'),
+      statements: z
+        .array(
+          z.object({
+            step: count.describe('Its number in `steps`.'),
+            text: z.string().describe('The statement and its reply.'),
+            source: z.string().optional().describe('The file and line that sent it.'),
+          }),
+        )
+        .describe('The two statements.'),
+    })
+    .optional()
+    .describe("The conflict that best explains a service's violation."),
+  exception: z.string().optional().describe('The last exception that the service logged.'),
   rows: z.array(z.string()).optional().describe('The offending rows of the check that a service violated.'),
   sequence_diagram: z.string().optional().describe("A service's steps as a Mermaid sequence diagram."),
   scenario: scenarioSchema

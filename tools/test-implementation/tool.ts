@@ -43,8 +43,10 @@ export const testImplementation = defineTool({
     history,
     findings,
     faults,
+    conflict,
     steps,
     rows,
+    exception,
     scenario,
     trace,
     statistics,
@@ -75,8 +77,10 @@ export const testImplementation = defineTool({
       steps === undefined
         ? faults.map(({ what, messages_struck: affected }) => ({ what, messages_struck: affected }))
         : [],
+    conflict,
     steps,
     rows,
+    exception,
     scenario,
     trace,
     statistics: { ok: statistics.ok, failed: statistics.failed, unknown: statistics.unknown },

@@ -6,7 +6,8 @@ export interface SequenceDiagram {
   readonly steps: readonly SequenceStep[];
 }
 
-export type SequenceStep =
+/** Only the SVG shows `number` and `isMarked`. */
+export type SequenceStep = { readonly number?: number; readonly isMarked?: boolean } & (
   | {
       readonly kind: 'message';
       readonly from: string;
@@ -14,7 +15,8 @@ export type SequenceStep =
       readonly label: string;
       readonly lost?: boolean;
     }
-  | { readonly kind: 'note'; readonly over: readonly string[]; readonly text: string };
+  | { readonly kind: 'note'; readonly over: readonly string[]; readonly text: string }
+);
 
 /** Returns Mermaid source. Names and labels may contain any text; Mermaid syntax is escaped. */
 export function renderSequenceDiagram({ participants, steps }: SequenceDiagram): string {

@@ -1,5 +1,7 @@
 /** Draws a sequence diagram as SVG, alone or on a page with the verdict and the steps. Time runs downward. */
 import { escapeXml } from '../../kernel/escape-xml.ts';
+import { plural } from '../../kernel/format.ts';
+import { oneLine } from './describe-event.ts';
 import { renderHtmlPage, section } from './page/html-page.ts';
 import { VERDICT_STYLE, type VerdictBanner, verdictBanner } from './page/verdict-banner.ts';
 import type { SequenceDiagram, SequenceStep } from './sequence-diagram.ts';
@@ -7,35 +9,94 @@ import { wrapText } from './wrap-text.ts';
 import { element, hoverText, textElement, textWidthPx } from './xml.ts';
 
 const FONT_PX = 12;
-const LANE_PX = 220;
+const LANE_PX = 280;
 const ROW_PX = 28;
-const MARGIN_PX = 60;
+const MARGIN_PX = 70;
 const STEPS_MAX = 400;
-const COLORS = { paper: '#fff', ink: '#1f2328', lifeline: '#d0d7de', alarm: '#a40e26', note: '#fff8c5' };
+const LOG_LINES_MAX = 2_000;
+const LABEL_INSET_PX = 22;
+const STYLE = [
+  'figure{max-height:none}',
+  '.step{display:grid;grid-template-columns:3em 1fr;padding:3px 4px;border-top:1px solid var(--line)}',
+  '.step pre+pre{color:var(--link)}',
+  '.marked{background:var(--mark)}',
+  'summary{cursor:pointer;opacity:.7;padding:2px 4px}',
+].join('\n');
+const COLORS = {
+  mark: '#ffebe9',
+  paper: '#fff',
+  ink: '#1f2328',
+  lifeline: '#d0d7de',
+  alarm: '#a40e26',
+  note: '#fff8c5',
+};
 
 interface SequencePage {
   readonly title: string;
   readonly verdict: VerdictBanner;
   readonly diagram: SequenceDiagram;
-  readonly rows: readonly string[];
-  readonly steps: readonly string[];
+  /** Lines of text by heading. Empty listings are omitted. */
+  readonly listings: Readonly<Record<string, readonly string[]>>;
+  readonly steps: readonly PageStep[];
+  readonly log: readonly string[];
 }
 
-export function renderSequencePage({ title, verdict, diagram, rows, steps }: SequencePage): string {
-  const listing = (heading: string, lines: readonly string[]): string =>
-    lines.length === 0 ? '' : section(heading, `<pre>${lines.map(escapeXml).join('\n')}</pre>`);
+export interface PageStep {
+  readonly number: number;
+  readonly text: string;
+  /** The other steps are folded. */
+  readonly isKey: boolean;
+  readonly isMarked: boolean;
+  readonly source: string;
+  readonly changes: readonly string[];
+}
+
+export function renderSequencePage({ title, verdict, diagram, listings, steps, log }: SequencePage): string {
+  const lastLines = log.slice(-LOG_LINES_MAX);
+  const logTitle = `${lastLines.length < log.length ? 'The last ' : ''}${plural(lastLines.length, 'line')}`;
   return renderHtmlPage({
     title,
-    style: VERDICT_STYLE,
+    style: `${VERDICT_STYLE}\n${STYLE}`,
     body: [
       `<h1>${escapeXml(title)}</h1>`,
       verdictBanner(verdict),
-      listing('Offending rows', rows),
+      ...Object.entries(listings).map(([heading, lines]) => (lines.length === 0 ? '' : section(heading, pre(lines)))),
       `<figure>${renderSequenceSvg(diagram)}</figure>`,
-      listing('Steps', steps),
+      steps.length === 0 ? '' : section('Steps', renderSteps(steps)),
+      log.length === 0 ? '' : section('Log', folded(logTitle, pre(lastLines))),
     ],
     scripts: [],
   });
+}
+
+function renderSteps(steps: readonly PageStep[]): string {
+  const groups: PageStep[][] = [];
+  for (const step of steps) {
+    const group = groups.at(-1);
+    if (group?.[0]?.isKey === step.isKey) group.push(step);
+    else groups.push([step]);
+  }
+  const parts = groups.map((group) => {
+    const markup = group.map(renderStep).join('\n');
+    const writes = group.filter(({ changes }) => changes.length > 0).length;
+    return group[0]?.isKey
+      ? markup
+      : folded(`${plural(group.length, 'step')}${writes > 0 ? `, of which ${writes} changed rows` : ''}`, markup);
+  });
+  return parts.join('\n');
+}
+
+function renderStep({ number, text, isMarked, source, changes }: PageStep): string {
+  const details = [...(source === '' ? [] : [`at ${source}`]), ...changes];
+  return `<div class="step${isMarked ? ' marked' : ''}" id="step-${number}"><b>${number}</b><div>${pre([text])}${details.length === 0 ? '' : pre(details)}</div></div>`;
+}
+
+function folded(summary: string, markup: string): string {
+  return `<details><summary>${summary}</summary>${markup}</details>`;
+}
+
+function pre(lines: readonly string[]): string {
+  return `<pre>${lines.map(escapeXml).join('\n')}</pre>`;
 }
 
 export function renderSequenceSvg({ participants, steps }: SequenceDiagram, verdict?: VerdictBanner): string {
@@ -47,9 +108,7 @@ export function renderSequenceSvg({ participants, steps }: SequenceDiagram, verd
   };
   const shown = steps.length > STEPS_MAX ? [omitted, ...steps.slice(-STEPS_MAX)] : steps;
   const rightEdges = shown.map((step) =>
-    step.kind === 'note'
-      ? xOf(step.over[0] ?? '') + textWidthPx(step.text, FONT_PX)
-      : Math.min(xOf(step.from), xOf(step.to)) + textWidthPx(step.label, FONT_PX),
+    step.kind === 'note' ? xOf(step.over[0] ?? '') + textWidthPx(step.text, FONT_PX) : 0,
   );
   const width = MARGIN_PX + Math.max(3 * LANE_PX, ...participants.map(xOf), ...rightEdges);
   const heading =
@@ -60,6 +119,12 @@ export function renderSequenceSvg({ participants, steps }: SequenceDiagram, verd
     hoverText('Sequence diagram'),
     element('rect', { width, height, fill: COLORS.paper }),
     ...heading.map((line, index) => textElement(line, { x: 16, y: 22 + 18 * index, 'font-weight': 600 })),
+    ...shown.flatMap(({ number, isMarked }, index) => [
+      ...(isMarked ? [element('rect', { y: yOf(index) + 6, width, height: ROW_PX, fill: COLORS.mark })] : []),
+      ...(number === undefined || number === shown[index - 1]?.number
+        ? []
+        : [textElement(String(number), { x: 40, y: yOf(index + 1) - 3, 'text-anchor': 'end' })]),
+    ]),
     ...participants.flatMap((name) => [
       textElement(name, { x: xOf(name), y: yOf(0) - 4, 'text-anchor': 'middle', 'font-weight': 600 }),
       element('path', { d: `M${xOf(name)} ${yOf(0) + 4}V${height - 8}`, stroke: COLORS.lifeline }),
@@ -82,15 +147,17 @@ function drawStep(step: SequenceStep, y: number, xOf: (name: string) => number):
   // A lost message ends in a cross, short of its receiver.
   const end = step.lost ? `H${to + 2 * back}m-4 -4l8 8m0 -8l-8 8` : `H${to}m${back} -4l${-back} 4l${back} 4`;
   const label = {
-    x: Math.min(from, to) + 22,
+    x: Math.min(from, to) + LABEL_INSET_PX,
     y: y - 6,
     fill: color,
-    stroke: COLORS.paper,
+    stroke: step.isMarked ? COLORS.mark : COLORS.paper,
     'stroke-width': 3,
     'paint-order': 'stroke',
   };
+  const text = step.lost ? `lost: ${step.label}` : step.label;
+  const share = (Math.abs(from - to) - 2 * LABEL_INSET_PX) / Math.max(1, textWidthPx(text, FONT_PX));
   return (
     element('path', { d: `M${from} ${y}${end}`, stroke: color, fill: 'none' }) +
-    textElement(step.lost ? `lost: ${step.label}` : step.label, label)
+    textElement(oneLine(text, Math.floor(share * text.length)), label)
   );
 }

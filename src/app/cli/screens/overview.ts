@@ -57,7 +57,8 @@ const WHOLE_FIELDS = ['config', 'configs', 'definitions', 'handoff', 'names', 'i
 /** The result fields that are printed in full, even if they exceed a screen. A runbook with a gap could lose data. */
 export function pinnedFields(tool: AnyTool, input: Input): readonly string[] {
   const runbook = tool.name === 'plan_recovery' ? ['steps', 'outline'] : [];
-  return [...WHOLE_FIELDS, ...runbook, ...requestedFields(input), 'verdict', 'next_steps'];
+  const traced = tool.name === 'test_implementation' && input.trace !== undefined ? ['steps'] : [];
+  return [...WHOLE_FIELDS, ...runbook, ...traced, ...requestedFields(input), 'verdict', 'next_steps'];
 }
 
 function requestedFields({ include }: Input): readonly string[] {

@@ -12,6 +12,7 @@ import { renderResult, resultSections } from '../render/result.ts';
 import { fitScreen } from '../render/screen.ts';
 import { hasOption } from '../tool-binding.ts';
 import { detailsOf, overviewOf, pinnedFields } from './overview.ts';
+import { isServiceViolation, renderServiceViolation } from './service-violation.ts';
 import { withoutReplay } from './test-run.ts';
 
 export const DETAILED_HINT = 'Add --detailed for the full result.';
@@ -37,6 +38,8 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     shell,
   );
   if (isFull) return out.write(renderResult(shown, page));
+  if (tool.name === 'test_implementation' && isServiceViolation(result))
+    return out.write(renderServiceViolation(shown, pinnedFields(tool, input), page));
   const hint = tool.name === 'plan_recovery' ? RUNBOOK_HINT : DETAILED_HINT;
   out.write(fitScreen(resultSections(shown, page, pinnedFields(tool, input)), [hint], page));
 }

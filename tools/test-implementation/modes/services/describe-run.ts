@@ -16,8 +16,26 @@ import type { SequenceDiagram, SequenceStep } from '../../../../src/render/diagr
 
 type DeviationEvent = Extract<ServiceEvent, { kind: 'deviation' }>;
 
-const LENGTH_MAX = { name: 60, statement: 150, reply: 70 };
-const STEPS_MAX = 200;
+export interface Step {
+  /** From 1, without idle polls. */
+  readonly number: number;
+  readonly event: ServiceEvent;
+}
+
+const LENGTH_MAX = { name: 60, label: 70 };
+/** The longest statement and reply of a step. */
+export const LENGTHS = {
+  step: { statement: 150, reply: 70 },
+  conflict: { statement: 105, reply: 45 },
+  page: { statement: 600, reply: 200 },
+};
+const SQL = /^(?:select|insert|update|delete|with)\b/i;
+/** ORMs quote, qualify and list every column. These apply in order, until a statement is short enough. */
+const ABBREVIATIONS = [
+  [/(?:["`]\w+["`]\.)?["`](\w+)["`](?![:\]}])/g, '$1'],
+  [/^(select) (?!(?:count|sum|max|min|exists)\b).*? (from) /i, '$1 … $2 '],
+  [/^(insert into [^\s(]+) ?\([^)]*\)/i, '$1'],
+] as const;
 const UNITS = [
   ['h', 3_600_000],
   ['min', 60_000],
@@ -85,35 +103,39 @@ export function describeDeviation(
   return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${repeat.actor} sent it again`}`;
 }
 
-export function describeSteps(run: ServiceRun): string[] {
-  const steps = shownEvents(run).map(
-    (event, index) => `${index + 1}. ${event.kind === 'exchange' ? describeExchange(event) : noteOf(event)}`,
-  );
-  return steps.length <= STEPS_MAX ? steps : [...steps.slice(0, STEPS_MAX / 2), '…', ...steps.slice(-STEPS_MAX / 2)];
+export function stepsOf(run: ServiceRun): Step[] {
+  return shownEvents(run).map((event, index) => ({ number: index + 1, event }));
 }
 
-export function sequenceOf(run: ServiceRun): SequenceDiagram {
-  const events = shownEvents(run);
+export function describeEvent(event: ServiceEvent, lengths = LENGTHS.step): string {
+  return event.kind === 'exchange' ? describeExchange(event, lengths) : noteOf(event);
+}
+
+/** `marked` has the numbers of the steps to highlight. */
+export function sequenceOf(shown: readonly Step[], marked: readonly number[]): SequenceDiagram {
+  const events = shown.map(({ event }) => event);
   const exchanges = exchangesOf(events);
   const targets = exchanges.map(({ target }) => target);
   const actors = events.flatMap((event) => actorOf(event) ?? []);
   const participants = [...new Set([...targets.filter((target) => target === 'client'), ...actors, ...targets])];
-  const steps = events.flatMap((event): SequenceStep[] => {
+  const steps = shown.flatMap(({ number, event }): SequenceStep[] => {
     if (event.kind !== 'exchange')
-      return [{ kind: 'note', over: [actorOf(event) ?? participants[0] ?? ''], text: noteOf(event) }];
+      return [{ kind: 'note', over: [actorOf(event) ?? participants[0] ?? ''], text: noteOf(event), number }];
     const { role, actor, target, text, reply, fault } = event;
     const arrow = (from: string, to: string, label: string, lost: boolean): SequenceStep => ({
       kind: 'message',
       from,
       to,
-      label: shorten(label, LENGTH_MAX.reply),
+      label: shorten(label, LENGTH_MAX.label),
+      number,
+      isMarked: marked.includes(number),
       lost,
     });
     if (role === 'request') return [arrow(target, actor, text, false)];
     const sent = arrow(actor, target, text, fault === (role === 'response' ? 'lose-response' : 'lose-request'));
     return reply === undefined
       ? [sent]
-      : [sent, arrow(target, actor, replyOf(event), fault === 'lose-response' || fault === 'kill')];
+      : [sent, arrow(target, actor, replyOf(event, LENGTH_MAX.label), fault === 'lose-response' || fault === 'kill')];
   });
   return { participants, steps };
 }
@@ -136,29 +158,31 @@ function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
   return shown.filter((event) => event.kind !== 'clock' || event.ms >= 1_000);
 }
 
-function describeExchange(exchange: Exchange): string {
-  const { role, actor, target, text, reply, fault, wasBlocked } = exchange;
+function describeExchange(exchange: Exchange, lengths: typeof LENGTHS.step): string {
+  const { role, actor, target, name, text, reply, fault, wasBlocked } = exchange;
   const route = role === 'request' ? `${target} → ${actor}` : `${actor} → ${target}`;
-  const result = reply !== undefined || wasBlocked ? ` ⇒ ${replyOf(exchange)}` : '';
+  // The field of a GraphQL request says more than the start of its document.
+  const statement = role === 'request' && / \(\w+\)$/.test(name) && text.length > lengths.statement / 2 ? name : text;
+  const result = reply !== undefined || wasBlocked ? ` ⇒ ${replyOf(exchange, lengths.reply)}` : '';
   const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : fault === 'lose-response' ? ' [RESPONSE LOST]' : '';
-  return `${route}: ${shorten(text, LENGTH_MAX.statement)}${result}${loss}`;
+  return `${route}: ${shorten(statement, lengths.statement)}${result}${loss}`;
 }
 
-function replyOf({ reply, wasBlocked }: Exchange): string {
-  return reply === undefined ? 'blocks' : `${wasBlocked ? 'blocks, later ' : ''}${oneLine(reply, LENGTH_MAX.reply)}`;
+function replyOf({ reply, wasBlocked }: Exchange, lengthMax: number): string {
+  return reply === undefined ? 'blocks' : `${wasBlocked ? 'blocks, later ' : ''}${oneLine(reply, lengthMax)}`;
 }
 
 function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
   if (event.kind === 'clock') return `the clock advances by ${formatDuration(event.ms)}`;
   if (event.kind === 'unheld-error')
-    return `${event.actor} → ${event.target}: ${shorten(event.text, LENGTH_MAX.statement)} ⇒ ${oneLine(event.reply, LENGTH_MAX.statement)}`;
+    return `${event.actor} → ${event.target}: ${shorten(event.text, LENGTHS.step.statement)} ⇒ ${oneLine(event.reply, LENGTHS.step.statement)}`;
   if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
   if (event.kind !== 'deviation')
     return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;
   return NOTES[event.deviation.kind]?.(event.message.actor, nameOf(event.message), event.message.target) ?? '';
 }
 
-function actorOf(event: ServiceEvent): string | undefined {
+export function actorOf(event: ServiceEvent): string | undefined {
   return event.kind === 'clock' ? undefined : event.kind === 'deviation' ? event.message.actor : event.actor;
 }
 
@@ -170,10 +194,14 @@ function nameOf({ template, role }: Message): string {
   return name.split(' ').length > 2 ? `"${name}"` : name;
 }
 
-/** ORMs list every column, so that list goes first. The end of a statement has its conditions and values, and stays. */
+/** The end of a statement has its conditions and values, and stays. */
 function shorten(text: string, lengthMax: number): string {
   const line = oneLine(text, Infinity);
-  const short = line.length <= lengthMax ? line : line.replace(/^(select) .*? (from) /i, '$1 … $2 ');
+  const short = ABBREVIATIONS.reduce(
+    (each, [pattern, replacement]) =>
+      each.length <= lengthMax || !SQL.test(each) ? each : each.replace(pattern, replacement),
+    line,
+  );
   const tail = Math.floor(lengthMax / 3);
   return short.length <= lengthMax
     ? short

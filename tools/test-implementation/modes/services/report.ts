@@ -3,17 +3,22 @@
 import { QUIET_MS } from '../../../../src/engines/harness/drivers/services/execution/completion.ts';
 import { exchangesOf, type ServiceRun } from '../../../../src/engines/harness/drivers/services/schedule.ts';
 import { STAGE } from '../../../../src/engines/harness/drivers/services/search/frontier.ts';
+import type { Check } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { plural } from '../../../../src/kernel/format.ts';
+import { shellQuote } from '../../../../src/kernel/shell-words.ts';
 import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../../src/render/diagrams/sequence-diagram.ts';
 import { renderSequencePage, renderSequenceSvg } from '../../../../src/render/diagrams/sequence-page.ts';
 import type { TestReport, TestRequest } from '../../schema.ts';
-import { describeDeviation, describeSteps, formatDuration, sequenceOf } from './describe-run.ts';
+import { describeDeviation, describeEvent, formatDuration, sequenceOf } from './describe-run.ts';
+import { conflictLines, explainRun, pageSteps } from './explain-run.ts';
+import { loggedException } from './logged-exception.ts';
 import { toScenario } from './scenario.ts';
 import { describeViolation, type ServiceResult, serviceVerdict } from './verdict.ts';
 
 const ROW_LENGTH_MAX = 300;
 const LOG_LINES_MAX = 8;
+const NO_EXPLANATION = { all: [], key: [], conflict: undefined, check: undefined };
 
 export function reportService(result: ServiceResult, request: TestRequest): TestReport {
   const { plan, record, isSearch } = result;
@@ -24,28 +29,40 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
     ...record.levels.slice(0, 2).map((level) => level.firstIncomplete),
   ].filter((run) => run !== undefined);
   const run = problem ?? record.shown;
-  const isShown = run !== undefined && (verdict.verdict !== 'holds' || !isSearch || request.trace !== undefined);
+  const isTraced = request.trace !== undefined;
+  const isOutOfBudget =
+    record.levels[1]?.isExhausted !== true && (record.obstacle === undefined || result.stoppedBy !== undefined);
+  const isExplained = verdict.verdict !== 'holds' && (problem !== undefined || !isOutOfBudget);
   const scenario = run && (problem !== undefined || !isSearch) ? toScenario(run.schedule) : undefined;
+  const explanation = run === undefined ? NO_EXPLANATION : explainRun(run, plan.checks);
+  const { all, conflict } = explanation;
+  // A scenario that missed a step is corrected by comparing it with all steps.
+  const shown = isTraced || (!isSearch && verdict.verdict !== 'violated') ? all : explanation.key;
+  const steps = shown.map(({ number, event }) => `${number}. ${describeEvent(event)}`);
+  const diagram = sequenceOf(shown, conflict?.statements.map(({ step }) => step) ?? []);
+  const isShown = run !== undefined && (isExplained || !isSearch || isTraced);
   const rows = run?.violation?.rows.map((row) => oneLine(row, ROW_LENGTH_MAX)) ?? [];
-  const steps = run === undefined ? [] : describeSteps(run);
-  const diagram = run === undefined ? { participants: [], steps: [] } : sequenceOf(run);
   const log = run?.log.map(({ actor, text }) => `${actor}: ${text}`) ?? [];
+  const exception = isExplained && run && loggedException(run);
   const { include } = request;
   return {
     ...verdict,
     mode: 'real',
     history: verdict.verdict,
-    findings: record.failure === undefined ? [] : [findingOf(record.failure.run)],
+    findings: record.failure === undefined ? [] : [findingOf(record.failure.run, plan.checks)],
     faults: run === undefined ? [] : faultsOf(run),
     statistics: { ...record.coverage.responses, latency_ms: latenciesOf(run?.events ?? []) },
     repeats: isSearch
       ? { failed: Math.min(1, record.failures), runs: 1 }
       : { failed: record.failures, runs: record.schedules },
+    ...(conflict && { conflict }),
+    ...(exception && { exception }),
     ...(isShown && { steps, sequence_diagram: renderSequenceDiagram(diagram) }),
     ...(rows.length > 0 && { rows }),
     ...(isSearch && scenario && { scenario }),
     replay: { seed: request.seed, faults: [], ...(scenario && { scenario }) },
     ...(verdict.verdict === 'unknown' &&
+      isExplained &&
       log.length > 0 && {
         log: log
           .slice(-LOG_LINES_MAX)
@@ -55,8 +72,32 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
     ...(include.includes('log') && { log: log.join('\n') }),
     ...(include.includes('timeline_svg') && { timeline_svg: renderSequenceSvg(diagram, verdict) }),
     ...(include.includes('page_html') && {
-      page_html: renderSequencePage({ title: 'Service test', verdict, diagram, rows, steps }),
+      page_html: renderSequencePage({
+        title: 'Service test',
+        verdict,
+        diagram,
+        steps: pageSteps(explanation),
+        log,
+        listings: {
+          Conflict: conflict ? conflictLines(conflict) : [],
+          Exception: exception ? [exception] : [],
+          Check: checkLines(explanation.check),
+          'Offending rows': rows,
+          Replay: scenario ? [replayCommand(scenario, request.file)] : [],
+        },
+      }),
     }),
+    ...methodOf(result),
+    references: [],
+    next_steps: [
+      ...nextSteps(result),
+      ...(isShown && shown.length < all.length ? [`Add trace {} for all ${all.length} steps.`] : []),
+    ],
+  };
+}
+
+function methodOf({ plan, record, isSearch }: ServiceResult): Pick<TestReport, 'evidence' | 'assumptions'> {
+  return {
     evidence: [
       {
         kind: 'exploration',
@@ -79,17 +120,26 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
       `a client makes up to ${plural(plan.retry.attempts, 'attempt')}, an outage lasts ${formatDuration(plan.outageMs)}, and a pause lasts ${formatDuration(plan.pauseMs)}`,
       'the stores do not fail over or lose data, and a statement or pipeline is one step',
     ],
-    references: [],
-    next_steps: nextSteps(result),
   };
 }
 
-function findingOf(run: ServiceRun): TestReport['findings'][number] {
+function checkLines(check: Check | undefined): string[] {
+  if (check === undefined) return [];
+  const code = 'sql' in check ? [check.sql] : 'command' in check ? [[check.command].flat().join(' ')] : [];
+  return [`${check.when}: ${check.name}`, ...code];
+}
+
+/** The command contains the scenario, because a CI job may keep only the page. */
+function replayCommand(scenario: object, file = 'quorate.yaml'): string {
+  return `printf %s ${shellQuote(JSON.stringify(scenario))} | quorate test ${shellQuote(file)} --scenario -`;
+}
+
+function findingOf(run: ServiceRun, checks: readonly Check[]): TestReport['findings'][number] {
   const crashed = run.events.flatMap((event) => (event.kind === 'exit' ? event.actor : []));
   return {
     kind: 'check-violated',
     blame: 'program',
-    text: describeViolation(run),
+    text: describeViolation(run, checks),
     at_ms: Math.round(run.events.at(-1)?.atMs ?? 0),
     nodes: [...new Set(run.schedule.deviations.map(({ actor }) => actor))],
     others: 0,

@@ -27,6 +27,7 @@ import {
   withNotes,
 } from '../../../../src/kernel/verdict.ts';
 import { describeCause, describeIncomplete } from './describe-run.ts';
+import { describeRace } from './explain-run.ts';
 
 export interface ServiceResult {
   readonly plan: ServicePlan;
@@ -73,7 +74,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
   if (escaped !== undefined) return unknown({ basis: 'observed', exercised, summary: escaped });
   if (failure !== undefined)
     return violated({
-      summary: describeViolation(failure.run) + describeReplicas(failure.run, result),
+      summary: describeViolation(failure.run, plan.checks) + describeReplicas(failure.run, result),
       basis: 'observed',
       exercised: { ...exercised, ...(isSearch && { schedules: failure.index + 1 }) },
     });
@@ -83,7 +84,7 @@ export function serviceVerdict(result: ServiceResult): Verdict {
   if (suspect !== undefined)
     return unknown({
       ...evidence,
-      summary: `A check failed once, but no second run confirmed it. ${describeViolation(suspect)} Repeat its scenario with runs, to see how often it fails.`,
+      summary: `A check failed once, but no second run confirmed it. ${describeViolation(suspect, plan.checks)} Repeat its scenario with runs, to see how often it fails.`,
     });
   if (!levels[isSearch ? 1 : 0]?.isExhausted) {
     const undecided = levels.find((level) => level?.firstIncomplete)?.firstIncomplete;
@@ -117,8 +118,8 @@ export function serviceVerdict(result: ServiceResult): Verdict {
   return withNotes(verdict, [...coverageNotes(plan, record.coverage), ...notesOf(record)]);
 }
 
-export function describeViolation(run: ServiceRun): string {
-  return `${run.violation?.check}: ${describeCause(run)}.`;
+export function describeViolation(run: ServiceRun, checks: ServicePlan['checks']): string {
+  return `${run.violation?.check}: ${describeRace(run, checks) ?? describeCause(run)}.`;
 }
 
 function describeReplicas({ schedule }: ServiceRun, { plan, record }: ServiceResult): string {

@@ -101,7 +101,11 @@ function traitsOf(
       ['timestamp', 'datetime', 'time', 'uuid'].includes(type) ||
       numbered.some(({ source }) => source === name),
   );
-  return { generated: generated.map(({ name }) => name) };
+  const serials = Object.fromEntries([
+    ...numbered.map(({ source, parent, target }) => [source, `${labelOf(parent)}.${target}`]),
+    ...generated.filter(({ isSerial }) => isSerial).map(({ name }) => [name, `${labelOf(id)}.${name}`]),
+  ]);
+  return { generated: generated.map(({ name }) => name), serials };
 }
 
 /** The condition that excludes the databases of the server and of quorate. */

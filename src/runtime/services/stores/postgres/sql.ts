@@ -23,15 +23,24 @@ const APPLICATION_TABLES = `
 export const DESCRIBE_TABLES = `
   with serials as (
     select attrelid, attnum from pg_attribute where attidentity <> ''
-    union select adrelid, adnum from pg_attrdef where pg_get_expr(adbin, adrelid) like 'nextval(%')
+    union select adrelid, adnum from pg_attrdef where pg_get_expr(adbin, adrelid) like 'nextval(%'),
+  owners as (
+    select attrelid as rel, attnum as col, replace(attrelid::regclass::text, '"', '') || '.' || attname as serial
+    from serials join pg_attribute using (attrelid, attnum) where pg_partition_root(attrelid) is null),
+  numbered as (
+    table owners
+    union select conrelid, conkey[1], serial from pg_constraint join owners on (confrelid, confkey[1]) = (rel, col))
   select json_build_object(
     'name', t.name,
     'file', relfilenode, 'isPartitioned', relkind = 'p', 'isUnlogged', relpersistence = 'u',
-    'traits', json_build_object(    'generated', coalesce(json_agg(attname) filter (where
+    'traits', json_build_object(
+      'serials', coalesce(json_object_agg(attname, serial) filter (where serial is not null), '{}'),
+      'generated', coalesce(json_agg(attname) filter (where
       atttypid = any ('{timestamp,timestamptz,time,timetz,uuid}'::regtype[])
       or (attrelid, attnum) in (table serials)
       or (attrelid, attnum) in (select conrelid, conkey[1] from pg_constraint where (confrelid, confkey[1]) in (table serials))), '[]')))
   from (${APPLICATION_TABLES}) t join pg_attribute on attrelid = t.oid and attnum > 0 and not attisdropped
+    left join numbered on (rel, col) = (attrelid, attnum)
   group by t.name, relkind, relpersistence, relfilenode order by t.name`;
 
 export interface TableDescription {

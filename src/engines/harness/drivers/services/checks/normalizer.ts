@@ -178,7 +178,9 @@ export class Normalizer {
 function newIdsOf({ tables }: Outcome): Scope['newIds'] {
   const newIds = new Map<string, Set<string>>();
   for (const [name, { rows, removed, serials = {} }] of Object.entries(tables)) {
-    for (const [column, serial] of Object.entries(serials).filter(([each, owner]) => owner === `${name}.${each}`)) {
+    for (const [column, serial] of Object.entries(serials).filter(([each, owner]) =>
+      `.${name}.${each}`.endsWith(`.${owner}`),
+    )) {
       const idsOf = (list: readonly Row[]): string[] => list.map((row) => `${row[column] as string}`);
       newIds.set(serial, new Set(subtract(idsOf(rows), idsOf(removed))));
     }
