@@ -82,7 +82,7 @@ export const APPLICATIONS: readonly Application[] = [
     releases: { buggy: '8.2.0', fixed: '9.0.1' },
     // uv rejects the wheel tag of these releases.
     installCommand: (release) =>
-      `${pipInstall(`pip==23.2.1 wheel==0.42.0 ${KINTO_DEPENDENCIES}`)} && venv/bin/pip install --no-compile kinto==${release}`,
+      `${pipInstall(`pip==23.2.1 wheel==0.42.0 ${KINTO_DEPENDENCIES}`)} && venv/bin/pip install kinto==${release}`,
   },
   {
     name: 'rq',

@@ -30,11 +30,11 @@ export function npmInstall(packages: string): string {
   return `npm install --prefix . --save-exact --no-audit --no-fund --ignore-scripts ${packages}`;
 }
 
-/** Uses uv, which shares the files of a package between virtual environments. */
+/** Uses uv, which shares the files of a package between virtual environments. Unlike pip, it compiles only on request. */
 export function pipInstall(packages: string): string {
   return [
     '(test -x "$UV_VENV/bin/uv" || (python3 -m venv "$UV_VENV" && "$UV_VENV/bin/pip" install --quiet uv==0.13.15))',
     '"$UV_VENV/bin/uv" venv --quiet --relocatable --python "$UV_VENV/bin/python" venv',
-    `"$UV_VENV/bin/uv" pip install --quiet --python venv gunicorn==27.0.1 ${packages}`,
+    `"$UV_VENV/bin/uv" pip install --quiet --compile-bytecode --python venv gunicorn==27.0.1 ${packages}`,
   ].join(' && ');
 }
