@@ -63,3 +63,19 @@ test('a job without a verdict among jobs with one withholds holds', () => {
     summary: expect.stringContaining('1 job checked no property, the first (nodes=5)'),
   });
 });
+
+const shardOf = (plan: string, own: string): JobOutcome => ({
+  ...SAMPLED,
+  search: { depth: 'full', plan, covered: ['serial', own] },
+});
+
+test.each([
+  ['holds', 'all 3 distinct schedules', [shardOf('p', 'a'), shardOf('p', 'b')]],
+  ['unknown', '2 different plans', [shardOf('p', 'a'), shardOf('q', 'b')]],
+  ['unknown', '1 of 2 jobs have not run', [shardOf('p', 'a')]],
+  ['unknown', 'with the verdict unknown', [shardOf('p', 'a'), UNKNOWN]],
+  ['unknown', 'not the search of a service', [SAMPLED, SAMPLED]],
+])('a sweep of shards is %s with "%s"', (verdict, text, outcomes) => {
+  const report = reportOnSweep({ ...SWEEP, shards: { count: 2, project: '' } }, new Map(outcomes.entries()));
+  expect(report).toMatchObject({ verdict, summary: expect.stringContaining(text) });
+});
