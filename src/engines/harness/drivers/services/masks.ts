@@ -1,7 +1,7 @@
 /** Removes the parts of statements and data that differ between two runs of one schedule. */
 
 const WORD = /[\w-]+/g;
-const TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+|\b\d{9,}(?:\.\d+)?/g;
+const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]+)?|\b\d{9,}(?:\.\d+)?/g;
 /** Queue libraries append a counter to the random token of a worker. */
 const TOKEN = /[\w-]{16,}(?::\d+)?/g;
 

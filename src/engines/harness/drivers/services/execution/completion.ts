@@ -45,7 +45,11 @@ export class Completion {
     this.horizonMs = Math.max(horizonMs, this.quietMs.end);
   }
 
-  get isPassing(): boolean {
+  get failingCheck(): string | undefined {
+return this.final?.violation?.check;
+}
+
+get isPassing(): boolean {
     return this.final !== undefined && this.final.violation === undefined;
   }
 

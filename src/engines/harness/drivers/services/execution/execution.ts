@@ -49,7 +49,7 @@ export class Execution {
   private hasOverdueTimers = false;
   private pacing = { version: 0, clock: new Pacing() };
   /** The first jump of the exact clock that could have let a lease expire. */
-  private skip: { readonly actors: readonly string[]; readonly version: number } | undefined;
+  private skip: { readonly actors: readonly string[]; readonly failingCheck: string | undefined } | undefined;
 
   constructor(
     { supervisor, session }: { readonly supervisor: Supervisor; readonly session: Session },
@@ -220,7 +220,7 @@ export class Execution {
     const suspended = [...injector.paused, ...held];
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return scheduler.advance(ms, suspended);
-    if (this.pacing.version !== progress.version) this.pacing = { version: progress.version, clock: new Pacing() };
+    if (this.pacing.version !== progress.workVersion) this.pacing = { version: progress.workVersion, clock: new Pacing() };
     const { clock } = this.pacing;
     // A long job makes no progress, but renews its lease.
     const isAtRest = Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
@@ -229,7 +229,7 @@ export class Execution {
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
     const stepMs = clock.limit(ms, deadlines, now, PATIENCE[isBrief ? 'brief' : 'full']);
     const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
-    if (actors.length > 0) this.skip = { actors, version: progress.version };
+    if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
     await scheduler.advance(stepMs, suspended);
     clock.onWake(scheduler.heldProcesses().filter((each) => !suspended.includes(each)));
   }
@@ -256,8 +256,7 @@ export class Execution {
   private unlessSkipped(end: End): End {
     const { skip } = this;
     const { violation } = end;
-    if (skip === undefined || violation === undefined) return end;
-    if (violation.when === 'finally' && skip.version === this.scheduler.progress.version) return end;
+    if (skip === undefined || violation === undefined || violation.check === skip.failingCheck) return end;
     return {
       pending: `"${violation.check}" failed only after the clock had skipped heartbeats of ${formatList(skip.actors)}`,
     };

@@ -26,7 +26,7 @@ const OWN_PERIODS_SHARE = 1 / 20;
 const TOTAL_PERIODS_FACTOR = 4;
 
 export class Pacing {
-  /** The actors that have reached their limit of polls, so that the clock has skipped some. */
+  /** The actors that have reached their limit of polls, so that the current step may skip some. */
   readonly skipped = new Set<string>();
   private readonly wakeups = new Counter<number>();
   private readonly silentWakeups = new Counter<number>();
@@ -42,7 +42,8 @@ export class Pacing {
     patience: Patience,
   ): number {
     const passed = deadlines.filter(({ remainingMs }) => remainingMs < ms);
-    const followed = passed.filter((deadline) => this.isFollowed(deadline, patience));
+    this.skipped.clear();
+const followed = passed.filter((deadline) => this.isFollowed(deadline, patience));
     const stops = followed.map(({ remainingMs }) => Math.max(1, Math.ceil(remainingMs)));
     if (followed.length < passed.length) {
       for (const { owner } of passed) if (this.polls.of(owner) >= patience.periods) this.skipped.add(owner);
@@ -76,7 +77,7 @@ export class Pacing {
 
   private gridMs(quietMs: number, patience: Patience): number {
     if (patience === PATIENCE.brief) return quietMs < 60 * MINUTE_MS ? 5 * MINUTE_MS : 60 * MINUTE_MS;
-    if (quietMs < 2 * MINUTE_MS) return 1_000;
-    return [...this.polls.values()].some((count) => count >= patience.periods) ? 15 * MINUTE_MS : MINUTE_MS;
+    if (this.skipped.size > 0) return 15 * MINUTE_MS;
+return quietMs < 2 * MINUTE_MS ? 1_000 : MINUTE_MS;
   }
 }
