@@ -88,7 +88,7 @@ function modules(): GeneratedModule[] {
     },
     {
       path: 'src/runtime/services/host/clock/preload-sources.generated.ts',
-      sources: filesIn('src/runtime/native/clock', '.c'),
+      sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/native/clock', suffix)),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('PRELOAD_SOURCES', paths, read),
     },
   ];

@@ -7,7 +7,7 @@ import { Inconclusive, type IsolatedTestbeds, type TestbedSpec } from '../../ker
 import { isAllowed, isFile } from '../files/find-program.ts';
 import { COMPILER_PACKAGES, type CommandError, compileC, describeCommandError } from '../native/compile-c.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
-import { PRELOAD_SOURCES } from './host/clock/preload-sources.generated.ts';
+import { PRELOAD } from './host/clock/page-layout.ts';
 import { setUpIsolation } from './host/isolation/setup.ts';
 import { readVariables, secretsOf } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
@@ -15,12 +15,6 @@ import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
-
-const PRELOAD = {
-  name: 'clock',
-  sources: PRELOAD_SOURCES,
-  args: ['-shared', '-fPIC', 'preload.c', '-ldl', '-lpthread'],
-};
 
 export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<IsolatedTestbeds> {
   const env = programEnvironment(process.env);

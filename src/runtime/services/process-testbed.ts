@@ -62,7 +62,13 @@ export class ProcessTestbed implements Testbed {
     this.launcher = new Launcher(host, spec, this.activity, this.isolation);
     this.proxies = new Proxies(this.activity, () => this.wallMs());
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
-    this.time = new TimeController(this.clock, this.activity, this.proxies, spec.actors, () => this.stores.all);
+    this.time = new TimeController({
+      clock: this.clock,
+      activity: this.activity,
+      proxies: this.proxies,
+      actors: spec.actors,
+      stores: () => this.stores.all,
+    });
     this.stores = new StoreSet({
       launcher: this.launcher,
       activity: this.activity,
@@ -105,10 +111,10 @@ export class ProcessTestbed implements Testbed {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
     return this.stores.restore(this.hasTransaction(), async () => {
-      await this.time.restore();
+      const obstacle = await this.time.restore();
       this.proxies.stubLog.restore();
       this.lines = [];
-      return undefined;
+      return obstacle;
     });
   }
 
@@ -190,7 +196,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   wallMs(): number {
-    return Number(this.clock.wallNs / 1_000_000n);
+    return this.clock.wallMs;
   }
 
   calls(): readonly CallRow[] {

@@ -3,7 +3,7 @@
  *
  * With VIRTUAL_CLOCK, a wait with a timeout publishes its deadline in that file and then waits indefinitely. quorate
  * ends it with SIGURG once the virtual clock has passed the deadline. It signals only sleeping threads, so no wakeup is
- * lost. With VIRTUAL_WALL_CLOCK, which the stores get, only the time of day is virtual.
+ * lost. With VIRTUAL_WALL_CLOCK, which the stores get, only the time of day and SIGALRM are virtual.
  */
 #define _GNU_SOURCE
 #undef _FORTIFY_SOURCE
@@ -26,19 +26,16 @@
 #include <time.h>
 #include <unistd.h>
 
+/* page-layout.ts generates this header. */
+#include "page.h"
+
 #define SECOND 1000000000LL
 #define MILLISECOND 1000000LL
 #define NEVER INT64_MAX
-#define TIMERS_MAX 4096
 /* Each reading moves the clock of its process, so that a loop that spins on the clock ends. */
 #define READING_NS 100
-#define BRIEF_NS (2 * MILLISECOND)
 
-/* virtual-clock.ts has the same layout. The clocks are real while `monotonic` is 0. */
-static volatile struct {
-  int64_t monotonic, wall_offset, timers_used, padding;
-  struct timer { int32_t thread, is_brief; int64_t deadline; } timers[TIMERS_MAX];
-} *page;
+static volatile struct page *page;
 static int has_timers;
 
 #define THREAD_LOCAL static __thread __attribute__((tls_model("initial-exec")))
@@ -49,16 +46,7 @@ static const struct timespec ZERO;
 
 #define REAL(name) ({ static void *next; if (!next) next = dlsym(RTLD_NEXT, #name); (__typeof__(&name))next; })
 
-__attribute__((constructor)) static void attach(void) {
-  const char *full = getenv("VIRTUAL_CLOCK"), *path = full ? full : getenv("VIRTUAL_WALL_CLOCK");
-  int file = path ? open(path, full ? O_RDWR : O_RDONLY) : -1;
-  if (file < 0) return;
-  void *mapped = mmap(NULL, sizeof *page, full ? PROT_READ | PROT_WRITE : PROT_READ, MAP_SHARED, file, 0);
-  close(file);
-  if (mapped == MAP_FAILED) return;
-  page = mapped;
-  has_timers = full != NULL;
-}
+static int is_started(void) { return page && page->monotonic; }
 
 /* An allocator may read the clock while it initializes, when dlsym is not safe to call. */
 static long system_call(long number, long a, long b, long c, long d, long e, long f) {
@@ -74,23 +62,24 @@ static long system_call(long number, long a, long b, long c, long d, long e, lon
 #endif
 }
 
-static int64_t now(void) {
+static int64_t read_clock(int64_t minimum) {
   static int64_t last;
   int64_t seen = __atomic_load_n(&last, __ATOMIC_RELAXED), next;
   do {
-    next = page->monotonic;
+    next = minimum;
     if (next < seen + READING_NS) next = seen + READING_NS;
   } while (!__atomic_compare_exchange_n(&last, &seen, next, 1, __ATOMIC_RELAXED, __ATOMIC_RELAXED));
   return next;
 }
 
+static int64_t now(void) { return read_clock(page->monotonic); }
 static struct timespec to_timespec(int64_t ns) { return (struct timespec){ns / SECOND, ns % SECOND}; }
 static int64_t to_ns(const struct timespec *time) { return time->tv_sec * SECOND + time->tv_nsec; }
 
 int clock_gettime(clockid_t id, struct timespec *result) {
   int is_wall = id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE;
   int is_monotonic = id == CLOCK_MONOTONIC || id == CLOCK_MONOTONIC_COARSE || id == CLOCK_MONOTONIC_RAW || id == CLOCK_BOOTTIME;
-  if (!page || !page->monotonic || !(is_wall || (is_monotonic && has_timers)))
+  if (!is_started() || !(is_wall || (is_monotonic && has_timers)))
     return system_call(SYS_clock_gettime, id, (long)result, 0, 0, 0, 0);
   *result = to_timespec(now() + (is_wall ? page->wall_offset : 0));
   return 0;
@@ -138,7 +127,7 @@ static int64_t at(const struct timespec *timeout) {
 
 /* A store waits in real time, but computes its deadlines from the virtual time of day. */
 static const struct timespec *for_store(const struct timespec *timeout, struct timespec *shifted) {
-  if (has_timers || !page || !page->monotonic || !timeout || timeout->tv_sec < SECOND || timeout->tv_sec > 5 * SECOND) return timeout;
+  if (has_timers || !is_started() || !timeout || timeout->tv_sec < SECOND || timeout->tv_sec > 5 * SECOND) return timeout;
   system_call(SYS_clock_gettime, CLOCK_REALTIME, (long)shifted, 0, 0, 0, 0);
   *shifted = to_timespec(to_ns(shifted) + to_ns(timeout) - now() - page->wall_offset);
   return shifted;
@@ -161,6 +150,28 @@ static void accept_wakeups(void) {
   pthread_sigmask(SIG_UNBLOCK, &wakeup, NULL);
 }
 
+/* Returns NULL if no timer is free. */
+static volatile struct timer *claim_timer(int64_t thread, int kind) {
+  for (int64_t index = 0; index < TIMERS_MAX; index++) {
+    volatile struct timer *timer = &page->timers[index];
+    if (timer->thread) continue;
+    __sync_bool_compare_and_swap(&page->timers_used, index, index + 1);
+    if (!__sync_bool_compare_and_swap(&timer->thread, 0, thread)) continue;
+    timer->deadline = 0;
+    timer->kind = kind;
+    return timer;
+  }
+  return NULL;
+}
+
+/* A process keeps such a timer until it exits. */
+static volatile struct timer *process_timer(int kind) {
+  pid_t process = getpid();
+  for (int64_t index = 0; index < page->timers_used; index++)
+    if (page->timers[index].thread == process && page->timers[index].kind == kind) return &page->timers[index];
+  return claim_timer(process, kind);
+}
+
 /* Returns NULL if the deadline has passed or no timer is free. */
 static volatile struct timer *publish(int64_t deadline) {
   int64_t remaining = deadline - now();
@@ -168,16 +179,16 @@ static volatile struct timer *publish(int64_t deadline) {
   accept_wakeups();
   has_fired = 0;
   distant = (struct timespec){8 * SECOND, 0};
-  int32_t thread = system_call(SYS_gettid, 0, 0, 0, 0, 0, 0);
-  for (int64_t index = 0; index < TIMERS_MAX; index++) {
-    volatile struct timer *timer = &page->timers[index];
-    __sync_bool_compare_and_swap(&page->timers_used, index, index + 1);
-    if (!__sync_bool_compare_and_swap(&timer->thread, 0, thread)) continue;
-    timer->is_brief = remaining <= BRIEF_NS;
-    timer->deadline = deadline;
-    return timer;
-  }
-  return NULL;
+  int kind = remaining <= BRIEF_MS * MILLISECOND ? BRIEF_WAIT : LONG_WAIT;
+  volatile struct timer *timer = claim_timer(system_call(SYS_gettid, 0, 0, 0, 0, 0, 0), kind);
+  if (timer) timer->deadline = deadline;
+  return timer;
+}
+
+/* quorate rounds a deadline down to its millisecond and clears it when it fires. The process adds the fraction. */
+static void withdraw(volatile struct timer *timer, int64_t deadline) {
+  if (!timer->deadline) read_clock(deadline);
+  timer->thread = 0;
 }
 
 /* Evaluates `call`, in which `limit` is the caller's timeout, an endless one, or one that has expired. */
@@ -186,7 +197,7 @@ static volatile struct timer *publish(int64_t deadline) {
   volatile struct timer *timer = until == NEVER ? NULL : publish(until); \
   __typeof__(original) limit = until == NEVER ? (original) : timer ? (endless) : (expired); \
   long outcome = (call);                                               \
-  if (timer) timer->thread = 0;                                        \
+  if (timer) withdraw(timer, until);                                   \
   if (timer && has_fired && outcome == -1 && errno == EINTR) {         \
     limit = (expired);                                                 \
     outcome = (call);                                                  \
@@ -198,6 +209,9 @@ static volatile struct timer *publish(int64_t deadline) {
 #define WAIT_UNTIL(timeout, call) WAIT(at(timeout), for_store(timeout, &(struct timespec){0, 0}), &distant, &ZERO, call)
 
 int epoll_wait(int set, struct epoll_event *events, int count, int ms) {
+  /* A store waits in real time, but pg_sleep repeats its wait until the virtual deadline. */
+  volatile struct timer *observed = is_started() && !has_timers ? process_timer(STORE_WAIT) : NULL;
+  if (observed) observed->deadline = ms > 0 ? now() + ms * MILLISECOND : 0;
   return WAIT_MS(ms, REAL(epoll_wait)(set, events, count, limit));
 }
 
@@ -282,15 +296,34 @@ int sem_clockwait(sem_t *semaphore, clockid_t id, const struct timespec *timeout
   return WAIT_UNTIL(timeout, REAL(sem_clockwait)(semaphore, id, limit));
 }
 
-/* Rust and C++ wait on a futex through this function. */
+#include "alarms.h"
+#include "bun.h"
+#include "file-times.h"
+#include "timerfd.h"
+
+/* Rust and C++ wait on a futex through this function, and libuv calls statx. */
 long syscall(long number, ...) {
   long args[6];
   va_list list;
   va_start(list, number);
   for (int index = 0; index < 6; index++) args[index] = va_arg(list, long);
   va_end(list);
+  if (number == SYS_statx) return virtual_statx(args[0], (const char *)args[1], args[2], args[3], (void *)args[4]);
   const struct timespec *timeout = (const struct timespec *)args[3];
   int operation = number == SYS_futex ? (int)args[1] & FUTEX_CMD_MASK : -1;
   int64_t deadline = operation == FUTEX_WAIT ? after(timeout) : operation == FUTEX_WAIT_BITSET ? at(timeout) : NEVER;
   return WAIT(deadline, timeout, &distant, &ZERO, system_call(number, args[0], args[1], args[2], (long)limit, args[4], args[5]));
+}
+
+__attribute__((constructor)) static void attach(void) {
+  const char *full = getenv("VIRTUAL_CLOCK"), *path = full ? full : getenv("VIRTUAL_WALL_CLOCK");
+  /* A process without the mapping is reported as one with real timers. */
+  if (full && is_bun() && !adapt_bun()) return;
+  int file = path ? open(path, O_RDWR) : -1;
+  if (file < 0) return;
+  void *mapped = mmap(NULL, sizeof *page, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+  close(file);
+  if (mapped == MAP_FAILED) return;
+  page = mapped;
+  has_timers = full != NULL;
 }

@@ -3,10 +3,13 @@ import type { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { Inconclusive } from '../../../kernel/testbed.ts';
 import { sendSignal } from '../../processes/servers/process-tree.ts';
+import { sleepSync } from './proc-files.ts';
 import { ThreadMonitor } from './thread-monitor.ts';
 
 const POLL_MS_MAX = 10;
-const SCANS_PER_STALL = 15;
+/** Most steps end sooner than a timer of the event loop can fire. These waits block it, so they are short and few. */
+const FIRST_POLLS_MS = [0.02, 0.04, 0.08, 0.1, 0.15, 0.2];
+const SCANS_PER_STALL = 20;
 
 export class Activity {
   readonly monitor = new ThreadMonitor();
@@ -60,7 +63,8 @@ export class Activity {
       const { events } = this;
       const isStillIdle = this.incomplete.size === 0 ? this.monitor.scan(this.woken) : undefined;
       const waitedMs = performance.now() - startMs;
-      if (isStillIdle === undefined) await this.nextEvent(Math.min(POLL_MS_MAX, 1 + waitedMs / 20));
+      if (isStillIdle === undefined)
+        await this.nextEvent(FIRST_POLLS_MS[scans - 1] ?? Math.min(POLL_MS_MAX, 1 + waitedMs / 20));
       else {
         // Only the second callback is certain to follow a poll of the sockets.
         await setImmediate();
@@ -108,6 +112,10 @@ export class Activity {
   }
 
   private nextEvent(timeoutMs: number): Promise<void> {
+    if (timeoutMs < 1) {
+      sleepSync(timeoutMs);
+      return setImmediate();
+    }
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, timeoutMs);
       this.wake = () => {

@@ -1,7 +1,8 @@
 /** Reads /proc, in which any entry may vanish at any time. A missing entry reads as empty. */
-import { closeSync, openSync, readdirSync, readFileSync, readlinkSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readlinkSync, readSync } from 'node:fs';
 
 const buffer = Buffer.alloc(128);
+const neverNotified = new Int32Array(new SharedArrayBuffer(4));
 
 export function readProc(path: string): string {
   return unlessGone(() => readFileSync(`/proc/${path}`, 'latin1')) ?? '';
@@ -11,6 +12,10 @@ export function readProcLink(path: string): string {
   return unlessGone(() => readlinkSync(`/proc/${path}`)) ?? '';
 }
 
+export function existsInProc(id: number): boolean {
+  return existsSync(`/proc/${id}`);
+}
+
 export function listProc(path: string): number[] {
   return (unlessGone(() => readdirSync(`/proc/${path}`)) ?? []).map(Number).filter(Number.isInteger);
 }
@@ -18,6 +23,11 @@ export function listProc(path: string): number[] {
 /** The targets of a process's file descriptors, such as `socket:[4711]`. */
 export function openFilesOf(pid: number): string[] {
   return listProc(`${pid}/fd`).map((file) => readProcLink(`${pid}/fd/${file}`));
+}
+
+/** Waits between two polls of /proc, for less than the millisecond that a timer needs. */
+export function sleepSync(ms: number): void {
+  Atomics.wait(neverNotified, 0, 0, ms);
 }
 
 /** A file whose first bytes are read often. Keeping it open saves the path lookup. */

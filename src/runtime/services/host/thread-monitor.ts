@@ -2,15 +2,22 @@
  * Tracks the threads of a testbed's processes. A quiet period proves nothing on a busy machine, but the scheduler's
  * state does: if every thread sleeps when it is read, and none has run during the scan, then all slept at the same time.
  */
-import { listProc, ProcFile, readProc } from './proc-files.ts';
+import { existsInProc, listProc, ProcFile, readProc } from './proc-files.ts';
 
 const RECENT_THREADS = 6;
+const RECENT_SCANS = 200;
+/** Beyond this many new ids, listing /proc is faster than probing each. */
+const PROBES_MAX = 50;
 
 interface Thread {
   readonly pid: number;
   readonly owner: string;
   readonly stat: ProcFile;
   readonly schedstat: ProcFile;
+  name: string;
+  /** The last reading of `schedstat`, and the number of the scan in which it last changed. */
+  runTime: string;
+  ranAt: number;
 }
 
 export class ThreadMonitor {
@@ -24,6 +31,7 @@ export class ThreadMonitor {
   private discoveredAt = '';
   private completeAt = '';
   private discoveries = 0;
+  private scans = 0;
   /** These threads are likely to be busy again, which saves a full scan. */
   private recentlyBusy: readonly Thread[] = [];
 
@@ -32,6 +40,7 @@ export class ThreadMonitor {
     this.owners.set(pid, owner);
     this.roots.add(pid);
     this.discoveredAt = '';
+    this.completeAt = '';
   }
 
   onExit(pid: number): void {
@@ -49,9 +58,10 @@ export class ThreadMonitor {
     this.discover();
     const { discoveries } = this;
     const threads = [...this.threads].filter(([, { owner }]) => owners.has(owner));
-    // A kernel without scheduler statistics can only compare states.
-    const runTimes = (): string => threads.map(([, thread]) => thread.schedstat.read() || stateOf(thread)).join();
-    const before = runTimes();
+    this.scans += 1;
+    // The last reading of a thread that rarely runs is most likely still valid. If it is not, the scan is repeated.
+    for (const [, thread] of threads) if (this.scans - thread.ranAt < RECENT_SCANS) this.readRunTime(thread);
+    const before = threads.map(([, { runTime }]) => runTime);
     for (const [id, thread] of threads) {
       const state = stateOf(thread);
       if (state === '') this.forget(id, thread);
@@ -64,7 +74,9 @@ export class ThreadMonitor {
     return () => {
       // A fork assigns its id before the child appears, so only a listing of idle processes is complete.
       this.discover(this.completeAt);
-      const isIdle = discoveries === this.discoveries && runTimes() === before;
+      for (const [, thread] of threads) this.readRunTime(thread);
+      const isIdle =
+        discoveries === this.discoveries && threads.every(([, { runTime }], index) => runTime === before[index]);
       if (isIdle) this.completeAt = this.discoveredAt;
       return isIdle;
     };
@@ -81,11 +93,19 @@ export class ThreadMonitor {
     this.lastPid.close();
   }
 
+  private readRunTime(thread: Thread): void {
+    // A kernel without scheduler statistics can only compare states.
+    const runTime = thread.schedstat.read() || stateOf(thread);
+    if (runTime !== thread.runTime) thread.ranAt = this.scans;
+    thread.runTime = runTime;
+  }
+
   /** Looks for new processes and threads, unless the kernel has assigned no id since `knownAt`. */
   private discover(knownAt = this.discoveredAt): void {
     const lastPid = this.lastPid.read();
     if (lastPid !== '' && lastPid === knownAt) return;
     this.discoveredAt = lastPid;
+    if (knownAt !== '' && !this.mayOwnNewId(Number(knownAt), Number(lastPid))) return;
     const pids = listProc('');
     for (const pid of pids) this.classify(pid);
     this.foreign = new Set(pids.filter((pid) => !this.owners.has(pid)));
@@ -95,9 +115,28 @@ export class ThreadMonitor {
       for (const id of ids.filter((each) => !this.threads.has(each))) {
         const open = (name: string): ProcFile => new ProcFile(`${pid}/task/${id}/${name}`);
         this.discoveries += 1;
-        this.threads.set(id, { pid, owner, stat: open('stat'), schedstat: open('schedstat') });
+        this.threads.set(id, {
+          pid,
+          owner,
+          name: '',
+          runTime: '',
+          ranAt: this.scans,
+          stat: open('stat'),
+          schedstat: open('schedstat'),
+        });
       }
     }
+  }
+
+  /** On a busy machine, most new ids belong to other programs. */
+  private mayOwnNewId(known: number, last: number): boolean {
+    if (last < known || last - known > PROBES_MAX) return true;
+    for (let id = known + 1; id <= last; id++) {
+      if (this.threads.has(id) || !existsInProc(id)) continue;
+      this.foreign.delete(id);
+      if (this.classify(Number(/^Tgid:\s*(\d+)/m.exec(readProc(`${id}/status`))?.[1])) !== undefined) return true;
+    }
+    return false;
   }
 
   private classify(pid: number): string | undefined {
@@ -118,10 +157,12 @@ export class ThreadMonitor {
   }
 }
 
-/** The state follows the name, which is in parentheses. It is empty for a thread that has exited. */
-function stateOf({ stat }: Thread): string {
-  const text = stat.read();
-  return text.charAt(text.lastIndexOf(')') + 2);
+/** Also updates the name, which precedes the state in parentheses. The state is empty for a thread that has exited. */
+function stateOf(thread: Thread): string {
+  const text = thread.stat.read();
+  const end = text.lastIndexOf(')');
+  thread.name = text.slice(text.indexOf('(') + 1, end);
+  return text.charAt(end + 2);
 }
 
 function isBusy(state: string): boolean {

@@ -3,7 +3,7 @@
  * `clock_gettime` in the process's private copy of the vDSO to a function that returns stored values. x86-64 only.
  */
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
-import { readProc } from '../proc-files.ts';
+import { listProc, readProc, sleepSync } from '../proc-files.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 
 const NS_PER_SECOND = 1_000_000_000n;
@@ -29,20 +29,33 @@ const CLOCK_GETTIME = Buffer.from(
   'hex',
 );
 
-/** The process moves by at least `minimumMs`, even if that puts it ahead of the virtual clock. */
-export type CopyTime = (minimumMs?: number) => void;
+const EPOLL_PWAIT = '281';
+const RUNNING = { retriesMax: 500, waitMs: 0.1 };
+
+export interface GoClock {
+  /** The process moves by at least `minimumMs`, even if that puts it ahead of the virtual clock. */
+  copyTime(minimumMs?: number): void;
+  /** The process's next timer, and the thread that waits for it. */
+  nextTimer(): { readonly thread: number; readonly remainingMs: number } | undefined;
+}
+
+interface Poller {
+  readonly thread: number;
+  /** Negative without a timer. */
+  readonly timeoutMs: number;
+  /** Changes whenever the thread runs. */
+  readonly runTime: string;
+}
 
 export function isGoProgram(pid: number): boolean {
   return withFile(`/proc/${pid}/exe`, 'r', (file) => read(file, 0, ELF_HEAD_BYTES).includes(GO_NOTE)) === true;
 }
 
-/**
- * The process must be idle. Returns a function that copies the current time into it, or undefined if the system does not
- * allow the change.
- */
-export function attachGoClock(pid: number, clock: VirtualClock): CopyTime | undefined {
+/** The process must be idle. Returns undefined if the system does not allow the change. */
+export function attachGoClock(pid: number, clock: VirtualClock): GoClock | undefined {
   const [, from, to] = /^(\w+)-(\w+) .*\[vdso\]$/m.exec(readProc(`${pid}/maps`)) ?? [];
   if (process.arch !== 'x64' || from === undefined || to === undefined) return undefined;
+  if (readProc(`${pid}/syscall`) === '') return undefined;
   const start = Number.parseInt(from, 16);
   const size = Number.parseInt(to, 16) - start;
   const code = size - CLOCK_GETTIME.length;
@@ -56,6 +69,20 @@ export function attachGoClock(pid: number, clock: VirtualClock): CopyTime | unde
     const fields = [clock.wallNs, copiedNs + offsetNs].flatMap((ns) => [ns / NS_PER_SECOND, ns % NS_PER_SECOND]);
     return writeSync(memory, BigInt64Array.from(fields), 0, TIMES_BYTES, start + times);
   };
+  let wait: (Poller & { readonly sinceNs: bigint }) | undefined;
+  const nextTimer: GoClock['nextTimer'] = () => {
+    if (wait === undefined || wait.runTime === '' || wait.runTime !== runTimeOf(pid, wait.thread)) {
+      const poller = findPoller(pid);
+      wait = poller && { ...poller, sinceNs: copiedNs };
+    }
+    if (wait === undefined || wait.timeoutMs < 0) return undefined;
+    return { thread: wait.thread, remainingMs: wait.timeoutMs - Number(clock.monotonicNs - wait.sinceNs) / 1e6 };
+  };
+  const copyTime: GoClock['copyTime'] = (minimumMs) => {
+    // A timeout is relative to the time that the process saw when the wait began.
+    if (minimumMs === undefined) nextTimer();
+    withFile(path, 'r+', (file) => writeTimes(file, minimumMs));
+  };
   const path = `/proc/${pid}/mem`;
   return withFile(path, 'r+', (memory) => {
     const image = read(memory, start, size);
@@ -66,8 +93,28 @@ export function attachGoClock(pid: number, clock: VirtualClock): CopyTime | unde
     writeTimes(memory);
     writeSync(memory, CLOCK_GETTIME, 0, CLOCK_GETTIME.length, start + code);
     writeSync(memory, jump, 0, jump.length, start + entry);
-    return (minimumMs) => void withFile(path, 'r+', (file) => writeTimes(file, minimumMs));
+    return { copyTime, nextTimer };
   });
+}
+
+/** One thread of an idle Go process waits in epoll_pwait until the next timer. That real timeout may just have woken it. */
+function findPoller(pid: number): Poller | undefined {
+  for (let retries = 0; retries < RUNNING.retriesMax; retries++) {
+    let isRunning = false;
+    for (const thread of listProc(`${pid}/task`)) {
+      const [call = '', , , , timeout = ''] = readProc(`${pid}/task/${thread}/syscall`).split(' ');
+      if (call === EPOLL_PWAIT)
+        return { thread, timeoutMs: Number(BigInt.asIntN(32, BigInt(timeout))), runTime: runTimeOf(pid, thread) };
+      isRunning ||= call.startsWith('running');
+    }
+    if (!isRunning) break;
+    sleepSync(RUNNING.waitMs);
+  }
+  return undefined;
+}
+
+function runTimeOf(pid: number, thread: number): string {
+  return readProc(`${pid}/task/${thread}/schedstat`);
 }
 
 /** The offsets are those of Elf64_Ehdr, Elf64_Shdr and Elf64_Sym. */

@@ -1,136 +1,183 @@
-/** Implements the time operations of a testbed. */
+/** Implements the time operations of a testbed. ADR 18 explains how the two clocks move. */
 import { setTimeout } from 'node:timers/promises';
+import { groupBy } from '../../../../kernel/group-by.ts';
 import type { Deadline } from '../../../../kernel/testbed.ts';
-import type { Link } from '../../proxy/link.ts';
-import type { Proxies } from '../../proxy/proxies.ts';
-import type { Store } from '../../stores/store.ts';
-import type { Activity } from '../activity.ts';
-import { ActorTimers, LEAD_MS } from './actor-timers.ts';
-import type { VirtualClock } from './virtual-clock.ts';
+import { BRIEF_MS } from './page-layout.ts';
+import { PendingTimers, type TimeContext, type Timer } from './pending-timers.ts';
+import { ProcessClocks } from './process-clocks.ts';
+import { WaitHistory } from './wait-history.ts';
 
-/** Each step moves the time of day, so that timestamps order the steps. Timers become due only in a jump. */
+/** Each step moves the time of day, so that timestamps order the steps. */
 const STEP_MS = 1;
-const DEADLOCK_CHECK_MS = 2;
+/** Cron libraries skip a run that is a second late. */
+const DRIFT_MS_MAX = 250;
 const BRIEF_WAITS_MAX = 4;
+const STORE_TIMEOUTS_MAX = 1_000;
 /** A schedule begins whole hours after the start of the processes, plus an offset at which no usual period ends. */
 const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
 /** A program that does not follow the virtual clock gets this much real time per jump. */
 const REAL_WAIT_MS_MAX = 200;
 
-type Stores = () => readonly (Store & { unblock?(): Promise<void> })[];
-
 export class TimeController {
-  private readonly clock: VirtualClock;
-  private readonly activity: Activity;
-  private readonly proxies: Proxies;
-  private readonly actors: readonly string[];
-  private readonly stores: Stores;
-  private readonly timers: ActorTimers;
-  /** The blocked requests for which the deadlock detector has run. */
-  private readonly checkedForDeadlock = new WeakSet<object>();
+  private readonly context: TimeContext;
+  private readonly processes: ProcessClocks;
+  private readonly timers: PendingTimers;
+  private history = new WaitHistory();
+  private suspended: readonly string[] = [];
+  /** How far steps have moved the time of day without the monotonic clock. */
+  private driftMs = 0;
   private startedNs = 0n;
-  private snapshotWallNs = 0n;
+  private snapshotWallMs: number | undefined;
 
-  constructor(clock: VirtualClock, activity: Activity, proxies: Proxies, actors: readonly string[], stores: Stores) {
-    this.clock = clock;
-    this.activity = activity;
-    this.proxies = proxies;
-    this.actors = actors;
-    this.stores = stores;
-    this.timers = new ActorTimers(clock, activity, actors);
+  constructor(context: TimeContext) {
+    const { clock, activity, actors } = context;
+    this.context = context;
+    this.processes = new ProcessClocks(clock, activity.monitor, actors, () => {
+      // Go has read the real clock during its startup, and may have derived leases or its next cron run from it.
+      if (this.snapshotWallMs === undefined && clock.wallMs < Date.now()) clock.setWallToPresent();
+    });
+    this.timers = new PendingTimers(context, this.processes);
+    // Go waits for a timer in real time, so it spins while one is almost due.
+    activity.onStall = (owners) => {
+      for (const { owner, go } of this.processes.goClocks()) if (owners.has(owner)) go.copyTime(1);
+    };
   }
 
+  /** Every deployment starts at the same whole second, so that cron jobs fire at repeatable times. */
   reset(wallMs: number): void {
-    this.clock.setWall(BigInt(Math.ceil(wallMs / 1_000)) * 1_000_000_000n);
-    this.startedNs = this.clock.monotonicNs;
-    this.timers.suspended = [];
+    const { clock } = this.context;
+    clock.setWall(Math.ceil(wallMs / 1_000) * 1_000);
+    this.startedNs = clock.monotonicNs;
+    this.snapshotWallMs = undefined;
+    this.history = new WaitHistory();
+    this.suspended = [];
+    this.driftMs = 0;
   }
 
   snapshot(): void {
-    this.snapshotWallNs = this.clock.wallNs;
+    this.snapshotWallMs = this.context.clock.wallMs;
   }
 
-  restore(): Promise<void> {
-    this.clock.setWall(this.snapshotWallNs);
-    return this.align();
-  }
-
-  deadlines(): Deadline[] {
-    const { threads } = this.activity.monitor;
-    return this.clock
-      .timers((id) => threads.has(id))
-      .map(({ thread, remainingMs }) => ({
-        id: thread,
-        owner: threads.get(thread)?.owner ?? '',
-        remainingMs: Math.max(0, remainingMs),
-      }));
-  }
-
-  realTimePrograms(): string[] {
-    return this.timers.realTimePrograms();
+  /** Returns the reason if a process does not follow the time of day back to the snapshot. */
+  async restore(): Promise<string | undefined> {
+    const { clock } = this.context;
+    const before = this.deadlines().filter(({ owner }) => this.context.actors.includes(owner));
+    const setbackMs = clock.wallMs - (this.snapshotWallMs ?? clock.wallMs);
+    clock.advance(0, -setbackMs);
+    await this.jumpToAlignment();
+    const after = this.deadlines();
+    const actor = this.history.findScheduler(before, after, setbackMs);
+    this.history.onAligned(after);
+    return actor && `${actor} remembers the time of its next scheduled job`;
   }
 
   async align(): Promise<void> {
-    this.activity.throwIfClosed();
-    this.timers.suspended = this.proxies.held().map(({ actor }) => actor);
-    const { periodMs, offsetMs } = ALIGNMENT;
-    const phaseMs = Number((this.clock.monotonicNs - this.startedNs) / 1_000_000n) % periodMs;
-    this.timers.advance(2 * periodMs - phaseMs + offsetMs, 0);
-    if (this.blockedLinks().length > 0) {
-      for (const store of this.stores()) await store.unblock?.();
-      await this.activity.idle(this.stores().map(({ name }) => name));
-    }
-    await this.fireTimers(periodMs);
-    this.timers.suspended = [];
+    await this.jumpToAlignment();
+    this.history.onAligned(this.deadlines());
   }
 
+  /** Timers become due only in `advance`, so the monotonic clock stops short of the next one. */
   async settle(): Promise<void> {
-    await this.activity.idle();
+    await this.context.activity.idle();
+    const timers = await this.finishStep();
+    this.history.record(timers);
+    const isTimerNear = timers.some(
+      ({ kind, remainingMs }) => kind !== 'runtime' && remainingMs > 0 && remainingMs <= BRIEF_MS + 2 * STEP_MS,
+    );
+    if (isTimerNear) this.driftMs += STEP_MS;
+    this.move(isTimerNear ? 0 : STEP_MS, STEP_MS);
+  }
+
+  async advance(ms: number, suspended: readonly string[]): Promise<void> {
+    this.context.activity.throwIfClosed();
+    this.suspended = suspended;
+    const slewMs = Math.max(0, Math.min(this.driftMs - DRIFT_MS_MAX, Math.floor(ms / 2)));
+    this.driftMs -= slewMs;
+    this.move(Math.ceil(ms), Math.ceil(ms) - slewMs);
+    await this.fireDue(ms);
+    this.history.record(await this.finishStep());
+  }
+
+  deadlines(): Deadline[] {
+    return this.timers
+      .list()
+      .filter(({ kind }) => kind !== 'runtime')
+      .map(({ id, owner, remainingMs }) => ({ id, owner, remainingMs: Math.max(0, remainingMs) }));
+  }
+
+  realTimePrograms(): string[] {
+    return this.processes.realTimePrograms();
+  }
+
+  private async jumpToAlignment(): Promise<void> {
+    const { activity, clock, proxies, stores } = this.context;
+    activity.throwIfClosed();
+    this.suspended = proxies.held().map(({ actor }) => actor);
+    const { periodMs, offsetMs } = ALIGNMENT;
+    const phaseMs = Number((clock.monotonicNs - this.startedNs) / 1_000_000n) % periodMs;
+    this.move(2 * periodMs - phaseMs + offsetMs, 0);
+    this.driftMs = 0;
+    if ([...proxies.links].some(({ unanswered }) => unanswered !== undefined)) {
+      for (const store of stores()) await store.unblock?.();
+      await activity.idle(stores().map(({ name }) => name));
+    }
+    await this.fireDue(periodMs);
     await this.finishStep();
-    this.timers.advance(0, STEP_MS);
+    this.suspended = [];
+  }
+
+  private move(monotonicMs: number, wallMs = monotonicMs): void {
+    this.context.clock.advance(monotonicMs, wallMs);
+    for (const { owner, go } of this.processes.goClocks()) if (!this.suspended.includes(owner)) go.copyTime();
   }
 
   /** The stores go first: a blocking read must time out in the server before its client gives up on it. */
-  async advance(ms: number, suspended: readonly string[]): Promise<void> {
-    this.activity.throwIfClosed();
-    this.timers.suspended = suspended;
-    this.proxies.outages.onClockAdvance();
-    this.timers.advance(ms === 0 ? 0 : ms + LEAD_MS);
-    await this.checkTimeouts(this.blockedLinks());
-    await this.fireTimers(ms);
-  }
-
-  private async fireTimers(jumpMs: number): Promise<void> {
-    await this.timers.fireDue();
-    if (this.timers.realTimePrograms().length > 0) {
-      await setTimeout(Math.min(jumpMs, REAL_WAIT_MS_MAX));
-      await this.activity.idle(this.actors);
+  private async fireDue(jumpMs: number): Promise<void> {
+    let due = this.dueTimers();
+    for (let count = 0; count < STORE_TIMEOUTS_MAX; count++) {
+      const timeout = due.find(({ kind }) => kind === 'store');
+      if (timeout === undefined) break;
+      await this.fire([timeout]);
+      due = this.dueTimers();
     }
-    await this.finishStep();
-  }
-
-  /** Ends the waits that belong to a step: a runtime's brief sleeps, and the delay of the deadlock detector. */
-  private async finishStep(): Promise<void> {
-    for (let waits = 0; waits < BRIEF_WAITS_MAX && (await this.timers.fireBrief()); waits++);
-    const blocked = this.blockedLinks().filter(
-      ({ unanswered }) => unanswered && !this.checkedForDeadlock.has(unanswered),
+    // One thread per actor runs at a time, so that their order repeats. Children go first, or a supervisor would miss their heartbeats.
+    const queues = groupBy(
+      due.toSorted((a, b) => b.id - a.id),
+      ({ owner }) => owner,
     );
-    if (blocked.length === 0) return;
-    for (const { unanswered } of blocked) if (unanswered) this.checkedForDeadlock.add(unanswered);
-    this.timers.advance(0, DEADLOCK_CHECK_MS);
-    await this.checkTimeouts(blocked);
+    for (let round = 0; ; round++) {
+      const ids = [...queues.values()].flatMap((queue) => queue[round]?.id ?? []);
+      if (ids.length === 0) break;
+      await this.fire((round === 0 ? due : this.dueTimers()).filter(({ id }) => ids.includes(id)));
+    }
+    if (jumpMs === 0 || this.realTimePrograms().length === 0) return;
+    await setTimeout(Math.min(jumpMs, REAL_WAIT_MS_MAX));
+    await this.context.activity.idle(this.context.actors);
   }
 
-  private async checkTimeouts(links: readonly Link[]): Promise<void> {
-    for (const { options } of links)
-      await this.stores()
-        .find(({ name }) => name === options.target)
-        ?.checkTimeouts?.(options.protocol);
-    if (links.length > 0) await this.activity.idle(links.map(({ options }) => options.target));
+  /** Go's deadline is inferred from a real timeout, so Go always gets the chance to compare it with the clock. */
+  private dueTimers(): Timer[] {
+    return this.timers
+      .list()
+      .filter(({ owner, kind, remainingMs }) => (remainingMs <= 0 || kind === 'go') && !this.suspended.includes(owner))
+      .sort((a, b) => a.remainingMs - b.remainingMs);
   }
 
-  /** The stores are idle too, so a request without a reply is waiting for a lock, for data or for time. */
-  private blockedLinks(): Link[] {
-    return [...this.proxies.links].filter(({ unanswered }) => unanswered !== undefined);
+  private async fire(timers: readonly Timer[]): Promise<void> {
+    await Promise.all(timers.map(async (timer) => timer.fire()));
+    await this.context.activity.idle(timers.map(({ owner }) => owner));
+  }
+
+  /** Ends the brief waits, and returns the timers that remain. */
+  private async finishStep(): Promise<Timer[]> {
+    for (let waits = 0; ; waits++) {
+      this.processes.update();
+      const timers = this.timers.list();
+      const brief = timers.filter(({ isBrief, owner }) => isBrief && !this.suspended.includes(owner));
+      const next = brief.find(({ kind }) => kind === 'store') ?? brief[0];
+      if (next === undefined || waits === BRIEF_WAITS_MAX) return timers;
+      this.move(Math.max(0, next.remainingMs));
+      await this.fire([next]);
+    }
   }
 }

@@ -1,64 +1,81 @@
 /** The controller's side of the file that preload.c maps: the virtual time, and the deadlines of sleeping threads. */
+import { randomUUID } from 'node:crypto';
 import { closeSync, fchmodSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
 import { basename } from 'node:path';
 import { readProc } from '../proc-files.ts';
+import { HEADER, KINDS, MOVE, MOVES_MAX, TIMER, TIMERS_MAX } from './page-layout.ts';
 
-const HEADER_BYTES = 32;
-const TIMERS_USED_OFFSET = 16;
-const TIMER_BYTES = 16;
-const TIMERS_MAX = 4_096;
+const MOVES_OFFSET = HEADER.bytes + TIMERS_MAX * TIMER.bytes;
 const NS_PER_MS = 1_000_000n;
 
-export interface Timer {
+export interface PublishedTimer {
   readonly thread: number;
+  readonly kind: (typeof KINDS)[number] | undefined;
   readonly remainingMs: number;
-  /** The whole wait is so short that it is a runtime's way to yield. */
-  readonly isBrief: boolean;
+  disarm(): void;
 }
 
+/** Both clocks are always at a whole millisecond. */
 export class VirtualClock {
   readonly path: string;
-  monotonicNs = process.hrtime.bigint();
-  wallNs = 0n;
+  monotonicNs = (process.hrtime.bigint() / NS_PER_MS) * NS_PER_MS;
+  wallMs = 0;
+  private moves = 0;
   private readonly file: number;
-  private readonly buffer = Buffer.alloc(TIMERS_MAX * TIMER_BYTES);
+  private readonly buffer = Buffer.alloc(MOVES_OFFSET);
 
-  /** The processes see real time until the first `setWall`. */
-  constructor(path: string) {
-    this.path = path;
-    this.file = openSync(path, 'w+');
-    // The stores may run as another user.
-    fchmodSync(this.file, 0o644);
-    ftruncateSync(this.file, HEADER_BYTES + this.buffer.length);
+  /** The processes see real time until the first `setWall`. Other users must be unable to list the file's folder. */
+  constructor(prefix: string) {
+    // The stores may run as another user, so the secret name is what protects the file.
+    this.path = `${prefix}-${randomUUID()}`;
+    this.file = openSync(this.path, 'w+');
+    fchmodSync(this.file, 0o666);
+    ftruncateSync(this.file, MOVES_OFFSET + MOVES_MAX * MOVE.bytes);
+  }
+
+  get wallNs(): bigint {
+    return BigInt(this.wallMs) * NS_PER_MS;
   }
 
   /** Starts at the next whole second, so that programs that round the time behave alike in every run. */
   setWallToPresent(): void {
-    this.setWall(BigInt(Math.ceil(Date.now() / 1_000) * 1_000) * NS_PER_MS);
+    this.setWall(Math.ceil(Date.now() / 1_000) * 1_000);
   }
 
-  setWall(wallNs: bigint): void {
-    this.wallNs = wallNs;
-    writeSync(this.file, BigInt64Array.of(this.monotonicNs, wallNs - this.monotonicNs), 0, 16, 0);
+  setWall(wallMs: number): void {
+    this.wallMs = wallMs;
+    const { monotonicNs, wallNs } = this;
+    this.write(MOVES_OFFSET + (this.moves % MOVES_MAX) * MOVE.bytes, BigInt(Date.now()) * NS_PER_MS, wallNs);
+    this.moves += 1;
+    this.write(HEADER.monotonic, monotonicNs, wallNs - monotonicNs, BigInt(this.moves));
   }
 
   advance(monotonicMs: number, wallMs = monotonicMs): void {
-    this.monotonicNs += BigInt(Math.ceil(monotonicMs)) * NS_PER_MS;
-    this.setWall(this.wallNs + BigInt(Math.ceil(wallMs)) * NS_PER_MS);
+    this.monotonicNs += BigInt(monotonicMs) * NS_PER_MS;
+    this.setWall(this.wallMs + wallMs);
   }
 
-  /** Also frees the timers of killed threads, so call it only while all processes are idle. */
-  timers(isAlive: (thread: number) => boolean): Timer[] {
+  /** Also frees the timers of killed threads. */
+  timers(isAlive: (thread: number) => boolean): PublishedTimer[] {
     const { buffer, file } = this;
-    readSync(file, buffer, 0, 4, TIMERS_USED_OFFSET);
-    const bytes = readSync(file, buffer, 0, buffer.readInt32LE() * TIMER_BYTES, HEADER_BYTES);
-    const timers: Timer[] = [];
-    for (let offset = 0; offset < bytes; offset += TIMER_BYTES) {
-      const thread = buffer.readInt32LE(offset);
+    readSync(file, buffer, 0, HEADER.bytes, 0);
+    const end = readSync(file, buffer, 0, HEADER.bytes + buffer.readInt32LE(HEADER.timers_used) * TIMER.bytes, 0);
+    const timers: PublishedTimer[] = [];
+    for (let offset = HEADER.bytes; offset < end; offset += TIMER.bytes) {
+      const thread = buffer.readInt32LE(offset + TIMER.thread);
       if (thread === 0) continue;
-      const remainingMs = Number(buffer.readBigInt64LE(offset + 8) - this.monotonicNs) / Number(NS_PER_MS);
-      if (isAlive(thread)) timers.push({ thread, remainingMs, isBrief: buffer.readInt32LE(offset + 4) !== 0 });
-      else writeSync(file, Int32Array.of(0), 0, 4, HEADER_BYTES + offset);
+      const deadline = buffer.readBigInt64LE(offset + TIMER.deadline);
+      const kind = KINDS[buffer.readInt32LE(offset + TIMER.kind)];
+      // A process that has read the clock is a fraction of a millisecond ahead. Only a virtual wait makes up for that.
+      const round = kind === 'ALARM' || kind === 'STORE_WAIT' ? Math.ceil : Math.floor;
+      if (!isAlive(thread)) this.write(offset + TIMER.thread, 0n);
+      else if (deadline !== 0n)
+        timers.push({
+          thread,
+          kind,
+          remainingMs: round(Number(deadline - this.monotonicNs) / 1e6),
+          disarm: () => this.write(offset + TIMER.deadline, 0n),
+        });
     }
     return timers;
   }
@@ -69,5 +86,9 @@ export class VirtualClock {
 
   close(): void {
     closeSync(this.file);
+  }
+
+  private write(offset: number, ...consecutiveFields: bigint[]): void {
+    writeSync(this.file, new BigInt64Array(consecutiveFields), 0, 8 * consecutiveFields.length, offset);
   }
 }
