@@ -15,6 +15,7 @@ const LONG = [
   'scripts/mutate/test-mutants.test.ts',
   'src/app/bin/quorate.test.ts',
   'src/app/bin/sweep.test.ts',
+  'src/runtime/services/host/{clock/clock,sources/sources}.test.ts',
   'src/app/cli/commands/eval.test.ts',
   'src/app/cli/commands/maelstrom.test.ts',
   'src/app/cli/commands/test-roles.test.ts',
