@@ -111,10 +111,10 @@ export class ProcessTestbed implements Testbed {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
     return this.stores.restore(this.hasTransaction(), async () => {
-      const obstacle = await this.time.restore();
+      await this.time.restore();
       this.proxies.stubLog.restore();
       this.lines = [];
-      return obstacle;
+      return undefined;
     });
   }
 

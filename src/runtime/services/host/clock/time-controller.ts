@@ -5,7 +5,6 @@ import type { Deadline } from '../../../../kernel/testbed.ts';
 import { BRIEF_MS } from './page-layout.ts';
 import { PendingTimers, type TimeContext, type Timer } from './pending-timers.ts';
 import { ProcessClocks } from './process-clocks.ts';
-import { WaitHistory } from './wait-history.ts';
 
 /** Each step moves the time of day, so that timestamps order the steps. */
 const STEP_MS = 1;
@@ -22,7 +21,6 @@ export class TimeController {
   private readonly context: TimeContext;
   private readonly processes: ProcessClocks;
   private readonly timers: PendingTimers;
-  private history = new WaitHistory();
   private suspended: readonly string[] = [];
   /** How far steps have moved the time of day without the monotonic clock. */
   private driftMs = 0;
@@ -49,7 +47,6 @@ export class TimeController {
     clock.setWall(Math.ceil(wallMs / 1_000) * 1_000);
     this.startedNs = clock.monotonicNs;
     this.snapshotWallMs = undefined;
-    this.history = new WaitHistory();
     this.suspended = [];
     this.driftMs = 0;
   }
@@ -58,29 +55,16 @@ export class TimeController {
     this.snapshotWallMs = this.context.clock.wallMs;
   }
 
-  /** Returns the reason if a process does not follow the time of day back to the snapshot. */
-  async restore(): Promise<string | undefined> {
+  restore(): Promise<void> {
     const { clock } = this.context;
-    const before = this.deadlines().filter(({ owner }) => this.context.actors.includes(owner));
-    const setbackMs = clock.wallMs - (this.snapshotWallMs ?? clock.wallMs);
-    clock.advance(0, -setbackMs);
-    await this.jumpToAlignment();
-    const after = this.deadlines();
-    const actor = this.history.findScheduler(before, after, setbackMs);
-    this.history.onAligned(after);
-    return actor && `${actor} remembers the time of its next scheduled job`;
-  }
-
-  async align(): Promise<void> {
-    await this.jumpToAlignment();
-    this.history.onAligned(this.deadlines());
+    clock.setWall(this.snapshotWallMs ?? clock.wallMs);
+    return this.align();
   }
 
   /** Timers become due only in `advance`, so the monotonic clock stops short of the next one. */
   async settle(): Promise<void> {
     await this.context.activity.idle();
     const timers = await this.finishStep();
-    this.history.record(timers);
     const isTimerNear = timers.some(
       ({ kind, remainingMs }) => kind !== 'runtime' && remainingMs > 0 && remainingMs <= BRIEF_MS + 2 * STEP_MS,
     );
@@ -95,7 +79,7 @@ export class TimeController {
     this.driftMs -= slewMs;
     this.move(Math.ceil(ms), Math.ceil(ms) - slewMs);
     await this.fireDue(ms);
-    this.history.record(await this.finishStep());
+    await this.finishStep();
   }
 
   deadlines(): Deadline[] {
@@ -109,7 +93,7 @@ export class TimeController {
     return this.processes.realTimePrograms();
   }
 
-  private async jumpToAlignment(): Promise<void> {
+  async align(): Promise<void> {
     const { activity, clock, proxies, stores } = this.context;
     activity.throwIfClosed();
     this.suspended = proxies.held().map(({ actor }) => actor);
