@@ -20,6 +20,8 @@ export interface ClientOperation {
   output?: Value;
   endMs?: number;
   error?: string;
+  /** The response came after the session had treated the request as timed out. */
+  isTimedOut?: true;
   /** The node processed the request and rejected it, e.g. a compare-and-set that found another value. */
   isRejected?: true;
   /** The rejection shows that the value differed from the expected one. */

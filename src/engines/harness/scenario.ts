@@ -9,6 +9,7 @@ import type { Latency } from './network.ts';
 export type Scalar = string | number | boolean | null;
 
 export const STEP_COUNT_MAX = 10_000;
+export const STEP_MS_MAX = 3_600_000;
 export const DISK_FAULTS = ['EIO', 'ENOSPC', 'corrupt'] as const;
 
 export interface Step {

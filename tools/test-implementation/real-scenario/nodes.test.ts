@@ -193,9 +193,9 @@ describe('steps that real nodes cannot perform', () => {
     );
   });
 
-  test('are skipped and named if they are optional', async () => {
+  test('are skipped and named if they are optional, which leaves no fault and no verdict', async () => {
     const report = await raft(steps.map((step) => ({ ...step, optional: step !== WRITE })));
-    expect(report).toMatchObject({ verdict: 'holds', faults: [] });
+    expect(report).toMatchObject({ verdict: 'unknown', faults: [] });
     expect(report.summary).toMatch(/without step 1 \(elect: .*step 3 \(crash: .*step 4 \(timeout: /);
   });
 

@@ -14,7 +14,7 @@ export function withScenarioFields(report: TestReport, checkedRun: CheckedRun, r
   const hasLateCrash = steps.some(({ step, nodes }) => isCrashAfterSend(step) && nodes.length > 0);
   return {
     ...report,
-    steps: describeSteps({ plan, steps, healedUs: 1_000 * healedMs }, findings[0]?.atMs),
+    steps: describeSteps({ plan, record, steps, healedUs: 1_000 * healedMs }, findings[0]?.atMs),
     replay: { seed: plan.seed, faults: [], scenario: { ...request.scenario, seed: plan.seed } },
     assumptions: [
       ...report.assumptions,

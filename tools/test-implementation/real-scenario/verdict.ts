@@ -1,6 +1,7 @@
 /** The conditions under which a scenario in real time holds: every step happened, and its requests checked something. */
 
 import { realTimeDriverOf } from '../../../src/engines/harness/drivers/real-time-drivers.ts';
+import { faultKindOf } from '../../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { errorCounts, successes } from '../../../src/engines/harness/operation-log.ts';
 import type { TestRun } from '../../../src/engines/harness/test-plan.ts';
 import type { ScenarioRecord } from '../../../src/engines/harness/test-record.ts';
@@ -59,5 +60,10 @@ export function stepsWithoutEffect(
   }
   if (skipped.length === 0) return unused;
   const what = `The scenario continued without ${formatList(skipped)}`;
+  const faults = steps.filter(({ step }) => faultKindOf(step) !== undefined);
+  if (faults.length > 0 && faults.every(({ impossible }) => impossible !== undefined)) {
+    const remedy = 'run it in simulation, or add a fault that can happen in real time';
+    return [...unused, { what: `${what}, so none of its faults happened`, remedy }];
+  }
   return [...unused, { what, harmlessBecause: 'an optional step need not happen' }];
 }

@@ -88,7 +88,7 @@ export interface Instruction {
 }
 
 /** A generator that yields requests. Each yield returns the response, or throws a {@link RequestError}. */
-export type Script = Generator<RequestBody | Instruction, void, ResponseBody>;
+export type Script = Generator<RequestBody | Instruction, unknown, ResponseBody>;
 
 export interface ScriptContext {
   /** A positive integer that no other session of the run has, for unique values. It is 0 in `setup` and `final`. */
@@ -127,6 +127,8 @@ interface EntryBase {
   readonly startMs: number;
   /** `Infinity` if the outcome is unknown. */
   readonly endMs: number;
+  /** The response came after the timeout, so the session saw an error and may have retried. */
+  readonly late: boolean;
 }
 
 export interface SuccessfulEntry extends EntryBase {

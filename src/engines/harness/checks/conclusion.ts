@@ -22,7 +22,7 @@ interface Evidence {
 const BUILT_IN_REMEDY = 'check the node logs, and compare the program with the protocol in docs/test/workloads.md';
 
 export function conclude({ source, operations, phase, shouldSucceed }: Evidence): Conclusion {
-  const { failure, operations: final } = phase;
+  const { failure, operations: final, abandoned } = phase;
   if (failure !== undefined) {
     const { text, operation } = failure;
     if (failure.phase === 'final' && operation !== undefined && shouldSucceed(operation))
@@ -39,6 +39,11 @@ export function conclude({ source, operations, phase, shouldSucceed }: Evidence)
   }
   if (source.check === undefined || successes(operations).length === 0) return { final };
   const { violation, hasExamined } = source.check(operations, final);
+  // A check that adds up reads needs only the last attempt, but one that counts drained items needs both.
+  if (violation !== undefined && abandoned !== undefined) {
+    const both = [...abandoned, ...final];
+    if (source.check(operations, both).violation === undefined) return { final: both };
+  }
   if (violation !== undefined) {
     const operation = violation.operation === undefined ? undefined : operations[violation.operation];
     return { final, violation: { kind: 'check-violated', text: violation.text, operation } };

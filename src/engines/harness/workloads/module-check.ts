@@ -46,8 +46,8 @@ export function runModuleCheck(
 function entryOf(operation: TimedOperation, nodes: readonly string[], finalMs: number, onRead: () => void): object {
   const { f: type, input, output, session, node, startMs, endMs = Infinity, error } = operation;
   // The final reads cannot be expected to show a request that was still in progress when they began.
-  const isLate = startMs < finalMs && endMs > finalMs;
-  const outcome = operation.outcome === 'open' || isLate ? 'unknown' : operation.outcome;
+  const overlapsFinal = startMs < finalMs && endMs > finalMs;
+  const outcome = operation.outcome === 'open' || overlapsFinal ? 'unknown' : operation.outcome;
   const response = outcome === 'ok' ? structuredClone(output) : undefined;
   return {
     type,
@@ -57,6 +57,7 @@ function entryOf(operation: TimedOperation, nodes: readonly string[], finalMs: n
     startMs,
     endMs: outcome === 'unknown' ? Infinity : endMs,
     error,
+    late: operation.isTimedOut === true,
     get outcome() {
       onRead();
       return outcome;

@@ -17,6 +17,9 @@ const SLEEPS_MAX = 10_000;
 const EXAMPLE =
   "For example: *session({ random }) { const { value } = yield { type: 'read', key: random.int(0, 4) }; }";
 
+/** `return yield request` is a natural exit from a retry loop, so a generator may return one of these. */
+const responses = new WeakSet<object>();
+
 /** `twin` is another evaluation of the same module. */
 export function guardedGenerator(
   name: Name,
@@ -38,7 +41,11 @@ export function guardedGenerator(
       if (sleeps > SLEEPS_MAX) guard.reject(`${name} only sleeps`, 'Yield a request.', guard.module.lastYield());
       try {
         const response = yield instruction;
-        resume = (each) => each.next(each === shadow ? structuredClone(response) : response);
+        resume = (each) => {
+          const own = each === shadow ? structuredClone(response) : response;
+          responses.add(own);
+          return each.next(own);
+        };
       } catch (error) {
         resume = (each) => each.throw(error);
       }
@@ -66,11 +73,12 @@ function step(
 ): Instruction | undefined {
   const { done, value } = guard.call(name, () => resume(generator));
   if (done === true) {
-    return value === undefined
+    return value === undefined || responses.has(value as object)
       ? undefined
       : guard.reject(
           `${name} returned ${describeValue(value)}, which has no effect`,
           'Yield requests, and report violations from check.',
+          guard.module.lastYield(),
         );
   }
   if (value instanceof Sleep) return value;

@@ -108,6 +108,8 @@ export interface OperationSummary {
   readonly output?: Value | undefined;
   readonly outcome: Outcome;
   readonly error?: string | undefined;
+  /** The response came after the session had treated the request as timed out. */
+  isTimedOut?: true;
 }
 
 export interface TimedOperation extends OperationSummary {

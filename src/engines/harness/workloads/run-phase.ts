@@ -14,6 +14,7 @@ export type PhaseEffect = { readonly node: number; readonly request: Request } |
 interface PhaseEnvironment {
   /** The nodes to try in turn. */
   readonly nodes: readonly number[];
+  readonly names: readonly string[];
   readonly nowMs: () => number;
   /** The time for which one request is repeated. */
   readonly retryMs: number;
@@ -24,6 +25,8 @@ interface PhaseEnvironment {
 export interface PhaseResult {
   /** The successful operations. */
   readonly operations: readonly ClientOperation[];
+  /** The successful operations of the first attempt, if the script ended normally only in the second. */
+  readonly abandoned?: readonly ClientOperation[];
   /** Present if the script did not end normally. `operation` is the last attempt of a request that never succeeded. */
   readonly failure?: { readonly phase: Phase; readonly text: string; readonly operation?: ClientOperation };
 }
@@ -32,11 +35,25 @@ const REQUESTS_MAX = 20_000;
 const RETRY_INTERVAL_MIN_MS = 10;
 const RETRY_INTERVAL_MAX_MS = 1_000;
 
-export function* runPhase(
+type PhaseRun = Generator<PhaseEffect, PhaseResult, ClientOperation | undefined>;
+
+/** A module's final script gets a second attempt, because a leader, a handle or a version that it fetched may be stale. */
+export function* runPhase(phase: Phase, source: RequestSource, environment: PhaseEnvironment): PhaseRun {
+  const first = yield* runScript(phase, source, environment);
+  const mayBeStale = first.failure?.operation !== undefined && first.operations.length > 0;
+  if (phase !== 'final' || source.check === undefined || !mayBeStale) return first;
+  const second = yield* runScript(phase, source, environment);
+  if (second.failure === undefined) return { ...second, abandoned: first.operations };
+  // An earlier failure may only show that the script cannot be repeated.
+  const failedEarlier = second.failure.operation !== undefined && second.operations.length < first.operations.length;
+  return failedEarlier ? first : second;
+}
+
+function* runScript(
   phase: Phase,
   source: RequestSource,
-  { nodes, nowMs, retryMs, isOver }: PhaseEnvironment,
-): Generator<PhaseEffect, PhaseResult, ClientOperation | undefined> {
+  { nodes, names, nowMs, retryMs, isOver }: PhaseEnvironment,
+): PhaseRun {
   const script = source.script?.(phase);
   const operations: ClientOperation[] = [];
   const failed = (text: string): PhaseResult => ({ operations, failure: { phase, text } });
@@ -74,7 +91,7 @@ export function* runPhase(
       if (operation.outcome === 'ok') operations.push(operation);
       script.resume(operation, response);
       if (!script.isAborted) break;
-      const text = `the ${operation.f} of the workload's ${phase} did not succeed for ${Math.round(retryMs / 1_000)} s (${operation.error ?? 'no response'})`;
+      const text = `the ${operation.f} of the workload's ${phase} did not succeed for ${Math.round(retryMs / 1_000)} s (${names[operation.node]}: ${operation.error ?? 'no response'})`;
       return { operations, failure: { phase, text, operation } };
     }
   }

@@ -208,6 +208,7 @@ class SessionTable implements Sessions {
       onResponse: (response) => {
         if (pending !== undefined && nowMs() < pending.atMs)
           Object.assign(pending, { operation: sent, response, atMs: nowMs() });
+        else if (sent !== undefined && pending?.response === undefined) sent.isTimedOut = true;
       },
     };
   }

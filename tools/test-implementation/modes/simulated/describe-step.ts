@@ -21,7 +21,7 @@ const EFFECTS: Partial<Record<Step['do'], string>> = {
 };
 
 /** A run in simulation or in real time. Only a simulated run has a trace. */
-interface DescribedRun extends Pick<SimulatedRun, 'plan' | 'healedUs'> {
+interface DescribedRun extends Pick<SimulatedRun, 'plan' | 'record' | 'healedUs'> {
   readonly steps: readonly StepOutcome[];
   readonly trace?: SimulatedRun['trace'];
 }
@@ -33,8 +33,22 @@ export function describeSteps(run: DescribedRun, findingMs: number | undefined):
   );
   const isInRecovery = findingMs !== undefined && findingMs * 1_000 >= run.healedUs;
   return isInRecovery
-    ? [...lines, `${lines.length + 1}. (after every scenario) heal all faults, and read everything back`]
+    ? [
+        ...lines,
+        `${lines.length + 1}. (after every scenario) heal all faults, and read everything back${describeStalledFinal(run)}`,
+      ]
     : lines;
+}
+
+/** The last requests of a final script, up to the one that never succeeded. */
+function describeStalledFinal({ plan, record: { conclusion } }: DescribedRun): string {
+  const { kind, operation } = conclusion?.violation ?? {};
+  if (conclusion === undefined || kind !== 'no-progress' || operation === undefined) return '';
+  const requests = [...conclusion.final.slice(-2), operation].map((each) => {
+    const input = canonicalJson(each.input).slice(0, VALUE_LENGTH_MAX);
+    return `${each.f} ${input} to ${plan.nodes[each.node]} (${describeOutcomes(Infinity, [each]).join()})`;
+  });
+  return `: final ends with ${requests.join(', then ')}`;
 }
 
 export function describeStep({ step, nodes, operations }: StepOutcome, { plan }: Pick<DescribedRun, 'plan'>): string {
@@ -165,14 +179,14 @@ function outcomeOf(record: StepOutcome, { trace, plan }: DescribedRun, number: n
     ...(effect !== undefined && effect.affected > 0 ? affected : []),
     ...(record.stall === undefined ? [] : ['it did not']),
     ...(record.result === undefined ? [] : [record.result]),
-    ...describeOutcomes(record, operations),
+    ...describeOutcomes(record.endUs, operations),
     ...(wasLeader ? ['it was leader already'] : elections.slice(-3)),
   ];
   return parts.length === 0 ? '' : `: ${parts.join('; ')}`;
 }
 
-function describeOutcomes({ endUs }: StepOutcome, operations: readonly ClientOperation[]): string[] {
-  const outcomes = operations.map(({ f, outcome, output = null, error, endMs = 0 }) => {
+function describeOutcomes(endUs: number, operations: readonly ClientOperation[]): string[] {
+  const outcomes = operations.map(({ f, outcome, output = null, error, endMs = 0, isTimedOut }) => {
     const value =
       output === null
         ? f === 'read'
@@ -181,9 +195,9 @@ function describeOutcomes({ endUs }: StepOutcome, operations: readonly ClientOpe
         : ` ${canonicalJson(output).slice(0, VALUE_LENGTH_MAX)}`;
     // Timestamps run up to a few microseconds ahead of the clock, to keep them distinct.
     const isLate = endMs * 1_000 > endUs + 100;
-    return outcome === 'ok'
-      ? `ok${value === ' {}' ? '' : value}${isLate ? ', in a later step' : ''}`
-      : (error ?? 'no response');
+    const text = outcome === 'ok' ? `ok${value === ' {}' ? '' : value}` : (error ?? 'no response');
+    if (isTimedOut) return `timed out for the session; the late response was ${text}`;
+    return outcome === 'ok' && isLate ? `${text}, in a later step` : text;
   });
   if (outcomes.length <= 1) return outcomes;
   return [...groupBy(outcomes, (text) => text)].map(([text, { length }]) => `${length} × ${text}`);

@@ -87,7 +87,7 @@ export function reachNotes({ faults, tally, simulator: { plan, profile } }: Simu
     ({ name, isFaultTarget }) => isFaultTarget && profile.writesFiles && crashedRoles?.includes(name) === false,
   );
   return [
-    `The longest schedule had ${plural(tally.longest ?? 0, 'successful request')}.`,
+    `The longest schedule had ${plural(tally.longest ?? 0, 'successful request')}, and the longest quiet period was ${formatDuration(tally.longestQuietMs ?? 0)}.`,
     ...when(unselected.length > 0, `Faults not used: ${unselected.map(preferredFaultName).join(', ')}.`),
     ...when(
       crashedRoles !== undefined && !profile.writesFiles,
@@ -106,6 +106,11 @@ export function clockAssumptions({ run, faults, tally }: SimulationOutcome): str
     faults !== undefined,
     `clock offsets differ by at most ${formatNumber(hasSkew ? skewMs : 0)} ms, and clocks drift by at most ${formatNumber(hasDrift ? 100 * drift : 0)}%`,
   );
+}
+
+export function formatDuration(ms: number): string {
+  if (ms >= 3_600_000) return `${(ms / 3_600_000).toFixed(1)} hours`;
+  return ms >= 120_000 ? `${Math.round(ms / 60_000)} minutes` : plural(Math.round(ms / 1_000), 'second');
 }
 
 function when(isTrue: boolean, text: string): string[] {

@@ -1,7 +1,12 @@
 /** The schemas of a scenario step and of a trace query. */
 
 import * as z from 'zod';
-import { ACTIONS, STEP_COUNT_MAX as COUNT_MAX, DISK_FAULTS } from '../../../../src/engines/harness/scenario.ts';
+import {
+  ACTIONS,
+  STEP_COUNT_MAX as COUNT_MAX,
+  DISK_FAULTS,
+  STEP_MS_MAX,
+} from '../../../../src/engines/harness/scenario.ts';
 import type { Json } from '../../../../src/kernel/canonical-json.ts';
 import { FILE_OPERATIONS } from '../../../../src/kernel/simulated-disk.ts';
 import { unlisted } from '../../../../src/runtime/schemas/unlisted.ts';
@@ -9,8 +14,7 @@ import { unlisted } from '../../../../src/runtime/schemas/unlisted.ts';
 const NAME_LENGTH_MAX = 200;
 const NODES_MAX = 100;
 const SESSION_MAX = 1_000_000_000;
-const MS_MAX = 3_600_000;
-export const OFFSET_MS_MAX = 366 * 24 * MS_MAX;
+export const OFFSET_MS_MAX = 366 * 24 * 3_600_000;
 export const DRIFT_MAX = 0.9;
 const TRACE_PAGE_MAX = 500;
 
@@ -19,7 +23,7 @@ const names = z.array(name).max(NODES_MAX);
 const datum = z.union([z.number(), name]);
 const scalar = z.union([z.number(), name, z.boolean(), z.null()]);
 const json = z.json() as unknown as z.ZodType<Json, Json>;
-const milliseconds = z.number().min(0).max(MS_MAX);
+const milliseconds = z.number().min(0).max(STEP_MS_MAX);
 
 /** The tool list omits the descriptions of nested fields, so this text must be enough to write a scenario. */
 export const SCENARIO_LANGUAGE = [

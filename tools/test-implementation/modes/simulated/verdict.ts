@@ -31,7 +31,7 @@ import {
 } from '../../../../src/kernel/verdict.ts';
 import { asSentence, checkedProperty } from '../../verdict.ts';
 import { conformanceNotes, conformanceRequirements, nameOf, unusedLogInput } from './conformance-report.ts';
-import { minorityWarnings, reachNotes, waiverNotes } from './fault-model-notes.ts';
+import { formatDuration, minorityWarnings, reachNotes, waiverNotes } from './fault-model-notes.ts';
 import type { SimulationOutcome } from './outcome.ts';
 import { unusedSteps } from './unused-steps.ts';
 
@@ -260,9 +260,4 @@ function causeOfUnused({ tally, simulator }: SimulationOutcome, unused: readonly
 
 function count(value: number | undefined, noun: string): string {
   return `${formatThousands(value ?? 0)} ${noun}${value === 1 ? '' : 's'}`;
-}
-
-function formatDuration(ms: number): string {
-  if (ms >= 3_600_000) return `${(ms / 3_600_000).toFixed(1)} hours`;
-  return ms >= 120_000 ? `${Math.round(ms / 60_000)} minutes` : `${Math.round(ms / 1_000)} seconds`;
 }

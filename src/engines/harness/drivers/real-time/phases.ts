@@ -19,6 +19,7 @@ export async function performPhase(phase: Phase, run: LiveRun): Promise<PhaseRes
   const untilMs = Math.min(run.nowMs() + PHASE_MS_MAX, services.programs.deadlineMs ?? Infinity);
   const effects = runPhase(phase, source, {
     nodes: clientNodes(plan).filter((node) => run.cluster.isRunning(node)),
+    names: plan.nodes,
     nowMs: () => run.nowMs(),
     retryMs: RETRY_MS[phase],
     isOver: () => services.signal.aborted || run.nowMs() >= untilMs,

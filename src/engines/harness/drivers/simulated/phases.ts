@@ -17,6 +17,7 @@ export function simulatePhase(phase: Phase, { plan, cluster, clients, leaders }:
   const first = leaders.leader ?? clients.lastAcknowledged;
   const effects = runPhase(phase, clients.source, {
     nodes: nodes.toSorted((a, b) => Number(b === first) - Number(a === first)),
+    names: plan.nodes,
     nowMs: () => cluster.nowUs / 1_000,
     retryMs: RETRY_MS,
     isOver: () => cluster.halt !== undefined,

@@ -6,7 +6,7 @@
  * effort is counted in runs, not in time, so the result does not depend on the machine.
  */
 import { chunksToRemove } from '../../../../kernel/delta-debugging.ts';
-import { type Schedule, STEP_COUNT_MAX, type Step } from '../../scenario.ts';
+import { type Schedule, STEP_COUNT_MAX, STEP_MS_MAX, type Step } from '../../scenario.ts';
 import { withExplicitMessages, withExplicitRequests } from './explicit-steps.ts';
 import { isExercise } from './fault-kinds.ts';
 import type { SimulatedRun } from './run-schedule.ts';
@@ -129,8 +129,10 @@ class Shrinker {
 }
 
 const PAIRS_STEPS_MAX = 24;
+/** A longer wait is shortened, so that the scenario shows the time scale of the bug. */
+const LONG_WAIT_MS = 10_000;
 
-/** Each result has a smaller count, fewer fields or a simpler action, so repeated simplification ends. */
+/** Each result has a smaller count or duration, fewer fields or a simpler action, so repeated simplification ends. */
 function simplerSteps(step: Step, names: readonly string[]): Step[] {
   const without = (...fields: (keyof Step)[]): Step[] =>
     fields.some((field) => field in step)
@@ -140,7 +142,7 @@ function simplerSteps(step: Step, names: readonly string[]): Step[] {
           ) as unknown as Step,
         ]
       : [];
-  const { count = 1 } = step;
+  const { count = 1, ms = 0 } = step;
   const fewer = [...new Set([count >> 2, count >> 1, count - Math.ceil(count / 8)])].filter(
     (each) => each > 0 && each < count,
   );
@@ -157,13 +159,15 @@ function simplerSteps(step: Step, names: readonly string[]): Step[] {
       return without('ms');
     case 'load':
       return smaller;
+    case 'advance':
+      return ms > LONG_WAIT_MS ? [10, 2].map((divisor) => ({ ...step, ms: Math.ceil(ms / divisor) })) : [];
     case 'crash':
       return [
         ...without('after', 'skip'),
         ...without('skip'),
         ...without('power_loss'),
         ...fewerVictims(step, names),
-        ...((step.ms ?? 0) > 0 ? [{ ...step, ms: 0 }] : []),
+        ...(ms > 0 ? [{ ...step, ms: 0 }] : []),
       ];
     case 'hold':
     case 'drop':
@@ -189,7 +193,12 @@ function fewerVictims(step: Step, names: readonly string[]): Step[] {
 
 function merged(first: Step, second: Step): Step | undefined {
   if (first.do !== second.do) return undefined;
-  if (first.do === 'advance' && first.ms !== undefined && second.ms !== undefined)
+  if (
+    first.do === 'advance' &&
+    first.ms !== undefined &&
+    second.ms !== undefined &&
+    first.ms + second.ms <= STEP_MS_MAX
+  )
     return { do: 'advance', ms: Math.round(1_000 * (first.ms + second.ms)) / 1_000 };
   const count = (first.count ?? Infinity) + (second.count ?? Infinity);
   const isSeries = first.do === 'write' && first.node === second.node && first.key === second.key;

@@ -49,6 +49,8 @@ export class SimulatedCluster implements NetworkHost {
   /** Messages between nodes, and between nodes and services. */
   messages = 0;
   peerMessages = 0;
+  /** The deliveries and timers that have been processed. */
+  events = 0;
   /** The total length of the lines that the nodes have printed. */
   outputLength = 0;
   /** The nodes that receive the requests that name no receiver. A spare node is added when it joins. */
@@ -72,7 +74,6 @@ export class SimulatedCluster implements NetworkHost {
   private readonly options: ClusterOptions;
   private services: ReadonlyMap<string, Service> | undefined;
   private lastRequest = 0;
-  private events = 0;
 
   constructor(options: ClusterOptions) {
     const { plan, sandbox, createDisk, latency, rng, tracksCausality } = options;

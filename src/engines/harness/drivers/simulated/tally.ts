@@ -23,6 +23,8 @@ export type Counter =
   | 'acknowledgedWrites'
   /** The successful requests of the schedule that had the most: a maximum, not a sum. */
   | 'longest'
+  /** The longest time between two requests before recovery: also a maximum. */
+  | 'longestQuietMs'
   /** Requests that succeeded before they had reached a majority. */
   | 'minorityReads'
   | 'minorityWrites'
@@ -56,7 +58,8 @@ export type Tally = Partial<Record<Counter, number>>;
 
 export function addTally(total: Tally, added: Tally): void {
   for (const [name, count] of Object.entries(added) as [Counter, number][])
-    total[name] = name === 'longest' ? Math.max(total[name] ?? 0, count) : (total[name] ?? 0) + count;
+    total[name] =
+      name === 'longest' || name === 'longestQuietMs' ? Math.max(total[name] ?? 0, count) : (total[name] ?? 0) + count;
 }
 
 /** The names in the counters of one kind, in sorted order: `Vote` for `action Vote`. */
@@ -86,6 +89,7 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
     undecided: isUndecided ? 1 : 0,
     complete: firstMissedStep(run) < 0 && !isUndecided ? 1 : 0,
     simulatedMs: Math.round(run.endUs / 1_000),
+    longestQuietMs: longestQuietMs(run),
     elections: run.elections.length,
     peerMessages: run.record.peerTraffic,
   };
@@ -127,4 +131,9 @@ export function tallyRun(run: SimulatedRun, isUndecided: boolean): Tally {
     if (isDuringFaults) count('answersDuringFaults');
   }
   return tally;
+}
+
+function longestQuietMs({ record, healedUs }: SimulatedRun): number {
+  const starts = record.operations.map(({ startMs }) => startMs).filter((ms) => 1_000 * ms <= healedUs);
+  return Math.round(starts.reduce((longest, ms, index) => Math.max(longest, ms - (starts[index - 1] ?? ms)), 0));
 }

@@ -19,6 +19,7 @@ import { interruptedWrites } from './interrupted-writes.ts';
 import { longRun, longRunLength } from './long-run.ts';
 import type { Tools } from './moves.ts';
 import { Nemesis, type Steps } from './nemesis.ts';
+import { hasQuietPeriods, quietPeriods } from './quiet-periods.ts';
 import { Requests } from './requests.ts';
 import { withinTargets } from './targets.ts';
 import { leaderChurn, rollout, stepwise, underLoad } from './walks.ts';
@@ -55,8 +56,9 @@ export function generateSchedule(
     const nemesis = new Nemesis(world, dice, faults);
     nemesis.watchTypes();
     const tools = { world, dice, nemesis, requests: new Requests(world, dice, nemesis) };
+    const strategy = hasQuietPeriods(index) ? quietPeriods : anyStrategy;
     const steps = withinFaultModel(
-      length > 0 ? longRun(tools, length) : confirmingMinorities(anyStrategy(tools), tools),
+      length > 0 ? longRun(tools, length) : confirmingMinorities(strategy(tools), tools),
       tools,
     );
     return plan.deployment === undefined ? steps : withinTargets(steps, world, dice, faults);
