@@ -13,6 +13,29 @@ export function completeState({ calls }: FileHistory): CrashState {
   return { point: calls.length, lost: [] };
 }
 
+/** Encodes the lost changes as ranges. */
+export function keyOf({ point, lost }: CrashState): string {
+  const ranges = lost.map(
+    ({ id }, index) =>
+      (lost[index - 1]?.id === id - 1 ? '' : ` ${id}`) + (lost[index + 1]?.id === id + 1 ? '' : `-${id}`),
+  );
+  return `${point}${ranges.join('')}`;
+}
+
+/** The same loss at an earlier point. */
+export function rewind({ lost }: CrashState, point: number): CrashState {
+  return { point, lost: lost.filter(({ call }) => call < point) };
+}
+
+/** Whether the recording shows what a kill at this point leaves. Stores to a mapping are recorded only at the next sync. */
+export function isKillPoint({ calls }: Pick<FileHistory, 'calls'>, point: number): boolean {
+  for (let index = point; ; index++) {
+    const kind = calls[index]?.kind;
+    if (kind === 'store') return false;
+    if (kind === undefined || kind === 'sync' || kind === 'sync-all') return true;
+  }
+}
+
 export function unsyncedAt({ changes }: FileHistory, point: number): Change[] {
   return changes.filter(({ call, syncedBy }) => call < point && syncedBy >= point);
 }

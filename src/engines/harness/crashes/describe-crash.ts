@@ -1,6 +1,6 @@
-/** Explains a crash state: the files that lost data, and the sync that was missing or late. */
+/** Describes a crash state: its moment, and the files that lost data. */
 
-import { type CrashState, isData } from '../../../kernel/disk-model/crash-state.ts';
+import { type CrashState, isData, isKillPoint } from '../../../kernel/disk-model/crash-state.ts';
 import type { DiskImage } from '../../../kernel/disk-model/disk-image.ts';
 import type { Change, DiskModel, FileCall, FileHistory } from '../../../kernel/disk-model/file-history.ts';
 import { formatList, plural } from '../../../kernel/format.ts';
@@ -45,10 +45,7 @@ export function explainCrash(history: Calls, state: CrashState): string {
   const [last, next] = [history.calls[state.point - 1], history.calls[state.point]];
   const moment = next ? `before ${describeCall(next)} completed` : `after ${last ? describeCall(last) : 'the start'}`;
   if (state.lost.length === 0) {
-    // A store is recorded only at the next sync of its page, which may be after the crash.
-    const mapped = history.calls.slice(state.point).flatMap(({ kind, path }) => (kind === 'store' ? path : []));
-    const exception =
-      mapped.length === 0 ? '' : `, except for mmap stores to ${abbreviate(mapped, 'more file')} without an msync`;
+    const exception = isKillPoint(history, state.point) ? '' : ', except for mmap stores since the last sync';
     return `${moment}, and the disk kept everything that the program had written${exception}`;
   }
   // The first lost directory change of a file implies the later ones.
@@ -62,10 +59,7 @@ export function explainCrash(history: Calls, state: CrashState): string {
 function explainLoss({ calls }: Calls, { point, lost }: CrashState, group: readonly Change[]): string {
   const first = itemAt(group, 0);
   const call = itemAt(calls, first.call);
-  if (first.kind === 'entries') {
-    const { path } = itemAt(first.entries, 0).parent;
-    return `${describeCall(call)} (no fsync of ${path === '.' ? 'the data directory' : `the directory ${path}`} before the crash)`;
-  }
+  if (!group.some(isData)) return describeCall(call);
   const lostCalls = new Set(lost.map((change) => change.call));
   const isKept = (each: FileCall, index: number): boolean => each.subject === first.inode && !lostCalls.has(index);
   const kept = calls.slice(0, point).map((each, index) => (isKept(each, index) ? each : undefined));
@@ -73,19 +67,13 @@ function explainLoss({ calls }: Calls, { point, lost }: CrashState, group: reado
   const rename = later.findLast(({ kind }) => kind === 'rename' || kind === 'link');
   // The time of a store is unknown, so the last msync may have been meant for it.
   const attempts = call.kind === 'store' ? kept.filter((each) => each?.names[0]?.startsWith('msync')) : later;
-  const attempt = attempts.findLast((each) => each?.kind === 'hint' || each?.kind === 'sync');
-  const truncation = kept.slice(0, first.call).findLast((each) => each !== undefined && each.kind !== 'write');
-  const sync = calls[first.syncedBy];
-  const needed = call.kind === 'store' ? 'msync' : 'fsync';
-  const cause = [
-    rename && `no ${needed} before ${describeCall(rename)}`,
-    truncation?.kind === 'resize' && truncation.start === 0 && 'the file was truncated and rewritten in place',
-    sync && `${describeCall(sync)} came too late`,
-    attempt && `${describeCall(attempt)} did not make them durable`,
-  ].find((text) => typeof text === 'string');
+  const hint = attempts.findLast((each) => each?.kind === 'hint');
   const path = rename?.names[rename.kind === 'link' ? 0 : 1] ?? call.path;
-  const what = group.some(isData) ? `${plural(bytesOf(group), 'byte')} of ${path}` : describeCall(call);
-  return `${what} (${cause ?? `no ${needed} of that file before the crash`})`;
+  const what = `${plural(bytesOf(group), 'unsynced byte')} of ${path}`;
+  if (hint !== undefined)
+    return `${what} (${describeCall(hint)} counted for nothing: it guarantees no durability, although a later sync of another file may flush the data on a real disk)`;
+  // The rename persisted, so a sync before it would have saved the data.
+  return rename ? `${what} (no ${call.kind === 'store' ? 'msync' : 'fsync'} before ${describeCall(rename)})` : what;
 }
 
 /** The calls up to the crash, each with its fate. */
@@ -102,7 +90,7 @@ export function listCalls({ calls, changes }: Calls, { point, lost }: CrashState
   return [...lines, `power loss${next === undefined ? '' : `, before ${describeCall(next)} completes`}`];
 }
 
-function describeCall({ kind, path, names: [name, newName], start, end, bytes, subject }: FileCall): string {
+export function describeCall({ kind, path, names: [name, newName], start, end, bytes, subject }: FileCall): string {
   if (kind === 'write' || kind === 'store')
     return `${kind === 'store' ? 'mmap store' : kind}(${path}, ${plural(bytes.length, 'byte')} at ${start})`;
   if (kind === 'resize') return `truncate(${path}, ${start})`;

@@ -22,9 +22,9 @@ const PARTIAL_LOSSES_PER_POINT = 6;
 
 /** A state may appear more than once. */
 export function* enumerateStates(space: CrashSpace): States {
-  const { history, firstPoint, rng } = space;
+  const { history, rng } = space;
   const { calls, changes } = history;
-  const points = Array.from({ length: calls.length + 1 - firstPoint }, (_, index) => firstPoint + index);
+  const points = pointsOf(space);
   const groups = [...groupBy(points, (point) => contextOf(point, space)).values()];
   const total = interleave(groups.map((group) => totalLosses(history, group)));
   const partial = interleave(groups.map((group) => partialLosses(history, group, rng)));
@@ -35,15 +35,20 @@ export function* enumerateStates(space: CrashSpace): States {
   for (const state of interleave(remaining)) yield postpone(history, state);
 }
 
-function contextOf(point: number, { history, acknowledgedAt }: CrashSpace): string {
-  const around = history.calls.slice(Math.max(0, point - 1), point + 1);
+export function pointsOf({ history, firstPoint }: CrashSpace): number[] {
+  return Array.from({ length: history.calls.length + 1 - firstPoint }, (_, index) => firstPoint + index);
+}
+
+/** Points with the same context are probably at the same place in the program. */
+export function contextOf(point: number, { history, acknowledgedAt }: CrashSpace, callsAfter = 1): string {
+  const around = history.calls.slice(Math.max(0, point - 1), point + callsAfter);
   const isAcknowledging = point > 0 && acknowledgedAt(point) > acknowledgedAt(point - 1);
   return [isAcknowledging, ...around.map(({ kind, path }) => `${kind} ${path.replaceAll(/\d+/g, '')}`)].join();
 }
 
-function* interleave(sources: readonly States[]): States {
+export function* interleave<Item>(sources: readonly Iterator<Item>[]): Generator<Item, void> {
   for (let active = sources; active.length > 0; ) {
-    const remaining: States[] = [];
+    const remaining: Iterator<Item>[] = [];
     for (const source of active) {
       const next = source.next();
       if (next.done === true) continue;
@@ -66,8 +71,11 @@ function* totalLosses(history: FileHistory, points: readonly number[]): States {
 function* partialLosses(history: FileHistory, points: readonly number[], rng: Prng): States {
   for (const point of points) {
     const unsynced = unsyncedAt(history, point);
+    // Each file is equally likely, so that a mapped index that is never synced does not crowd out the data.
+    const files = [...groupBy(unsynced, ({ inode }) => inode).values()];
     for (let count = 0; count < Math.min(PARTIAL_LOSSES_PER_POINT, unsynced.length - 1); count++) {
-      const single = unsynced[rng.nextInt(unsynced.length)];
+      const file = files[rng.nextInt(files.length)] ?? [];
+      const single = file[rng.nextInt(file.length)];
       const isChosen = (change: Change): boolean => (count % 3 === 2 ? rng.nextInt(2) === 0 : change === single);
       yield { point, lost: loseChanges(history.model, unsynced, isChosen) };
     }

@@ -5,7 +5,8 @@ import { type DiskModel, type FileEvent, PAGE_BYTES } from '../../../kernel/disk
 import { fileEvent, historyOf } from '../../../kernel/disk-model/testdata/file-events.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
-import { type Recover, type SearchOptions, searchStates } from './search-states.ts';
+import type { Recover } from './recovery.ts';
+import { type SearchOptions, searchStates } from './search-states.ts';
 
 function search(
   model: DiskModel,
@@ -25,7 +26,8 @@ function search(
     rng: createPrng(1),
     hasBudget: (states) => states < statesMax,
     onProgress: () => {},
-    programs: { after },
+    programs: { after, nowMs: () => 0 },
+    isRepeatable: true,
   });
 }
 

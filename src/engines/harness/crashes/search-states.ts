@@ -1,25 +1,19 @@
-/** Runs the recovery on distinct crash states in parallel, then confirms and shrinks the first failure. */
+/** Runs the recovery on distinct crash states in parallel, then confirms, shrinks and classifies the first failure. */
 
-import { type CrashState, isData, loseChanges } from '../../../kernel/disk-model/crash-state.ts';
+import { type CrashState, keyOf } from '../../../kernel/disk-model/crash-state.ts';
 import { type DiskImage, fingerprintOf, imageOf } from '../../../kernel/disk-model/disk-image.ts';
-import type { Change } from '../../../kernel/disk-model/file-history.ts';
 import type { Programs } from '../../../kernel/programs.ts';
-import { type CrashSpace, enumerateStates } from './enumerate-states.ts';
+import { type CrashCause, diagnoseCrash } from './diagnose-crash.ts';
+import { enumerateStates } from './enumerate-states.ts';
+import type { Recover } from './recovery.ts';
+import { type KillCoverage, type ShrinkOptions, shrinkCrash } from './shrink-crash.ts';
 
-export type Recovery<Evidence> =
-  | { readonly outcome: 'passed' }
-  /** The caller's deadline or an interrupt ended the recovery. */
-  | { readonly outcome: 'cancelled' }
-  | { readonly outcome: 'failed' | 'hung'; readonly evidence: Evidence };
-
-export type Recover<Evidence> = (state: CrashState, image: DiskImage) => Promise<Recovery<Evidence>>;
-
-export interface SearchOptions<Evidence> extends CrashSpace {
+export interface SearchOptions<Evidence> extends ShrinkOptions {
   /** The first worker uses the folder of the recording, so only its failures count. */
   readonly workers: readonly [Recover<Evidence>, ...Recover<Evidence>[]];
   readonly hasBudget: (states: number) => boolean;
   readonly onProgress: (states: number) => void;
-  readonly programs: Pick<Programs, 'after'>;
+  readonly programs: Pick<Programs, 'after' | 'nowMs'>;
 }
 
 export interface CrashFailure<Evidence> {
@@ -27,6 +21,8 @@ export interface CrashFailure<Evidence> {
   /** An unconfirmed failure did not happen a second time. */
   readonly outcome: 'failed' | 'hung' | 'unconfirmed';
   readonly evidence: Evidence;
+  readonly kills?: KillCoverage;
+  readonly cause?: CrashCause | undefined;
 }
 
 export interface SearchResult<Evidence> {
@@ -45,7 +41,6 @@ interface Candidate {
 /** Unsynced writes to a deleted file can give exponentially many states with the same contents. */
 const DUPLICATES_MAX = 20_000;
 const STATES_PER_PAUSE = 100;
-const SHRINK_ATTEMPTS_MAX = 8;
 
 export async function searchStates<Evidence>(options: SearchOptions<Evidence>): Promise<SearchResult<Evidence>> {
   const [main] = options.workers;
@@ -77,7 +72,10 @@ export async function searchStates<Evidence>(options: SearchOptions<Evidence>): 
       const failure: CrashFailure<Evidence> = { ...suspect, ...('evidence' in again ? again : { outcome }) };
       // The count omits the states that other workers checked meanwhile, so that it is repeatable.
       const counts = { states: suspect.order + 1, isExhaustive: false };
-      return { ...counts, failure: failure.outcome === 'failed' ? await shrink(failure, options) : failure };
+      if (failure.outcome !== 'failed') return { ...counts, failure };
+      const shrunk = await shrinkCrash(failure, main, options);
+      const cause = await diagnoseCrash(shrunk.state, main, options);
+      return { ...counts, failure: { ...shrunk, outcome: 'failed', cause } };
     }
   }
   return { states, isExhaustive: isComplete && !isCancelled };
@@ -106,48 +104,4 @@ async function* distinctStates(options: SearchOptions<unknown>): AsyncGenerator<
     yield { order: order++, state, image };
   }
   return 'complete';
-}
-
-/** Encodes the lost changes as ranges. */
-function keyOf({ point, lost }: CrashState): string {
-  const ranges = lost.map(
-    ({ id }, index) =>
-      (lost[index - 1]?.id === id - 1 ? '' : ` ${id}`) + (lost[index + 1]?.id === id + 1 ? '' : `-${id}`),
-  );
-  return `${point}${ranges.join('')}`;
-}
-
-/** Reduces the loss, so that the report names only the files that matter. */
-async function shrink<Evidence>(
-  failure: CrashFailure<Evidence>,
-  { history, firstPoint, workers: [recover] }: SearchOptions<Evidence>,
-): Promise<CrashFailure<Evidence>> {
-  let smallest = failure;
-  let attempts = 0;
-  const tryLosing = async (isLost: (change: Change) => boolean, point = smallest.state.point): Promise<void> => {
-    const { lost } = smallest.state;
-    const state = {
-      point,
-      lost: loseChanges(
-        history.model,
-        lost.filter(({ call }) => call < point),
-        isLost,
-      ),
-    };
-    if (state.lost.length === lost.length || ++attempts > SHRINK_ATTEMPTS_MAX) return;
-    const recovery = await recover(state, imageOf(history, state));
-    if (recovery.outcome === 'failed') smallest = { state, ...recovery };
-  };
-  const groupOf = (change: Change): string => `${isData(change)} ${change.inode.path}`;
-  const groups = (): string[] => [...new Set(smallest.state.lost.map(groupOf))];
-  if (groups().length > 2) {
-    // The earliest crash that leaves the same files is just after the last change that persisted.
-    const lost = new Set(failure.state.lost);
-    const last = history.changes.findLast((change) => change.call < failure.state.point && !lost.has(change));
-    await tryLosing(() => true, Math.max(firstPoint, (last?.call ?? -1) + 1));
-    const [first] = groups();
-    await tryLosing((change) => groupOf(change) === first);
-  }
-  for (const group of groups()) await tryLosing((change) => groupOf(change) !== group);
-  return smallest;
 }

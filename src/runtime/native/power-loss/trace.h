@@ -175,9 +175,9 @@ static void emit_size(const struct stat *status) {
   emit_text(RESIZE, status->st_ino, status->st_size, 0, "");
 }
 
+/* The kernel may write any dirty page before this sync completes, so the scan covers all mappings. */
 static void emit_sync(ino_t inode, off_t start, off_t end, const char *call) {
-  struct mapped_file *file = find_mapped(inode);
-  if (file) scan_pages(file, start, end, true);
+  scan_all_mapped();
   emit_text(SYNC, inode, start, end, call);
 }
 

@@ -1,4 +1,5 @@
 /** Runs and reports the crash test of a plain command. */
+import { describeCause, recordingLimits } from '../../../../src/engines/harness/crashes/describe-cause.ts';
 import {
   abbreviate,
   explainCrash,
@@ -17,12 +18,14 @@ import { plural } from '../../../../src/kernel/format.ts';
 import type { TestFile } from '../../../../src/kernel/server-services.ts';
 import { holdsIfExercised, unknown, type Verdict, violated, withNotes } from '../../../../src/kernel/verdict.ts';
 import { renderCrashPage } from '../../../../src/render/diagrams/crash-page.ts';
+import { condenseTraces } from '../../log-excerpt.ts';
 import type { TestContext } from '../../real-test.ts';
 import type { TestReport, TestRequest } from '../../schema.ts';
 import { describeCoverage, keptNotes } from './crash-notes.ts';
 import { loadCrashFile } from './load-crash-file.ts';
 
 const QUOTED_LENGTH_MAX = 200;
+const LOG_LINES_MAX = 20;
 
 export async function runCommandTest(
   source: TestFile,
@@ -45,7 +48,8 @@ export async function runCommandTest(
     disk_model: plan.model,
     tested: [result.tested],
     history: verdict.verdict,
-    findings: failed === 0 ? [] : [{ ...finding, nodes: [], log_lines: [] }],
+    findings:
+      failed === 0 ? [] : [{ ...finding, nodes: [], log_lines: excerptOf(search?.failure?.evidence.output ?? []) }],
     faults: [],
     ...(steps !== undefined && { steps }),
     statistics: {
@@ -92,10 +96,16 @@ function witnessOf(
   return {
     steps: [
       ...listCalls(history, failure.state),
-      `recover, with ${output === '' ? 'no output' : `the output up to ${last}`}: ${failure.evidence}`,
+      `recover, with ${output === '' ? 'no output' : `the output up to ${last}`}: ${failure.evidence.text}`,
     ],
     kept: folder === undefined ? [] : [folder],
   };
+}
+
+function excerptOf(output: readonly string[]): string[] {
+  return condenseTraces(output.map((text) => ({ node: 0, text })))
+    .slice(-LOG_LINES_MAX)
+    .map(({ text }) => text.slice(0, QUOTED_LENGTH_MAX));
 }
 
 function verdictOf({ search }: CommandResult, isInterrupted: boolean): Verdict {
@@ -128,19 +138,26 @@ function verdictOf({ search }: CommandResult, isInterrupted: boolean): Verdict {
   if (failure !== undefined) {
     const crash = `The power failed ${explainCrash(history, visibleLoss(failure.state, imageOf(history, failure.state)))}.`;
     const summary = {
-      failed: `The recovery check failed after a crash on ${history.model} (${failure.evidence}). ${crash}`,
+      failed: `The recovery check failed after a crash on ${history.model} (${failure.evidence.text}). ${crash}`,
       hung: `The recovery check did not finish: raise timeouts.recovery, or look for an endless loop. ${crash}`,
-      unconfirmed: `The recovery check failed once (${failure.evidence}), but a second run did not confirm it. ${crash}`,
+      unconfirmed: `The recovery check failed once (${failure.evidence.text}), but a second run did not confirm it. ${crash}`,
     }[failure.outcome];
     const construct = failure.outcome === 'failed' && outside.length === 0 ? violated : unknown;
     return construct({
       ...evidence,
-      summary: [...outside.map(({ what, remedy }) => `${what}: ${remedy}.`), summary].join(' '),
+      summary: [
+        ...outside.map(({ what, remedy }) => `${what}: ${remedy}.`),
+        summary,
+        ...describeCause(history, failure),
+      ].join(' '),
     });
   }
   return holdsIfExercised({
     ...evidence,
-    summary: `${describeCoverage({ ...search, calls }, history.model)}${durabilityNote(search)}`,
+    summary: [
+      describeCoverage({ ...search, calls }, history.model) + durabilityNote(search),
+      ...recordingLimits(history),
+    ].join(' '),
     requires: [
       { isMet: states > 0, missing: 'No crash state was checked', remedy: 'raise seconds or crash_states' },
       {

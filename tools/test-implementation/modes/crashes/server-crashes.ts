@@ -75,13 +75,14 @@ function combine(
       verdict,
       verdict.verdict === 'holds' ? [`Crash points were not enumerated, because ${search}.`] : [],
     );
-  const { states, calls, failure, isExhaustive } = search;
+  const { states, calls, failure, isExhaustive, notes } = search;
   const counted = { ...verdict, exercised: { ...verdict.exercised, crash_states: states, file_operations: calls } };
-  if (verdict.verdict === 'violated') return counted;
+  if (verdict.verdict === 'violated') return withNotes(counted, failure === undefined ? [] : notes);
   if (failure === undefined) {
     const isCovered = isExhaustive && live.every(({ kind }) => kind === 'power-loss');
     return withNotes({ ...counted, basis: isCovered ? 'exhaustive' : verdict.basis }, [
       describeCoverage(search, model),
+      ...notes,
     ]);
   }
   const { faults, finalReads } = failure.evidence;

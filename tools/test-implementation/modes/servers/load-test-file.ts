@@ -106,7 +106,10 @@ export function resolveSettings(
       message: 'the setting cannot have this value',
       path: `settings.${name}`,
       received: renderReceived(value),
-      expected: choices === undefined ? 'words of letters, digits and _.+-' : `one of ${choices.join(', ')}`,
+      expected:
+        choices === undefined
+          ? "words of letters, digits and _.+- that start with none of .+-; other values must be listed in the setting's choices"
+          : `one of ${choices.join(', ')}`,
       nextStep: `For example: --setting ${shellQuote(`${name}=${choices?.[0] ?? defaultValue}`)}`,
     });
   });

@@ -3,8 +3,8 @@
 import { hasTakeover, writeRequests } from '../../../../src/engines/harness/checks/coverage.ts';
 import { namesOf } from '../../../../src/engines/harness/checks/finding.ts';
 import { type RoleHistory, roleHistories } from '../../../../src/engines/harness/drivers/servers/role-coverage.ts';
-import { quoteLastLines } from '../../../../src/engines/harness/drivers/servers/server-commands.ts';
 import { successes } from '../../../../src/engines/harness/operation-log.ts';
+import { quoteLastLines } from '../../../../src/engines/harness/quote-output.ts';
 import type { TestRun } from '../../../../src/engines/harness/test-plan.ts';
 import { plural } from '../../../../src/kernel/format.ts';
 import type { TestReport } from '../../schema.ts';

@@ -2,7 +2,7 @@
 import { completeState } from '../../../../kernel/disk-model/crash-state.ts';
 import { type DiskImage, fingerprintOf, type ImageEntry, imageOf } from '../../../../kernel/disk-model/disk-image.ts';
 import { type FileHistory, PAGE_BYTES } from '../../../../kernel/disk-model/file-history.ts';
-import type { Recover } from '../../crashes/search-states.ts';
+import type { Recover } from '../../crashes/recovery.ts';
 
 export interface Sensitivity {
   /** The check accepts the initial folder together with every acknowledgment, so it does not test durability. */
@@ -13,7 +13,7 @@ export interface Sensitivity {
 const REMOVALS_MAX = 16;
 const GARBAGE_BYTE = 0xa5;
 
-export async function testSensitivity(history: FileHistory, recover: Recover<string>): Promise<Sensitivity> {
+export async function testSensitivity(history: FileHistory, recover: Recover<unknown>): Promise<Sensitivity> {
   const end = completeState(history);
   const accepts = async (image: DiskImage): Promise<boolean> => (await recover(end, image)).outcome === 'passed';
   const [initial, final] = [imageOf(history, { point: 0, lost: [] }), imageOf(history, end)];

@@ -9,7 +9,8 @@ import { invariant } from '../../../../kernel/invariant.ts';
 import { createPrng } from '../../../../kernel/prng.ts';
 import type { LaunchOptions } from '../../../../kernel/server-services.ts';
 import { shellQuote } from '../../../../kernel/shell-words.ts';
-import { type Recover, type SearchResult, searchStates } from '../../crashes/search-states.ts';
+import type { Recover } from '../../crashes/recovery.ts';
+import { type SearchResult, searchStates } from '../../crashes/search-states.ts';
 import { usableRecording } from '../../crashes/usable-recording.ts';
 import type { TestedProgram } from '../../test-record.ts';
 import type { RunnerServices } from '../real-time/live-run.ts';
@@ -37,8 +38,13 @@ export interface CommandPlan
   readonly seed: number;
 }
 
-/** The evidence of a failure is the exit status of the check, with its last lines. */
-export interface CommandSearch extends SearchResult<string>, Sensitivity {
+interface FailedCheck {
+  /** The exit status, with the error message. */
+  readonly text: string;
+  readonly output: readonly string[];
+}
+
+export interface CommandSearch extends SearchResult<FailedCheck>, Sensitivity {
   readonly recording: Recording;
 }
 
@@ -122,7 +128,7 @@ class CommandTest {
     for (const { state, recover, name } of controls) {
       const control = await recover(state, imageOf(history, state));
       if (control.outcome === 'hung') return `the recovery check exceeds timeouts.recovery ${name}`;
-      if (control.outcome === 'failed') return `the recovery check fails ${name} (${control.evidence})`;
+      if (control.outcome === 'failed') return `the recovery check fails ${name} (${control.evidence.text})`;
     }
     const logLength = this.log.length;
     const sensitivity = await testSensitivity(history, main);
@@ -135,6 +141,7 @@ class CommandTest {
       history,
       programs,
       firstPoint: 0,
+      isRepeatable: plan.searchMs === Infinity,
       acknowledgedAt: (point) => history.calls[point]?.outputBytes ?? output.length,
       rng: createPrng(plan.seed),
       workers: [main, ...Array.from({ length: copies }, () => this.recoveryIn(programs.folder('data'), recording))],
@@ -145,13 +152,15 @@ class CommandTest {
     return { ...result, ...sensitivity, recording };
   }
 
-  private recoveryIn(folder: string, recording: Recording): Recover<string> {
+  private recoveryIn(folder: string, recording: Recording): Recover<FailedCheck> {
     return async ({ point }, image) => {
       this.disks.restore(folder, image);
-      const evidence = await this.run('recover', folder, { input: outputAt(recording, point) });
-      if (evidence === undefined) return { outcome: 'passed' };
-      if (!evidence.startsWith(DID_NOT_EXIT))
-        return { outcome: 'failed', evidence: evidence.replaceAll(folder, '{folder}') };
+      const output: string[] = [];
+      const failure = await this.run('recover', folder, { input: outputAt(recording, point) }, output);
+      if (failure === undefined) return { outcome: 'passed' };
+      const hideFolder = (text: string): string => text.replaceAll(folder, '{folder}');
+      const evidence = { text: hideFolder(failure), output: output.map(hideFolder) };
+      if (!failure.startsWith(DID_NOT_EXIT)) return { outcome: 'failed', evidence };
       return this.isCancelled() ? { outcome: 'cancelled' } : { outcome: 'hung', evidence };
     };
   }
@@ -160,6 +169,7 @@ class CommandTest {
     step: 'init' | 'command' | 'recover',
     folder: string,
     options: LaunchOptions,
+    output: string[] = [],
   ): Promise<string | undefined> {
     const { plan, services, log } = this;
     const { programs } = services;
@@ -182,7 +192,10 @@ class CommandTest {
       {
         untilMs: programs.nowMs() + (step === 'recover' ? plan.recoveryTimeoutMs : plan.commandTimeoutMs),
         isHopeless: () => this.isCancelled(),
-        onLine: (text) => log.push(`${step}: ${text}`) > LOG_LINES_MAX && log.shift(),
+        onLine: (text) => {
+          if (log.push(`${step}: ${text}`) > LOG_LINES_MAX) log.shift();
+          if (output.push(text) > LOG_LINES_MAX) output.shift();
+        },
       },
     );
   }

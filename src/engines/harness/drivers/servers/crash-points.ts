@@ -6,6 +6,7 @@ import { type Recording, SUPERVISOR_COMMANDS } from '../../../../kernel/disks.ts
 import { plural } from '../../../../kernel/format.ts';
 import { hasAcknowledgedWrite, writeRequests } from '../../checks/coverage.ts';
 import { NodeNotReady } from '../../cluster.ts';
+import { describeCause, recordingLimits } from '../../crashes/describe-cause.ts';
 import { type SearchResult, searchStates } from '../../crashes/search-states.ts';
 import { usableRecording } from '../../crashes/usable-recording.ts';
 import { successes } from '../../operation-log.ts';
@@ -27,6 +28,8 @@ export interface CrashPointOptions {
 
 export interface CrashPointResult extends SearchResult<TestRecord> {
   readonly calls: number;
+  /** Sentences about the cause of the failure, or else about the limits of the recording. */
+  readonly notes: readonly string[];
   readonly kept: readonly string[];
 }
 
@@ -61,7 +64,8 @@ export async function testCrashPoints(
     const state = main.group.plan.keepsCrashes === true ? result.failure?.state : undefined;
     const kept =
       state === undefined ? [] : plan.nodes.map((name) => main.group.disks.keep(name, imageOf(history, state)));
-    return { ...result, calls: history.calls.length, kept };
+    const notes = result.failure === undefined ? recordingLimits(history) : describeCause(history, result.failure);
+    return { ...result, calls: history.calls.length, notes, kept };
   } catch (error) {
     if (error instanceof NodeNotReady) return 'the server did not start';
     throw error;
@@ -164,6 +168,7 @@ async function search(
     acknowledgedAt: (point) => acknowledgedMs.findLastIndex((ms) => ms < crashTimeMs(recorded, point)) + 1,
     rng: run.rng.fork('crash states'),
     programs: services.programs,
+    isRepeatable: false,
     workers: [workerOf(main), ...copies.map(workerOf)],
     hasBudget: (states) =>
       !isCancelled() && (statesMax === undefined ? run.nowMs() - startMs < searchMs : states < statesMax),

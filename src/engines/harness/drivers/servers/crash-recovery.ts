@@ -3,7 +3,7 @@
 import type { CrashState } from '../../../../kernel/disk-model/crash-state.ts';
 import type { FileHistory } from '../../../../kernel/disk-model/file-history.ts';
 import { explainCrash, listCalls, summarizeLoss, visibleLoss } from '../../crashes/describe-crash.ts';
-import type { Recover } from '../../crashes/search-states.ts';
+import type { Recover } from '../../crashes/recovery.ts';
 import type { ClientOperation } from '../../operation-log.ts';
 import type { DiskEffect, InjectedFault, TestRecord } from '../../test-record.ts';
 import { readServer } from './final-state.ts';

@@ -7,6 +7,7 @@ import type { ClientRelay } from '../../../../kernel/relay.ts';
 import type { WallClock } from '../../../../kernel/server-services.ts';
 import { shellQuote } from '../../../../kernel/shell-words.ts';
 import type { Journal } from '../../cluster.ts';
+import { quoteLastLines } from '../../quote-output.ts';
 import { CLIENT_PORT, expandCommand, expandText, type Scope, type ServerConfig } from './placeholders.ts';
 import type { ServerNetwork } from './server-network.ts';
 import type { Command, ServerPlan, ServerRole } from './server-plan.ts';
@@ -50,7 +51,7 @@ export const DID_NOT_EXIT = 'it did not exit';
 const RETRY_INTERVAL_MS = 300;
 const POLL_INTERVAL_MS = 100;
 const CHECK_TIMEOUT_MS = 30_000;
-const QUOTED_LINES_MAX = 3;
+const OUTPUT_LINES_MAX = 2_000;
 const QUOTED_LINE_LENGTH_MAX = 300;
 
 export class ServerCommands {
@@ -254,7 +255,7 @@ export function runToCompletion(
     const lines: string[] = [];
     const collect = (text: string): void => {
       onLine?.(text);
-      if (text.trim() !== '' && lines.push(text) > QUOTED_LINES_MAX) lines.shift();
+      if (text.trim() !== '' && lines.push(text) > OUTPUT_LINES_MAX) lines.shift();
     };
     let cancel = (): void => {};
     const finish = (reason: string): void => {
@@ -272,12 +273,4 @@ export function runToCompletion(
     };
     poll();
   });
-}
-
-/** `; last output: "a", "b"`, or nothing if there was no output. */
-export function quoteLastLines(lines: readonly string[]): string {
-  const quoted = lines
-    .slice(-QUOTED_LINES_MAX)
-    .map((text) => JSON.stringify(text.trim().slice(0, QUOTED_LINE_LENGTH_MAX)));
-  return quoted.length === 0 ? '' : `; last output: ${quoted.join(', ')}`;
 }

@@ -9,9 +9,10 @@ import { type Cluster, Journal, NodeNotReady, type NodeResponse } from '../../cl
 import { allLinks } from '../../faults/target.ts';
 import { type Body, errorBody } from '../../message.ts';
 import { type NetworkFault, type NetworkOptions, sampleLatencyMs } from '../../network.ts';
+import { quoteLastLines } from '../../quote-output.ts';
 import { CLIENT_PORT } from './placeholders.ts';
 import { ServerClients, TEMPORARILY_UNAVAILABLE } from './server-clients.ts';
-import { type CommandEnvironment, checkRequiredPrograms, quoteLastLines, ServerCommands } from './server-commands.ts';
+import { type CommandEnvironment, checkRequiredPrograms, ServerCommands } from './server-commands.ts';
 import { type NetworkChoice, openServerNetwork, type ServerNetwork } from './server-network.ts';
 import type { Command, ServerPlan, ServerRole } from './server-plan.ts';
 import { firstClientRole, roleOf, serverRoles } from './server-roles.ts';
