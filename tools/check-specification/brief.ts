@@ -40,7 +40,7 @@ export function briefMutants(
   mutants: SpecificationResult['mutants'] = [],
 ): BriefResult<SpecificationResult>['mutants'] {
   const undetected = mutants
-    .filter(({ status }) => status === 'survived' || status === 'unknown')
+    .filter(({ status, adds }) => adds !== undefined || status === 'unknown')
     .map(({ action, mutation, guard, status, detail, line }) => ({ action, mutation, guard, status, detail, line }));
   return undetected.length === 0 ? undefined : undetected;
 }

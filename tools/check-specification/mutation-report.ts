@@ -1,7 +1,7 @@
 /** Adds mutation testing to the result of a search. The verdict remains that of the unchanged specification. */
 import type { Search } from '../../src/engines/tla/check/search.ts';
 import { checkMutants, type Mutant } from '../../src/engines/tla/mutation/check-mutants.ts';
-import { plural } from '../../src/kernel/format.ts';
+import { formatList, plural } from '../../src/kernel/format.ts';
 import { withNotes } from '../../src/kernel/verdict.ts';
 import type { SpecificationContext } from './context.ts';
 import { locationOf } from './report.ts';
@@ -25,22 +25,31 @@ export function withMutants(
 ): SpecificationReport {
   if (report.verdict !== 'holds')
     return withNotes(report, ['No mutant was checked, because the specification itself must hold first.']);
-  const mutants = checkMutants(search, budget, progress);
+  const { mutants, unviolated } = checkMutants(search, budget, progress);
   if (mutants.length === 0) return withNotes(report, ['No mutant was checked, because no action has a guard.']);
   const groups = Object.entries(STATUS_TEXTS)
     .map(([status, text]) => ({ text, members: mutants.filter((each) => each.status === status) }))
     .filter(({ members }) => members.length > 0);
   const counts = groups.map(({ text, members }) => `${members.length} ${text}`).join(', ');
+  const minor = mutants.filter(({ status, adds }) => status === 'survived' && adds === undefined).length;
+  const notes = [
+    `${plural(mutants.length, 'mutant')}: ${counts}.`,
+    ...(minor === 0
+      ? []
+      : [`The detailed result also lists ${plural(minor, 'survivor')} whose state counts did not grow.`]),
+    ...(unviolated.length === 0 ? [] : [`${truncate(formatList(unviolated))} killed no mutant.`]),
+  ];
   return {
-    ...withNotes(report, [`${plural(mutants.length, 'mutant')}: ${counts}.`]),
+    ...withNotes(report, notes),
     mutants: groups
-      .flatMap(({ members }) => members)
-      .map(({ guard: { action, text, at }, mutation, status, detail }) => ({
+      .flatMap(({ members }) => members.toSorted((a, b) => rankOf(a) - rankOf(b)))
+      .map(({ guard: { action, text, at }, mutation, status, detail, adds }) => ({
         action,
         mutation,
         guard: truncate(text),
         status,
         detail: truncate(detail),
+        ...(adds !== undefined && { adds }),
         ...locationOf(at),
       })),
     next_steps: [
@@ -51,4 +60,9 @@ export function withMutants(
         : ['To check the remaining mutants, use smaller constants or raise time_limit_ms.']),
     ],
   };
+}
+
+/** A dropped guard that admits new states is the strongest sign of a missing property. */
+function rankOf({ mutation, adds }: Mutant): number {
+  return 2 * ['states', 'steps', undefined].indexOf(adds) + (mutation === 'drop' ? 0 : 1);
 }

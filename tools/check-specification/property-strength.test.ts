@@ -67,3 +67,32 @@ test('mutation leaves the control flow of PlusCal alone', async () => {
     ['x = 0', 'deadlock'],
   ]);
 });
+
+test.each([
+  ["bad' = (x > 5)", '~bad', []],
+  ["bad' = (x > 5)", 'x < 9 /\\ FALSE = bad', []],
+  ["bad' = (x > 5)", 'bad \\in BOOLEAN', ['bad']],
+  ['UNCHANGED bad', '~bad', ['bad']],
+])('with %s and the invariant %s, the vacuous variables are %j', async (step, invariant, names) => {
+  const specification = definitions(
+    'VARIABLES x, bad',
+    'Init == x = 0 /\\ bad = FALSE',
+    `Next == x' = 1 - x /\\ ${step}`,
+  );
+  const { verdict, vacuous = [] } = await callHandler({ specification, invariants: [invariant] });
+  expect([verdict, ...vacuous.map(({ text }) => text)]).toEqual(['holds', ...names]);
+});
+
+test('survivors that add states come first, and a property that another one preempts still counts as a killer', async () => {
+  const specification = definitions(
+    'VARIABLES x, y',
+    'Init == x = 0 /\\ y = 0',
+    "A == x >= 0 /\\ x < 1 /\\ x' = (x + 1) % 5 /\\ y' = y",
+    "B == y < 1 /\\ y' = (y + 1) % 5 /\\ x' = x",
+    'Next == A \\/ B',
+  );
+  const invariants = ['x < 2', 'x < 3', 'x < 9'];
+  const { mutants, summary } = await callHandler({ specification, invariants, check_deadlock: false, mutate: true });
+  expect(mutants?.[0]).toMatchObject({ mutation: 'drop', guard: 'y < 1', adds: 'states' });
+  expect(summary).toContain('4 survivors whose state counts did not grow. x < 9 killed no mutant.');
+});

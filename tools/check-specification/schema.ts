@@ -294,11 +294,12 @@ export const specificationResultSchema = z.object({
           .enum(['survived', 'unknown', 'error', 'killed'])
           .describe('"survived": no property detects the mutant; "unknown": its search reached a limit.'),
         detail: z.string().describe('The effect on the state counts, the limit, the error or the violated property.'),
+        adds: z.enum(['states', 'steps']).optional().describe('What a survivor has more of than the original.'),
         ...locationFields,
       }),
     )
     .optional()
-    .describe('With mutate: the mutants, survivors first. A brief result has only the survivors and the undecided.'),
+    .describe('With mutate: the mutants, survivors first. A brief result has only those with adds, and the undecided.'),
   counterexample: z
     .object({
       kind: z

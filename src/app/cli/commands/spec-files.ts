@@ -42,9 +42,9 @@ export function splitFolders(list: string): string[] {
   return list.split(delimiter).flatMap((folder) => (folder === '' ? [] : resolve(folder)));
 }
 
-/** The options that the environment gives to every JVM. */
+/** The options that the environment gives to every JVM, and then those that launcher scripts add. */
 export function javaOptions(environment: Readonly<Record<string, string | undefined>>): string[] {
-  const text = `${environment.JAVA_TOOL_OPTIONS ?? ''} ${environment.JDK_JAVA_OPTIONS ?? ''}`;
+  const text = `${environment.JAVA_TOOL_OPTIONS ?? ''} ${environment.JDK_JAVA_OPTIONS ?? ''} ${environment.JAVA_OPTS ?? ''}`;
   return (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((option) => option.replace(/["']/g, ''));
 }
 

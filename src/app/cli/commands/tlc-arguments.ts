@@ -15,6 +15,9 @@ interface Options {
   dump?: string;
   stopAfterMs?: number;
   printsCoverage?: true;
+  isToolMode?: true;
+  /** Receives the values of Print and PrintT. */
+  userFile?: string;
 }
 
 export interface TlcCall extends Omit<Options, 'input' | 'classPath'> {
@@ -41,6 +44,10 @@ type Handler = (options: Options, take: (expected: string, pattern?: RegExp) => 
 const INTEGER = /^\d+$/;
 const addClassPath: Handler = ({ classPath }, take) =>
   classPath.push(...splitFolders(take('a class path')).filter(isDirectory));
+const simulate: Handler = ({ input }, take, next) => {
+  input.simulate = true;
+  if (/^\w+=/.test(next)) input.count = Number(take('only num=N', /^num=\d+$/).slice('num='.length));
+};
 
 const HANDLERS: Readonly<Record<string, Handler>> = {
   '-config': ({ input }, take) => Object.assign(input, { config: take('a file') }),
@@ -51,10 +58,10 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
     input.workers = count === 'auto' ? undefined : Number(count);
   },
   '-modelcheck': ({ input }) => Object.assign(input, { simulate: false }),
-  '-simulate': ({ input }, take, next) => {
-    input.simulate = true;
-    if (/^\w+=/.test(next)) input.count = Number(take('only num=N', /^num=\d+$/).slice('num='.length));
-  },
+  '-simulate': simulate,
+  '-generate': simulate,
+  '-tool': (options) => Object.assign(options, { isToolMode: true }),
+  '-userFile': (options, take) => Object.assign(options, { userFile: take('a file') }),
   '-depth': ({ input }, take) => Object.assign(input, { depth: Number(take('a number', INTEGER)) }),
   // TLC's seeds have 64 bits.
   '-seed': ({ input }, take) =>

@@ -1,5 +1,6 @@
 /** Formats the result of `check_specification` with the summary lines and the exit status of TLC. */
 import type { SpecificationResult } from '../../../../tools/check-specification/schema.ts';
+import { formatList } from '../../../kernel/format.ts';
 import type { TlcCall } from './tlc-arguments.ts';
 
 /** The tool provides the statuses of violations and evaluation errors. */
@@ -9,7 +10,7 @@ export function tlcOutput(
   result: SpecificationResult,
   call: TlcCall,
 ): { readonly text: string; readonly status: number } {
-  const { states, simulation, actions = [], printed = [] } = result;
+  const { states, simulation, actions = [], never_fired: neverFired = [] } = result;
   const { lines, status } = conclusionOf(result, call);
   if (call.printsCoverage === true)
     lines.push(
@@ -24,7 +25,9 @@ export function tlcOutput(
       `${states.generated} states generated, ${states.distinct} distinct states found, ${states.waiting} states left on queue.`,
       `The depth of the complete state graph search is ${states.depth}.`,
     );
-  return { text: [...printed, ...lines, `quorate: ${result.summary}`].join('\n'), status };
+  const isInSummary = neverFired.length === 0 || result.summary.includes(' never fired.');
+  const dead = isInSummary ? '' : ` ${formatList([...new Set(neverFired.map(({ action }) => action))])} never fired.`;
+  return { text: [...lines, `quorate: ${result.summary}${dead}`].join('\n'), status };
 }
 
 function conclusionOf(

@@ -96,7 +96,35 @@ test('applies flags on either side of the module', async () => {
   expect(await tlc('-simulate', 'num=3', '-depth', '5', moduleWith('EXTENDS M', SPEC))).toMatchObject({ exitCode: 0 });
 });
 
-test.each(['-tool', '-dfid', '-workers', '-Dtlc2.overrides.TLCOverrides=X'])('refuses %s by name', async (flag) => {
+test.each([
+  [SPEC, '2193:0', 'Model checking completed'],
+  [`${SPEC} INVARIANT Small`, '2110:1 2121:1 2217:4 2217:4 2217:4', '@!@!@\n1: <Initial predicate>\n'],
+  [
+    `${SPEC} PROPERTY Settles`,
+    '2116:1 2264:1 2217:4 2217:4 2217:4 2122:4',
+    '\n1: Back to state\n@!@!@ENDMSG 2122 @!@!@',
+  ],
+])('-tool frames the messages of %s', async (config, codes, text) => {
+  const { out } = await tlc('-tool', moduleWith('EXTENDS M', config));
+  expect(out.match(/(?<=^@!@!@STARTMSG )\S+/gm)?.join(' ')).toBe(`${codes} 2199:0 2194:0 1000:0 2186:0`);
+  expect(out).toContain(text);
+});
+
+test('-userFile receives the printed values, and a dead action is named', async () => {
+  const text = 'EXTENDS M\nASSUME PrintT("hello")\nDead == x > N /\\ x\' = 0\nAll == Next \\/ Dead';
+  const path = moduleWith(text, 'CONSTANT N = 2 INIT Init NEXT All');
+  const { out } = await tlc('-userFile', `${path}.txt`, path);
+  expect(readFileSync(`${path}.txt`, 'utf8')).toBe('"hello"\n');
+  expect(out).toMatch(/^Model checking completed.*Dead never fired\./s);
+});
+
+test('-generate simulates, with the options of JAVA_OPTS', async () => {
+  const args = ['tlc', '-generate', 'num=3', moduleWith('EXTENDS M', SPEC)];
+  const { out } = await runQuorate(args, '', 80, { environment: { JAVA_OPTS: `-DTLA-Library=${library}` } });
+  expect(out).toContain('Simulation using seed');
+});
+
+test.each(['-dfid', '-workers', '-Dtlc2.overrides.TLCOverrides=X'])('refuses %s by name', async (flag) => {
   expect(await tlc(flag, 'M')).toMatchObject({ exitCode: 255, err: expect.stringContaining(flag) });
 });
 

@@ -11,10 +11,12 @@ import type { CommandContext } from '../context.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { createProgressBar } from '../progress-bar.ts';
+import { writeText } from './output-files.ts';
 import { writeGraph } from './spec-export.ts';
 import { environmentOf, javaOptions, readablePaths, specificationFiles } from './spec-files.ts';
 import { parseTlcArguments, type TlcCall } from './tlc-arguments.ts';
 import { TLC_EXIT, tlcOutput } from './tlc-output.ts';
+import { frameMessages } from './tlc-tool-mode.ts';
 
 /** TLC has no time limit. Twenty days still fit a timer of Node.js. */
 const TIME_LIMIT_MS = 20 * 24 * 3_600_000;
@@ -24,7 +26,8 @@ export function addTlcCommand(program: Command, cli: CommandContext): void {
     summary: "check a specification with TLC's flags and exit codes",
     description:
       'Replaces `tlc`, or `java` in a command that starts TLC. Supports -config, -workers, -deadlock, -continue, ' +
-      '-simulate, -depth, -seed, -inv, -coverage, -dump dot, -Xmx, -cp and -DTLA-Library. Flags that only tune TLC ' +
+      '-simulate, -generate, -depth, -seed, -inv, -coverage, -dump dot, -tool, -userFile, ' +
+      '-Xmx, -cp and -DTLA-Library. Flags that only tune TLC ' +
       'are ignored, and others are refused.\n\n' +
       'Exit codes: 0 no error, 10 assumption, 11 deadlock, 12 invariant, 13 temporal property, 14 assertion, ' +
       '75 and 76 evaluation error, 150 specification, 151 configuration, 152 out of memory, 255 other errors.',
@@ -49,9 +52,16 @@ async function runTlc(cli: CommandContext, args: readonly string[]): Promise<num
     ]);
     if (call.ignored.length > 0)
       err.write(`Ignored, because they only tune TLC or the JVM: ${call.ignored.join(' ')}\n`);
-    const { text, status } = tlcOutput(await check(cli, call), call);
+    // An unwritable file must fail before the search, so that no result is lost.
+    if (call.userFile !== undefined) await writeText(call.userFile, '', { err: { ...err, write: () => {} } });
+    const result = await check(cli, call);
+    const { text, status } = tlcOutput(result, call);
+    const printed = (result.printed ?? []).map((line) => `${line}\n`).join('');
+    if (call.userFile === undefined) out.write(printed);
+    else await writeText(call.userFile, printed, cli.terminal);
     const seconds = String(Math.round((nowMs() - startMs) / 1000)).padStart(2, '0');
-    out.write(`${text}\nFinished in ${seconds}s at (${new Date().toISOString().slice(0, 19).replace('T', ' ')})\n`);
+    const messages = `${text}\nFinished in ${seconds}s at (${new Date().toISOString().slice(0, 19).replace('T', ' ')})`;
+    out.write(`${call.isToolMode ? frameMessages(messages) : messages}\n`);
     return status;
   } catch (error) {
     if (!(error instanceof FailureError)) throw error;

@@ -8,6 +8,7 @@ import { childrenOf } from '../syntax/children.ts';
 import { type Span, textAt } from '../syntax/source.ts';
 import type { Expression } from '../syntax/syntax-tree.ts';
 import { evaluationError } from '../values/value-error.ts';
+import { errorFlags } from './error-flags.ts';
 import { expandTemporal, instancesOf, isTemporal, type Part, partOf, usesBuiltIn } from './formula-parts.ts';
 import { testOf } from './properties.ts';
 import type { Search } from './search.ts';
@@ -30,7 +31,9 @@ export function vacuousParts(search: Search): readonly VacuousPart[] {
     ].map((expression) => ({ ...describe(expression), property: definition.name }));
   });
   // The summary has its own note for a model without steps.
-  const variables = search.taken.some((count) => count > 0) ? search.coverage.unchangedVariables : [];
+  const unchanged = search.taken.some((count) => count > 0) ? search.coverage.unchangedVariables : [];
+  const flags = errorFlags(search.model);
+  const variables = unchanged.filter((variable) => !flags.has(variable));
   return [...inProperties, ...variables.map(({ name, at }): VacuousPart => ({ kind: 'variable', text: name, at }))];
 }
 
