@@ -24,7 +24,8 @@ test.each([
   [change('consul', 'abc', 'abcd', 'c'), 'holds', /without c, it survives 0 more failures.*survives 0 more failures;/],
   [change('consul', 'abc', 'ab', 'bc'), 'violated', /cannot commit any membership change/],
   [change('consul', 'abc', 'ab', 'c'), 'holds', /in one step/],
-  [change('zookeeper', 'abc', 'abcde'), 'holds', /in one step/],
+  [{ ...change('zookeeper', 'abc', 'abcde'), settings: { reconfigEnabled: true } }, 'holds', /in one step\./],
+  [change('zookeeper', 'a', 'abc'), 'violated', /only with reconfigEnabled=true, which is off by default/],
   [change('cassandra', 'abc', 'abcde'), 'unknown', /not modeled/],
   [change('minio', 'abcd', 'abcde'), 'unknown', /not modeled/],
 ])('a membership change follows the procedure of its product: %j', async (input, verdict, summary) => {

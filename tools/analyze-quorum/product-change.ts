@@ -2,6 +2,7 @@
 
 import { findProduct } from '../../src/catalog/products/catalog.ts';
 import type { Reconfiguration } from '../../src/catalog/products/replication.ts';
+import { readProductSettings, splitSettings } from '../../src/catalog/products/settings.ts';
 import { majorityOf } from '../../src/catalog/products/voting.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { listNames } from '../audit-cluster/wording.ts';
@@ -17,19 +18,28 @@ export interface ProductChange {
   /** Undefined if the product's rules are not modeled, which rules out a verdict. */
   readonly reconfiguration: Reconfiguration | undefined;
   readonly isOneStep: boolean;
+  /** The flag that a reconfiguration needs, if it is off. */
+  readonly missingFlag: string | undefined;
 }
 
 const LISTED_STEPS_MAX = 10;
 
 /** Returns undefined unless the request has both a product and a membership change. */
-export function productChangeOf({ system, membership_change: change }: QuorumRequest): ProductChange | undefined {
+export function productChangeOf({
+  system,
+  settings = {},
+  membership_change: change,
+}: QuorumRequest): ProductChange | undefined {
   const product = system === undefined ? undefined : findProduct(system, 'replication');
   if (product === undefined || change === undefined) return undefined;
   const { title, reconfiguration, votersMax = Number.POSITIVE_INFINITY } = product;
   const { from, to } = change;
   const added = to.filter((member) => !from.includes(member));
   const removed = from.filter((member) => !to.includes(member));
-  const isOneStep = added.length + removed.length <= 1 || reconfiguration?.changesSeveral === true;
+  const flag = reconfiguration?.enabledBy;
+  const isEnabled =
+    flag === undefined || readProductSettings(product, splitSettings(product, settings).modeled)[flag] === true;
+  const isOneStep = isEnabled && (added.length + removed.length <= 1 || reconfiguration?.changesSeveral === true);
   return {
     title,
     from,
@@ -39,6 +49,7 @@ export function productChangeOf({ system, membership_change: change }: QuorumReq
     votersMax,
     reconfiguration,
     isOneStep,
+    missingFlag: isEnabled ? undefined : flag,
   };
 }
 
@@ -61,6 +72,8 @@ export function obstacleOf(change: ProductChange, now: QuorumReport['now']): str
         : ' If a new member was already added as a voter, start it: removing it needs that quorum too.';
     return `The change would stop writes: the new quorum is ${shortfall(to)} yet.${stuck}`;
   }
+  if (change.missingFlag !== undefined)
+    return `${title} can make this change in one step only with ${change.missingFlag}=true, which is off by default. Otherwise each server must restart with the new member list, and changing several members that way can lose data.`;
   const staying = from.filter((id) => to.includes(id) && now?.down.includes(id) === true);
   if (reconfiguration?.addsOnlyIfHealthy !== true || added.length === 0 || staying.length === 0) return undefined;
   const { relaxedIn } = reconfiguration;

@@ -29,6 +29,9 @@ const fraction = z.number().min(0).max(1);
 export const retryRequestSchema = z.strictObject({
   operation: z.string().max(200).default('operation').describe('E.g. POST /payments.'),
   idempotent: terse(z.boolean().optional().describe('Safe to repeat.')),
+  dedup_window_seconds: terse(
+    z.number().positive().optional().describe('How long the server keeps an idempotency key.'),
+  ),
   // Input rules convert the values for unlimited attempts, and a jitter in milliseconds.
   max_attempts: z.int().min(-1).max(UINT32_MAX).default(DEFAULT_POLICY.maxAttempts).describe('Including the first.'),
   initial_delay_ms: terse(ms.default(DEFAULT_POLICY.initialDelayMs).describe('First wait.')),

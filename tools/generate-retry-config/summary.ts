@@ -16,6 +16,7 @@ import { describeRetries, idempotencyNotes, omittedErrorNotes } from './retry-no
 import type { RetryRequest } from './schema.ts';
 import {
   deadlineNotes,
+  dedupWindowNotes,
   describeWorstCase,
   singleAttemptNotes,
   slowAttemptNotes,
@@ -43,6 +44,7 @@ export function summarize(
   const isCapped = capNotes.length > 0 && policy.maxDelayMs === DEFAULT_POLICY.maxDelayMs;
   const worstCase = showsWaits ? [describeWorstCase(policy, configs, behavior, isCapped)] : [];
   return [
+    ...dedupWindowNotes(behavior, request),
     ...(hidesWaits ? [] : unusedDeadlineNotes(context)),
     ...slowAttemptNotes(policy, timeoutRate, request),
     ...describeRetries(policy, configs, hasRetries ? retryDefaults(context) : []),

@@ -1,10 +1,12 @@
 /** Summary sentences on waits, timeouts and the deadline. */
 
+import { deduplicationWindow } from '../../src/engines/retry/idempotency.ts';
 import type { RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { scheduleOf } from '../../src/engines/retry/schedule.ts';
 import { formatList, formatNumber, formatPercent, plural } from '../../src/kernel/format.ts';
 import type { Prng } from '../../src/kernel/prng.ts';
 import { type Behavior, hasOwnWaits } from './behavior.ts';
+import { LATE_MS } from './report-rows.ts';
 import type { RetryRequest } from './schema.ts';
 import type { TargetConfig } from './target-configs.ts';
 import { formatTime, formatWaits } from './time-format.ts';
@@ -115,4 +117,25 @@ function nameTargets(configs: readonly TargetConfig[]): string {
   return configs.length > NAMED_TARGETS_MAX
     ? `${configs.length} targets`
     : formatList(configs.map(({ title }) => title));
+}
+
+/** Compares the server's deduplication window with the latest arrival of a retry. */
+export function dedupWindowNotes({ longestMs, most, schedule }: Behavior, request: RetryRequest): string[] {
+  const { dedup_window_seconds: seconds, layers, hedge_after_ms: hedgeAfterMs } = request;
+  if (seconds === undefined) return [];
+  const windowMs = 1000 * seconds;
+  const subject = `The deduplication window of ${formatTime(windowMs)}`;
+  const scope = layers.length === 0 ? '' : ' The retries of the other layers are not included.';
+  if (most.policy.maxAttempts === 1 && hedgeAfterMs === undefined)
+    return [`dedup_window_seconds had no effect: the call is not retried.${scope}`];
+  const isBounded = longestMs !== Infinity;
+  const { neededMs } = deduplicationWindow(isBounded ? longestMs : schedule.totalWaitMs.max, LATE_MS);
+  const latest = `${formatTime(neededMs)}${isBounded ? '' : ' or more'} after the first attempt`;
+  if (windowMs < neededMs)
+    return [
+      `${subject} is too short: a retry can arrive ${latest}, and is then applied again. Keep keys longer, or set a shorter deadline_ms.`,
+    ];
+  return isBounded
+    ? [`${subject} covers the last retry, which arrives at most ${latest}.${scope}`]
+    : [`${subject} may be too short, because no timeout limits the attempts: set attempt_timeout_ms or deadline_ms.`];
 }

@@ -337,3 +337,15 @@ test('urllib3 keeps a constant wait, although it always doubles its backoff', ()
 test('says that ioredis reconnects even if no command is retried', () => {
   expect(generate({ targets: ['ioredis'], max_attempts: 1 }).summary).toContain('the client reconnects');
 });
+
+// Three attempts of 2 s, waits of 10 s and 20 s, and 1 s for skew and queueing take 37 s.
+test.each([
+  [{ dedup_window_seconds: 36, attempt_timeout_ms: 2000 }, 'is too short: a retry can arrive 37 s after'],
+  [{ dedup_window_seconds: 37, attempt_timeout_ms: 2000 }, 'covers the last retry'],
+  [{ dedup_window_seconds: 20 }, 'is too short: a retry can arrive 31 s or more'],
+  [{ dedup_window_seconds: 600 }, 'may be too short'],
+  [{ dedup_window_seconds: 1, max_attempts: 1 }, 'had no effect'],
+])('the deduplication window is compared with the longest retry: %j', (input, text) => {
+  const policy = { idempotent: true, max_attempts: 3, initial_delay_ms: 10_000, jitter_mode: 'none' };
+  expect(generate({ ...policy, ...input }).summary).toContain(text);
+});

@@ -41,10 +41,15 @@ export function keyLineRow(
   };
 }
 
-/** The description of the event type could contradict a finding that an explanation restated. */
-function explainedMeaning({ source, line }: LineGroup, { situation, findings }: Interpretation): string | undefined {
-  const explanation = situation.events.find((event) => event.line === line && event.source === source)?.details
-    .explanation;
+/** The description of the event type could contradict a finding that an explanation restated, or overstate a lag. */
+function explainedMeaning(
+  { source, line, types }: LineGroup,
+  { situation, findings }: Interpretation,
+): string | undefined {
+  const { explanation, kind = '' } =
+    situation.events.find((event) => event.line === line && event.source === source)?.details ?? {};
   const contradicts = explanation?.replaces !== undefined && findings.some(({ mode }) => mode === explanation.mode);
-  return contradicts ? `the node ${explanation.cause}` : undefined;
+  if (contradicts) return `the node ${explanation.cause}`;
+  const isLag = types.has('replication_error') && ['replication_lag', 'catchup_stalled'].includes(kind);
+  return isLag ? 'a replica is lagging' : undefined;
 }

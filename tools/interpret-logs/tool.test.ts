@@ -253,3 +253,8 @@ test.each([
 ])('names the poll interval of a slow Kafka consumer: %s', (text) => {
   expect(JSON.stringify(interpret({ system: 'kafka', logs: [{ text }] }))).toContain('within max.poll.interval.ms');
 });
+
+test('a lagging follower is not described as a replication failure', () => {
+  const { key_lines: lines } = interpret({ logs: [{ text: '[WARN] replication_lag: Follower 2 is 1500ms behind' }] });
+  expect(lines.map(({ means }) => means)).toEqual(['a replica is lagging']);
+});

@@ -188,6 +188,8 @@ export interface Replication {
 
 /** The reconfiguration rules of a product whose members form one majority quorum. */
 export interface Reconfiguration {
+  /** The flag without which the members can change only by a restart with another configuration. */
+  readonly enabledBy?: string;
   /** True if one reconfiguration may change several voters. */
   readonly changesSeveral?: true;
   /** True if a new member votes only after it has caught up. */

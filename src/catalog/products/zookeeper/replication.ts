@@ -6,7 +6,10 @@ import { majorityRules } from '../voting.ts';
 const SOURCE = 'https://zookeeper.apache.org/doc/r3.9.4/zookeeperInternals.html';
 
 export const replication: Replication = {
-  settings: [flag('sync', false)('makes the client call sync before it reads')],
+  settings: [
+    flag('sync', false)('makes the client call sync before it reads'),
+    flag('reconfigEnabled', false)('allows a membership change with the reconfig command'),
+  ],
   roles: { zookeeper: {} },
   rules: majorityRules,
   readPathNames: { leader: 'a sync before each read' },
@@ -21,7 +24,7 @@ export const replication: Replication = {
     "Writes are linearizable. Without sync, a read can miss another client's write. A read after sync is current unless two servers both act as leader, which is rare, because sync is not a quorum operation.",
   ),
   simulation: () => ({ protocol: 'zab', settings: {} }),
-  reconfiguration: { changesSeveral: true, catchesUpFirst: true },
+  reconfiguration: { enabledBy: 'reconfigEnabled', changesSeveral: true, catchesUpFirst: true },
   facts: [
     fact(
       SOURCE,
