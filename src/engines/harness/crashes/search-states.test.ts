@@ -5,6 +5,7 @@ import { type DiskModel, type FileEvent, PAGE_BYTES } from '../../../kernel/disk
 import { fileEvent, historyOf } from '../../../kernel/disk-model/testdata/file-events.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
+import { explainCrash } from './describe-crash.ts';
 import type { Recover } from './recovery.ts';
 import { type SearchOptions, searchStates } from './search-states.ts';
 
@@ -166,4 +167,27 @@ test('a limited or cancelled search is not exhaustive', async () => {
     states: 0,
     isExhaustive: false,
   });
+});
+
+test('a recommended sync removes the failing files from the run, and no sync removes those of another class', async () => {
+  const overwrites = [0, 1].map((index) => write(1, 2 * index * PAGE_BYTES, index + 1, 2 * PAGE_BYTES));
+  const events = [write(1, 0, 9, 4 * PAGE_BYTES), fileEvent('sync', 1), ...overwrites];
+  const kinds = new Set<string | undefined>();
+  for (const bad of Object.keys(await statesOf('ext4', events)).filter((files) => files !== 'data=')) {
+    const recover: Recover<string> = (state, image) => (show(image, PAGE_BYTES) === bad ? fails : passes)(state, image);
+    const { cause, state } = (await search('ext4', events, [recover])).failure ?? {};
+    const synced = cause?.isFixedBySync
+      ? events.toSpliced((state?.lost[0]?.call ?? 0) + 1, 0, fileEvent('sync', 1))
+      : events.flatMap((event) => [event, fileEvent('sync', 1)]);
+    expect(bad in (await statesOf('ext4', synced)), bad).toBe(!cause?.isFixedBySync);
+    kinds.add(cause?.kind);
+  }
+  expect(kinds).toEqual(new Set(['not atomic', 'torn write', 'missing order']));
+});
+
+test('the description of a loss says that sync_file_range counted for nothing', () => {
+  const history = historyOf('ext4', [write(1, 0, 1), fileEvent('hint', 1, { names: ['sync_file_range'] })]);
+  expect(explainCrash(history, { point: 2, lost: history.changes })).toContain(
+    'sync_file_range(data) counted for nothing',
+  );
 });

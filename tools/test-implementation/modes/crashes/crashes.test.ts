@@ -39,12 +39,50 @@ describe.runIf(process.platform === 'linux')('a crash test', () => {
   });
 
   test.each([
-    [SAFE.replace('sync tmp;', ''), '4 bytes of data (no fsync before rename(tmp, data))'],
-    [SAFE.replace('sync .;', ''), 'lost rename(tmp, data) (no fsync of the data directory'],
-    ['echo new >data; sync data; echo done', 'truncated and rewritten in place'],
-    ['echo new 1<>data; echo done; sync data', 'fsync(data) came too late'],
-  ])('finds the bug in %s', async (script, text) => {
-    expect(await replaceFile(script)).toMatchObject({ verdict: 'violated', summary: expect.stringContaining(text) });
+    [SAFE.replace('sync tmp;', ''), /missing order; rename\(tmp, data\) reached.*An fsync of tmp .*auto_da_alloc/],
+    [
+      SAFE.replace('sync .;', ''),
+      /early acknowledgment.*An fsync of the data directory.*killed between two calls recovers/,
+    ],
+    [
+      SAFE.replace('mv', 'rm data; mv'),
+      /not atomic; the files are invalid after unlink\(data\).*killed process is enough/,
+    ],
+    ['echo new >data; sync data; echo done', /not atomic; the files are invalid after truncate\(data, 0\)/],
+    ['echo new 1<>data; echo done; sync data', /early acknowledgment.*An fsync of data /],
+    [`echo done; ${SAFE}`, /early acknowledgment.*before it had written it\. A killed process is enough/],
+  ])('names the cause of the bug in %s', async (script, text) => {
+    expect(await replaceFile(script)).toMatchObject({ verdict: 'violated', summary: expect.stringMatching(text) });
+  });
+
+  test.each([
+    [100, 'holds', /No append or overwrite was torn/],
+    [1500, 'violated', /torn write; only a part of write\(data, 1500 bytes at 3000\)(?!.*An fsync)/],
+  ])('a log that rejects a partial entry of %i bytes %s', async (size, verdict, text) => {
+    const script = `for i in 1 2 3 4 5 6; do head -c ${size} /dev/zero >>data; sync data; echo $i; done`;
+    const recover = shell(`[ $(($(wc -c <data) % ${size})) = 0 ]`);
+    const report = await replaceFile(script, { init: shell(': >data'), recover });
+    expect(report).toMatchObject({ verdict, summary: expect.stringMatching(text) });
+  });
+
+  test.each([
+    [
+      'm[4096] = 1; m[0] = 1; m.flush(4096, 1); m.flush(0, 1)',
+      'violated',
+      /missing order; mmap store\(data, 4096 bytes at 0\)/,
+    ],
+    ['m[4096] = 1; m.flush(4096, 1); m[0] = 1; m.flush(0, 1)', 'holds', /observed only at syncs/],
+  ])('a mapped pointer may reach the disk before its sync: %s', async (stores, verdict, text) => {
+    const script = `python3 -Sc 'import mmap; m = mmap.mmap(0, 0); ${stores}' <>data`;
+    const recover = shell('[ $(od -An -tu1 -N1 data) -le $(od -An -tu1 -j4096 -N1 data) ]');
+    const report = await replaceFile(script, { init: shell('head -c 8192 /dev/zero >data'), recover });
+    expect(report).toMatchObject({ verdict, summary: expect.stringMatching(text) });
+  });
+
+  test('reports the first of several equal faults, with the output of the check', async () => {
+    const script = 'for i in 1 2 3 4 5 6; do echo $i >tmp; mv tmp data; done';
+    const { steps, findings } = await replaceFile(script, { recover: shell('[ -s data ] || { echo empty; exit 1; }') });
+    expect([steps?.at(-3), findings[0]?.log_lines]).toEqual(['call 3, rename(tmp, data)', ['empty']]);
   });
 
   test.each([

@@ -23,7 +23,7 @@ describe('power-loss', () => {
   test.each(['set', 'lin-kv'])('%s names the power loss that lost a write', async (workload) => {
     const { verdict, summary, findings, faults } = await runModel({ ...file, workload, seconds: 60 }, { forgetsAt: 5 });
     expect([verdict, findings[0]?.fault, faults.length]).toEqual(['violated', 2, 3]);
-    expect(summary).toContain('8 bytes of data (no fsync');
+    expect(summary).toContain('the disk lost 8 unsynced bytes of data');
   });
 
   test('does not count as effective if all data was synced', async () => {
