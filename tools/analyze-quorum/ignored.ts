@@ -1,7 +1,7 @@
 /** Reports the arguments of `analyze_quorum` that have no effect on the resulting quorum system. */
 
 import { resolveProduct } from '../../src/catalog/products/catalog.ts';
-import { isModeled } from '../../src/catalog/products/settings.ts';
+import { isModeled, translateSettings } from '../../src/catalog/products/settings.ts';
 import type { SettingValues } from '../../src/engines/protocols/settings.ts';
 import type { ConstructionName } from '../../src/engines/quorum/constructions/constructions.ts';
 import { nodesOf } from '../../src/engines/quorum/expressions/expression.ts';
@@ -32,7 +32,7 @@ export function withIgnoredArguments<Report extends { readonly summary: string }
   const annotated = withIgnored(report, request, [
     ...ignoredWhen(
       isChange,
-      ['settings', 'sites'],
+      [...settingsIgnoredByChange(request), 'sites'],
       'a membership change is analyzed for plain majorities of its members',
     ),
     ...ignoredWhen(WITHOUT_SHAPE.has(request.construction), ['shape'], `${request.construction} takes no shape`),
@@ -49,6 +49,16 @@ export function withIgnoredArguments<Report extends { readonly summary: string }
   const isInvalid = model.product?.rules.requires?.some(({ isMet }) => !isMet) === true;
   if (isChange || isInvalid) return annotated;
   return withNotes(annotated, ignoredSettingNotes(request, quorumOutcomeOf(request), 'the quorums'));
+}
+
+/** A membership change depends only on the flag that enables it. */
+function settingsIgnoredByChange({ system, settings = {}, membership_change: change }: QuorumRequest): string[] {
+  const product = system === undefined || change === undefined ? undefined : resolveProduct(system, 'replication');
+  const flag = product?.reconfiguration?.enabledBy;
+  if (product === undefined || flag === undefined) return ['settings'];
+  return Object.entries(settings).flatMap(([name, value]) =>
+    flag in translateSettings(product, { [name]: value }) ? [] : `settings.${name}`,
+  );
 }
 
 /** Returns everything in the model of the request that depends on its settings. */

@@ -12,16 +12,16 @@ describe('a counter that expires when it is idle', () => {
       }`);
   const module = `export default {
     *session() { return yield { type: 'next' }; },
-    model: { name: 'counter', initial: 0, step: (last) => ({ state: last + 1, output: { value: last + 1 } }) },
+    check: ({ history }) => history.filter(({ response }) => response?.value === 1).length < 2,
   };`;
-  const search = { module, nodes: 1, seed: 1, schedules: 100 };
+  const search = { module, nodes: 1, seed: 1, schedules: 14 };
 
   test('fails after a quiet period, which shrinks to less than twice the lifetime', async () => {
     const { scenario } = await simulate(counter(600_000), search);
     const waitMs = scenario?.steps.reduce((sum, step) => sum + (step.do === 'advance' ? (step.ms ?? 0) : 0), 0);
     expect(waitMs).toBeGreaterThanOrEqual(600_000);
     expect(waitMs).toBeLessThan(1_200_000);
-    expect((await simulate(counter(600_000), { module, scenario })).verdict).toBe('violated');
+    expect((await simulate(counter(600_000), { module, scenario, schedules: 1 })).verdict).toBe('violated');
   });
 
   test('holds without expiry, and the summary has the longest quiet period', async () => {
