@@ -39,7 +39,7 @@ function searchIn(directory = createProject(FILES)): Search {
       options,
     );
     if (!outcome.ok) throw new Error(outcome.failure.message);
-    return outcome.value as TestReport;
+    return outcome.value as unknown as TestReport;
   };
 }
 
