@@ -33,6 +33,7 @@ import { services } from './services.ts';
 import { simulation } from './simulation.ts';
 import { specifications } from './specifications.ts';
 import { startUp } from './start-up.ts';
+import { storeReset } from './store-reset.ts';
 import { testApis } from './test-apis.ts';
 import { testBugs } from './test-bugs.ts';
 import { testSpeed } from './test-speed.ts';
@@ -49,6 +50,7 @@ const TOPICS: readonly Topic[] = [
   testBugs,
   testApis,
   services,
+  storeReset,
   applications,
   crash,
   knownBugs,

@@ -3,7 +3,7 @@
  * locales of the original, and may be older. Every statement keeps its line number.
  */
 import { DATABASE } from './cluster.ts';
-import { USER } from './roles.ts';
+import { ADMIN, USER } from './roles.ts';
 
 const DUMP = /^-- PostgreSQL database (?:cluster )?dump|^SELECT pg_catalog\.set_config\('search_path', '', false\)/m;
 const NAME = String.raw`(?:(?:"[^"]*")+|[\w$]+)`;
@@ -22,7 +22,7 @@ const DATABASE_REFERENCE = new RegExp(
   `^((?:ALTER|(?:COMMENT|GRANT [A-Z, ]+|REVOKE [A-Z, ]+) ON|ALTER ROLE ${NAME} IN) DATABASE) ${NAME}`,
 );
 const OMITTED = new RegExp(
-  String.raw`^(?:\\(?:un)?restrict |DROP (?:DATABASE|ROLE) |CREATE ROLE |ALTER ROLE "?${USER}"? WITH |SET default_tablespace |` +
+  String.raw`^(?:\\(?:un)?restrict |DROP (?:DATABASE|ROLE) |CREATE ROLE |ALTER ROLE "?(?:${USER}|${ADMIN})"? WITH |SET default_tablespace |` +
     String.raw`(?:CREATE|ALTER|DROP|[A-Z, ]+ ON) TABLESPACE |CREATE DATABASE "?(?:${DATABASE}|postgres|template1)"?[ ;]|UPDATE pg_catalog\.pg_database )`,
 );
 /** The statements of --clean, and settings that a newer server may have added. */

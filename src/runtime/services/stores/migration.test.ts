@@ -1,0 +1,84 @@
+/** The migration stores a random id, which shows whether it ran again. */
+import { readdirSync, rmSync, statSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { loadImage, saveImage } from './migration-cache.ts';
+import { NO_OBSERVATIONS, StoreProject } from './testdata/store-project.ts';
+
+const MIGRATION = `psql -qc "create table run as select gen_random_uuid() as id, now() as at, '$(. ./value.sh)'::text as value"`;
+
+let project: StoreProject;
+
+beforeEach(() => {
+  project = new StoreProject();
+  return () => {
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+    project.close();
+  };
+});
+
+async function run(count = 1) {
+  const testbeds = await project.startRun('postgres', { command: ['sh', 'migrate.sh'] });
+  const read = async () => {
+    const testbed = await testbeds.open();
+    await testbed.recreate();
+    return (await testbed.query('select id, value, round(extract(epoch from now() - at)) as age from run', NO_OBSERVATIONS))[0];
+  };
+  return Promise.all(Array.from({ length: count }, read));
+}
+
+function migrateWith(value: string): void {
+  project.write('migrate.sh', MIGRATION);
+  project.write('value.sh', value);
+}
+
+test('testbeds and runs share a migration and its time of day until one of its inputs changes', async () => {
+  migrateWith('cat ../package/* optional 2>/dev/null; printf "$SUFFIX"');
+  project.write('../package/1', 'a');
+  const [first, second] = await run(2);
+  expect(second).toEqual(first);
+  project.write('unrelated.js', '');
+  expect(await run()).toEqual([first]);
+
+  const path = join(project.root, 'package/1');
+  const { atimeMs, mtimeMs } = statSync(path);
+  project.write('../package/1', 'b');
+  utimesSync(path, atimeMs / 1_000, mtimeMs / 1_000);
+  expect(await run()).toMatchObject([{ value: 'b' }]);
+  project.write('../package/2', 'c');
+  expect(await run()).toMatchObject([{ value: 'bc' }]);
+  project.write('optional', 'd');
+  expect(await run()).toMatchObject([{ value: 'bcd' }]);
+  vi.stubEnv('SUFFIX', 'e');
+  expect(await run()).toMatchObject([{ value: 'bcde' }]);
+});
+
+test('a migration runs again if a file that it wrote is gone', async () => {
+  migrateWith('echo 1 > client.js');
+  await run();
+  rmSync(join(project.directory, 'client.js'));
+  await run();
+  expect(readdirSync(project.directory)).toContain('client.js');
+});
+
+test.each(['echo $PORT', 'echo 1 > $TMPDIR/key'])('each testbed runs a migration with: %s', async (value) => {
+  migrateWith(value);
+  const [first, second] = await run(2);
+  expect(second).not.toEqual(first);
+});
+
+test('the cache rejects damaged entries, and removes expired ones', () => {
+  vi.stubEnv('XDG_CACHE_HOME', project.root);
+  project.write('file', 'data');
+  const cache = join(project.root, 'quorate/migrations');
+  const image = { folder: project.directory, wallMs: Date.now() };
+  const load = (key: string) => loadImage(key, join(project.root, key));
+  for (const key of ['intact', 'damaged']) saveImage(key, image, []);
+  rmSync(join(cache, 'damaged/image/file'));
+  expect([load('intact')?.wallMs, load('damaged')]).toEqual([image.wallMs, undefined]);
+  vi.spyOn(Date, 'now').mockReturnValue(image.wallMs + 13 * 3_600_000);
+  expect(load('intact')).toBeUndefined();
+  saveImage('new', { ...image, wallMs: Date.now() }, []);
+  expect(readdirSync(cache).filter((name) => name !== 'new')).toEqual([]);
+});
