@@ -6,6 +6,7 @@ import type { Violation } from '../schedule.ts';
 import type { Check } from '../service-plan.ts';
 import { readsView } from './check-inputs.ts';
 import type { ClientViews } from './client-views.ts';
+import { withLazyTables } from './lazy-tables.ts';
 import { storeViews } from './store-views.ts';
 
 const ROWS_MAX = 10;
@@ -37,7 +38,7 @@ export async function findViolation(
 
 function offendingRows(check: Check, testbed: Testbed, observations: Observations): Promise<string[] | undefined> {
   if ('sql' in check) return runQuery(check, testbed, observations);
-  return 'command' in check ? runCommand(check, testbed, observations) : runModule(check, testbed, observations);
+  return 'command' in check ? runCommand(check, testbed, observations) : withLazyTables(testbed, (tables) => runModule(check, tables, observations));
 }
 
 async function runQuery(
@@ -83,13 +84,8 @@ async function runCommand(
   return lines.length > 0 ? lines : undefined;
 }
 
-async function runModule(
-  check: Check & { readonly module: UserModule },
-  testbed: Testbed,
-  observations: Observations,
-): Promise<string[] | undefined> {
+function runModule(check: Check & { readonly module: UserModule }, tables: Readonly<Record<string, readonly Row[]>>, observations: Observations): string[] | undefined {
   const { module } = check;
-  const tables = Object.fromEntries(Object.entries(await testbed.tables()).map(([name, { rows }]) => [name, rows]));
   const expected = `export default ({ tables, ${Object.keys(observations).join(', ')} }) => a message, the offending rows, or undefined`;
   let result: unknown;
   try {
@@ -97,7 +93,7 @@ async function runModule(
       const exports: unknown = module.evaluate();
       const run = typeof exports === 'function' ? exports : (exports as { default?: unknown }).default;
       if (typeof run !== 'function') throw new TypeError('the default export is not a function');
-      return run(structuredClone({ tables, ...observations }));
+      return run({ tables, ...structuredClone(observations) });
     });
   } catch (error) {
     if ((error as Error | undefined)?.name === 'AssertionError') return [(error as Error).message];
