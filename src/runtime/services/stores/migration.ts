@@ -11,7 +11,7 @@ import { FileTrace, type Inputs } from './migration-inputs.ts';
 import { type Database, readSchema, type Store } from './store.ts';
 
 /** Raise it when the content of an image changes. */
-const IMAGE_FORMAT = 1;
+const IMAGE_FORMAT = 2;
 /** The shell changes these by itself. */
 const SHELL_VARIABLES = ['_', 'SHLVL', 'PWD', 'OLDPWD'];
 /** The commands with which a schema file reads other files, variables or the output of programs. */

@@ -104,9 +104,9 @@ export function programVersion({ command: [path = ''] }: ProcessSpec): string {
   return `${path} ${size} ${mtimeMs}`;
 }
 
-/** A comparison of all data costs as much as the seed, so it follows only the resets number 1, 2, 4, 8 and so on. */
+/** A comparison of all data costs as much as the seed, so it follows only the resets number 1, 16, 256 and so on. */
 export function isVerificationDue(restores: number): boolean {
-  return Number.isInteger(Math.log2(restores));
+  return Number.isInteger(Math.log2(restores) / 4);
 }
 
 export function withArguments(spec: ProcessSpec, args: readonly string[], env: Variables = {}): ProcessSpec {

@@ -14,6 +14,8 @@ import { describeSchema, isApplication, quote, type Run, type Schema, type Table
 const MIGRATED_DATABASE = 'quorate_migrated';
 const COUNTERS = `select concat(table_schema, '.', table_name) as id, concat(auto_increment) as next
   from information_schema.tables where ${isApplication('table_schema')} and auto_increment > 0`;
+const SMALL_TABLES = `select concat(table_schema, '.', table_name) as id
+  from information_schema.tables where ${isApplication('table_schema')} and table_rows < 2000`;
 const SETTINGS = `select sum(crc32(concat(variable_name, variable_value))) as hash
   from information_schema.global_variables where variable_name not like 'gtid%'`;
 
@@ -27,11 +29,15 @@ interface Snapshot extends Baseline {
   readonly events: number;
   readonly counters: ReadonlyMap<string, string>;
   readonly settings: string;
+  /** These tables are verified whenever they have changed. */
+  readonly small: readonly string[];
 }
 
 export async function copyMigratedTables(run: Run): Promise<void> {
   await run(`create database ${MIGRATED_DATABASE}`);
-  for (const table of (await describeSchema(run)).values()) await copyTable(table, MIGRATED_DATABASE, run);
+  for (const table of (await describeSchema(run)).values())
+ // The server saves statistics only after a delay, so the table would look empty to the optimizer after a restart.
+ if (await copyTable(table, MIGRATED_DATABASE, run)) await run(`analyze table ${table.quoted}`);
 }
 
 export async function readMigrated(run: Run): Promise<Baseline> {
@@ -86,6 +92,7 @@ export class Rewinder {
       events: this.events.length,
       counters: await this.counters(),
       settings: await this.settings(),
+ small: (await this.run<{ id: string }>(SMALL_TABLES)).map(({ id }) => id),
     };
   }
 
@@ -113,7 +120,8 @@ export class Rewinder {
         statements.push(`alter table ${saved.schema.get(id)?.quoted} auto_increment = ${saved.counters.get(id)}`);
     await run(statements.join(';'));
     this.events.length = saved.events;
-    return isVerificationDue(++this.restores) && !(await this.matches(saved)) ? OBSTACLES.mismatch : undefined;
+    const verified = isVerificationDue(++this.restores) ? [...saved.schema.keys()] : saved.small.filter((id) => changed.has(id));
+    return (await this.matches(saved, verified)) ? undefined : OBSTACLES.mismatch;
   }
 
   async changes(): Promise<Record<string, TableChanges>> {
@@ -141,11 +149,11 @@ export class Rewinder {
     return changes;
   }
 
-  private async matches({ schema, copies }: Baseline): Promise<boolean> {
+  private async matches({ schema, copies }: Baseline, ids: readonly string[]): Promise<boolean> {
     const checksum = async (name: string | undefined): Promise<unknown> =>
       name === undefined ? 0 : (await this.run(`checksum table ${name}`))[0]?.Checksum;
     for (const [id, { quoted, type }] of schema)
-      if (type === 'BASE TABLE' && (await checksum(quoted)) !== (await checksum(copies.get(id)))) return false;
+      if (ids.includes(id) && type === 'BASE TABLE' && (await checksum(quoted)) !== (await checksum(copies.get(id)))) return false;
     return true;
   }
 
@@ -162,7 +170,7 @@ export class Rewinder {
 async function copyTable(table: TableDescription, database: string, run: Run): Promise<string | undefined> {
   if (table.type === 'SEQUENCE' || (await run(`select 1 from ${table.quoted} limit 1`)).length === 0) return undefined;
   const copy = `${database}.${copyName(table.id)}`;
-  await run(`create table ${copy} like ${table.quoted}; ${copyRows(table, table.quoted, copy)}`);
+  await run(`create table ${copy} like ${table.quoted}; ${copyRows(table, table.quoted, copy)}; analyze table ${copy}`);
   return copy;
 }
 
