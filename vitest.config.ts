@@ -144,6 +144,8 @@ const PROJECT = {
 
 export default defineConfig({
   test: {
+    // The projects of tests are temporary, and would only fill the user's cache.
+    env: { QUORATE_MIGRATION_CACHE: 'off' },
     projects: [
       {
         test: {

@@ -8,12 +8,19 @@ const [SMALL, LARGE] = [30_000, 300_000];
 const RESETS = 100;
 const RATIO_MAX = 2;
 const TABLE = 'create table items (id serial primary key, name text); insert into items (name)';
-const SQL_WRITES = "update items set name = 'a' where id = 100; delete from items where id = 20000; insert into items (name) values ('b')";
+const SQL_WRITES =
+  "update items set name = 'a' where id = 100; delete from items where id = 20000; insert into items (name) values ('b')";
 
 const WORKLOADS: Record<StoreName, (rows: number) => { schema?: string; setup?: string; writes: string }> = {
-  postgres: (rows) => ({ schema: `${TABLE} select md5(n::text) from generate_series(1, ${rows}) n;`, writes: SQL_WRITES }),
+  postgres: (rows) => ({
+    schema: `${TABLE} select md5(n::text) from generate_series(1, ${rows}) n;`,
+    writes: SQL_WRITES,
+  }),
   mysql: (rows) => ({ schema: `${TABLE} select md5(seq) from seq_1_to_${rows};`, writes: SQL_WRITES }),
-  redis: (rows) => ({ setup: `EVAL for\tn=1,${rows}\tdo\tredis.call('SET',n,n)end 0`, writes: 'SET 100 a; DEL 20000; SET new b' }),
+  redis: (rows) => ({
+    setup: `EVAL for\tn=1,${rows}\tdo\tredis.call('SET',n,n)end 0`,
+    writes: 'SET 100 a; DEL 20000; SET new b',
+  }),
 };
 
 export const storeReset: Topic = {

@@ -11,6 +11,7 @@ let project: StoreProject;
 
 beforeEach(() => {
   project = new StoreProject();
+  vi.stubEnv('QUORATE_MIGRATION_CACHE', 'on');
   return () => {
     vi.unstubAllEnvs();
     vi.restoreAllMocks();
@@ -23,7 +24,9 @@ async function run(count = 1) {
   const read = async () => {
     const testbed = await testbeds.open();
     await testbed.recreate();
-    return (await testbed.query('select id, value, round(extract(epoch from now() - at)) as age from run', NO_OBSERVATIONS))[0];
+    return (
+      await testbed.query('select id, value, round(extract(epoch from now() - at)) as age from run', NO_OBSERVATIONS)
+    )[0];
   };
   return Promise.all(Array.from({ length: count }, read));
 }

@@ -35,9 +35,9 @@ interface Snapshot extends Baseline {
 
 export async function copyMigratedTables(run: Run): Promise<void> {
   await run(`create database ${MIGRATED_DATABASE}`);
+  // The server saves statistics only after a delay, so the table would look empty to the optimizer after a restart.
   for (const table of (await describeSchema(run)).values())
- // The server saves statistics only after a delay, so the table would look empty to the optimizer after a restart.
- if (await copyTable(table, MIGRATED_DATABASE, run)) await run(`analyze table ${table.quoted}`);
+    if (await copyTable(table, MIGRATED_DATABASE, run)) await run(`analyze table ${table.quoted}`);
 }
 
 export async function readMigrated(run: Run): Promise<Baseline> {
@@ -92,7 +92,7 @@ export class Rewinder {
       events: this.events.length,
       counters: await this.counters(),
       settings: await this.settings(),
- small: (await this.run<{ id: string }>(SMALL_TABLES)).map(({ id }) => id),
+      small: (await this.run<{ id: string }>(SMALL_TABLES)).map(({ id }) => id),
     };
   }
 
@@ -120,7 +120,9 @@ export class Rewinder {
         statements.push(`alter table ${saved.schema.get(id)?.quoted} auto_increment = ${saved.counters.get(id)}`);
     await run(statements.join(';'));
     this.events.length = saved.events;
-    const verified = isVerificationDue(++this.restores) ? [...saved.schema.keys()] : saved.small.filter((id) => changed.has(id));
+    const verified = isVerificationDue(++this.restores)
+      ? [...saved.schema.keys()]
+      : saved.small.filter((id) => changed.has(id));
     return (await this.matches(saved, verified)) ? undefined : OBSTACLES.mismatch;
   }
 
@@ -153,7 +155,8 @@ export class Rewinder {
     const checksum = async (name: string | undefined): Promise<unknown> =>
       name === undefined ? 0 : (await this.run(`checksum table ${name}`))[0]?.Checksum;
     for (const [id, { quoted, type }] of schema)
-      if (ids.includes(id) && type === 'BASE TABLE' && (await checksum(quoted)) !== (await checksum(copies.get(id)))) return false;
+      if (ids.includes(id) && type === 'BASE TABLE' && (await checksum(quoted)) !== (await checksum(copies.get(id))))
+        return false;
     return true;
   }
 

@@ -34,14 +34,18 @@ describe('dumps', () => {
   beforeAll(async () => {
     const testbed = await project.open('postgres', ORIGINAL);
     const script = Object.entries(DUMPS).map(([file, command]) => `${command} ${file}`);
-    expect(await testbed.runCheck(['sh', '-ec', script.join('\n')], NO_OBSERVATIONS)).toMatchObject({ isSuccess: true });
+    expect(await testbed.runCheck(['sh', '-ec', script.join('\n')], NO_OBSERVATIONS)).toMatchObject({
+      isSuccess: true,
+    });
   });
 
   test.each(Object.keys(DUMPS))('%s loads with its data, owners and grants', async (file) => {
     const testbed = await (await project.startRun('postgres', { file })).open();
     const sql = `select note, sales.note() as body, tableowner, has_table_privilege('reader', 'sales.orders', 'select') as granted
       from sales.orders, pg_tables where tablename = 'orders'`;
-    expect(await testbed.query(sql, NO_OBSERVATIONS)).toEqual([{ note: TEXT, body: TEXT, tableowner: 'Shop Owner', granted: true }]);
+    expect(await testbed.query(sql, NO_OBSERVATIONS)).toEqual([
+      { note: TEXT, body: TEXT, tableowner: 'Shop Owner', granted: true },
+    ]);
   });
 });
 

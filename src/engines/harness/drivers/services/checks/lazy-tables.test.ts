@@ -11,7 +11,10 @@ test('a check gets the rows of the tables that it reads, and no other table is l
       return Object.fromEntries(names.map((name) => [name, { rows: [{ name }] }]));
     },
   } as unknown as Testbed;
-  expect(await withLazyTables(testbed, (tables) => [tables.orders![0]!.name, tables.items?.length])).toEqual(['orders', 1]);
+  expect(await withLazyTables(testbed, (tables) => [tables.orders![0]!.name, tables.items?.length])).toEqual([
+    'orders',
+    1,
+  ]);
   expect([...loaded]).toEqual(['orders', 'items']);
   await expect(withLazyTables(testbed, (tables) => tables.orders![1]!.name)).rejects.toThrow(TypeError);
 });

@@ -2,7 +2,10 @@
 import type { Row, Testbed } from '../../../../../kernel/testbed.ts';
 
 /** Calls `read` again whenever it has used a table that was not loaded, and discards that call's result or error. */
-export async function withLazyTables<Result>(testbed: Testbed, read: (tables: Record<string, readonly Row[]>) => Result): Promise<Result> {
+export async function withLazyTables<Result>(
+  testbed: Testbed,
+  read: (tables: Record<string, readonly Row[]>) => Result,
+): Promise<Result> {
   const names = Object.keys(await testbed.changes());
   const used = new Set<string>();
   for (;;) {
@@ -14,7 +17,11 @@ export async function withLazyTables<Result>(testbed: Testbed, read: (tables: Re
         used.add(name);
         return loaded[name]?.rows ?? [];
       };
-      Object.defineProperty(tables, name, used.has(name) ? { value: get(), enumerable: true, writable: true } : { get, enumerable: true });
+      Object.defineProperty(
+        tables,
+        name,
+        used.has(name) ? { value: get(), enumerable: true, writable: true } : { get, enumerable: true },
+      );
     }
     try {
       const result = read(tables);

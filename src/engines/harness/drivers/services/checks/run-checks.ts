@@ -38,7 +38,9 @@ export async function findViolation(
 
 function offendingRows(check: Check, testbed: Testbed, observations: Observations): Promise<string[] | undefined> {
   if ('sql' in check) return runQuery(check, testbed, observations);
-  return 'command' in check ? runCommand(check, testbed, observations) : withLazyTables(testbed, (tables) => runModule(check, tables, observations));
+  return 'command' in check
+    ? runCommand(check, testbed, observations)
+    : withLazyTables(testbed, (tables) => runModule(check, tables, observations));
 }
 
 async function runQuery(
@@ -84,7 +86,11 @@ async function runCommand(
   return lines.length > 0 ? lines : undefined;
 }
 
-function runModule(check: Check & { readonly module: UserModule }, tables: Readonly<Record<string, readonly Row[]>>, observations: Observations): string[] | undefined {
+function runModule(
+  check: Check & { readonly module: UserModule },
+  tables: Readonly<Record<string, readonly Row[]>>,
+  observations: Observations,
+): string[] | undefined {
   const { module } = check;
   const expected = `export default ({ tables, ${Object.keys(observations).join(', ')} }) => a message, the offending rows, or undefined`;
   let result: unknown;
