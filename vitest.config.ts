@@ -131,6 +131,8 @@ const TIMEOUT_MS = 600_000;
 
 /** Projects do not extend the root configuration, because an inherited `maxWorkers` would override `--maxWorkers`. */
 const PROJECT = {
+  // The projects of tests are temporary, and would only fill the user's cache.
+  env: { QUORATE_MIGRATION_CACHE: 'off' },
   testTimeout: TIMEOUT_MS,
   hookTimeout: TIMEOUT_MS,
   expect: { poll: { timeout: TIMEOUT_MS / 4 } },
@@ -144,8 +146,6 @@ const PROJECT = {
 
 export default defineConfig({
   test: {
-    // The projects of tests are temporary, and would only fill the user's cache.
-    env: { QUORATE_MIGRATION_CACHE: 'off' },
     projects: [
       {
         test: {
