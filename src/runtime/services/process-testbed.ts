@@ -110,12 +110,14 @@ export class ProcessTestbed implements Testbed {
   async restore(): Promise<boolean> {
     this.activity.throwIfClosed();
     this.proxies.outages.clear();
+
     return this.stores.restore(this.hasTransaction(), async () => {
-      await this.time.restore();
+      if (!(await this.time.restore())) return `${this.time.scheduler} remembers the time of its next scheduled job`;
       this.proxies.stubLog.restore();
       this.lines = [];
       return undefined;
     });
+
   }
 
   alignTimers(): Promise<void> {
@@ -123,8 +125,12 @@ export class ProcessTestbed implements Testbed {
   }
 
   restoreObstacle(): string | undefined {
-    return this.stores.obstacle;
-  }
+return this.stores.obstacle;
+}
+
+staleScheduler(): string | undefined {
+return this.time.scheduler;
+}
 
   async evict(target: string): Promise<boolean> {
     return (await this.stores.named(target)?.evict?.()) ?? false;

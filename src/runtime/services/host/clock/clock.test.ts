@@ -44,6 +44,23 @@ test('steps fire no timer, and a later jump removes their drift', async () => {
   expect(testbed.wallMs()).toBe(startMs);
 });
 
+test.each([
+  ['time.sleep(60)', true],
+  ['time.sleep(60 - time.time() % 60)', true],
+  ['time.sleep(max(0, due - time.time()))', false],
+  ['time.sleep(min(300, max(0, due - time.time())))', false],
+])('a process that calls %s can be reused after the clock is set back: %s', async (wait, canRestore) => {
+  const script = `import time\ndue = 0\nwhile True:\n  if time.time() >= due: due = time.time() + 60\n  ${wait}`;
+  const testbed = await openTestbed({ 'a.py': script });
+  testbed.start('A', 'python3 a.py', ignoreExit);
+  await testbed.settle();
+  await testbed.snapshot();
+  await testbed.alignTimers();
+  const endMs = testbed.wallMs() + 600_000;
+  await runUntil(testbed, () => testbed.wallMs() > endMs);
+  expect(await testbed.restore()).toBe(canRestore);
+});
+
 test('a file has the virtual time of its last change, unless the program set another', async () => {
   const python = `import os, tempfile, time
 time.sleep(1000)

@@ -5,6 +5,7 @@ import type { Deadline } from '../../../../kernel/testbed.ts';
 import { BRIEF_MS } from './page-layout.ts';
 import { PendingTimers, type TimeContext, type Timer } from './pending-timers.ts';
 import { ProcessClocks } from './process-clocks.ts';
+import { WaitHistory } from './wait-history.ts';
 
 /** Each step moves the time of day, so that timestamps order the steps. */
 const STEP_MS = 1;
@@ -18,13 +19,17 @@ const ALIGNMENT = { periodMs: 3_600_000, offsetMs: 237 };
 const REAL_WAIT_MS_MAX = 200;
 
 export class TimeController {
+  /** The actor that did not follow the time of day back in the last `restore`. */
+scheduler: string | undefined;
   private readonly context: TimeContext;
   private readonly processes: ProcessClocks;
   private readonly timers: PendingTimers;
+  private history = new WaitHistory();
   private suspended: readonly string[] = [];
   /** How far steps have moved the time of day without the monotonic clock. */
   private driftMs = 0;
   private startedNs = 0n;
+  
   private snapshotWallMs: number | undefined;
 
   constructor(context: TimeContext) {
@@ -47,6 +52,7 @@ export class TimeController {
     clock.setWall(Math.ceil(wallMs / 1_000) * 1_000);
     this.startedNs = clock.monotonicNs;
     this.snapshotWallMs = undefined;
+    this.history = new WaitHistory();
     this.suspended = [];
     this.driftMs = 0;
   }
@@ -55,16 +61,30 @@ export class TimeController {
     this.snapshotWallMs = this.context.clock.wallMs;
   }
 
-  restore(): Promise<void> {
+  /** Returns false if a process does not follow the time of day back to the snapshot. */
+  async restore(): Promise<boolean> {
     const { clock } = this.context;
-    clock.setWall(this.snapshotWallMs ?? clock.wallMs);
-    return this.align();
+    const before = this.deadlines().filter(({ owner }) => this.context.actors.includes(owner));
+    const setbackMs = clock.wallMs - (this.snapshotWallMs ?? clock.wallMs);
+    clock.advance(0, -setbackMs);
+    await this.jumpToAlignment();
+    const after = this.deadlines();
+    const actor = this.history.findScheduler(before, after, setbackMs);
+    this.scheduler = actor;
+    this.history.onAligned(after);
+    return actor === undefined;
+  }
+
+  async align(): Promise<void> {
+    await this.jumpToAlignment();
+    this.history.onAligned(this.deadlines());
   }
 
   /** Timers become due only in `advance`, so the monotonic clock stops short of the next one. */
   async settle(): Promise<void> {
     await this.context.activity.idle();
     const timers = await this.finishStep();
+    this.history.record(timers);
     const isTimerNear = timers.some(
       ({ kind, remainingMs }) => kind !== 'runtime' && remainingMs > 0 && remainingMs <= BRIEF_MS + 2 * STEP_MS,
     );
@@ -79,7 +99,7 @@ export class TimeController {
     this.driftMs -= slewMs;
     this.move(Math.ceil(ms), Math.ceil(ms) - slewMs);
     await this.fireDue(ms);
-    await this.finishStep();
+    this.history.record(await this.finishStep());
   }
 
   deadlines(): Deadline[] {
@@ -93,7 +113,7 @@ export class TimeController {
     return this.processes.realTimePrograms();
   }
 
-  async align(): Promise<void> {
+  private async jumpToAlignment(): Promise<void> {
     const { activity, clock, proxies, stores } = this.context;
     activity.throwIfClosed();
     this.suspended = proxies.held().map(({ actor }) => actor);

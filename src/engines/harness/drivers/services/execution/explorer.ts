@@ -60,10 +60,11 @@ export class Explorer {
     const { supervisor } = this.deployment;
     const exchanges = await runIdlePeriod(supervisor, [...IDLE_JUMPS_MS, ...LONG_IDLE_JUMPS_MS]);
     const housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
-    let obstacle = await this.restore([]);
+    let obstacle = await this.restore(housekeeping);
     if (obstacle === undefined && exchanges.length > 0) {
-      housekeeping.schedulers = silencedActors(exchanges, await runIdlePeriod(supervisor, IDLE_JUMPS_MS));
-      obstacle = await this.restore(housekeeping.schedulers);
+      const again = await runIdlePeriod(supervisor, IDLE_JUMPS_MS);
+for (const actor of silencedActors(exchanges, again)) housekeeping.schedulers.add(actor);
+obstacle = await this.restore(housekeeping);
     }
     // A worker that has processed the seeded jobs may remember them.
     const hasWorked = this.options.isLazy || plan.actions.length === 0;
@@ -89,18 +90,28 @@ export class Explorer {
   /** Returns the reason if the next schedule needs a new deployment. */
   private async reset(
     { run, execution }: NonNullable<Deployment['last']>,
-    { schedulers }: Housekeeping,
+    housekeeping: Housekeeping,
   ): Promise<string | undefined> {
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
-    return this.restore([...schedulers, ...this.unrecoveredActors(run).map((actor) => execution.processOf(actor))]);
+    return this.restore(housekeeping, this.unrecoveredActors(run).map((actor) => execution.processOf(actor)));
+  }
+
+  /** Restarts the `broken` processes and the schedulers, including one that this attempt reveals. */
+  private async restore({ schedulers }: Housekeeping, broken: readonly string[] = []): Promise<string | undefined> {
+    for (;;) {
+      const obstacle = await this.restoreWith([...schedulers, ...broken]);
+      const scheduler = obstacle && this.testbed.staleScheduler();
+      if (!scheduler || schedulers.has(scheduler)) return obstacle;
+      schedulers.add(scheduler);
+    }
   }
 
   /** The `restarted` processes start with the data and time of the snapshot, and what they write is then undone. */
-  private async restore(restarted: readonly string[]): Promise<string | undefined> {
+  private async restoreWith(restarted: readonly string[]): Promise<string | undefined> {
     const { testbed } = this;
     const { supervisor } = this.deployment;
-    if (supervisor.exits.size + supervisor.starting.size > 0) return 'a process had exited';
+    if ([...supervisor.exits.keys(), ...supervisor.starting].some((actor) => !restarted.includes(actor))) return 'a process had exited';
     for (const process of restarted) testbed.kill(process);
     if (restarted.length > 0) await testbed.settle();
     if (!(await testbed.restore())) return testbed.restoreObstacle() ?? 'the stores could not be reset';
@@ -112,7 +123,7 @@ export class Explorer {
       if (error instanceof FailureError) return 'a process did not start with the data of the setup';
       throw error;
     }
-    return this.restore([]);
+    return this.restoreWith([]);
   }
 
   /** A process may have a broken connection after a fault, unless its program is known to use the store again. */

@@ -23,7 +23,7 @@ export class Housekeeping {
   /** The statements that each actor sends within `POLL_WAIT_MS` after a sleep. */
   readonly polls: ReadonlyMap<string, readonly Message[]>;
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
-  schedulers: readonly string[] = [];
+  readonly schedulers = new Set<string>();
   private readonly patterns = new Map<string, Pattern>();
 
   /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
