@@ -211,8 +211,8 @@ export interface Testbed {
   restore(): Promise<boolean>;
   /** Why `restore` last returned false, as a clause such as `a schedule changed the schema`. */
   restoreObstacle(): string | undefined;
-/** The actor that failed the last `restore`, because it remembers the time of its next job. */
-staleScheduler(): string | undefined;
+  /** The actor that failed the last `restore`, because it remembers the time of its next job. */
+  staleScheduler(): string | undefined;
   /** Drops the keys that a cache may evict, which are those with a time to live. False if there are none. */
   evict(target: string): Promise<boolean>;
   /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */

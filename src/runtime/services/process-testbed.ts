@@ -117,7 +117,6 @@ export class ProcessTestbed implements Testbed {
       this.lines = [];
       return undefined;
     });
-
   }
 
   alignTimers(): Promise<void> {
@@ -125,12 +124,12 @@ export class ProcessTestbed implements Testbed {
   }
 
   restoreObstacle(): string | undefined {
-return this.stores.obstacle;
-}
+    return this.stores.obstacle;
+  }
 
-staleScheduler(): string | undefined {
-return this.time.scheduler;
-}
+  staleScheduler(): string | undefined {
+    return this.time.scheduler;
+  }
 
   async evict(target: string): Promise<boolean> {
     return (await this.stores.named(target)?.evict?.()) ?? false;

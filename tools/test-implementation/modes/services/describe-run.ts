@@ -91,7 +91,7 @@ export function describeDeviation(
   ]);
   const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
   const cause = CAUSES[kind](actor, statement, others || 'no other actor');
-  if (!isFault(deviation)) return cause;
+  if (!isFault(deviation) || kind === 'late' || kind === 'evict') return cause;
   if (kind === 'pause') return `${cause} for ${formatDuration(pauseMs ?? 0)}`;
   // An equal statement to a store may belong to the next poll, so only a call to a stub counts as sent again.
   const repeat = exchanges

@@ -5,6 +5,7 @@ import type { ServicePlan } from '../../../../src/engines/harness/drivers/servic
 import type { IsolatedTestbeds } from '../../../../src/kernel/testbed.ts';
 import type { TestContext } from '../../real-test.ts';
 import type { TestRequest } from '../../schema.ts';
+import { maskSecrets } from './isolation.ts';
 import type { SavedSearch } from './saved-search.ts';
 import { SearchProgress } from './search-progress.ts';
 import type { ServiceResult } from './verdict.ts';
@@ -40,7 +41,7 @@ export async function runSearch(
   const save = async (): Promise<string> => {
     savedMs = programs.nowMs();
     const isReliable = stoppedBy === undefined && testbeds.escapes().length === 0;
-    return (await saved?.save(isReliable ? latest?.checkpoint() : undefined)) ?? '';
+    return (await saved?.save(isReliable ? maskSecrets(latest?.checkpoint(), testbeds) : undefined)) ?? '';
   };
   const stopListening = onStop(context, (reason) => {
     void save();

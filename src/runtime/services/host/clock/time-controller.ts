@@ -20,7 +20,7 @@ const REAL_WAIT_MS_MAX = 200;
 
 export class TimeController {
   /** The actor that did not follow the time of day back in the last `restore`. */
-scheduler: string | undefined;
+  scheduler: string | undefined;
   private readonly context: TimeContext;
   private readonly processes: ProcessClocks;
   private readonly timers: PendingTimers;
@@ -29,7 +29,7 @@ scheduler: string | undefined;
   /** How far steps have moved the time of day without the monotonic clock. */
   private driftMs = 0;
   private startedNs = 0n;
-  
+
   private snapshotWallMs: number | undefined;
 
   constructor(context: TimeContext) {

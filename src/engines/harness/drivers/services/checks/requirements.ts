@@ -6,7 +6,7 @@ import { exchangesOf, type ServiceRun } from '../schedule.ts';
 import type { SearchRecord } from '../search/search-record.ts';
 import type { ServicePlan } from '../service-plan.ts';
 import { readsView } from './check-inputs.ts';
-import { findEscapeObstacle } from './escapes.ts';
+
 import type { SerialOutcomes } from './serial-outcomes.ts';
 import { addressVariables, storeViews } from './store-views.ts';
 import { vacuityRequirements } from './vacuity.ts';
@@ -16,9 +16,9 @@ const RESPONSE_LENGTH_MAX = 200;
 /** Returns a sentence if the first serial run shows that no result could be trusted, not even a violation. */
 export function findObstacle(plan: ServicePlan, run: ServiceRun, demandsTls: boolean): string | undefined {
   const exchanges = exchangesOf(run.events);
-  const escaped = findEscapeObstacle(run.escapes);
+
   if (demandsTls) return `The service demands TLS, which the proxies do not offer: ${TLS_REMEDY}.`;
-  if (escaped !== undefined) return escaped;
+
   if (run.violation?.when === 'never' && exchanges.some(({ role }) => role === 'round-trip')) return undefined;
   if (run.pending !== undefined) return `Without any fault, ${run.pending}: see the steps and the log.`;
   if (plan.actions.length > 0 && !run.responses.some(({ ok }) => ok))

@@ -63,8 +63,8 @@ export class Explorer {
     let obstacle = await this.restore(housekeeping);
     if (obstacle === undefined && exchanges.length > 0) {
       const again = await runIdlePeriod(supervisor, IDLE_JUMPS_MS);
-for (const actor of silencedActors(exchanges, again)) housekeeping.schedulers.add(actor);
-obstacle = await this.restore(housekeeping);
+      for (const actor of silencedActors(exchanges, again)) housekeeping.schedulers.add(actor);
+      obstacle = await this.restore(housekeeping);
     }
     // A worker that has processed the seeded jobs may remember them.
     const hasWorked = this.options.isLazy || plan.actions.length === 0;
@@ -94,7 +94,10 @@ obstacle = await this.restore(housekeeping);
   ): Promise<string | undefined> {
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
-    return this.restore(housekeeping, this.unrecoveredActors(run).map((actor) => execution.processOf(actor)));
+    return this.restore(
+      housekeeping,
+      this.unrecoveredActors(run).map((actor) => execution.processOf(actor)),
+    );
   }
 
   /** Restarts the `broken` processes and the schedulers, including one that this attempt reveals. */
@@ -111,7 +114,8 @@ obstacle = await this.restore(housekeeping);
   private async restoreWith(restarted: readonly string[]): Promise<string | undefined> {
     const { testbed } = this;
     const { supervisor } = this.deployment;
-    if ([...supervisor.exits.keys(), ...supervisor.starting].some((actor) => !restarted.includes(actor))) return 'a process had exited';
+    if ([...supervisor.exits.keys(), ...supervisor.starting].some((actor) => !restarted.includes(actor)))
+      return 'a process had exited';
     for (const process of restarted) testbed.kill(process);
     if (restarted.length > 0) await testbed.settle();
     if (!(await testbed.restore())) return testbed.restoreObstacle() ?? 'the stores could not be reset';
