@@ -122,7 +122,7 @@ function findStaleRead(steps: readonly Step[], checked: ReadonlySet<string>): Co
   if (best === undefined) return undefined;
   const { resource, read, missed, next } = best.race;
   return {
-    anomaly: checked.size === 0 || checked.has(resource) ? anomalyOf(best.race) : undefined,
+    anomaly: checked.size === 0 || checked.has(resource) ? anomalyOf(best.race, steps) : undefined,
     statements: [read.exchange, missed.exchange],
     staleRead: { resource, next: next.exchange },
   };
@@ -165,7 +165,7 @@ function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
   ].reduce((score, isMet) => 2 * score + Number(isMet === true), 0);
 }
 
-function anomalyOf({ resource, missed, next }: StaleRead): Conflict['anomaly'] {
+function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly Step[]): Conflict['anomaly'] {
   const [first, second] = [missed.exchange, next.exchange];
   if (!second.writes?.includes(resource)) return undefined;
   if (INSERT.test(first.template) && INSERT.test(second.template)) return 'check then insert';
@@ -179,7 +179,8 @@ function anomalyOf({ resource, missed, next }: StaleRead): Conflict['anomaly'] {
   const replaces = (a: Step, b: Step): boolean => rowsOf(a, 'removed').some((row) => rowsOf(b, 'added').includes(row));
   if (first.text === second.text || replaces(next, missed) || replaces(missed, next))
     return OVERWRITE.test(second.template) && !RELATIVE.test(second.template) ? 'lost update' : undefined;
-  return [missed, next].every((step) => rowsOf(step, 'removed').length > 0) ? 'write skew' : undefined;
+  const isMutual = steps.slice(0, missed.index + 1).some(({ exchange }) => exchange.actor === first.actor && exchange.name === read.exchange.name);
+  return isMutual && [missed, next].every((step) => rowsOf(step, 'removed').length > 0) ? 'write skew' : undefined;
 }
 
 /** A locking read and a commit have `writes` too, but change no row themselves. */
