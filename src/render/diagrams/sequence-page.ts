@@ -9,7 +9,7 @@ import { wrapText } from './wrap-text.ts';
 import { element, hoverText, textElement, textWidthPx } from './xml.ts';
 
 const FONT_PX = 12;
-const LANE_PX = 280;
+const LANE_PX = 320;
 const ROW_PX = 28;
 const MARGIN_PX = 70;
 const STEPS_MAX = 400;

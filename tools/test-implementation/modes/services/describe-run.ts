@@ -131,7 +131,7 @@ export function sequenceOf(shown: readonly Step[], marked: readonly number[]): S
       isMarked: marked.includes(number),
       lost,
     });
-    if (role === 'request') return [arrow(target, actor, text, false)];
+    if (role === 'request') return [arrow(target, actor, textOf(event, LENGTH_MAX.label), false)];
     const sent = arrow(actor, target, text, fault === (role === 'response' ? 'lose-response' : 'lose-request'));
     return reply === undefined
       ? [sent]
@@ -159,13 +159,16 @@ function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
 }
 
 function describeExchange(exchange: Exchange, lengths: typeof LENGTHS.step): string {
-  const { role, actor, target, name, text, reply, fault, wasBlocked } = exchange;
+  const { role, actor, target, reply, fault, wasBlocked } = exchange;
   const route = role === 'request' ? `${target} → ${actor}` : `${actor} → ${target}`;
-  // The field of a GraphQL request says more than the start of its document.
-  const statement = role === 'request' && / \(\w+\)$/.test(name) && text.length > lengths.statement / 2 ? name : text;
   const result = reply !== undefined || wasBlocked ? ` ⇒ ${replyOf(exchange, lengths.reply)}` : '';
   const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : fault === 'lose-response' ? ' [RESPONSE LOST]' : '';
-  return `${route}: ${shorten(statement, lengths.statement)}${result}${loss}`;
+  return `${route}: ${shorten(textOf(exchange, lengths.statement), lengths.statement)}${result}${loss}`;
+}
+
+/** The field of a GraphQL request says more than the start of its document. */
+function textOf({ role, name, text }: Exchange, lengthMax: number): string {
+  return role === 'request' && / \(\w+\)$/.test(name) && text.length > lengthMax / 2 ? name : text;
 }
 
 function replyOf({ reply, wasBlocked }: Exchange, lengthMax: number): string {

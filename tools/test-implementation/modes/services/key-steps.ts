@@ -41,7 +41,10 @@ export function keySteps(all: readonly Step[], { conflict, checked, needsAllActo
   const steps = all.filter(({ event }) => needsAllActors || conflict === undefined || needed.has(actorOf(event)));
   if (steps.length <= STEPS_MAX.whole) return steps;
   const anchors = steps.filter(({ event }) => isCause(event));
-  const context = new Set([steps.at(-1), ...anchors.map((anchor) => requestOf(anchor, steps))]);
+  const context = new Set([
+    steps.at(-1),
+    ...anchors.flatMap((anchor) => [requestOf(anchor, steps), commitOf(anchor, steps)]),
+  ]);
   const repeats = new Set<string>();
   const ranked = steps.map((step) => {
     const { event, number } = step;
@@ -64,12 +67,21 @@ export function keySteps(all: readonly Step[], { conflict, checked, needsAllActo
 }
 
 function requestOf(step: Step, steps: readonly Step[]): Step | undefined {
+  if (step.event.kind === 'deviation' && step.event.message.role === 'request') return undefined;
   return steps.findLast(
     ({ number, event }) =>
       number <= step.number &&
       event.kind === 'exchange' &&
       event.role === 'request' &&
       event.actor === actorOf(step.event),
+  );
+}
+
+function commitOf({ number, event: write }: Step, steps: readonly Step[]): Step | undefined {
+  if (write.kind !== 'exchange' || !write.hasEffect) return undefined;
+  return steps.find(
+    ({ event, number: later }) =>
+      later >= number && event.kind === 'exchange' && event.connection === write.connection && !event.isInTransaction,
   );
 }
 

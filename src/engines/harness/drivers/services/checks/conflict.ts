@@ -2,6 +2,7 @@
  * Finds the two statements whose conflict best explains a violation. Statements name tables and not rows, so the pair is
  * the most plausible one, and the anomaly is named only if the trace has its whole pattern.
  */
+import { maskValues } from '../masks.ts';
 import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
 import type { Check } from '../service-plan.ts';
 import { baseName } from './check-inputs.ts';
@@ -27,6 +28,8 @@ export interface Conflict {
 interface Step {
   readonly exchange: Exchange;
   readonly index: number;
+  /** The statement and its arguments, without numbers and ids. */
+  readonly shape: string;
   /** The step that ended its transaction, which may be itself. */
   end?: Step | undefined;
 }
@@ -71,7 +74,7 @@ function stepsOf({ events }: ServiceRun): Step[] {
   );
   const center = work.findIndex(({ kind }) => kind === 'deviation');
   const steps = exchangesOf(work.slice(Math.max(0, center - WINDOW), center + WINDOW)).map(
-    (exchange, index): Step => ({ exchange, index }),
+    (exchange, index): Step => ({ exchange, index, shape: maskValues(exchange.text) }),
   );
   const ends = new Map<number | undefined, Step>();
   for (const step of steps.toReversed()) {
@@ -161,6 +164,7 @@ function scoreOf(race: StaleRead, checked: ReadonlySet<string>): number {
     next.exchange.isError,
     PREDICATE_READ.test(read.exchange.template),
     next.exchange.name === missed.exchange.name,
+    next.shape === missed.shape,
     read.exchange.isRead,
   ].reduce((score, isMet) => 2 * score + Number(isMet === true), 0);
 }
@@ -179,7 +183,9 @@ function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly 
   const replaces = (a: Step, b: Step): boolean => rowsOf(a, 'removed').some((row) => rowsOf(b, 'added').includes(row));
   if (first.text === second.text || replaces(next, missed) || replaces(missed, next))
     return OVERWRITE.test(second.template) && !RELATIVE.test(second.template) ? 'lost update' : undefined;
-  const isMutual = steps.slice(0, missed.index + 1).some(({ exchange }) => exchange.actor === first.actor && exchange.name === read.exchange.name);
+  const isMutual = steps
+    .slice(0, missed.index + 1)
+    .some(({ exchange }) => exchange.actor === first.actor && exchange.name === read.exchange.name);
   return isMutual && [missed, next].every((step) => rowsOf(step, 'removed').length > 0) ? 'write skew' : undefined;
 }
 

@@ -8,6 +8,7 @@ import { changesBetween, type DataSample } from './data-changes.ts';
 
 /** Stands for the tables of a statement that may write any. */
 export const ANY_TABLE = '*';
+const DELIMITERS = /, |['"[\]]/;
 
 /** The arguments of each kind of fact. */
 interface Facts {
@@ -56,7 +57,11 @@ export class Coverage {
     this.addAttempts(run);
     // A final state lacks intermediate values, but the statements have them.
     for (const literal of this.unseenLiterals())
-      if (roundTrips.some(({ text }) => text.includes(`'${literal}'`) || text.includes(`"${literal}"`)))
+      if (
+        roundTrips.some(
+          ({ text, hasEffect }) => hasEffect && text.includes(literal) && text.split(DELIMITERS).includes(literal),
+        )
+      )
         this.note('literal', literal);
     this.addValues([...run.calls, ...run.attempts]);
   }

@@ -16,8 +16,13 @@ const READS = [statement('A', 'select', 'orders'), statement('B', 'select', 'ord
 const PASSED = runWith([deviation('switch'), ...READS], { attempts: [attempt('A', 200), attempt('B', 422)] });
 const CALL = { stub: 'api', method: 'POST', path: '/v1/charges', route: null };
 const COMMAND: Check = { name: 'c', when: 'never', command: 'check' };
-const write = (table: string, fields: Partial<Exchange> = {}): ServiceRun => runWith([deviation('kill'), statement('A', 'insert', table, fields)]);
-const sample = (rows: Row[]): DataSample => new Map([['shop.Orders', { rows, removed: [] }], ['hits', { rows: [], removed: [] }]]);
+const write = (table: string, fields: Partial<Exchange> = {}): ServiceRun =>
+  runWith([deviation('kill'), statement('A', 'insert', table, fields)]);
+const sample = (rows: Row[]): DataSample =>
+  new Map([
+    ['shop.Orders', { rows, removed: [] }],
+    ['hits', { rows: [], removed: [] }],
+  ]);
 
 function recordOf(plan: ServicePlan, runs: readonly ServiceRun[]): SearchRecord {
   const record = new SearchRecord(plan, 'full');
@@ -53,7 +58,9 @@ test.each<[string | Check, ServiceRun, boolean]>([
   [COMMAND, PASSED, false],
 ])('case %#: whether a run exercises %j', (check, run, isExercised) => {
   const plan = planWith({ checks: [typeof check === 'string' ? sqlCheck(check) : check] });
-  expect(unmet(plan, [PASSED, run])).toMatch(isExercised ? /^$/ : /^No action changed anything that a check reads: correct/);
+  expect(unmet(plan, [PASSED, run])).toMatch(
+    isExercised ? /^$/ : /^No action changed anything that a check reads: correct/,
+  );
   expect(unmet(plan, [PASSED, run], false)).toBe('');
 });
 
@@ -62,12 +69,18 @@ test('a trigger exercises a check, and one exercised check is enough', () => {
   const record = recordOf(plan, [PASSED]);
   record.coverage.addData(sample([]), sample([{ n: 1 }]));
   expect(unmet(plan, record)).toBe('');
-  expect(coverageNotes(plan, record.coverage)).toEqual(['Responses without faults: A 200; B 422.', 'The data of "idle" never changed.']);
+  expect(coverageNotes(plan, record.coverage)).toEqual([
+    'Responses without faults: A 200; B 422.',
+    'The data of "idle" never changed.',
+  ]);
 });
 
 test.each([
   [`select from  shop."Orders" o where s = 'hits' -- from hits`, ['orders']],
-  ['with late as (select extract(day from at) from orders) select from late join hits on a is distinct from b', ['orders', 'hits']],
+  [
+    'with late as (select extract(day from at) from orders) select from late join hits on a is distinct from b',
+    ['orders', 'hits'],
+  ],
   ['select from orders as o, totals', undefined],
   ['select from orders join totals using (id)', undefined],
   ['select where is_broken()', undefined],
@@ -77,7 +90,9 @@ test.each([
 
 test('a redirect counts only with a change, or if the request expects it', () => {
   const redirected = runWith(READS, { attempts: [attempt('A', 300), attempt('B', 302)] });
-  expect(unmet(planWith(), [redirected], false)).toMatch(/^The service only redirected A and B, and changed nothing: log in/);
+  expect(unmet(planWith(), [redirected], false)).toMatch(
+    /^The service only redirected A and B, and changed nothing: log in/,
+  );
   expect(unmet(planWith(), [redirected, write('orders')], false)).toBe('');
   expect(unmet(planWith(), [redirected, PASSED], false)).toBe('');
   expect(unmet(planWith({ actions: [action('A', { status: 300 })] }), [redirected], false)).toBe('');
@@ -87,8 +102,11 @@ test('a session in the memory of one replica names replicas: 1', () => {
   const plan = planWith({ setup: action('A', {}).requests });
   const own = (status: number): ServiceRun => runWith(READS, { attempts: [attempt('A', 200), attempt('B', status)] });
   const shared: ServiceRun = { ...own(422), schedule: { order: [], deviations: [], isShared: true } };
-  expect(unmet(plan, [own(401), shared], false)).toMatch(/^B got 401 only from a replica that had not run setup: .* replicas: 1$/);
-  for (const runs of [[own(422), shared], [own(401)], [own(401), own(200), shared]]) expect(unmet(plan, runs, false)).toBe('');
+  expect(unmet(plan, [own(401), shared], false)).toMatch(
+    /^B got 401 only from a replica that had not run setup: .* replicas: 1$/,
+  );
+  for (const runs of [[own(422), shared], [own(401)], [own(401), own(200), shared]])
+    expect(unmet(plan, runs, false)).toBe('');
   expect(unmet(planWith(), [own(401), shared], false)).toBe('');
 });
 
@@ -109,8 +127,17 @@ test('holds needs active actors, successes, a change and a comparison', () => {
 test('the notes have statuses, calls and near literals, also after a checkpoint', () => {
   const sql = `select from quorate.calls where path = '/charges' and body->>'order' in ('PAID', 'sent', 'lost', 'pai%') and body->'$.a.total' = 'it''s'`;
   const plan = planWith({ checks: [sqlCheck(sql), COMMAND] });
-  const attempts = [attempt('A', 409), attempt('A', 200, { ok: false }), attempt('B', null, { ok: true }), attempt('B', null)];
-  const run = runWith([statement('A', "update t set s = 'sent'", 't')], { calls: [CALL], attempts, responses: attempts });
+  const attempts = [
+    attempt('A', 409),
+    attempt('A', 200, { ok: false }),
+    attempt('B', null, { ok: true }),
+    attempt('B', null),
+  ];
+  const run = runWith([statement('A', "update t set s = 'sent'", 't')], {
+    calls: [CALL],
+    attempts,
+    responses: attempts,
+  });
   const { coverage } = recordOf(plan, [run, { ...write('t'), attempts: [attempt('A', 500)] }]);
   coverage.addData(sample([]), sample([{ states: ['paid', 'SENT', null], a: { total: "it's" } }]));
   const resumed = new Coverage(plan);
@@ -128,19 +155,35 @@ test('the notes have statuses, calls and near literals, also after a checkpoint'
   expect(coverageNotes(plan, resumed)[1]).toMatch(/\/e\/\?, api POST \/f\/\? and 1 more\.$/);
 });
 
-test.each([['OK', 'ok', true], ['canceled', 'cancelled', true], ['sent', 'send', true], ['/v1/pay', '/pay', true], ['paid', 'unpaid', false], ['user1', 'user2', false], ['ann', 'anna', false], ['/refunds', '/charges', false]])(
-  '%s nearly matches %s: %s', (literal, value, expected) => {
-    expect(isNearMatch(literal, value)).toBe(expected);
+test.each([
+  ['OK', 'ok', true],
+  ['canceled', 'cancelled', true],
+  ['sent', 'send', true],
+  ['/v1/pay', '/pay', true],
+  ['paid', 'unpaid', false],
+  ['user1', 'user2', false],
+  ['ann', 'anna', false],
+  ['/refunds', '/charges', false],
+])('%s nearly matches %s: %s', (literal, value, expected) => {
+  expect(isNearMatch(literal, value)).toBe(expected);
 });
 
 test('an unused store, stub or route is harmless only if it cannot affect a check', () => {
   const unused = (check: Check, route?: string | null): string => {
-    const plan = planWith({ checks: [check], testbed: { ...planWith().testbed, stubs: { api: { '/a': {}, '/b': {} }, mail: {} } } });
-    const runs = route === undefined ? [] : [PASSED, { ...write('api', { target: 'api' }), calls: [{ ...CALL, route }] }];
+    const plan = planWith({
+      checks: [check],
+      testbed: { ...planWith().testbed, stubs: { api: { '/a': {}, '/b': {} }, mail: {} } },
+    });
+    const runs =
+      route === undefined ? [] : [PASSED, { ...write('api', { target: 'api' }), calls: [{ ...CALL, route }] }];
     return unusedServiceInput(plan, recordOf(plan, runs)).map(describeUnused).join(' ');
   };
-  expect(unused(sqlCheck('from quorate.calls'))).toMatch(/^No schedule used db: remove.* kv: no check reads it.* api: remove.* mail: remove[^:]*$/);
-  expect(unused(sqlCheck('from quorate.kv, quorate.calls'), '/a')).toMatch(/^No schedule used kv: remove.* mail: no check reads it. No call to api matched \/b: every call matched another path.$/);
+  expect(unused(sqlCheck('from quorate.calls'))).toMatch(
+    /^No schedule used db: remove.* kv: no check reads it.* api: remove.* mail: remove[^:]*$/,
+  );
+  expect(unused(sqlCheck('from quorate.kv, quorate.calls'), '/a')).toMatch(
+    /^No schedule used kv: remove.* mail: no check reads it. No call to api matched \/b: every call matched another path.$/,
+  );
   expect(unused(COMMAND, null)).toMatch(/mail: remove.* \/a: correct or remove it/);
 });
 
@@ -157,14 +200,17 @@ test('the summary names what the comparison left out', () => {
 });
 
 test('the first run can show that no result could be trusted', () => {
-  const obstacle = (events: Exchange[], fields: Partial<ServiceRun>, demandsTls = false) => findObstacle(planWith(), runWith(events, fields), demandsTls);
+  const obstacle = (events: Exchange[], fields: Partial<ServiceRun>, demandsTls = false) =>
+    findObstacle(planWith(), runWith(events, fields), demandsTls);
   const response = statement('A', '401 \n no ', '', { role: 'response', name: 'to POST /pay' });
   const responses = PASSED.attempts;
   expect(obstacle([response, ...READS], { responses })).toBeUndefined();
   expect(obstacle([response, ...READS], { violation: { check: 'c', when: 'never', rows: [] } })).toBeUndefined();
   expect(obstacle(READS, { responses }, true)).toMatch(/demands TLS/);
   expect(obstacle(READS, { pending: 'A hung' })).toMatch(/^Without any fault, A hung/);
-  expect(obstacle([response, ...READS], {})).toMatch(/^No request succeeded without faults \(the response to POST \/pay was 401 no\)/);
+  expect(obstacle([response, ...READS], {})).toMatch(
+    /^No request succeeded without faults \(the response to POST \/pay was 401 no\)/,
+  );
   expect(obstacle([response], { responses })).toMatch(/^No round trip/);
   expect(findObstacle(planWith({ actions: [] }), runWith(READS), false)).toBeUndefined();
 });

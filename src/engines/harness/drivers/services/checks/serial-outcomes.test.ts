@@ -16,11 +16,15 @@ const PLAN = planWith({ actions: ['A', 'B'].map((actor) => action(actor, { path:
 function outcome(data: Tables, fields: Partial<Outcome> = {}): Outcome {
   const tables = ['shop_orders', 'users', 'entries', 't'].map((name) => {
     const serials = { id: `${name}.id`, parent: 'shop_orders.id' };
-    return [name, { rows: data[name] ?? [], removed: data[`-${name}`] ?? [], generated: ['id', 'parent', 'at', 'ref'], serials }];
+    return [
+      name,
+      { rows: data[name] ?? [], removed: data[`-${name}`] ?? [], generated: ['id', 'parent', 'at', 'ref'], serials },
+    ];
   });
   return { tables: Object.fromEntries(tables), entries: [], successes: { A: 1, B: 1 }, wallMs: NOW, ...fields };
 }
-const withKey = (key: string, value: Json, expires = false): Outcome => outcome({}, { entries: [{ view: 'quorate.kv', key, value, expires }] });
+const withKey = (key: string, value: Json, expires = false): Outcome =>
+  outcome({}, { entries: [{ view: 'quorate.kv', key, value, expires }] });
 const none = async (): Promise<Outcome[]> => [];
 const rowsOf = async (serial: Outcome, run: Outcome, repeated = serial) =>
   (await new SerialOutcomes(PLAN, [serial], [repeated]).judge(run, none))?.rows;
@@ -50,7 +54,9 @@ test.each<[string, Json, Json, boolean]>([
   ['ref', uuid(9), uuid(2), false],
   ['parent', 1, 2, false],
 ])('%s: %j equals %j: %s', async (column, a, b, isEqual) => {
-  expect((await rowsOf(outcome({ t: [{ [column]: a }] }), outcome({ t: [{ [column]: b }] }))) === undefined).toBe(isEqual);
+  expect((await rowsOf(outcome({ t: [{ [column]: a }] }), outcome({ t: [{ [column]: b }] }))) === undefined).toBe(
+    isEqual,
+  );
 });
 
 test.each<[(id: number) => Row, boolean]>([
@@ -80,9 +86,21 @@ test('the comparison of ids agrees with brute force on all small states', () => 
   const edges = ids.flatMap((a) => ids.map((b) => [a, b]));
   const graphs = edges.flatMap((first, index) => edges.slice(index).map((second) => [first, second]));
   const canonical = (graph: number[][]): string | undefined =>
-    ['012', '021', '102', '120', '201', '210'].map((names) => graph.map((edge) => edge.map((id) => names[id]).join('')).sort().join()).sort()[0];
-  const state = (graph: number[][]): State => ({ added: graph.map((edge) => edge.map((id) => markId('t', String(id))).join()), removed: [] });
-  const wrong = graphs.flatMap((a) => graphs.filter((b) => (stateDifference(state(a), state(b)).extra.length === 0) !== (canonical(a) === canonical(b))));
+    ['012', '021', '102', '120', '201', '210']
+      .map((names) =>
+        graph
+          .map((edge) => edge.map((id) => names[id]).join(''))
+          .sort()
+          .join(),
+      )
+      .sort()[0];
+  const state = (graph: number[][]): State => ({
+    added: graph.map((edge) => edge.map((id) => markId('t', String(id))).join()),
+    removed: [],
+  });
+  const wrong = graphs.flatMap((a) =>
+    graphs.filter((b) => (stateDifference(state(a), state(b)).extra.length === 0) !== (canonical(a) === canonical(b))),
+  );
   expect(wrong).toEqual([]);
 });
 
@@ -101,24 +119,34 @@ test('observed variation masks one field, and not its neighbors', async () => {
   const serial = new SerialOutcomes(PLAN, [state(1, 2)], [state(7, 2)]);
   expect([[...serial.normalizer.unstable], [...serial.normalizer.unixTimes]]).toEqual([['t.data.pid'], ['t.sent']]);
   expect(await serial.judge(state(9, 2), none)).toBeUndefined();
-  expect(await serial.judge(state(9, 1), none)).toMatchObject({ check: 'The final state matches no serial order', when: 'serial' });
+  expect(await serial.judge(state(9, 1), none)).toMatchObject({
+    check: 'The final state matches no serial order',
+    when: 'serial',
+  });
 });
 
 test('keys are compared without the order of lists, and random keys by their values', async () => {
   expect(await rowsOf(withKey('k', ['a', 'b']), withKey('k', ['b', 'a']))).toBeUndefined();
-  expect(await rowsOf(withKey('k', ['a']), withKey('k', ['a', 'a']))).toEqual(['only in this run: quorate.kv {"key":"k","value":"a"}']);
+  expect(await rowsOf(withKey('k', ['a']), withKey('k', ['a', 'a']))).toEqual([
+    'only in this run: quorate.kv {"key":"k","value":"a"}',
+  ]);
   expect(await rowsOf(withKey('x', 2), withKey('z', 2), withKey('y', 2))).toBeUndefined();
   expect(await rowsOf(withKey('x', 2), withKey('z', 1), withKey('y', 2))).toHaveLength(2);
 });
 
-test.each([['k', 1, []], ['other', 2, []], ['k', 2, ['k']]])('the expiring key %s with %i is doubtful: %j', async (key, value, expected) => {
+test.each([
+  ['k', 1, []],
+  ['other', 2, []],
+  ['k', 2, ['k']],
+])('the expiring key %s with %i is doubtful: %j', async (key, value, expected) => {
   const serial = new SerialOutcomes(PLAN, [withKey('k', 1, true)], []);
   expect(await serial.judge(withKey(key, value, true), none)).toBeUndefined();
   expect([...serial.doubtfulKeys]).toEqual(expected);
 });
 
 test('a refused request must leave no effect', async () => {
-  const state = (charges: number, A: number, B: number): Outcome => outcome({ t: Array(charges).fill({}) }, { successes: { A, B } });
+  const state = (charges: number, A: number, B: number): Outcome =>
+    outcome({ t: Array(charges).fill({}) }, { successes: { A, B } });
   const serial = new SerialOutcomes(PLAN, [state(9, 1, 1), state(2, 1, 1)], []);
   const runOnly = vi.fn(async () => [state(1, 0, 1)]);
   expect(await serial.judge(state(2, 1, 1), runOnly)).toBeUndefined();
@@ -128,7 +156,9 @@ test('a refused request must leave no effect', async () => {
   expect(await serial.judge(state(2, 1, 0), async () => [state(0, 0, 0)])).toBeUndefined();
   expect(serial).toMatchObject({ compared: 3, skipped: 1 });
   expect(await rowsOf(state(1, 1, 0), state(1, 0, 1))).toBeUndefined();
-  expect(await rowsOf(state(1, 1, 0), state(1, 1, 1))).toEqual(['only in this run: successful request {"actor":"A or B"}']);
+  expect(await rowsOf(state(1, 1, 0), state(1, 1, 1))).toEqual([
+    'only in this run: successful request {"actor":"A or B"}',
+  ]);
 });
 
 test('an outcome has the calls with an effect, the keys and the successes', async () => {
@@ -137,7 +167,12 @@ test('an outcome has the calls with an effect, the keys and the successes', asyn
     spec: PLAN.testbed,
     calls: () => [call, { ...call, replayed: true }, { ...call, method: 'GET' }],
     changes: async () => ({}),
-    views: async () => ({ kv: [{ key: 'k', json: 1, ttl_ms: null }, { key: 'e', json: 2, ttl_ms: 5 }] }),
+    views: async () => ({
+      kv: [
+        { key: 'k', json: 1, ttl_ms: null },
+        { key: 'e', json: 2, ttl_ms: 5 },
+      ],
+    }),
     wallMs: () => NOW,
   } as unknown as Testbed;
   expect(await readOutcome(PLAN, testbed, [attempt('A', 200), attempt('B', 422)])).toEqual({

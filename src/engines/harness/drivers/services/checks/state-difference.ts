@@ -45,7 +45,9 @@ function colored({ added, removed }: State): { readonly line: string; readonly c
   const lines = [...subtract(added, removed), ...subtract(removed, added).map((line) => `removal of ${line}`)];
   let rows = lines.map((line) => ({ line, ids: [...(line.match(ID) ?? [])], color: eraseIds(line) }));
   for (let round = 0; round < ROUNDS; round++) {
-    const uses = rows.flatMap(({ ids, color }) => ids.map((id, index) => ({ id, use: `${index} ${ids.indexOf(id)} ${color}` })));
+    const uses = rows.flatMap(({ ids, color }) =>
+      ids.map((id, index) => ({ id, use: `${index} ${ids.indexOf(id)} ${color}` })),
+    );
     const colors = new Map(
       [...groupBy(uses, ({ id }) => id)].map(([id, group]) => [id, fingerprint(group.map(({ use }) => use).sort())]),
     );
