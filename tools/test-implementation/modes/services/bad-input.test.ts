@@ -44,6 +44,17 @@ test.each([
   [{ workers: { idle: 'sleep 1000000' } }, {}, 'idle made no round trip'],
   [{ actions: [{ post: '/hang' }], finally: { unsent: 'unsent.mjs' } }, {}, 'A had not responded'],
   [{ stubs: { provider: { '/charge': {} } } }, {}, 'No call to provider matched /charge'],
+  [
+    {
+      postgres: 'schema.sql',
+      actions: [{ run: ['psql', '-c', "do 'begin update counters set n = 1; end'"], times: 2 }],
+      stubs: [],
+      never: {},
+      faults: [],
+    },
+    { depth: 'quick' },
+    'inside a transaction',
+  ],
   [{ faults: [] }, {}, 'No schedule had an interleaving or a fault'],
   [{ redis: true, env: { REDIS_URL: 'rediss://127.0.0.1:$REDIS_PORT' } }, {}, 'demands TLS'],
   [{ service: `node -e 'for (;;);'`, timeout_seconds: 1 }, {}, 'A was still busy'],

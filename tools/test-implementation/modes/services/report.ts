@@ -57,6 +57,8 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
       : { failed: record.failures, runs: record.schedules },
     ...(conflict && { conflict }),
     ...(exception && { exception }),
+    // Callers may rely on these fields in every result that is not `holds`.
+    ...(verdict.verdict !== 'holds' && { steps: [], sequence_diagram: '' }),
     ...(isShown && { steps, sequence_diagram: renderSequenceDiagram(diagram) }),
     ...(rows.length > 0 && { rows }),
     ...(isSearch && scenario && { scenario }),

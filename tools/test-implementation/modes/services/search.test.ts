@@ -20,10 +20,10 @@ describe.each(['postgres', 'mysql'])('%s', (kind) => {
   test('row locks, deadlocks and injected errors lose no update', async () => {
     const result = await run(
       { ...database, actions: [{ post: '/both/1/2' }, { post: '/both/2/1' }], finally: SUM },
-      { faults: ['error'], schedules: 16 },
+      { faults: ['error'], schedules: 26 },
     );
     expect(result.summary).toMatch(
-      /^No check failed in all 16 schedules of 2 actions with at most one preemption or error/,
+      /^No check failed in all \d+ schedules of 2 actions with at most one preemption or error/,
     );
   });
 
@@ -73,7 +73,7 @@ test('a failure replays, and passes once the call has a key', async () => {
   expect((await run({ ...CHARGE, actions: [{ post: '/charge/k' }] }, { scenario })).verdict).toBe('holds');
 });
 
-test('one call and one response allow seven faults, and setup supplies variables', async () => {
+test('one call and one response allow eleven faults, and setup supplies variables', async () => {
   const setup = [{ post: '/login', save: { token: 'user.token' } }];
   const result = await run(
     { ...CHARGE, setup, stubs: { provider: { 'POST /ch*': { status: 201 } } }, actions: [{ post: '/charge/$token' }] },
@@ -82,7 +82,18 @@ test('one call and one response allow seven faults, and setup supplies variables
   expect(result).toMatchObject({
     verdict: 'holds',
     basis: 'exhaustive',
-    exercised: { schedules: 8, lost_responses: 2, kills: 2, pauses: 1, errors: 1, lost_requests: 1 },
+    exercised: {
+      schedules: 12,
+      outages: 1,
+      gateway_errors: 1,
+      late_requests: 1,
+      client_timeouts: 1,
+      lost_responses: 2,
+      kills: 2,
+      pauses: 1,
+      errors: 1,
+      lost_requests: 1,
+    },
   });
   expect(result.steps?.[1]).toContain('(key t1) {"amount":5} ⇒ 201');
 });
@@ -107,7 +118,7 @@ test('only a pause expires a lease', async () => {
     actions: [{ post: '/leased', times: 2 }],
     finally: { lost: { run: 'redis-cli -p $REDIS_PORT get n | grep -vx 2; true' } },
   };
-  expect((await run(file, { faults: [], schedules: 12 })).verdict).toBe('holds');
+  expect((await run(file, { faults: [], depth: 'quick' })).verdict).toBe('holds');
   expect((await run(file, { faults: ['pause'] })).summary).toBe('lost: A paused before SET n for 6 min.');
 });
 

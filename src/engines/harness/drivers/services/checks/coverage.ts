@@ -8,6 +8,9 @@ import { changesBetween, type DataSample } from './data-changes.ts';
 
 /** Stands for the tables of a statement that may write any. */
 export const ANY_TABLE = '*';
+const NAME_LENGTH_MAX = 60;
+/** A procedure, or a modification that depends on a query. */
+const READS_AND_WRITES = /^(?:call|do)\b|^(?:insert|update|delete|replace)\b.*\bselect\b/i;
 const DELIMITERS = /, |['"[\]]/;
 
 /** The arguments of each kind of fact. */
@@ -24,6 +27,8 @@ interface Facts {
   success: [actor: string, replica: 'own' | 'shared', status: number | null];
   /** The last response of the action in a serial order. */
   serialEnd: [actor: string, replica: 'own' | 'shared', label: string];
+  /** A statement that reads and writes, and whose implicit commit cannot be held, ran beside another actor. */
+  indivisible: [name: string];
   literal: [text: string];
   nearMatch: [literal: string, value: string];
 }
@@ -100,12 +105,15 @@ export class Coverage {
     this.facts.set(JSON.stringify([kind, ...values]), [kind, ...values]);
   }
 
-  private addRoundTrip({ actor, target, hasEffect, isSignificant, writes = [ANY_TABLE] }: Exchange): void {
+  private addRoundTrip(exchange: Exchange): void {
+    const { actor, target, hasEffect, isSignificant, writes = [ANY_TABLE] } = exchange;
     this.roundTrips += 1;
     this.note('roundTrip', actor, target);
     if (!hasEffect || !isSignificant) return;
     this.note('effect', actor, target);
-    if (this.plan.testbed.stores[target]?.isSql) for (const table of writes) this.note('changedTable', baseName(table));
+    if (!this.plan.testbed.stores[target]?.isSql) return;
+    for (const table of writes) this.note('changedTable', baseName(table));
+    if (isIndivisible(exchange)) this.note('indivisible', exchange.name.slice(0, NAME_LENGTH_MAX));
   }
 
   private addAttempts({ schedule: { deviations, isShared }, attempts }: ServiceRun): void {
@@ -133,6 +141,12 @@ export class Coverage {
   private unseenLiterals(): string[] {
     return this.plan.checks.flatMap(literalsOf).flatMap(({ text }) => (this.has('literal', text) ? [] : text));
   }
+}
+
+function isIndivisible({ template, isInTransaction, isCommit, canDeferCommit, choice }: Exchange): boolean {
+  return (
+    !isInTransaction && !isCommit && !canDeferCommit && READS_AND_WRITES.test(template) && choice.rivals.length > 0
+  );
 }
 
 function labelOf({ status, ok }: ServiceRun['attempts'][number]): string {

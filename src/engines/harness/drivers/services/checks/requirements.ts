@@ -52,6 +52,11 @@ export function serviceRequirements(
       remedy: 'correct the request, or give it the status that you expect',
     })),
     ...vacuityRequirements(plan, coverage, isSearch),
+    ...(isSearch ? coverage.find('indivisible').slice(0, 1) : []).map(([name]) => ({
+      isMet: false,
+      missing: `No other actor could run before "${name}" had committed, so its races were not tested`,
+      remedy: 'send it inside a transaction',
+    })),
     {
       isMet: record.deviations.size + record.delegated.size > 0 || !isSearch,
       missing: 'No schedule had an interleaving or a fault',

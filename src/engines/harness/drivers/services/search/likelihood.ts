@@ -30,8 +30,8 @@ const FAULT_TIERS = {
   lookup: { outage: 4, error: 8 },
   write: { 'lose-response': 2, pause: 4, 'lose-request': 4, kill: 8 },
   /** The first write of a transaction, which may then time out or be retried. */
-transaction: { error: 4, pause: 4 },
-response: { 'lose-response': 2 },
+  transaction: { error: 4, pause: 4 },
+  response: { 'lose-response': 2 },
 } as const satisfies Record<string, FaultTiers>;
 /** The first iterations of a loop stand for the others. */
 const ITERATIONS_MAX = 2;
@@ -49,7 +49,7 @@ interface Context {
   /** It is the actor's first access to a table or key that some actor writes. */
   readonly isFirstAccess: boolean;
   readonly isFirstWriteOfTransaction: boolean;
-/** The actor has no later work. */
+  /** The actor has no later work. */
   readonly isLast: boolean;
 }
 
@@ -138,7 +138,7 @@ export class Likelihood {
     const common: FaultTiers = { ...(isRaced && { 'client-timeout': 2 }), ...(!isRoutine && { evict: 2 }) };
     if (isStubCall) return { ...common, ...FAULT_TIERS[isRead ? 'lookup' : 'call'] };
     if (context.isFirstWriteOfTransaction && !isRoutine) return { ...common, ...FAULT_TIERS.transaction };
-return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))
+    return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))
       ? { ...common, ...FAULT_TIERS.write, outage: 4 }
       : common;
   }
@@ -151,10 +151,10 @@ return isDurable(exchange) && (!isRoutine || (isCommit && !isPoll))
   private contextsOfActor(exchanges: readonly Exchange[]): [Exchange, Context][] {
     const [accessed, read, iterations] = [new Set<string>(), new Set<string>(), new Counter()];
     let start = 0;
-const writing = new Set<number | undefined>();
+    const writing = new Set<number | undefined>();
     return exchanges.map((exchange, index) => {
       const { role, writes = [], isRead, target, connection, isInTransaction, hasEffect } = exchange;
-const isUncommitted = isInTransaction === true && hasEffect === true;
+      const isUncommitted = isInTransaction === true && hasEffect === true;
       if (role === 'request') {
         start = index + 1;
         for (const each of [accessed, read, iterations]) each.clear();
@@ -170,13 +170,13 @@ const isUncommitted = isInTransaction === true && hasEffect === true;
         isReadModifyWrite: writes.filter((name) => read.delete(name)).length > 0,
         isFirstAccess: shared.some((name) => !accessed.has(name)),
         isFirstWriteOfTransaction: isUncommitted && !writing.has(connection),
-isLast: next?.role !== 'round-trip',
+        isLast: next?.role !== 'round-trip',
       };
       for (const name of shared) accessed.add(name);
       if (isRead) for (const name of shared) read.add(name);
       if (isUncommitted) writing.add(connection);
-else if (!isInTransaction) writing.delete(connection);
-return [exchange, context];
+      else if (!isInTransaction) writing.delete(connection);
+      return [exchange, context];
     });
   }
 }
