@@ -1,4 +1,4 @@
-/* Bun bypasses the C library for epoll_pwait2, but falls back to its epoll_pwait on a kernel without that call. */
+/* Bun bypasses the C library for epoll_pwait2, and some versions do so for clock_gettime. */
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <string.h>
@@ -15,7 +15,21 @@ static int is_bun(void) {
   return strcmp(program_invocation_short_name, "bun") == 0;
 }
 
-/* Returns whether it succeeded. */
+static int redirect_vdso(void) {
+#if defined(__x86_64__)
+  void *vdso = dlopen("linux-vdso.so.1", RTLD_LAZY | RTLD_NOLOAD), *entry = vdso ? dlsym(vdso, "__vdso_clock_gettime") : NULL;
+  /* movabs rax, target; jmp rax */
+  struct __attribute__((packed)) { uint16_t load; void *target; uint16_t jump; } code = {0xb848, clock_gettime, 0xe0ff};
+  int memory = open("/proc/self/mem", O_RDWR);
+  int is_written = entry && pwrite(memory, &code, sizeof code, (off_t)entry) == sizeof code;
+  close(memory);
+  return is_written;
+#else
+  return 0;
+#endif
+}
+
+/* Bun falls back to the C library's epoll_pwait on a kernel without epoll_pwait2. Returns whether both changes succeeded. */
 static int adapt_bun(void) {
   struct sock_filter filter[] = {
     BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0),
@@ -24,5 +38,5 @@ static int adapt_bun(void) {
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
   };
   prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  return !prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){sizeof filter / sizeof *filter, filter});
+  return redirect_vdso() && !prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){sizeof filter / sizeof *filter, filter});
 }
