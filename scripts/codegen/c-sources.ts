@@ -1,4 +1,4 @@
-/** Embeds C sources in a module, because the bundle has no data files. */
+/** Embeds C sources and other files in a module, because the bundle has no data files. */
 import { basename } from 'node:path';
 import type { ReadSource } from './generated-file.ts';
 

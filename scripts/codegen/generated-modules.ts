@@ -87,6 +87,11 @@ function modules(): GeneratedModule[] {
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('SKEW_SOURCES', paths, read),
     },
     {
+      path: 'src/runtime/services/host/sources/hook-sources.generated.ts',
+      sources: ['.cjs', '.py'].flatMap((suffix) => filesIn('src/runtime/services/host/sources/hooks', suffix)),
+      make: async (paths) => (await import('./c-sources.ts')).generateCSources('HOOK_SOURCES', paths, read),
+    },
+    {
       path: 'src/runtime/services/host/clock/preload-sources.generated.ts',
       sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/native/clock', suffix)),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('PRELOAD_SOURCES', paths, read),

@@ -93,7 +93,7 @@ export interface Statement {
   readonly canDeferCommit?: true;
   readonly isSubscription?: true;
   /** The line of the application that sent the statement, if sources are traced and it is certain. */
-  readonly source?: { readonly file: string; readonly line: number };
+  readonly source?: SourceLocation;
 }
 
 export interface Reply {
@@ -136,6 +136,12 @@ export interface UnheldError {
   readonly target: string;
   readonly text: string;
   readonly reply: string;
+}
+
+/** `file` is relative if it is in the folder of the test. */
+export interface SourceLocation {
+  readonly file: string;
+  readonly line: number;
 }
 
 export interface HttpRequest {
@@ -218,6 +224,8 @@ export interface Testbed {
   /** Ends blocking reads and fires all periodic timers, so that their phase does not depend on earlier schedules. */
   alignTimers(): Promise<void>;
 
+  /** Whether the round trips of processes that start from now on get a `source`. */
+  traceSources(isOn: boolean): void;
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, variables?: Row): void;
   kill(actor: string): void;
   isListening(actor: string): Promise<boolean>;

@@ -21,6 +21,7 @@ import { VirtualClock } from './host/clock/virtual-clock.ts';
 import { Isolation } from './host/isolation/isolation.ts';
 import type { IsolationSetup } from './host/isolation/setup.ts';
 import { type Host, Launcher, type Variables } from './host/launcher.ts';
+import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { LOOPBACK } from './proxy/link.ts';
 import type { Protocol } from './proxy/protocol.ts';
@@ -44,6 +45,7 @@ export class ProcessTestbed implements Testbed {
   private readonly launcher: Launcher;
   private readonly proxies: Proxies;
   private readonly clock: VirtualClock;
+  private readonly sources: SourceTracer;
   private readonly time: TimeController;
   private readonly endpoints = new Map<string, Endpoint>();
   private readonly stores: StoreSet;
@@ -61,6 +63,7 @@ export class ProcessTestbed implements Testbed {
     );
     this.launcher = new Launcher(host, spec, this.activity, this.isolation);
     this.proxies = new Proxies(this.activity, () => this.wallMs());
+    this.sources = new SourceTracer(this.launcher);
     this.clock = new VirtualClock(join(clockFolder, 'virtual-clock'));
     this.time = new TimeController({
       clock: this.clock,
@@ -135,6 +138,10 @@ export class ProcessTestbed implements Testbed {
     return (await this.stores.named(target)?.evict?.()) ?? false;
   }
 
+  traceSources(isOn: boolean): void {
+    this.sources.isOn = isOn;
+  }
+
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
     const spec = this.launcher.userProcess(command, {
       ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
@@ -145,11 +152,12 @@ export class ProcessTestbed implements Testbed {
     const onLine = (text: string): void => {
       if (this.lines.push({ actor, text }) > LOG_LINES_MAX) this.lines.shift();
     };
-    void this.launcher.start(actor, spec, onLine).then(onExit);
+    void this.launcher.start(actor, this.sources.instrument(actor, spec), onLine).then(onExit);
   }
 
   kill(actor: string): void {
     this.isolation.kill(actor);
+    this.sources.forget(actor);
     this.proxies.disconnect(actor);
   }
 
@@ -177,7 +185,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   held(): readonly RoundTrip[] {
-    return this.proxies.held();
+    return this.sources.annotate(this.proxies.held());
   }
 
   takeUnheldErrors(): ReturnType<Testbed['takeUnheldErrors']> {
@@ -256,6 +264,7 @@ export class ProcessTestbed implements Testbed {
     this.proxies.close();
     this.activity.close();
     this.clock.close();
+    this.sources.close();
   }
 
   private async openEndpoint(actor: string, codecs: ReadonlyMap<Store, () => Protocol>): Promise<Endpoint> {

@@ -78,9 +78,11 @@ export class Explorer {
     options: RunOptions & { readonly needsFresh: boolean },
   ): Promise<ExploredRun> {
     const { last } = this.deployment;
+    const isTraced = options.isConfirming === true;
+    this.testbed.traceSources(isTraced);
     const restartReason = last && !options.needsFresh ? await this.reset(last, housekeeping) : undefined;
     const isFresh = last === undefined || options.needsFresh || restartReason !== undefined;
-    if (last !== undefined && isFresh) this.deployment = await deploy(this.plan, this.testbed, this.options);
+    if (isFresh && (last !== undefined || isTraced)) this.deployment = await deploy(this.plan, this.testbed, this.options);
     const execution = new Execution(this.deployment, housekeeping, schedule, options);
     const run = await execution.run();
     this.deployment.last = { run, execution };

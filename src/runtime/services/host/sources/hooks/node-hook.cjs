@@ -1,0 +1,147 @@
+/**
+ * Loaded with --require. Logs the application's location of each call of a driver, in the format of source-tracer.ts.
+ * Stack traces end at thenables and at calls without `await`, so each promise remembers the location that led to it.
+ */
+'use strict';
+const { subscribe } = require('node:diagnostics_channel');
+const { openSync, writeSync } = require('node:fs');
+const { Agent } = require('node:http');
+const Module = require('node:module');
+const { fileURLToPath } = require('node:url');
+const { promiseHooks } = require('node:v8');
+
+const FRAMES_MAX = 30;
+const LIBRARIES = [
+  'pg|pg-pool|pg-promise|postgres|mysql2|ioredis|redis|@redis|standard-as-callback',
+  'typeorm|kysely|drizzle-orm|knex|tarn|objection|sequelize|retry-as-promised|@mikro-orm|@prisma|\\.prisma|slonik',
+  'undici|axios|follow-redirects|got|ky|node-fetch|superagent|agentkeepalive|stripe',
+  'tslib|lodash|bluebird|rxjs|@opentelemetry|@sentry|dd-trace',
+];
+const LIBRARY = new RegExp(`^node:|/node_modules/(?:${LIBRARIES.join('|')})/`);
+/** A pool runs a query that was logged when the application passed it in. */
+const POOL = /\/(?:pg-pool\/index|mysql2\/lib\/(?:base\/)?pool)\.js$/;
+
+/** The methods to wrap by file, and the function that describes a call. */
+const DRIVERS = [
+  [/\/(?:pg\/lib\/client|pg-pool\/index)\.js$/, ['query'], (query) => query.text ?? query],
+  [/\/mysql2\/lib\/(?:base\/)?(?:connection|pool)\.js$/, ['query', 'execute'], (query) => query.sql ?? query],
+  [/\/ioredis\/built\/(?:Redis|redis\/index)\.js$/, ['sendCommand'], (call) => isNew(call) && words([call.name, ...call.args])],
+  [/\/@redis\/client\/dist\/lib\/client\/commands-queue\.js$/, ['addCommand'], words],
+];
+
+const origins = new WeakMap();
+const seen = new WeakSet();
+let currentOrigin;
+let logFile;
+
+if (process.env.QUORATE_SOURCE_LOG && !process.versions.bun) install();
+
+function install() {
+  promiseHooks.createHook({
+    init: onPromise,
+    before: (promise) => {
+      currentOrigin = origins.get(promise);
+    },
+    after: () => {
+      currentOrigin = undefined;
+    },
+  });
+  const { load } = Module.prototype;
+  Module.prototype.load = function (file, ...rest) {
+    const result = load.call(this, file, ...rest);
+    const [, methods = [], describe] = DRIVERS.find(([pattern]) => pattern.test(file)) ?? [];
+    for (const name of methods)
+      observe((this.exports.default ?? this.exports).prototype, name, (_, first) => logCall(describe(first)));
+    return result;
+  };
+  observe(Agent.prototype, 'addRequest', (_, request) => logRequest(request));
+  subscribe('undici:request:create', ({ request }) => quietly(() => logRequest(request)));
+}
+
+function onPromise(promise) {
+  quietly(() => {
+    origins.set(promise, originOf(callSites()));
+    // postgres.js is an ES module, which cannot be wrapped as it loads, but its queries are promises.
+    const prototype = Object.getPrototypeOf(promise);
+    if (prototype.constructor.name === 'Query' && isNew(prototype))
+      observe(prototype, 'handle', (query) => isNew(query) && log(query.strings.join('?'), origins.get(query)));
+  });
+}
+
+function observe(prototype, name, onCall) {
+  if (!prototype || !Object.hasOwn(prototype, name)) return;
+  prototype[name] = new Proxy(prototype[name], {
+    apply: (method, self, args) => {
+      quietly(() => onCall(self, args[0]));
+      return Reflect.apply(method, self, args);
+    },
+  });
+}
+
+function logRequest({ method, path }) {
+  logCall(`${method} ${path.split('?')[0]}`);
+}
+
+function logCall(call) {
+  const sites = callSites();
+  if (call && !POOL.test(sites.find((site) => site.getFileName() !== __filename)?.getFileName())) log(call, originOf(sites));
+}
+
+function log(call, site) {
+  logFile ??= openSync(process.env.QUORATE_SOURCE_LOG, 'a');
+  writeSync(logFile, `${JSON.stringify({ call, ...(site && locate(site)) })}\n`);
+}
+
+function callSites() {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  try {
+    Error.prepareStackTrace = (_, sites) => sites;
+    Error.stackTraceLimit = FRAMES_MAX;
+    const holder = {};
+    Error.captureStackTrace(holder, callSites);
+    return holder.stack;
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace;
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
+function originOf(sites) {
+  for (const site of sites) {
+    if (site.isAsync()) return currentOrigin;
+    const file = site.getFileName();
+    if (file && file !== __filename && !LIBRARY.test(file)) return site;
+  }
+  return sites.length < FRAMES_MAX ? currentOrigin : undefined;
+}
+
+/** A loader that compiles in memory registers source maps (tsx), or formats stack traces itself (ts-node). */
+function locate(site) {
+  const name = site.getFileName();
+  const entry = Module.findSourceMap(name)?.findEntry(site.getLineNumber() - 1, site.getColumnNumber() - 1);
+  if (entry?.originalSource) return { file: toPath(entry.originalSource), line: entry.originalLine + 1 };
+  const formatted = Error.prepareStackTrace?.(new Error('location'), [site]);
+  const [, file, line] = /[( ]((?:file:)?\/.*):(\d+):\d+\)?$/.exec(formatted) ?? [];
+  if (file) return { file: toPath(file), line: Number(line) };
+  return /\.[cm]?tsx?$/.test(name) ? undefined : { file: toPath(name), line: site.getLineNumber() };
+}
+
+function toPath(name) {
+  return name.startsWith('file:') ? fileURLToPath(name) : name;
+}
+
+function words(command) {
+  return command.slice(0, 4).map((word) => String(word).slice(0, 300));
+}
+
+function isNew(object) {
+  return !seen.has(object) && Boolean(seen.add(object));
+}
+
+function quietly(trace) {
+  try {
+    trace();
+  } catch {
+    // An unknown version of a driver costs a location, and must not affect the application.
+  }
+}

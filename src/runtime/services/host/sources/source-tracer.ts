@@ -1,0 +1,86 @@
+/**
+ * Finds the application's file and line of each round trip. Hooks in Node.js and Python append a JSON line to their
+ * actor's log before a driver sends anything, so the traffic itself is unchanged.
+ */
+import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { isAbsolute, join, relative } from 'node:path';
+import * as z from 'zod';
+import { jsonOrText } from '../../../../kernel/json-or-text.ts';
+import type { RoundTrip } from '../../../../kernel/testbed.ts';
+import type { ProcessSpec } from '../../../processes/start-process.ts';
+import type { Launcher } from '../launcher.ts';
+import { HOOK_SOURCES } from './hook-sources.generated.ts';
+import { PendingCalls } from './pending-calls.ts';
+
+const ENTRY = z.object({
+  call: z.union([z.string(), z.array(z.string())]),
+  file: z.string().default(''),
+  line: z.number().default(0),
+});
+
+export class SourceTracer {
+  isOn = false;
+  private readonly launcher: Launcher;
+  private readonly logs = new Map<string, { readonly file: number; readonly calls: PendingCalls }>();
+  private readonly annotated = new WeakSet<RoundTrip>();
+  private folder: string | undefined;
+
+  constructor(launcher: Launcher) {
+    this.launcher = launcher;
+  }
+
+  /** Adds the hooks to a process that is about to start, and keeps the user's own options. */
+  instrument(actor: string, spec: ProcessSpec): ProcessSpec {
+    if (!this.isOn) return spec;
+    this.folder ??= this.writeHooks();
+    const path = join(this.folder, `sources-${this.launcher.spec.actors.indexOf(actor)}.log`);
+    if (!this.logs.has(actor)) this.logs.set(actor, { file: openSync(path, 'w+'), calls: new PendingCalls() });
+    const env = {
+      ...spec.env,
+      QUORATE_SOURCE_LOG: path,
+      NODE_OPTIONS: `--require ${JSON.stringify(join(this.folder, 'node-hook.cjs'))} ${spec.env.NODE_OPTIONS ?? ''}`,
+      PYTHONPATH: [this.folder, spec.env.PYTHONPATH].filter(Boolean).join(':'),
+    };
+    return { ...spec, env };
+  }
+
+  /** Sets `source` in place, because a round trip keeps its identity. The actors must be idle. */
+  annotate(trips: readonly RoundTrip[]): readonly RoundTrip[] {
+    for (const trip of trips) {
+      const log = this.logs.get(trip.actor);
+      if (log === undefined || this.annotated.has(trip)) continue;
+      this.annotated.add(trip);
+      // A read from a descriptor continues where the previous one ended.
+      for (const line of readFileSync(log.file, 'utf8').split('\n').filter(Boolean)) this.addCall(log.calls, line);
+      const source = log.calls.take(trip);
+      if (source !== undefined) Object.assign(trip, { source });
+    }
+    return trips;
+  }
+
+  /** Drops the calls of a killed actor. */
+  forget(actor: string): void {
+    const log = this.logs.get(actor);
+    if (log !== undefined) closeSync(log.file);
+    this.logs.delete(actor);
+  }
+
+  close(): void {
+    for (const actor of this.logs.keys()) this.forget(actor);
+  }
+
+  private writeHooks(): string {
+    const folder = this.launcher.host.folder('sources');
+    for (const [name, text] of Object.entries(HOOK_SOURCES)) writeFileSync(join(folder, name), text);
+    return folder;
+  }
+
+  private addCall(calls: PendingCalls, json: string): void {
+    const { data } = ENTRY.safeParse(jsonOrText(json));
+    if (data === undefined) return;
+    const { call, file, line } = data;
+    const local = relative(this.launcher.spec.directory, file);
+    const isKnown = isAbsolute(file) && existsSync(file);
+    calls.add(call, isKnown ? { file: local.startsWith('../') ? file : local, line } : undefined);
+  }
+}

@@ -1,0 +1,55 @@
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { openTestbed, outputOf, runToExit } from '../testdata/open-testbed.ts';
+import { PendingCalls } from './pending-calls.ts';
+
+const NODE_APP = `const pool = new (require('pg').Pool)(), redis = new (require('ioredis'))(process.env.REDIS_URL);
+(async () => {
+  await pool.query('select $1::int + 1', [3]);
+  await require('knex')(pool, 'select abs(4)');
+  await Promise.all([redis.set('key', 5),
+    fetch(process.env.API_URL + '/6?query')]);
+  require('http').get(process.env.API_URL + '/7', () => process.exit());
+})();`;
+/** Stands for a query builder, whose thenable hides the caller from stack traces. */
+const BUILDER = 'module.exports = (pool, sql) => ({ then: async (done) => { await 0; done(await pool.query(sql)); } });';
+const PYTHON_APP = `import asyncio, os, urllib.request
+async def main():
+    urllib.request.urlopen(os.environ['API_URL'] + '/3')
+    await asyncio.to_thread(urllib.request.urlopen, os.environ['API_URL'] + '/unknown')
+asyncio.run(main())`;
+
+test('round trips get their lines on request, and the user keeps NODE_OPTIONS and sitecustomize', async () => {
+  const files = {
+    'app.cjs': NODE_APP,
+    'app.py': PYTHON_APP,
+    'node_modules/knex/index.js': BUILDER,
+    'own/hook.cjs': "console.log('node')",
+    'own/sitecustomize.py': "print('python')",
+  };
+  const NODE_PATH = fileURLToPath(new URL('../../../../../node_modules', import.meta.url));
+  const env = { NODE_PATH, NODE_OPTIONS: '-r ./own/hook.cjs', PYTHONPATH: 'own' };
+  const testbed = await openTestbed(files, ['postgres', 'redis'], env);
+  const plain = await runToExit(testbed, 'node app.cjs && python3 app.py');
+  testbed.traceSources(true);
+  const traced = await runToExit(testbed, 'node app.cjs && python3 app.py');
+  expect(traced.map(({ source }) => source && `${source.file}:${source.line}`)).toEqual([
+    ...[3, 4, 5, 6, 7].map((line) => `app.cjs:${line}`),
+    'app.py:3',
+    undefined,
+  ]);
+  expect(plain.map(({ text, source }) => source ?? text)).toEqual(traced.map(({ text }) => text));
+  expect(outputOf(testbed)).toEqual(['node', 'python', 'node', 'python']);
+});
+
+test.each([
+  [['select a from t where b = %s', 'select a from t'], "select a from t where b = 'x'", 1],
+  [['select a from t for update', 'select a\n  from t;'], 'select a from t', 2],
+  [['delete from t where a = $1', 'delete from t where a = $1'], 'delete from t where a = $1 [1]', undefined],
+  [[['evalsha', 'digest', '1', 'key']], 'EVAL key', 1],
+])('of the calls %j, %s comes from line %s', (logged, text, line) => {
+  const calls = new PendingCalls();
+  for (const [index, call] of logged.entries()) calls.add(call, { file: 'app', line: index + 1 });
+  expect(calls.take({ text, template: text })?.line).toBe(line);
+  expect(calls.take({ text, template: text })).toBeUndefined();
+});
