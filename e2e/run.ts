@@ -31,6 +31,7 @@ import { retryTargetChecks } from './retry-targets.ts';
 import { runToSuccess } from './run-program.ts';
 import { serverChecks } from './server.ts';
 import { serviceOracleChecks } from './service-oracle.ts';
+import { serviceTimerChecks } from './service-timers.ts';
 import { shutdownChecks } from './shutdown.ts';
 import { storeChecks } from './stores.ts';
 import { sweepChecks } from './sweep.ts';
@@ -44,6 +45,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   stores: storeChecks,
   crash: crashChecks,
   'service-oracle': serviceOracleChecks,
+  'service-timers': serviceTimerChecks,
   outbox: outboxChecks,
   'two-phase-commit': twoPhaseCommitChecks,
   temporal: temporalChecks,
