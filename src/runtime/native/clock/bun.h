@@ -1,6 +1,7 @@
 /* Bun bypasses the C library for epoll_pwait2, and some versions do so for clock_gettime. */
 #include <linux/filter.h>
 #include <linux/seccomp.h>
+#include <stddef.h>
 #include <string.h>
 #include <sys/prctl.h>
 
@@ -15,28 +16,39 @@ static int is_bun(void) {
   return strcmp(program_invocation_short_name, "bun") == 0;
 }
 
-static int redirect_vdso(void) {
 #if defined(__x86_64__)
-  void *vdso = dlopen("linux-vdso.so.1", RTLD_LAZY | RTLD_NOLOAD), *entry = vdso ? dlsym(vdso, "__vdso_clock_gettime") : NULL;
-  /* movabs rax, target; jmp rax */
-  struct __attribute__((packed)) { uint16_t load; void *target; uint16_t jump; } code = {0xb848, clock_gettime, 0xe0ff};
-  int memory = open("/proc/self/mem", O_RDWR);
-  int is_written = entry && pwrite(memory, &code, sizeof code, (off_t)entry) == sizeof code;
-  close(memory);
-  return is_written;
-#else
-  return 0;
-#endif
+#define LOAD(offset) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offset)
+#define IF_EQUAL(value, skip, skip_otherwise) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, skip, skip_otherwise)
+#define RETURN(action) BPF_STMT(BPF_RET | BPF_K, action)
+
+static void emulate_clock_gettime(int number, siginfo_t *info, void *context) {
+  (void)number, (void)info;
+  greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
+  registers[REG_RAX] = clock_gettime(registers[REG_RDI], (struct timespec *)registers[REG_RSI]);
 }
 
-/* Bun falls back to the C library's epoll_pwait on a kernel without epoll_pwait2. Returns whether both changes succeeded. */
+/*
+ * Without epoll_pwait2, Bun falls back to the C library. Children inherit the filter, so it traps only Bun's two
+ * clocks, and only in the first 4 GB, where no library is loaded. Returns whether it succeeded.
+ */
 static int adapt_bun(void) {
   struct sock_filter filter[] = {
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0),
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, EPOLL_PWAIT2, 0, 1),
-    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
-    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+    LOAD(offsetof(struct seccomp_data, nr)),
+    IF_EQUAL(EPOLL_PWAIT2, 0, 1),
+    RETURN(SECCOMP_RET_ERRNO | ENOSYS),
+    IF_EQUAL(SYS_clock_gettime, 0, 6),
+    LOAD(offsetof(struct seccomp_data, instruction_pointer) + 4),
+    IF_EQUAL(0, 0, 4),
+    LOAD(offsetof(struct seccomp_data, args)),
+    IF_EQUAL(CLOCK_MONOTONIC_RAW, 1, 0),
+    IF_EQUAL(CLOCK_MONOTONIC_COARSE, 0, 1),
+    RETURN(SECCOMP_RET_TRAP),
+    RETURN(SECCOMP_RET_ALLOW),
   };
+  sigaction(SIGSYS, &(struct sigaction){.sa_sigaction = emulate_clock_gettime, .sa_flags = SA_SIGINFO}, NULL);
   prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  return redirect_vdso() && !prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){sizeof filter / sizeof *filter, filter});
+  return !prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){sizeof filter / sizeof *filter, filter});
 }
+#else
+static int adapt_bun(void) { return 0; }
+#endif

@@ -12,7 +12,8 @@ const NODE_APP = `const pool = new (require('pg').Pool)(), redis = new (require(
   require('http').get(process.env.API_URL + '/7', () => process.exit());
 })();`;
 /** Stands for a query builder, whose thenable hides the caller from stack traces. */
-const BUILDER = 'module.exports = (pool, sql) => ({ then: async (done) => { await 0; done(await pool.query(sql)); } });';
+const BUILDER =
+  'module.exports = (pool, sql) => ({ then: async (done) => { await 0; done(await pool.query(sql)); } });';
 const PYTHON_APP = `import asyncio, os, urllib.request
 async def main():
     urllib.request.urlopen(os.environ['API_URL'] + '/3')

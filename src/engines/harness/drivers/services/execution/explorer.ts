@@ -82,7 +82,8 @@ export class Explorer {
     this.testbed.traceSources(isTraced);
     const restartReason = last && !options.needsFresh ? await this.reset(last, housekeeping) : undefined;
     const isFresh = last === undefined || options.needsFresh || restartReason !== undefined;
-    if (isFresh && (last !== undefined || isTraced)) this.deployment = await deploy(this.plan, this.testbed, this.options);
+    if (isFresh && (last !== undefined || isTraced))
+      this.deployment = await deploy(this.plan, this.testbed, this.options);
     const execution = new Execution(this.deployment, housekeeping, schedule, options);
     const run = await execution.run();
     this.deployment.last = { run, execution };

@@ -3,7 +3,6 @@
  * Stack traces end at thenables and at calls without `await`, so each promise remembers the location that led to it.
  */
 'use strict';
-const { subscribe } = require('node:diagnostics_channel');
 const { openSync, writeSync } = require('node:fs');
 const { Agent } = require('node:http');
 const Module = require('node:module');
@@ -55,7 +54,9 @@ function install() {
     return result;
   };
   observe(Agent.prototype, 'addRequest', (_, request) => logRequest(request));
-  subscribe('undici:request:create', ({ request }) => quietly(() => logRequest(request)));
+  observe(globalThis, 'fetch', (_, input, options) =>
+    logRequest({ method: options?.method ?? input.method ?? 'GET', path: new URL(input.url ?? input).pathname }),
+  );
 }
 
 function onPromise(promise) {
@@ -72,7 +73,7 @@ function observe(prototype, name, onCall) {
   if (!prototype || !Object.hasOwn(prototype, name)) return;
   prototype[name] = new Proxy(prototype[name], {
     apply: (method, self, args) => {
-      quietly(() => onCall(self, args[0]));
+      quietly(() => onCall(self, ...args));
       return Reflect.apply(method, self, args);
     },
   });
