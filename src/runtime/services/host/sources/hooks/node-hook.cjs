@@ -24,7 +24,11 @@ const POOL = /\/(?:pg-pool\/index|mysql2\/lib\/(?:base\/)?pool)\.js$/;
 const DRIVERS = [
   [/\/(?:pg\/lib\/client|pg-pool\/index)\.js$/, ['query'], (query) => query.text ?? query],
   [/\/mysql2\/lib\/(?:base\/)?(?:connection|pool)\.js$/, ['query', 'execute'], (query) => query.sql ?? query],
-  [/\/ioredis\/built\/(?:Redis|redis\/index)\.js$/, ['sendCommand'], (call) => isNew(call) && words([call.name, ...call.args])],
+  [
+    /\/ioredis\/built\/(?:Redis|redis\/index)\.js$/,
+    ['sendCommand'],
+    (call) => isNew(call) && words([call.name, ...call.args]),
+  ],
   [/\/@redis\/client\/dist\/lib\/client\/commands-queue\.js$/, ['addCommand'], words],
 ];
 
@@ -85,7 +89,8 @@ function logRequest({ method, path }) {
 
 function logCall(call) {
   const sites = callSites();
-  if (call && !POOL.test(sites.find((site) => site.getFileName() !== __filename)?.getFileName())) log(call, originOf(sites));
+  if (call && !POOL.test(sites.find((site) => site.getFileName() !== __filename)?.getFileName()))
+    log(call, originOf(sites));
 }
 
 function log(call, site) {
