@@ -465,7 +465,7 @@ export const testResultSchema = z.object({
     })
     .optional()
     .describe("The conflict that best explains a service's violation."),
-  exception: z.string().optional().describe('The last exception that the service logged.'),
+  exception: z.string().optional().describe('An exception that the service logged.'),
   rows: z.array(z.string()).optional().describe('The offending rows of the check that a service violated.'),
   sequence_diagram: z.string().optional().describe("A service's steps as a Mermaid sequence diagram."),
   scenario: scenarioSchema

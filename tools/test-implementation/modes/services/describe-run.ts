@@ -30,11 +30,11 @@ export const LENGTHS = {
   page: { statement: 600, reply: 200 },
 };
 const SQL = /^(?:select|insert|update|delete|with)\b/i;
-/** ORMs quote, qualify and list every column. These apply in order, until a statement is short enough. */
+/** ORMs quote, qualify and list every column. Each rule applies to a statement above its share of the length limit. */
 const ABBREVIATIONS = [
-  [/(?:["`]\w+["`]\.)?["`](\w+)["`](?![:\]}])/g, '$1'],
-  [/^(select) (?!(?:count|sum|max|min|exists)\b).*? (from) /i, '$1 … $2 '],
-  [/^(insert into [^\s(]+) ?\([^)]*\)/i, '$1'],
+  [/(?:["`]\w+["`]\.)?["`](\w+)["`](?![:\]}])/g, '$1', 0.5],
+  [/^(select) (?!(?:count|sum|max|min|exists)\b).*? (from) /i, '$1 … $2 ', 1],
+  [/^(insert into [^\s(]+) ?\([^)]*\)/i, '$1', 1],
 ] as const;
 const UNITS = [
   ['h', 3_600_000],
@@ -141,7 +141,7 @@ export function sequenceOf(shown: readonly Step[], marked: readonly number[]): S
 }
 
 /** Omits idle polling and the deviations that their exchange shows, and merges consecutive jumps of the clock. */
-function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
+function shownEvents({ events, violation, unanswered }: ServiceRun): ServiceEvent[] {
   const shown: ServiceEvent[] = [];
   for (const event of events) {
     const last = shown.at(-1);
@@ -155,6 +155,8 @@ function shownEvents({ events, violation }: ServiceRun): ServiceEvent[] {
     )
       shown.push(event);
   }
+  // The final wait matters only as the time that the actors had for a repair.
+  if (violation?.when === 'serial' && unanswered === undefined && shown.at(-1)?.kind === 'clock') shown.pop();
   return shown.filter((event) => event.kind !== 'clock' || event.ms >= 1_000);
 }
 
@@ -201,8 +203,8 @@ function nameOf({ template, role }: Message): string {
 function shorten(text: string, lengthMax: number): string {
   const line = oneLine(text, Infinity);
   const short = ABBREVIATIONS.reduce(
-    (each, [pattern, replacement]) =>
-      each.length <= lengthMax || !SQL.test(each) ? each : each.replace(pattern, replacement),
+    (each, [pattern, replacement, share]) =>
+      each.length <= share * lengthMax || !SQL.test(each) ? each : each.replace(pattern, replacement),
     line,
   );
   const tail = Math.floor(lengthMax / 3);

@@ -32,6 +32,7 @@ export function explainRun(run: ServiceRun, checks: readonly Check[]): Explanati
   const conflict = run.violation && findConflict(run, checked);
   const needsAllActors =
     check !== undefined && (!('sql' in check) || readsView(check, 'responses') || readsView(check, 'attempts'));
+  if (conflict?.staleRead) checked.add(conflict.staleRead.resource);
   const key = keySteps(all, { conflict, checked, needsAllActors });
   return { all, key, check, conflict: conflict && describeConflict(conflict, all) };
 }
@@ -60,8 +61,9 @@ function describeConflict(
     text = `${first.actor} and ${second.actor} waited for locks, and ${second.target} aborted ${second.actor}`;
   if (staleRead !== undefined) {
     const { resource, next } = staleRead;
+    const verb = next.isStubCall ? `called ${next.target}` : 'wrote';
     const result = next === first ? 'in the same statement' : `at step ${numberOf(next)}`;
-    text = `${first.actor} read ${resource} without seeing ${second.actor}'s write, and ${next.isError ? 'failed' : 'wrote'} ${result}`;
+    text = `${first.actor} read ${resource} without seeing ${second.actor}'s write, and ${next.isError ? 'failed' : verb} ${result}`;
   }
   return {
     ...(anomaly && { anomaly }),

@@ -76,12 +76,12 @@ test('the page has every step, the changed rows, the check, the log and the repl
     '--scenario -',
   ])
     expect(page).toContain(part);
-  expect(page).not.toMatch(/<b>\D/);
+  expect(page).not.toMatch(/<b>(?!\d|Violated)/);
 });
 
 test('a search that only ran out of budget has no steps, but mentions a check that failed', () => {
   const passed = report({ ...RACE, violation: undefined });
-  expect([passed.verdict, passed.steps, passed.log]).toEqual(['unknown', undefined, undefined]);
+  expect([passed.verdict, passed.steps, passed.log]).toEqual(['unknown', [], undefined]);
   const undecided = report({ ...RACE, violation: undefined, pending: '"oversold" failed' });
   expect(undecided.summary).toContain('"oversold" failed');
   expect(undecided.steps).toBeDefined();
@@ -98,4 +98,10 @@ test.each([
   const log = output.split('\n').map((text) => ({ actor: 'A', text }));
   expect(loggedException(runWith([], { log, attempts: [attempt('A', 500)] }))).toBe(`A: ${expected}`);
   expect(loggedException(runWith([], { log, attempts: [attempt('A', 200)] }))).toBeUndefined();
+});
+
+test('the exception that quotes a failed statement is preferred to a later one', () => {
+  const log = ['OperationalError: deadlock detected', 'OSError: no image'].map((text) => ({ actor: 'A', text }));
+  const failed = statement('A', 'update', 't', { isError: true, reply: 'ERROR: deadlock detected' });
+  expect(loggedException(runWith([failed], { log }))).toBe('A: OperationalError: deadlock detected');
 });

@@ -18,6 +18,7 @@ import { describeViolation, type ServiceResult, serviceVerdict } from './verdict
 
 const ROW_LENGTH_MAX = 300;
 const LOG_LINES_MAX = 8;
+const NO_STEPS = { steps: [], sequence_diagram: 'sequenceDiagram' };
 const NO_EXPLANATION = { all: [], key: [], conflict: undefined, check: undefined };
 
 export function reportService(result: ServiceResult, request: TestRequest): TestReport {
@@ -59,6 +60,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
     ...(exception && { exception }),
     // Callers may rely on these fields in every result that is not `holds`.
     ...(verdict.verdict !== 'holds' && { steps: [], sequence_diagram: '' }),
+    ...(verdict.verdict === 'unknown' && NO_STEPS),
     ...(isShown && { steps, sequence_diagram: renderSequenceDiagram(diagram) }),
     ...(rows.length > 0 && { rows }),
     ...(isSearch && scenario && { scenario }),
