@@ -143,8 +143,9 @@ async function saveViolation(
 }
 
 /** The steps already describe the scenario in words, and the summary counts the covered schedules. */
-function withoutScenario({ covered: _, ...report }: SweepReport): ToolResult {
-  return { ...report, ...(report.violation && { violation: defined({ ...report.violation, scenario: undefined }) }) };
+function withoutScenario(report: SweepReport): ToolResult {
+  const violation = report.violation && defined({ ...report.violation, scenario: undefined });
+  return defined({ ...report, violation, covered: undefined });
 }
 
 function threadsOf(threads: string | undefined): number {
