@@ -16,7 +16,6 @@ import type { ServerServices } from '../../kernel/server-services.ts';
 import type { SimulatorPool } from '../../kernel/simulator-pool.ts';
 import type { TestbedServices } from '../../kernel/testbed.ts';
 import { findModule, findProgram, type ProgramScope } from '../files/find-program.ts';
-import { projectState } from '../files/project-state.ts';
 import { createConnectionOwners } from '../processes/connection-owners.ts';
 import { createDisks } from '../processes/disks/disks.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
@@ -29,6 +28,7 @@ import { isStoreClient, startStoreClient } from '../processes/store-clients.ts';
 import type { BuiltinGuard } from '../sandboxes/javascript/user-module.ts';
 import { guardCheckBuiltin } from '../services/host/isolation/module-guard.ts';
 import type { Host } from '../services/host/launcher.ts';
+import { projectState } from './project-state.ts';
 
 /**
  * The watchdog script. It is notified when a group starts or ends, and finally kills the remaining groups one by one,

@@ -8,7 +8,7 @@ import { fail } from '../../../kernel/failure.ts';
 import { type IgnoredArgument, unusedArguments } from '../../../kernel/ignored-arguments.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import { splitAtCommas } from '../../../kernel/split-at-commas.ts';
-import { projectState } from '../../../runtime/files/project-state.ts';
+import { projectState } from '../../../runtime/programs/project-state.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import type { ListedTool } from '../../../runtime/registry/tool-registry.ts';
 import {

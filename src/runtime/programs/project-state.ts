@@ -4,11 +4,11 @@ import { basename, dirname, join, resolve } from 'node:path';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { fingerprint } from '../../kernel/canonical-json.ts';
 import type { ProjectState } from '../../kernel/testbed.ts';
+import { codeFingerprint } from '../files/code-fingerprint.ts';
+import { isDirectory, isFile } from '../files/find-program.ts';
+import { findProjectRoot } from '../files/source-tree.ts';
 import { programEnvironment } from '../processes/program-environment.ts';
 import { stateDirectory } from '../store/state-directory.ts';
-import { codeFingerprint } from './code-fingerprint.ts';
-import { isDirectory, isFile } from './find-program.ts';
-import { findProjectRoot } from './source-tree.ts';
 
 /** These differ between two terminals of one user. */
 const SESSION_VARIABLE =
