@@ -3,12 +3,12 @@ const { createServer } = require('node:http');
 const { setTimeout: sleep } = require('node:timers/promises');
 const Redis = require('ioredis');
 
-const report = (error) => console.error(error.message);
+const report = (error) => process.stderr.write(`${error.message}\n`);
 const redis = new Redis(process.env.REDIS_URL, { maxRetriesPerRequest: null }).on('error', report);
 const finish = () => redis.smove('pending', 'done', 'job');
 
 function serve(enqueue) {
-  createServer(async (_, response) => {
+  const respond = async (response) => {
     try {
       await redis.sadd('pending', 'job');
       await enqueue?.();
@@ -16,7 +16,8 @@ function serve(enqueue) {
       response.statusCode = 503;
     }
     response.end();
-  }).listen(process.env.PORT, '127.0.0.1');
+  };
+  createServer((_, response) => void respond(response)).listen(process.env.PORT, '127.0.0.1');
 }
 
 /** The job takes longer than its lease. */

@@ -22,9 +22,9 @@ export async function openTestbed(
   const spec = { directory, actors: ['A', 'B'], commands: [], env, stores, stubs: { api: {} }, timeoutMs: 500_000 };
   assert(programs.testbeds);
   const testbeds = await programs.testbeds.openTestbeds(spec);
-  onTestFinished(async () => {
+  onTestFinished(() => {
     testbeds.close();
-    await programs.close();
+    programs.close();
     rmSync(directory, { recursive: true });
   });
   const testbed = await testbeds.open();

@@ -99,7 +99,8 @@ function log(call, site) {
 }
 
 function callSites() {
-  const { prepareStackTrace, stackTraceLimit } = Error;
+  const { stackTraceLimit } = Error;
+  const prepareStackTrace = Reflect.get(Error, 'prepareStackTrace');
   try {
     Error.prepareStackTrace = (_, sites) => sites;
     Error.stackTraceLimit = FRAMES_MAX;
