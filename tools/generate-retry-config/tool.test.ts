@@ -346,6 +346,12 @@ test.each([
   [{ dedup_window_seconds: 600 }, 'may be too short'],
   [{ dedup_window_seconds: 1, max_attempts: 1 }, 'had no effect'],
 ])('the deduplication window is compared with the longest retry: %j', (input, text) => {
-  const policy = { idempotent: true, max_attempts: 3, initial_delay_ms: 10_000, max_delay_ms: 60_000, jitter_mode: 'none' };
+  const policy = {
+    idempotent: true,
+    max_attempts: 3,
+    initial_delay_ms: 10_000,
+    max_delay_ms: 60_000,
+    jitter_mode: 'none',
+  };
   expect(generate({ ...policy, ...input }).summary).toContain(text);
 });
