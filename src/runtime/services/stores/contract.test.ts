@@ -45,6 +45,7 @@ describe.each(STORE_NAMES)('%s', (name) => {
   test.each(writes.flatMap((write) => FATES.map((fate) => [write, ...fate] as const)))(
     '%s with the fate %s',
     async (write, fate, hasEffect, isAcknowledged) => {
+      onTestFinished(expectRestore);
       const { outcome } = await hold(write);
       expect(await observe()).toBe(initial);
       const reply = await release(fate);
@@ -52,7 +53,6 @@ describe.each(STORE_NAMES)('%s', (name) => {
       expect((await observe()) !== initial).toBe(hasEffect);
       if (hasEffect) expect(reply).toMatchObject({ hasEffect: true, isTransient: false, isError: false });
       if (fate === 'error') expect(reply).toMatchObject({ hasEffect: false, isError: true });
-      await expectRestore();
     },
   );
 
