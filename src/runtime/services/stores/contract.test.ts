@@ -75,13 +75,14 @@ describe.each(STORE_NAMES)('%s', (name) => {
   });
 
   test.each(unrestorable)('only recreate undoes %s', async (change) => {
+    // Only the comparison after the first reset finds a write that bypasses the log.
+    const isLogged = !change.includes('sql_log_bin');
+    if (!isLogged) await redeploy();
     await apply(change);
-    if (!change.includes('sql_log_bin')) await expectChangesToMatchTables();
+    if (isLogged) await expectChangesToMatchTables();
     expect(await testbed.restore()).toBe(false);
     expect(testbed.restoreObstacle()).not.toMatch(/^a reset failed/);
-    client.close();
-    await testbed.recreate();
-    await deploy();
+    await redeploy();
     expect(await observe()).toBe(initial);
   });
 });
@@ -90,6 +91,12 @@ async function deploy(): Promise<void> {
   client = await CLIENTS[store](urls.direct);
   await run(CONTRACTS[store].setup);
   await testbed.snapshot();
+}
+
+async function redeploy(): Promise<void> {
+  client.close();
+  await testbed.recreate();
+  await deploy();
 }
 
 function run(command: string): Promise<unknown> {

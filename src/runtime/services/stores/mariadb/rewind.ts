@@ -12,6 +12,8 @@ import { ChangeSet, type Copies } from './changes.ts';
 import { describeSchema, isApplication, quote, type Run, type Schema, type TableDescription } from './schema.ts';
 
 const MIGRATED_DATABASE = 'quorate_migrated';
+/** The checksum of a large table can cost as much as a hundred resets. */
+const LARGE_CHECKSUM_RESTORES_MIN = 256;
 const COUNTERS = `select concat(table_schema, '.', table_name) as id, concat(auto_increment) as next
   from information_schema.tables where ${isApplication('table_schema')} and auto_increment > 0`;
 const SMALL_TABLES = `select concat(table_schema, '.', table_name) as id
@@ -120,9 +122,8 @@ export class Rewinder {
         statements.push(`alter table ${saved.schema.get(id)?.quoted} auto_increment = ${saved.counters.get(id)}`);
     await run(statements.join(';'));
     this.events.length = saved.events;
-    const verified = isVerificationDue(++this.restores)
-      ? [...saved.schema.keys()]
-      : saved.small.filter((id) => changed.has(id));
+    const due = ++this.restores < LARGE_CHECKSUM_RESTORES_MIN ? saved.small : [...saved.schema.keys()];
+    const verified = isVerificationDue(this.restores) ? due : saved.small.filter((id) => changed.has(id));
     return (await this.matches(saved, verified)) ? undefined : OBSTACLES.mismatch;
   }
 

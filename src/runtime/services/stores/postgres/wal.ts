@@ -10,7 +10,7 @@ const FLAGS = { fork: 0x0f, hasImage: 0x10, isSameRelation: 0x80 };
 const HEAP = { manager: 10, lock: 0x60 };
 const HEAP2 = { manager: 9, multiInsert: 0x50 };
 
-export interface PageChange {
+interface PageChange {
   /** The relation's file, relative to the data folder. */
   readonly file: string;
   /** Undefined for the free space map and the visibility map. */
