@@ -58,10 +58,12 @@ function* idle({ cluster }: World, ms: number, eventsMax: number): Steps {
 
 function* burst({ world, dice, requests }: Tools): Steps {
   const { operations } = world.clients.log;
-  const count = dice.between(4, dice.chance(0.1) ? 150 : 16);
+  const { isRegister } = world.plan.workload;
+  // A long run reaches the size thresholds of a register, and shrinks to fewer steps.
+  const count = dice.between(4, dice.chance(0.1) && !isRegister ? 150 : 16);
   // Many indeterminate writes would make the history too hard to check.
   const until = (): boolean => operations.at(-1)?.outcome === 'open';
-  const ms = world.plan.workload.isRegister && Math.ceil(world.timing.responseUs / 1_000);
+  const ms = isRegister && Math.ceil(world.timing.responseUs / 1_000);
   for (const step of requests.write(requests.target(), { count, ms }))
     yield step.do === 'write' ? { ...step, until } : step;
 }
