@@ -36,12 +36,13 @@ export async function poll(work) {
 }
 
 export function serve(routes) {
-  createServer(async ({ url }, response) => {
+  const handle = async ({ url }, response) => {
     const [, route, ...parameters] = url.split('/');
     try {
       response.end(JSON.stringify({ result: await routes[route](...parameters) }));
     } catch (error) {
       response.writeHead(500).end(JSON.stringify({ error: error.message }));
     }
-  }).listen(process.env.PORT, '127.0.0.1');
+  };
+  createServer((request, response) => void handle(request, response)).listen(process.env.PORT, '127.0.0.1');
 }

@@ -174,7 +174,9 @@ async function runJobs(query, lock) {
 
 const workers = {
   subscriber: () =>
-    redis.on('message', (_, name) => sql("update jobs set state = 'done' where name = $1", name)).subscribe('jobs'),
+    redis
+      .on('message', (_, name) => void sql("update jobs set state = 'done' where name = $1", name))
+      .subscribe('jobs'),
   // Outside a transaction, the row lock ends with the SELECT.
   autocommitPoller: () => poll(() => runJobs(sql, 'for update skip locked')),
   lockingPoller: () => poll(() => transaction((tx) => runJobs(tx, 'for update skip locked'))),
