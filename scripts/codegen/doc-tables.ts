@@ -5,7 +5,7 @@ import { productsWith, releaseOf, settingsOf } from '../../src/catalog/products/
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { NODE_FAULTS } from '../../src/engines/harness/drivers/nodes/fault-actions.ts';
 import { SERVER_FAULTS } from '../../src/engines/harness/drivers/servers/fault-actions.ts';
-import { SERVICE_FAULTS } from '../../src/engines/harness/drivers/services/search/deviations.ts';
+import { SERVICE_FAULTS } from '../../src/engines/harness/drivers/services/deviations.ts';
 import { SIMULATED_FAULTS } from '../../src/engines/harness/drivers/simulated/fault-kinds.ts';
 import { type FaultTable, whyUnsupported } from '../../src/engines/harness/faults/fault-table.ts';
 import { chooseTarget, describeFault, FAULT_KINDS, FAULTS } from '../../src/engines/harness/faults/kinds.ts';

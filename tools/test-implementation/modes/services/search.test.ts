@@ -19,7 +19,13 @@ describe.each(['postgres', 'mysql'])('%s', (kind) => {
 
   test('row locks, deadlocks and injected errors lose no update', async () => {
     const result = await run(
-      { ...database, actions: [{ post: '/both/1/2' }, { post: '/both/2/1' }], finally: SUM, allow_errors: ['deadlock', 500] }, { faults: ['error'], schedules: 26 },
+      {
+        ...database,
+        actions: [{ post: '/both/1/2' }, { post: '/both/2/1' }],
+        finally: SUM,
+        allow_errors: ['deadlock', 500],
+      },
+      { faults: ['error'], schedules: 26 },
     );
     expect(result.summary).toMatch(
       /^No check failed in all \d+ schedules of 2 actions with at most one preemption or error/,
@@ -37,7 +43,13 @@ describe.each(['postgres', 'mysql'])('%s', (kind) => {
 test('the statement that closes a lock cycle is the victim', async () => {
   const steps = ['A', 'B'].map((node) => ({ do: 'hold', node, at: 'update', count: 2 }));
   const result = await run(
-    { postgres: 'schema.sql', actions: [{ post: '/both/1/2' }, { post: '/both/2/1' }], finally: SUM, allow_errors: ['deadlock', 500] }, { scenario: { steps } },
+    {
+      postgres: 'schema.sql',
+      actions: [{ post: '/both/1/2' }, { post: '/both/2/1' }],
+      finally: SUM,
+      allow_errors: ['deadlock', 500],
+    },
+    { scenario: { steps } },
   );
   expect(result.verdict).toBe('holds');
   expect(result.steps?.filter((step) => step.includes('⇒ ERROR: deadlock'))).toEqual([

@@ -20,7 +20,8 @@ const WORKER_STARTUP_MS = { lazy: 60, quiet: 2_000, max: 30_000 };
 const REAL_WAIT = { afterMs: 1_000, ms: 50 };
 const LOG_LENGTH_MAX = 1_500;
 
-export const TLS_REMEDY = 'turn TLS off for this test, for example with sslmode=disable and the schemes redis and http';
+export const TLS_REMEDY =
+  'turn TLS off for this test, for example with sslmode=disable, or a URL scheme without the final s';
 
 export interface BootOptions {
   /** Stops as soon as the replicas listen, so that all background work belongs to the schedules. */

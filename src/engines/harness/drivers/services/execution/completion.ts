@@ -46,10 +46,10 @@ export class Completion {
   }
 
   get failingCheck(): string | undefined {
-return this.final?.violation?.check;
-}
+    return this.final?.violation?.check;
+  }
 
-get isPassing(): boolean {
+  get isPassing(): boolean {
     return this.final !== undefined && this.final.violation === undefined;
   }
 

@@ -31,6 +31,8 @@ export interface RunOptions {
   readonly isConfirming?: boolean;
   /** Until this time, the exact clock follows all timers even while the checks pass. */
   readonly suspectUntilMs?: number;
+  /** The run only looks for jobs that jumps skip, so the exact clock follows few periods while the checks pass. */
+  readonly isProbe?: boolean;
 }
 
 export class Execution {
@@ -220,10 +222,12 @@ export class Execution {
     const suspended = [...injector.paused, ...held];
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return scheduler.advance(ms, suspended);
-    if (this.pacing.version !== progress.workVersion) this.pacing = { version: progress.workVersion, clock: new Pacing() };
+    if (this.pacing.version !== progress.workVersion)
+      this.pacing = { version: progress.workVersion, clock: new Pacing() };
     const { clock } = this.pacing;
     // A long job makes no progress, but renews its lease.
-    const isAtRest = Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
+    const isAtRest =
+      options.isProbe || Math.min(progress.quietMs, scheduler.nowMs - scheduler.lastEffectMs) >= MINUTE_MS;
     const isBrief = isAtRest && this.completion.isPassing && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };

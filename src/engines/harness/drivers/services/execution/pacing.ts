@@ -43,7 +43,7 @@ export class Pacing {
   ): number {
     const passed = deadlines.filter(({ remainingMs }) => remainingMs < ms);
     this.skipped.clear();
-const followed = passed.filter((deadline) => this.isFollowed(deadline, patience));
+    const followed = passed.filter((deadline) => this.isFollowed(deadline, patience));
     const stops = followed.map(({ remainingMs }) => Math.max(1, Math.ceil(remainingMs)));
     if (followed.length < passed.length) {
       for (const { owner } of passed) if (this.polls.of(owner) >= patience.periods) this.skipped.add(owner);
@@ -78,6 +78,6 @@ const followed = passed.filter((deadline) => this.isFollowed(deadline, patience)
   private gridMs(quietMs: number, patience: Patience): number {
     if (patience === PATIENCE.brief) return quietMs < 60 * MINUTE_MS ? 5 * MINUTE_MS : 60 * MINUTE_MS;
     if (this.skipped.size > 0) return 15 * MINUTE_MS;
-return quietMs < 2 * MINUTE_MS ? 1_000 : MINUTE_MS;
+    return quietMs < 2 * MINUTE_MS ? 1_000 : MINUTE_MS;
   }
 }

@@ -32,8 +32,8 @@ export class Progress {
   quietMs = 0;
   /** Grows with every step that is progress. */
   version = 0;
-/** The same without periodic statements, whose replies may change with the date. */
-workVersion = 0;
+  /** The same without periodic statements, whose replies may change with the date. */
+  workVersion = 0;
   /** The longest quiet period after which an actor changed data. */
   longestDelayMs = 0;
   private readonly housekeeping: Housekeeping;
@@ -121,7 +121,7 @@ workVersion = 0;
   private onProgress(exchange: Exchange): void {
     const { task, isPoll, position } = exchange;
     this.version += 1;
-if (!this.housekeeping.isPeriodic(exchange)) this.workVersion += 1;
+    if (!this.housekeeping.isPeriodic(exchange)) this.workVersion += 1;
     this.quietMs = 0;
     this.repeats.clear();
     // Only a change can give a poll something new to find, and a process with a cold cache makes more reads.

@@ -45,7 +45,7 @@ export class Scheduler implements ClientContext {
   /** The number of replies that may have changed data, without housekeeping. */
   effects = 0;
   /** The time of the last change by a statement that is not periodic. */
-lastEffectMs = 0;
+  lastEffectMs = 0;
   /** The actors by priority. The one that ran last is first. */
   order: readonly string[];
   private readonly supervisor: Supervisor;
@@ -123,7 +123,7 @@ lastEffectMs = 0;
       progress.onReply(exchange, reply);
       attribution.onDelivery(exchange);
       if (flags.hasEffect && (exchange.isSignificant || !exchange.isRoutine)) this.effects += 1;
-if (flags.hasEffect && !exchange.isPoll) this.lastEffectMs = this.nowMs;
+      if (flags.hasEffect && !exchange.isPoll) this.lastEffectMs = this.nowMs;
       onDone?.(exchange);
     });
     const awaitsReply = point.role === 'round-trip' && fate !== 'lose-request';

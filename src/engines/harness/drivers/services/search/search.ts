@@ -137,8 +137,8 @@ class Search {
     if (isPassed(cold))
       this.others = Array.from({ length: options.threads - 1 }, () => this.openAdditional(cold.schedule));
     const warm = isPassed(cold) ? await this.warmUp(explorer, cold) : cold;
-    const resolve = async (schedule: ServiceSchedule): Promise<ServiceRun> =>
-      (await runner.resolve(explorer, await runner.attempt(explorer, schedule))).run;
+    const resolve = async (schedule: ServiceSchedule, isProbe = false): Promise<ServiceRun> =>
+      (await runner.resolve(explorer, await runner.attempt(explorer, schedule, { isProbe }))).run;
     const runs: ServiceRun[] = [];
     for (const [index, order] of this.orders.entries()) {
       if (index > 0 && !options.hasBudget(0, this.started)) return undefined;
@@ -149,7 +149,7 @@ class Search {
       if (isPassed(run)) runs.push(run);
     }
     // A scheduler may skip a job that is late, and that job may be the one with the bug.
-    const exact = clock ? warm : await resolve({ ...warm.schedule, isExact: true });
+    const exact = clock ? warm : await resolve({ ...warm.schedule, isExact: true }, true);
     if (!isPassed(exact) && exact !== warm) record.add(exact, 0, this.started++);
     if (record.failure !== undefined) return undefined;
     record.horizonMs = Math.max(exact.longestDelayMs, ...runs.map(({ longestDelayMs }) => longestDelayMs));
