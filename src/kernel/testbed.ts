@@ -116,8 +116,11 @@ export interface RoundTrip extends Statement {
   readonly target: string;
   /** Identifies the connection within the testbed. */
   readonly connection: number;
-  /** `onReply` is called before the actor can see the end of the reply, or the loss of its connection. */
-  release(fate: Fate, onReply: OnReply): void;
+  /**
+   * `onReply` is called before the actor can see the end of the reply, or the loss of its connection. `caller` is the
+   * actor that a stub records, because several actions may share the sender's process.
+   */
+  release(fate: Fate, onReply: OnReply, caller?: string): void;
 }
 
 /** The end of a timed wait in an actor, or a timeout of a store. */

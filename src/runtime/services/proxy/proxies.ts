@@ -59,7 +59,7 @@ export class Proxies {
       activity: this.activity,
       held: this.stubCalls,
       connectionOf: (socket) => this.connectionOf(socket),
-      answer: (request) => this.stubLog.answer(stub, spec, actor, request),
+      answer: (request, caller) => this.stubLog.answer(stub, spec, caller, request),
     });
     server.on('connection', (socket) =>
       this.activity.watch(socket, actor).once('data', (bytes: Buffer) => {

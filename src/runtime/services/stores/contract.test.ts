@@ -74,6 +74,13 @@ describe.each(STORE_NAMES)('%s', (name) => {
     await expectRestore();
   });
 
+  test('recreate undoes a write that has only reached the log of the server', async () => {
+    await redeploy();
+    await apply(writes[1]!);
+    await redeploy();
+    expect(await observe()).toBe(initial);
+  });
+
   test.each(unrestorable)('only recreate undoes %s', async (change) => {
     // Only the comparison after the first reset finds a write that bypasses the log.
     const isLogged = !change.includes('sql_log_bin');

@@ -19,7 +19,7 @@ interface StubOptions {
   /** The server adds each call, and removes it on release. */
   readonly held: Set<RoundTrip>;
   readonly connectionOf: (socket: Socket) => number;
-  readonly answer: (request: HttpRequest) => StubAnswer;
+  readonly answer: (request: HttpRequest, caller: string) => StubAnswer;
 }
 
 /** The server has no timeouts, because they would run in real time. */
@@ -58,10 +58,10 @@ function holdCall(options: StubOptions, request: HttpRequest, outgoing: ServerRe
     writes: isRead ? [] : [stub],
     isStubCall: true,
     canFail: true,
-    release: (fate, onReply) => {
+    release: (fate, onReply, caller = actor) => {
       held.delete(call);
       if (fate === 'lose-request') return void outgoing.destroy();
-      const answer = fate === 'error' ? UNAVAILABLE : options.answer(request);
+      const answer = fate === 'error' ? UNAVAILABLE : options.answer(request, caller);
       const response = fate === 'error-after-effect' ? BAD_GATEWAY : answer.response;
       onReply({
         text: `${response.status} ${response.body}`,

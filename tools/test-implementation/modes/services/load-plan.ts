@@ -27,7 +27,9 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     return numbered(name, times).map((each) => [each, run] as const);
   });
   const replicas =
-    service === undefined ? [] : actions.slice(0, file.replicas).map(({ actor }) => [actor, service] as const);
+    service === undefined
+      ? []
+      : actions.slice(0, file.replicas === 1 ? 1 : undefined).map(({ actor }) => [actor, service] as const);
   const processes = new Map<string, ServiceCommand>([...replicas, ...workers]);
   const checks = await checksOf(file, directory, services);
   const stores = storeSpecsOf(
@@ -62,6 +64,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
 
     outageMs: 1_000 * file.outage_seconds,
     hasOneReplica: file.replicas === 1 && service !== undefined,
+    hasSeparateReplicas: file.replicas === 'separate',
   };
   validate(plan, file);
   return plan;

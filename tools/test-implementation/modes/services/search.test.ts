@@ -139,7 +139,7 @@ test('expiry does not repair a stale cache', async () => {
     actions: { read: { get: '/fill' }, write: { put: '/price/2' } },
   };
   const stale = "select value from quorate.redis where key = 'cache' and value <> '2'";
-  expect((await run({ ...file, finally: { stale } })).summary).toBe("stale: write ran before read's SET cache.");
+  expect((await run({ ...file, finally: { stale } })).summary).toContain("stale: write ran before read's SET cache.");
   expect(await run(file)).toMatchObject({ verdict: 'unknown', summary: expect.stringContaining('expiring key cache') });
 });
 
@@ -151,7 +151,7 @@ test('the reply to a blocking pop can be lost', async () => {
     actions: [{ post: '/enqueue' }],
     finally: { 'job lost': 'unsent.mjs' },
   };
-  expect((await run(file)).summary).toMatch(/^job lost: the response to BLPOP jobs was lost/);
+  expect((await run(file, { faults: ['loss'] })).summary).toMatch(/^job lost: the response to BLPOP jobs was lost/);
 });
 
 test('workers do not consume seeded jobs before the search', async () => {

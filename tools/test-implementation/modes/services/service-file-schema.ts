@@ -65,7 +65,10 @@ export const serviceFileSchema = z.strictObject({
   $schema: z.string().optional(),
   description: z.string().optional(),
   service: command.optional().describe('The command of the HTTP service.'),
-  replicas: z.literal(1).optional().describe('1 if only one process of the service is deployed.'),
+  replicas: z
+    .literal([1, 'separate'])
+    .optional()
+    .describe('1 if only one process of the service is deployed, or separate if actions never share one.'),
   workers: z
     .record(name, z.union([text, z.array(scalar).min(1), z.strictObject({ run: command, times })]))
     .default({})

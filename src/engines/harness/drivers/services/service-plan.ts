@@ -18,6 +18,8 @@ export interface ServicePlan {
   readonly outageMs: number;
   /** Only one process of the service is deployed. It belongs to the first action. */
   readonly hasOneReplica: boolean;
+  /** Each action needs its own replica, for example because the service reads `ACTOR`. */
+  readonly hasSeparateReplicas?: boolean;
   /** The ports that actors may reach without a proxy. */
 }
 
@@ -57,8 +59,8 @@ export function isHttpAction({ requests }: Action): boolean {
 }
 
 /** Whether the actions can also run on one replica, besides each on its own. */
-export function canShareReplica({ hasOneReplica, actions }: ServicePlan): boolean {
-  return !hasOneReplica && actions.filter(isHttpAction).length > 1;
+export function canShareReplica({ hasOneReplica, hasSeparateReplicas, actions }: ServicePlan): boolean {
+  return !hasOneReplica && !hasSeparateReplicas && actions.filter(isHttpAction).length > 1;
 }
 
 /** Equal for copies of an action or a worker, even if they use `$ACTOR`. */

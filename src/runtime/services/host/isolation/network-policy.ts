@@ -24,8 +24,8 @@ import { readVariables } from './variables.ts';
 
 const LOOPBACK = '127.0.0.1';
 const REFUSED: Decision = { error: 'ECONNREFUSED' };
-/** The C library works without these daemons. Some would resolve names on behalf of the process. */
-const SYSTEM_SOCKET = /^\/dev\/log$|^(?:\/var)?\/run\/(?:nscd|systemd|dbus|avahi-daemon)\//;
+/** System libraries work without these daemons. Some would resolve names on behalf of the process. */
+const SYSTEM_SOCKET = /^\/dev\/log$|^(?:\/var)?\/run\/(?:nscd|uuidd|systemd|dbus|avahi-daemon)\//;
 /** initdb fails without the name of its user, which only a directory service may know. */
 const USER_DIRECTORY = /^(?:\/var)?\/(?:run\/(?:systemd\/userdb|nslcd|samba\/winbindd)\/|lib\/sss\/pipes\/nss$)/;
 

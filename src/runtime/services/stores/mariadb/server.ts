@@ -1,5 +1,5 @@
 /** A private MariaDB server in a temporary folder, for services that use MySQL's protocol. */
-import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { type Connection, createConnection, type QueryError } from 'mysql2/promise';
 import { invariant } from '../../../../kernel/invariant.ts';
@@ -150,6 +150,8 @@ class MariaDb implements Database {
 
   async recreate(image: string): Promise<void> {
     await this.stop('SIGKILL');
+    // In /dev/shm, InnoDB maps its redo log, and such writes do not change the modification time.
+    rmSync(join(this.server.data, 'ib_logfile0'), { force: true });
     this.server.load(image);
     await this.start(BINLOG);
     await this.run(`${readFileSync(join(image, GLOBALS_FILE), 'utf8')} create database quorate`);

@@ -17,6 +17,7 @@ function testbedWith(methods: Partial<Testbed>): Testbed {
     calls: () => [{ ...CALL, headers: {} }],
     views,
     tables,
+    changes: tables,
     ...methods,
   } as unknown as Testbed;
 }

@@ -9,7 +9,7 @@ import type { ServicePlan } from '../service-plan.ts';
 import { awaitStartup, type BootOptions, runIdlePeriod, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
 import { Execution, type RunOptions } from './execution.ts';
-import { Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS, silencedActors } from './housekeeping.ts';
+import { Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from './housekeeping.ts';
 import { Supervisor } from './supervisor.ts';
 
 export interface ExploredRun extends ServiceRun {
@@ -62,8 +62,7 @@ export class Explorer {
     const housekeeping = new Housekeeping(exchanges, plan.actions.length > 0);
     let obstacle = await this.restore(housekeeping);
     if (obstacle === undefined && exchanges.length > 0) {
-      const again = await runIdlePeriod(supervisor, IDLE_JUMPS_MS);
-      for (const actor of silencedActors(exchanges, again)) housekeeping.schedulers.add(actor);
+      housekeeping.compare(exchanges, await runIdlePeriod(supervisor, IDLE_JUMPS_MS));
       obstacle = await this.restore(housekeeping);
     }
     // A worker that has processed the seeded jobs may remember them.

@@ -25,6 +25,7 @@ export class Housekeeping {
   /** The actors that remember the time of their next job, and would skip jobs after the clock is set back. */
   readonly schedulers = new Set<string>();
   private readonly patterns = new Map<string, Pattern>();
+  private readonly startupWork = new Set<string>();
 
   /** Without actions, a statement with a new number in each reply may be working through seeded jobs. */
   constructor(idle: readonly Exchange[] = [], hasActions = true) {
@@ -42,6 +43,18 @@ export class Housekeeping {
       early.filter((exchange) => frequent.delete(keyOf(exchange))),
       ({ actor }) => actor,
     );
+  }
+
+  /** Learns from a second idle period, after the data and the clock were set back. */
+  compare(first: readonly Exchange[], second: readonly Exchange[]): void {
+    for (const actor of silencedActors(first, second)) this.schedulers.add(actor);
+    for (const exchange of first) if (!this.isPeriodic(exchange)) this.startupWork.add(keyOf(exchange));
+    for (const exchange of second) this.startupWork.delete(keyOf(exchange));
+  }
+
+  /** Whether only a fresh process sends the message, some time after its start. */
+  isStartupWork(message: Message): boolean {
+    return this.startupWork.has(keyOf(message));
   }
 
   isPeriodic(message: Message): boolean {
@@ -65,7 +78,7 @@ export class Housekeeping {
 }
 
 /** The actors with a statement that recurs in the first idle period, and is missing from the second. */
-export function silencedActors(first: readonly Exchange[], second: readonly Exchange[]): string[] {
+function silencedActors(first: readonly Exchange[], second: readonly Exchange[]): string[] {
   const endMs = IDLE_JUMPS_MS.reduce((sum, ms) => sum + ms);
   const missing = recurring(
     first.filter(({ atMs }) => atMs <= endMs),

@@ -125,7 +125,7 @@ export class Progress {
     this.quietMs = 0;
     this.repeats.clear();
     // Only a change can give a poll something new to find, and a process with a cold cache makes more reads.
-    if (exchange.hasEffect !== false) {
+    if (exchange.hasEffect !== false && !this.housekeeping.isStartupWork(exchange)) {
       this.polls.clear();
       this.lastProgress = isPoll ? `${keyOf(exchange)} poll ${this.successfulPolls.add(keyOf(exchange))}` : position;
     }

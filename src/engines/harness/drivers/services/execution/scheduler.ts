@@ -1,5 +1,5 @@
 /** Lists the points at which the actors wait, releases them one at a time, and records what happens. */
-import type { Fate, ResponseRow, RoundTrip, Testbed } from '../../../../../kernel/testbed.ts';
+import type { Fate, OnReply, ResponseRow, RoundTrip, Testbed } from '../../../../../kernel/testbed.ts';
 import { maskValues } from '../masks.ts';
 import {
   type Choice,
@@ -118,14 +118,15 @@ export class Scheduler implements ClientContext {
     progress.onRelease(exchange, onDone !== undefined);
     this.prefer([point.actor]);
     if (!point.isRead) this.writes += 1;
-    release(fate, ({ text: reply, ...flags }) => {
+    const onReply: OnReply = ({ text: reply, ...flags }) => {
       Object.assign(exchange, flags, { reply });
       progress.onReply(exchange, reply);
       attribution.onDelivery(exchange);
       if (flags.hasEffect && (exchange.isSignificant || !exchange.isRoutine)) this.effects += 1;
       if (flags.hasEffect && !exchange.isPoll) this.lastEffectMs = this.nowMs;
       onDone?.(exchange);
-    });
+    };
+    release(fate, onReply, point.actor);
     const awaitsReply = point.role === 'round-trip' && fate !== 'lose-request';
     if (!awaitsReply) {
       attribution.onDelivery(exchange);

@@ -165,7 +165,9 @@ describe.each(['quick', 'full'] as const)('a %s search finds', (depth) => {
         yield ['get', 'x'];
         yield ['set', `note${id}`, memory.user];
       };
-    const record = await search({ actions: [note(1), note(2)], never: ({ data }) => data.note1 === 2 }, { depth });
+    const service: Service = { actions: [note(1), note(2)], never: ({ data }) => data.note1 === 2 };
+    expect(resultOf(await search({ ...service, plan: { hasSeparateReplicas: true } }, { depth }))).toBe('holds');
+    const record = await search(service, { depth });
     expect(record).toMatchObject({ needsTwoReplicas: false, failure: { run: { schedule: { isShared: true } } } });
     expect(
       exchangesOf(record.failure!.run.events)
@@ -294,6 +296,15 @@ describe('processes', () => {
     );
     expect(record.restartReason).toBe('a second run on the same processes did not send "call /charge"');
     expect(resultOf(record)).toBe('lose-response A api call /charge');
+  });
+
+  test('work that only a fresh process does moves no poll', async () => {
+    const worker: Program = function* (process) {
+      yield ['spawn', steps(['sleep', MINUTE], ['push', 'recoveries'])(process)];
+      yield* every(1_000, relay)(process);
+    };
+    const record = await search({ actions: [enqueue], workers: { worker }, finally: notCalled }, { faults: ['kill'] });
+    expect(resultOf(record)).toBe('kill worker db take jobs');
   });
 
   test('a failure on reused processes is not reported', async () => {
