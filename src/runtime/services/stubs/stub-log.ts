@@ -20,7 +20,7 @@ export interface StubAnswer {
 /** Stripe's answer to a key that repeats with other parameters. */
 const KEY_REUSED = errorResponse(400, {
   type: 'idempotency_error',
-  message: 'This Idempotency-Key was first used with another body.',
+  message: 'this Idempotency-Key was first used with another body',
 });
 
 interface Entry {

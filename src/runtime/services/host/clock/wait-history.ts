@@ -5,6 +5,8 @@
 import type { Deadline } from '../../../../kernel/testbed.ts';
 
 const TOLERANCE_MS = 500;
+/** Every schedule lasts longer. A shorter setback follows a restart, and only delays a job by the time of the startup. */
+const SETBACK_MS_MIN = 60_000;
 
 export class WaitHistory {
   private readonly longestMs = new Map<number, number>();
@@ -23,6 +25,7 @@ export class WaitHistory {
 
   /** Returns the actor. Its wait ends at the same time of day as before, or at the scheduler's maximum interval. */
   findScheduler(before: readonly Deadline[], after: readonly Deadline[], setbackMs: number): string | undefined {
+    if (setbackMs < SETBACK_MS_MIN) return undefined;
     return after.find(({ id, remainingMs }) => {
       const previous = before.find((timer) => timer.id === id);
       const longestMs = (this.longestMs.get(id) ?? Infinity) + TOLERANCE_MS;

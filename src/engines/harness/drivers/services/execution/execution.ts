@@ -137,6 +137,7 @@ export class Execution {
     const { scheduler, injector } = this;
     // A response is not a scheduling decision, so it leaves the next choice as free as its own was.
     if (point.role !== 'response') this.running = point.actor;
+    this.pacing.clock.onRoundTrip(scheduler.processOf(point.actor));
     if (deviation === undefined) return injector.deliver(point, choice);
     const position = this.positionOf(point);
     const located = { ...deviation, position, occurrence: 1 + this.matchesOf(deviation) };

@@ -24,6 +24,8 @@ export const PATIENCE = {
 const OWN_PERIODS_SHARE = 1 / 20;
 /** A runtime may start a new thread for each period, so the wakeups of all threads have a limit too. */
 const TOTAL_PERIODS_FACTOR = 4;
+/** A wakeup counts as one poll per round trip, up to this many, which bounds the cost of a job queue's maintenance. */
+const POLLS_PER_WAKEUP_MAX = 3;
 
 export class Pacing {
   /** The actors that have reached their limit of polls, so that the current step may skip some. */
@@ -31,6 +33,7 @@ export class Pacing {
   private readonly wakeups = new Counter<number>();
   private readonly silentWakeups = new Counter<number>();
   private readonly polls = new Counter();
+  private readonly pollsOfWakeup = new Counter();
   private total = 0;
   private due: readonly Deadline[] = [];
 
@@ -58,12 +61,16 @@ export class Pacing {
   /** `senders` are the actors that began a round trip in that step. */
   onWake(senders: readonly string[]): void {
     this.total += 1;
-    for (const actor of new Set(senders)) this.polls.add(actor);
+    this.pollsOfWakeup.clear();
     for (const { id, owner } of this.due) {
       this.wakeups.add(id);
       if (senders.includes(owner)) this.silentWakeups.delete(id);
       else this.silentWakeups.add(id);
     }
+  }
+
+  onRoundTrip(process: string): void {
+    if (this.pollsOfWakeup.add(process) <= POLLS_PER_WAKEUP_MAX) this.polls.add(process);
   }
 
   private isFollowed({ id, owner }: Deadline, { periods, silentPeriods }: Patience): boolean {

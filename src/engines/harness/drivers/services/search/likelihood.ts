@@ -55,6 +55,7 @@ interface Context {
 
 export class Likelihood {
   private readonly plan: ServicePlan;
+  /** The tables and keys that some actor writes, and the stores in which a script or function may write any. */
   private readonly written: ReadonlySet<string>;
   /** The faults that an earlier serial order, or another copy of the same program, already has. */
   private readonly seen = new Set<string>();
@@ -62,7 +63,7 @@ export class Likelihood {
   constructor(plan: ServicePlan, serialRuns: readonly ServiceRun[]) {
     this.plan = plan;
     const work = serialRuns.flatMap(({ events }) => exchangesOf(events)).filter(({ isSignificant }) => isSignificant);
-    this.written = new Set(work.flatMap(({ writes = [] }) => writes));
+    this.written = new Set(work.flatMap(({ writes, target, hasEffect }) => writes ?? (hasEffect ? target : [])));
   }
 
   /** Returns the ranks of the likely branches. Kinds of deviations take turns, so that none waits for all others. */
@@ -160,7 +161,7 @@ export class Likelihood {
         for (const each of [accessed, read, iterations]) each.clear();
       }
       const isUnknown = role === 'round-trip' && isOpaque(exchange);
-      const shared = isUnknown ? [target] : resourcesOf(exchange).filter((name) => this.written.has(name));
+      const shared = isUnknown ? [target] : [target, ...resourcesOf(exchange)].filter((name) => this.written.has(name));
       const [previous, next] = [exchanges[index - 1], exchanges[index + 1]];
       const context = {
         index: index - start,
