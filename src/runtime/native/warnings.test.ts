@@ -5,8 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
 const cwd = fileURLToPath(new URL('.', import.meta.url));
+// The clock needs a generated header, so its own test compiles it.
 const sources = readdirSync(cwd, { recursive: true, encoding: 'utf8' }).filter(
-  (path) => path.endsWith('.c') && !path.includes('testdata'),
+  (path) => path.endsWith('.c') && !/^clock|testdata/.test(path),
 );
 
 test.runIf(process.platform === 'linux').each(sources)('%s compiles without warnings', (source) => {

@@ -10,7 +10,7 @@ test('the library compiles without warnings, and each kind of wait ends at its d
   const waits = readFileSync(new URL('../testdata/waits.c', import.meta.url), 'utf8');
   const testbed = await openTestbed({ ...PRELOAD.sources, 'waits.c': waits });
   const cwd = testbed.spec.directory;
-  execFileSync('cc', ['-Wall', '-Wextra', '-Werror', '-fsyntax-only', 'preload.c'], { cwd });
+  execFileSync('cc', ['-Wall', '-Wextra', '-Werror', '-O2', '-fPIC', '-S', 'preload.c'], { cwd });
   execFileSync('cc', ['-o', 'waits', 'waits.c', '-lpthread'], { cwd });
   await runToExit(testbed, './waits');
   expect(outputOf(testbed)).toEqual(['done']);
