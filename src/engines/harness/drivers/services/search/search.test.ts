@@ -1,77 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { type DeviationKind, exchangesOf } from '../schedule.ts';
-import type { Program, Routine, State, Step } from '../testdata/memory-testbed.ts';
+import type { Program, State, Step } from '../testdata/memory-testbed.ts';
+import {
+  calledTwice,
+  enqueue,
+  every,
+  FAULTS,
+  increment,
+  lostUpdate,
+  MINUTE,
+  notCalled,
+  passes,
+  relay,
+  resultOf,
+  steps,
+  succeeds,
+} from '../testdata/programs.ts';
 import { type Service, search } from '../testdata/search-in-memory.ts';
 import type { SearchRecord } from './search-record.ts';
-
-const FAULTS: DeviationKind[] = [
-  'lose-response',
-  'lose-request',
-  'error',
-  'error-after-effect',
-  'outage',
-  'late',
-  'client-timeout',
-  'pause',
-  'kill',
-];
-const MINUTE = 60_000;
-
-const steps = (...list: Step[]): Program =>
-  function* () {
-    for (const step of list) yield step;
-  };
-
-function* succeeds(step: Step): Generator<Step, boolean, number> {
-  try {
-    yield step;
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-const every = (ms: number, body: Program): Program =>
-  function* (process) {
-    for (;;) {
-      try {
-        yield* body(process);
-      } catch {}
-      yield ['sleep', ms];
-    }
-  };
-
-function* increment(): Routine {
-  yield ['set', 'n', 1 + (yield ['get', 'n'])];
-}
-
-function* relay(): Routine {
-  if (yield ['take', 'jobs']) yield ['call', '/send'];
-}
-
-const lostUpdate = ({ data, responses }: State) => (data.n ?? 0) < responses.filter(({ ok }) => ok).length;
-const calledTwice = ({ calls }: State) => calls.length > 1;
-const notCalled = ({ calls }: State) => calls.length === 0;
-const passes = () => false;
-const enqueue = steps(['set', 'jobs', 1]);
-
-/** The deviations of the failure, or else whether the bound was covered. */
-function resultOf({ failure, obstacle, levels, unconfirmed }: SearchRecord): string {
-  if (failure)
-    return (
-      failure.run.schedule.deviations.map(({ kind, actor, at }) => `${kind} ${actor} ${at}`).join('; ') || 'serial'
-    );
-  const incomplete = levels.find((level) => level.incomplete > 0)?.firstIncomplete;
-  if (incomplete) return incomplete.pending ?? 'diverged';
-  return (
-    obstacle ??
-    (unconfirmed.size > 0
-      ? 'unconfirmed'
-      : levels.at(Math.min(1, levels.length - 1))?.isExhausted
-        ? 'holds'
-        : 'stopped')
-  );
-}
 
 describe.each(['quick', 'full'] as const)('a %s search finds', (depth) => {
   test.each<[string, Service]>([

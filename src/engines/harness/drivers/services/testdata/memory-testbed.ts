@@ -41,6 +41,8 @@ interface Thread {
 export class MemoryTestbed implements Partial<Testbed> {
   readonly spec: TestbedSpec;
   deployments = 0;
+  /** The actors in the order of their starts and restarts. */
+  readonly starts: string[] = [];
   private readonly world: World;
   private data: Data = {};
   private saved: Data = {};
@@ -63,7 +65,7 @@ export class MemoryTestbed implements Partial<Testbed> {
     for (const actor of this.spec.actors) this.kill(actor);
     this.deployments += 1;
     this.saved = this.world.seed;
-    await this.restore();
+    await this.reset();
   }
 
   async snapshot(): Promise<void> {
@@ -71,7 +73,9 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.trace = [];
   }
 
-  async restore(): Promise<boolean> {
+  restore = this.reset;
+
+  private async reset(): Promise<boolean> {
     this.data = { ...this.saved };
     this.trace = [];
     this.paths = [];
@@ -90,6 +94,7 @@ export class MemoryTestbed implements Partial<Testbed> {
 
   start: Testbed['start'] = (actor, command, onExit) => {
     this.memories.set(actor, {});
+    this.starts.push(actor);
     this.launch(actor, String(command), (status) => {
       if (status === 500) onExit({ reason: 'exit code 1', isSuccess: false, stdout: '', output: '' });
     });
@@ -148,6 +153,8 @@ export class MemoryTestbed implements Partial<Testbed> {
   views: Testbed['views'] = async () => ({});
   demandsTls = (): boolean => false;
   traceSources = (): void => {};
+  staleScheduler = (): undefined => {};
+  restoreObstacle = (): undefined => {};
   log = (): never[] => [];
   escapes = this.log;
   realTimePrograms = this.log;

@@ -15,6 +15,8 @@ export interface Service {
   readonly finally?: (state: State) => boolean;
   readonly seed?: Data;
   readonly plan?: Partial<ServicePlan>;
+  /** Replaces methods of the testbed. */
+  readonly testbed?: Partial<Testbed>;
 }
 
 /** By default, the search has no faults, and ends after one preemption. */
@@ -31,7 +33,7 @@ export async function search(
   const testbeds: MemoryTestbed[] = [];
   const open = async (): Promise<Testbed> => {
     testbeds.push(new MemoryTestbed(plan.testbed, { programs, checks, seed: service.seed ?? {} }));
-    return testbeds.at(-1) as unknown as Testbed;
+    return Object.assign(testbeds.at(-1) ?? {}, service.testbed) as unknown as Testbed;
   };
   const record = await searchService(
     plan,
@@ -71,7 +73,6 @@ function planOf(service: Service, nameOf: (program: Program) => string): Service
     pauseMs: 360_000,
     outageMs: 45_000,
     hasOneReplica: false,
-    
     ...service.plan,
   };
 }

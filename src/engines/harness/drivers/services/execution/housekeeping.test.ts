@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import { maskTimesAndTokens, maskValues } from '../masks.ts';
+import type { Exchange } from '../schedule.ts';
+import { statement } from '../testdata/runs.ts';
+import { Housekeeping } from './housekeeping.ts';
+import { Progress } from './progress.ts';
+
+const sent = (text: string, fields: Partial<Exchange> = {}) => statement('w', text, 't', fields);
+const every = (ms: number, text: string, fields: Partial<Exchange> = {}) =>
+  [1, 2, 3].map((count) => sent(text, { atMs: count * ms, ...fields }));
+
+test('masks remove what varies between runs, and keep names', () => {
+  expect(maskValues('/v1/abc1/ab1/42 findOrdersByCustomer aBcDefGhijKlmnop PAYMENT_REQUIRED_NOW aBcD')).toBe(
+    '/v1/?/ab1/? findOrdersByCustomer ? PAYMENT_REQUIRED_NOW aBcD',
+  );
+  expect(
+    maskTimesAndTokens('42 2030-01-02T03:04:05 1798422680.5 0123456789abcdef:7 aBcDefGhijKlmnop findOrdersByCustomer'),
+  ).toBe('42 ? ? ? ? findOrdersByCustomer');
+});
+
+test('a statement is routine if its reply recurs, or counts', () => {
+  const counter = every(60_000, 'incr').map((each, n) => ({ ...each, reply: `n ${n}` }));
+  const { reply: _, ...waiting } = sent('pop', { wasBlocked: true });
+  const idle = [
+    ...every(5_000, 'get', { reply: '0' }),
+    ...every(5_000, 'wait', { wasBlocked: true }),
+    ...counter,
+    ...every(0, 'burst'),
+    ...every(1, 'twice', { wasBlocked: true }).slice(1),
+    waiting,
+  ];
+  const learned = new Housekeeping(idle);
+  expect(['get', 'incr', 'burst', 'twice', 'pop'].filter((text) => learned.isPeriodic(sent(text)))).toEqual([
+    'get',
+    'incr',
+    'pop',
+  ]);
+  const replies = [
+    ['get', '0'],
+    ['get', '1'],
+    ['incr', 'n 9'],
+    ['incr', 'error'],
+    ['burst', 'OK'],
+  ] as const;
+  expect(replies.map(([text, reply]) => learned.isRoutine(sent(text), reply))).toEqual([
+    true,
+    false,
+    true,
+    false,
+    false,
+  ]);
+  expect(learned.polls.get('w')).toMatchObject([{ text: 'get' }]);
+  expect(new Housekeeping(counter, false).isPeriodic(sent('incr'))).toBe(false);
+});
+
+test('loops that share a script differ by their arguments', () => {
+  const script = { name: 'eval' };
+  const learned = new Housekeeping([
+    ...every(1, 'eval a 1', script),
+    ...every(1, 'eval b', script),
+    ...every(1, 'get'),
+  ]);
+  expect(
+    [sent('eval a 2', script), sent('eval c', script), sent('get')].map((each) => learned.variantOf(each)),
+  ).toEqual(['eval a ?', '', '']);
+});
+
+test('a second idle period shows the schedulers and the work of the startup', () => {
+  const [beat, poll, job] = [every(60_000, 'push', { actor: 'beat' }), every(5_000, 'get'), every(60_000, 'run')];
+  const first = [...beat, ...poll, ...job, ...every(7_200_000, 'vacuum', { actor: 'x' }), sent('init'), sent('seeded')];
+  const after = (...second: Exchange[]) => {
+    const learned = new Housekeeping(first);
+    learned.compare(first, [sent('seeded'), ...second]);
+    return [[...learned.schedulers], first.filter((each) => learned.isStartupWork(each)).map(({ text }) => text)];
+  };
+  expect(after(...beat, ...poll, ...job)).toEqual([[], ['init']]);
+  expect(after(...poll)).toEqual([['beat'], ['init']]);
+  expect(after(...beat, ...poll)).toEqual([['w'], ['init']]);
+});
+
+function progressOf(replies: readonly (string | number)[], text: string, jumpMs: number) {
+  const progress = new Progress(new Housekeeping(every(1, 'get jobs', { reply: 'none' })));
+  for (const [task, reply] of replies.entries()) {
+    const exchange = sent(text, { task, isPoll: progress.isPoll(sent(text), task) });
+    if (jumpMs > 0) progress.onJump(jumpMs);
+    progress.onRelease(exchange, false);
+    progress.onReply(exchange, String(reply));
+  }
+  return [progress.version, progress.workVersion, progress.longestDelayMs, progress.repetitions('w')];
+}
+
+const COUNTING = [...Array(30).keys()];
+
+test.each([
+  ['a repeated reply', [1, 1, 1], 'set', 0, [1, 1, 0, 2]],
+  ['an alternating reply', COUNTING.map((n) => n % 2), 'get', 9, [6, 6, 0, 1]],
+  ['a loop', COUNTING, 'set', 0, [30, 30, 0, 0]],
+  ['an endless retry', COUNTING, 'set', 9, [20, 20, 9, 1]],
+  ['a delayed write', [1, 1, 1, 2, 3], 'set', 9, [3, 3, 27, 0]],
+  ['a poll', ['none', 'none', 'job'], 'get jobs', 0, [1, 0, 0, 0]],
+])('the progress, work, longest delay and repetitions of %s', (_, replies, text, jumpMs, expected) => {
+  expect(progressOf(replies, text, jumpMs)).toEqual(expected);
+});

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { PATIENCE, Pacing, type Patience } from './pacing.ts';
+
+const HOUR = 3_600_000;
+
+/** Follows a timer of 7 ms until the clock passes it. */
+function follow(roundTrips: number, { patience = PATIENCE.full as Patience, hasNewThreads = false } = {}) {
+  const pacing = new Pacing();
+  let periods = 0;
+  const limit = (quietMs = 0, id = hasNewThreads ? periods : 0) =>
+    pacing.limit(2 * HOUR, [{ id, owner: 'w', remainingMs: 6.5 }], { wallMs: 5 * HOUR + 100.5, quietMs }, patience);
+  for (; limit() === 7; periods++) {
+    pacing.onWake(roundTrips > 0 ? ['w'] : ['other']);
+    for (let sent = 0; sent < roundTrips; sent++) pacing.onRoundTrip('w');
+  }
+  return {
+    periods,
+    skipped: [...pacing.skipped],
+    stepsMs: [119_999, 120_000, HOUR].map((ms) => 100 + limit(ms)),
+    limit,
+  };
+}
+
+test.each([
+  [0, 300, [], [1_000, 60_000, 60_000]],
+  [1, 3_000, ['w'], [900_000, 900_000, 900_000]],
+  [9, 1_000, ['w'], [900_000, 900_000, 900_000]],
+])('a timer with %i round trips fires on time for %i periods', (roundTrips, periods, skipped, stepsMs) => {
+  expect(follow(roundTrips)).toMatchObject({ periods, skipped, stepsMs });
+});
+
+test('brief patience, and a new thread for each period, end too', () => {
+  expect(follow(1, { patience: PATIENCE.brief })).toMatchObject({ periods: 20, stepsMs: [300_000, 300_000, HOUR] });
+  expect(follow(0, { hasNewThreads: true }).periods).toBe(12_000);
+});
+
+test('a fast poller does not hide the other timers of its actor', () => {
+  expect(follow(1).limit(0, 99)).toBe(7);
+});
+
+test.each([
+  [0, 1],
+  [5_000, 5_000],
+  [9_000, 5_000],
+])('a timer in %i ms limits a step of 5 s to %i ms', (remainingMs, stepMs) => {
+  expect(
+    new Pacing().limit(5_000, [{ id: 1, owner: 'w', remainingMs }], { wallMs: 0, quietMs: 0 }, PATIENCE.full),
+  ).toBe(stepMs);
+});
