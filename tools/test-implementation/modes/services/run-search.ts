@@ -61,7 +61,8 @@ export async function runSearch(
       sleep: (ms) => new Promise((resolve) => programs.after(ms, resolve)),
       onProgress: (current) => {
         latest = current;
-        progress.update(current, saved?.describeStart(current.planDigest) ?? '');
+        // The time of a confirmation would distort the estimate.
+        if (current.failure === undefined) progress.update(current, saved?.describeStart(current.planDigest) ?? '');
         if (programs.nowMs() - savedMs >= SAVE_INTERVAL_MS) void save();
       },
     });
