@@ -22,8 +22,6 @@ e878fa89c8: "verdict.ts, only === undefined: without `only`, the control search 
 # src/engines/tla
 fd730f0048: "call-cache.ts, size >= KEYS_MAX: calls with four keys are evaluated instead of memoized."
 b499a141ba: "binders.ts, first === undefined: the parser accepts no function without a binder."
-0701653fd7: "actions.ts, index <= positions.length: the extra round writes to index NaN of a typed array, which is ignored."
-59d53927b9: "symmetry.ts, word <= width: the extra word is not stored, and can only turn an order of 0 into NaN."
 8c070e3494: "accepting-loops.ts, parts.length >= 1: a conjunction or disjunction of one condition is that condition."
 b62a92abae: "model.ts, makeNextStates: without a behavior there is no state whose successors could be made."
 2d7fbf1dfe: "acceptance.ts, distributing [] and <>: the rewrite preserves meaning, and without it the automaton decides the formula."

@@ -37,7 +37,7 @@ export class SourceTracer {
     if (!this.logs.has(actor)) this.logs.set(actor, { file: openSync(path, 'w+'), calls: new PendingCalls() });
     const env = {
       ...spec.env,
-      QUORATE_SOURCE_LOG: path,
+      SOURCE_TRACE_LOG: path,
       NODE_OPTIONS: `--require ${JSON.stringify(join(this.folder, 'node-hook.cjs'))} ${spec.env.NODE_OPTIONS ?? ''}`,
       PYTHONPATH: [this.folder, spec.env.PYTHONPATH].filter(Boolean).join(':'),
     };

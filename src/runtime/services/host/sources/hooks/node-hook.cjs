@@ -37,7 +37,7 @@ const seen = new WeakSet();
 let currentOrigin;
 let logFile;
 
-if (process.env.QUORATE_SOURCE_LOG && !process.versions.bun) install();
+if (process.env.SOURCE_TRACE_LOG && !process.versions.bun) install();
 
 function install() {
   promiseHooks.createHook({
@@ -94,7 +94,7 @@ function logCall(call) {
 }
 
 function log(call, site) {
-  logFile ??= openSync(process.env.QUORATE_SOURCE_LOG, 'a');
+  logFile ??= openSync(process.env.SOURCE_TRACE_LOG, 'a');
   writeSync(logFile, `${JSON.stringify({ call, ...(site && locate(site)) })}\n`);
 }
 

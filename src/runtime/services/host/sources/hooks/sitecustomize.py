@@ -6,7 +6,7 @@ import os
 import re
 import sys
 
-LOG = os.environ.get("QUORATE_SOURCE_LOG")
+LOG = os.environ.get("SOURCE_TRACE_LOG")
 LIBRARY = re.compile(
     r"(psycopg\w*|asyncpg|redis|sqlalchemy|sqlmodel|flask_sqlalchemy|peewee|playhouse|tortoise|databases|django_redis"
     r"|django\.(db|utils|shortcuts|core\.cache|core\.paginator)"
