@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HttpRequest, HttpResponse, Testbed } from '../../../../../kernel/testbed.ts';
-import type { ClientRequest, HttpAction } from '../service-plan.ts';
+import type { ClientRequest } from '../service-plan.ts';
 import { action, planWith } from '../testdata/runs.ts';
 import { Client } from './client.ts';
 
@@ -35,7 +35,7 @@ function clientOf(requests: readonly ClientRequest[], replies: (Partial<HttpResp
   return { client, step, finish };
 }
 
-const http = (...requests: Partial<HttpAction>[]) => action('A', ...requests).requests;
+const http = (...requests: Parameters<typeof action>[1][]) => action('A', ...requests).requests;
 
 test('retries follow the policy, with backoff, and a failure ends the sequence', () => {
   const { attempts, responses, points } = clientOf(http({}, {}), [

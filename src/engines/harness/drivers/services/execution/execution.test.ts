@@ -245,3 +245,8 @@ describe('between schedules', () => {
     );
   });
 });
+
+test('on a shared replica, a round trip after a sleep belongs to the request that is still open', async () => {
+  const actions = [steps(['push', 'a']), steps(['sleep', 1_000], ['push', 'b'])];
+  expect(await timeline({ actions, plan: { hasOneReplica: true } })).toBe('A push a@0, B push b@1, end@90001');
+});

@@ -4,7 +4,7 @@ import { PATIENCE, Pacing, type Patience } from './pacing.ts';
 const HOUR = 3_600_000;
 
 /** Follows a timer of 7 ms until the clock passes it. */
-function follow(roundTrips: number, { patience = PATIENCE.full as Patience, hasNewThreads = false } = {}) {
+function follow(roundTrips: number, patience: Patience = PATIENCE.full, hasNewThreads = false) {
   const pacing = new Pacing();
   let periods = 0;
   const limit = (quietMs = 0, id = hasNewThreads ? periods : 0) =>
@@ -30,8 +30,8 @@ test.each([
 });
 
 test('brief patience, and a new thread for each period, end too', () => {
-  expect(follow(1, { patience: PATIENCE.brief })).toMatchObject({ periods: 20, stepsMs: [300_000, 300_000, HOUR] });
-  expect(follow(0, { hasNewThreads: true }).periods).toBe(12_000);
+  expect(follow(1, PATIENCE.brief)).toMatchObject({ periods: 20, stepsMs: [300_000, 300_000, HOUR] });
+  expect(follow(0, PATIENCE.full, true).periods).toBe(12_000);
 });
 
 test('a fast poller does not hide the other timers of its actor', () => {

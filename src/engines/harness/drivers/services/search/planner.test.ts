@@ -3,14 +3,14 @@ import { groupBy } from '../../../../../kernel/group-by.ts';
 import type { DeviationKind, Exchange } from '../schedule.ts';
 import type { ServicePlan } from '../service-plan.ts';
 import { FAULTS } from '../testdata/programs.ts';
-import { action, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
+import { action, attempt, planWith, runWith, sqlCheck, statement } from '../testdata/runs.ts';
 import { Frontier, STAGE } from './frontier.ts';
 import { Planner } from './planner.ts';
 import { warmUp } from './warm-up.ts';
 
 const OPEN = { isInTransaction: true, isTransient: true };
 const CLIENT = { target: 'client', canFail: false, reads: [], writes: [], hasEffect: false };
-const STUB = { target: 'api', isStubCall: true };
+const STUB = { target: 'api', isStubCall: true } as const;
 
 const CHECKOUT = [
   statement('A', 'POST', '', { ...CLIENT, role: 'request' }),
@@ -36,7 +36,7 @@ function planOf(
     ...each,
     canFail: each.canFail ?? true,
     position: String(index),
-    choice: { rivals: each.actor === 'A' ? [rival] : [], siblings: [], isFree: index === 0 },
+    choice: each.choice ?? { rivals: each.actor === 'A' ? [rival] : [], siblings: [], isFree: index === 0 },
   }));
   const plan = planWith({
     actions: [action('A', {}), action('B', { path: '/b' })],
@@ -142,4 +142,31 @@ test.each<[string, Exchange[], Exchange[], string?]>([
     return runWith(warm);
   });
   expect('warm' in result ? `${runs} runs` : result.restartReason).toContain(expected);
+});
+
+test('a warm-up ignores housekeeping, but not another response', async () => {
+  const after = (warm: ReturnType<typeof runWith>) => warmUp(planWith(), runWith([READ]), async () => warm);
+  expect(
+    await after(runWith([READ, { ...WRITE, isRoutine: true }, { ...WRITE, isSignificant: false }])),
+  ).toHaveProperty('warm');
+  expect(await after(runWith([READ], { responses: [attempt('A', 409)] }))).toEqual({
+    restartReason: 'a second run on the same processes ended differently',
+  });
+});
+
+test('the commit of a job gets faults, although an empty poll commits with the same reply', () => {
+  const commit = (isPoll: boolean) => statement('A', 'commit', 'jobs', { isCommit: true, isRoutine: true, isPoll });
+  expect([false, true].map((isPoll) => byKind(planOf([commit(isPoll)], ['kill']).likely).kill)).toEqual([
+    'commit',
+    undefined,
+  ]);
+});
+
+test('of the concurrent statements of one process, only a write is likely to be overtaken', () => {
+  const choice = { rivals: [], siblings: [1], isFree: false };
+  const { likely, rest } = planOf(
+    [READ, WRITE].map((each) => ({ ...each, task: 1, choice })),
+    [],
+  );
+  expect([byKind(likely), byKind(rest)]).toEqual([{ overtake: 'declare' }, { overtake: 'select' }]);
 });

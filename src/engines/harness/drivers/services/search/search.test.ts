@@ -100,7 +100,10 @@ describe.each(['quick', 'full'] as const)('a %s search finds', (depth) => {
     expect(resultOf(record)).toBe(expected);
     expect(resultOf(await search(service, { depth }))).toBe('holds');
     const { schedule } = record.failure!.run;
-    const scenario = { ...schedule, deviations: schedule.deviations.map(({ position: _, ...written }) => written) };
+    const scenario = {
+      ...schedule,
+      deviations: schedule.deviations.map(({ kind, actor, at, occurrence }) => ({ kind, actor, at, occurrence })),
+    };
     expect(await search(service, { scenario, runs: 2 })).toMatchObject({ failures: 2, planned: 2 });
   });
 
@@ -289,7 +292,7 @@ describe('the plan', () => {
   test('unrelated reads and heartbeats add no quick schedule', async () => {
     const quick = (service: Service) => search(service, { depth: 'quick', faults: FAULTS });
     const base = await quick(outbox(2));
-    expect(resultOf(base)).toBe('holds');
+    expect([resultOf(base), base.missedPolls]).toEqual(['holds', 0]);
     expect((await quick(outbox(20))).schedules).toBe(base.schedules);
     expect((await quick(outbox(2, ['push', 'beats'], ['set', 'alive', 1]))).schedules).toBe(base.schedules);
   });

@@ -1,5 +1,5 @@
 /** A testbed in memory. Programs are generators, and use a store `db` of numbers, locks and queues, and a stub `api`. */
-import type { CallRow, Fate, HttpResponse, OnReply, RoundTrip, Row, Testbed, TestbedSpec } from '../../../../../kernel/testbed.ts';
+import type { CallRow, Fate, OnReply, RoundTrip, Row, Testbed, TestbedSpec } from '../../../../../kernel/testbed.ts';
 
 /** `pop` waits for a job, and `take` returns 0 without one. `claim` increments a key if it is 0, and commits implicitly. */
 export type Operation =
@@ -73,7 +73,7 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.trace = [];
   }
 
-  restore = this.reset;
+  restore = (): Promise<boolean> => this.reset();
 
   private async reset(): Promise<boolean> {
     this.data = { ...this.saved };
@@ -108,7 +108,7 @@ export class MemoryTestbed implements Partial<Testbed> {
 
   send: Testbed['send'] = (actor, { path }, onResponse) =>
     this.launch(actor, path, (status) =>
-      onResponse(status === undefined ? undefined : ({ status, body: '{}', cookies: [] } as HttpResponse)),
+      onResponse(status === undefined ? undefined : { status, body: '{}', cookies: [] }),
     );
 
   async advance(ms: number, suspended: readonly string[]): Promise<void> {

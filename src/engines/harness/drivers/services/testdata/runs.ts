@@ -1,11 +1,11 @@
 /** Builds plans and runs for the tests of functions that only read them. */
 import type { AttemptRow } from '../checks/client-views.ts';
 import type { Deviation, Exchange, ServiceEvent, ServiceRun } from '../schedule.ts';
-import type { Action, Check, HttpAction, ServicePlan } from '../service-plan.ts';
+import type { Action, Check, ClientRequest, HttpAction, ServicePlan } from '../service-plan.ts';
 
 const VIEW = { columns: {}, shown: ['key'], entry: { key: 'key', value: 'json', ttl: 'ttl_ms' } };
 
-export function action(actor: string, ...requests: Partial<HttpAction>[]): Action {
+export function action(actor: string, ...requests: Partial<HttpAction & Pick<ClientRequest, 'save'>>[]): Action {
   const full = requests.map((request) => ({ method: 'POST', path: '/pay', headers: {}, save: {}, ...request }));
   return { actor, requests: full, identity: JSON.stringify(full) };
 }
