@@ -96,6 +96,7 @@ export class ProcessTestbed implements Testbed {
     await this.activity.idle();
     this.time.reset(this.stores.image.wallMs);
     this.isolation.files.state.onStartup();
+    this.sources.setStarting(true);
     this.proxies.stubLog.clear();
     this.proxies.outages.clear();
     this.lines = [];
@@ -105,6 +106,7 @@ export class ProcessTestbed implements Testbed {
   async snapshot(): Promise<void> {
     this.time.snapshot();
     this.isolation.files.state.onSnapshot();
+    this.sources.setStarting(false);
     this.proxies.stubLog.snapshot();
     await this.stores.snapshot();
   }

@@ -2,7 +2,7 @@
  * Finds the application's file and line of each round trip. Hooks in Node.js and Python append a JSON line to their
  * actor's log before a driver sends anything, so the traffic itself is unchanged.
  */
-import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import * as z from 'zod';
 import { jsonOrText } from '../../../../kernel/json-or-text.ts';
@@ -42,6 +42,15 @@ export class SourceTracer {
       PYTHONPATH: [this.folder, spec.env.PYTHONPATH].filter(Boolean).join(':'),
     };
     return { ...spec, env };
+  }
+
+  /** The Node.js hook traces no promises during the startup and the setup, which no report shows. */
+  setStarting(isStarting: boolean): void {
+    if (!this.isOn) return;
+    this.folder ??= this.writeHooks();
+    const marker = join(this.folder, 'starting');
+    if (isStarting) writeFileSync(marker, '');
+    else rmSync(marker, { force: true });
   }
 
   /** Sets `source` in place, because a round trip keeps its identity. The actors must be idle. */

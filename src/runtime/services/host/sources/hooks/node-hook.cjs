@@ -3,13 +3,15 @@
  * Stack traces end at thenables and at calls without `await`, so each promise remembers the location that led to it.
  */
 'use strict';
-const { openSync, writeSync } = require('node:fs');
+const { existsSync, openSync, writeSync } = require('node:fs');
 const { Agent } = require('node:http');
 const Module = require('node:module');
 const { fileURLToPath } = require('node:url');
 const { promiseHooks } = require('node:v8');
 
 const FRAMES_MAX = 30;
+/** This file exists until the schedule begins. A framework creates too many promises at startup to trace them. */
+const STARTUP_MARKER = `${__dirname}/starting`;
 const LIBRARIES = [
   'pg|pg-pool|pg-promise|postgres|mysql2|ioredis|redis|@redis|standard-as-callback',
   'typeorm|kysely|drizzle-orm|knex|tarn|objection|sequelize|retry-as-promised|@mikro-orm|@prisma|\\.prisma|slonik',
@@ -36,6 +38,7 @@ const origins = new WeakMap();
 const seen = new WeakSet();
 let currentOrigin;
 let logFile;
+let isStarting = true;
 
 if (process.env.SOURCE_TRACE_LOG && !process.versions.bun) install();
 
@@ -65,6 +68,8 @@ function install() {
 
 function onPromise(promise) {
   quietly(() => {
+    isStarting &&= existsSync(STARTUP_MARKER);
+    if (isStarting) return;
     origins.set(promise, originOf(callSites()));
     // postgres.js is an ES module, which cannot be wrapped as it loads, but its queries are promises.
     const prototype = Object.getPrototypeOf(promise);
