@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { runWith } from '../../../../src/engines/harness/drivers/services/testdata/runs.ts';
 import { SearchProgress } from './search-progress.ts';
 
 test('a log gets a slow start, the plan, an estimate without the start, and a line every 30 s', () => {
@@ -16,7 +17,7 @@ test('a log gets a slow start, the plan, an estimate without the start, and a li
   });
   vi.advanceTimersByTime(20_000);
   for (let schedules = 100; schedules < 140; schedules++) {
-    progress.update({ schedules, planned: 240 }, '');
+    progress.update({ schedules, planned: 240, unconfirmed: new Set(schedules > 120 ? [runWith([])] : []) }, '');
     vi.advanceTimersByTime(1_000);
   }
   progress.close();
@@ -25,6 +26,6 @@ test('a log gets a slow start, the plan, an estimate without the start, and a li
     'Progress: starting the stores and the service.',
     'Plan: at least 240 schedules.',
     'Progress: 102 of 240 schedules, about 2 min left.',
-    'Progress: 131 of 240 schedules, about 109 s left.',
+    'Progress: 131 of 240 schedules, about 109 s left. A check has failed, and is not confirmed yet.',
   ]);
 });

@@ -16,6 +16,8 @@ export class SearchProgress {
   private status = 'starting the stores and the service';
   private start: { readonly atMs: number; readonly schedules: number } | undefined;
   private hasEstimate = false;
+  /** The search adds to this set between two updates. */
+  private unconfirmed: ReadonlySet<unknown> = new Set();
   private cancelNotice: () => void;
 
   constructor(context: Context) {
@@ -25,7 +27,11 @@ export class SearchProgress {
   }
 
   /** `note` follows the plan. */
-  update({ schedules, planned }: Pick<SearchRecord, 'schedules' | 'planned'>, note: string): void {
+  update(
+    { schedules, planned, unconfirmed }: Pick<SearchRecord, 'schedules' | 'planned' | 'unconfirmed'>,
+    note: string,
+  ): void {
+    this.unconfirmed = unconfirmed;
     const { programs, progress } = this.context;
     if (planned === undefined) {
       this.status = `planning, after ${plural(schedules, 'serial order')}`;
@@ -55,7 +61,7 @@ export class SearchProgress {
   }
 
   private notify(text = `Progress: ${this.status}.`): void {
-    this.context.notice?.(text);
+    this.context.notice?.(this.unconfirmed.size > 0 ? `${text} A check has failed, and is not confirmed yet.` : text);
     this.cancelNotice();
     this.cancelNotice = this.context.programs.after(NOTICE_INTERVAL_MS, () => this.notify());
   }
