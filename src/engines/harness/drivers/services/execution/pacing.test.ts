@@ -47,3 +47,17 @@ test.each([
     new Pacing().limit(5_000, [{ id: 1, owner: 'w', remainingMs }], { wallMs: 0, quietMs: 0 }, PATIENCE.full),
   ).toBe(stepMs);
 });
+
+test.each([
+  [1_500_000, 900_000],
+  [5 * HOUR, 60_000],
+])('after 1,500 polls in 3,000 wakeups and %i ms, a step is %i ms', (quietMs, stepMs) => {
+  const pacing = new Pacing();
+  const limit = () =>
+    pacing.limit(HOUR, [{ id: 1, owner: 'w', remainingMs: 7 }], { wallMs: 0, quietMs }, PATIENCE.full);
+  for (let wakeups = 0; limit() === 7; wakeups++) {
+    pacing.onWake(['w']);
+    if (wakeups % 2 === 0) pacing.onRoundTrip('w');
+  }
+  expect(limit()).toBe(stepMs);
+});

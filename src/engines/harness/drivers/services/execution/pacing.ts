@@ -24,6 +24,8 @@ export const PATIENCE = {
 const OWN_PERIODS_SHARE = 1 / 20;
 /** A runtime may start a new thread for each period, so the wakeups of all threads have a limit too. */
 const TOTAL_PERIODS_FACTOR = 4;
+/** Other timers of its thread may use up the wakeups of an actor that polls this often. */
+const FAST_POLLER = { pollsMin: 300, periodMsMax: 10_000 };
 /** A wakeup counts as one poll per round trip, up to this many, which bounds the cost of a job queue's maintenance. */
 const POLLS_PER_WAKEUP_MAX = 3;
 
@@ -34,6 +36,7 @@ export class Pacing {
   private readonly silentWakeups = new Counter<number>();
   private readonly polls = new Counter();
   private readonly pollsOfWakeup = new Counter();
+  private readonly fastPollers = new Set<string>();
   private total = 0;
   private due: readonly Deadline[] = [];
 
@@ -49,7 +52,12 @@ export class Pacing {
     const followed = passed.filter((deadline) => this.isFollowed(deadline, patience));
     const stops = followed.map(({ remainingMs }) => Math.max(1, Math.ceil(remainingMs)));
     if (followed.length < passed.length) {
-      for (const { owner } of passed) if (this.polls.of(owner) >= patience.periods) this.skipped.add(owner);
+      for (const { id, owner } of passed) {
+        const polls = this.polls.of(owner);
+        const isFast = polls >= FAST_POLLER.pollsMin && quietMs <= polls * FAST_POLLER.periodMsMax;
+        if (isFast && this.wakeups.of(id) >= PATIENCE.full.periods) this.fastPollers.add(owner);
+        if (polls >= patience.periods || this.fastPollers.has(owner)) this.skipped.add(owner);
+      }
       const gridMs = this.gridMs(quietMs, patience);
       stops.push(gridMs - (Math.floor(wallMs) % gridMs));
     }
