@@ -268,7 +268,7 @@ export interface Testbed {
 
   /** The output of the actors since the last `recreate` or `restore`. */
   log(): readonly { readonly actor: string; readonly text: string }[];
-  /** What was refused or uncontrolled since the testbed opened. Call it after a schedule, when temporary files are gone. */
+  /** The refused or uncontrolled accesses since the testbed opened. Call it after a schedule, when temporary files are gone. */
   escapes(): readonly Escape[];
   /** The names of running programs that do not follow the virtual clock. */
   realTimePrograms(): readonly string[];
@@ -305,7 +305,7 @@ export interface Testbeds {
 export interface IsolatedTestbeds extends Testbeds {
   /** False if the operator has switched isolation off. */
   readonly isIsolated: boolean;
-  /** What all testbeds have recorded, including those that failed to open. */
+  /** The escapes of all testbeds, including those that failed to open. */
   escapes(): readonly Escape[];
   /** The secret values of the environment and of `.env` files. */
   secrets(): readonly string[];

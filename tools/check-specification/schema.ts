@@ -294,7 +294,7 @@ export const specificationResultSchema = z.object({
           .enum(['survived', 'unknown', 'error', 'killed'])
           .describe('"survived": no property detects the mutant; "unknown": its search reached a limit.'),
         detail: z.string().describe('The effect on the state counts, the limit, the error or the violated property.'),
-        adds: z.enum(['states', 'steps']).optional().describe('What a survivor has more of than the original.'),
+        adds: z.enum(['states', 'steps']).optional().describe('The quantity in which a survivor exceeds the original.'),
         ...locationFields,
       }),
     )

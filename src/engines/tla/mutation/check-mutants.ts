@@ -13,7 +13,7 @@ interface MutantOutcome {
   readonly status: 'killed' | 'survived' | 'error' | 'unknown';
   /** The violated property, the effect on the state space, the error or the limit. */
   readonly detail: string;
-  /** What a survivor has more of than the original. */
+  /** The quantity in which a survivor exceeds the original. */
   readonly adds?: 'states' | 'steps';
 }
 

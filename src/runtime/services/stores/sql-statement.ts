@@ -8,7 +8,7 @@ export interface Execution {
   readonly values: readonly string[];
 }
 
-/** What a dialect's parser found in one SQL text. */
+/** The result of a dialect's parser for one SQL text. */
 export interface Analysis extends Access {
   /** `counted` means that the SQL had no effect if its reply counts no rows. */
   readonly effect: 'none' | 'counted' | 'possible';

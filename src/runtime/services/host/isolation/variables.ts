@@ -42,7 +42,7 @@ export function readVariables(env: NodeJS.ProcessEnv, envFiles: Iterable<string>
   return [...Object.entries(env).map(([name, value = '']) => ({ name, value })), ...fromFiles];
 }
 
-/** Of a URL or connection string, only the credentials are secret, so that messages can name its address. */
+/** Only the credentials of a URL or connection string are secret, so that messages can name its address. */
 export function secretsOf({ name, value }: Variable): string[] {
   const parameters = [...value.matchAll(/(\w+)=([^\s&;]+)/g)].flatMap(([, key = '', text = '']) =>
     SECRET_NAME.test(`x_${key}`) ? text : [],

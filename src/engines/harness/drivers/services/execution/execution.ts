@@ -9,7 +9,7 @@ import { Client } from './client.ts';
 import { Completion, type End } from './completion.ts';
 import type { Housekeeping } from './housekeeping.ts';
 import { Injector } from './injector.ts';
-import { PATIENCE, Pacing } from './pacing.ts';
+import { BUDGETS, Pacing } from './pacing.ts';
 import { MINUTE_MS } from './progress.ts';
 import { Restarts } from './restarts.ts';
 import { type Arrival, Scheduler } from './scheduler.ts';
@@ -232,7 +232,7 @@ export class Execution {
     const isBrief = isAtRest && this.completion.isPassing && scheduler.nowMs >= (options.suspectUntilMs ?? 0);
     const deadlines = testbed.timers().filter(({ owner }) => !suspended.includes(owner));
     const now = { wallMs: testbed.wallMs(), quietMs: progress.quietMs };
-    const stepMs = clock.limit(ms, deadlines, now, PATIENCE[isBrief ? 'brief' : 'full']);
+    const stepMs = clock.limit(ms, deadlines, now, BUDGETS[isBrief ? 'brief' : 'full']);
     const actors = [...clock.skipped].filter((actor) => options.isConfirming && !this.skip && this.isRenewing(actor));
     if (actors.length > 0) this.skip = { actors, failingCheck: this.completion.failingCheck };
     await scheduler.advance(stepMs, suspended);

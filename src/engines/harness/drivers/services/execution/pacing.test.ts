@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { PATIENCE, Pacing, type Patience } from './pacing.ts';
+import { BUDGETS, type Budget, Pacing } from './pacing.ts';
 
 const HOUR = 3_600_000;
 
 /** Follows a timer of 7 ms until the clock passes it. */
-function follow(roundTrips: number, patience: Patience = PATIENCE.full, hasNewThreads = false) {
+function follow(roundTrips: number, budget: Budget = BUDGETS.full, hasNewThreads = false) {
   const pacing = new Pacing();
   let periods = 0;
   const limit = (quietMs = 0, id = hasNewThreads ? periods : 0) =>
-    pacing.limit(2 * HOUR, [{ id, owner: 'w', remainingMs: 6.5 }], { wallMs: 5 * HOUR + 100.5, quietMs }, patience);
+    pacing.limit(2 * HOUR, [{ id, owner: 'w', remainingMs: 6.5 }], { wallMs: 5 * HOUR + 100.5, quietMs }, budget);
   for (; limit() === 7; periods++) {
     pacing.onWake(roundTrips > 0 ? ['w'] : ['other']);
     for (let sent = 0; sent < roundTrips; sent++) pacing.onRoundTrip('w');
@@ -29,9 +29,9 @@ test.each([
   expect(follow(roundTrips)).toMatchObject({ periods, skipped, stepsMs });
 });
 
-test('brief patience, and a new thread for each period, end too', () => {
-  expect(follow(1, PATIENCE.brief)).toMatchObject({ periods: 20, stepsMs: [300_000, 300_000, HOUR] });
-  expect(follow(0, PATIENCE.full, true).periods).toBe(12_000);
+test('a brief budget, and a new thread for each period, end too', () => {
+  expect(follow(1, BUDGETS.brief)).toMatchObject({ periods: 20, stepsMs: [300_000, 300_000, HOUR] });
+  expect(follow(0, BUDGETS.full, true).periods).toBe(12_000);
 });
 
 test('a fast poller does not hide the other timers of its actor', () => {
@@ -43,9 +43,9 @@ test.each([
   [5_000, 5_000],
   [9_000, 5_000],
 ])('a timer in %i ms limits a step of 5 s to %i ms', (remainingMs, stepMs) => {
-  expect(
-    new Pacing().limit(5_000, [{ id: 1, owner: 'w', remainingMs }], { wallMs: 0, quietMs: 0 }, PATIENCE.full),
-  ).toBe(stepMs);
+  expect(new Pacing().limit(5_000, [{ id: 1, owner: 'w', remainingMs }], { wallMs: 0, quietMs: 0 }, BUDGETS.full)).toBe(
+    stepMs,
+  );
 });
 
 test.each([
@@ -53,8 +53,7 @@ test.each([
   [5 * HOUR, 60_000],
 ])('after 1,500 polls in 3,000 wakeups and %i ms, a step is %i ms', (quietMs, stepMs) => {
   const pacing = new Pacing();
-  const limit = () =>
-    pacing.limit(HOUR, [{ id: 1, owner: 'w', remainingMs: 7 }], { wallMs: 0, quietMs }, PATIENCE.full);
+  const limit = () => pacing.limit(HOUR, [{ id: 1, owner: 'w', remainingMs: 7 }], { wallMs: 0, quietMs }, BUDGETS.full);
   for (let wakeups = 0; limit() === 7; wakeups++) {
     pacing.onWake(['w']);
     if (wakeups % 2 === 0) pacing.onRoundTrip('w');

@@ -6,19 +6,19 @@ import type { Deadline } from '../../../../../kernel/testbed.ts';
 import { Counter } from '../counter.ts';
 import { MINUTE_MS } from './progress.ts';
 
-export interface Patience {
+export interface Budget {
   /** The wakeups of a thread, and the polls of an actor. */
   readonly periods: number;
   /** The consecutive wakeups of a thread that lead to no round trip. */
   readonly silentPeriods: number;
 }
 
-export const PATIENCE = {
+export const BUDGETS = {
   /** While work is in progress or a check fails. */
   full: { periods: 3_000, silentPeriods: 300 },
   /** While all actors are idle and all checks pass. */
   brief: { periods: 20, silentPeriods: 20 },
-} as const satisfies Record<string, Patience>;
+} as const satisfies Record<string, Budget>;
 
 /** A thread with a long period keeps its deadlines when another thread of its actor has used up the polls. */
 const OWN_PERIODS_SHARE = 1 / 20;
@@ -45,20 +45,20 @@ export class Pacing {
     ms: number,
     deadlines: readonly Deadline[],
     { wallMs, quietMs }: { readonly wallMs: number; readonly quietMs: number },
-    patience: Patience,
+    budget: Budget,
   ): number {
     const passed = deadlines.filter(({ remainingMs }) => remainingMs < ms);
     this.skipped.clear();
-    const followed = passed.filter((deadline) => this.isFollowed(deadline, patience));
+    const followed = passed.filter((deadline) => this.isFollowed(deadline, budget));
     const stops = followed.map(({ remainingMs }) => Math.max(1, Math.ceil(remainingMs)));
     if (followed.length < passed.length) {
       for (const { id, owner } of passed) {
         const polls = this.polls.of(owner);
         const isFast = polls >= FAST_POLLER.pollsMin && quietMs <= polls * FAST_POLLER.periodMsMax;
-        if (isFast && this.wakeups.of(id) >= PATIENCE.full.periods) this.fastPollers.add(owner);
-        if (polls >= patience.periods || this.fastPollers.has(owner)) this.skipped.add(owner);
+        if (isFast && this.wakeups.of(id) >= BUDGETS.full.periods) this.fastPollers.add(owner);
+        if (polls >= budget.periods || this.fastPollers.has(owner)) this.skipped.add(owner);
       }
-      const gridMs = this.gridMs(quietMs, patience);
+      const gridMs = this.gridMs(quietMs, budget);
       stops.push(gridMs - (Math.floor(wallMs) % gridMs));
     }
     const stepMs = Math.min(ms, ...stops);
@@ -81,7 +81,7 @@ export class Pacing {
     if (this.pollsOfWakeup.add(process) <= POLLS_PER_WAKEUP_MAX) this.polls.add(process);
   }
 
-  private isFollowed({ id, owner }: Deadline, { periods, silentPeriods }: Patience): boolean {
+  private isFollowed({ id, owner }: Deadline, { periods, silentPeriods }: Budget): boolean {
     const limit = this.polls.of(owner) < periods ? periods : periods * OWN_PERIODS_SHARE;
     return (
       this.total < TOTAL_PERIODS_FACTOR * periods &&
@@ -90,8 +90,8 @@ export class Pacing {
     );
   }
 
-  private gridMs(quietMs: number, patience: Patience): number {
-    if (patience === PATIENCE.brief) return quietMs < 60 * MINUTE_MS ? 5 * MINUTE_MS : 60 * MINUTE_MS;
+  private gridMs(quietMs: number, budget: Budget): number {
+    if (budget === BUDGETS.brief) return quietMs < 60 * MINUTE_MS ? 5 * MINUTE_MS : 60 * MINUTE_MS;
     if (this.skipped.size > 0) return 15 * MINUTE_MS;
     return quietMs < 2 * MINUTE_MS ? 1_000 : MINUTE_MS;
   }
