@@ -62,19 +62,44 @@ static const char *descriptor_path(const char *folder, int descriptor) {
   return path;
 }
 
-/* Replaces a UDP socket by one that is connected to a loopback port. */
-static long redirect_socket(int descriptor, int is_ipv6, int port) {
-  unsigned flags = 0;
-  FILE *info = fopen(descriptor_path("fdinfo", descriptor), "r");
-  if (!info) return -EBADF;
-  if (fscanf(info, "pos: %*d flags: %o", &flags) != 1) flags = 0;
-  fclose(info);
-  int file = socket(is_ipv6 ? AF_INET6 : AF_INET, SOCK_DGRAM | (flags & O_NONBLOCK), 0);
-  /* Linux accepts an IPv4 address for an IPv6 datagram socket. */
-  struct sockaddr_in sink = {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
-  if (connect(file, (struct sockaddr *)&sink, sizeof sink) == 0) return inject(file, descriptor, flags) < 0 ? -EBADF : 0;
+/* Returns the first number of a /proc file that matches `format`, or 0. */
+static unsigned read_proc_field(const char *path, const char *format) {
+  char line[256];
+  unsigned value = 0;
+  FILE *file = fopen(path, "r");
+  if (!file) return 0;
+  while (fgets(line, sizeof line, file) && sscanf(line, format, &value) != 1) continue;
+  fclose(file);
+  return value;
+}
+
+/* Duplicates a descriptor of the process. Returns -1 in a container that forbids pidfd_getfd. */
+static int duplicate_descriptor(int descriptor) {
+  char path[64];
+  sprintf(path, "/proc/%u/status", call.pid);
+  int process = syscall(__NR_pidfd_open, read_proc_field(path, "Tgid: %u"), 0);
+  if (process < 0) return -1;
+  int file = syscall(__NR_pidfd_getfd, process, descriptor, 0);
+  close(process);
+  return file;
+}
+
+/* Connects a socket to a loopback port instead. If the socket has to be replaced, it loses its options and epoll registrations. */
+static long redirect_socket(int descriptor, const char *protocol, int port) {
+  int is_udp = strncmp(protocol, "UDP", 3) == 0, is_ipv6 = strstr(protocol, "v6") != NULL;
+  unsigned flags = read_proc_field(descriptor_path("fdinfo", descriptor), "flags: %o");
+  int original = is_udp ? -1 : duplicate_descriptor(descriptor);
+  int file = original >= 0 ? original : socket(is_ipv6 ? AF_INET6 : AF_INET, (is_udp ? SOCK_DGRAM : SOCK_STREAM) | (flags & O_NONBLOCK), 0);
+  struct sockaddr_in ipv4 = {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
+  struct sockaddr_in6 mapped = {.sin6_family = AF_INET6, .sin6_port = htons(port), .sin6_addr.s6_addr = {[10] = 255, 255, 127, 0, 0, 1}};
+  setsockopt(file, IPPROTO_IPV6, IPV6_V6ONLY, &(int){0}, sizeof(int));
+  /* Nagle's algorithm would delay data while the process looks idle. */
+  setsockopt(file, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
+  int status = is_ipv6 ? connect(file, (struct sockaddr *)&mapped, sizeof mapped) : connect(file, (struct sockaddr *)&ipv4, sizeof ipv4);
+  long result = status < 0 ? -errno : 0;
+  if (original < 0) return inject(file, descriptor, flags) < 0 ? -EBADF : result;
   close(file);
-  return -ENETUNREACH;
+  return result;
 }
 
 static long on_address(const char *operation, uintptr_t pointer, socklen_t length, uintptr_t payload, size_t payload_size) {
@@ -89,7 +114,7 @@ static long on_address(const char *operation, uintptr_t pointer, socklen_t lengt
   getxattr(descriptor_path("fd", descriptor), "system.sockprotoname", protocol, sizeof protocol - 1);
   ssize_t head_size = read_memory(payload, head, MIN(payload_size, sizeof head));
   long result = ask(operation, strncmp(protocol, "UDP", 3) == 0, &address, length, head, MAX(head_size, 0));
-  return decision.action == 's' ? redirect_socket(descriptor, strstr(protocol, "v6") != NULL, decision.number) : result;
+  return decision.action == 's' ? redirect_socket(descriptor, protocol, decision.number) : result;
 }
 
 static long on_messages(uintptr_t messages, unsigned count) {
