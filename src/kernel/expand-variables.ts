@@ -13,3 +13,8 @@ export function expandVariables(text: string, lookUp: (name: string) => string |
 export function variableText(value: unknown): string | undefined {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
+
+/** The variable that has the address of a stub or service. */
+export function urlVariableOf(name: string): string {
+  return `${name.toUpperCase().replaceAll('-', '_')}_URL`;
+}

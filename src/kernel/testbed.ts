@@ -158,6 +158,8 @@ export interface HttpResponse {
   readonly status: number;
   readonly body: string;
   readonly cookies: readonly string[];
+  /** By lowercase name. */
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 export interface Exit {
@@ -231,6 +233,8 @@ export interface Testbed {
   traceSources(isOn: boolean): void;
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, variables?: Row): void;
   kill(actor: string): void;
+  /** The `NAME_URL` variables of the stubs and services, for requests that register a callback. */
+  urls(): Readonly<Record<string, string>>;
   isListening(actor: string): Promise<boolean>;
   /** The response is undefined after a connection error. */
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void;

@@ -35,11 +35,19 @@ export function sendRequest(
     };
     const outgoing = request(options, (response) => {
       const { statusCode: status = 0, socket } = response;
+      const received = Object.fromEntries(
+        Object.entries(response.headers).map(([name, value]) => [name, String(value)]),
+      );
       const chunks: Buffer[] = [];
       response.on('data', (chunk: Buffer) => socket.bytesRead <= BODY_BYTES_MAX && chunks.push(chunk));
       response.on('error', () => resolve(undefined));
       response.on('end', () =>
-        resolve({ status, body: Buffer.concat(chunks).toString(), cookies: response.headers['set-cookie'] ?? [] }),
+        resolve({
+          status,
+          body: Buffer.concat(chunks).toString(),
+          cookies: response.headers['set-cookie'] ?? [],
+          headers: received,
+        }),
       );
     });
     outgoing.on('error', () => resolve(undefined)).end(body);

@@ -1,6 +1,6 @@
 /** Implements `Testbed` with real processes. */
 import { join } from 'node:path';
-import { variableText } from '../../kernel/expand-variables.ts';
+import { urlVariableOf, variableText } from '../../kernel/expand-variables.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type {
   CallRow,
@@ -163,6 +163,11 @@ export class ProcessTestbed implements Testbed {
     this.proxies.disconnect(actor);
   }
 
+  urls(): Variables {
+    const names = Object.keys(this.spec.stubs).map(urlVariableOf);
+    return Object.fromEntries(Object.entries(this.directVariables()).filter(([name]) => names.includes(name)));
+  }
+
   async isListening(actor: string): Promise<boolean> {
     const endpoint = this.endpoint(actor);
     const host = await findListener(endpoint.port);
@@ -280,8 +285,7 @@ export class ProcessTestbed implements Testbed {
     for (const [store, createProtocol] of codecs)
       Object.assign(variables, store.variables(await proxies.openProxy(actor, store.name, store.port, createProtocol)));
     for (const [name, stub] of Object.entries(spec.stubs))
-      variables[`${name.toUpperCase().replaceAll('-', '_')}_URL`] =
-        `http://${LOOPBACK}:${await proxies.openStub(actor, name, stub)}`;
+      variables[urlVariableOf(name)] = `http://${LOOPBACK}:${await proxies.openStub(actor, name, stub)}`;
     return { variables, port, host: LOOPBACK };
   }
 

@@ -1,27 +1,21 @@
 /** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
 import { readsView } from '../../../../src/engines/harness/drivers/services/checks/check-inputs.ts';
-import type {
-  Action,
-  Check,
-  ClientRequest,
-  ServicePlan,
-} from '../../../../src/engines/harness/drivers/services/service-plan.ts';
-import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
-import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
+import type { Check, ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../../src/kernel/testbed.ts';
 import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../../src/runtime/services/stores/catalog.ts';
 import { isolationOf } from './isolation.ts';
-import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
+import { actionsOf, numbered, requestOf } from './load-actions.ts';
+import { reject } from './reject-field.ts';
+import type { ServiceFile } from './service-file-schema.ts';
 import { storeSpecsOf } from './store-specs.ts';
 
-export const EXAMPLE = 'Compare it with the quorate.yaml of quorate example payments.';
 const RESERVED_NAMES = [...STORE_NAMES, 'database', 'service', 'client', 'request', 'response'];
 const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
 
 export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
   const { service } = file;
   const actions = actionsOf(file);
-  const setup = file.setup.map((request, index) => requestOf(request, `setup[${index}]`));
+  const setup = file.setup.map((request, index) => requestOf(request, `setup[${index}]`, file));
   const workers = Object.entries(file.workers).flatMap(([name, worker]) => {
     const { run, times } = typeof worker === 'object' && 'run' in worker ? worker : { run: worker, times: 1 };
     return numbered(name, times).map((each) => [each, run] as const);
@@ -38,7 +32,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   );
   const others = [
     ...setup,
-    ...actions.flatMap(({ requests }) => requests),
+    ...actions.flatMap((action) => [...(action.setup ?? []), ...action.requests]),
     ...checks,
     ...Object.values(stores).flatMap(({ schema }) => schema ?? []),
   ];
@@ -70,48 +64,6 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   return plan;
 }
 
-function actionsOf({ actions }: ServiceFile): Action[] {
-  const copies = Object.entries(actions).flatMap(([key, action]) => {
-    const steps = Array.isArray(action) ? action : 'steps' in action ? action.steps : [action];
-    const requests = steps.map((request) => requestOf(request, `actions[${key}]`));
-    return numbered(key, 'times' in action ? action.times : 1).map((name) => ({ name, requests }));
-  });
-  if (copies.length > ACTIONS_MAX)
-    reject(
-      'actions',
-      'there are too many actions to search',
-      copies.length,
-      `at most ${ACTIONS_MAX}; most bugs need two`,
-    );
-  return copies.map(({ name, requests }, index) => {
-    const actor = Array.isArray(actions) ? String.fromCharCode(65 + index) : name;
-    return { actor, requests, identity: canonicalJson(requests).replaceAll(/\$\{?ACTOR\b/g, actor) };
-  });
-}
-
-function numbered(name: string, times = 1): string[] {
-  return times === 1 ? [name] : Array.from({ length: times }, (_, index) => `${name}${index + 1}`);
-}
-
-function requestOf(request: FileRequest, field: string): ClientRequest {
-  const { run, headers, json, form, body, status, expect, save = {} } = request;
-  const targets = METHODS.flatMap((method) =>
-    request[method] === undefined ? [] : { method: method.toUpperCase(), path: request[method] },
-  );
-  const bodies = [json, form, body].filter((each) => each !== undefined).length;
-  const [target] = targets;
-  if (run !== undefined && bodies === 0 && (target ?? headers ?? status ?? expect) === undefined)
-    return { command: run, save };
-  if (run === undefined && target !== undefined && targets.length === 1 && bodies <= 1)
-    return { ...target, headers: headers ?? {}, json, form, body, status, expect, save };
-  return reject(
-    field,
-    'this is neither one HTTP request nor one command',
-    request,
-    `one of ${METHODS.join(', ')} with at most one of json, form and body; or run`,
-  );
-}
-
 function checksOf(file: ServiceFile, directory: string, services: TestbedServices): Promise<Check[]> {
   const checks = (['never', 'finally'] as const).flatMap((when) =>
     Object.entries(file[when]).map(async ([name, check]): Promise<Check> => {
@@ -132,7 +84,7 @@ function stubsOf({ stubs }: ServiceFile): TestbedSpec['stubs'] {
   );
 }
 
-function validate({ testbed, actions, setup, checks }: ServicePlan, { service }: ServiceFile): void {
+function validate({ testbed, actions, checks }: ServicePlan, { service }: ServiceFile): void {
   const [database, second] = STORE_NAMES.filter((name) => testbed.stores[name]?.isSql);
   if (second !== undefined) reject(second, 'a test has one SQL database', `${database} and ${second}`, 'one of them');
   const stubs = Object.keys(testbed.stubs);
@@ -147,11 +99,6 @@ function validate({ testbed, actions, setup, checks }: ServicePlan, { service }:
     );
   if (actions.length === 0 && (service !== undefined || testbed.actors.length === 0))
     reject('actions', 'the test has no actions', [], 'e.g. actions: [{ post: /pay, json: { amount: 50 }, times: 2 }]');
-  if (
-    service === undefined &&
-    [...setup, ...actions.flatMap(({ requests }) => requests)].some((request) => 'method' in request)
-  )
-    reject('service', 'an HTTP request needs a service', undefined, 'its command, e.g. service: node server.js');
   if (!Object.values(testbed.stores).some(({ isExposed }) => isExposed) && stubs.length === 0)
     reject(
       DEFAULT_SQL_STORE,
@@ -169,14 +116,4 @@ function validate({ testbed, actions, setup, checks }: ServicePlan, { service }:
         reject(field, `the check reads quorate.${view}, which would stay empty`, false, `${store}: true`);
     }
   }
-}
-
-function reject(field: string, message: string, received: unknown, expected: string): never {
-  return fail('input/invalid', {
-    message,
-    path: `field ${field}`,
-    received: renderReceived(received),
-    expected,
-    nextStep: EXAMPLE,
-  });
 }

@@ -13,12 +13,24 @@ const text = z.string().trim().min(1);
 const name = z.string().regex(/^[A-Za-z][\w-]{0,39}$/);
 const scalar = z.union([z.string(), z.number(), z.boolean()]).transform(String);
 const fields = z.record(z.string(), scalar);
-const headers = z.record(z.string().regex(/^[\w!#$%&'*+.^`|~-]+$/), scalar.pipe(z.string().regex(/^[\t\x20-\x7e]*$/)));
+const token = z.string().regex(/^[\w!#$%&'*+.^`|~-]+$/);
+const headers = z.record(token, scalar.pipe(z.string().regex(/^[\t\x20-\x7e]*$/)));
 const json = z.json() as unknown as z.ZodType<Json, Json>;
 const command = z.union([text, z.array(scalar).min(1)]);
 const status = z.int().min(200).max(599);
 const path = z.string().startsWith('/').optional().describe('The path, with its query.');
 const times = z.int().min(1).max(ACTIONS_MAX).optional().describe('Concurrent copies; default 1.');
+
+const cookies = z.record(token, scalar).optional().describe('Cookies to add to the jar.');
+const saveSource = z.strictObject({
+  cookie: text.optional(),
+  header: text.optional(),
+  form: text.optional().describe('The name of an HTML form field or meta element.'),
+  stub: name.optional().describe('The last call to this stub since the request, as a row of quorate.calls.'),
+  contains: text.optional().describe('Text that selects the call.'),
+  field: text.optional().describe('A dotted path into the value.'),
+  match: text.optional().describe('A regular expression, whose first group is saved.'),
+});
 
 const request = z.strictObject({
   get: path,
@@ -28,18 +40,28 @@ const request = z.strictObject({
   delete: path,
   run: command.optional().describe('A command instead of an HTTP request. It succeeds with exit code 0.'),
   headers: headers.optional(),
+  cookies,
   json: json.optional().describe('A JSON body.'),
   form: fields.optional().describe('A URL-encoded body.'),
   body: z.string().optional().describe('Any other body.'),
   status: status.optional().describe('The status that counts as success; default any below 400.'),
   expect: json.optional().describe('Text or JSON that the body must contain to count as success.'),
   save: z
-    .record(z.string().regex(/^[A-Za-z_]\w*$/), text)
+    .record(z.string().regex(/^[A-Za-z_]\w*$/), z.union([text, saveSource]))
     .optional()
-    .describe('Variables from fields of the response, e.g. { id: order.id }.'),
+    .describe('Variables from the response, e.g. { id: order.id, csrf: { cookie: csrftoken } }.'),
 });
 const sequence = z.array(request).min(1).max(REQUESTS_MAX);
-const action = z.union([request.extend({ times }), z.strictObject({ steps: sequence, times }), sequence]);
+const setup = z
+  .array(request)
+  .max(REQUESTS_MAX)
+  .optional()
+  .describe('Requests that prepare this action, such as a login. They start with no cookies.');
+const action = z.union([
+  request.extend({ setup, times }),
+  z.strictObject({ setup, cookies, steps: sequence, times }),
+  sequence,
+]);
 
 const cannedResponse = z.strictObject({
   status: status.optional().describe('Default 200.'),

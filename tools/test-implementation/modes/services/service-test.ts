@@ -1,5 +1,6 @@
 /** Runs the test file of a service within the budget of the call. */
 
+import { describeUndefinedVariables } from '../../../../src/engines/harness/drivers/services/checks/undefined-variables.ts';
 import { SERVICE_FAULTS } from '../../../../src/engines/harness/drivers/services/deviations.ts';
 import { type DeviationKind, isFault } from '../../../../src/engines/harness/drivers/services/schedule.ts';
 import type { SearchRecord } from '../../../../src/engines/harness/drivers/services/search/search-record.ts';
@@ -17,8 +18,9 @@ import type { TestContext } from '../../real-test.ts';
 import type { TestReport, TestRequest } from '../../schema.ts';
 import { hasArgument, rejectArguments } from '../test-mode.ts';
 import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
-import { EXAMPLE, loadPlan } from './load-plan.ts';
+import { loadPlan } from './load-plan.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
+import { EXAMPLE } from './reject-field.ts';
 import { reportService } from './report.ts';
 import { runSearch, type SearchSettings } from './run-search.ts';
 import { SavedSearch } from './saved-search.ts';
@@ -39,7 +41,7 @@ export async function runServiceTest(
   const isSearch = scenario === undefined;
   const provided = [...providedArguments, ...Object.keys(written ?? {}).filter((name) => name !== 'steps')];
   rejectArguments(SERVICE_MODE, request, provided);
-  const notes = argumentNotes(request, provided, isSearch);
+  const notes = argumentNotes(request, provided, isSearch).concat(describeUndefinedVariables(plan) ?? []);
   const {
     faults = file.faults,
     seconds = file.seconds,

@@ -20,25 +20,33 @@ export interface ServicePlan {
   readonly hasOneReplica: boolean;
   /** Each action needs its own replica, for example because the service reads `ACTOR`. */
   readonly hasSeparateReplicas?: boolean;
-  /** The ports that actors may reach without a proxy. */
 }
 
 export interface Action {
   readonly actor: string;
   readonly requests: readonly ClientRequest[];
+  /** Runs after the `setup` of the test, with the action's own cookie jar. */
+  readonly setup?: readonly ClientRequest[] | undefined;
   /** Actions with the same identity are interchangeable. */
   readonly identity: string;
 }
 
 export type ClientRequest = (HttpAction | { readonly command: ServiceCommand }) & {
-  /** Variables for later requests, each with a dotted path into the response. */
-  readonly save: Readonly<Record<string, string>>;
+  /** Variables for later requests. A string is short for `field`. */
+  readonly save: Readonly<Record<string, string | SaveSource>>;
+};
+
+/** At most one of `cookie`, `header`, `form` and `stub` replaces the body as the source. */
+export type SaveSource = {
+  readonly [Key in 'cookie' | 'header' | 'form' | 'stub' | 'contains' | 'field' | 'match']?: string | undefined;
 };
 
 export interface HttpAction {
   readonly method: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
+  /** These join the cookie jar before the request. */
+  readonly cookies?: Readonly<Record<string, string>> | undefined;
   readonly json?: Json | undefined;
   readonly form?: Readonly<Record<string, string>> | undefined;
   readonly body?: string | undefined;

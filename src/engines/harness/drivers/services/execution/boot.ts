@@ -3,10 +3,11 @@ import { fail } from '../../../../../kernel/failure.ts';
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import type { Testbed } from '../../../../../kernel/testbed.ts';
 import { addressVariables } from '../checks/store-views.ts';
+import { describeUndefinedVariables } from '../checks/undefined-variables.ts';
 import { type Exchange, exchangesOf } from '../schedule.ts';
+import type { ClientRequest } from '../service-plan.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
-
 import { MINUTE_MS, QUIET_MS_MAX } from './progress.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -71,16 +72,32 @@ function haveWorkersStarted({ nowMs, progress }: Scheduler, isLazy: boolean): bo
   return isLazy ? nowMs >= lazy : progress.quietMs >= quiet || nowMs >= max;
 }
 
-/** Workers run only if a request needs them, so jobs that `setup` enqueues are left for the schedules. */
+/** Runs the `setup` of the test, and then that of each action. */
 export async function runSetup(supervisor: Supervisor): Promise<Session> {
   const { plan, testbed } = supervisor;
-  const session: Session = { variables: new Map(), cookies: new Map() };
-  if (plan.setup.length === 0) return session;
-  await testbed.alignTimers();
-  const actor = itemAt(plan.testbed.actors, 0);
+  const initial: Session = { variables: new Map(Object.entries(testbed.urls())), cookies: new Map() };
+  if ([plan, ...plan.actions].some(({ setup }) => setup?.length)) await testbed.alignTimers();
+  const shared = await runRequests(supervisor, itemAt(plan.testbed.actors, 0), plan.setup, initial);
+  // A login on an inherited session would end that session, or make all actions share it.
+  const anonymous: Session = { ...shared, cookies: new Map() };
+  const byActor = new Map<string, Session>();
+  for (const { actor, setup } of plan.actions)
+    if (setup !== undefined) byActor.set(actor, await runRequests(supervisor, actor, setup, anonymous));
+  return { ...shared, byActor };
+}
+
+/** Workers run only if a request needs them, so jobs that `setup` enqueues are left for the schedules. */
+async function runRequests(
+  supervisor: Supervisor,
+  actor: string,
+  requests: readonly ClientRequest[],
+  session: Session,
+): Promise<Session> {
+  if (requests.length === 0) return session;
+  const { plan, testbed } = supervisor;
   const scheduler = new Scheduler(supervisor);
   const { progress, events, responses } = scheduler;
-  const client = new Client(actor, plan.setup, session, scheduler);
+  const client = new Client(actor, requests, session, scheduler);
   scheduler.clients.set(actor, client);
   while (progress.quietMs < QUIET_MS_MAX && events.length < STEPS_MAX) {
     const point = scheduler.runnable().find((each) => each.actor === actor || progress.quietMs >= REAL_WAIT.afterMs);
@@ -92,11 +109,11 @@ export async function runSetup(supervisor: Supervisor): Promise<Session> {
   const last = exchangesOf(events).findLast(({ role }) => role !== 'round-trip');
   return fail('program/not_started', {
     message: `setup failed: ${client.problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
-    path: 'field setup',
+    path: requests === plan.setup ? 'field setup' : `field setup of the action ${actor}`,
     received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, actor)}`,
     nextStep: testbed.demandsTls()
       ? `It demands TLS: ${TLS_REMEDY}.`
-      : 'Correct the request, so that it succeeds without any fault.',
+      : (describeUndefinedVariables(plan) ?? 'Correct the request, so that it succeeds without any fault.'),
   });
 }
 

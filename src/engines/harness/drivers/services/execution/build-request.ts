@@ -3,10 +3,13 @@ import type { Json } from '../../../../../kernel/canonical-json.ts';
 import { expandVariables, variableText } from '../../../../../kernel/expand-variables.ts';
 import type { HttpRequest } from '../../../../../kernel/testbed.ts';
 import type { HttpAction } from '../service-plan.ts';
+import { type CookieJar, cookieHeader } from './cookies.ts';
 
 export interface Session {
   readonly variables: Map<string, Json>;
-  readonly cookies: Map<string, string>;
+  readonly cookies: CookieJar;
+  /** The sessions of the actions that have their own `setup`. */
+  readonly byActor?: ReadonlyMap<string, Session>;
   /** The time of day at the end of `setup`, from which the views count their times. */
   readonly epochMs?: number;
 }
@@ -27,7 +30,7 @@ export function buildRequest(action: HttpAction, session: Session): HttpRequest 
       new URLSearchParams(Object.entries(form).map(([name, value]): [string, string] => [name, expand(value)])),
     );
   }
-  if (cookies.size > 0) headers.cookie = [...cookies.values()].join('; ');
+  if (cookies.size > 0) headers.cookie = cookieHeader(cookies);
   for (const [name, value] of Object.entries(action.headers)) headers[name.toLowerCase()] = expand(value);
   return { method, path: expand(path), headers, body };
 }
@@ -39,6 +42,6 @@ export function fillJson(json: Json, session: Session): Json {
   return JSON.parse(JSON.stringify(json), (_, value: Json) => (typeof value === 'string' ? fill(value) : value));
 }
 
-function fillText(text: string, { variables }: Session): string {
+export function fillText(text: string, { variables }: Session): string {
   return expandVariables(text, (name) => variableText(variables.get(name)));
 }

@@ -9,6 +9,7 @@ function clientOf(requests: readonly ClientRequest[], replies: (Partial<HttpResp
   const sent: (HttpRequest | object)[] = [];
   const testbed: Partial<Testbed> = {
     wallMs: () => 500 + context.nowMs,
+    calls: () => [],
     send: (_, request, onResponse) => {
       const reply = replies[sent.push(request) - 1];
       onResponse(reply && { status: 200, body: '', cookies: [], ...reply });

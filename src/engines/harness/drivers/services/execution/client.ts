@@ -1,18 +1,21 @@
 /** The client of one action. It sends its requests in order, retries them with backoff, and stops at the first that fails. */
-import type { Json } from '../../../../../kernel/canonical-json.ts';
 import { invariant, itemAt } from '../../../../../kernel/invariant.ts';
 import { jsonOrText } from '../../../../../kernel/json-or-text.ts';
 import { joinShellWords } from '../../../../../kernel/shell-words.ts';
-import type { HttpResponse, ResponseRow, RoundTrip, Row, Testbed } from '../../../../../kernel/testbed.ts';
+import type { CallRow, HttpResponse, ResponseRow, RoundTrip, Testbed } from '../../../../../kernel/testbed.ts';
 import type { AttemptRow } from '../checks/client-views.ts';
 import { graphqlField, isSuccess } from '../checks/success.ts';
 import type { Message } from '../schedule.ts';
-import type { ClientRequest, HttpAction, ServicePlan } from '../service-plan.ts';
-import { buildRequest, fillJson, type Session } from './build-request.ts';
+import type { ClientRequest, HttpAction, SaveSource, ServicePlan } from '../service-plan.ts';
+import { buildRequest, fillJson, fillText, type Session } from './build-request.ts';
+import { encodeCookie, storeCookies } from './cookies.ts';
+import { readableBody } from './html.ts';
 import { MINUTE_MS } from './progress.ts';
+import { describeSource, readFromCalls, readFromResponse } from './save.ts';
 
 /** The waits before the first retries. Later ones wait for a minute. */
 const BACKOFF_MS = [0, 1_000];
+const STUB_CALL_WAIT_MS = 20 * MINUTE_MS;
 
 export type Point = Message & Pick<RoundTrip, 'release'>;
 
@@ -20,6 +23,7 @@ export interface ClientContext {
   readonly plan: ServicePlan;
   readonly testbed: Testbed;
   readonly nowMs: number;
+  readonly hasFault?: boolean;
   /** The rows of `quorate.responses`. */
   readonly responses: ResponseRow[];
   /** The rows of `quorate.attempts`. */
@@ -34,6 +38,13 @@ interface Result extends Partial<HttpResponse> {
   readonly isRetried: boolean;
   /** Why the attempt has no response. */
   readonly error?: string;
+}
+
+/** A successful request whose `save` is incomplete. */
+interface Unsaved {
+  readonly result: Result;
+  readonly name: string;
+  readonly untilMs: number;
 }
 
 const NO_RESPONSE: Result = { text: 'connection error', error: 'connection', isOk: false, isRetried: true };
@@ -54,20 +65,25 @@ export class Client {
   /** The number of attempts that have ended, which identifies the pending one. */
   private ended = 0;
   private next: Point | undefined;
+  private unsaved: Unsaved | undefined;
+  /** The number of stub calls before the current request. */
+  private earlierCalls = 0;
 
   constructor(actor: string, requests: readonly ClientRequest[], inherited: Session, context: ClientContext) {
     this.actor = actor;
     this.requests = requests;
     this.context = context;
+    const { variables, cookies } = inherited.byActor?.get(actor) ?? inherited;
     this.session = {
       ...inherited,
-      variables: new Map(inherited.variables).set('ACTOR', actor),
-      cookies: new Map(inherited.cookies),
+      variables: new Map(variables).set('ACTOR', actor),
+      cookies: new Map(cookies),
     };
     this.prepare();
   }
 
   point(): Point | undefined {
+    if (this.unsaved !== undefined) this.saveAndContinue(this.unsaved);
     return this.context.nowMs >= this.readyMs ? this.next : undefined;
   }
 
@@ -92,10 +108,13 @@ export class Client {
 
   private prepare(): void {
     const request = itemAt(this.requests, this.index);
+    for (const [name, value] of Object.entries(('method' in request && request.cookies) || {}))
+      this.session.cookies.set(name, encodeCookie(fillText(value, this.session)));
     const { method, path, body } = this.describe(request);
     const attempt = this.attempts > 0 && `(attempt ${this.attempts + 1})`;
     this.offer('request', [method, path, body, attempt].filter(Boolean).join(' '), () => {
       this.state = 'waiting';
+      if (this.attempts === 0) this.earlierCalls = this.context.testbed.calls().length;
       this.attempts += 1;
       this.sentMs = this.elapsedMs();
       const { ended } = this;
@@ -153,20 +172,20 @@ export class Client {
     }
     testbed.send(this.context.processOf(this.actor), buildRequest(request, this.session), (response) => {
       if (response === undefined) return onResult(NO_RESPONSE);
-      const { status, body } = response;
+      const { status } = response;
       const isOk = isSuccess(
         { ...request, expect: request.expect && fillJson(request.expect, this.session) },
         response,
       );
       const isRetried = !isOk && plan.retry.statuses.some((each) => (each === '5xx' ? status >= 500 : each === status));
-      return onResult({ ...response, text: `${status} ${body}`, isOk, isRetried });
+      return onResult({ ...response, text: `${status} ${readableBody(response)}`, isOk, isRetried });
     });
   }
 
-  private receive(request: ClientRequest, { isOk, isRetried, status, error, body = '', cookies = [] }: Result): void {
+  private receive(request: ClientRequest, result: Result): void {
+    const { isOk, isRetried, status, error, body = '', cookies = [] } = result;
     const { plan, nowMs, responses, attempts } = this.context;
     const { method, path, body: sent = '' } = this.describe(request);
-    const value = jsonOrText(body);
     const row = {
       actor: this.actor,
       method,
@@ -174,7 +193,7 @@ export class Client {
       request: jsonOrText(sent),
       status: status ?? null,
       ok: isOk,
-      body: value,
+      body: jsonOrText(body),
     };
     attempts.push({
       seq: attempts.length + 1,
@@ -193,16 +212,41 @@ export class Client {
       return;
     }
     responses.push({ seq: responses.length + 1, ...row, attempts: this.attempts });
-    for (const cookie of cookies) this.session.cookies.set(cookie.replace(/=.*/, ''), cookie.replace(/;.*/, ''));
-    for (const [name, field] of isOk ? Object.entries(request.save) : []) {
-      const saved = valueAt(value, field);
-      if (saved === undefined) this.problem = `the response to ${method} ${path} had no field ${field} to save`;
-      else this.session.variables.set(name, saved);
+    storeCookies(this.session.cookies, cookies, this.context.testbed.wallMs());
+    if (!isOk) {
+      this.state = 'done';
+      return;
     }
+    this.unsaved = { result, name: `${method} ${path}`, untilMs: nowMs + STUB_CALL_WAIT_MS };
+    this.saveAndContinue(this.unsaved);
+  }
+
+  /** Leaves `unsaved` in place while a worker may still make a stub call that `save` reads. */
+  private saveAndContinue({ result, name, untilMs }: Unsaved): void {
+    const { session, context } = this;
+    for (const [variable, written] of Object.entries(itemAt(this.requests, this.index).save)) {
+      const source: SaveSource = typeof written === 'string' ? { field: written } : written;
+      const value = source.stub
+        ? readFromCalls(source, this.recentCalls(), session)
+        : readFromResponse(source, result, session);
+      if (value !== undefined) session.variables.set(variable, value);
+      else if (source.stub && context.nowMs < untilMs) return;
+      // A user whose mail was lost gives up, and the checks decide whether that loss is a bug.
+      else if (source.stub && context.hasFault) this.state = 'done';
+      else
+        this.problem = `${source.stub ? `${name} caused` : `the response to ${name} had`} no ${describeSource(source)} to save`;
+    }
+    this.unsaved = undefined;
     this.attempts = 0;
     this.index += 1;
-    if (isOk && this.problem === undefined && this.index < this.requests.length) this.prepare();
+    if (this.state !== 'done' && this.problem === undefined && this.index < this.requests.length) this.prepare();
     else this.state = 'done';
+  }
+
+  /** The stub calls since the request began. The action's own calls are last, so `save` prefers them. */
+  private recentCalls(): CallRow[] {
+    const calls = this.context.testbed.calls().slice(this.earlierCalls);
+    return calls.toSorted((a, b) => Number(a.actor === this.actor) - Number(b.actor === this.actor));
   }
 }
 
@@ -210,18 +254,4 @@ export class Client {
 function nameOf(action: HttpAction): string {
   const field = graphqlField(action);
   return `${action.method} ${action.path}${field === undefined ? '' : ` (${field})`}`;
-}
-
-/** The path `.` is the whole value. */
-function valueAt(value: Json, path: string): Json | undefined {
-  return path
-    .split('.')
-    .filter(Boolean)
-    .reduce<Json | undefined>(
-      (parent, name) =>
-        typeof parent === 'object' && parent !== null && Object.hasOwn(parent, name)
-          ? (parent as Row)[name]
-          : undefined,
-      value,
-    );
 }

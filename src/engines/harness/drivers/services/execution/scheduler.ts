@@ -5,6 +5,7 @@ import {
   type Choice,
   type DeviationKind,
   type Exchange,
+  isFault,
   labelOf,
   type ServiceEvent,
   type ServiceSchedule,
@@ -39,6 +40,7 @@ export class Scheduler implements ClientContext {
   readonly progress: Progress;
   readonly clients = new Map<string, Client>();
   readonly lastExchanges = new Map<string, Exchange>();
+  readonly hasFault: boolean;
   nowMs = 0;
   /** The number of released points that may have changed data. */
   writes = 0;
@@ -61,6 +63,7 @@ export class Scheduler implements ClientContext {
     this.supervisor = supervisor;
     this.plan = plan;
     this.testbed = testbed;
+    this.hasFault = schedule?.deviations.some(isFault) ?? false;
     // Earlier errors belong to the startup or to another schedule.
     testbed.takeUnheldErrors();
     this.progress = new Progress(housekeeping);

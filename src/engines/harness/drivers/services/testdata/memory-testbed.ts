@@ -151,6 +151,7 @@ export class MemoryTestbed implements Partial<Testbed> {
   isLocked = async (): Promise<boolean> => false;
   settle = async (): Promise<void> => {};
   views: Testbed['views'] = async () => ({});
+  urls: Testbed['urls'] = () => ({});
   demandsTls = (): boolean => false;
   traceSources = (): void => {};
   staleScheduler = (): undefined => {};
