@@ -74,6 +74,21 @@ describe.each(STORE_NAMES)('%s', (name) => {
     await expectRestore();
   });
 
+  test('a later snapshot replaces the first', async () => {
+    onTestFinished(redeploy);
+    await apply(writes[1]!);
+    await expectRestore();
+    await apply(writes[1]!);
+    await testbed.snapshot();
+    const later = await observe();
+    expect(later).not.toBe(initial);
+    await apply(writes[0]!);
+    await expectChangesToMatchTables();
+    expect(await testbed.restore()).toBe(true);
+    expect(await observe()).toBe(later);
+    await expectChangesToMatchTables();
+  });
+
   test('recreate undoes a write that has only reached the log of the server', async () => {
     await redeploy();
     await apply(writes[1]!);

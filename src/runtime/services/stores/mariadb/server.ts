@@ -164,7 +164,7 @@ class MariaDb implements Database {
       const definitions = Object.entries(columns).map(
         ([column, type]) => `${quote(column)} ${type.replace(/jsonb|text/, 'longtext')}`,
       );
-      await this.run(`create table quorate.${name} (${definitions.join(', ')}) engine = MyISAM`);
+      await this.run(`create table if not exists quorate.${name} (${definitions.join(', ')}) engine = MyISAM`);
     }
     await this.rewinder.snapshot();
   }

@@ -38,9 +38,9 @@ interface Relation {
   readonly database: string;
   readonly oid: string;
   readonly isUnlogged: boolean;
-  /** The file at the time of the snapshot, relative to the data folder. */
+  /** The file before any `restore`, relative to the data folder. */
   readonly file: string;
-  /** The absolute path of its content at that time. */
+  /** The absolute path of its content at the time of the snapshot. */
   readonly saved: string;
 }
 
@@ -50,11 +50,12 @@ type Blocks = Map<string, Set<number>> | undefined;
 export class Rewinder {
   /** Whether a catalog may have changed since the snapshot. True before it. */
   hasCatalogChanges = true;
+  snapshots = 0;
   private readonly cluster: Cluster;
   private readonly data: string;
   private readonly image: string;
   /** The relations of the snapshot, by their current file. */
-  private readonly relations = new Map<string, Relation>();
+  private relations = new Map<string, Relation>();
   private position = 0;
   private beforeSnapshot: Blocks = new Map();
   private recent: Blocks = new Map();
@@ -87,20 +88,13 @@ export class Rewinder {
     const relations = await this.prepareRelations();
     await this.readLog();
     await cluster.checkpoint(relations.some(({ isUnlogged }) => isUnlogged));
-    mkdirSync(join(data, 'snapshot'));
-    for (const [index, relation] of relations.entries()) {
-      const path = join(data, relation.file);
-      const isChanged = !isUnchangedCopy(path);
-      const saved = isChanged ? join(data, 'snapshot', String(index)) : join(this.image, relation.file);
-      if (isChanged) {
-        copyRelation(path, saved, undefined);
-        markAsSaved(path);
-      }
-      this.relations.set(relation.file, { ...relation, saved });
-    }
+    mkdirSync(join(data, 'snapshot'), { recursive: true });
+    this.snapshots += 1;
+    this.relations = new Map(relations.map((relation, index) => [relation.file, this.save(relation, index)]));
     this.advisoryLocks = String(await cluster.admin(ADVISORY_LOCKS));
     this.settings = this.readSettings();
-    this.beforeSnapshot = this.recent;
+    for (const file of this.recent?.keys() ?? []) this.beforeSnapshot?.set(file, new Set(this.changedBlocks(file)));
+    if (this.recent === undefined) this.beforeSnapshot = undefined;
     this.hasCatalogChanges = false;
     await this.skipLog();
   }
@@ -164,7 +158,7 @@ export class Rewinder {
     const all: Omit<Relation, 'saved'>[] = [];
     for (const { name: database } of await this.cluster.databases()) {
       const relations = await this.cluster.queryJson<Omit<Relation, 'saved'>>(database, LIST_RELATIONS);
-      const oids = relations.filter(({ file }) => this.recent?.has(file) ?? true).map(({ oid }) => oid);
+      const oids = relations.filter(({ file }) => this.recent?.has(this.originalFile(file)) ?? true).map(({ oid }) => oid);
       const isWritten = `oid = any ('{${oids.join(',')}}')`;
       // The update makes sessions forget the page of their last insert, as they do after each restore.
       if (oids.length > 0)
@@ -175,6 +169,19 @@ export class Rewinder {
       all.push(...relations);
     }
     return all;
+  }
+
+  /** Copies the file, unless the image or the previous snapshot has its content. */
+  private save(relation: Omit<Relation, 'saved'>, index: number): Relation {
+    const path = join(this.data, relation.file);
+    const previous = this.relations.get(relation.file);
+    if (isUnchangedCopy(path)) return { ...relation, saved: join(this.image, relation.file) };
+    if (previous !== undefined && !isWrittenSinceSaved(path)) return previous;
+    if (previous?.saved.startsWith(join(this.data, 'snapshot'))) emptyRelation(previous.saved);
+    const saved = join(this.data, 'snapshot', `${this.snapshots}-${index}`);
+    copyRelation(path, saved, undefined);
+    markAsSaved(path);
+    return { ...relation, file: this.originalFile(relation.file), saved };
   }
 
   private async findObstacle(): Promise<string | undefined> {

@@ -145,11 +145,13 @@ class Postgres implements Database {
   /** The application is a superuser until here, because its startup and the setup may migrate and seed too. */
   async snapshot(): Promise<void> {
     const { cluster } = this;
+    const { rewinder } = this.running;
+    if (rewinder.snapshots > 0) return rewinder.snapshot();
     await this.run(createViews(viewColumns(this.context.launcher.spec)));
     for (const { name } of await cluster.databases())
       this.hasRowSecurity ||= (await cluster.query(name, FORCED_POLICIES)).length > 0;
     if (this.hasRowSecurity) await cluster.admin(dropSuperuser(cluster.server.password));
-    await this.running.rewinder.snapshot();
+    return rewinder.snapshot();
   }
 
   restore(): Promise<string | undefined> {

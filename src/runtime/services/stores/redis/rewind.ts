@@ -54,7 +54,7 @@ export class Rewinder {
   async snapshot(): Promise<void> {
     const { client } = this;
     await client.attempt(['HELLO', '3']);
-    this.isTracking = !((await client.attempt(['CLIENT', 'TRACKING', 'ON', 'BCAST'])) instanceof Error);
+    this.isTracking ||= !((await client.attempt(['CLIENT', 'TRACKING', 'ON', 'BCAST'])) instanceof Error);
     this.saved = await this.read();
     this.byName = groupBy(this.saved.keys, ({ key }) => key);
     this.streams = this.saved.keys.filter(({ isStream }) => isStream).map(({ key }) => key);
