@@ -91,7 +91,7 @@ const LONG = [
   'tools/test-implementation/modes/simulated/reference-raft.test.ts',
   'bench/protocols/scenarios.test.ts',
   'tools/test-implementation/modes/simulated/{fault-model,search,workloads}.test.ts',
-  'tools/test-implementation/tool.test.ts',
+  'tools/test-{implementation,service}/tool.test.ts',
 ];
 
 /** Long files that test development tools, benchmark fixtures or detection rates. They run only with `FULL_TESTS=1`. */

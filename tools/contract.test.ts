@@ -39,7 +39,7 @@ const SERVER_AND_TOOL_LENGTH_MAX = 60;
 const DESCRIPTION_LENGTH_MAX = 800;
 const TOOL_COUNT_MAX = 20;
 /** With every tool, as `serve --run` lists them. */
-const LIST_TOKENS_MAX = 9_500;
+const LIST_TOKENS_MAX = 10_000;
 
 /** Arguments that select extra output, or that are only recorded. They cannot change a verdict or a number. */
 const WITHOUT_EFFECT_ON_ANSWER: ReadonlySet<string> = new Set([
@@ -57,6 +57,7 @@ const COPIED_OBJECTS: ReadonlySet<string> = new Set([
   'review_solution.solution',
   'prepare_handoff.problem',
   'test_implementation.replay',
+  'test_service.scenario',
 ]);
 
 /** Applies to every example. The median for realistic questions is much lower; see `npm run answer-tokens`. */
@@ -237,7 +238,7 @@ describe('the list of tools', () => {
     expect(registry.tools.length).toBeLessThanOrEqual(TOOL_COUNT_MAX);
   });
 
-  test('costs fewer than 9,500 tokens with every tool', ({ annotate }) => {
+  test('costs fewer than 10,000 tokens with every tool', ({ annotate }) => {
     const tokens = countTokens(JSON.stringify({ tools: describeTools(registry) }));
     process.stdout.write(`tools/list: ${tokens} of ${LIST_TOKENS_MAX} tokens\n`);
     expect(tokens).toBeLessThan(LIST_TOKENS_MAX);

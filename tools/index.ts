@@ -18,6 +18,7 @@ import { reviewSolutionTool } from './review-solution/tool.ts';
 import { runSimulation } from './run-simulation/tool.ts';
 import { solveProblem } from './solve-problem/tool.ts';
 import { testImplementation } from './test-implementation/tool.ts';
+import { testService } from './test-service/tool.ts';
 import { tuneTimeouts } from './tune-timeouts/tool.ts';
 
 export const registry = createRegistry<AnyTool>([
@@ -39,5 +40,6 @@ export const registry = createRegistry<AnyTool>([
   reviewSolutionTool,
   prepareHandoff,
   testImplementation,
+  testService,
   readRun,
 ]);

@@ -22,7 +22,7 @@ export function mcpbManifest(metadata: PackageMetadata, registry: ToolRegistry):
     name: 'quorate',
     display_name: 'Quorate',
     version: metadata.version,
-    description: 'A distributed-systems engineer: quorums, consensus and failure analysis, computed with evidence.',
+    description: 'Tests your code for races and crashes, checks distributed designs and diagnoses clusters.',
     long_description: metadata.description,
     author: { name: 'quorate contributors' },
     icon: 'icon.png',

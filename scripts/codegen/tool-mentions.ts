@@ -5,8 +5,8 @@ import type { GeneratedFile, ReadSource } from './generated-file.ts';
 /** The prefix that Claude Code adds to the tools of a plugin's server. */
 const PLUGIN_PREFIX = 'mcp__plugin_quorate_quorate__';
 
-/** Host tools that let the agent read the user's files. */
-const HOST_TOOLS = ['Read', 'Grep', 'Glob'];
+/** Host tools that let the agent read code, write a test and run it, under the host's permissions. */
+const HOST_TOOLS = ['Read', 'Grep', 'Glob', 'Write', 'Edit', 'Bash'];
 
 const TOOLS_LINE = /^tools: .*$/m;
 

@@ -35,7 +35,7 @@ export async function generateToolReference(
     '# Tool reference',
     'Call the tools over MCP, or with `quorate call NAME key=value …`. They are read-only and make no network requests. ' +
       'The same call returns the same result, unless the result says that the time limit was reached. ' +
-      'The exception is `test_implementation`, which runs your program.',
+      'The exceptions are `test_implementation` and `test_service`, which run your program.',
     table(
       ['tool', 'use it when'],
       registry.tools.map(({ name, useWhen }) => [`[\`${name}\`](#${name})`, useWhen]),

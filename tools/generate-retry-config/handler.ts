@@ -136,6 +136,6 @@ function nextSteps({ targets, charts }: RetryRequest, recovery: readonly Recover
   return [
     ...(targets.length > 0 ? [] : [`Set targets to get their configuration: ${targetNames().join(', ')}.`]),
     ...(failsToRecover && !charts ? ['"charts":true plots the outage and the recovery.'] : []),
-    'To check that a retry repeats no effect in your service, run test_implementation with its test file.',
+    'To check that a retry repeats no effect in your service, run test_service with its test file.',
   ];
 }

@@ -13,7 +13,7 @@ export const generateRetryConfigTool = defineTool({
     'Writes a retry policy (exponential backoff, jitter, deadline, budget) for gRPC, Envoy, Istio, AWS SDKs, ' +
     'Resilience4j, Polly, Tenacity and others, and computes its load and success rate.',
   useWhen: 'reviewing retries, timeouts or hedging, or after a retry storm or thundering herd',
-  notFor: 'election timeouts, or testing the code (test_implementation)',
+  notFor: 'election timeouts, or testing the code (test_service)',
   input: retryRequestSchema,
   output: retryReportSchema,
   diagram: chartsField('Retries and load'),

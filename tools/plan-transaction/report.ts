@@ -140,7 +140,7 @@ export function nextStepsOf({ lint, plan, choice, requestedPattern, situation, i
     !choice.isFeasible && requestedPattern === undefined && 'Drop one of the requirements listed in unmet.',
     targets.length === 0 && plan.pattern !== 'local' && explainNoDefinition(plan.pattern),
     targets.length > 1 && `Set targets to get a definition for ${targets.join(', ')}.`,
-    'Once the code exists, test it under lost responses and crashes: test_implementation with its test file.',
+    'Once the code exists, test it under lost responses and crashes: test_service with its test file.',
   ].filter((sentence) => sentence !== false);
 }
 

@@ -12,7 +12,7 @@ export const planTransaction = defineTool({
     'crashes, and writes the workflow (Temporal, Step Functions).',
   useWhen:
     'a distributed transaction or dual write spans microservices or databases, or a payment must apply exactly-once despite duplicate messages',
-  notFor: 'one database, or testing the code (test_implementation)',
+  notFor: 'one database, or testing the code (test_service)',
   input: transactionRequestSchema,
   output: transactionReportSchema,
   examples: [

@@ -47,13 +47,6 @@ const WORKLOAD_LANGUAGE =
   'For any other API, a JS or TS file: export default {*session({id,random}){const {token}=yield {type:"acquire",n:random.int(0,2)};…}, ' +
   '*final(){…}, check({history,final}){…}}. Entries: {type,request,outcome:ok|failed|unknown,response,startMs,endMs}; a returned string is a violation.';
 
-/** The same goes for the test file of a service. */
-const FILE_LANGUAGE =
-  'Or a quorate.yaml with servers, roles of nodes, or a service: {service: node app.js, workers: {relay: node relay.js}, postgres or mysql: schema.sql or a migration command, ' +
-  'redis: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
-  'It gets PORT, DATABASE_URL, REDIS_URL, PROVIDER_URL; env: {DB: $DATABASE_URL} renames. SQL sees its tables, quorate.calls(stub, path, body, replayed), ' +
-  'quorate.responses(status, body), quorate.redis(key, value). Crash consistency (fsync): command and recover, which take {folder}.';
-
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const satisfies readonly Latency['distribution'][];
 
 const commandLine = z.array(z.string().max(WORD_LENGTH_MAX)).min(1).max(WORDS_MAX);
@@ -101,7 +94,13 @@ const setup = z.strictObject({
     .describe('Command of a Maelstrom-protocol node, e.g. ["./raft.py"]; each node is one process.'),
   server: commandLine.optional().describe('Or a server command, with {port}, {peers}, {name} and {folder}.'),
   client: commandLine.optional().describe('Its client, with {address}; reads one operation per line.'),
-  file: z.string().max(WORD_LENGTH_MAX).optional().describe(FILE_LANGUAGE),
+  file: z
+    .string()
+    .max(WORD_LENGTH_MAX)
+    .optional()
+    .describe(
+      'Or the path of a quorate.yaml with servers, roles of nodes or a service. Crash consistency (fsync): command and recover, which take {folder}.',
+    ),
   store: z.string().max(WORD_LENGTH_MAX).optional().describe('Or a recipe, e.g. etcd.'),
   settings: terse(
     z
@@ -169,7 +168,12 @@ const setup = z.strictObject({
       .optional()
       .describe("The largest error of a clock's rate that the program assumes; default 0.01."),
   ),
-  seconds: z.number().min(1).max(SECONDS_MAX).optional().describe('Search budget, or real run time; default about 7.'),
+  seconds: z
+    .number()
+    .min(1)
+    .max(SECONDS_MAX)
+    .optional()
+    .describe('Search budget, or real run time; default about 7, except for a service.'),
   clients: terse(
     z
       .int()

@@ -1,3 +1,5 @@
+import type * as z from 'zod';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { handleTestImplementation } from './handler.ts';
@@ -5,16 +7,18 @@ import { ignoredArguments } from './ignored-arguments.ts';
 import { runCoveredJob } from './modes/simulated/coverage.ts';
 import { testRequestSchema, testResultSchema } from './schema.ts';
 
+type TestResult = z.output<typeof testResultSchema>;
+
 export const testImplementation = defineTool({
   name: 'test_implementation',
   title: 'Test an implementation under faults',
   description:
-    "Jepsen-style fault injection (chaos testing) for the user's web service or worker (PostgreSQL, Redis, HTTP APIs), Maelstrom node (Gossip Glomers, Raft) or server: " +
+    "Jepsen-style fault injection (chaos testing) for the user's Maelstrom node (Gossip Glomers, Raft) or server: " +
     'searches schedules of races and faults, or executes your scenario, and returns the ' +
-    'violated guarantee with the shortest steps. About 10 s.',
+    'violated guarantee with the shortest steps. About 10 s for a node.',
   useWhen:
-    'a payment handler, outbox, job queue, cache, lock or other distributed code was written or changed, or to reproduce a race condition or suspected bug',
-  notFor: 'recorded histories (check_history) or designs (check_model)',
+    'consensus, replication or other distributed code was written or changed, or to reproduce a race condition or suspected bug',
+  notFor: 'web services (test_service), recorded histories (check_history) or designs (check_model)',
   input: testRequestSchema,
   output: testResultSchema,
   // It starts the user's program, which may do anything.
@@ -33,31 +37,35 @@ export const testImplementation = defineTool({
   run: (request, context) => handleTestImplementation(request, context),
   simulate: runCoveredJob,
   ignored: ignoredArguments,
-  brief: ({
-    mode,
-    network,
-    verdict,
-    disk_model,
-    tested,
-    leader_changes,
-    history,
-    findings,
-    faults,
-    conflict,
-    steps,
-    rows,
-    exception,
-    scenario,
-    trace,
-    statistics,
-    repeats,
-    never_ran,
-    lcov,
-    recorded,
-    log,
-    timeline_svg,
-    page_html,
-  }) => ({
+  brief: briefTestResult,
+});
+
+export function briefTestResult({
+  mode,
+  network,
+  verdict,
+  disk_model,
+  tested,
+  leader_changes,
+  history,
+  findings,
+  faults,
+  conflict,
+  steps,
+  rows,
+  exception,
+  scenario,
+  trace,
+  statistics,
+  repeats,
+  never_ran,
+  lcov,
+  recorded,
+  log,
+  timeline_svg,
+  page_html,
+}: TestResult): BriefResult<TestResult> {
+  return {
     mode,
     network,
     disk_model,
@@ -92,5 +100,5 @@ export const testImplementation = defineTool({
     log,
     timeline_svg,
     page_html,
-  }),
-});
+  };
+}

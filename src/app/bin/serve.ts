@@ -36,8 +36,8 @@ export async function serveInProcess(
 ): Promise<void> {
   const state = stateDirectory(process.env);
   removeSecrets([http?.bearerToken]);
-  const overrides = parseServerLimits(limits, http !== undefined);
   const settings = http === undefined ? extensionSettings(process.env, process.cwd(), homedir()) : undefined;
+  const overrides = parseServerLimits([...(settings?.limits ?? []), ...limits], http !== undefined);
   const programsFolder = runFlag ?? settings?.runFolder;
   // HTTP callers may be remote, so the working directory is not exposed to them by default.
   const roots = fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []);

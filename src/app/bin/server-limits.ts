@@ -5,6 +5,7 @@ import { closestName } from '../../kernel/closest-name.ts';
 import { fail } from '../../kernel/failure.ts';
 import { declaredName } from '../../kernel/synonyms.ts';
 import {
+  CALL_TIME_MAX_MS,
   defaultThreads,
   type PooledExecutorOptions,
   THREAD_HEAP_MAX_MB,
@@ -13,14 +14,14 @@ import {
 } from '../../runtime/threads/worker-pool.ts';
 import { HTTP_LIMITS, type HttpLimits } from '../mcp/http/http-limits.ts';
 
-type PoolLimit = 'workersMax' | 'waitingMax' | 'waitingPerClientMax' | 'threadHeapMaxMb';
+type PoolLimit = 'workersMax' | 'waitingMax' | 'waitingPerClientMax' | 'threadHeapMaxMb' | 'callTimeMaxMs';
 
 interface ServerLimit {
   readonly description: string;
   readonly range: readonly [from: number, to: number];
   readonly defaultValue: number;
   /** The pool or HTTP option that this limit sets; `unit` is the multiplier to the option's unit. */
-  readonly target: { readonly pool: PoolLimit } | { readonly http: keyof HttpLimits; readonly unit?: number };
+  readonly target: ({ readonly pool: PoolLimit } | { readonly http: keyof HttpLimits }) & { readonly unit?: number };
 }
 
 const MEBIBYTE = 1024 ** 2;
@@ -37,6 +38,13 @@ export const SERVER_LIMITS: Readonly<Record<string, ServerLimit>> = {
     range: [256, 65_536],
     defaultValue: THREAD_HEAP_MAX_MB,
     target: { pool: 'threadHeapMaxMb' },
+  },
+  call_seconds: {
+    description:
+      'Timeout of a call, including its time in the queue; raise it for long tests if the host waits that long',
+    range: [20, 86_400],
+    defaultValue: CALL_TIME_MAX_MS / 1000,
+    target: { pool: 'callTimeMaxMs', unit: 1000 },
   },
   waiting_calls: {
     description: 'Calls queued for a thread',
@@ -114,7 +122,7 @@ export function parseServerLimits(assignments: readonly string[], isHttp: boolea
     const { target } = limit;
     const [from, to] = limit.range;
     if (value < from || value > to) failOnLimit(text, 'the limit is out of range', `${name} from ${from} to ${to}`);
-    if ('pool' in target) pool[target.pool] = value;
+    if ('pool' in target) pool[target.pool] = value * (target.unit ?? 1);
     else if (isHttp) http[target.http] = value * (target.unit ?? 1);
     else failOnLimit(text, `${name} has no effect without --http`, describeValidNames(false));
   }

@@ -63,7 +63,7 @@ const PROGRAM_CALLS: readonly Omit<Call, 'tool'>[] = [
 ];
 
 const CALLS: readonly Call[] = registry.tools.flatMap((tool: AnyTool) =>
-  (tool.startsPrograms === true ? PROGRAM_CALLS : tool.examples).map((example) => ({ tool, ...example })),
+  (tool.name === 'test_implementation' ? PROGRAM_CALLS : tool.examples).map((example) => ({ tool, ...example })),
 );
 
 const state = mkdtempSync(join(tmpdir(), 'quorate-package-'));

@@ -3,12 +3,13 @@
  * tool descriptions do, and they name only `read_run`, which is always served.
  */
 export const INSTRUCTIONS = `\
-Quorate computes how distributed systems behave: quorums, consensus, replication, consistency, partitioning, transactions, \
+Quorate tests code: it runs an unchanged web service, worker or cluster node under races, lost responses and crashes (in a shell: \
+quorate test). Test such code after you write or change it. Quorate also computes how distributed systems behave: quorums, consensus, replication, consistency, partitioning, transactions, \
 retries, incidents and recovery.
 
 Call a tool for anything you cannot work out reliably yourself: a search, a simulation, a probability, a check of every schedule, a \
 recorded history, a log. Do not call one for simple arithmetic, such as the majority of five nodes, or for questions about \
-application logic, user interfaces or cloud prices.
+user interfaces or cloud prices.
 
 A verdict is \`holds\`, \`violated\` (with a counterexample) or \`unknown\` (a budget ran out, or the case was not \
 exercised; the summary says what was missing). Never report \`unknown\` as \`holds\`. Report \`holds\` with its \`basis\`: \

@@ -11,7 +11,9 @@ export interface ExtensionSettings {
   /** Folders that calls may read, in addition to the server's default. */
   readonly readFolders: readonly string[];
   readonly runFolder: string | undefined;
-  /** Whether `test_implementation` is listed without a folder, so that its refusal can name the setting. */
+  /** Assignments in the format of `--limit`. */
+  readonly limits: readonly string[];
+  /** Whether the test tools are listed without a folder, so that their refusal can name the setting. */
   readonly alwaysListsTests: boolean;
   /** Configured folders that do not exist. They are skipped, so that the other tools still work. */
   readonly warnings: readonly string[];
@@ -45,11 +47,13 @@ export function extensionSettings(
   const read = readList.filter((path) => path !== '').map(absolute);
   const run = [settingValue(environment.QUORATE_RUN_FOLDER)].filter((path) => path !== '').map(absolute);
   const [readWarnings, runWarnings] = [missingFolders(read, READ_SETTING), missingFolders(run, RUN_SETTING)];
+  const callSeconds = settingValue(environment.QUORATE_CALL_SECONDS);
   const inShell = (command: string): string[] =>
     hasShell ? [`Or run ${command} in the shell, which needs no setting.`] : [];
   return {
     readFolders: read.filter(isDirectory),
     runFolder: run.find(isDirectory),
+    limits: callSeconds === '' ? [] : [`call_seconds=${Math.round(Number(callSeconds))}`],
     alwaysListsTests: hasShell,
     warnings: [...readWarnings, ...runWarnings],
     advice: {
@@ -62,7 +66,7 @@ export function extensionSettings(
         ...runWarnings,
         ...run.filter(isDirectory).map((folder) => `Name a file in ${folder}, relative to that folder.`),
         `To allow a folder, ask the user to change the setting "${RUN_SETTING}" ${location}.`,
-        ...inShell('quorate test PROGRAM'),
+        ...inShell('quorate test FILE'),
       ].join(' '),
     },
   };
@@ -74,7 +78,8 @@ export function withSettingsAdvice(settings: ExtensionSettings | undefined, exec
   return {
     call: async (toolName, args, options) => {
       const outcome = await executor.call(toolName, args, options);
-      if (outcome.ok) return outcome;
+      // A refused field is fixed in the test file, whose folder is already allowed.
+      if (outcome.ok || outcome.failure.path?.startsWith('field ')) return outcome;
       const nextStep = settings.advice[outcome.failure.code];
       return nextStep === undefined ? outcome : { ...outcome, failure: { ...outcome.failure, nextStep } };
     },

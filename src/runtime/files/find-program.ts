@@ -16,7 +16,7 @@ export interface ProgramScope {
   /** The recipes that a confined call may run. */
   readonly stores?: readonly string[] | undefined;
   /** The caller's timeout; absent on the command line. */
-  readonly timeLimitMs?: number;
+  readonly timeLimitMs?: number | undefined;
   readonly simulator?: SimulatorSettings;
 }
 
@@ -29,12 +29,9 @@ export interface SimulatorSettings {
   readonly stepCpuMaxMs?: number;
 }
 
-/** The server times out a call after 50 s, including its time in the queue. */
-const SERVER_TIME_LIMIT_MS = 45_000;
-
 /** A scope that allows only programs inside `directory`, and the recipes in `stores`. */
-export function confinedTo(directory: string, stores?: readonly string[], queuedMs = 0): ProgramScope {
-  return { directory, stores, isConfined: true, path: '', timeLimitMs: SERVER_TIME_LIMIT_MS - queuedMs };
+export function confinedTo(directory: string, stores?: readonly string[], timeLimitMs?: number): ProgramScope {
+  return { directory, stores, isConfined: true, path: '', timeLimitMs };
 }
 
 /** Returns the command with its executable resolved to a full path. */

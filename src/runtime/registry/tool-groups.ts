@@ -26,6 +26,7 @@ export const TOOL_GROUPS: Readonly<Record<string, readonly string[]>> = {
     'check_specification',
     'check_history',
     'test_implementation',
+    'test_service',
     'run_simulation',
     'review_solution',
   ],

@@ -35,8 +35,10 @@ export interface WorkerCall {
   readonly argsText: string | undefined;
   /** Upper bound on the call's time limit. */
   readonly timeLeftMs: number;
-  /** Time that the call spent in the queue, which is deducted from the deadline of its programs. */
+  /** Time that the call spent in the queue. */
   readonly queuedMs?: number;
+  /** Time until the deadline of the call's programs. */
+  readonly programsLeftMs?: number;
   /** Wall-clock time from which the time limit counts; defaults to when the tool starts. */
   readonly sinceEpochMs?: number | undefined;
   readonly wantsProgress: boolean;
@@ -122,7 +124,7 @@ export function startToolWorker(findTool: FindTool): void {
     workerEmit({ thread } satisfies WorkerEvent);
     const report = (done: number, total: number, message: string): void => workerEmit({ done, total, message });
     const showPage = wantsPage ? (page: string): void => workerEmit({ page } satisfies WorkerEvent) : undefined;
-    const scope = programScopeOf(start, queuedMs);
+    const scope = programScopeOf(start, request.programsLeftMs);
     const programs = scope && createPrograms({ ...scope, simulator: { script, threadsMax: threadsPerCall } });
     const recorder = request.wantsInputs
       ? createInputRecorder({ files, programsDirectory: scope?.directory, isConfined: scope?.isConfined })
@@ -172,9 +174,9 @@ export function startToolWorker(findTool: FindTool): void {
 
 function programScopeOf(
   { programScope, programsFolder, stores }: WorkerStart,
-  queuedMs: number,
+  leftMs: number | undefined,
 ): ProgramScope | undefined {
-  return programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder, stores, queuedMs));
+  return programScope ?? (programsFolder === undefined ? undefined : confinedTo(programsFolder, stores, leftMs));
 }
 
 async function runPart(findTool: FindTool, { toolName, partText, limitMs, cancelled }: WorkerPart): Promise<unknown> {

@@ -287,6 +287,11 @@ test('rejects calls that would miss their deadline, immediately once the lane ha
   expect(settled).toEqual(['third: call/queue_full', 'fourth: call/queue_full', 'runs: ok', 'second: ok', 'short: ok']);
 });
 
+test("a higher call limit moves the deadline of a call's programs", async () => {
+  const pool = startPool({ programsFolder: directory, callTimeMaxMs: 900_000 });
+  expect(await pool.call('report_deadline', {})).toMatchObject({ value: { summary: '895000 ms' } });
+});
+
 test.each([
   [0, { value: { summary: '45000 ms' } }],
   [25_000, { value: { summary: '20000 ms' } }],

@@ -30,6 +30,8 @@ import type { CallOptions, ToolExecutor } from './tool-executor.ts';
 
 /** Below the 60 s timeout of many clients. */
 export const CALL_TIME_MAX_MS = 50_000;
+/** Time for a test to stop its programs and report, before the call times out. */
+const PROGRAMS_RESERVE_MS = 5_000;
 /** Factor by which a call may overrun its time limit, to serialize the result and store checkpoints. */
 const OVERRUN = 1.1;
 export const WAITING_CALLS_MAX = 256;
@@ -196,7 +198,12 @@ async function runInLane(
       ticket,
       earlyExit,
       quickMs,
-      () => ({ ...request, timeLeftMs: Math.floor(remainingMs() / OVERRUN), queuedMs: callTimeMaxMs - remainingMs() }),
+      () => ({
+        ...request,
+        timeLeftMs: Math.floor(remainingMs() / OVERRUN),
+        queuedMs: callTimeMaxMs - remainingMs(),
+        programsLeftMs: remainingMs() - PROGRAMS_RESERVE_MS,
+      }),
       pool,
     );
   } finally {

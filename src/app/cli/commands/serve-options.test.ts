@@ -56,7 +56,10 @@ test.each<[string[], RegExp]>([
 
 test.each<[string[], string[] | undefined]>([
   [['--run', one, '--tools', 'verify'], undefined],
-  [['--run', one, '--tools', 'design'], ['--run has no effect: --tools does not include test_implementation']],
+  [
+    ['--run', one, '--tools', 'design'],
+    ['--run has no effect: --tools does not include test_implementation or test_service'],
+  ],
   [['--run', one, '--run', two], [`--run ${one} has no effect: only the last --run counts`]],
   [['--tools', 'debug', '--tools', 'design'], ['--tools debug has no effect: only the last --tools counts']],
 ])('serve %j warns about options without effect', async (args, warnings) => {

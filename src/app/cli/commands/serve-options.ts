@@ -14,7 +14,7 @@ import { existingFolder } from '../../setup/existing-folder.ts';
 export interface ServeOptions {
   /** Folders in which calls may read files. Absent: the working directory, or none over HTTP. */
   readonly fileRoots?: readonly string[];
-  /** Folder whose programs `test_implementation` may start. Absent: that tool is not served. */
+  /** Folder whose programs the test tools may start. Absent: they are not served. */
   readonly programsFolder?: string;
   /** The recipes that `test_implementation` may run. */
   readonly stores?: readonly string[];
@@ -93,7 +93,9 @@ export function commonOptions({ files, run, answers, tools }: CommonFlags, regis
     programsFolder: run === undefined ? undefined : existingFolder(run, '--run'),
     answers: answers === undefined ? undefined : parseResponseFormat(answers),
     tools: names,
-    warnings: isRunUnused ? ['--run has no effect: --tools does not include test_implementation'] : undefined,
+    warnings: isRunUnused
+      ? ['--run has no effect: --tools does not include test_implementation or test_service']
+      : undefined,
   });
 }
 

@@ -87,7 +87,7 @@ export function addServeCommand(program: Command, cli: CliContext): void {
     )
     .option(
       '--run <folder>',
-      'let test_implementation start the programs in this folder; without this option, the tool is not served',
+      'let the test tools start the programs in this folder; without this option, they are not served',
       last('--run'),
     )
     .option('--stores <names>', 'with --run, also let it run these recipes, e.g. etcd,redis', last('--stores'))

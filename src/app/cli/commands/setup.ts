@@ -39,14 +39,14 @@ export function addSetupCommand(program: Command, { terminal, installation, node
     examples: [
       ['quorate setup cursor', 'print the settings to paste and the file path'],
       ['quorate setup claude-desktop --write --files .', 'add the server and let calls read files in this folder'],
-      ['quorate setup codex --write --run .', 'also let test_implementation run the programs in this folder'],
+      ['quorate setup codex --write --run .', 'also let the test tools run the programs in this folder'],
       ['quorate setup vscode --write --file .vscode/mcp.json', 'configure a single project'],
     ],
   })
     .argument('<host>', 'the program that will start the server')
     .option('--write', "add the server to the host's settings file")
     .option('--files <folder>', 'let calls read files in this folder; repeatable', collect)
-    .option('--run <folder>', 'let test_implementation start the programs in this folder', onlyOnce)
+    .option('--run <folder>', 'let the test tools start the programs in this folder', onlyOnce)
     .option('--name <name>', 'name of the server in the host', 'quorate')
     .option('--file <file>', "settings file to use instead of the host's default")
     .option(

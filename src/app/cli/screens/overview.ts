@@ -28,6 +28,7 @@ const OVERVIEWS: Readonly<Record<string, Overview>> = {
   analyze_quorum: (brief, result) => quorumOverview(brief, result as QuorumReport),
   audit_cluster: (brief, result) => auditOverview(brief, result as AuditReport),
   test_implementation: testOverview,
+  test_service: testOverview,
   check_specification: specificationOverview,
   plan_recovery: runbookOverview,
   check_model: (brief, result, input) => modelCheckOverview(brief, result as ModelCheckResult, input),
@@ -57,7 +58,7 @@ const WHOLE_FIELDS = ['config', 'configs', 'definitions', 'handoff', 'names', 'i
 /** The result fields that are printed in full, even if they exceed a screen. A runbook with a gap could lose data. */
 export function pinnedFields(tool: AnyTool, input: Input): readonly string[] {
   const runbook = tool.name === 'plan_recovery' ? ['steps', 'outline'] : [];
-  const traced = tool.name === 'test_implementation' && input.trace !== undefined ? ['steps'] : [];
+  const traced = tool.startsPrograms === true && input.trace !== undefined ? ['steps'] : [];
   return [...WHOLE_FIELDS, ...runbook, ...traced, ...requestedFields(input), 'verdict', 'next_steps'];
 }
 

@@ -34,11 +34,11 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     ? detailsOf(tool, result)
     : await withReplayStep({ ...overviewOf(tool, input, result), next_calls: result.next_calls }, result, cli);
   const shown = withShellAdvice(
-    withoutDrawingAdvice(tool.name === 'test_implementation' ? withoutReplay(selected) : selected, shell),
+    withoutDrawingAdvice(tool.startsPrograms === true ? withoutReplay(selected) : selected, shell),
     shell,
   );
   if (isFull) return out.write(renderResult(shown, page));
-  if (tool.name === 'test_implementation' && isServiceViolation(result))
+  if (tool.startsPrograms === true && isServiceViolation(result))
     return out.write(renderServiceViolation(shown, pinnedFields(tool, input), page));
   const hint = tool.name === 'plan_recovery' ? RUNBOOK_HINT : DETAILED_HINT;
   out.write(fitScreen(resultSections(shown, page, pinnedFields(tool, input)), [hint], page));

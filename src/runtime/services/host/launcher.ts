@@ -1,16 +1,16 @@
 /** Starts the processes of a testbed: the user's commands within the operator's scope, and the installed stores. */
-import { resolve } from 'node:path';
 import { expandVariables } from '../../../kernel/expand-variables.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { ProgramListener, RunningProgram } from '../../../kernel/programs.ts';
 import { splitShellWords } from '../../../kernel/shell-words.ts';
 import type { Exit, ServiceCommand, TestbedSpec } from '../../../kernel/testbed.ts';
-import { isAllowed, isFile, type ProgramScope } from '../../files/find-program.ts';
+import type { ProgramScope } from '../../files/find-program.ts';
 import { programEnvironment } from '../../processes/program-environment.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from './activity.ts';
 import type { IsolatedSpec, Isolation } from './isolation/isolation.ts';
+import { failOnForeignCommand, isProjectCommand } from './project-commands.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -24,8 +24,6 @@ export interface Host {
 
 const SHELL_SYNTAX = /[|&;<>()`*~\n]|^\w+=|^exec /;
 const QUOTED = /'[^']*'|"[^"]*"/g;
-/** Running a file of the allowed folder with one of these grants no more than a shebang line in that file does. */
-const INTERPRETER = /^(?:node|python[\d.]*|ruby|php|perl|java|sh|bash)$/;
 const OUTPUT_LINES_MAX = 200;
 const LINE_LENGTH_MAX = 10_000;
 
@@ -42,20 +40,12 @@ export function resolveCommand(
     : (typeof command === 'string' ? splitShellWords(command) : command).map((word) =>
         expandVariables(word, (name) => env[name]),
       );
-  const [program = '', first = '', second = ''] = words;
-  const script = program === 'java' && first === '-jar' ? second : first;
-  const path = resolve(directory, script);
-  const isAllowedScript =
-    INTERPRETER.test(program) &&
-    !isFile(resolve(directory, program)) &&
-    /^[\w./]/.test(script) &&
-    isFile(path) &&
-    isAllowed(path, scope);
+  if (scope.isConfined && !isProjectCommand(words, directory, scope)) failOnForeignCommand(command);
   const launch = prepareLaunch(
     words,
     { directory },
     scope.isConfined ? scope : { ...scope, path: env.PATH ?? scope.path },
-    isAllowedScript,
+    true,
   );
   return { command: launch.command, directory, env: { ...launch.env, ...env }, signals: 'tree' };
 }

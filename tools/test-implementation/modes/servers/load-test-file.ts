@@ -44,7 +44,7 @@ export async function loadTestFile(
   const targets = [file, request.store, request.program, request.server, request.client];
   if ((file ?? request.store) === undefined || targets.filter((each) => each !== undefined).length > 1) return request;
   const alias = Object.hasOwn(STORE_ALIASES, store) ? STORE_ALIASES[store] : undefined;
-  const services = programs.servers ?? failNotAllowed();
+  const services = requireServers(programs);
   const source = await services.readTestFile(file === undefined ? { store: alias?.store ?? store } : { file });
   const hasRoles = Object.hasOwn(source.document ?? {}, 'roles');
   const content: TestFileContent = checkDocument(hasRoles ? testFileSchema : plainFileSchema, source.document, {
@@ -72,9 +72,10 @@ export async function loadTestFile(
   };
 }
 
-function failNotAllowed(): never {
+export function requireServers({ servers }: Programs): NonNullable<Programs['servers']> {
+  if (servers !== undefined) return servers;
   return fail('program/not_allowed', {
-    message: 'servers cannot be started here',
+    message: 'starting programs is not allowed on this server',
     expected: 'Linux or macOS, and permission to start programs',
     nextStep: 'The operator can allow it with quorate serve --run FOLDER. On Windows, run quorate inside WSL.',
   });

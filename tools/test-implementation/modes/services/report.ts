@@ -9,7 +9,7 @@ import { shellQuote } from '../../../../src/kernel/shell-words.ts';
 import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
 import { renderSequenceDiagram } from '../../../../src/render/diagrams/sequence-diagram.ts';
 import { renderSequencePage, renderSequenceSvg } from '../../../../src/render/diagrams/sequence-page.ts';
-import type { TestReport, TestRequest } from '../../schema.ts';
+import { SECONDS_MAX, type TestReport, type TestRequest } from '../../schema.ts';
 import { describeDeviation, describeEvent, formatDuration, sequenceOf } from './describe-run.ts';
 import { conflictLines, explainRun, pageSteps } from './explain-run.ts';
 import { loggedException } from './logged-exception.ts';
@@ -94,7 +94,7 @@ export function reportService(result: ServiceResult, request: TestRequest): Test
     ...methodOf(result),
     references: [],
     next_steps: [
-      ...nextSteps(result),
+      ...nextSteps(result, request),
       ...(isShown && shown.length < all.length ? [`Add trace {} for all ${all.length} steps.`] : []),
     ],
   };
@@ -182,11 +182,15 @@ function latenciesOf(events: ServiceRun['events']): TestReport['statistics']['la
   return { p50: quantile(0.5), p99: quantile(0.99) };
 }
 
-function nextSteps({ record, isSearch }: ServiceResult): string[] {
+function nextSteps({ record, isSearch, stoppedBy }: ServiceResult, { seconds = 0 }: TestRequest): string[] {
   const { when, errors } = record.failure?.run.violation ?? {};
   if (when === undefined)
-    return isSearch && record.lastStage !== STAGE.likely && record.levels[2]?.isExhausted === false
-      ? ['Search longer: "seconds":40.']
+    return isSearch &&
+      stoppedBy !== 'deadline' &&
+      seconds < SECONDS_MAX &&
+      record.lastStage !== STAGE.likely &&
+      record.levels[2]?.isExhausted === false
+      ? [`Search longer: "seconds":${Math.min(SECONDS_MAX, Math.max(40, 2 * seconds))}.`]
       : [];
   return [
     'After a fix, search again without the scenario.',

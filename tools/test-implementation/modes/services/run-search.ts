@@ -71,12 +71,21 @@ export async function runSearch(
     return {
       record,
       stoppedBy,
-      notes: [saved?.describeStart(record.planDigest) ?? '', isFinished ? '' : await save()],
+      notes: [
+        saved?.describeStart(record.planDigest) ?? '',
+        isFinished ? '' : await save(),
+        stoppedBy === 'deadline' ? deadlineNote(context) : '',
+      ],
     };
   } finally {
     progress.close();
     stopListening();
   }
+}
+
+function deadlineNote({ programs }: TestContext): string {
+  const seconds = Math.round((programs.nowMs() - programs.calledMs) / 1_000);
+  return `The operator's limit call_seconds ended the test after ${seconds} s.`;
 }
 
 /** Returns a function that removes the listeners. */

@@ -20,6 +20,7 @@ import { hasArgument, rejectArguments } from '../test-mode.ts';
 import { explainError, isolationNotes, maskSecrets } from './isolation.ts';
 import { loadPlan } from './load-plan.ts';
 import { SEARCH_ARGUMENTS, SERVICE_MODE } from './mode.ts';
+import { rethrowWithField } from './refused-command.ts';
 import { EXAMPLE } from './reject-field.ts';
 import { reportService } from './report.ts';
 import { runSearch, type SearchSettings } from './run-search.ts';
@@ -63,7 +64,9 @@ export async function runServiceTest(
   const deviations = deviationsOf(faults === undefined ? defaults : named);
   const settings = { faults: deviations, depth, shard, scenario, runs, seconds, schedules, threads };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
-  const testbeds = await programs.testbeds.openTestbeds(plan.testbed);
+  const testbeds = await programs.testbeds
+    .openTestbeds(plan.testbed)
+    .catch((error: unknown) => rethrowWithField(error, file));
   try {
     const { record, stoppedBy, notes: searchNotes } = await runSearch(plan, testbeds, settings, saved, context);
     const result = {

@@ -37,7 +37,6 @@ export const SCENARIO_LANGUAGE = [
   'release(same) delivers held messages now; heal ends all but holds; wait_for_message(same);',
   'crash(node, power_loss, ms until restart; with type or to: right after such a send; after: a file operation), restart, stop (graceful), start, upgrade, pause, resume, advance(ms), clock(node, offset_ms, drift), disk(node, error), expect_progress (of a connected majority).',
   'A step that cannot happen gives unknown, unless optional. Afterwards all faults heal and everything is read back.',
-  'For a service, with actors A, B, … and at (part of a statement; count: the nth): start(nodes), hold(node, at), drop(to: the response, or from; at), crash, pause(node, at).',
 ].join(' ');
 
 export const stepSchema = z.strictObject({

@@ -1,0 +1,35 @@
+/** The request schema of `test_service`: the arguments of `test_implementation` that apply to a service. */
+import * as z from 'zod';
+import { copied, terse } from '../../src/runtime/schemas/unlisted.ts';
+import { testRequestSchema } from '../test-implementation/schema.ts';
+
+/** An agent that has only the tool list must be able to write a test file. */
+const FILE_LANGUAGE =
+  'Path of a test file that you write (quorate init drafts it), with: {service: node app.js, workers: {relay: node relay.js}, postgres or mysql: schema.sql or a migration command, ' +
+  'redis: true, stubs: [provider], actions: [{post: /pay, headers, json, times: 2}], never: {NAME: SQL that must return no rows}, finally: the same at the end}. ' +
+  'Commands get PORT, DATABASE_URL, REDIS_URL, PROVIDER_URL; env: {DB: $DATABASE_URL} renames. SQL sees the tables, quorate.calls(stub, path, body, replayed), ' +
+  'quorate.responses(status, body), quorate.redis(key, value).';
+
+const SCENARIO_LANGUAGE =
+  'One schedule instead of a search, from a result or e.g. {"steps":[{"do":"drop","to":"A","at":"POST /charges"}]}. Actors: A, B, …; at: part of a statement; count: the nth. ' +
+  'do: start(nodes), hold(node, at), drop(to: the response, or from; at), crash, pause(node, at).';
+
+const { shape } = testRequestSchema;
+
+export const serviceRequestSchema = z.strictObject({
+  file: shape.file.unwrap().min(1).default('quorate.yaml').describe(FILE_LANGUAGE),
+  depth: shape.depth.describe("Default: the file's, or quick (the likely schedules)."),
+  seconds: shape.seconds.describe('Search budget.'),
+  schedules: shape.schedules,
+  faults: shape.faults.describe('E.g. loss, kill; [] for races only.'),
+  scenario: copied(shape.scenario.describe(SCENARIO_LANGUAGE)),
+  runs: terse(shape.runs.describe('Repetitions of the scenario.')),
+  trace: z.strictObject({}).optional().describe('{} returns all steps.'),
+  shard: shape.shard,
+  restart: shape.restart,
+  threads: shape.threads,
+  include: shape.include,
+  response_format: shape.response_format,
+});
+
+export type ServiceRequest = z.output<typeof serviceRequestSchema>;

@@ -1,0 +1,32 @@
+import { defineTool } from '../../src/runtime/registry/define-tool.ts';
+import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
+import { testResultSchema } from '../test-implementation/schema.ts';
+import { briefTestResult, testImplementation } from '../test-implementation/tool.ts';
+import { handleTestService } from './handler.ts';
+import { serviceRequestSchema } from './schema.ts';
+
+export const testService = defineTool({
+  name: 'test_service',
+  title: 'Test a service for races and faults',
+  description:
+    'Runs an unchanged web service or worker on private databases and API stubs, searches race conditions, lost responses and crashes, ' +
+    'and returns the conflicting statements. May take minutes; repeat a stopped call to resume.',
+  useWhen: 'a payment or webhook handler, idempotency key, outbox, job queue, cache or lock was written or changed',
+  notFor: 'cluster nodes (test_implementation)',
+  input: serviceRequestSchema,
+  output: testResultSchema,
+  annotations: testImplementation.annotations,
+  isLongRunning: true,
+  startsPrograms: true,
+  showsPage: true,
+  diagram: PAGE_HTML_FIELD,
+  examples: [
+    {
+      title: 'A test file, when the operator has not allowed running programs',
+      input: { file: 'quorate.yaml' },
+      fails: 'program/not_allowed',
+    },
+  ],
+  run: handleTestService,
+  brief: briefTestResult,
+});
