@@ -12,7 +12,9 @@ export type Row = Readonly<Record<string, Json>>;
 
 export interface TestbedSpec {
   readonly directory: string;
+  /** Includes the replicas of `services`. */
   readonly actors: readonly string[];
+  readonly services?: Readonly<Record<string, ServiceSpec>>;
   /** Every command of the test, so that a forbidden one is refused before anything starts. */
   readonly commands: readonly ServiceCommand[];
   /** Null removes a variable. */
@@ -22,6 +24,12 @@ export interface TestbedSpec {
   /** The limit in real time for a migration, a check, or a process that stays busy. */
   readonly timeoutMs: number;
   readonly isolation?: IsolationSpec;
+}
+
+/** One of several services. The `stores` of the testbed list its stores too, as `SERVICE.KIND` and without a schema. */
+export interface ServiceSpec extends Pick<TestbedSpec, 'directory' | 'commands' | 'env' | 'stores'> {
+  readonly replicas: readonly string[];
+  readonly workers: readonly string[];
 }
 
 /** The exceptions to isolation that the test file lists. */
@@ -81,6 +89,7 @@ export interface Statement {
   /** The statement with its arguments. */
   readonly text: string;
   readonly isRead: boolean;
+  /** An HTTP call, to a stub or to another service. */
   readonly isStubCall?: true;
   /** Whether the proxy can answer with an error instead of executing it. */
   readonly canFail: boolean;
@@ -118,9 +127,10 @@ export interface RoundTrip extends Statement {
   readonly connection: number;
   /**
    * `onReply` is called before the actor can see the end of the reply, or the loss of its connection. `caller` is the
-   * actor that a stub records, because several actions may share the sender's process.
+   * actor that a stub records, because several actions may share the sender's process. `callee` is the replica that
+   * receives a call to a service.
    */
-  release(fate: Fate, onReply: OnReply, caller?: string): void;
+  release(fate: Fate, onReply: OnReply, caller?: string, callee?: string): void;
 }
 
 /** The end of a timed wait in an actor, or a timeout of a store. */

@@ -9,8 +9,10 @@ import {
   type Message,
   type ServiceEvent,
   type ServiceRun,
+  senderOf,
 } from '../../../../src/engines/harness/drivers/services/schedule.ts';
 import { formatList } from '../../../../src/kernel/format.ts';
+import { parseReplicaName } from '../../../../src/kernel/service-names.ts';
 import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
 import type { SequenceDiagram, SequenceStep } from '../../../../src/render/diagrams/sequence-diagram.ts';
 
@@ -90,7 +92,7 @@ export function describeDeviation(
     ...new Set(meanwhile.filter(({ isSignificant }) => isSignificant).map((each) => each.actor)),
   ]);
   const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
-  const cause = CAUSES[kind](actor, statement, others || 'no other actor');
+  const cause = CAUSES[kind](senderOf(message), statement, others || 'no other actor');
   if (!isFault(deviation) || kind === 'late' || kind === 'evict') return cause;
   if (kind === 'pause') return `${cause} for ${formatDuration(pauseMs ?? 0)}`;
   // An equal statement to a store may belong to the next poll, so only a call to a stub counts as sent again.
@@ -100,7 +102,7 @@ export function describeDeviation(
       each.role === 'request' ? each.actor === actor && each.isRetry : each.isStubCall && each.text === message.text,
     );
   if (repeat === undefined) return cause;
-  return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${repeat.actor} sent it again`}`;
+  return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${senderOf(repeat)} sent it again`}`;
 }
 
 export function stepsOf(run: ServiceRun): Step[] {
@@ -116,12 +118,13 @@ export function sequenceOf(shown: readonly Step[], marked: readonly number[]): S
   const events = shown.map(({ event }) => event);
   const exchanges = exchangesOf(events);
   const targets = exchanges.map(({ target }) => target);
-  const actors = events.flatMap((event) => actorOf(event) ?? []);
+  const actors = events.flatMap((event) => participantOf(event) ?? []);
   const participants = [...new Set([...targets.filter((target) => target === 'client'), ...actors, ...targets])];
   const steps = shown.flatMap(({ number, event }): SequenceStep[] => {
     if (event.kind !== 'exchange')
-      return [{ kind: 'note', over: [actorOf(event) ?? participants[0] ?? ''], text: noteOf(event), number }];
-    const { role, actor, target, text, reply, fault } = event;
+      return [{ kind: 'note', over: [participantOf(event) ?? participants[0] ?? ''], text: noteOf(event), number }];
+    const { role, target, text, reply, fault } = event;
+    const actor = senderOf(event);
     const arrow = (from: string, to: string, label: string, lost: boolean): SequenceStep => ({
       kind: 'message',
       from,
@@ -161,7 +164,8 @@ function shownEvents({ events, violation, unanswered }: ServiceRun): ServiceEven
 }
 
 function describeExchange(exchange: Exchange, lengths: typeof LENGTHS.step): string {
-  const { role, actor, target, reply, fault, wasBlocked } = exchange;
+  const { role, target, reply, fault, wasBlocked } = exchange;
+  const actor = senderOf(exchange);
   const route = role === 'request' ? `${target} → ${actor}` : `${actor} → ${target}`;
   const result = reply !== undefined || wasBlocked ? ` ⇒ ${replyOf(exchange, lengths.reply)}` : '';
   const loss = fault === 'lose-request' ? ' [REQUEST LOST]' : fault === 'lose-response' ? ' [RESPONSE LOST]' : '';
@@ -184,11 +188,17 @@ function noteOf(event: Exclude<ServiceEvent, Exchange>): string {
   if (event.kind === 'exit') return `${event.actor} exits (${event.reason})`;
   if (event.kind !== 'deviation')
     return `${event.actor} ${event.kind === 'kill' ? 'is killed, and restarts' : 'restarts'}`;
-  return NOTES[event.deviation.kind]?.(event.message.actor, nameOf(event.message), event.message.target) ?? '';
+  return NOTES[event.deviation.kind]?.(senderOf(event.message), nameOf(event.message), event.message.target) ?? '';
 }
 
 export function actorOf(event: ServiceEvent): string | undefined {
-  return event.kind === 'clock' ? undefined : event.kind === 'deviation' ? event.message.actor : event.actor;
+  const participant = participantOf(event);
+  return participant && parseReplicaName(participant).actor;
+}
+
+function participantOf(event: ServiceEvent): string | undefined {
+  if (event.kind === 'exchange') return senderOf(event);
+  return event.kind === 'clock' ? undefined : event.kind === 'deviation' ? senderOf(event.message) : event.actor;
 }
 
 function nameOf({ template, role }: Message): string {

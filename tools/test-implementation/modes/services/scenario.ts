@@ -4,7 +4,7 @@ import type {
   DeviationKind,
   ServiceSchedule,
 } from '../../../../src/engines/harness/drivers/services/schedule.ts';
-import type { ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import { actorsOf, type ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import type { Action } from '../../../../src/engines/harness/scenario.ts';
 import { defined } from '../../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
@@ -58,7 +58,8 @@ export function toScenario({ order, deviations, isShared, isExact }: ServiceSche
   return { steps: [{ do: 'start', nodes: [...order], ...((isShared || isExact) && { where }) }, ...steps] };
 }
 
-export function toSchedule({ steps }: Scenario, { testbed: { actors } }: ServicePlan): ServiceSchedule {
+export function toSchedule({ steps }: Scenario, plan: ServicePlan): ServiceSchedule {
+  const actors = actorsOf(plan);
   for (const [index, step] of steps.entries()) {
     const stranger = [step.node, step.from, step.to, ...(step.nodes ?? [])].find(
       (name) => name !== undefined && !actors.includes(name),

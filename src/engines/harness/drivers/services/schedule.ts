@@ -4,6 +4,7 @@
  * so a schedule survives unrelated changes to the service.
  */
 import { SECRET_MASK } from '../../../../kernel/secret-mask.ts';
+import { replicaName } from '../../../../kernel/service-names.ts';
 import type {
   CallRow,
   Reply,
@@ -70,6 +71,8 @@ export interface ServiceSchedule {
 export interface Message extends Statement {
   readonly role: 'request' | 'response' | 'round-trip';
   readonly actor: string;
+  /** With several services, the one that sends the round trip or handles the client's request. */
+  readonly service?: string | undefined;
   readonly target: string;
   /** The template without the values that vary between runs. */
   readonly name: string;
@@ -179,6 +182,11 @@ export function isFault({ kind }: Pick<Deviation, 'kind'>): boolean {
 
 export function hasDiverged({ missed }: ServiceRun): boolean {
   return missed.some(({ isOptional }) => !isOptional);
+}
+
+/** The actor, and the service that works for it, as in `A.stock`. */
+export function senderOf({ actor, service }: Message): string {
+  return replicaName(actor, service);
 }
 
 /** The text by which a deviation finds its point. */

@@ -1,5 +1,6 @@
 /** The description of a service test, after the defaults of its test file have been applied. */
 import { canonicalJson, type Json } from '../../../../kernel/canonical-json.ts';
+import { parseReplicaName } from '../../../../kernel/service-names.ts';
 import type { ServiceCommand, TestbedSpec } from '../../../../kernel/testbed.ts';
 import type { UserModule } from '../../../../kernel/user-module.ts';
 
@@ -42,6 +43,8 @@ export type SaveSource = {
 };
 
 export interface HttpAction {
+  /** Present in a test with several services. */
+  readonly service?: string | undefined;
   readonly method: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -61,6 +64,11 @@ export type Check = { readonly name: string; readonly when: 'never' | 'finally' 
   | { readonly command: ServiceCommand }
   | { readonly module: UserModule }
 );
+
+/** The actors that a schedule orders. The replicas of several services only work for them. */
+export function actorsOf({ testbed }: ServicePlan): string[] {
+  return testbed.actors.filter((name) => parseReplicaName(name).service === undefined);
+}
 
 export function isHttpAction({ requests }: Action): boolean {
   return requests.every((request) => 'method' in request);

@@ -16,6 +16,8 @@ const DELIMITERS = /, |['"[\]]/;
 /** The arguments of each kind of fact. */
 interface Facts {
   roundTrip: [actor: string, target: string];
+  /** The service received a request or sent a round trip. */
+  service: [name: string];
   effect: [actor: string, target: string];
   table: [name: string];
   changedTable: [name: string];
@@ -53,6 +55,7 @@ export class Coverage {
   add(run: ServiceRun): void {
     const roundTrips = exchangesOf(run.events).filter(({ role }) => role === 'round-trip');
     for (const exchange of roundTrips) this.addRoundTrip(exchange);
+    for (const { service } of exchangesOf(run.events)) if (service !== undefined) this.note('service', service);
     for (const { stub, route, method, path } of run.calls) {
       this.note('route', stub, route);
       this.note('call', `${stub} ${method} ${maskValues(path)}`);

@@ -1,10 +1,11 @@
 /** The conditions under which a service test without a violation may say `holds`. */
 import { formatList, plural } from '../../../../../kernel/format.ts';
+import { parseStoreName, sqlName } from '../../../../../kernel/service-names.ts';
 import type { Requirement, UnusedInput } from '../../../../../kernel/verdict.ts';
 import { TLS_REMEDY } from '../execution/boot.ts';
 import { exchangesOf, type ServiceRun } from '../schedule.ts';
 import type { SearchRecord } from '../search/search-record.ts';
-import type { ServicePlan } from '../service-plan.ts';
+import { actorsOf, type ServicePlan } from '../service-plan.ts';
 import { readsView } from './check-inputs.ts';
 
 import type { SerialOutcomes } from './serial-outcomes.ts';
@@ -34,7 +35,7 @@ export function serviceRequirements(
   isSearch: boolean,
 ): [Requirement, ...Requirement[]] {
   const { coverage, serial, shown } = record;
-  const idle = plan.testbed.actors.filter((actor) => !coverage.has('roundTrip', actor));
+  const idle = actorsOf(plan).filter((actor) => !coverage.has('roundTrip', actor));
   // One schedule cannot show that each of two competing actions can succeed.
   const failing = plan.actions.filter(
     ({ identity }) =>
@@ -91,7 +92,9 @@ export function unusedServiceInput(
       .filter(([, { isExposed }]) => isExposed)
       .map(([name, { isSql, views }]) => ({
         name,
-        isChecked: isSql || Object.keys(views).some((view) => mayRead(view)),
+        isChecked:
+          (isSql && mayReadTables(checks, parseStoreName(name).service)) ||
+          Object.keys(views).some((view) => mayRead(view)),
       })),
     ...stubs.map((name) => ({ name, isChecked: mayRead('calls', hasCalls ? name : '') })),
   ];
@@ -114,9 +117,23 @@ export function unusedServiceInput(
           ? { remedy: `remove it from the test file, or ${useProxies(testbed)}` }
           : { harmlessBecause: 'no check reads it' }),
       })),
+    ...Object.entries(testbed.services ?? {})
+      .filter(([name, { replicas }]) => replicas.length > 0 && !usedTargets.has(name) && !coverage.has('service', name))
+      .map(([name]) => ({
+        what: `No schedule reached the service ${name}`,
+        harmlessBecause: 'only the actions are tested',
+      })),
     ...routes,
     ...(serial === undefined ? [] : uncompared(serial)),
   ];
+}
+
+/** A service may be needed only by `setup`, such as one for logins. */
+function mayReadTables(checks: ServicePlan['checks'], service: string | undefined): boolean {
+  return (
+    service === undefined ||
+    checks.some((check) => !('sql' in check) || check.sql.toLowerCase().includes(sqlName(service)))
+  );
 }
 
 function uncompared({ normalizer, skipped }: SerialOutcomes): UnusedInput[] {

@@ -9,7 +9,7 @@ export function storeViews({ stores }: TestbedSpec): [name: string, view: ViewSp
 /** The variables with the addresses of the stores and stubs, for messages. */
 export function addressVariables({ stores }: TestbedSpec): string {
   const names = Object.values(stores).flatMap(({ isExposed, urlVariable }) => (isExposed ? urlVariable : []));
-  return [names.join(', '), "the stubs' URLs"].filter(Boolean).join(' and ');
+  return [[...new Set(names)].join(', '), "the stubs' URLs"].filter(Boolean).join(' and ');
 }
 
 /** A key of a store without tables. */

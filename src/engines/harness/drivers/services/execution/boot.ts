@@ -1,6 +1,7 @@
 /** Brings a testbed to the state in which every schedule begins: fresh processes, and the data after `setup`. */
 import { fail } from '../../../../../kernel/failure.ts';
 import { itemAt } from '../../../../../kernel/invariant.ts';
+import { parseReplicaName } from '../../../../../kernel/service-names.ts';
 import type { Testbed } from '../../../../../kernel/testbed.ts';
 import { addressVariables } from '../checks/store-views.ts';
 import { describeUndefinedVariables } from '../checks/undefined-variables.ts';
@@ -45,7 +46,13 @@ export async function awaitStartup(supervisor: Supervisor, { isLazy, sleep }: Bo
       );
     if (isLazy || scheduler.runnable().length === 0) await supervisor.probe();
     const [starting] = supervisor.starting;
-    const point = scheduler.runnable().find(({ actor }) => !isLazy || supervisor.starting.has(actor));
+    const point = scheduler
+      .runnable()
+      .find(
+        (each) =>
+          !isLazy ||
+          scheduler.routing.withCallers([scheduler.processAt(each)]).some((name) => supervisor.starting.has(name)),
+      );
     if (point !== undefined && scheduler.events.length < STEPS_MAX) {
       await scheduler.release(point);
       continue;
@@ -110,7 +117,7 @@ async function runRequests(
   return fail('program/not_started', {
     message: `setup failed: ${client.problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
     path: requests === plan.setup ? 'field setup' : `field setup of the action ${actor}`,
-    received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, actor)}`,
+    received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, scheduler.processOf(actor, last?.service))}`,
     nextStep: testbed.demandsTls()
       ? `It demands TLS: ${TLS_REMEDY}.`
       : (describeUndefinedVariables(plan) ?? 'Correct the request, so that it succeeds without any fault.'),
@@ -131,10 +138,15 @@ export async function runIdlePeriod(supervisor: Supervisor, jumpsMs: readonly nu
 }
 
 function failToStart({ plan, testbed }: Supervisor, actor: string, problem: string, remedy: string): never {
-  const isWorker = plan.workers.includes(actor);
+  const { service } = parseReplicaName(actor);
+  const [subject, field] = plan.workers.includes(actor)
+    ? [`worker ${actor}`, `workers.${actor}`]
+    : service === undefined
+      ? ['service', 'service']
+      : [`service ${service}`, `services.${service}`];
   return fail('program/not_started', {
-    message: `${isWorker ? `the worker ${actor}` : 'the service'} ${problem}`,
-    path: `field ${isWorker ? `workers.${actor}` : 'service'}`,
+    message: `the ${subject} ${problem}`,
+    path: `field ${field}`,
     received: logOf(testbed, actor) || 'no output',
     expected: `a process that takes its addresses from PORT, ${addressVariables(plan.testbed)}`,
     nextStep: testbed.demandsTls() ? `It demands TLS: ${TLS_REMEDY}.` : remedy,

@@ -29,7 +29,7 @@ export interface ClientContext {
   /** The rows of `quorate.attempts`. */
   readonly attempts: AttemptRow[];
   /** The actor whose process receives the HTTP requests of `actor`. */
-  processOf(actor: string): string;
+  processOf(actor: string, service?: string): string;
 }
 
 interface Result extends Partial<HttpResponse> {
@@ -87,6 +87,12 @@ export class Client {
     return this.context.nowMs >= this.readyMs ? this.next : undefined;
   }
 
+  /** The service of the current request, in a test with several. */
+  get service(): string | undefined {
+    const request = this.requests[this.index];
+    return request && 'method' in request ? request.service : undefined;
+  }
+
   /** Whether an HTTP attempt is pending, and the retry policy allows another. */
   get canRetry(): boolean {
     const isPending = this.state === 'waiting' || this.state === 'receiving';
@@ -137,6 +143,7 @@ export class Client {
     this.next = {
       role,
       actor: this.actor,
+      service: this.service,
       target: 'client',
       name,
       template: name,
@@ -170,16 +177,21 @@ export class Client {
       );
       return;
     }
-    testbed.send(this.context.processOf(this.actor), buildRequest(request, this.session), (response) => {
-      if (response === undefined) return onResult(NO_RESPONSE);
-      const { status } = response;
-      const isOk = isSuccess(
-        { ...request, expect: request.expect && fillJson(request.expect, this.session) },
-        response,
-      );
-      const isRetried = !isOk && plan.retry.statuses.some((each) => (each === '5xx' ? status >= 500 : each === status));
-      return onResult({ ...response, text: `${status} ${readableBody(response)}`, isOk, isRetried });
-    });
+    testbed.send(
+      this.context.processOf(this.actor, request.service),
+      buildRequest(request, this.session),
+      (response) => {
+        if (response === undefined) return onResult(NO_RESPONSE);
+        const { status } = response;
+        const isOk = isSuccess(
+          { ...request, expect: request.expect && fillJson(request.expect, this.session) },
+          response,
+        );
+        const isRetried =
+          !isOk && plan.retry.statuses.some((each) => (each === '5xx' ? status >= 500 : each === status));
+        return onResult({ ...response, text: `${status} ${readableBody(response)}`, isOk, isRetried });
+      },
+    );
   }
 
   private receive(request: ClientRequest, result: Result): void {

@@ -2,7 +2,15 @@
 import { fingerprint } from '../../../../../kernel/canonical-json.ts';
 import { formatList } from '../../../../../kernel/format.ts';
 import { ChangeRecorder } from '../checks/data-changes.ts';
-import { type Deviation, exchangesOf, isFault, isMatch, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
+import {
+  type Deviation,
+  exchangesOf,
+  isFault,
+  isMatch,
+  type ServiceRun,
+  type ServiceSchedule,
+  senderOf,
+} from '../schedule.ts';
 import { choose, type Decision, type Offer } from '../search/strategy.ts';
 import type { Session } from './build-request.ts';
 import { Client } from './client.ts';
@@ -95,8 +103,8 @@ export class Execution {
     return this.resultOf(this.unlessSkipped(end));
   }
 
-  processOf(actor: string): string {
-    return this.scheduler.processOf(actor);
+  processOf(actor: string, service?: string): string {
+    return this.scheduler.processOf(actor, service);
   }
 
   /** Lets the work finish that a violation interrupted, so that the processes can run another schedule. */
@@ -137,7 +145,7 @@ export class Execution {
     const { scheduler, injector } = this;
     // A response is not a scheduling decision, so it leaves the next choice as free as its own was.
     if (point.role !== 'response') this.running = point.actor;
-    this.pacing.clock.onRoundTrip(scheduler.processOf(point.actor));
+    this.pacing.clock.onRoundTrip(scheduler.processAt(point));
     if (deviation === undefined) return injector.deliver(point, choice);
     const position = this.positionOf(point);
     const located = { ...deviation, position, occurrence: 1 + this.matchesOf(deviation) };
@@ -154,7 +162,7 @@ export class Execution {
     const { scheduler, supervisor, injector } = this;
     const { order, clients, progress, nowMs } = scheduler;
     const canRun = (actor: string): boolean =>
-      offers.some(({ point, status }) => point.actor === actor && status !== 'overtaken');
+      offers.some(({ point, status }) => [point.actor, senderOf(point)].includes(actor) && status !== 'overtaken');
     const isAsleep = (actor: string): boolean => !canRun(actor) && !scheduler.isBlocked(actor);
     if (injector.awaited && (canRun(injector.awaited.actor) || nowMs >= injector.awaited.untilMs))
       injector.awaited = undefined;
@@ -177,7 +185,7 @@ export class Execution {
 
   private sleepLimitMs(actor: string): number {
     const { scheduler } = this;
-    return scheduler.heldProcesses().includes(scheduler.processOf(actor)) ? SHARED_SLEEP_MS_MAX : SLEEP_MS_MAX;
+    return scheduler.heldProcesses().includes(scheduler.currentProcess(actor)) ? SHARED_SLEEP_MS_MAX : SLEEP_MS_MAX;
   }
 
   /** Until the first deviation, an action does not begin while another sleeps, or a serial order would not be serial. */
@@ -218,8 +226,13 @@ export class Execution {
   private async advance(ms: number, awake?: string): Promise<void> {
     const { scheduler, injector, options } = this;
     const { testbed, progress } = scheduler;
-    const exempt = [awake, injector.late?.point.actor].map((actor) => actor && scheduler.processOf(actor));
-    const held = scheduler.heldProcesses().filter((each) => !exempt.includes(each) && !injector.paused.includes(each));
+    const exempt = [
+      awake && scheduler.currentProcess(awake),
+      injector.late && scheduler.processAt(injector.late.point),
+    ];
+    const isDelayed = (process: string): boolean => !exempt.includes(process) && !injector.paused.includes(process);
+    // A caller must not time out because quorate holds its callee.
+    const held = scheduler.routing.withCallers(scheduler.heldProcesses().filter(isDelayed)).filter(isDelayed);
     const suspended = [...injector.paused, ...held];
     this.hasOverdueTimers ||= held.length > 0;
     if (!this.schedule.isExact) return scheduler.advance(ms, suspended);
@@ -244,7 +257,7 @@ export class Execution {
     const { scheduler } = this;
     const { order, clients, lastExchanges } = scheduler;
     return order.some((actor) => {
-      const isPaused = this.injector.paused.includes(scheduler.processOf(actor));
+      const isPaused = this.injector.paused.includes(scheduler.currentProcess(actor));
       if (isPaused || (scheduler.isBlocked(actor) && !clients.has(actor))) return false;
       const last = lastExchanges.get(actor);
       return clients.get(actor)?.state === 'waiting' || (last?.role === 'round-trip' && last.isSignificant);
@@ -253,7 +266,7 @@ export class Execution {
 
   private isRenewing(actor: string): boolean {
     return exchangesOf(this.scheduler.events.slice(-RECENT_EVENTS)).some(
-      (each) => each.actor === actor && each.hasEffect,
+      (each) => senderOf(each) === actor && each.hasEffect,
     );
   }
 

@@ -98,7 +98,7 @@ export class Explorer {
     if (isUnfinished) return 'a schedule left work unfinished';
     return this.restore(
       housekeeping,
-      this.unrecoveredActors(run).map((actor) => execution.processOf(actor)),
+      this.unrecoveredActors(run, execution).map((actor) => execution.processOf(actor)),
     );
   }
 
@@ -133,8 +133,10 @@ export class Explorer {
   }
 
   /** A process may have a broken connection after a fault, unless its program is known to use the store again. */
-  private unrecoveredActors({ events }: ServiceRun): string[] {
-    const all = exchangesOf(events);
+  private unrecoveredActors({ events }: ServiceRun, execution: Execution): string[] {
+    const all = exchangesOf(events).map((each) =>
+      each.service === undefined ? each : { ...each, actor: execution.processOf(each.actor, each.service) },
+    );
     return all.flatMap((exchange, index) => {
       const { actor, target, role, fault, isStubCall } = exchange;
       if (fault === undefined || fault === 'kill' || role !== 'round-trip' || isStubCall) return [];

@@ -1,7 +1,7 @@
 /** The heartbeats and empty polls of the actors, learned from a period in which no action runs. */
 import { groupBy } from '../../../../../kernel/group-by.ts';
 import { maskTimesAndTokens, maskValues } from '../masks.ts';
-import { type Exchange, labelOf, type Message } from '../schedule.ts';
+import { type Exchange, labelOf, type Message, senderOf } from '../schedule.ts';
 
 /** A hold waits this long for the next poll of a worker. A longer stall is the fault `pause`. */
 export const POLL_WAIT_MS = 5_000;
@@ -85,9 +85,9 @@ function silencedActors(first: readonly Exchange[], second: readonly Exchange[])
     keyOf,
   );
   for (const exchange of second) missing.delete(keyOf(exchange));
-  const actors = [...new Set(first.filter((each) => missing.has(keyOf(each))).map(({ actor }) => actor))];
+  const actors = [...new Set(first.filter((each) => missing.has(keyOf(each))).map(senderOf))];
   // The others may only lack the jobs that a silent actor would have sent them.
-  const silent = actors.filter((actor) => !second.some((each) => each.actor === actor));
+  const silent = actors.filter((actor) => !second.some((each) => senderOf(each) === actor));
   return silent.length > 0 ? silent : actors;
 }
 

@@ -42,7 +42,7 @@ export class Injector {
 
   /** Undefined if not even a switch can make the point run. */
   statusOf(point: Arrival): Offer<Arrival>['status'] | undefined {
-    const isPaused = this.paused.includes(this.scheduler.processOf(point.actor));
+    const isPaused = this.paused.includes(this.scheduler.processAt(point));
     if (point === this.late?.point) return undefined;
     if (this.scheduler.nowMs < this.pauseEndMs && (isPaused || point.role === 'request')) return undefined;
     if (isPaused) return 'waiting';
@@ -60,7 +60,7 @@ export class Injector {
 
   async apply(deviation: Deviation, point: Arrival, choice: Choice): Promise<void> {
     const { scheduler } = this;
-    const { kind, actor } = deviation;
+    const { kind } = deviation;
     const release = (fate: Fate, onEffect?: () => void): Promise<void> =>
       scheduler.release(point, {
         fate,
@@ -79,7 +79,7 @@ export class Injector {
       case 'error-after-effect':
         return release(kind);
       case 'kill':
-        return release('deliver', () => this.restarts.kill(scheduler.processOf(actor)));
+        return release('deliver', () => this.restarts.kill(scheduler.processAt(point)));
       case 'outage':
         return release(point.isStubCall ? 'error' : 'lose-request', () => this.beginOutage(deviation, point));
       case 'split':
@@ -115,7 +115,7 @@ export class Injector {
     if (kind === 'evict') return testbed.evict(point.target);
     if (kind === 'pause') {
       scheduler.defer(actor);
-      this.paused = [...this.paused, scheduler.processOf(actor)];
+      this.paused = [...this.paused, scheduler.processAt(point)];
       this.pauseEndMs = nowMs + (pauseMs ?? plan.pauseMs);
       return true;
     }
@@ -140,7 +140,11 @@ export class Injector {
     scheduler.defer(actor);
     scheduler.prefer(first);
     for (const point of this.overtaken) if (point.actor === next) this.overtaken.delete(point);
-    await this.resume(first.map((each) => scheduler.processOf(each)));
+    const points = scheduler.runnable().filter((point) => first.includes(point.actor));
+    await this.resume([
+      ...first.map((each) => scheduler.processOf(each)),
+      ...points.map((point) => scheduler.processAt(point)),
+    ]);
   }
 
   private beginOutage({ pauseMs }: Deviation, point: Arrival): void {

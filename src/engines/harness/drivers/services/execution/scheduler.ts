@@ -1,4 +1,5 @@
 /** Lists the points at which the actors wait, releases them one at a time, and records what happens. */
+import { parseReplicaName } from '../../../../../kernel/service-names.ts';
 import type { Fate, OnReply, ResponseRow, RoundTrip, Testbed } from '../../../../../kernel/testbed.ts';
 import { maskValues } from '../masks.ts';
 import {
@@ -7,14 +8,16 @@ import {
   type Exchange,
   isFault,
   labelOf,
+  type Message,
   type ServiceEvent,
   type ServiceSchedule,
 } from '../schedule.ts';
-import { isHttpAction, type ServicePlan } from '../service-plan.ts';
+import { actorsOf, type ServicePlan } from '../service-plan.ts';
 import { Attribution } from './attribution.ts';
 import type { Client, ClientContext, Point } from './client.ts';
 import { Housekeeping } from './housekeeping.ts';
-import { Progress } from './progress.ts';
+import { MINUTE_MS, Progress } from './progress.ts';
+import { Routing } from './routing.ts';
 import type { Supervisor } from './supervisor.ts';
 
 /** An actor that polls without sleeping yields after this many repetitions. A request may well repeat a statement. */
@@ -38,6 +41,7 @@ export class Scheduler implements ClientContext {
   readonly responses: ResponseRow[] = [];
   readonly attempts: ClientContext['attempts'] = [];
   readonly progress: Progress;
+  readonly routing: Routing;
   readonly clients = new Map<string, Client>();
   readonly lastExchanges = new Map<string, Exchange>();
   readonly hasFault: boolean;
@@ -51,9 +55,7 @@ export class Scheduler implements ClientContext {
   /** The actors by priority. The one that ran last is first. */
   order: readonly string[];
   private readonly supervisor: Supervisor;
-  /** The actors that use the replica of the first of them. */
-  private readonly sharing: readonly string[];
-  private readonly attribution = new Attribution((actor) => this.processOf(actor));
+  private readonly attribution = new Attribution();
   /** The held points in order of arrival. */
   private readonly arrivals = new Map<RoundTrip | Point, Arrival>();
   private readonly recordedErrors = new Set<string>();
@@ -67,17 +69,23 @@ export class Scheduler implements ClientContext {
     // Earlier errors belong to the startup or to another schedule.
     testbed.takeUnheldErrors();
     this.progress = new Progress(housekeeping);
-    this.order = [...new Set([...(schedule?.order ?? []), ...plan.testbed.actors])];
-    const sharing = plan.actions.filter(
-      (action, index) =>
-        index === 0 ||
-        (plan.hasOneReplica ? action.requests.some((request) => 'method' in request) : isHttpAction(action)),
-    );
-    this.sharing = schedule?.isShared || plan.hasOneReplica ? sharing.map(({ actor }) => actor) : [];
+    this.order = [...new Set([...(schedule?.order ?? []), ...actorsOf(plan)])];
+    this.routing = new Routing(plan, schedule?.isShared === true);
   }
 
-  processOf(actor: string): string {
-    return this.sharing.includes(actor) ? (this.sharing[0] ?? actor) : actor;
+  processOf(actor: string, service?: string): string {
+    return this.routing.processOf(actor, service);
+  }
+
+  processAt({ actor, service }: Message): string {
+    return this.processOf(actor, service);
+  }
+
+  /** The process in which the actor's work continues. */
+  currentProcess(actor: string): string {
+    const client = this.clients.get(actor);
+    const { service } = client?.state === 'waiting' ? client : ((client && this.lastExchanges.get(actor)) ?? {});
+    return this.routing.calleesOf(actor).at(-1) ?? this.processOf(actor, service);
   }
 
   /** The points that can run, by the priority of their actor and then by age. */
@@ -87,25 +95,26 @@ export class Scheduler implements ClientContext {
     const points = [...this.arrivals.values()];
     return this.order.flatMap((actor) => {
       const limit = REPETITIONS_MAX[this.clients.get(actor)?.state === 'waiting' ? 'request' : 'background'];
-      const isEnabled = {
-        request: !this.supervisor.starting.has(this.processOf(actor)),
-        response: true,
-        'round-trip': this.progress.repetitions(actor) < limit,
-      };
-      return points.filter((point) => point.actor === actor && isEnabled[point.role]);
+      const isSpinning = this.progress.repetitions(actor) >= limit;
+      return points.filter(
+        (point) => point.actor === actor && !(isSpinning && point.role === 'round-trip') && !this.awaitsListener(point),
+      );
     });
   }
 
   /** Whether a store has not answered a released request of the actor. */
   isBlocked(actor: string): boolean {
     const last = this.lastExchanges.get(actor);
-    const mayBeOwn = !this.sharing.includes(actor) || (last?.wasBlocked === true && last.reply === undefined);
-    return mayBeOwn && this.testbed.isBlocked(this.processOf(actor));
+    const process = this.currentProcess(actor);
+    const isSoleUser = process === actor && !this.routing.sharing.includes(actor);
+    const mayBeOwn = isSoleUser || (last?.wasBlocked === true && last.reply === undefined);
+    return mayBeOwn && this.testbed.isBlocked(process);
   }
 
   async release(point: Arrival, { fate = 'deliver', fault, choice = NO_CHOICE, onDone }: Release = {}): Promise<void> {
     const { release, ...message } = point;
-    const { progress, attribution } = this;
+    const { progress, attribution, routing } = this;
+    const [process, callee] = [this.processAt(point), routing.calleeOf(point)];
     const exchange: Exchange = {
       kind: 'exchange',
       atMs: this.nowMs,
@@ -124,24 +133,28 @@ export class Scheduler implements ClientContext {
     const onReply: OnReply = ({ text: reply, ...flags }) => {
       Object.assign(exchange, flags, { reply });
       progress.onReply(exchange, reply);
-      attribution.onDelivery(exchange);
+      routing.openCalls.delete(exchange);
+      attribution.onDelivery(exchange, process);
       if (flags.hasEffect && (exchange.isSignificant || !exchange.isRoutine)) this.effects += 1;
       if (flags.hasEffect && !exchange.isPoll) this.lastEffectMs = this.nowMs;
       onDone?.(exchange);
     };
-    release(fate, onReply, point.actor);
+    release(fate, onReply, point.actor, callee);
     const awaitsReply = point.role === 'round-trip' && fate !== 'lose-request';
     if (!awaitsReply) {
-      attribution.onDelivery(exchange);
+      attribution.onDelivery(exchange, process);
       onDone?.(exchange);
+    } else if (callee !== undefined && exchange.reply === undefined) {
+      routing.openCalls.add(exchange);
+      attribution.onDelivery(exchange, callee);
     }
     await this.testbed.settle();
     exchange.wasBlocked =
-      awaitsReply && exchange.reply === undefined && this.testbed.isBlocked(this.processOf(point.actor));
+      awaitsReply && exchange.reply === undefined && callee === undefined && this.testbed.isBlocked(process);
   }
 
   /** By default, the timers of a process with a held round trip do not fire, because quorate causes that delay. */
-  async advance(ms: number, suspended = this.heldProcesses()): Promise<void> {
+  async advance(ms: number, suspended = this.routing.withCallers(this.heldProcesses())): Promise<void> {
     const last = this.events.at(-1);
     if (last?.kind === 'clock') this.events[this.events.length - 1] = { ...last, ms: last.ms + ms };
     else this.events.push({ kind: 'clock', atMs: this.nowMs, ms });
@@ -160,6 +173,13 @@ export class Scheduler implements ClientContext {
 
   defer(actor: string): void {
     this.order = [...this.order.filter((each) => each !== actor), actor];
+  }
+
+  /** Services may call each other at startup, so a call waits for its callee only for a while. */
+  private awaitsListener(point: Arrival): boolean {
+    const { starting } = this.supervisor;
+    if (point.role === 'request') return starting.has(this.processAt(point));
+    return starting.has(this.routing.calleeOf(point) ?? '') && this.progress.quietMs < MINUTE_MS;
   }
 
   /** Records each error once, because a polling worker repeats it. */
@@ -186,17 +206,21 @@ export class Scheduler implements ClientContext {
       .map((trip) => [trip, { role: 'round-trip', name: maskValues(trip.template), ...trip }] as const)
       .sort(([, a], [, b]) => (keyOf(a) < keyOf(b) ? -1 : 1));
     for (const [trip, point] of added)
-      arrivals.set(trip, Object.assign(point, attribution.assign(trip, this.stalledOn(trip.actor))));
+      arrivals.set(
+        trip,
+        Object.assign(point, parseReplicaName(trip.actor), attribution.assign(trip, this.stalledOn(trip.actor))),
+      );
     attribution.endStep();
   }
 
   private stalledOn(process: string): string[] {
-    if (process !== this.sharing[0]) return [];
+    const { routing } = this;
+    if (process !== routing.sharing[0] && parseReplicaName(process).service === undefined) return [];
     const points = [...this.arrivals.values()];
     return this.order.filter(
       (actor) =>
-        this.sharing.includes(actor) &&
-        this.clients.get(actor)?.state === 'waiting' &&
+        this.currentProcess(actor) === process &&
+        (this.clients.get(actor)?.state === 'waiting' || routing.calleesOf(actor).length > 0) &&
         !this.isBlocked(actor) &&
         !points.some((point) => point.actor === actor),
     );
