@@ -172,6 +172,17 @@ export interface HttpResponse {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
+/** The message of an action that publishes. */
+export interface BrokerMessage {
+  readonly store: string;
+  /** The routing key or topic. */
+  readonly destination: string;
+  readonly fields: Readonly<Record<string, string>>;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string;
+  readonly isJson: boolean;
+}
+
 export interface Exit {
   /** For example `exit code 1`. */
   readonly reason: string;
@@ -248,6 +259,9 @@ export interface Testbed {
   isListening(actor: string): Promise<boolean>;
   /** The response is undefined after a connection error. */
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void;
+  publish(actor: string, message: BrokerMessage, onResult: (error: string | undefined) => void): void;
+  /** Announces a pause, during which a broker may miss the actor's heartbeats. */
+  onPause(actor: string, pauseMs: number): void;
 
   /** Waits until every process is idle. */
   settle(): Promise<void>;

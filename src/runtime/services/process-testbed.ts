@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { urlVariableOf, variableText } from '../../kernel/expand-variables.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type {
+  BrokerMessage,
   CallRow,
   Exit,
   HttpRequest,
@@ -24,7 +25,7 @@ import { type Host, Launcher, type Variables } from './host/launcher.ts';
 import { SourceTracer } from './host/sources/source-tracer.ts';
 import { findListener, sendRequest } from './http-client.ts';
 import { LOOPBACK } from './proxy/link.ts';
-import type { Protocol } from './proxy/protocol.ts';
+import type { CreateProtocol } from './proxy/protocol.ts';
 import { Proxies } from './proxy/proxies.ts';
 import { requireVirtualTime, type Store } from './stores/store.ts';
 import { type SharedMigration, StoreSet } from './stores/store-set.ts';
@@ -75,6 +76,7 @@ export class ProcessTestbed implements Testbed {
     this.stores = new StoreSet({
       launcher: this.launcher,
       activity: this.activity,
+      wallMs: () => this.wallMs(),
       clockVariables: { LD_PRELOAD: preload, VIRTUAL_WALL_CLOCK: this.clock.path },
     });
   }
@@ -82,7 +84,7 @@ export class ProcessTestbed implements Testbed {
   async open(shared: SharedMigration): Promise<void> {
     const { spec } = this;
     await this.stores.open(shared, async () => {
-      const codecs = new Map<Store, () => Protocol>();
+      const codecs = new Map<Store, CreateProtocol>();
       for (const store of this.stores.all)
         if (spec.stores[store.name]?.isExposed) codecs.set(store, await store.loadCodec());
       for (const actor of spec.actors) this.endpoints.set(actor, await this.openEndpoint(actor, codecs));
@@ -187,6 +189,17 @@ export class ProcessTestbed implements Testbed {
     );
   }
 
+  publish(actor: string, message: BrokerMessage, onResult: (error: string | undefined) => void): void {
+    void this.stores
+      .named(message.store)
+      ?.publish?.(actor, message)
+      .then(onResult, (error: Error) => onResult(error.message));
+  }
+
+  onPause(actor: string, pauseMs: number): void {
+    for (const store of this.stores.all) store.onPause?.(actor, pauseMs);
+  }
+
   settle(): Promise<void> {
     return this.time.settle();
   }
@@ -274,7 +287,7 @@ export class ProcessTestbed implements Testbed {
     this.sources.close();
   }
 
-  private async openEndpoint(actor: string, codecs: ReadonlyMap<Store, () => Protocol>): Promise<Endpoint> {
+  private async openEndpoint(actor: string, codecs: ReadonlyMap<Store, CreateProtocol>): Promise<Endpoint> {
     const { proxies, spec } = this;
     const port = await freePort();
     const variables: Record<string, string> = {

@@ -11,6 +11,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/futex.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -294,6 +296,14 @@ int sem_timedwait(sem_t *semaphore, const struct timespec *timeout) {
 
 int sem_clockwait(sem_t *semaphore, clockid_t id, const struct timespec *timeout) {
   return WAIT_UNTIL(timeout, REAL(sem_clockwait)(semaphore, id, limit));
+}
+
+/* Nagle's algorithm delays a message in real time after one that has no reply, while the sender looks idle. */
+int socket(int domain, int type, int protocol) {
+  int file = REAL(socket)(domain, type, protocol), is_on = 1;
+  int is_tcp = (domain == AF_INET || domain == AF_INET6) && (type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) == SOCK_STREAM;
+  if (file >= 0 && has_timers && is_tcp) setsockopt(file, IPPROTO_TCP, TCP_NODELAY, &is_on, sizeof is_on);
+  return file;
 }
 
 #include "alarms.h"

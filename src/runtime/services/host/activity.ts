@@ -23,6 +23,7 @@ export class Activity {
   private events = 0;
   private wake: (() => void) | undefined;
   private isClosed = false;
+  private abortReason: string | undefined;
 
   constructor(timeoutMs: number) {
     this.timeoutMs = timeoutMs;
@@ -94,7 +95,13 @@ export class Activity {
     });
   }
 
+  /** Ends the test with the verdict `unknown`. `reason` is a sentence with the remedy. */
+  abort(reason: string): void {
+    this.abortReason ??= reason;
+  }
+
   throwIfClosed(): void {
+    if (this.abortReason !== undefined) throw new Inconclusive(this.abortReason);
     if (this.isClosed) throw new Inconclusive('The test was stopped.');
   }
 

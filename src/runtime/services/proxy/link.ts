@@ -3,6 +3,7 @@
  * statement, and forwards the rest of the protocol.
  */
 import { connect, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Fate, OnReply, Reply, RoundTrip, Statement, UnheldError } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
@@ -40,6 +41,10 @@ interface Forwarded {
   readonly onResult?: (result: Result) => void;
 }
 
+interface Incoming extends ServerMessage {
+  readonly bytes: Buffer;
+}
+
 interface LinkOptions {
   readonly actor: string;
   readonly target: string;
@@ -58,22 +63,24 @@ export function isTlsHandshake(bytes: Buffer): boolean {
 export class Link {
   readonly options: LinkOptions;
   private readonly client: Socket;
-  private readonly server: Socket;
+  private readonly server: Duplex;
   private fromClient: Buffer = Buffer.alloc(0);
   private fromServer: Buffer = Buffer.alloc(0);
   /** Messages for the client, which are sent in one write. */
   private output: Buffer[] = [];
   private readonly queue: Queued[] = [];
   private readonly forwarded: Forwarded[] = [];
+  /** The first of these messages is held, and the others wait behind it. */
+  private readonly incoming: Incoming[] = [];
   private heldRequest: RoundTrip | undefined;
   private heldMessage: RoundTrip | undefined;
   private transaction: { readonly statements: Statement[]; hasEffect: boolean } = { statements: [], hasEffect: false };
 
   constructor(client: Socket, options: LinkOptions) {
-    const { activity, port, target } = options;
+    const { activity, port, target, protocol } = options;
     this.options = options;
     this.client = client;
-    this.server = activity.watch(connect(port, LOOPBACK), target);
+    this.server = protocol.server ?? activity.watch(connect(port, LOOPBACK), target);
     client.on('data', (bytes: Buffer) => this.onClientData(bytes));
     client.on('close', () => {
       activity.incomplete.delete(this);
@@ -83,7 +90,7 @@ export class Link {
       this.fromServer = append(this.fromServer, bytes);
       this.readMessages();
     });
-    this.server.on('close', () => this.cut());
+    this.server.on('close', () => this.onServerClose());
   }
 
   /** The request that the server has not answered. */
@@ -101,6 +108,23 @@ export class Link {
     this.client.destroy();
     this.server.destroy();
     this.options.onClose(wantedTls);
+  }
+
+  /** Returns whether the protocol has a heartbeat. */
+  sendHeartbeat(): boolean {
+    const { heartbeat } = this.options.protocol;
+    if (heartbeat !== undefined && this.client.writable) this.client.write(heartbeat);
+    return heartbeat !== undefined;
+  }
+
+  private onServerClose(): void {
+    const { heldClose } = this.options.protocol;
+    if (heldClose === undefined) this.cut();
+    else
+      this.heldMessage = this.roundTrip(heldClose, (_fate, onReply) => {
+        onReply({ ...DELIVERED, isError: true });
+        this.cut();
+      });
   }
 
   /** No request is in flight at this point, so the codec knows the state of the transaction. */
@@ -125,7 +149,11 @@ export class Link {
       if (fate === 'defer-commit') {
         invariant(deferred !== undefined, 'only a statement with canDeferCommit is deferred');
         this.executeUncommitted(deferred, onResults);
-      } else this.execute(fate === 'error' ? [protocol.failing] : requests, fate === 'lose-response', onResults);
+      } else if (fate === 'error') {
+        const failing = first.failing ?? protocol.failing;
+        invariant(failing !== undefined, 'only a statement with canFail gets an error');
+        this.execute([failing], false, onResults);
+      } else this.execute(requests, fate === 'lose-response', onResults);
       return this.forwardUnheld();
     });
   }
@@ -147,6 +175,7 @@ export class Link {
       else if (rewrite && withheld) this.output.push(Buffer.concat(rewrite(withheld)));
     };
     this.forward(requests.map((request) => ({ request, withheld, onResult })));
+    if (expected === 0) onResult({ text: '', isError: false, hasEffect: true });
   }
 
   /** A failed statement has nothing to commit, so its transaction ends at once. */
@@ -227,30 +256,46 @@ export class Link {
   }
 
   private readMessages(): void {
-    while (this.fromServer.length > 0 && this.heldMessage === undefined) {
+    while (this.fromServer.length > 0) {
       const message = this.options.protocol.readMessage(this.fromServer, this.unanswered);
       if (message === undefined) break;
       const bytes = this.fromServer.subarray(0, message.length);
       this.fromServer = this.fromServer.subarray(message.length);
-      if (message.statement === undefined) this.receive(message, bytes);
-      else this.holdMessage(message.statement, bytes);
+      const waits = message.statement !== undefined || (this.incoming.length > 0 && !message.overtakes);
+      if (waits) this.incoming.push({ ...message, bytes });
+      else this.receive(message, bytes);
+    }
+    this.flush();
+  }
+
+  /** Sends the client all messages before the first held one. */
+  private flush(): void {
+    for (let [next] = this.incoming; next !== undefined && this.heldMessage === undefined; [next] = this.incoming) {
+      if (next.statement === undefined) {
+        this.incoming.shift();
+        this.receive(next, next.bytes);
+      } else this.holdMessage(next.statement, next);
     }
     if (this.output.length > 0 && this.client.writable) this.client.write(Buffer.concat(this.output));
     this.output = [];
   }
 
   /** TCP loses a message only together with its connection. */
-  private holdMessage(statement: Statement, bytes: Buffer): void {
+  private holdMessage(statement: Statement, { bytes, onReceived }: Incoming): void {
     this.heldMessage = this.roundTrip(statement, (fate, onReply) => {
       this.heldMessage = undefined;
+      this.incoming.shift();
       if (fate !== 'lose-request') onReply(DELIVERED);
       if (fate !== 'deliver') return this.cut();
+      onReceived?.();
       this.output.push(bytes);
-      return this.readMessages();
+      return this.flush();
     });
   }
 
-  private receive({ result, isPrompt }: ServerMessage, bytes: Buffer): void {
+  private receive({ result, isPrompt, error, onReceived }: ServerMessage, bytes: Buffer): void {
+    const { actor, target, onError } = this.options;
+    if (error !== undefined) onError({ actor, target, ...error });
     const entry = isPrompt ? undefined : this.forwarded[0];
     if (result?.isEmpty && entry?.request.waitsForever) {
       // quorate unblocked the request between two schedules.
@@ -259,6 +304,7 @@ export class Link {
       return;
     }
     (entry?.withheld ?? this.output).push(bytes);
+    if (entry?.withheld === undefined) onReceived?.();
     if (entry === undefined || result === undefined) return;
     this.forwarded.shift();
     entry.onResult?.(result);

@@ -26,11 +26,13 @@ export class Outages {
     for (const target of this.byTarget.keys()) this.end(target);
   }
 
-  onClockAdvance(): void {
-    for (const { attempts, waiting } of this.byTarget.values()) {
-      attempts.clear();
-      for (const client of waiting.splice(0)) reset(client);
-    }
+  /** Returns whether a connection was waiting. */
+  onClockAdvance(): boolean {
+    const outages = [...this.byTarget.values()];
+    const clients = outages.flatMap(({ waiting }) => waiting.splice(0));
+    for (const { attempts } of outages) attempts.clear();
+    for (const client of clients) reset(client);
+    return clients.length > 0;
   }
 
   /** Calls `accept` if the store is available. */

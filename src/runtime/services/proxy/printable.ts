@@ -1,5 +1,7 @@
-/** Renders values from the wire for a trace. */
+/** Renders values from the wire for a trace or a view. */
 import { isUtf8 } from 'node:buffer';
+import type { Json } from '../../../kernel/canonical-json.ts';
+import { jsonOrText } from '../../../kernel/json-or-text.ts';
 
 export const BINARY = '<binary>';
 const LENGTH_MAX = 300;
@@ -9,4 +11,9 @@ export function printable(bytes: Buffer): string {
   const text = bytes.toString('utf8', 0, LENGTH_MAX);
   if (bytes.length <= LENGTH_MAX && PRINTABLE_ASCII.test(text)) return text;
   return isUtf8(bytes) && !/[^\P{Cc}\t\n\r]/u.test(text) ? text : BINARY;
+}
+
+/** JSON, text, or else Base64. PostgreSQL's text has no NUL. */
+export function bodyValue(bytes: Buffer): Json {
+  return isUtf8(bytes) && !bytes.includes(0) ? jsonOrText(bytes.toString()) : bytes.toString('base64');
 }

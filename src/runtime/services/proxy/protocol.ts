@@ -1,5 +1,6 @@
 /** The interface between a link and the codec of a store's wire protocol. */
-import type { Statement } from '../../../kernel/testbed.ts';
+import type { Duplex } from 'node:stream';
+import type { Statement, UnheldError } from '../../../kernel/testbed.ts';
 
 export interface Request {
   readonly bytes: Buffer;
@@ -8,6 +9,8 @@ export interface Request {
   readonly statement?: Statement | undefined;
   /** Describes a request that is forwarded at once. Its errors are reported only if this is present. */
   readonly description?: string | undefined;
+  /** Replaces the protocol's `failing` for this request. */
+  readonly failing?: Request;
   /** A commit or a rollback. */
   readonly endsTransaction?: boolean;
   /** The request blocks without a timeout, so its sender does not expect an empty reply. */
@@ -34,6 +37,12 @@ export interface ServerMessage {
   readonly isPrompt?: boolean;
   /** Holds an unsolicited message, such as a broker's delivery, as a round trip. Later messages wait behind it. */
   readonly statement?: Statement;
+  /** The message does not wait behind held ones. */
+  readonly overtakes?: boolean;
+  /** An error that belongs to no held request. */
+  readonly error?: Pick<UnheldError, 'text' | 'reply'>;
+  /** Called when the message passes to the client. */
+  readonly onReceived?: () => void;
 }
 
 /** An autocommit statement, split into its execution and its commit. */
@@ -47,6 +56,9 @@ export interface DeferredCommit<Own extends Request = Request> {
   merge(executed: readonly Buffer[], committed: readonly Buffer[]): readonly Buffer[];
 }
 
+/** `port` is the one to which the actor has connected. */
+export type CreateProtocol = (client: { readonly actor: string; readonly port: number }) => Protocol;
+
 /** The state of a wire protocol on one connection. The readers return undefined until they have enough bytes. */
 export interface Protocol<Own extends Request = Request> {
   readRequest(bytes: Buffer): Own | undefined;
@@ -57,7 +69,13 @@ export interface Protocol<Own extends Request = Request> {
   /** Returns undefined unless the request, if sent now, may write and would commit implicitly. */
   deferCommit?(request: Own): DeferredCommit<Own> | undefined;
   /** A request that the server answers with a transient error. */
-  readonly failing: Own;
+  readonly failing?: Own;
+  /** Replaces the TCP connection to the store's port. */
+  readonly server?: Duplex;
+  /** The client gets these bytes at each jump of the clock, or it would consider the server dead. */
+  readonly heartbeat?: Buffer | undefined;
+  /** If present when the server closes the connection, the client learns of that only through this round trip. */
+  readonly heldClose?: Statement | undefined;
   /** The server process of the connection. */
   readonly backend?: number | undefined;
   readonly isInTransaction?: boolean;

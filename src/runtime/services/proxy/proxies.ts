@@ -7,7 +7,7 @@ import { StubLog } from '../stubs/stub-log.ts';
 import { createStubServer } from '../stubs/stub-server.ts';
 import { isTlsHandshake, Link, LOOPBACK } from './link.ts';
 import { Outages } from './outages.ts';
-import type { Protocol } from './protocol.ts';
+import type { CreateProtocol } from './protocol.ts';
 
 export class Proxies {
   readonly links = new Set<Link>();
@@ -28,7 +28,7 @@ export class Proxies {
   }
 
   /** Returns the port. */
-  openProxy(actor: string, target: string, port: number, createProtocol: () => Protocol): Promise<number> {
+  openProxy(actor: string, target: string, port: number, createProtocol: CreateProtocol): Promise<number> {
     const accept = (client: Socket): void => {
       const onClose = (wantedTls: boolean): void => {
         this.links.delete(link);
@@ -39,7 +39,7 @@ export class Proxies {
         target,
         connection: this.connectionOf(client),
         port,
-        protocol: createProtocol(),
+        protocol: createProtocol({ actor, port: client.localPort ?? 0 }),
         activity: this.activity,
         onError: (error) => this.errors.push(error),
         onClose,
@@ -85,6 +85,14 @@ export class Proxies {
       this.outages.begin(target);
       for (const link of this.links) if (link.options.target === target) link.cut(false);
     }
+  }
+
+  /** Sends the heartbeats and ends the stalled connection attempts. Returns whether that woke an actor. */
+  async onClockAdvance(suspended: readonly string[]): Promise<boolean> {
+    const woken = [...this.links].filter((link) => !suspended.includes(link.options.actor) && link.sendHeartbeat());
+    if (!this.outages.onClockAdvance() && woken.length === 0) return false;
+    await this.activity.idle();
+    return true;
   }
 
   close(): void {

@@ -7,6 +7,8 @@ interface StoreDefinition extends StoreTraits {
   /** The description of the key in the test file. */
   readonly description: string;
   readonly address: StoreAddress;
+  /** For a broker, the fields of an action's `publish`. The first is required. */
+  readonly messageFields?: readonly string[];
   readonly start: (context: StoreContext) => Promise<Store>;
 }
 

@@ -4,13 +4,13 @@ import { readFileSync, statSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { attempt, fail } from '../../../kernel/failure.ts';
-import type { Exit, Row, Testbed } from '../../../kernel/testbed.ts';
+import type { BrokerMessage, Exit, Row, Testbed } from '../../../kernel/testbed.ts';
 import { prepareLaunch } from '../../processes/servers/launch.ts';
 import type { ProcessSpec } from '../../processes/start-process.ts';
 import type { Activity } from '../host/activity.ts';
 import type { VirtualClock } from '../host/clock/virtual-clock.ts';
 import { failOnExit, type Launcher, type Variables } from '../host/launcher.ts';
-import type { Protocol } from '../proxy/protocol.ts';
+import type { CreateProtocol, Protocol } from '../proxy/protocol.ts';
 
 export interface Store {
   readonly name: string;
@@ -20,7 +20,7 @@ export interface Store {
   /** The environment of a client that connects to `port`. */
   variables(port: number): Variables;
   /** Called once, while the server runs. Returns a factory of one codec per connection. */
-  loadCodec(): Promise<() => Protocol>;
+  loadCodec(): Promise<CreateProtocol>;
   /** The server's time of day, in seconds since 1970. */
   time(): Promise<number>;
   /** Starts an empty server for the migration, unless one is already running. */
@@ -41,6 +41,18 @@ export interface Store {
   unblock?(): Promise<void>;
   /** Makes the server compare the timeouts of a blocked connection with the clock. Without it, they use real time. */
   checkTimeouts?(connection: Protocol): Promise<void>;
+  /** Publishes the message of an action, and returns the broker's error if there is one. */
+  publish?(actor: string, message: BrokerMessage): Promise<string | undefined>;
+  /** The deadlines that quorate enforces on the server's behalf. */
+  timers?(): StoreTimer[];
+  /** Lets the actor's sessions time out during a pause that begins now. */
+  onPause?(actor: string, pauseMs: number): void;
+}
+
+export interface StoreTimer {
+  /** A virtual time of day, or Infinity. */
+  readonly atMs: number;
+  readonly fire: () => Promise<void> | void;
 }
 
 export interface Database extends Store, Pick<Testbed, 'tables' | 'changes' | 'query' | 'isLocked'> {
@@ -52,6 +64,7 @@ export interface StoreContext {
   readonly activity: Activity;
   /** The environment that gives a server the virtual time of day. */
   readonly clockVariables: Variables;
+  readonly wallMs: () => number;
 }
 
 interface Installation {

@@ -5,6 +5,7 @@ import type {
   SaveSource,
 } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
+import { messageOf } from './load-message.ts';
 import { reject } from './reject-field.ts';
 import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
 
@@ -43,6 +44,7 @@ export function numbered(name: string, times = 1): string[] {
 }
 
 export function requestOf(request: FileRequest, field: string, file: ServiceFile): ClientRequest {
+  if (request.publish !== undefined) return messageOf(request, field, file);
   const { run, headers, cookies, json, form, body, status, expect, save = {} } = request;
   const targets = METHODS.flatMap((method) =>
     request[method] === undefined ? [] : { method: method.toUpperCase(), path: request[method] },

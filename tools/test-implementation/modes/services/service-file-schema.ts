@@ -39,6 +39,10 @@ const request = z.strictObject({
   patch: path,
   delete: path,
   run: command.optional().describe('A command instead of an HTTP request. It succeeds with exit code 0.'),
+  publish: z
+    .union([text, fields])
+    .optional()
+    .describe('A message instead: its queue or topic, or e.g. { exchange: shop, routing_key: paid }.'),
   headers: headers.optional(),
   cookies,
   json: json.optional().describe('A JSON body.'),

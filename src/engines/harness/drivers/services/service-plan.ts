@@ -1,7 +1,7 @@
 /** The description of a service test, after the defaults of its test file have been applied. */
 import { canonicalJson, type Json } from '../../../../kernel/canonical-json.ts';
 import { parseReplicaName } from '../../../../kernel/service-names.ts';
-import type { ServiceCommand, TestbedSpec } from '../../../../kernel/testbed.ts';
+import type { BrokerMessage, ServiceCommand, TestbedSpec } from '../../../../kernel/testbed.ts';
 import type { UserModule } from '../../../../kernel/user-module.ts';
 
 export interface ServicePlan {
@@ -32,7 +32,7 @@ export interface Action {
   readonly identity: string;
 }
 
-export type ClientRequest = (HttpAction | { readonly command: ServiceCommand }) & {
+export type ClientRequest = (HttpAction | PublishAction | { readonly command: ServiceCommand }) & {
   /** Variables for later requests. A string is short for `field`. */
   readonly save: Readonly<Record<string, string | SaveSource>>;
 };
@@ -57,6 +57,10 @@ export interface HttpAction {
   readonly status?: number | undefined;
   /** The text or JSON that the body of a successful response contains. */
   readonly expect?: Json | undefined;
+}
+
+export interface PublishAction extends Pick<HttpAction, 'json' | 'body'> {
+  readonly message: Omit<BrokerMessage, 'body' | 'isJson'>;
 }
 
 export type Check = { readonly name: string; readonly when: 'never' | 'finally' } & (

@@ -52,6 +52,7 @@ export class PendingTimers {
       ...published.map((timer) => this.actorTimer(timer) ?? this.backendTimer(timer, links)),
       ...links.map((link) => this.blockingRead(link)),
       ...this.goTimers(),
+      ...this.brokerTimers(),
     ].filter((timer) => timer !== undefined);
   }
 
@@ -93,6 +94,22 @@ export class PendingTimers {
       read.checkMs = clock.wallMs + Math.max(1, clock.wallMs - read.endMs);
       return this.checkTimeouts(link);
     });
+  }
+
+  private brokerTimers(): Timer[] {
+    const { clock, stores } = this.context;
+    return stores().flatMap((store, index) =>
+      (store.timers?.() ?? [])
+        .filter(({ atMs }) => atMs < Infinity)
+        .map(({ atMs, fire }) => ({
+          id: 3 * ID_RANGE + index,
+          owner: store.name,
+          remainingMs: atMs - clock.wallMs,
+          kind: 'store',
+          isBrief: false,
+          fire,
+        })),
+    );
   }
 
   /** SIGURG interrupts the wait, after which Go reads the clock again. */

@@ -144,6 +144,7 @@ export class TimeController {
       await this.fire([timeout]);
       due = this.dueTimers();
     }
+    if (await this.context.proxies.onClockAdvance(this.suspended)) due = this.dueTimers();
     // One thread per actor runs at a time, so that their order repeats. Children go first, or a supervisor would miss their heartbeats.
     const queues = groupBy(
       due.toSorted((a, b) => b.id - a.id),

@@ -35,7 +35,10 @@ export function serviceRequirements(
   isSearch: boolean,
 ): [Requirement, ...Requirement[]] {
   const { coverage, serial, shown } = record;
-  const idle = actorsOf(plan).filter((actor) => !coverage.has('roundTrip', actor));
+  const publishers = plan.actions.filter(({ requests }) => requests.every((request) => 'message' in request));
+  const idle = actorsOf(plan).filter(
+    (actor) => !publishers.some((each) => each.actor === actor) && !coverage.has('roundTrip', actor),
+  );
   // One schedule cannot show that each of two competing actions can succeed.
   const failing = plan.actions.filter(
     ({ identity }) =>

@@ -1,8 +1,8 @@
 /** Fills the variables and cookies of a client's session into a request of the test file. */
 import type { Json } from '../../../../../kernel/canonical-json.ts';
 import { expandVariables, variableText } from '../../../../../kernel/expand-variables.ts';
-import type { HttpRequest } from '../../../../../kernel/testbed.ts';
-import type { HttpAction } from '../service-plan.ts';
+import type { BrokerMessage, HttpRequest } from '../../../../../kernel/testbed.ts';
+import type { HttpAction, PublishAction } from '../service-plan.ts';
 import { type CookieJar, cookieHeader } from './cookies.ts';
 
 export interface Session {
@@ -33,6 +33,19 @@ export function buildRequest(action: HttpAction, session: Session): HttpRequest 
   if (cookies.size > 0) headers.cookie = cookieHeader(cookies);
   for (const [name, value] of Object.entries(action.headers)) headers[name.toLowerCase()] = expand(value);
   return { method, path: expand(path), headers, body };
+}
+
+export function buildMessage({ message, json, body = '' }: PublishAction, session: Session): BrokerMessage {
+  const fillAll = (texts: BrokerMessage['fields']): BrokerMessage['fields'] =>
+    Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, fillText(text, session)]));
+  return {
+    store: message.store,
+    destination: fillText(message.destination, session),
+    fields: fillAll(message.fields),
+    headers: fillAll(message.headers),
+    body: json === undefined ? fillText(body, session) : JSON.stringify(fillJson(json, session)),
+    isJson: json !== undefined,
+  };
 }
 
 /** A string that is just one reference takes the type of the saved value. */

@@ -6,8 +6,8 @@ import type { CallRow, HttpResponse, ResponseRow, RoundTrip, Testbed } from '../
 import type { AttemptRow } from '../checks/client-views.ts';
 import { graphqlField, isSuccess } from '../checks/success.ts';
 import type { Message } from '../schedule.ts';
-import type { ClientRequest, HttpAction, SaveSource, ServicePlan } from '../service-plan.ts';
-import { buildRequest, fillJson, fillText, type Session } from './build-request.ts';
+import type { ClientRequest, HttpAction, PublishAction, SaveSource, ServicePlan } from '../service-plan.ts';
+import { buildMessage, buildRequest, fillJson, fillText, type Session } from './build-request.ts';
 import { encodeCookie, storeCookies } from './cookies.ts';
 import { readableBody } from './html.ts';
 import { MINUTE_MS } from './progress.ts';
@@ -160,6 +160,10 @@ export class Client {
     readonly path: string;
     readonly body?: string | undefined;
   } {
+    if ('message' in request) {
+      const { destination, body } = buildMessage(request, this.session);
+      return { method: 'PUBLISH', path: destination, body };
+    }
     if (!('command' in request)) return buildRequest(request, this.session);
     const { command } = request;
     return { method: 'RUN', path: typeof command === 'string' ? command : joinShellWords(command) };
@@ -167,6 +171,13 @@ export class Client {
 
   private send(request: ClientRequest, onResult: (result: Result) => void): void {
     const { testbed, plan } = this.context;
+    if ('message' in request) {
+      testbed.publish(this.actor, buildMessage(request, this.session), (error) => {
+        const text = error ?? 'confirmed';
+        onResult({ text, body: text, isOk: error === undefined, isRetried: error !== undefined });
+      });
+      return;
+    }
     if ('command' in request) {
       testbed.start(
         this.actor,
@@ -263,7 +274,8 @@ export class Client {
 }
 
 /** All GraphQL requests share one path, so the name includes the field. */
-function nameOf(action: HttpAction): string {
+function nameOf(action: HttpAction | PublishAction): string {
+  if ('message' in action) return `PUBLISH ${action.message.destination}`;
   const field = graphqlField(action);
   return `${action.method} ${action.path}${field === undefined ? '' : ` (${field})`}`;
 }

@@ -117,6 +117,7 @@ export class Injector {
       scheduler.defer(actor);
       this.paused = [...this.paused, scheduler.processAt(point)];
       this.pauseEndMs = nowMs + (pauseMs ?? plan.pauseMs);
+      testbed.onPause(scheduler.processAt(point), this.pauseEndMs - nowMs);
       return true;
     }
     if (kind === 'client-timeout') {

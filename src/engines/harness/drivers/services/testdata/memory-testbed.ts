@@ -142,6 +142,8 @@ export class MemoryTestbed implements Partial<Testbed> {
     this.isDown = !isAvailable;
     for (const trip of [...this.trips]) if (this.isDown && trip.target === 'db') trip.release('lose-request', () => {});
   };
+  publish: Testbed['publish'] = (_actor, _message, onResult) => onResult('no broker');
+  onPause = (): void => {};
   tables = this.changes;
   held = (): RoundTrip[] => [...this.trips];
   takeUnheldErrors = (): [] => [];
