@@ -4,6 +4,7 @@
  * round trip or advances the clock.
  */
 import type { Json } from './canonical-json.ts';
+import type { StubOptions, Webhook } from './stubs.ts';
 import type { UserModule } from './user-module.ts';
 
 /** A list of words, or a line that a shell runs if it has shell syntax. */
@@ -21,6 +22,7 @@ export interface TestbedSpec {
   readonly env: Readonly<Record<string, string | null>>;
   readonly stores: Readonly<Record<string, StoreSpec>>;
   readonly stubs: Readonly<Record<string, StubSpec>>;
+  readonly stubOptions?: ReadonlyMap<string, StubOptions>;
   /** The limit in real time for a migration, a check, or a process that stays busy. */
   readonly timeoutMs: number;
   readonly isolation?: IsolationSpec;
@@ -80,8 +82,16 @@ export interface CannedResponse {
 /**
  * `defer-commit` needs `canDeferCommit`: the statement executes, and unless it fails, its commit is held next.
  * `error-after-effect` needs `isStubCall`: the call executes, and the caller gets a gateway error.
+ * `hold-response` is for a call to a stub: it executes, and its response is held next.
  */
-export type Fate = 'deliver' | 'lose-request' | 'lose-response' | 'error' | 'defer-commit' | 'error-after-effect';
+export type Fate =
+  | 'deliver'
+  | 'lose-request'
+  | 'lose-response'
+  | 'error'
+  | 'defer-commit'
+  | 'error-after-effect'
+  | 'hold-response';
 
 export interface Statement {
   /** The SQL text, the commands with their first keys, or the HTTP method and path. */
@@ -91,6 +101,8 @@ export interface Statement {
   readonly isRead: boolean;
   /** An HTTP call, to a stub or to another service. */
   readonly isStubCall?: true;
+  /** The client of an action calls the stub, as a customer who pays does. */
+  readonly isFromClient?: true;
   /** Whether the proxy can answer with an error instead of executing it. */
   readonly canFail: boolean;
   /** Tables, keys, channels, advisory locks or a stub's name. Without `reads` and `writes`, it may access anything. */
@@ -114,6 +126,9 @@ export interface Reply {
   /** False only if the statement certainly changed nothing. */
   readonly hasEffect: boolean;
   readonly isInTransaction: boolean;
+  /** The outcomes that a stub offered besides its default. `release` can select one. */
+  readonly outcomes?: readonly string[];
+  readonly sendsWebhook?: true;
 }
 
 export type OnReply = (reply: Reply) => void;
@@ -130,7 +145,7 @@ export interface RoundTrip extends Statement {
    * actor that a stub records, because several actions may share the sender's process. `callee` is the replica that
    * receives a call to a service.
    */
-  release(fate: Fate, onReply: OnReply, caller?: string, callee?: string): void;
+  release(fate: Fate, onReply: OnReply, caller?: string, callee?: string, outcome?: string): void;
 }
 
 /** The end of a timed wait in an actor, or a timeout of a store. */
@@ -158,6 +173,8 @@ export interface SourceLocation {
 }
 
 export interface HttpRequest {
+  /** The stub that receives the request instead of the service. */
+  readonly stub?: string | undefined;
   readonly method: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -267,6 +284,8 @@ export interface Testbed {
   settle(): Promise<void>;
   /** The same object stands for a round trip until it is released. */
   held(): readonly RoundTrip[];
+  /** Returns the webhooks that the stubs have emitted since the last call. */
+  takeWebhooks(): readonly Webhook[];
   /** Returns the errors since the last call. */
   takeUnheldErrors(): readonly UnheldError[];
   /** Whether a store has not answered a released request of the actor. */

@@ -45,6 +45,8 @@ export const testService: typeof api.testService = (test, options) =>
 
 export const defineWorkload: typeof api.defineWorkload = (definition) => definition;
 
+export const defineStub: typeof api.defineStub = (handler) => handler;
+
 export const assertHolds: typeof api.assertHolds = (result) => {
   try {
     if (!isPlainObject(result) || typeof result.summary !== 'string' || typeof result.verdict !== 'string')

@@ -48,7 +48,12 @@ export function findSource([name = '', ...args]: readonly string[], scope: Progr
   return [locate([name, ...args], scope, (path) => isFile(path) || (acceptsDirectory && isDirectory(path))), ...args];
 }
 
-const MODULE_NOUNS = { invariants: 'invariant file', workload: 'workload file', check: 'check module' } as const;
+const MODULE_NOUNS = {
+  invariants: 'invariant file',
+  workload: 'workload file',
+  check: 'check module',
+  stub: 'stub module',
+} as const;
 
 /** Returns the full path of the module that an argument names. It is code, so it is confined like a program. */
 export function findModule(argument: keyof typeof MODULE_NOUNS, name: string, scope: ProgramScope): string {

@@ -29,6 +29,7 @@ import type { CreateProtocol } from './proxy/protocol.ts';
 import { Proxies } from './proxy/proxies.ts';
 import { requireVirtualTime, type Store } from './stores/store.ts';
 import { type SharedMigration, StoreSet } from './stores/store-set.ts';
+import { StubSet } from './stubs/stub-set.ts';
 
 const LOG_LINES_MAX = 1_000;
 
@@ -50,6 +51,7 @@ export class ProcessTestbed implements Testbed {
   private readonly time: TimeController;
   private readonly endpoints = new Map<string, Endpoint>();
   private readonly stores: StoreSet;
+  private readonly stubs: StubSet;
   private lines: { readonly actor: string; readonly text: string }[] = [];
 
   /** The stores' user must be able to read `preload` and `clockFolder`. */
@@ -79,10 +81,16 @@ export class ProcessTestbed implements Testbed {
       wallMs: () => this.wallMs(),
       clockVariables: { LD_PRELOAD: preload, VIRTUAL_WALL_CLOCK: this.clock.path },
     });
+    this.stubs = new StubSet(this.proxies, {
+      launcher: this.launcher,
+      activity: this.activity,
+      clockVariables: { LD_PRELOAD: preload, VIRTUAL_WALL_CLOCK: this.clock.path },
+    });
   }
 
   async open(shared: SharedMigration): Promise<void> {
     const { spec } = this;
+    await this.stubs.open();
     await this.stores.open(shared, async () => {
       const codecs = new Map<Store, CreateProtocol>();
       for (const store of this.stores.all)
@@ -99,7 +107,7 @@ export class ProcessTestbed implements Testbed {
     this.time.reset(this.stores.image.wallMs);
     this.isolation.files.state.onStartup();
     this.sources.setStarting(true);
-    this.proxies.stubLog.clear();
+    this.stubs.clear();
     this.proxies.outages.clear();
     this.lines = [];
     await this.stores.recreate();
@@ -109,7 +117,7 @@ export class ProcessTestbed implements Testbed {
     this.time.snapshot();
     this.isolation.files.state.onSnapshot();
     this.sources.setStarting(false);
-    this.proxies.stubLog.snapshot();
+    this.stubs.snapshot();
     await this.stores.snapshot();
   }
 
@@ -120,9 +128,8 @@ export class ProcessTestbed implements Testbed {
 
     return this.stores.restore(this.hasTransaction(), async () => {
       if (!(await this.time.restore())) return `${this.time.scheduler} remembers the time of its next scheduled job`;
-      this.proxies.stubLog.restore();
       this.lines = [];
-      return undefined;
+      return this.stubs.restore();
     });
   }
 
@@ -156,7 +163,7 @@ export class ProcessTestbed implements Testbed {
     const onLine = (text: string): void => {
       if (this.lines.push({ actor, text }) > LOG_LINES_MAX) this.lines.shift();
     };
-    void this.launcher.start(actor, this.sources.instrument(actor, spec), onLine).then(onExit);
+    void this.launcher.start(actor, this.sources.instrument(actor, this.stubs.instrument(spec)), onLine).then(onExit);
   }
 
   kill(actor: string): void {
@@ -179,6 +186,10 @@ export class ProcessTestbed implements Testbed {
   }
 
   send(actor: string, request: HttpRequest, onResponse: (response: HttpResponse | undefined) => void): void {
+    if (request.stub !== undefined) {
+      this.stubs.send(request.stub, actor, request, onResponse);
+      return;
+    }
     const { host, port } = this.endpoint(actor);
     void sendRequest({ host, port }, request, (socket) => this.activity.watch(socket, actor)).then(
       onResponse,
@@ -200,8 +211,13 @@ export class ProcessTestbed implements Testbed {
     for (const store of this.stores.all) store.onPause?.(actor, pauseMs);
   }
 
-  settle(): Promise<void> {
-    return this.time.settle();
+  takeWebhooks(): ReturnType<Testbed['takeWebhooks']> {
+    return this.stubs.takeWebhooks();
+  }
+
+  async settle(): Promise<void> {
+    await this.time.settle();
+    this.stubs.onIdle();
   }
 
   held(): readonly RoundTrip[] {
@@ -220,8 +236,9 @@ export class ProcessTestbed implements Testbed {
     this.proxies.setAvailable(target, isAvailable);
   }
 
-  advance(ms: number, suspended: readonly string[]): Promise<void> {
-    return this.time.advance(ms, suspended);
+  async advance(ms: number, suspended: readonly string[]): Promise<void> {
+    await this.time.advance(ms, suspended);
+    this.stubs.onIdle();
   }
 
   timers(): ReturnType<Testbed['timers']> {
@@ -236,8 +253,8 @@ export class ProcessTestbed implements Testbed {
     return this.proxies.stubLog.calls();
   }
 
-  views(names?: readonly string[]): ReturnType<Testbed['views']> {
-    return this.stores.views(names);
+  async views(names?: readonly string[]): ReturnType<Testbed['views']> {
+    return { ...(await this.stores.views(names)), ...this.stubs.views() };
   }
 
   async isLocked(): Promise<boolean> {
@@ -288,7 +305,7 @@ export class ProcessTestbed implements Testbed {
   }
 
   private async openEndpoint(actor: string, codecs: ReadonlyMap<Store, CreateProtocol>): Promise<Endpoint> {
-    const { proxies, spec } = this;
+    const { proxies } = this;
     const port = await freePort();
     const variables: Record<string, string> = {
       ACTOR: actor,
@@ -297,8 +314,7 @@ export class ProcessTestbed implements Testbed {
     };
     for (const [store, createProtocol] of codecs)
       Object.assign(variables, store.variables(await proxies.openProxy(actor, store.name, store.port, createProtocol)));
-    for (const [name, stub] of Object.entries(spec.stubs))
-      variables[urlVariableOf(name)] = `http://${LOOPBACK}:${await proxies.openStub(actor, name, stub)}`;
+    Object.assign(variables, await this.stubs.listen(actor));
     return { variables, port, host: LOOPBACK };
   }
 

@@ -198,3 +198,65 @@ export type WorkloadDefinition<State = unknown> = WorkloadScripts &
 export declare function defineWorkload<State = unknown>(
   definition: WorkloadDefinition<State>,
 ): WorkloadDefinition<State>;
+
+export interface StubRequest<Body = unknown> {
+  readonly method: string;
+  /** Without the query. */
+  readonly path: string;
+  readonly query: Readonly<Record<string, string>>;
+  /** By lowercase name. */
+  readonly headers: Readonly<Record<string, string>>;
+  /** The parsed JSON or form, or else the text. */
+  readonly body: Body;
+  readonly text: string;
+}
+
+export interface StubResponse {
+  /** Default 200. */
+  readonly status?: number | undefined;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly json?: unknown;
+  /** A text body instead of `json`. */
+  readonly body?: string | undefined;
+  /** `false` ignores the request's `Idempotency-Key`. By default, a repeated key gets this response again. */
+  readonly idempotent?: boolean | undefined;
+}
+
+export interface StubCall<Body = unknown> extends Omit<StubRequest<Body>, 'text'> {
+  readonly replayed: boolean;
+  readonly status: number;
+  readonly response: unknown;
+}
+
+export interface StubContext<Body = unknown> {
+  /** The earlier calls to this stub, including those of `setup`. */
+  readonly calls: readonly StubCall<Body>[];
+  /** The virtual time, in milliseconds since 1970. */
+  readonly now: () => number;
+  /** Returns a new id that starts with `prefix` and an underscore. */
+  readonly id: (prefix: string) => string;
+  /** Returns the first outcome. The search tries the others in further schedules. */
+  readonly choose: <Outcome extends string>(first: Outcome, ...others: Outcome[]) => Outcome;
+  /** Emits an event. If the stub has a `webhook`, `json` is signed and posted to it. */
+  readonly webhook: (event: {
+    readonly type: string;
+    readonly json: unknown;
+    readonly headers?: Readonly<Record<string, string>> | undefined;
+  }) => void;
+  /** Calls `callback` once the virtual clock has advanced by at least `ms`. */
+  readonly after: (ms: number, callback: () => void) => void;
+}
+
+/** Returns undefined for a call that it does not implement. */
+export type StubHandler<Body = unknown> = (
+  request: StubRequest<Body>,
+  context: StubContext<Body>,
+) => StubResponse | undefined;
+
+/**
+ * Adds types to the default export of a stub module. The module's variables are reset for each schedule.
+ *
+ * @example
+ * export default defineStub((_request, { id }) => ({ status: 201, json: { id: id('shipment') } }));
+ */
+export declare function defineStub<Body = unknown>(handler: StubHandler<Body>): StubHandler<Body>;

@@ -13,7 +13,7 @@ import { type Exports, ModuleRegistry } from './loader/registry.ts';
 
 /** The module need not have quorate installed beside it. */
 const PROVIDED: Readonly<Record<string, Exports>> = {
-  'quorate/test': { defineWorkload: (definition: unknown) => definition },
+  'quorate/test': { defineWorkload: (definition: unknown) => definition, defineStub: (handler: unknown) => handler },
 };
 
 /** The members of globals and built-in modules that give another result in each run. */
@@ -34,13 +34,17 @@ const STACK_FRAME = /^\s*at (?:.*? \()?(.+?):(\d+):\d+\)?$/gm;
 export type BuiltinGuard = (name: string, value: unknown) => unknown;
 
 /** `path` is the full path of a file. Errors of the compiler are thrown by the first `evaluate`. */
-export function loadUserModule(path: string, guard: BuiltinGuard = (_, value) => value): UserModule {
+export function loadUserModule(
+  path: string,
+  guard: BuiltinGuard = (_, value) => value,
+  deterministicSources = 'the random and id that the generator receives',
+): UserModule {
   const compiler = new Compiler({ provided: Object.keys(PROVIDED), isInstrumented: true });
   const require = createRequire(path);
   const loops = new LoopGuard();
   let yielded: readonly [path: string, line: number] | undefined;
   const prototype = Object.assign(
-    createGlobalPrototype((name) => restrict(name, guard(name, Reflect.get(globalThis, name)))),
+    createGlobalPrototype((name) => restrict(name, guard(name, Reflect.get(globalThis, name)), deterministicSources)),
     {
       $loop: () => loops.iterate(),
       $yield: (value: unknown, file: string, line: number) => {
@@ -55,7 +59,7 @@ export function loadUserModule(path: string, guard: BuiltinGuard = (_, value) =>
       if (compiler.isAsynchronous(entry)) throw new Error('top-level await is not supported');
       const registry = new ModuleRegistry(compiler, {
         global: Object.create(prototype) as Exports,
-        builtin: (name) => PROVIDED[name] ?? restrict(name, guard(name, require(`node:${name}`))),
+        builtin: (name) => PROVIDED[name] ?? restrict(name, guard(name, require(`node:${name}`)), deterministicSources),
         refuse: (error) => {
           throw error;
         },
@@ -77,11 +81,11 @@ export function loadUserModule(path: string, guard: BuiltinGuard = (_, value) =>
   };
 }
 
-function restrict(name: string, value: unknown): unknown {
+function restrict(name: string, value: unknown, deterministicSources: string): unknown {
   const guarded = guardBuiltin(name, value);
   if (!Object.hasOwn(NONDETERMINISTIC, name)) return guarded;
   const refuse = (call: string): never => {
-    throw new Error(`${call} is not deterministic; use the random and id that the generator receives`);
+    throw new Error(`${call} is not deterministic; use ${deterministicSources}`);
   };
   return new Proxy(guarded as new (...args: unknown[]) => object, {
     get: (target, key) => {

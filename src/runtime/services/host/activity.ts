@@ -23,6 +23,7 @@ export class Activity {
   private events = 0;
   private wake: (() => void) | undefined;
   private isClosed = false;
+  private failure: Error | undefined;
   private abortReason: string | undefined;
 
   constructor(timeoutMs: number) {
@@ -45,6 +46,16 @@ export class Activity {
     return socket.setNoDelay().on('close', () => this.sockets.delete(socket));
   }
 
+  /** The testbed becomes idle only after this work of quorate itself, and `idle` throws its error. */
+  track(work: Promise<void>): void {
+    this.incomplete.add(work);
+    void work
+      .catch((error: Error) => {
+        this.failure ??= error;
+      })
+      .then(() => this.incomplete.delete(work));
+  }
+
   /** A process or thread of the testbed must be signaled through this method, so that `idle` waits for it. */
   signal(id: number, name: NodeJS.Signals): void {
     const owner = this.monitor.threads.get(id)?.owner;
@@ -59,6 +70,7 @@ export class Activity {
     const startMs = performance.now();
     for (let scans = 1; ; scans++) {
       this.throwIfClosed();
+      if (this.failure !== undefined) throw this.failure;
       if (scans % SCANS_PER_STALL === 0) this.onStall?.(this.woken);
       this.noticeWrites();
       const { events } = this;
@@ -74,7 +86,7 @@ export class Activity {
         this.noticeWrites();
         if (events === this.events && isStillIdle()) return this.woken.clear();
       }
-      if (waitedMs > this.timeoutMs) {
+      if (waitedMs > this.timeoutMs && this.failure === undefined) {
         throw new Inconclusive(
           `${this.monitor.busyOwner ?? 'A process'} was still busy after ${this.timeoutMs / 1_000} s: end its busy loop, or raise timeout_seconds in the test file.`,
         );

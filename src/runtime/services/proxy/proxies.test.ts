@@ -6,6 +6,7 @@ import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import type { Fate, Reply } from '../../../kernel/testbed.ts';
 import { Activity } from '../host/activity.ts';
+import { Stub } from '../stubs/stub.ts';
 import { LOOPBACK } from './link.ts';
 import type { Protocol } from './protocol.ts';
 import { Proxies } from './proxies.ts';
@@ -147,7 +148,7 @@ describe('a stub', () => {
   const KEY = { 'idempotency-key': 'k' };
   let url = '';
   beforeEach(async () => {
-    url = `http://${LOOPBACK}:${await proxies.openStub('A', 'pay', {})}/charges`;
+    url = `http://${LOOPBACK}:${await proxies.openStub('A', new Stub('pay', {}, proxies.stubLog))}/charges`;
   });
 
   async function post(body: NonNullable<RequestInit['body']>, headers: Record<string, string>, fate: Fate = 'deliver') {

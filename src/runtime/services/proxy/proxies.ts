@@ -1,8 +1,10 @@
 /** The listening sockets of a testbed. Each actor has its own port per store and stub, so the port identifies the sender. */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import type { RoundTrip, StubSpec, UnheldError } from '../../../kernel/testbed.ts';
+import type { RoundTrip, UnheldError } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
+import type { StubEndpoint } from '../stubs/held-call.ts';
+import type { Stub } from '../stubs/stub.ts';
 import { StubLog } from '../stubs/stub-log.ts';
 import { createStubServer } from '../stubs/stub-server.ts';
 import { isTlsHandshake, Link, LOOPBACK } from './link.ts';
@@ -17,7 +19,7 @@ export class Proxies {
   readonly outages = new Outages();
   demandsTls = false;
   private connections = 0;
-  private readonly connectionIds = new WeakMap<Socket, number>();
+  private readonly connectionIds = new WeakMap<object, number>();
   private readonly servers: Server[] = [];
   private readonly stubCalls = new Set<RoundTrip>();
   private readonly activity: Activity;
@@ -52,21 +54,25 @@ export class Proxies {
   }
 
   /** Returns the port. */
-  openStub(actor: string, stub: string, spec: StubSpec): Promise<number> {
-    const server = createStubServer({
-      actor,
-      stub,
-      activity: this.activity,
-      held: this.stubCalls,
-      connectionOf: (socket) => this.connectionOf(socket),
-      answer: (request, caller) => this.stubLog.answer(stub, spec, caller, request),
-    });
+  openStub(actor: string, stub: Stub): Promise<number> {
+    const server = createStubServer(this.stubEndpoint(actor, stub));
     server.on('connection', (socket) =>
       this.activity.watch(socket, actor).once('data', (bytes: Buffer) => {
         this.demandsTls ||= isTlsHandshake(bytes);
       }),
     );
     return this.listen(server);
+  }
+
+  stubEndpoint(actor: string, stub: Stub): StubEndpoint {
+    return {
+      actor,
+      stub: stub.name,
+      activity: this.activity,
+      held: this.stubCalls,
+      connectionOf: (socket) => this.connectionOf(socket),
+      answer: (request, caller, outcome) => stub.answer(request, caller, outcome),
+    };
   }
 
   held(): RoundTrip[] {
@@ -99,13 +105,13 @@ export class Proxies {
     for (const server of this.servers) server.close();
   }
 
-  private connectionOf(socket: Socket): number {
+  private connectionOf(socket: object): number {
     const id = this.connectionIds.get(socket) ?? ++this.connections;
     this.connectionIds.set(socket, id);
     return id;
   }
 
-  private async listen(server: Server): Promise<number> {
+  async listen(server: Server): Promise<number> {
     this.activity.throwIfClosed();
     await once(server.listen(0, LOOPBACK), 'listening');
     this.servers.push(server);

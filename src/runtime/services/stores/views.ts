@@ -17,6 +17,7 @@ const BUILT_IN_VIEWS = {
     status: 'int',
     response: 'jsonb',
   },
+  events: { seq: 'int', at_ms: 'bigint', stub: 'text', type: 'text', body: 'jsonb' },
   responses: {
     seq: 'int',
     actor: 'text',

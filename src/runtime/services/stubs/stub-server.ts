@@ -1,83 +1,55 @@
-/** The HTTP server of one stub for one actor. It holds each call, even after its sender has closed the connection. */
+/** The HTTP server of one stub for one actor. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { Socket } from 'node:net';
+import type { Readable } from 'node:stream';
 import { brotliDecompressSync, inflateRawSync, unzipSync } from 'node:zlib';
-import type { HttpRequest, RoundTrip } from '../../../kernel/testbed.ts';
+import type { HttpRequest } from '../../../kernel/testbed.ts';
 import type { Activity } from '../host/activity.ts';
-import { errorResponse, type StubAnswer } from './stub-log.ts';
+import { holdCall, type StubEndpoint } from './held-call.ts';
+import type { StubResponse } from './messages.ts';
 
-const UNAVAILABLE: StubAnswer = { response: errorResponse(503, 'injected by quorate'), isRecorded: false };
-const BAD_GATEWAY = errorResponse(502, 'injected by quorate');
 /** Nagle's algorithm delays data until an ACK, which Linux sends within 40 ms. A longer gap is a streamed upload. */
 const CHUNK_WAIT_MS = 100;
 const DECODED_BYTES_MAX = 64 * 2 ** 20;
 
-interface StubOptions {
-  readonly actor: string;
-  readonly stub: string;
-  readonly activity: Activity;
-  /** The server adds each call, and removes it on release. */
-  readonly held: Set<RoundTrip>;
-  readonly connectionOf: (socket: Socket) => number;
-  readonly answer: (request: HttpRequest, caller: string) => StubAnswer;
-}
-
-/** The server has no timeouts, because they would run in real time. */
-export function createStubServer(options: StubOptions): Server {
-  const { incomplete } = options.activity;
-  return createServer({ keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: 0 }, (message, response) => {
-    const chunks: Buffer[] = [];
-    const timer = setTimeout(() => incomplete.delete(message), CHUNK_WAIT_MS);
-    incomplete.add(message);
-    message.on('data', (chunk: Buffer) => {
-      chunks.push(chunk);
-      incomplete.add(message);
-      timer.refresh();
-    });
-    message.on('close', () => {
-      clearTimeout(timer);
-      incomplete.delete(message);
-    });
-    message.on('end', () => holdCall(options, requestOf(message, Buffer.concat(chunks)), response));
+export function createStubServer(endpoint: StubEndpoint): Server {
+  return createCallServer(endpoint.activity, (request, outgoing) => {
+    const respond = ({ status, headers, body }: StubResponse): void => {
+      outgoing.statusCode = status;
+      for (const [name, value] of Object.entries(headers)) outgoing.setHeader(name, value);
+      outgoing.end(body);
+    };
+    holdCall(endpoint, request, { socket: outgoing.req.socket, respond });
   });
 }
 
-function holdCall(options: StubOptions, request: HttpRequest, outgoing: ServerResponse): void {
-  const { actor, stub, held } = options;
-  const { method, path, headers, body } = request;
-  const key = headers['idempotency-key'];
-  const isRead = method === 'GET';
-  const call: RoundTrip = {
-    actor,
-    target: stub,
-    connection: options.connectionOf(outgoing.req.socket),
-    template: `${method} ${path.replace(/\?.*/, '')}`,
-    text: [method, path, key && `(key ${key})`, body].filter(Boolean).join(' '),
-    isRead,
-    reads: [stub],
-    writes: isRead ? [] : [stub],
-    isStubCall: true,
-    canFail: true,
-    release: (fate, onReply, caller = actor) => {
-      held.delete(call);
-      if (fate === 'lose-request') return void outgoing.destroy();
-      const answer = fate === 'error' ? UNAVAILABLE : options.answer(request, caller);
-      const response = fate === 'error-after-effect' ? BAD_GATEWAY : answer.response;
-      onReply({
-        text: `${response.status} ${response.body}`,
-        isTransient: false,
-        isError: response.status >= 400,
-        isDeadlock: false,
-        hasEffect: answer.isRecorded && !isRead,
-        isInTransaction: false,
-      });
-      if (fate === 'lose-response') return void outgoing.destroy();
-      outgoing.statusCode = response.status;
-      for (const [name, value] of Object.entries(response.headers)) outgoing.setHeader(name, value);
-      outgoing.end(response.body);
-    },
+/** Reads whole requests. The server has no timeouts, because they would run in real time. */
+export function createCallServer(
+  activity: Activity,
+  onCall: (request: HttpRequest, outgoing: ServerResponse, rawBody: Buffer) => void,
+): Server {
+  return createServer({ keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: 0 }, (message, outgoing) => {
+    const chunks: Buffer[] = [];
+    message.on('close', awaitChunks(message, activity));
+    message.on('data', (chunk: Buffer) => chunks.push(chunk));
+    message.on('end', () => {
+      const body = Buffer.concat(chunks);
+      onCall(requestOf(message, body), outgoing, body);
+    });
+  });
+}
+
+/** Keeps the testbed busy while chunks arrive, until the returned function is called. */
+export function awaitChunks(stream: Readable, { incomplete }: Activity): () => void {
+  const timer = setTimeout(() => incomplete.delete(stream), CHUNK_WAIT_MS);
+  const onChunk = (): void => {
+    incomplete.add(stream);
+    timer.refresh();
   };
-  held.add(call);
+  incomplete.add(stream.prependListener('data', onChunk));
+  return () => {
+    clearTimeout(timer);
+    incomplete.delete(stream.off('data', onChunk));
+  };
 }
 
 function requestOf({ method = '', url = '', headers }: IncomingMessage, body: Buffer): HttpRequest {

@@ -11,6 +11,7 @@ import {
   type ServiceRun,
   senderOf,
 } from '../../../../src/engines/harness/drivers/services/schedule.ts';
+import { isWebhook } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { formatList } from '../../../../src/kernel/format.ts';
 import { parseReplicaName } from '../../../../src/kernel/service-names.ts';
 import { oneLine } from '../../../../src/render/diagrams/describe-event.ts';
@@ -44,11 +45,13 @@ const UNITS = [
   ['s', 1_000],
 ] as const;
 
-/** `statement` names the point, and `others` the actors that ran instead. */
+/** `statement` names the point, and `others` the actors that ran instead, or the outcome. */
 const CAUSES: Readonly<Record<DeviationKind, (actor: string, statement: string, others: string) => string>> = {
   switch: (actor, statement, others) => `${others} ran before ${actor}'s ${statement}`,
   split: (actor, statement, others) => `${others} ran before ${actor}'s ${statement} had committed`,
   overtake: (actor, statement) => `other work of its process overtook ${actor}'s ${statement}`,
+  'early-webhook': (actor, statement) => `a webhook arrived before the response to ${actor}'s ${statement}`,
+  outcome: (actor, statement, outcome) => `${actor}'s ${statement} had the outcome ${outcome}`,
   'error-after-effect': (actor, statement) => `${actor}'s ${statement} took effect, but got a 5xx`,
   outage: (actor, statement) => `an outage began at ${actor}'s ${statement}`,
   late: (actor, statement) => `${actor}'s ${statement} arrived late`,
@@ -66,6 +69,7 @@ const NOTES: Readonly<Partial<Record<DeviationKind, (actor: string, statement: s
   switch: (actor, statement) => `${actor} is held before ${statement}`,
   split: (actor) => `${actor} is held before the implicit commit of its next statement`,
   overtake: (actor, statement) => `${actor}'s ${statement} is held, and its other connections continue`,
+  'early-webhook': (actor, statement) => `the response to ${actor}'s ${statement} is held`,
   pause: (actor, statement) => `${actor} pauses before ${statement}`,
   outage: (_actor, _statement, target) => `${target} becomes unavailable`,
   late: (actor, statement) => `${actor}'s ${statement} is delayed in the network`,
@@ -92,8 +96,11 @@ export function describeDeviation(
     ...new Set(meanwhile.filter(({ isSignificant }) => isSignificant).map((each) => each.actor)),
   ]);
   const statement = message.role === 'response' && kind === 'kill' ? `its response ${message.name}` : nameOf(message);
-  const cause = CAUSES[kind](senderOf(message), statement, others || 'no other actor');
-  if (!isFault(deviation) || kind === 'late' || kind === 'evict') return cause;
+  const cause = CAUSES[kind](senderOf(message), statement, deviation.outcome ?? (others || 'no other actor'));
+  if (isWebhook(actor) && message.role === 'request' && kind === 'late') return `the webhook ${actor} arrived late`;
+  if (isWebhook(actor) && kind === 'client-timeout')
+    return `the webhook ${actor} arrived again before its ${statement}`;
+  if (!isFault(deviation) || kind === 'late' || kind === 'evict' || kind === 'outcome') return cause;
   if (kind === 'pause') return `${cause} for ${formatDuration(pauseMs ?? 0)}`;
   // An equal statement to a store may belong to the next poll, so only a call to a stub counts as sent again.
   const repeat = exchanges
@@ -102,6 +109,7 @@ export function describeDeviation(
       each.role === 'request' ? each.actor === actor && each.isRetry : each.isStubCall && each.text === message.text,
     );
   if (repeat === undefined) return cause;
+  if (isWebhook(actor) && repeat.role === 'request') return `${cause}, and ${repeat.target} sent the webhook again`;
   return `${cause}, and ${repeat.role === 'request' ? `the client of ${actor} retried` : `${senderOf(repeat)} sent it again`}`;
 }
 

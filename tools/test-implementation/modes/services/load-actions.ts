@@ -1,4 +1,5 @@
 /** Reads the actions and requests of a service's test file. */
+
 import type {
   Action,
   ClientRequest,
@@ -6,6 +7,7 @@ import type {
 } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import { canonicalJson } from '../../../../src/kernel/canonical-json.ts';
 import { messageOf } from './load-message.ts';
+import { resolveStubRequest } from './load-stubs.ts';
 import { reject } from './reject-field.ts';
 import { ACTIONS_MAX, type FileRequest, METHODS, type ServiceFile } from './service-file-schema.ts';
 
@@ -43,7 +45,8 @@ export function numbered(name: string, times = 1): string[] {
   return times === 1 ? [name] : Array.from({ length: times }, (_, index) => `${name}${index + 1}`);
 }
 
-export function requestOf(request: FileRequest, field: string, file: ServiceFile): ClientRequest {
+export function requestOf(written: FileRequest, field: string, file: ServiceFile): ClientRequest {
+  const request = resolveStubRequest(written, field, file);
   if (request.publish !== undefined) return messageOf(request, field, file);
   const { run, headers, cookies, json, form, body, status, expect, save = {} } = request;
   const targets = METHODS.flatMap((method) =>
@@ -58,7 +61,7 @@ export function requestOf(request: FileRequest, field: string, file: ServiceFile
   if (run !== undefined && bodies === 0 && (target ?? headers ?? cookies ?? status ?? expect) === undefined)
     return { command: run, save };
   if (run === undefined && target !== undefined && targets.length === 1 && bodies <= 1)
-    return { ...target, headers: headers ?? {}, cookies, json, form, body, status, expect, save };
+    return { ...target, stub: request.stub, headers: headers ?? {}, cookies, json, form, body, status, expect, save };
   return reject(
     field,
     'this is neither one HTTP request nor one command',

@@ -1,10 +1,16 @@
 /** Turns a service's test file into a plan, and rejects combinations of fields that could not work. */
+
 import { readsView } from '../../../../src/engines/harness/drivers/services/checks/check-inputs.ts';
-import type { Check, ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
-import type { ServiceCommand, TestbedServices, TestbedSpec } from '../../../../src/kernel/testbed.ts';
+import {
+  type Check,
+  type ServicePlan,
+  WEBHOOK_REPLICA,
+} from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import type { ServiceCommand, TestbedServices } from '../../../../src/kernel/testbed.ts';
 import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../../src/runtime/services/stores/catalog.ts';
 import { isolationOf } from './isolation.ts';
 import { actionsOf, numbered, requestOf } from './load-actions.ts';
+import { stubsOf } from './load-stubs.ts';
 import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 import { storeSpecsOf } from './store-specs.ts';
@@ -14,6 +20,7 @@ const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
 
 export async function loadPlan(file: ServiceFile, directory: string, services: TestbedServices): Promise<ServicePlan> {
   const { service } = file;
+  const { stubs, stubOptions } = stubsOf(file);
   const actions = actionsOf(file);
   const setup = file.setup.map((request, index) => requestOf(request, `setup[${index}]`, file));
   const workers = Object.entries(file.workers).flatMap(([name, worker]) => {
@@ -24,6 +31,8 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     service === undefined
       ? []
       : actions.slice(0, file.replicas === 1 ? 1 : undefined).map(({ actor }) => [actor, service] as const);
+  if (service !== undefined && file.replicas !== 1 && [...stubOptions.values()].some(({ webhook }) => webhook))
+    replicas.push([WEBHOOK_REPLICA, service]);
   const processes = new Map<string, ServiceCommand>([...replicas, ...workers]);
   const checks = await checksOf(file, directory, services);
   const stores = storeSpecsOf(
@@ -31,6 +40,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     checks.some((check) => 'sql' in check),
   );
   const others = [
+    ...[...stubOptions.values()].flatMap(({ run }) => (run === undefined ? [] : { command: run })),
     ...setup,
     ...actions.flatMap((action) => [...(action.setup ?? []), ...action.requests]),
     ...checks,
@@ -39,11 +49,15 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   const plan: ServicePlan = {
     testbed: {
       directory,
-      actors: [...actions.map(({ actor }) => actor), ...workers.map(([name]) => name)],
+      actors: [
+        ...actions.map(({ actor }) => actor),
+        ...[...replicas.slice(actions.length), ...workers].map(([name]) => name),
+      ],
       commands: [...processes.values(), ...others.flatMap((each) => ('command' in each ? [each.command] : []))],
       env: file.env,
       stores,
-      stubs: stubsOf(file),
+      stubs,
+      stubOptions,
       timeoutMs: 1_000 * file.timeout_seconds,
       isolation: isolationOf(file),
     },
@@ -76,14 +90,6 @@ function checksOf(file: ServiceFile, directory: string, services: TestbedService
   return Promise.all(checks);
 }
 
-function stubsOf({ stubs }: ServiceFile): TestbedSpec['stubs'] {
-  return Object.fromEntries(
-    Array.isArray(stubs)
-      ? stubs.map((name) => [name, {}])
-      : Object.entries(stubs).map(([name, routes]) => [name, routes ?? {}]),
-  );
-}
-
 function validate({ testbed, actions, checks }: ServicePlan, { service }: ServiceFile): void {
   const [database, second] = STORE_NAMES.filter((name) => testbed.stores[name]?.isSql);
   if (second !== undefined) reject(second, 'a test has one SQL database', `${database} and ${second}`, 'one of them');
@@ -108,6 +114,16 @@ function validate({ testbed, actions, checks }: ServicePlan, { service }: Servic
     );
   for (const check of checks) {
     const field = `${check.when}.${check.name}`;
+    if (
+      readsView(check, 'events') &&
+      ![...(testbed.stubOptions?.values() ?? [])].some(({ type, module }) => module ?? type === 'stripe')
+    )
+      reject(
+        field,
+        'the check reads quorate.events, which would stay empty',
+        stubs,
+        'a stub with a module, or stripe: { type: stripe }',
+      );
     if (readsView(check, 'calls') && stubs.length === 0)
       reject(field, 'the check reads quorate.calls, which would stay empty', [], 'e.g. stubs: [provider]');
     for (const store of STORE_NAMES.filter((name) => !(name in testbed.stores))) {

@@ -4,7 +4,11 @@ import type {
   DeviationKind,
   ServiceSchedule,
 } from '../../../../src/engines/harness/drivers/services/schedule.ts';
-import { actorsOf, type ServicePlan } from '../../../../src/engines/harness/drivers/services/service-plan.ts';
+import {
+  actorsOf,
+  isWebhook,
+  type ServicePlan,
+} from '../../../../src/engines/harness/drivers/services/service-plan.ts';
 import type { Action } from '../../../../src/engines/harness/scenario.ts';
 import { defined } from '../../../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../../../src/kernel/failure.ts';
@@ -25,6 +29,8 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   switch: { do: 'hold', actor: 'node', options: ['nodes', 'ms'] },
   split: { do: 'hold', actor: 'node', type: 'implicit-commit', options: ['nodes', 'ms'] },
   overtake: { do: 'hold', actor: 'from', options: ['ms'] },
+  'early-webhook': { do: 'hold', actor: 'to' },
+  outcome: { do: 'release', actor: 'from' },
   'lose-response': { do: 'drop', actor: 'to' },
   'lose-request': { do: 'drop', actor: 'from' },
   error: { do: 'drop', actor: 'from', outcome: 'error' },
@@ -37,17 +43,17 @@ const FORMS: Readonly<Record<DeviationKind, StepForm>> = {
   kill: { do: 'crash', actor: 'node' },
 };
 const EXPECTED =
-  'start(nodes, where) first, then hold(node or from, at, nodes), drop(to or from, at, outcome), partition(from, at, ms), delay(from, at, ms), timeout(node, at), pause(node, at, ms) or crash(node, at)';
+  'start(nodes, where) first, then hold(node, from or to, at, nodes), release(from, at, type), drop(to or from, at, outcome), partition(from, at, ms), delay(from, at, ms), timeout(node, at), pause(node, at, ms) or crash(node, at)';
 /** The settings of a `start` step. */
 const WHERE: Readonly<Record<string, string | number>> = { replicas: 1, clock: 'exact' };
 
 export function toScenario({ order, deviations, isShared, isExact }: ServiceSchedule): Scenario {
-  const steps = deviations.map(({ kind, actor, at, occurrence, first, pauseMs, isOptional }): Step => {
+  const steps = deviations.map(({ kind, actor, at, occurrence, first, pauseMs, outcome, isOptional }): Step => {
     const form = FORMS[kind];
     const options = {
       count: occurrence > 1 ? occurrence : undefined,
       outcome: form.outcome,
-      type: form.type,
+      type: outcome ?? form.type,
       nodes: first && [...first],
       ms: pauseMs,
       optional: isOptional,
@@ -62,7 +68,7 @@ export function toSchedule({ steps }: Scenario, plan: ServicePlan): ServiceSched
   const actors = actorsOf(plan);
   for (const [index, step] of steps.entries()) {
     const stranger = [step.node, step.from, step.to, ...(step.nodes ?? [])].find(
-      (name) => name !== undefined && !actors.includes(name),
+      (name) => name !== undefined && !actors.includes(name) && !isWebhook(name),
     );
     if (stranger !== undefined)
       reject(step, index, `the test file has no actor ${stranger}`, `one of ${actors.join(', ')}`);
@@ -84,13 +90,14 @@ function toDeviation(step: Step, index: number): Deviation {
   const { at, count = 1, nodes, ms, optional } = step;
   for (const [kind, form] of Object.entries(FORMS) as [DeviationKind, StepForm][]) {
     const actor = step[form.actor];
+    const outcome = kind === 'outcome' && { outcome: step.type };
     const fits =
       form.do === step.do &&
       form.outcome === step.outcome &&
-      form.type === step.type &&
+      (outcome ? step.type !== undefined : form.type === step.type) &&
       hasOnly(step, [form.actor, ...(form.options ?? []), 'at', 'type', 'count', 'outcome', 'optional']);
     if (fits && actor !== undefined && at !== undefined)
-      return { kind, actor, at, occurrence: count, first: nodes, pauseMs: ms, isOptional: optional };
+      return { kind, actor, at, occurrence: count, first: nodes, pauseMs: ms, isOptional: optional, ...outcome };
   }
   return reject(step, index, 'a service test has no such step', EXPECTED);
 }

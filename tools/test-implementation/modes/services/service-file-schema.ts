@@ -1,9 +1,11 @@
 /** The schema of a service's test file. */
+
 import * as z from 'zod';
 import type { Json } from '../../../../src/kernel/canonical-json.ts';
 import { STORE_NAMES, STORES, type StoreName } from '../../../../src/runtime/services/stores/catalog.ts';
 import { SECONDS_MAX, testRequestSchema } from '../../schema.ts';
 import { isolationFields } from './isolation.ts';
+import { stubSettings } from './stub-schema.ts';
 
 export const ACTIONS_MAX = 6;
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
@@ -38,6 +40,10 @@ const request = z.strictObject({
   put: path,
   patch: path,
   delete: path,
+  stub: name.optional().describe('Sends the request to this stub instead of the service.'),
+  pay: text
+    .optional()
+    .describe('The customer pays this Stripe checkout session or payment intent: its id, URL or client secret.'),
   run: command.optional().describe('A command instead of an HTTP request. It succeeds with exit code 0.'),
   publish: z
     .union([text, fields])
@@ -101,9 +107,20 @@ export const serviceFileSchema = z.strictObject({
     .describe('Background processes by name.'),
   ...stores,
   stubs: z
-    .union([z.array(name), z.record(name, routes.nullable())])
+    .union([
+      z.array(name),
+      z.record(
+        name,
+        z
+          .union([
+            routes,
+            stubSettings.extend({ routes: routes.optional().describe('Canned responses, which take precedence.') }),
+          ])
+          .nullable(),
+      ),
+    ])
     .default([])
-    .describe('HTTP APIs that the service calls at NAME_URL.'),
+    .describe('The APIs that the service calls, at NAME_URL or at a fixed host.'),
   env: z
     .record(z.string(), scalar.nullable())
     .default({})

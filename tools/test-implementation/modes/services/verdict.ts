@@ -53,6 +53,8 @@ const NOUNS: Readonly<Record<DeviationKind, string>> = {
   outage: 'outage',
   late: 'late request',
   'client-timeout': 'client timeout',
+  'early-webhook': 'early webhook',
+  outcome: 'stub outcome',
   evict: 'eviction',
   kill: 'kill',
 };

@@ -1,13 +1,21 @@
 /** The ways in which a schedule can deviate from the default, and the faults that enable them. */
+
 import { type FaultTable, NEEDS_SIMULATED_DISK } from '../../faults/fault-table.ts';
 import type { DeviationKind, Message } from './schedule.ts';
+import { isWebhook } from './service-plan.ts';
 
 const isRoundTrip = ({ role }: Message): boolean => role === 'round-trip';
+
+export function isWebhookRequest({ role, actor }: Message): boolean {
+  return role === 'request' && isWebhook(actor);
+}
 
 /** The points at which each kind can happen. */
 export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => boolean>> = {
   switch: ({ role }) => role !== 'response',
   split: ({ canDeferCommit }) => canDeferCommit === true,
+  'early-webhook': ({ isStubCall }) => isStubCall === true,
+  outcome: ({ isStubCall }) => isStubCall === true,
   overtake: isRoundTrip,
   'lose-response': ({ role }) => role !== 'request',
   'lose-request': isRoundTrip,
@@ -15,7 +23,7 @@ export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => bo
   'error-after-effect': ({ isStubCall, isRead }) => isStubCall === true && !isRead,
   pause: isRoundTrip,
   outage: isRoundTrip,
-  late: (message) => isRoundTrip(message) && !message.isRead,
+  late: (message) => (isRoundTrip(message) && !message.isRead) || isWebhookRequest(message),
   'client-timeout': isRoundTrip,
   evict: isRoundTrip,
   kill: ({ role }) => role !== 'request',

@@ -18,8 +18,11 @@ import type {
 import type { AttemptRow } from './checks/client-views.ts';
 import type { Entry } from './checks/store-views.ts';
 
-/** A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first. */
-const PREEMPTIONS = ['switch', 'split', 'overtake'] as const;
+/**
+ * A `split` holds a statement before its implicit commit. An `overtake` lets other connections of its process go first.
+ * An `early-webhook` holds a stub's response until the webhooks of that call have been handled.
+ */
+const PREEMPTIONS = ['switch', 'split', 'overtake', 'early-webhook'] as const;
 
 export type DeviationKind =
   | (typeof PREEMPTIONS)[number]
@@ -32,6 +35,7 @@ export type DeviationKind =
   | 'client-timeout'
   | 'pause'
   | 'evict'
+  | 'outcome'
   | 'kill';
 
 export interface Deviation {
@@ -49,6 +53,8 @@ export interface Deviation {
   readonly first?: readonly string[] | undefined;
   /** The length of a pause, outage or delay. For a preemption, the longest wait for the next poll. */
   readonly pauseMs?: number | undefined;
+  /** For `outcome`: the one that the stub chooses. */
+  readonly outcome?: string | undefined;
   readonly isOptional?: boolean | undefined;
 }
 

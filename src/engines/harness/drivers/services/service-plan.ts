@@ -4,6 +4,9 @@ import { parseReplicaName } from '../../../../kernel/service-names.ts';
 import type { BrokerMessage, ServiceCommand, TestbedSpec } from '../../../../kernel/testbed.ts';
 import type { UserModule } from '../../../../kernel/user-module.ts';
 
+/** The replica that receives the webhooks, unless the actions share one. */
+export const WEBHOOK_REPLICA = 'webhook-replica';
+
 export interface ServicePlan {
   readonly testbed: TestbedSpec;
   /** The long-running command of each actor that has one. */
@@ -43,6 +46,8 @@ export type SaveSource = {
 };
 
 export interface HttpAction {
+  /** The stub that receives the request instead of the service. */
+  readonly stub?: string | undefined;
   /** Present in a test with several services. */
   readonly service?: string | undefined;
   readonly method: string;
@@ -74,16 +79,27 @@ export function actorsOf({ testbed }: ServicePlan): string[] {
   return testbed.actors.filter((name) => parseReplicaName(name).service === undefined);
 }
 
+/** The actor that delivers the nth webhook of a type. A dot would make it the name of a replica. */
+export function webhookActor(type: string, number: number): string {
+  return `${type.replaceAll(/\W+/g, '_').slice(0, 50)}#${number}`;
+}
+
+export function isWebhook(actor: string): boolean {
+  return actor.includes('#');
+}
+
 export function isHttpAction({ requests }: Action): boolean {
   return requests.every((request) => 'method' in request);
 }
 
 /** Whether the actions can also run on one replica, besides each on its own. */
-export function canShareReplica({ hasOneReplica, hasSeparateReplicas, actions }: ServicePlan): boolean {
-  return !hasOneReplica && !hasSeparateReplicas && actions.filter(isHttpAction).length > 1;
+export function canShareReplica({ hasOneReplica, hasSeparateReplicas, actions, testbed }: ServicePlan): boolean {
+  const hasWebhooks = testbed.actors.some((name) => parseReplicaName(name).actor === WEBHOOK_REPLICA);
+  return !hasOneReplica && !hasSeparateReplicas && actions.filter(isHttpAction).length + Number(hasWebhooks) > 1;
 }
 
-/** Equal for copies of an action or a worker, even if they use `$ACTOR`. */
+/** Equal for copies of an action, a worker or a webhook, even if they use `$ACTOR`. */
 export function programOf({ actions, processes }: ServicePlan, actor: string): string {
+  if (isWebhook(actor)) return actor.replace(/\d+$/, '');
   return canonicalJson(actions.find((action) => action.actor === actor)?.requests ?? processes.get(actor) ?? actor);
 }

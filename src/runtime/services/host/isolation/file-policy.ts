@@ -44,6 +44,7 @@ export class FilePolicy {
   readonly watchedNames: string;
   private readonly copyFolder: string;
   private readonly copies = new Map<string, string>();
+  private readonly substitutes = new Map<string, string>();
   readonly escapes = new Map<string, Escape>();
   private readonly project: string;
   private readonly writable: readonly RegExp[];
@@ -76,6 +77,12 @@ export class FilePolicy {
     return this.create(entry);
   }
 
+  /** A process that reads any file with this base name gets `path` instead. */
+  substitute(name: string, path: string): void {
+    this.substitutes.set(name, path);
+    this.watch(name);
+  }
+
   recordUncontrolledState(): void {
     // A new executable is recognizable only after it has been written.
     for (const { path, writer } of this.state.uncontrolled())
@@ -94,7 +101,7 @@ export class FilePolicy {
     const isRejected = stats !== undefined && flags & O_CREAT && flags & O_EXCL;
     if (isRejected || (stats !== undefined && !(flags & (O_WRONLY | O_RDWR | O_TRUNC)))) {
       this.state.onUse(path, caller);
-      const copy = this.copies.get(path);
+      const copy = this.copies.get(path) ?? this.substitutes.get(basename(entry));
       return copy === undefined || isRejected ? 'proceed' : { openInstead: copy };
     }
     if (entry !== path) this.watch(entry);

@@ -8,6 +8,7 @@ import { readProcLink } from '../proc-files.ts';
 import { parseAddress } from './addresses.ts';
 import { FilePolicy } from './file-policy.ts';
 import { NetworkPolicy } from './network-policy.ts';
+import { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
 import { type Decision, type Launch, type SystemCall, serveSupervisor } from './supervisor-channel.ts';
 import { ENV_FILE } from './variables.ts';
@@ -29,6 +30,7 @@ export interface IsolatedSpec extends ProcessSpec {
 export class Isolation {
   readonly isOn: boolean;
   readonly files: FilePolicy;
+  readonly redirects = new Redirects();
   private readonly network: NetworkPolicy;
   private readonly setup: IsolationSetup;
   private readonly spec: TestbedSpec;
@@ -38,7 +40,7 @@ export class Isolation {
   constructor(setup: IsolationSetup, activity: Activity, isTestbedPort: (port: number) => boolean) {
     this.isOn = setup.supervisor !== undefined;
     this.files = new FilePolicy(setup);
-    this.network = new NetworkPolicy(setup, activity, isTestbedPort);
+    this.network = new NetworkPolicy(setup, activity, isTestbedPort, this.redirects);
     this.setup = setup;
     this.spec = setup.spec;
     this.activity = activity;

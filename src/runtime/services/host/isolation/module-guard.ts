@@ -1,9 +1,9 @@
-/** A module check runs inside quorate, where no supervisor watches it, so it gets no API that reaches outside. */
+/** The module of a check or stub runs inside quorate, where no supervisor watches it, so it gets no API that reaches outside. */
 const FILE_CHANGES = /^(?:write|append|truncate|rm|unlink|rename|copy|cp|open|createWriteStream|WriteStream)/;
 const HTTP_CALLS = /^(?:request|get|connect|ClientRequest)$/;
 const SOCKET_CALLS = /^(?:connect|createConnection|createSocket|(?:TLS)?Socket)$/;
 
-/** The refused functions of each built-in module or global. The module itself stays importable for the check's libraries. */
+/** The refused functions of each built-in module or global. The module itself stays importable for libraries. */
 const REFUSED = new Map(
   Object.entries({
     fs: FILE_CHANGES,
@@ -22,21 +22,40 @@ const REFUSED = new Map(
 );
 
 export function guardCheckBuiltin(name: string, value: unknown): unknown {
-  if (['fetch', 'WebSocket', 'EventSource'].includes(name)) return refusalOf(name);
+  return guard(
+    name,
+    value,
+    (call) => `a module check cannot use ${call}; write the check as { run: COMMAND }, which is isolated`,
+  );
+}
+
+/** A real timer would fire in the middle of another schedule. */
+export function guardStubBuiltin(name: string, value: unknown): unknown {
+  if (/^set(?:Timeout|Interval|Immediate)$/.test(name))
+    return refusalOf(`a stub module cannot use ${name}; use the after that the handler receives`);
+  return guard(
+    name,
+    value,
+    (call) => `a stub module cannot use ${call}; use the webhook that the handler receives, or a mock server`,
+  );
+}
+
+function guard(name: string, value: unknown, explain: (call: string) => string): unknown {
+  if (['fetch', 'WebSocket', 'EventSource'].includes(name)) return refusalOf(explain(name));
   const refused = REFUSED.get(name.replace('/promises', ''));
   if (refused === undefined) return value;
   return new Proxy(value as object, {
     get: (target, key) => {
-      if (refused.test(String(key))) return refusalOf(`${name}.${String(key)}`);
+      if (refused.test(String(key))) return refusalOf(explain(`${name}.${String(key)}`));
       const member: unknown = Reflect.get(target, key);
-      return key === 'promises' && member ? guardCheckBuiltin(name, member) : member;
+      return key === 'promises' && member ? guard(name, member, explain) : member;
     },
   });
 }
 
 /** The result is no arrow function, so that it can stand for a class. */
-function refusalOf(call: string): () => never {
+function refusalOf(message: string): () => never {
   return function refuse() {
-    throw new Error(`a module check cannot use ${call}; write the check as { run: COMMAND }, which is isolated`);
+    throw new Error(message);
   };
 }

@@ -18,6 +18,7 @@ import {
 import { adviseOn, allowanceOf } from './advice.ts';
 import { parseDnsQuery } from './dns.ts';
 import { readText } from './paths.ts';
+import type { Redirects } from './redirects.ts';
 import type { IsolationSetup } from './setup.ts';
 import type { Caller, Decision, SystemCall } from './supervisor-channel.ts';
 import { readVariables } from './variables.ts';
@@ -36,8 +37,15 @@ export class NetworkPolicy {
   private readonly setup: IsolationSetup;
   private readonly activity: Activity;
   private readonly isTestbedPort: (port: number) => boolean;
+  private readonly redirects: Redirects;
 
-  constructor(setup: IsolationSetup, activity: Activity, isTestbedPort: (port: number) => boolean) {
+  constructor(
+    setup: IsolationSetup,
+    activity: Activity,
+    isTestbedPort: (port: number) => boolean,
+    redirects: Redirects,
+  ) {
+    this.redirects = redirects;
     this.spec = setup.spec;
     this.setup = setup;
     this.activity = activity;
@@ -45,9 +53,12 @@ export class NetworkPolicy {
   }
 
   async decide({ operation, thread, number, first, second }: SystemCall, caller: Caller): Promise<Decision> {
-    const address = decodeAddress(first, thread);
+    const address = this.redirects.withName(decodeAddress(first, thread));
     const { host, port } = address;
     const isUdp = number === 1;
+    const sinkPort =
+      isUdp || operation !== 'connect' ? undefined : this.redirects.portFor(caller.launch.owner, address);
+    if (sinkPort !== undefined) return { sinkPort };
     if (this.isExternal(address) || USER_DIRECTORY.test(host)) return 'proceed';
     if (SYSTEM_SOCKET.test(host)) return { error: 'ENOENT' };
     if (!isUdp && port !== undefined && isLocalhost(host) && this.isTestbedPort(port))
@@ -116,11 +127,18 @@ export class NetworkPolicy {
     const socket = createSocket('udp4', (packet, sender) => {
       const query = parseDnsQuery(packet);
       if (query === undefined) this.recordRefusal(address, caller);
-      else socket.send(query.respond(this.lookUp(query.name, caller)), sender.port, LOOPBACK, () => {});
+      else socket.send(query.respond(this.resolve(query.name, caller)), sender.port, LOOPBACK, () => {});
       this.activity.notify(caller.launch.owner);
     });
     await once(socket.bind(0, LOOPBACK), 'listening');
     return socket;
+  }
+
+  private resolve(name: string, caller: Caller): readonly string[] {
+    const redirected = [name, withoutSearchDomain(name)].flatMap(
+      (each) => this.redirects.resolve(caller.launch.owner, each) ?? [],
+    );
+    return redirected.length > 0 ? redirected.slice(0, 1) : this.lookUp(name, caller);
   }
 
   /** Servers look up their own name and address at startup, which is no attempt to reach anything. */

@@ -2,7 +2,7 @@
 import type { Json } from '../../../../../kernel/canonical-json.ts';
 import { maskValues } from '../masks.ts';
 import { type Exchange, exchangesOf, isFault, type ServiceRun } from '../schedule.ts';
-import type { ServicePlan } from '../service-plan.ts';
+import { isWebhook, type ServicePlan } from '../service-plan.ts';
 import { baseName, isNearMatch, literalsOf, textsOf } from './check-inputs.ts';
 import { changesBetween, type DataSample } from './data-changes.ts';
 
@@ -22,6 +22,9 @@ interface Facts {
   table: [name: string];
   changedTable: [name: string];
   route: [stub: string, route: string | null];
+  /** The service accepted the webhook. */
+  webhook: [stub: string, event: string];
+  event: [];
   call: [label: string];
   /** An attempt in a run without faults. */
   status: [actor: string, label: string];
@@ -56,12 +59,16 @@ export class Coverage {
     const roundTrips = exchangesOf(run.events).filter(({ role }) => role === 'round-trip');
     for (const exchange of roundTrips) this.addRoundTrip(exchange);
     for (const { service } of exchangesOf(run.events)) if (service !== undefined) this.note('service', service);
-    for (const { stub, route, method, path } of run.calls) {
+    for (const { stub, route, method, path, events } of run.calls) {
+      if (events !== undefined) this.note('event');
       this.note('route', stub, route);
-      this.note('call', `${stub} ${method} ${maskValues(path)}`);
+      this.note('call', `${stub} ${method} ${maskValues(path)}`.trim());
     }
     for (const { ok, status, body } of run.responses)
       this.responses[ok ? 'ok' : (status ?? body) === null ? 'unknown' : 'failed'] += 1;
+    for (const { role, actor, target, text } of exchangesOf(run.events))
+      if (role === 'response' && isWebhook(actor) && text.startsWith('2'))
+        this.note('webhook', target, actor.replace(/#.*/, ''));
     this.addAttempts(run);
     // A final state lacks intermediate values, but the statements have them.
     for (const literal of this.unseenLiterals())

@@ -56,7 +56,7 @@ export class Normalizer {
 
   /** Each pair has two runs of one order. */
   constructor(plan: ServicePlan, pairs: readonly OutcomePair[]) {
-    this.stubIds = Object.keys(plan.testbed.stubs).map((stub) => new RegExp(`${stub}_\\d+`, 'g'));
+    this.stubIds = Object.keys(plan.testbed.stubs).map((stub) => new RegExp(`(?:${stub}_|_quorate)\\d+`, 'g'));
     this.requests = JSON.stringify(plan.actions);
     this.learnReferences(pairs.flat().map((outcome) => this.scan(outcome).scope));
     // The path of a value contains its key, so random keys are masked first.

@@ -5,7 +5,7 @@ import type { Requirement, UnusedInput } from '../../../../../kernel/verdict.ts'
 import { TLS_REMEDY } from '../execution/boot.ts';
 import { exchangesOf, type ServiceRun } from '../schedule.ts';
 import type { SearchRecord } from '../search/search-record.ts';
-import { actorsOf, type ServicePlan } from '../service-plan.ts';
+import { actorsOf, type ServicePlan, WEBHOOK_REPLICA } from '../service-plan.ts';
 import { readsView } from './check-inputs.ts';
 
 import type { SerialOutcomes } from './serial-outcomes.ts';
@@ -37,7 +37,10 @@ export function serviceRequirements(
   const { coverage, serial, shown } = record;
   const publishers = plan.actions.filter(({ requests }) => requests.every((request) => 'message' in request));
   const idle = actorsOf(plan).filter(
-    (actor) => !publishers.some((each) => each.actor === actor) && !coverage.has('roundTrip', actor),
+    (actor) =>
+      !publishers.some((each) => each.actor === actor) &&
+      actor !== WEBHOOK_REPLICA &&
+      !coverage.has('roundTrip', actor),
   );
   // One schedule cannot show that each of two competing actions can succeed.
   const failing = plan.actions.filter(
@@ -99,7 +102,10 @@ export function unusedServiceInput(
           (isSql && mayReadTables(checks, parseStoreName(name).service)) ||
           Object.keys(views).some((view) => mayRead(view)),
       })),
-    ...stubs.map((name) => ({ name, isChecked: mayRead('calls', hasCalls ? name : '') })),
+    ...stubs.map((name) => ({
+      name,
+      isChecked: mayRead('calls', hasCalls ? name : '') || (!hasCalls && mayRead('events')),
+    })),
   ];
   const routes = Object.entries(testbed.stubs).flatMap(([stub, spec]) =>
     Object.keys(spec)
@@ -127,6 +133,7 @@ export function unusedServiceInput(
         harmlessBecause: 'only the actions are tested',
       })),
     ...routes,
+    ...undeliveredWebhooks(testbed, coverage),
     ...(serial === undefined ? [] : uncompared(serial)),
   ];
 }
@@ -137,6 +144,18 @@ function mayReadTables(checks: ServicePlan['checks'], service: string | undefine
     service === undefined ||
     checks.some((check) => !('sql' in check) || check.sql.toLowerCase().includes(sqlName(service)))
   );
+}
+
+function undeliveredWebhooks(
+  { stubOptions }: ServicePlan['testbed'],
+  coverage: SearchRecord['coverage'],
+): UnusedInput[] {
+  return [...(stubOptions ?? [])]
+    .filter(([stub, { webhook }]) => webhook !== undefined && !coverage.has('webhook', stub))
+    .map(([stub]) => ({
+      what: `No schedule delivered a webhook of ${stub}`,
+      remedy: 'add an action that causes one, such as pay, or correct or remove the webhook of the stub',
+    }));
 }
 
 function uncompared({ normalizer, skipped }: SerialOutcomes): UnusedInput[] {

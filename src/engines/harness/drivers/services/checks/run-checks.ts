@@ -15,6 +15,7 @@ const NO_COLUMNS = /^\s*select\s+(?=from\b)/i;
 /** The columns that a report shows. */
 const KEY_COLUMNS = {
   calls: ['actor', 'method', 'path', 'key', 'replayed', 'body'],
+  events: ['seq', 'stub', 'type'],
   responses: ['actor', 'path', 'status', 'body'],
   attempts: ['actor', 'path', 'attempt', 'status', 'body'],
 };

@@ -54,10 +54,12 @@ export function coverageNotes(plan: ServicePlan, coverage: Coverage): string[] {
   const statuses = [...groupBy(actors, statusesOf)].map(([labels, group]) => `${formatList(group)} ${labels}`);
   const calls = coverage.find('call').flat().sort();
   const more = calls.length > CALLS_MAX ? [`${calls.length - CALLS_MAX} more`] : [];
+  const webhooks = coverage.find('webhook').map(([, event]) => event);
   const idle = plan.checks.filter((check) => !isExercised(check, plan, coverage)).map(({ name }) => `"${name}"`);
   return [
     ...(statuses.length > 0 ? [`Responses without faults: ${statuses.join('; ')}.`] : []),
     ...(calls.length > 0 ? [`Stub calls: ${formatList([...calls.slice(0, CALLS_MAX), ...more])}.`] : []),
+    ...(webhooks.length > 0 ? [`Webhooks: ${formatList(webhooks.sort())}.`] : []),
     ...(idle.length > 0 ? [`The data of ${formatList(idle)} never changed.`] : []),
     ...new Set(plan.checks.flatMap((check) => literalNotes(check, coverage))),
   ];
@@ -80,6 +82,7 @@ function isExercised(check: Check, { testbed }: ServicePlan, coverage: Coverage)
   if (!('sql' in check)) return coverage.has('effect') || coverage.has('call');
   if (readsView(check, 'responses') || readsView(check, 'attempts')) return true;
   if (readsView(check, 'calls') && coverage.has('call')) return true;
+  if (readsView(check, 'events') && coverage.has('event')) return true;
   const changed = coverage.find('changedTable').flat();
   const tables = tablesOf(check.sql, coverage.find('table').flat()) ?? changed;
   return (

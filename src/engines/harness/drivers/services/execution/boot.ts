@@ -107,15 +107,18 @@ async function runRequests(
   const client = new Client(actor, requests, session, scheduler);
   scheduler.clients.set(actor, client);
   while (progress.quietMs < QUIET_MS_MAX && events.length < STEPS_MAX) {
-    const point = scheduler.runnable().find((each) => each.actor === actor || progress.quietMs >= REAL_WAIT.afterMs);
+    const point = scheduler
+      .runnable()
+      .find((each) => scheduler.clients.has(each.actor) || progress.quietMs >= REAL_WAIT.afterMs);
     if (point !== undefined) await scheduler.release(point);
-    else if (client.state === 'done') break;
+    else if ([...scheduler.clients.values()].every(({ state }) => state === 'done')) break;
     else await scheduler.advance(progress.nextStepMs('working') - progress.quietMs);
   }
-  if (client.state === 'done' && client.problem === undefined && responses.every(({ ok }) => ok)) return client.session;
-  const last = exchangesOf(events).findLast(({ role }) => role !== 'round-trip');
+  const problem = client.problem ?? scheduler.webhooks.rejection();
+  if (client.state === 'done' && problem === undefined && responses.every(({ ok }) => ok)) return client.session;
+  const last = exchangesOf(events).findLast((each) => each.actor === actor && each.role !== 'round-trip');
   return fail('program/not_started', {
-    message: `setup failed: ${client.problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
+    message: `setup failed: ${problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
     path: requests === plan.setup ? 'field setup' : `field setup of the action ${actor}`,
     received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, scheduler.processOf(actor, last?.service))}`,
     nextStep: testbed.demandsTls()

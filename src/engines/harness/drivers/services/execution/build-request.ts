@@ -32,7 +32,7 @@ export function buildRequest(action: HttpAction, session: Session): HttpRequest 
   }
   if (cookies.size > 0) headers.cookie = cookieHeader(cookies);
   for (const [name, value] of Object.entries(action.headers)) headers[name.toLowerCase()] = expand(value);
-  return { method, path: expand(path), headers, body };
+  return { method, path: expand(path), headers, body, ...(action.stub !== undefined && { stub: action.stub }) };
 }
 
 export function buildMessage({ message, json, body = '' }: PublishAction, session: Session): BrokerMessage {

@@ -19,6 +19,9 @@ const STUB_CALL_WAIT_MS = 20 * MINUTE_MS;
 
 export type Point = Message & Pick<RoundTrip, 'release'>;
 
+/** The client of an action, or the delivery of a webhook. */
+export type Sender = Pick<Client, 'actor' | 'service' | 'state' | 'problem' | 'point' | 'canRetry' | 'timeOut'>;
+
 export interface ClientContext {
   readonly plan: ServicePlan;
   readonly testbed: Testbed;

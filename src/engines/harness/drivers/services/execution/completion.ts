@@ -104,10 +104,12 @@ export class Completion {
 
   /** A failed `finally` check is a violation only if no more work can follow. */
   private whyUnfinished(violation: Violation | undefined): string | undefined {
-    const { clients, testbed } = this.scheduler;
+    const { clients, testbed, events, webhooks } = this.scheduler;
     const programs = testbed.realTimePrograms();
     return (
       [...clients.values()].find(({ problem }) => problem !== undefined)?.problem ??
+      // After a deviation, a provider that gives up is part of the result.
+      (events.some(({ kind }) => kind === 'deviation') ? undefined : webhooks.rejection()) ??
       this.restarts.crashLoop() ??
       (violation !== undefined && programs.length > 0
         ? `"${violation.check}" failed, but quorate cannot fire the timers of ${formatList(programs)}`

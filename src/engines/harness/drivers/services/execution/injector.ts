@@ -1,6 +1,8 @@
 /** Applies the deviations of a schedule, and keeps the state of those that last: holds, pauses and outages. */
+
 import type { Fate } from '../../../../../kernel/testbed.ts';
-import { type Choice, type Deviation, isFault } from '../schedule.ts';
+import { isWebhookRequest } from '../deviations.ts';
+import { type Choice, type Deviation, type Exchange, isFault } from '../schedule.ts';
 import type { Offer } from '../search/strategy.ts';
 import { MINUTE_MS } from './progress.ts';
 import type { Restarts } from './restarts.ts';
@@ -65,10 +67,11 @@ export class Injector {
       scheduler.release(point, {
         fate,
         choice,
+        outcome: deviation.outcome,
         fault: isFault(deviation) ? kind : undefined,
-        onDone: ({ isRoutine }) => {
+        onDone: (exchange) => {
           if (this.isClosed) return;
-          if (!(deviation.expectsWork && isRoutine)) this.done.add(deviation);
+          if (hasTakenEffect(deviation, exchange)) this.done.add(deviation);
           onEffect?.();
         },
       });
@@ -82,6 +85,11 @@ export class Injector {
         return release('deliver', () => this.restarts.kill(scheduler.processAt(point)));
       case 'outage':
         return release(point.isStubCall ? 'error' : 'lose-request', () => this.beginOutage(deviation, point));
+      case 'outcome':
+        return release('deliver');
+      case 'early-webhook':
+        await release('hold-response');
+        return scheduler.webhooks.preferNext();
       case 'split':
         await release('defer-commit');
         return this.switchAway(deviation, choice);
@@ -113,6 +121,7 @@ export class Injector {
     const { scheduler } = this;
     const { nowMs, plan, testbed, clients } = scheduler;
     if (kind === 'evict') return testbed.evict(point.target);
+    if (isWebhookRequest(point)) return scheduler.webhooks.delay(actor, pauseMs ?? plan.pauseMs);
     if (kind === 'pause') {
       scheduler.defer(actor);
       this.paused = [...this.paused, scheduler.processAt(point)];
@@ -160,4 +169,9 @@ export class Injector {
     this.scheduler.progress.quietMs = 0;
     await this.scheduler.testbed.advance(0, this.paused);
   }
+}
+
+function hasTakenEffect({ kind, outcome, expectsWork }: Deviation, exchange: Exchange): boolean {
+  if (outcome !== undefined) return exchange.outcomes?.includes(outcome) === true;
+  return kind === 'early-webhook' ? exchange.sendsWebhook === true : !(expectsWork && exchange.isRoutine);
 }

@@ -11,6 +11,8 @@ export class Routing {
   readonly sharing: readonly string[];
   /** The calls between services that await their response, oldest first. */
   readonly openCalls = new Set<Exchange>();
+  /** For each delivery of a webhook, the actor whose replicas it uses. */
+  readonly hosts = new Map<string, string>();
   private readonly plan: ServicePlan;
 
   constructor(plan: ServicePlan, isShared: boolean) {
@@ -25,7 +27,7 @@ export class Routing {
 
   /** An actor without its own replica of the service, such as a worker, uses the first. */
   processOf(actor: string, service?: string): string {
-    const owner = this.sharing.includes(actor) ? (this.sharing[0] ?? actor) : actor;
+    const owner = this.sharing.includes(actor) ? (this.sharing[0] ?? actor) : (this.hosts.get(actor) ?? actor);
     if (service === undefined) return owner;
     const replicas = this.plan.testbed.services?.[service]?.replicas ?? [];
     return replicas.find((name) => name === replicaName(owner, service)) ?? replicas[0] ?? owner;

@@ -1,4 +1,5 @@
 /** Lists the points at which the actors wait, releases them one at a time, and records what happens. */
+
 import { parseReplicaName } from '../../../../../kernel/service-names.ts';
 import type { Fate, OnReply, ResponseRow, RoundTrip, Testbed } from '../../../../../kernel/testbed.ts';
 import { maskValues } from '../masks.ts';
@@ -14,11 +15,12 @@ import {
 } from '../schedule.ts';
 import { actorsOf, type ServicePlan } from '../service-plan.ts';
 import { Attribution } from './attribution.ts';
-import type { Client, ClientContext, Point } from './client.ts';
+import type { ClientContext, Point, Sender } from './client.ts';
 import { Housekeeping } from './housekeeping.ts';
 import { MINUTE_MS, Progress } from './progress.ts';
 import { Routing } from './routing.ts';
 import type { Supervisor } from './supervisor.ts';
+import { Webhooks } from './webhooks.ts';
 
 /** An actor that polls without sleeping yields after this many repetitions. A request may well repeat a statement. */
 const REPETITIONS_MAX = { background: 3, request: 25 };
@@ -29,6 +31,7 @@ export type Arrival = Point & Pick<Exchange, 'task' | 'connection'>;
 export interface Release {
   readonly fate?: Fate;
   readonly fault?: DeviationKind | undefined;
+  readonly outcome?: string | undefined;
   readonly choice?: Choice;
   /** Present for the point of a deviation. It is called when the point has had its effect. */
   readonly onDone?: (exchange: Exchange) => void;
@@ -42,7 +45,8 @@ export class Scheduler implements ClientContext {
   readonly attempts: ClientContext['attempts'] = [];
   readonly progress: Progress;
   readonly routing: Routing;
-  readonly clients = new Map<string, Client>();
+  readonly clients = new Map<string, Sender>();
+  readonly webhooks: Webhooks = new Webhooks(this);
   readonly lastExchanges = new Map<string, Exchange>();
   readonly hasFault: boolean;
   nowMs = 0;
@@ -91,6 +95,7 @@ export class Scheduler implements ClientContext {
   /** The points that can run, by the priority of their actor and then by age. */
   runnable(): Arrival[] {
     this.recordUnheldErrors();
+    this.webhooks.collect();
     this.collectArrivals();
     const points = [...this.arrivals.values()];
     return this.order.flatMap((actor) => {
@@ -111,7 +116,10 @@ export class Scheduler implements ClientContext {
     return mayBeOwn && this.testbed.isBlocked(process);
   }
 
-  async release(point: Arrival, { fate = 'deliver', fault, choice = NO_CHOICE, onDone }: Release = {}): Promise<void> {
+  async release(
+    point: Arrival,
+    { fate = 'deliver', fault, outcome, choice = NO_CHOICE, onDone }: Release = {},
+  ): Promise<void> {
     const { release, ...message } = point;
     const { progress, attribution, routing } = this;
     const [process, callee] = [this.processAt(point), routing.calleeOf(point)];
@@ -139,7 +147,7 @@ export class Scheduler implements ClientContext {
       if (flags.hasEffect && !exchange.isPoll) this.lastEffectMs = this.nowMs;
       onDone?.(exchange);
     };
-    release(fate, onReply, point.actor, callee);
+    release(fate, onReply, point.actor, callee, outcome);
     const awaitsReply = point.role === 'round-trip' && fate !== 'lose-request';
     if (!awaitsReply) {
       attribution.onDelivery(exchange, process);
@@ -149,6 +157,7 @@ export class Scheduler implements ClientContext {
       attribution.onDelivery(exchange, callee);
     }
     await this.testbed.settle();
+    if (point.role === 'response') this.webhooks.preferNext();
     exchange.wasBlocked =
       awaitsReply && exchange.reply === undefined && callee === undefined && this.testbed.isBlocked(process);
   }
@@ -215,7 +224,11 @@ export class Scheduler implements ClientContext {
 
   private stalledOn(process: string): string[] {
     const { routing } = this;
-    if (process !== routing.sharing[0] && parseReplicaName(process).service === undefined) return [];
+    if (
+      ![routing.sharing[0], ...routing.hosts.values()].includes(process) &&
+      parseReplicaName(process).service === undefined
+    )
+      return [];
     const points = [...this.arrivals.values()];
     return this.order.filter(
       (actor) =>

@@ -5,7 +5,7 @@
  */
 import { fingerprint } from '../../../../../kernel/canonical-json.ts';
 import { Counter } from '../counter.ts';
-import { APPLIES_TO } from '../deviations.ts';
+import { APPLIES_TO, isWebhookRequest } from '../deviations.ts';
 import { type Housekeeping, POLL_WAIT_MS } from '../execution/housekeeping.ts';
 import { maskTimesAndTokens } from '../masks.ts';
 import {
@@ -17,7 +17,7 @@ import {
   labelOf,
   type ServiceRun,
 } from '../schedule.ts';
-import { type Action, isHttpAction, type ServicePlan } from '../service-plan.ts';
+import { type Action, isHttpAction, isWebhook, type ServicePlan } from '../service-plan.ts';
 import { affects, isDurable } from './conflicts.ts';
 
 /** The limit of a name in a scenario. */
@@ -35,7 +35,7 @@ export interface Space {
   readonly polls: Housekeeping['polls'];
 }
 
-type Variant = Pick<Deviation, 'kind' | 'first' | 'pauseMs' | 'isOptional'>;
+type Variant = Pick<Deviation, 'kind' | 'first' | 'pauseMs' | 'outcome' | 'isOptional'>;
 
 /** The permutations of the actions, without those that only swap two of the same class. */
 export function serialOrders(actions: readonly Action[], classOf: (action: Action) => string): string[][] {
@@ -57,16 +57,20 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
   const exchanges = exchangesOf(events);
   const from = exchangesOf(events.slice(0, events.findLastIndex(({ kind }) => kind === 'deviation') + 1)).length;
   if (last !== undefined && wasFutile(last, exchanges.slice(from))) return [];
-  const faults = schedule.isShared || schedule.deviations.some(isFault) ? [] : space.faults;
+  // An outcome is an input of the service, so a fault can follow it.
+  const hasFault = schedule.deviations.some((each) => isFault(each) && each.kind !== 'outcome');
+  const faults = schedule.isShared || hasFault ? [] : space.faults;
   const walk = new Walk(exchanges, schedule.order, space);
   // The point of a split has already run, and the actor after a switch or a split is part of that deviation.
-  const first = from + Number(last?.kind === 'split');
+  const first = from + Number(last?.kind === 'split' || last?.kind === 'early-webhook');
   const isForced = (index: number): boolean => index === first && (last?.kind === 'switch' || last?.kind === 'split');
   return exchanges.flatMap((exchange, index) => {
     const { isSignificant, fault, choice } = exchange;
     const variants: Variant[] = [];
     if (index >= first && fault === undefined) {
       if (isSignificant && (costMax > 0 || choice.isFree)) variants.push(...walk.interleavings(exchange));
+      if (space.plan.checks.length > 0 && !schedule.isShared && (isSignificant || walk.isFirstOfItsKind(exchange)))
+        variants.push(...(exchange.outcomes ?? []).map((outcome): Variant => ({ kind: 'outcome', outcome })));
       // Each kind of heartbeat and empty poll gets its faults once, in the serial orders.
       if (costMax > 0 && (isSignificant || (last === undefined && walk.isFirstOfItsKind(exchange))))
         variants.push(...walk.faults(exchange, faults));
@@ -78,7 +82,7 @@ export function branchesOf(run: ServiceRun, space: Space, costMax: number): Bran
         location ??= walk.locate(exchange);
         return {
           deviation: { ...variant, ...location },
-          cost: variant.kind === 'switch' && choice.isFree ? 0 : 1,
+          cost: walk.isFree(variant, exchange, last === undefined) ? 0 : 1,
           exchange,
         };
       });
@@ -150,6 +154,13 @@ class Walk {
     };
   }
 
+  /** Outcomes and webhooks multiply the schedules, so only a first deviation can choose one or hold a batch for free. */
+  isFree({ kind, first: [next = ''] = [] }: Variant, exchange: Exchange, isFirst: boolean): boolean {
+    if (kind === 'outcome') return isFirst;
+    if (kind !== 'switch' || !exchange.choice.isFree || (isWebhook(next) && !this.hasWorked.has(next))) return false;
+    return !isWebhookRequest(exchange) || (isFirst && !isWebhook(this.exchanges[this.index - 1]?.actor ?? ''));
+  }
+
   isFirstOfItsKind(exchange: Exchange): boolean {
     return exchange.isPoll && !this.idleKinds.has(keyOf(exchange));
   }
@@ -169,10 +180,14 @@ class Walk {
     const variants = kinds.flatMap((kind): Variant[] => targets.map((target) => ({ kind, ...target })));
     if (choice.siblings.some((task) => this.workingTasks.has(task))) variants.push({ kind: 'overtake' });
     else if (this.outdated.has(actor) && !exchange.isPoll) variants.push({ kind: 'overtake', pauseMs: POLL_WAIT_MS });
+    if (exchange.sendsWebhook && !exchange.isFromClient) variants.push({ kind: 'early-webhook' });
     return variants;
   }
 
   faults(exchange: Exchange, kinds: readonly DeviationKind[]): Variant[] {
+    // The service has no part in a client's call to a stub.
+    const previous = exchange.role === 'response' ? this.exchanges[this.index - 1] : undefined;
+    if (exchange.isFromClient || previous?.isFromClient) return [];
     return kinds
       .filter((kind) => this.canMatter(kind, exchange))
       .map((kind) => ({ kind, ...(kind === 'evict' && { isOptional: true }) }));
@@ -235,8 +250,9 @@ class Walk {
       case 'kill':
         return isAnswered && !(isUndone && followsReply);
       case 'late':
-        return isSignificant && isDurable(exchange) && !wasBlocked;
+        return isWebhookRequest(exchange) || (isSignificant && isDurable(exchange) && !wasBlocked);
       case 'client-timeout':
+        if (isWebhook(actor)) return this.requesting.has(actor);
         return (
           !isPoll &&
           this.requesting.has(actor) &&

@@ -7,7 +7,7 @@ import { groupBy } from '../../../../../kernel/group-by.ts';
 import { Counter } from '../counter.ts';
 import { maskValues } from '../masks.ts';
 import { type DeviationKind, type Exchange, exchangesOf, isFault, labelOf, type ServiceRun } from '../schedule.ts';
-import { programOf, type ServicePlan } from '../service-plan.ts';
+import { isWebhook, programOf, type ServicePlan } from '../service-plan.ts';
 import type { Branch } from './branching.ts';
 import { isDurable, isOpaque, resourcesOf } from './conflicts.ts';
 
@@ -82,7 +82,12 @@ export class Likelihood {
 
   private tierOf({ schedule }: ServiceRun, branch: Branch, context: Context): Tier | undefined {
     const { deviation, exchange, cost } = branch;
+    const [held, second] = schedule.deviations;
+    // Holding a webhook is free, and lets it arrive during the next request.
+    if (held?.kind === 'switch' && second === undefined && isWebhook(held.actor) && deviation.first?.[0] === held.actor)
+      return schedule.isShared || cost === 0 ? undefined : this.preemptionTier(branch, context);
     if (schedule.deviations.length > 0) return cost === 0 && !schedule.deviations.some(isFault) ? 1 : undefined;
+    if (deviation.kind === 'outcome' || deviation.kind === 'early-webhook') return schedule.isShared ? 4 : 1;
     if (isFault(deviation)) return this.faultTier(branch, context);
     // A race on memory can be at any round trip, and most such variables are set when a request begins.
     const isOnMemory =
@@ -97,7 +102,7 @@ export class Likelihood {
     if (deviation.kind === 'overtake') return isRead || isRoutine ? undefined : 2;
     if (deviation.kind === 'split') return /\bselect\b/i.test(template) || isOpaque(exchange) ? 2 : 8;
     if (cost === 0) return 4;
-    if (role === 'request') return 1;
+    if (role === 'request') return isWebhook(exchange.actor) && context.isLast ? undefined : 1;
     const [rival = ''] = deviation.first ?? [];
     // A worker can notice a request only after that has published something.
     const isNotified = actions.some(({ actor }) => actor === exchange.actor) && this.plan.workers.includes(rival);
@@ -130,6 +135,9 @@ export class Likelihood {
   private faultTiers(exchange: Exchange, context: Context): FaultTiers {
     const { role, actor, isStubCall, isRead, isRoutine, isCommit, isPoll } = exchange;
     const { plan } = this;
+    // A handler makes no round trip for an event that it ignores.
+    if (role === 'request') return context.isLast ? {} : { late: 1 };
+    if (role === 'response' && isWebhook(actor) && context.index === 0 && context.isLast) return {};
     if (role === 'response') return { ...FAULT_TIERS.response, ...(!context.isLast && { kill: 4 }) };
     // A second copy of the action already races with it.
     const hasCopy = plan.actions.some(

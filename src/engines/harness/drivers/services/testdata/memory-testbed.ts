@@ -128,6 +128,7 @@ export class MemoryTestbed implements Partial<Testbed> {
     return this.world.checks[sql]?.({ data, trace, responses, calls: this.paths }) ? [data] : [];
   };
 
+  takeWebhooks: Testbed['takeWebhooks'] = () => [];
   calls = (): CallRow[] => this.paths.map((path) => ({ stub: 'api', method: 'POST', path, route: null }));
 
   changes: Testbed['changes'] = async () => {

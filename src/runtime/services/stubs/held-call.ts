@@ -1,0 +1,92 @@
+/** Holds a call to a stub as a round trip, even after its sender has closed the connection, and applies its fate. */
+import type { Fate, HttpRequest, OnReply, Reply, RoundTrip } from '../../../kernel/testbed.ts';
+import type { Activity } from '../host/activity.ts';
+import { errorResponse, type StubAnswer, type StubResponse } from './messages.ts';
+
+const UNAVAILABLE = errorResponse(503, 'injected by quorate');
+const BAD_GATEWAY = errorResponse(502, 'injected by quorate');
+
+/** One stub, as one actor reaches it. */
+export interface StubEndpoint {
+  readonly actor: string;
+  readonly stub: string;
+  readonly activity: Activity;
+  /** A call is in this set until its release. */
+  readonly held: Set<RoundTrip>;
+  readonly connectionOf: (socket: object) => number;
+  readonly answer: (request: HttpRequest, caller: string, outcome: string | undefined) => Promise<StubAnswer>;
+}
+
+interface Sender {
+  readonly socket: { destroy(): void };
+  readonly respond: (response: StubResponse) => void;
+  readonly injectedError?: StubResponse;
+  readonly isFromClient?: true;
+}
+
+export function holdCall(endpoint: StubEndpoint, request: HttpRequest, sender: Sender): void {
+  const { actor, stub, held } = endpoint;
+  const { method, path, headers, body } = request;
+  const { socket, injectedError, isFromClient } = sender;
+  const key = headers['idempotency-key'];
+  const isRead = method === 'GET';
+  const template = `${method} ${path.replace(/\?.*/, '')}`.trim();
+  const common = {
+    actor,
+    target: stub,
+    connection: endpoint.connectionOf(socket),
+    reads: [stub],
+    isStubCall: true,
+  } as const;
+  const finish = (fate: Fate, response: StubResponse): void =>
+    fate === 'lose-response' || fate === 'lose-request' ? socket.destroy() : sender.respond(response);
+  const holdResponse = (response: StubResponse): void => {
+    const text = `response to ${template}`;
+    const release: RoundTrip['release'] = (fate, onReply) => {
+      held.delete(trip);
+      onReply(replyOf(response, false));
+      finish(fate, response);
+    };
+    const trip = { ...common, template: text, text, isRead: true, writes: [], canFail: false, release };
+    held.add(trip);
+  };
+  const execute = async (fate: Fate, onReply: OnReply, caller: string, outcome: string | undefined): Promise<void> => {
+    const {
+      response: actual,
+      isRecorded,
+      ...effects
+    } = fate === 'error'
+      ? { response: injectedError ?? UNAVAILABLE, isRecorded: false }
+      : await endpoint.answer(request, caller, outcome);
+    const response = fate === 'error-after-effect' ? (injectedError ?? BAD_GATEWAY) : actual;
+    onReply({ ...replyOf(response, isRecorded && !isRead), ...effects });
+    if (fate === 'hold-response') holdResponse(response);
+    else finish(fate, response);
+  };
+  const call: RoundTrip = {
+    ...common,
+    ...(isFromClient && { isFromClient }),
+    template,
+    text: [method, path, key && `(key ${key})`, body].filter(Boolean).join(' '),
+    isRead,
+    writes: isRead ? [] : [stub],
+    canFail: true,
+    release: (fate, onReply, caller = actor, _callee = undefined, outcome = undefined) => {
+      held.delete(call);
+      if (fate === 'lose-request') socket.destroy();
+      else endpoint.activity.track(execute(fate, onReply, caller, outcome));
+    },
+  };
+  held.add(call);
+}
+
+function replyOf({ status, body }: StubResponse, hasEffect: boolean): Reply {
+  return {
+    text: `${status} ${body}`,
+    isTransient: false,
+    isError: status >= 400,
+    isDeadlock: false,
+    hasEffect,
+    isInTransaction: false,
+  };
+}
