@@ -82,6 +82,11 @@ function modules(): GeneratedModule[] {
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('ISOLATION_SOURCES', paths, read),
     },
     {
+      path: 'src/runtime/services/stores/sqlite/shim-sources.generated.ts',
+      sources: ['.c', '.h'].flatMap((suffix) => filesIn('src/runtime/native/sqlite', suffix)),
+      make: async (paths) => (await import('./c-sources.ts')).generateCSources('SHIM_SOURCES', paths, read),
+    },
+    {
       path: 'src/runtime/processes/servers/skew-sources.generated.ts',
       sources: filesIn('src/runtime/native/clock-skew', '.c'),
       make: async (paths) => (await import('./c-sources.ts')).generateCSources('SKEW_SOURCES', paths, read),

@@ -48,6 +48,8 @@ export interface StoreTraits {
   readonly urlVariable: string;
   /** A SQL store takes a schema, has tables, and runs the SQL checks. A test has at most one. */
   readonly isSql: boolean;
+  /** The store is a file that the service opens itself, and such a service usually has one process. */
+  readonly isEmbedded?: true;
   readonly canEvict: boolean;
   /** The views that the store adds to the schema `quorate`. */
   readonly views: Readonly<Record<string, ViewSpec>>;
@@ -65,6 +67,8 @@ export interface ViewSpec {
 export interface StoreSpec extends StoreTraits {
   /** False if only the checks need the database. */
   readonly isExposed: boolean;
+  /** The file of an embedded store. */
+  readonly path?: string | undefined;
   readonly schema?: { readonly file: string } | { readonly command: ServiceCommand } | undefined;
 }
 
@@ -103,6 +107,8 @@ export interface Statement {
   readonly isStubCall?: true;
   /** The client of an action calls the stub, as a customer who pays does. */
   readonly isFromClient?: true;
+  /** The step runs inside the actor, so it has no network faults. Only a commit reveals what a transaction changed. */
+  readonly isLocal?: true;
   /** Whether the proxy can answer with an error instead of executing it. */
   readonly canFail: boolean;
   /** Tables, keys, channels, advisory locks or a stub's name. Without `reads` and `writes`, it may access anything. */
@@ -129,6 +135,8 @@ export interface Reply {
   /** The outcomes that a stub offered besides its default. `release` can select one. */
   readonly outcomes?: readonly string[];
   readonly sendsWebhook?: true;
+  /** Replaces the `writes` of a statement for which only the execution reveals them. */
+  readonly writes?: readonly string[];
 }
 
 export type OnReply = (reply: Reply) => void;

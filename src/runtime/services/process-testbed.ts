@@ -156,8 +156,9 @@ export class ProcessTestbed implements Testbed {
   start(actor: string, command: ServiceCommand, onExit: (exit: Exit) => void, saved: Row = {}): void {
     const spec = this.launcher.userProcess(command, {
       ...Object.fromEntries(Object.entries(saved).map(([name, value]) => [name, variableText(value) ?? ''])),
-      ...this.endpoint(actor).variables,
       LD_PRELOAD: [this.preload, process.env.LD_PRELOAD].filter(Boolean).join(':'),
+      // An embedded store extends LD_PRELOAD.
+      ...this.endpoint(actor).variables,
       VIRTUAL_CLOCK: this.clock.path,
     });
     const onLine = (text: string): void => {

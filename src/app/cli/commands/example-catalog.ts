@@ -19,6 +19,11 @@ export const EXAMPLE_CATALOG: readonly Example[] = [
     command: 'npm install && quorate test',
   },
   {
+    name: 'vouchers',
+    description: 'a web service with SQLite and a race, in Python without packages',
+    command: 'quorate test',
+  },
+  {
     name: 'register',
     description: 'a leaderless register with a bug, in JavaScript',
     command: 'quorate test ./register.mjs',

@@ -144,7 +144,7 @@ function failOnVariable(key: string, name: string, variables: Variables): never 
     path: `field env.${key}`,
     received: renderReceived(`$${name}`),
     expected: `a variable of your environment, or one of ${Object.keys(variables)
-      .filter((each) => !/^(?:LD|VIRTUAL)_/.test(each))
+      .filter((each) => !/^(?:LD|VIRTUAL|\w+_SHIM)_/.test(each))
       .join(', ')}`,
     nextStep: 'For example: env: { DB_URL: $DATABASE_URL }. Write $$ for a dollar sign.',
   });

@@ -214,6 +214,7 @@ export class Link {
       isDeadlock: results.some(({ isDeadlock }) => isDeadlock),
       hasEffect: commitsEffect || results.some(({ hasEffect }) => hasEffect),
       isInTransaction: isInTransaction === true,
+      ...(results[0]?.writes && { writes: results[0].writes }),
     };
   }
 

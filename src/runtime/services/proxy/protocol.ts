@@ -27,6 +27,7 @@ export interface Result {
   readonly hasEffect: boolean;
   readonly isDeadlock?: boolean;
   readonly isEmpty?: boolean;
+  readonly writes?: readonly string[];
 }
 
 export interface ServerMessage {

@@ -9,6 +9,8 @@ interface StoreDefinition extends StoreTraits {
   readonly address: StoreAddress;
   /** For a broker, the fields of an action's `publish`. The first is required. */
   readonly messageFields?: readonly string[];
+  /** A store without SQL accepts a seed command in place of `true`. */
+  readonly hasSeed?: true;
   readonly start: (context: StoreContext) => Promise<Store>;
 }
 
@@ -30,6 +32,16 @@ const DEFINITIONS = {
     canEvict: false,
     views: {},
     start: async (context) => (await import('./mariadb/server.ts')).startMariaDb(context),
+  },
+  sqlite: {
+    description: 'A private copy of a SQLite file, e.g. { path: data/app.db, schema: schema.sql }.',
+    urlVariable: 'SQLITE_PATH',
+    address: { pattern: /sqlite/i, prefix: 'SQLITE_' },
+    isSql: true,
+    isEmbedded: true,
+    canEvict: false,
+    views: {},
+    start: async (context) => (await import('./sqlite/server.ts')).startSqlite(context),
   },
   redis: {
     description: 'Starts Redis or Valkey.',

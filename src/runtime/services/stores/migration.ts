@@ -17,23 +17,26 @@ const SHELL_VARIABLES = ['_', 'SHLVL', 'PWD', 'OLDPWD'];
 /** The commands with which a schema file reads other files, variables or the output of programs. */
 const OUTSIDE_INPUT =
   /\\(?:i|ir|include\w*|copy|getenv|cd)\s|\\!|\\\. +\S|\\set .*`|:['"]?PORT\b|(?:^|;)\s*(?:source|system) +\S*[./]|\b(?:infile|load_file|lo_import|pg_read_\w*file)\b|\bcopy\b[^;]{0,2000}\bfrom\s+(?:program\b|E?')/im;
-const REMEDY = 'It must set up the empty database at DATABASE_URL, without TLS; env maps other variable names.';
 
-export function schemaOf({ spec }: Launcher): StoreSpec['schema'] {
-  return Object.values(spec.stores).find(({ isSql }) => isSql)?.schema;
+type Schema = NonNullable<StoreSpec['schema']> & Pick<StoreSpec, 'urlVariable'>;
+
+/** The schema of the database and the seed commands of the other stores, in the order of the catalog. */
+export function schemasOf({ spec }: Launcher): Schema[] {
+  return Object.values(spec.stores).flatMap(({ schema, urlVariable }) => (schema ? { ...schema, urlVariable } : []));
 }
 
 /** Hashes what a migration depends on, apart from the files that a command uses. Undefined if that is unknown. */
 export function migrationKey(launcher: Launcher, stores: readonly Store[]): string | undefined {
   if (process.env.QUORATE_MIGRATION_CACHE === 'off') return undefined;
   const { directory, env, actors, stubs, isolation } = launcher.spec;
-  const schema = schemaOf(launcher);
   const hash = createHash('sha256').update(canonicalJson([IMAGE_FORMAT, stores.map(({ version }) => version)]));
-  if (schema !== undefined && 'file' in schema) {
-    const bytes = readSchema(resolve(directory, schema.file));
-    if (schema.file.endsWith('toc.dat') || OUTSIDE_INPUT.test(bytes.toString('latin1'))) return undefined;
-    hash.update(directory).update(bytes);
-  } else if (schema !== undefined) {
+  for (const schema of schemasOf(launcher)) {
+    if ('file' in schema) {
+      const bytes = readSchema(resolve(directory, schema.file));
+      if (schema.file.endsWith('toc.dat') || OUTSIDE_INPUT.test(bytes.toString('latin1'))) return undefined;
+      hash.update(directory).update(bytes);
+      continue;
+    }
     const hasExternalServers = [isolation?.ports, isolation?.hosts, isolation?.sockets].some((list) => list?.length);
     if (!launcher.isolation.isOn || hasExternalServers) return undefined;
     const inherited = Object.entries(programEnvironment(process.env)).filter(
@@ -62,18 +65,28 @@ interface Migration {
 }
 
 /** Returns the files on which the result depends, or undefined if the result cannot be reused. */
-export async function migrate(
+export async function migrate(migration: Migration, isTraced: boolean): Promise<Inputs | undefined> {
+  const inputs: (Inputs | undefined)[] = [];
+  for (const schema of schemasOf(migration.launcher)) inputs.push(await applySchema(schema, migration, isTraced));
+  return inputs.every((each) => each !== undefined) ? inputs.flat() : undefined;
+}
+
+async function applySchema(
+  schema: Schema,
   { launcher, stores, database, variables }: Migration,
   isTraced: boolean,
 ): Promise<Inputs | undefined> {
-  const schema = schemaOf(launcher);
-  if (schema === undefined || 'file' in schema) {
-    if (schema !== undefined) await database?.loadSchema(schema.file);
+  if ('file' in schema) {
+    await database?.loadSchema(schema.file);
     return launcher.isolation.recorded().length > 0 ? undefined : [];
   }
   const spec = launcher.userProcess(schema.command, variables);
   const trace = new FileTrace(spec);
-  await launcher.prepare('The migration', isTraced ? { ...spec, onFile: trace.onFile } : spec, REMEDY);
+  const onFile: FileTrace['onFile'] = (path, ...access) => {
+    if (!launcher.isolation.files.isStoreFile(path)) trace.onFile(path, ...access);
+  };
+  const remedy = `It must set up the empty database at ${schema.urlVariable}, without TLS; env maps other variable names.`;
+  await launcher.prepare('The migration', isTraced ? { ...spec, onFile } : spec, remedy);
   if (!isTraced || launcher.isolation.recorded().length > 0) return undefined;
   const files = trace.finish(spec.directory, spec.env.TMPDIR ?? '');
   if (files === undefined) return undefined;

@@ -5,7 +5,7 @@ import type { Views } from '../../../kernel/testbed.ts';
 import type { Variables } from '../host/launcher.ts';
 import { STORE_NAMES, STORES } from './catalog.ts';
 import { explainFullDisk } from './disk-space.ts';
-import { migrate, migrationKey, schemaOf } from './migration.ts';
+import { migrate, migrationKey, schemasOf } from './migration.ts';
 import { type Image, loadImage, saveImage } from './migration-cache.ts';
 import type { Database, Store, StoreContext } from './store.ts';
 
@@ -110,12 +110,14 @@ export class StoreSet {
     await activity.idle(stores.map(({ name }) => name));
     const image = { folder: launcher.host.dataFolder('image'), wallMs: Date.now() };
     for (const store of stores) await store.seal(join(image.folder, store.name));
-    const isWorthCaching = 'command' in (schemaOf(launcher) ?? {}) || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN;
+    const isWorthCaching = schemasOf(launcher).some(
+      (schema) => 'command' in schema || Date.now() - startMs >= CACHED_SCHEMA_MS_MIN,
+    );
     this.loaded = image;
     await this.load(stores);
     // A schema file may have been edited while it loaded.
     if (key === undefined || inputs === undefined || key !== migrationKey(launcher, stores)) return undefined;
-    if (isWorthCaching && schemaOf(launcher) !== undefined) saveImage(key, image, inputs);
+    if (isWorthCaching) saveImage(key, image, inputs);
     return image;
   }
 

@@ -21,8 +21,8 @@ export interface Store {
   variables(port: number): Variables;
   /** Called once, while the server runs. Returns a factory of one codec per connection. */
   loadCodec(): Promise<CreateProtocol>;
-  /** The server's time of day, in seconds since 1970. */
-  time(): Promise<number>;
+  /** The server's time of day, in seconds since 1970. Absent if no server has the virtual clock. */
+  time?(): Promise<number>;
   /** Starts an empty server for the migration, unless one is already running. */
   initialize?(): Promise<void>;
   /** Writes all content to a text file, and returns its path. */
@@ -153,7 +153,7 @@ export async function requireVirtualTime(stores: readonly Store[], clock: Virtua
   clock.setWallToPresent();
   clock.advance(0, CLOCK_PROBE_MS);
   for (const store of stores) {
-    if (1_000 * (await store.time()) > Date.now() + CLOCK_PROBE_MS / 2) continue;
+    if (store.time === undefined || 1_000 * (await store.time()) > Date.now() + CLOCK_PROBE_MS / 2) continue;
     fail('program/not_started', {
       message: `${store.name} did not load the virtual clock`,
       received: clock.path,

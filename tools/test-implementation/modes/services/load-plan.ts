@@ -13,7 +13,7 @@ import { actionsOf, numbered, requestOf } from './load-actions.ts';
 import { stubsOf } from './load-stubs.ts';
 import { reject } from './reject-field.ts';
 import type { ServiceFile } from './service-file-schema.ts';
-import { storeSpecsOf } from './store-specs.ts';
+import { hasOneReplica, storeSpecsOf } from './store-specs.ts';
 
 const RESERVED_NAMES = [...STORE_NAMES, 'database', 'service', 'client', 'request', 'response'];
 const MODULE_PATH = /^\S+\.[cm]?[jt]s$/;
@@ -30,8 +30,8 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   const replicas =
     service === undefined
       ? []
-      : actions.slice(0, file.replicas === 1 ? 1 : undefined).map(({ actor }) => [actor, service] as const);
-  if (service !== undefined && file.replicas !== 1 && [...stubOptions.values()].some(({ webhook }) => webhook))
+      : actions.slice(0, hasOneReplica(file) ? 1 : undefined).map(({ actor }) => [actor, service] as const);
+  if (service !== undefined && !hasOneReplica(file) && [...stubOptions.values()].some(({ webhook }) => webhook))
     replicas.push([WEBHOOK_REPLICA, service]);
   const processes = new Map<string, ServiceCommand>([...replicas, ...workers]);
   const checks = await checksOf(file, directory, services);
@@ -71,7 +71,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     pauseMs: 1_000 * file.pause_seconds,
 
     outageMs: 1_000 * file.outage_seconds,
-    hasOneReplica: file.replicas === 1 && service !== undefined,
+    hasOneReplica: hasOneReplica(file) && service !== undefined,
     hasSeparateReplicas: file.replicas === 'separate',
   };
   validate(plan, file);

@@ -86,12 +86,22 @@ const checks = z
   .record(text, z.union([text, z.strictObject({ run: command }), z.strictObject({ module: text })]))
   .default({});
 const database = z.union([z.boolean(), text, z.array(scalar).min(1)]).default(false);
+const embeddedDatabase = z
+  .union([
+    ...database.unwrap().options,
+    z.strictObject({
+      path: text.optional().describe('The file that the service opens; default a new one at SQLITE_PATH.'),
+      schema: command.optional().describe('A .sql file or a migration command; default the content of the file.'),
+    }),
+  ])
+  .default(false);
 const stores = Object.fromEntries(
-  STORE_NAMES.map((key) => [
-    key,
-    (STORES[key].isSql ? database : z.boolean().default(false)).describe(STORES[key].description),
-  ]),
-) as Record<StoreName, typeof database>;
+  STORE_NAMES.map((key) => {
+    const { isEmbedded, isSql, hasSeed, description } = STORES[key];
+    const server = isSql || hasSeed ? database : z.boolean().default(false);
+    return [key, (isEmbedded ? embeddedDatabase : server).describe(description)];
+  }),
+) as Record<StoreName, typeof embeddedDatabase>;
 
 export const serviceFileSchema = z.strictObject({
   $schema: z.string().optional(),
@@ -100,7 +110,9 @@ export const serviceFileSchema = z.strictObject({
   replicas: z
     .literal([1, 'separate'])
     .optional()
-    .describe('1 if only one process of the service is deployed, or separate if actions never share one.'),
+    .describe(
+      '1 if only one process of the service is deployed (the default with sqlite), or separate if actions never share one.',
+    ),
   workers: z
     .record(name, z.union([text, z.array(scalar).min(1), z.strictObject({ run: command, times })]))
     .default({})

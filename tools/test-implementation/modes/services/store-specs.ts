@@ -1,6 +1,11 @@
 /** Reads the keys of a test file that name stores. */
-import type { StoreSpec, TestbedSpec } from '../../../../src/kernel/testbed.ts';
-import { DEFAULT_SQL_STORE, STORE_NAMES, STORES } from '../../../../src/runtime/services/stores/catalog.ts';
+import type { ServiceCommand, StoreSpec, StoreTraits, TestbedSpec } from '../../../../src/kernel/testbed.ts';
+import {
+  DEFAULT_SQL_STORE,
+  STORE_NAMES,
+  STORES,
+  type StoreName,
+} from '../../../../src/runtime/services/stores/catalog.ts';
 import type { ServiceFile } from './service-file-schema.ts';
 
 export function storeSpecsOf(file: ServiceFile, hasSqlChecks: boolean): TestbedSpec['stores'] {
@@ -9,13 +14,30 @@ export function storeSpecsOf(file: ServiceFile, hasSqlChecks: boolean): TestbedS
   return Object.fromEntries(
     names.map((name) => {
       const { description: _description, start: _start, ...traits } = STORES[name];
-      return [name, { ...traits, isExposed: file[name] !== false, schema: schemaOf(file[name]) }];
+      return [name, { ...traits, isExposed: file[name] !== false, ...contentOf(file[name], traits) }];
     }),
   );
 }
 
-function schemaOf(value: boolean | string | readonly string[]): StoreSpec['schema'] {
-  if (typeof value === 'boolean') return undefined;
+/** A service with an embedded store has one process by default. */
+export function hasOneReplica(file: ServiceFile): boolean {
+  return file.replicas === undefined
+    ? STORE_NAMES.some((name) => file[name] && STORES[name].isEmbedded)
+    : file.replicas === 1;
+}
+
+function contentOf(
+  value: ServiceFile[StoreName],
+  { isSql, isEmbedded }: StoreTraits,
+): Pick<StoreSpec, 'path' | 'schema'> {
+  if (typeof value === 'boolean') return {};
+  if (typeof value === 'object' && !Array.isArray(value))
+    return { path: value.path, schema: value.schema === undefined ? undefined : schemaOf(value.schema) };
+  if (isEmbedded && typeof value === 'string' && /^\S+\.(?:db3?|sqlite3?)$/i.test(value)) return { path: value };
+  return { schema: isSql ? schemaOf(value) : { command: value } };
+}
+
+function schemaOf(value: ServiceCommand): StoreSpec['schema'] {
   return typeof value === 'string' && /^\S+(?:\.(?:sql(?:\.gz)?|dump|pgdump|backup|tar)|\/toc\.dat)$/i.test(value)
     ? { file: value }
     : { command: value };

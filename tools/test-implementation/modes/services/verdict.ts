@@ -166,6 +166,10 @@ function describeBound({ plan, record, shard }: ServiceResult): string {
       : ` in all ${count} schedules of ${formatList(actors)} with at most one ${nouns}`,
     passed === 0 ? '.' : `, nor in ${isAll ? `all ${passed}` : `${passed} of those`} with one more preemption.`,
     ' The serial orders ran for a virtual day.',
+    plan.hasOneReplica &&
+    Object.values(plan.testbed.stores).some(({ isEmbedded, isExposed }) => isEmbedded && isExposed)
+      ? ' The service ran as one process: if several share the database, set replicas: separate.'
+      : '',
     plan.checks.length > 0 ? '' : ' No faults were injected: they need a check under never or finally.',
   ].join('');
 }

@@ -5,6 +5,7 @@ import type { DeviationKind, Message } from './schedule.ts';
 import { isWebhook } from './service-plan.ts';
 
 const isRoundTrip = ({ role }: Message): boolean => role === 'round-trip';
+const isRemote = (message: Message): boolean => isRoundTrip(message) && !message.isLocal;
 
 export function isWebhookRequest({ role, actor }: Message): boolean {
   return role === 'request' && isWebhook(actor);
@@ -17,13 +18,13 @@ export const APPLIES_TO: Readonly<Record<DeviationKind, (message: Message) => bo
   'early-webhook': ({ isStubCall }) => isStubCall === true,
   outcome: ({ isStubCall }) => isStubCall === true,
   overtake: isRoundTrip,
-  'lose-response': ({ role }) => role !== 'request',
-  'lose-request': isRoundTrip,
+  'lose-response': ({ role, isLocal }) => role !== 'request' && !isLocal,
+  'lose-request': isRemote,
   error: ({ canFail }) => canFail,
   'error-after-effect': ({ isStubCall, isRead }) => isStubCall === true && !isRead,
   pause: isRoundTrip,
-  outage: isRoundTrip,
-  late: (message) => (isRoundTrip(message) && !message.isRead) || isWebhookRequest(message),
+  outage: isRemote,
+  late: (message) => (isRemote(message) && !message.isRead) || isWebhookRequest(message),
   'client-timeout': isRoundTrip,
   evict: isRoundTrip,
   kill: ({ role }) => role !== 'request',

@@ -49,6 +49,8 @@ export class FilePolicy {
   private readonly project: string;
   private readonly writable: readonly RegExp[];
   private readonly created: Set<string>;
+  private readonly reserved = new Map<string, (process: string) => void>();
+  private readonly storeFolders: string[] = [];
 
   constructor({ spec: { directory, isolation }, created, folder }: IsolationSetup) {
     this.project = realpathSync(directory);
@@ -60,11 +62,23 @@ export class FilePolicy {
     this.created = created.add(dirname(this.copyFolder));
   }
 
+  /** An embedded store redirects `path` into `folder`, so a process that still opens it has bypassed the store. */
+  reserve(path: string, folder: string, onBypass: (process: string) => void): void {
+    this.reserved.set(realPathIfExists(path), onBypass);
+    this.storeFolders.push(folder);
+    this.watch(path);
+  }
+
+  isStoreFile(path: string): boolean {
+    return this.storeFolders.some((folder) => isInside(path, folder));
+  }
+
   decide({ operation, number, first, second }: SystemCall, caller: Caller): Decision {
     const [name, destination] = [first.toString(), second.toString()];
     if (operation === 'sqlite-write') return this.onSqliteWrite(realPathIfExists(name), caller);
     if (PSEUDO_FILE.test(name)) return 'proceed';
     const entry = entryOf(name);
+    if (destination === '' && this.isStoreFile(entry)) return 'proceed';
     // A name that is not UTF-8 cannot be looked up, so it may be any file.
     if (`${entry}${destination}`.includes('\ufffd')) return this.refuse(entry, caller);
     if (operation === 'open') return this.open(entry, number, caller);
@@ -96,6 +110,10 @@ export class FilePolicy {
 
   private open(entry: string, flags: number, caller: Caller): Decision {
     const path = realPathIfExists(entry);
+    if (this.reserved.has(path)) {
+      this.reserved.get(path)?.(caller.process);
+      return { error: 'EROFS' };
+    }
     const stats = statOf(path);
     if (stats === undefined ? !(flags & O_CREAT || this.copies.has(path)) : !stats.isFile()) return 'proceed';
     const isRejected = stats !== undefined && flags & O_CREAT && flags & O_EXCL;

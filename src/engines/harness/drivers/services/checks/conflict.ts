@@ -192,7 +192,8 @@ function anomalyOf({ resource, read, missed, next }: StaleRead, steps: readonly 
 /** A locking read and a commit have `writes` too, but change no row themselves. */
 function isCommittedWrite({ exchange, end }: Step): boolean {
   const isLock = /^\s*select\b.*\bfor (?:no key )?(?:update|share)\b/is.test(exchange.template);
-  const isBareCommit = exchange.isCommit && /^\s*(?:implicit )?(?:commit|end)\b/i.test(exchange.template);
+  const isBareCommit =
+    exchange.isCommit && !exchange.isLocal && /^\s*(?:implicit )?(?:commit|end)\b/i.test(exchange.template);
   return exchange.hasEffect === true && !isLock && !isBareCommit && end?.exchange.hasEffect === true;
 }
 

@@ -119,7 +119,7 @@ export class Coverage {
     const { actor, target, hasEffect, isSignificant, writes = [ANY_TABLE] } = exchange;
     this.roundTrips += 1;
     this.note('roundTrip', actor, target);
-    if (!hasEffect || !isSignificant) return;
+    if (!hasEffect || !isSignificant || (exchange.isLocal && !exchange.isCommit)) return;
     this.note('effect', actor, target);
     if (!this.plan.testbed.stores[target]?.isSql) return;
     for (const table of writes) this.note('changedTable', baseName(table));

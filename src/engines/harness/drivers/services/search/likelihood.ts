@@ -192,5 +192,7 @@ export class Likelihood {
 
 /** Commits differ by what their transactions wrote. */
 function kindOf(exchange: Exchange): string {
+  // The write transactions of an embedded store can begin alike without being a loop.
+  if (exchange.isLocal && isOpaque(exchange)) return exchange.position;
   return `${labelOf(exchange)} ${exchange.isCommit ? maskValues(String(exchange.writes)) : ''}`;
 }

@@ -1,0 +1,128 @@
+/**
+ * The codec for the messages of native/sqlite, which are NUL-terminated and which the server only echoes.
+ *
+ * `read SQL`, `begin SQL` (the first read of a longer transaction), `write SQL` and `commit` ask for permission, and the
+ * echo grants it. The SQL may be empty. The process then performs the step itself, and reports `done RESULT_CODE`.
+ */
+import { Transform } from 'node:stream';
+import type { Row, Statement, TableChanges } from '../../../../kernel/testbed.ts';
+import type { Protocol, Request, Result, ServerMessage } from '../../proxy/protocol.ts';
+import { collapse, ROWS_SHOWN } from '../sql-statement.ts';
+import { LITERAL_OR_COMMENT } from './query.ts';
+import { compareVersions, EMPTY_VERSION, type Version } from './tables.ts';
+
+const ERRORS: Readonly<Record<string, string>> = { 5: 'SQLITE_BUSY', 517: 'SQLITE_BUSY_SNAPSHOT' };
+const WRITTEN_TABLE =
+  /^(?:(?:insert|replace)(?: or \w+)? into|update(?: or \w+)?|delete from) (?:\S+?\.)?["`[]?([\p{L}\w]+)/iu;
+const ROW_LENGTH_MAX = 300;
+const COMMIT: Statement = {
+  template: 'commit',
+  text: 'commit',
+  isRead: false,
+  canFail: false,
+  isCommit: true,
+  isLocal: true,
+};
+
+export interface CodecContext {
+  /** The version that was read last, which suffices for the names of tables. */
+  readonly latest: Version;
+  committed(): Version;
+  abort(reason: string): void;
+}
+
+export class SqliteProtocol implements Protocol {
+  readonly server = new Transform({ transform: (bytes, _, done) => process.nextTick(done, null, bytes) });
+  readonly failing: Request = { bytes: Buffer.from('fail \0'), expectsReply: true };
+  isInTransaction = false;
+  hasTableLocks = false;
+  private step = '';
+  private beforeCommit = EMPTY_VERSION;
+  private readonly context: CodecContext;
+
+  constructor(context: CodecContext) {
+    this.context = context;
+  }
+
+  readRequest(bytes: Buffer): Request | undefined {
+    const { length, kind, text } = parseMessage(bytes);
+    if (length === 0) return undefined;
+    const request = { bytes: bytes.subarray(0, length), expectsReply: kind !== 'done' };
+    if (kind === 'unsupported')
+      this.context.abort(
+        `The service uses ${text}, under which transactions cannot be scheduled: remove it for this test.`,
+      );
+    // Drivers send pragmas on each new connection.
+    if (kind === 'done' || /^\s*pragma\b/i.test(text)) return request;
+    return { ...request, statement: kind === 'commit' ? COMMIT : statementOf(kind, text, this.context.latest) };
+  }
+
+  readMessage(bytes: Buffer): ServerMessage | undefined {
+    const { length, kind, text } = parseMessage(bytes);
+    if (length === 0) return undefined;
+    if (kind === 'done') return { length, result: this.resultOf(text) };
+    this.step = kind;
+    if (kind === 'commit') this.beforeCommit = this.committed();
+    return { length, isPrompt: true };
+  }
+
+  /** The codec runs in the handler of a socket, where nothing would catch an exception. */
+  private committed(): Version {
+    try {
+      return this.context.committed();
+    } catch (error) {
+      this.context.abort((error as Error).message);
+      return EMPTY_VERSION;
+    }
+  }
+
+  private resultOf(code: string): Result {
+    this.hasTableLocks = true;
+    this.isInTransaction = this.step === 'write' && code === '0';
+    if (code !== '0') return { text: ERRORS[code] ?? `SQLite error ${code}`, isError: true, hasEffect: false };
+    if (this.step !== 'commit') return { text: '', isError: false, hasEffect: this.isInTransaction };
+    const changed = Object.entries(compareVersions(this.beforeCommit, this.committed())).filter(
+      ([, { rows, removed }]) => rows.length + removed.length > 0,
+    );
+    return {
+      text: changed.map(([table, changes]) => describeChanges(table, changes)).join('; '),
+      isError: false,
+      hasEffect: true,
+      writes: changed.map(([table]) => table),
+    };
+  }
+}
+
+function parseMessage(bytes: Buffer): { readonly length: number; readonly kind: string; readonly text: string } {
+  const [space, end] = [bytes.indexOf(' '), bytes.indexOf(0)];
+  return { length: end + 1, kind: bytes.toString('utf8', 0, space), text: bytes.toString('utf8', space + 1, end) };
+}
+
+/** Only the first statement of a transaction is visible, so a longer one may read any table. */
+function statementOf(kind: string, sql: string, { tables, views }: Version): Statement {
+  const template = collapse(sql.replace(LITERAL_OR_COMMENT, (match) => (/^x?'/i.test(match) ? '?' : ' '))) || kind;
+  const words = new Set(template.toLowerCase().match(/[\p{L}\w]+/gu));
+  const isMentioned = (name: string): boolean => words.has(name.toLowerCase());
+  const mentioned = [...tables.keys()].filter(isMentioned);
+  const reads = kind === 'begin' || mentioned.length === 0 || views.some(isMentioned) ? [...tables.keys()] : mentioned;
+  const isRead = kind !== 'write';
+  const writes = mentioned.filter((name) => name.toLowerCase() === WRITTEN_TABLE.exec(template)?.[1]?.toLowerCase());
+  const access = isRead || writes.length > 0 ? { reads, writes } : {};
+  return { template, text: collapse(sql) || kind, isRead, canFail: !isRead, isLocal: true, ...access };
+}
+
+/** An update shows the first column, which is usually the key, and the columns that changed. */
+function describeChanges(table: string, { rows, removed }: TableChanges): string {
+  const list = (verb: string, all: readonly Row[]): string[] => {
+    const shown = all.slice(0, ROWS_SHOWN).map((row) => JSON.stringify(row).slice(0, ROW_LENGTH_MAX));
+    const rest = all.length > ROWS_SHOWN ? ` and ${all.length - ROWS_SHOWN} more` : '';
+    return all.length === 0 ? [] : [`${verb} ${table} ${shown.join(', ')}${rest}`];
+  };
+  if (rows.length !== removed.length) return [...list('deleted', removed), ...list('inserted', rows)].join('; ');
+  const updates = rows.map((row, index) =>
+    Object.fromEntries(
+      Object.entries(row).filter(([name, value], column) => column === 0 || removed[index]?.[name] !== value),
+    ),
+  );
+  return list('updated', updates).join('');
+}

@@ -1,0 +1,81 @@
+/** Runs a SQL check on a scratch copy of the database, with the views in the attached schema `quorate`. */
+import { createContext, Script } from 'node:vm';
+import type { Database, JSValue } from 'node-sqlite3-wasm';
+import type { Observations, Row, TestbedSpec } from '../../../../kernel/testbed.ts';
+import { ROWS_MAX, viewColumns } from '../views.ts';
+import { toRow } from './tables.ts';
+
+export const LITERAL_OR_COMMENT = /(?:\bx)?'(?:[^']|'')*(?:'|$)|--.*|\/\*[\s\S]*?\*\//gi;
+const EMPTY_SELECT = new RegExp(`${LITERAL_OR_COMMENT.source}|\\b(select)\\s+(?=from\\b|where\\b)`, 'gi');
+const QUOTED_JSON_SCALAR = /(->>\s*'[^']*'\s*\)?\s*)(=|<>|!=)\s*'(true|false|-?\d+(?:\.\d+)?)'/g;
+
+/** Only a script's timeout can interrupt WebAssembly. */
+const runner = { script: new Script('run()'), context: createContext() };
+
+/** Returns the first rows, or SQLite's error message. */
+export function runQuery(
+  database: Database,
+  sql: string,
+  observations: Observations,
+  { spec, wallMs }: { readonly spec: TestbedSpec; readonly wallMs: number },
+): Row[] | string {
+  loadViews(database, sql, observations, spec);
+  const { now } = Date;
+  // The library takes 'now' from Date.now. The query is synchronous, so no other code sees the replacement.
+  Date.now = () => wallMs;
+  try {
+    runner.context.run = () => database.all(`select * from (${toSqlite(sql)}\n) limit ${ROWS_MAX}`).map(toRow);
+    return runner.script.runInContext(runner.context, { timeout: Math.ceil(spec.timeoutMs) }) as Row[];
+  } catch (error) {
+    return `${(error as Error).message} (in SQLite's dialect)`;
+  } finally {
+    Date.now = now;
+  }
+}
+
+function loadViews(database: Database, sql: string, observations: Observations, spec: TestbedSpec): void {
+  database.exec("attach ':memory:' as quorate; begin");
+  for (const [view, types] of viewColumns(spec).filter(([name]) => sql.toLowerCase().includes(name))) {
+    const columns = Object.entries(types);
+    const definitions = columns.map(([name, type]) => `"${name}" ${type === 'jsonb' ? 'text' : type}`);
+    database.exec(`create table quorate.${view} (${definitions.join()})`);
+    const insert = database.prepare(`insert into quorate.${view} values (${columns.map(() => '?').join()})`);
+    for (const row of observations[view] ?? [])
+      insert.run(
+        columns.map(([name, type]) => {
+          const value = row[name] ?? null;
+          return value !== null && (type === 'jsonb' || typeof value === 'object')
+            ? JSON.stringify(value)
+            : (value as JSValue);
+        }),
+      );
+    insert.finalize();
+  }
+}
+
+/**
+ * Accepts two idioms of PostgreSQL. A SELECT may lack columns. `->>` may be compared with a quoted number or boolean,
+ * which in SQLite would silently never match.
+ */
+function toSqlite(sql: string): string {
+  return sql
+    .replace(EMPTY_SELECT, (match, select: string | undefined, offset: number) =>
+      select === undefined ? match : `select ${hasHaving(sql.slice(offset)) ? 'count(*)' : '1'} `,
+    )
+    .replace(
+      QUOTED_JSON_SCALAR,
+      (_, field, operator, value) => `${field} ${operator === '=' ? 'in' : 'not in'} ('${value}', ${value})`,
+    );
+}
+
+/** SQLite allows HAVING only if the query has an aggregate column or groups. */
+function hasHaving(select: string): boolean {
+  let depth = 0;
+  const code = select.replace(LITERAL_OR_COMMENT, ' ').toLowerCase();
+  for (const [token] of code.matchAll(/[()]|\b(?:having|union|except|intersect)\b/g)) {
+    if (token === '(') depth += 1;
+    else if (depth === 0) return token === 'having';
+    else if (token === ')') depth -= 1;
+  }
+  return false;
+}
