@@ -33,6 +33,7 @@ import { serverChecks } from './server.ts';
 import { serviceOracleChecks } from './service-oracle.ts';
 import { serviceTimerChecks } from './service-timers.ts';
 import { shutdownChecks } from './shutdown.ts';
+import { storeBugChecks } from './store-bugs.ts';
 import { storeChecks } from './stores.ts';
 import { sweepChecks } from './sweep.ts';
 import { temporalChecks } from './temporal.ts';
@@ -46,6 +47,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   crash: crashChecks,
   'service-oracle': serviceOracleChecks,
   'service-timers': serviceTimerChecks,
+  'store-bugs': storeBugChecks,
   outbox: outboxChecks,
   'two-phase-commit': twoPhaseCommitChecks,
   temporal: temporalChecks,

@@ -1,9 +1,10 @@
 /** Checks the reset and the fates for every store of the catalog. The oracle is what a real client reads. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { IS_FULL_SIZE } from '../../../../scripts/testdata/test-size.ts';
 import type { Fate, Reply, Row, Testbed } from '../../../kernel/testbed.ts';
-import { STORE_NAMES, STORES, type StoreName } from './catalog.ts';
+import { STORE_NAMES, STORES } from './catalog.ts';
 import { CONTRACTS } from './testdata/contracts.ts';
-import { CLIENTS, type Client, directUrl, proxiedUrl, StoreProject } from './testdata/store-project.ts';
+import { CLIENTS, type Client, environmentsOf, StoreProject } from './testdata/store-project.ts';
 
 const FATES: readonly (readonly [Fate, hasEffect: boolean, isAcknowledged: boolean])[] = [
   ['deliver', true, true],
@@ -11,22 +12,33 @@ const FATES: readonly (readonly [Fate, hasEffect: boolean, isAcknowledged: boole
   ['lose-response', true, false],
   ['error', false, false],
 ];
+const SUITES = STORE_NAMES.filter((name) => IS_FULL_SIZE || !CONTRACTS[name].isOptional).flatMap((name) =>
+  Object.entries({ '': {}, ...(IS_FULL_SIZE && CONTRACTS[name].variants) }).map(
+    ([label, variant]) =>
+      [
+        label ? `${name} with ${label}` : name,
+        { name, connect: CLIENTS[name], ...CONTRACTS[name], ...variant },
+      ] as const,
+  ),
+);
 
-let store: StoreName;
+let contract: (typeof SUITES)[number][1];
 let testbed: Testbed;
-let urls: { readonly direct: string; readonly proxied: string };
+let environments: Awaited<ReturnType<typeof environmentsOf>>;
 /** Stays connected across each `restore`, as an application does. */
 let client: Client;
 let migrated: Awaited<ReturnType<Testbed['tables']>>;
 let initial: string;
 
-describe.each(STORE_NAMES)('%s', (name) => {
-  const { schema, writes, restorable, unrestorable } = CONTRACTS[name];
+describe.each(SUITES)('%s', (_, suite) => {
+  const { name, schema, writes, restorable, unrestorable } = suite;
+  const { isSql, isEmbedded } = STORES[name];
+  const fates = FATES.filter(([fate]) => !(isEmbedded && fate.startsWith('lose')));
   beforeAll(async () => {
     const project = new StoreProject();
-    store = name;
+    contract = suite;
     testbed = await project.open(name, schema);
-    urls = { direct: await directUrl(testbed, name), proxied: await proxiedUrl(testbed, name) };
+    environments = await environmentsOf(testbed);
     migrated = await testbed.tables();
     await deploy();
     initial = await observe();
@@ -42,7 +54,7 @@ describe.each(STORE_NAMES)('%s', (name) => {
     await expectRestore();
   });
 
-  test.each(writes.flatMap((write) => FATES.map((fate) => [write, ...fate] as const)))(
+  test.each(writes.flatMap((write) => fates.map((fate) => [write, ...fate] as const)))(
     '%s with the fate %s',
     async (write, fate, hasEffect, isAcknowledged) => {
       onTestFinished(expectRestore);
@@ -56,7 +68,7 @@ describe.each(STORE_NAMES)('%s', (name) => {
     },
   );
 
-  test.runIf(STORES[name].isSql)('a deferred commit takes effect in a second step', async () => {
+  test.runIf(isSql && !isEmbedded)('a deferred commit takes effect in a second step', async () => {
     const { outcome } = await hold(writes[1]!);
     expect(await release('defer-commit')).toMatchObject({ isTransient: true });
     expect(await observe()).toBe(initial);
@@ -110,8 +122,8 @@ describe.each(STORE_NAMES)('%s', (name) => {
 });
 
 async function deploy(): Promise<void> {
-  client = await CLIENTS[store](urls.direct);
-  await run(CONTRACTS[store].setup);
+  client = await contract.connect(urlOf('direct'), environments.direct);
+  await run(contract.setup);
   await testbed.snapshot();
 }
 
@@ -121,13 +133,17 @@ async function redeploy(): Promise<void> {
   await deploy();
 }
 
+function urlOf(route: keyof typeof environments): string {
+  return environments[route][STORES[contract.name].urlVariable] ?? '';
+}
+
 function run(command: string): Promise<unknown> {
-  return client.run(command.replace('$URL', urls.direct));
+  return client.run(command.replace('$URL', urlOf('direct')));
 }
 
 async function observe(): Promise<string> {
   const results: unknown[] = [];
-  for (const read of CONTRACTS[store].reads) results.push(await run(read).catch(String));
+  for (const read of contract.reads) results.push(await run(read).catch(String));
   return JSON.stringify(results, null, 1);
 }
 
@@ -157,7 +173,7 @@ async function expectChangesToMatchTables(): Promise<void> {
 
 /** Sends a command through the proxy. The outcome says whether the client saw it succeed. */
 async function hold(command: string): Promise<{ readonly outcome: Promise<boolean> }> {
-  const actor = await CLIENTS[store](urls.proxied);
+  const actor = await contract.connect(urlOf('proxied'), environments.proxied);
   onTestFinished(() => actor.close());
   let isDone = false;
   const outcome = actor
@@ -170,14 +186,24 @@ async function hold(command: string): Promise<{ readonly outcome: Promise<boolea
       isDone = true;
     });
   const isInTransit = (): boolean => !isDone && testbed.held().length === 0;
-  while (isInTransit()) await testbed.settle();
+  for (;;) {
+    await expect.poll(() => testbed.settle().then(isInTransit), { interval: 10 }).toBe(false);
+    // An embedded store may hold the read lock of a write first.
+    const [trip] = testbed.held();
+    if (!trip?.isLocal || !trip.isRead) break;
+    await release('deliver');
+  }
   expect(testbed.held()).toHaveLength(1);
   return { outcome };
 }
 
 async function release(fate: Fate): Promise<Reply | undefined> {
   const replies: Reply[] = [];
-  testbed.held()[0]?.release(fate, (reply) => replies.push(reply));
+  const [trip] = testbed.held();
+  trip?.release(fate, (reply) => replies.push(reply));
   await testbed.settle();
-  return replies[0];
+  if (!trip?.isLocal) return replies[0];
+  // The client executes the step outside the testbed, and then holds the commit.
+  await expect.poll(() => replies.length > 0 && (!replies[0]?.isInTransaction || testbed.held().length > 0)).toBe(true);
+  return replies[0]?.isInTransaction ? release('deliver') : replies[0];
 }

@@ -80,12 +80,12 @@ export class SqliteProtocol implements Protocol {
     this.hasTableLocks = true;
     this.isInTransaction = this.step === 'write' && code === '0';
     if (code !== '0') return { text: ERRORS[code] ?? `SQLite error ${code}`, isError: true, hasEffect: false };
-    if (this.step !== 'commit') return { text: '', isError: false, hasEffect: this.isInTransaction };
+    if (this.step !== 'commit') return { text: 'ok', isError: false, hasEffect: this.isInTransaction };
     const changed = Object.entries(compareVersions(this.beforeCommit, this.committed())).filter(
       ([, { rows, removed }]) => rows.length + removed.length > 0,
     );
     return {
-      text: changed.map(([table, changes]) => describeChanges(table, changes)).join('; '),
+      text: changed.map(([table, changes]) => describeChanges(table, changes)).join('; ') || 'ok',
       isError: false,
       hasEffect: true,
       writes: changed.map(([table]) => table),

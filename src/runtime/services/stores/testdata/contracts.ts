@@ -1,7 +1,12 @@
 /** The commands with which the contract suite exercises each store. The compiler requires an entry per store. */
 import type { StoreName } from '../catalog.ts';
+import { type Connect, scriptClient } from './script-client.ts';
 
 interface Contract {
+  /** The server is not installed in CI, so the contract runs only with FULL_TESTS=1. */
+  readonly isOptional?: true;
+  /** Further runs with FULL_TESTS=1, with another client or setup. */
+  readonly variants?: Readonly<Record<string, { readonly connect?: Connect; readonly setup?: string }>>;
   readonly schema?: string;
   /** Runs before the snapshot. */
   readonly setup: string;
@@ -30,6 +35,8 @@ const SQL_SCHEMA = `
   create table keyless (n int); create table ledger (n int);
   insert into parts values (1, 1), (2, 3), (3, 7); insert into notes values (1, 1), (2, 3); insert into keyless values (3), (2), (1);`;
 const SQL_SETUP = "insert into keyless values (0); update items set name = 'setup' where id = 4";
+const SQLITE_JOURNAL = { setup: SQL_SETUP };
+const SQLITE_PYTHON = { connect: scriptClient('python3', new URL('../sqlite/testdata/client.py', import.meta.url)) };
 
 function selects(...sources: string[]): string[] {
   return ['items', 'items where id = 7', 'parts', 'notes', 'keyless', 'ledger', 'added', ...sources].map((source) => `select * from ${source}`);
@@ -88,6 +95,19 @@ export const CONTRACTS: Record<StoreName, Contract> = {
     writes: SQL_WRITES,
     restorable: [...SQL_CHANGES, 'update mixed set a = 2, b = null', 'delete from mixed', 'delete from stock.levels where n = 2'],
     unrestorable: ['create table added (n int)', 'truncate keyless', 'insert into ledger values (1)', 'create user added', 'set global lock_wait_timeout = 5', 'set sql_log_bin = 0; delete from keyless'],
+  },
+  sqlite: {
+    variants: { 'a rollback journal': SQLITE_JOURNAL, Python: SQLITE_PYTHON, 'Python and a rollback journal': { ...SQLITE_PYTHON, ...SQLITE_JOURNAL } },
+    schema: `
+      create table items (id integer primary key autoincrement, name text);
+      with numbers(n) as (select 1 union select n + 1 from numbers limit 200) insert into items (name) select hex(zeroblob(30)) from numbers;
+      ${SQL_SCHEMA}`,
+    setup: `pragma journal_mode = wal; ${SQL_SETUP}`,
+    reads: selects('sqlite_sequence', 'pragma_integrity_check', 'pragma_user_version'),
+    writes: SQL_WRITES,
+    // A rollback leaves no trace in SQLite, not even in a sequence.
+    restorable: [...SQL_CHANGES.slice(1), 'update items set name = hex(zeroblob(50000)) where id = 1; pragma wal_checkpoint(restart); delete from keyless', 'pragma user_version = 2'],
+    unrestorable: ['create table added (n int)', 'drop table keyless'],
   },
   redis: {
     setup: 'SET a 1; SET cached 1 EX 100; RPUSH list x y; XADD jobs 1-1 n 1; XGROUP CREATE jobs g 0; SELECT 1; SET a other; SELECT 0',

@@ -8,15 +8,13 @@ import pg from 'pg';
 import type { Exit, StoreSpec, Testbed, Testbeds } from '../../../../kernel/testbed.ts';
 import { createPrograms } from '../../../programs/programs.ts';
 import { STORES, type StoreName } from '../catalog.ts';
+import { type Client, type Connect, scriptClient } from './script-client.ts';
 
-export interface Client {
-  run(command: string): Promise<unknown>;
-  close(): void;
-}
+export type { Client };
 
 export const NO_OBSERVATIONS = { calls: [], responses: [] };
 
-export const CLIENTS: Record<StoreName, (url: string) => Promise<Client>> = {
+export const CLIENTS: Record<StoreName, Connect> = {
   postgres: async (url) => {
     const client = new pg.Client(url).on('error', () => {});
     await client.connect();
@@ -26,6 +24,7 @@ export const CLIENTS: Record<StoreName, (url: string) => Promise<Client>> = {
     const client = (await createConnection({ uri, multipleStatements: true, supportBigNumbers: true })).on('error', () => {});
     return { run: async (sql) => (await client.query(sql))[0], close: () => client.destroy() };
   },
+  sqlite: scriptClient(process.execPath, new URL('../sqlite/testdata/client.cjs', import.meta.url)),
   redis: async (url) => {
     const client = new Redis(url, { lazyConnect: true, retryStrategy: null }).on('error', () => {});
     await client.connect();
@@ -45,11 +44,11 @@ export class StoreProject {
   }
 
   /** Ends the previous run. */
-  async startRun(name: StoreName, schema?: StoreSpec['schema']): Promise<Testbeds> {
+  async startRun(name: StoreName, schema?: StoreSpec['schema'], path?: string): Promise<Testbeds> {
     this.stop();
     const { directory } = this;
     const programs = createPrograms({ directory, isConfined: false, path: process.env.PATH ?? '' });
-    const stores = { [name]: { ...STORES[name], isExposed: true, schema } };
+    const stores = { [name]: { ...STORES[name], isExposed: true, schema, path } };
     const testbeds = await programs.testbeds!.openTestbeds({ directory, actors: ['A'], commands: [], env: {}, stores, stubs: {}, timeoutMs: 300_000 });
     this.stop = () => {
       testbeds.close();
@@ -73,6 +72,15 @@ export class StoreProject {
 
 export async function directUrl(testbed: Testbed, name: StoreName): Promise<string> {
   return (await testbed.runCheck(['printenv', STORES[name].urlVariable], NO_OBSERVATIONS)).stdout.trim();
+}
+
+/** The environments of a check, which uses no proxy, and of an actor. */
+export async function environmentsOf(testbed: Testbed): Promise<Record<'direct' | 'proxied', NodeJS.ProcessEnv>> {
+  const parse = ({ stdout }: Exit): NodeJS.ProcessEnv => Object.fromEntries([...stdout.matchAll(/^(\w+)=(.*)$/gm)].map((match) => match.slice(1)));
+  return {
+    direct: parse(await testbed.runCheck(['printenv'], NO_OBSERVATIONS)),
+    proxied: parse(await new Promise<Exit>((resolve) => testbed.start('A', ['printenv'], resolve))),
+  };
 }
 
 export async function proxiedUrl(testbed: Testbed, name: StoreName): Promise<string> {

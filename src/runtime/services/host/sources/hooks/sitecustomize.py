@@ -48,6 +48,7 @@ HTTPX = {"_send_single_request": lambda self, sent: request(self, sent.method, s
 # By module, class and method: the function that lists the statements of a call.
 DRIVERS = {
     "psycopg2.extensions": {"cursor": CURSOR, "connection": CONNECTION},
+    "sqlite3": {"Cursor": CURSOR, "Connection": CURSOR},
     "psycopg": {"Cursor": CURSOR, "AsyncCursor": CURSOR, "Connection": CONNECTION, "AsyncConnection": CONNECTION},
     "asyncpg.connection": {"Connection": dict.fromkeys(FETCHES, sql)},
     "asyncpg.prepared_stmt": {"PreparedStatement": dict.fromkeys(FETCHES, lambda self, *_, **__: [self.get_query()])},
