@@ -190,6 +190,8 @@ export interface HttpRequest {
 }
 
 export interface HttpResponse {
+  /** The address of the replica that answered. */
+  readonly origin?: string;
   readonly status: number;
   readonly body: string;
   readonly cookies: readonly string[];
@@ -332,6 +334,12 @@ export interface Testbed {
 }
 
 export interface TestbedServices {
+  /** Whether the operator has confined the call to one folder. */
+  readonly isConfined: boolean;
+  /** A variable that the tested processes inherit. */
+  variable(name: string): string | undefined;
+  /** Parses a HAR file or a list of requests. */
+  readRecording(directory: string, path: string): Promise<unknown>;
   openTestbeds(spec: TestbedSpec): Promise<IsolatedTestbeds>;
   /** Loads the module of a check, which must be in a place from which programs may be started. */
   loadCheck(path: string): Promise<UserModule>;
@@ -357,7 +365,18 @@ export interface Testbeds {
   close(): void;
 }
 
+/** The response is undefined after a connection error. */
+export type RequestHandler = (request: HttpRequest, service: string | undefined) => Promise<HttpResponse | undefined>;
+
+export interface CommandRecording {
+  readonly exit: Exit;
+  /** The addresses and paths that isolation kept from the command. */
+  readonly refused: readonly string[];
+}
+
 export interface IsolatedTestbeds extends Testbeds {
+  /** Runs a command whose `SERVICE_URL` leads to `handle`. */
+  record(command: ServiceCommand, handle: RequestHandler): Promise<CommandRecording>;
   /** False if the operator has switched isolation off. */
   readonly isIsolated: boolean;
   /** The escapes of all testbeds, including those that failed to open. */

@@ -1,7 +1,8 @@
 /** The request schema of `test_service`: the arguments of `test_implementation` that apply to a service. */
 import * as z from 'zod';
 import { copied, terse } from '../../src/runtime/schemas/unlisted.ts';
-import { testRequestSchema } from '../test-implementation/schema.ts';
+import { testRequestSchema, testResultSchema } from '../test-implementation/schema.ts';
+import { scanSchema } from './scan/schema.ts';
 
 /** An agent that has only the tool list must be able to write a test file. */
 const FILE_LANGUAGE =
@@ -18,6 +19,12 @@ const { shape } = testRequestSchema;
 
 export const serviceRequestSchema = z.strictObject({
   file: shape.file.unwrap().min(1).default('quorate.yaml').describe(FILE_LANGUAGE),
+  scan: z
+    .union([z.boolean(), z.string().min(1), z.array(z.string()).min(1)])
+    .optional()
+    .describe(
+      "Finds races without actions or checks, from a HAR file or a YAML list of requests. true: the file's scan: {recording: a command that calls $SERVICE_URL}.",
+    ),
   depth: shape.depth.describe("Default: the file's, or quick (the likely schedules)."),
   seconds: shape.seconds.describe('Search budget.'),
   schedules: shape.schedules,
@@ -31,5 +38,10 @@ export const serviceRequestSchema = z.strictObject({
   include: shape.include,
   response_format: shape.response_format,
 });
+
+/** A scan has no single run, so the fields that describe one are optional. */
+export const serviceResultSchema = testResultSchema
+  .partial({ mode: true, history: true, findings: true, faults: true, statistics: true, repeats: true, replay: true })
+  .extend({ scan: scanSchema.optional().describe('The result of a scan.') });
 
 export type ServiceRequest = z.output<typeof serviceRequestSchema>;

@@ -1,9 +1,8 @@
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
-import { testResultSchema } from '../test-implementation/schema.ts';
 import { briefTestResult, testImplementation } from '../test-implementation/tool.ts';
 import { handleTestService } from './handler.ts';
-import { serviceRequestSchema } from './schema.ts';
+import { serviceRequestSchema, serviceResultSchema } from './schema.ts';
 
 export const testService = defineTool({
   name: 'test_service',
@@ -14,7 +13,7 @@ export const testService = defineTool({
   useWhen: 'a payment or webhook handler, idempotency key, outbox, job queue, cache or lock was written or changed',
   notFor: 'cluster nodes (test_implementation)',
   input: serviceRequestSchema,
-  output: testResultSchema,
+  output: serviceResultSchema,
   annotations: testImplementation.annotations,
   isLongRunning: true,
   startsPrograms: true,
@@ -28,5 +27,5 @@ export const testService = defineTool({
     },
   ],
   run: handleTestService,
-  brief: briefTestResult,
+  brief: ({ scan, ...result }) => (scan ? { scan } : briefTestResult(result as Parameters<typeof briefTestResult>[0])),
 });

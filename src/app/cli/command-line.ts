@@ -20,6 +20,7 @@ import { addEvalCommand } from './commands/eval.ts';
 import { addExampleCommand } from './commands/example.ts';
 import { addLogsCommand } from './commands/logs.ts';
 import { addMaelstromCommand } from './commands/maelstrom.ts';
+import { addScanCommand } from './commands/scan.ts';
 import { addServeCommand } from './commands/serve.ts';
 import { addSetupCommand } from './commands/setup.ts';
 import { addSimulateCommand } from './commands/simulate.ts';
@@ -86,6 +87,7 @@ export function createProgram(cli: CliContext, setExitCode: (code: ExitCode) => 
   addDoctorCommand(program, session);
   program.commandsGroup('Test your code:');
   addTestCommand(program, session);
+  addScanCommand(program, session);
   addCheckCommand(program, session);
   addMaelstromCommand(program, session);
   program.commandsGroup('Check a design:');

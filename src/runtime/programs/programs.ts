@@ -235,6 +235,13 @@ function createFolders(
 
 function createTestbedServices(host: Host): TestbedServices {
   return {
+    isConfined: host.scope.isConfined,
+    variable: (name) => programEnvironment(process.env)[name],
+    readRecording: async (directory, path) =>
+      (await import('../services/recording-file.ts')).readRecordingFile(
+        resolve(host.scope.directory, directory, path),
+        host.scope,
+      ),
     openTestbeds: async (spec) => (await import('../services/open-testbeds.ts')).openTestbeds(spec, host),
     projectState: (testFile, outputs) => projectState(resolve(host.scope.directory, testFile), outputs),
     loadCheck: async (path) => loadModule(findModule('check', path, host.scope), guardCheckBuiltin),

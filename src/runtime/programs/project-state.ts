@@ -13,7 +13,7 @@ import { stateDirectory } from '../store/state-directory.ts';
 /** These differ between two terminals of one user. */
 const SESSION_VARIABLE =
   /^(?:_|SHLVL|(?:OLD)?PWD|COLUMNS|LINES|WINDOWID|STY|GPG_TTY|TMUX(?:_PANE)?|TERM|(?:TERM|SSH|XDG_SESSION|VSCODE|GNOME_TERMINAL)_\w+)$/;
-const SAVED_SCENARIO = /^quorate-scenario-\w+\.yaml$/;
+const SAVED_SCENARIO = /^quorate-(?:scenario|finding)-[\w.-]+\.yaml$/;
 
 /** `testFile` may be the folder of a quorate.yaml. */
 export function projectState(testFile: string, outputPaths: readonly string[]): ProjectState {

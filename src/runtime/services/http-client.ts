@@ -25,12 +25,20 @@ export function sendRequest(
   { method, path, headers, body }: HttpRequest,
   watch: (socket: Socket) => Socket,
 ): Promise<HttpResponse | undefined> {
+  const origin = `http://${address.host === LOOPBACK ? LOOPBACK : `[${address.host}]`}:${address.port}`;
+  // Only now is the replica known that a header such as Origin must name. An empty Cookie header only overrides the jar.
+  const sent = Object.entries(headers)
+    .filter(([name, value]) => name !== 'cookie' || value !== '')
+    .map(([name, value]) => [name, value.replace(/^\$\{?SERVICE_URL\}?/, origin)]);
   return new Promise((resolve) => {
     const options = {
       ...address,
       method,
       path: path.replaceAll(/[^\x21-\x7e]+/g, encodeURI),
-      headers: { ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }), ...headers },
+      headers: {
+        ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
+        ...Object.fromEntries(sent),
+      },
       createConnection: () => watch(connect(address)),
     };
     const outgoing = request(options, (response) => {
@@ -43,6 +51,7 @@ export function sendRequest(
       response.on('error', () => resolve(undefined));
       response.on('end', () =>
         resolve({
+          origin,
           status,
           body: Buffer.concat(chunks).toString(),
           cookies: response.headers['set-cookie'] ?? [],

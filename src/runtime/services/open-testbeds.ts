@@ -13,6 +13,7 @@ import { readVariables, secretsOf } from './host/isolation/variables.ts';
 import { type Host, resolveCommand, withFileVariables } from './host/launcher.ts';
 import { readProc } from './host/proc-files.ts';
 import { ProcessTestbed } from './process-testbed.ts';
+import { Recorder } from './recorder.ts';
 import { STORES } from './stores/catalog.ts';
 import { explainFullDisk, requireFreeSpace } from './stores/disk-space.ts';
 
@@ -34,6 +35,7 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
   chmodSync(preload, 0o755);
   const isolation = await setUpIsolation(spec, STORES, folder);
   const testbeds: ProcessTestbed[] = [];
+  let recorder: Recorder | undefined;
   const migration = {};
   let isClosed = false;
   return {
@@ -45,11 +47,16 @@ export async function openTestbeds(spec: TestbedSpec, host: Host): Promise<Isola
       await testbed.open(migration).catch(explainFullDisk);
       return testbed;
     },
+    record: (command, handle) => {
+      recorder = new Recorder(host, spec, isolation);
+      return recorder.record(command, handle);
+    },
     isIsolated: isolation.supervisor !== undefined,
     escapes: () => testbeds.flatMap((testbed) => testbed.isolation.recorded()),
     secrets: () => readVariables(process.env, isolation.envFiles, spec.directory).flatMap(secretsOf),
     close: () => {
       if (!isClosed) for (const testbed of testbeds) testbed.close();
+      recorder?.close();
       isClosed = true;
     },
   };

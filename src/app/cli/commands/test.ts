@@ -231,6 +231,6 @@ function traceAssignments({ trace }: TestFlags): string[] {
   return [...filters, ...(hasStart ? [] : ['at_violation=true'])].map((filter) => `trace.${filter}`);
 }
 
-function faultsOf(text: string): readonly string[] {
+export function faultsOf(text: string): readonly string[] {
   return text === 'none' ? [] : text.split(',').map((kind) => kind.trim());
 }

@@ -12,6 +12,7 @@ import { renderResult, resultSections } from '../render/result.ts';
 import { fitScreen } from '../render/screen.ts';
 import { hasOption } from '../tool-binding.ts';
 import { detailsOf, overviewOf, pinnedFields } from './overview.ts';
+import { renderScan } from './scan.ts';
 import { isServiceViolation, renderServiceViolation } from './service-violation.ts';
 import { withoutReplay } from './test-run.ts';
 
@@ -30,6 +31,8 @@ export async function printResult(cli: CommandContext, tool: AnyTool, input: Inp
     !hasOption(shell.command, '--detailed') ||
     shell.command.opts().detailed === true ||
     input.response_format !== undefined;
+  if (tool.name === 'test_service' && result.scan !== undefined)
+    return out.write(isFull ? renderResult(result, page) : renderScan(result, page));
   const selected = isFull
     ? detailsOf(tool, result)
     : await withReplayStep({ ...overviewOf(tool, input, result), next_calls: result.next_calls }, result, cli);

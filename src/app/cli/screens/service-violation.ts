@@ -50,7 +50,7 @@ export function renderServiceViolation(overview: ToolResult, pinned: readonly st
   );
 }
 
-function conflictLines({ text, statements }: NonNullable<TestReport['conflict']>, page: Page): string[] {
+export function conflictLines({ text, statements }: NonNullable<TestReport['conflict']>, page: Page): string[] {
   const width = Math.max(...statements.map(({ step }) => `${step}. `.length));
   return [
     ...wrapText(withoutControls(text), page.columns),

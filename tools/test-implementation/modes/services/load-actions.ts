@@ -45,7 +45,15 @@ export function numbered(name: string, times = 1): string[] {
   return times === 1 ? [name] : Array.from({ length: times }, (_, index) => `${name}${index + 1}`);
 }
 
-export function requestOf(written: FileRequest, field: string, file: ServiceFile): ClientRequest {
+export function requestOf(
+  { wait_seconds: seconds, ...request }: FileRequest,
+  field: string,
+  file: ServiceFile,
+): ClientRequest {
+  return { ...parseRequest(request, field, file), ...(seconds !== undefined && { waitMs: 1_000 * seconds }) };
+}
+
+function parseRequest(written: FileRequest, field: string, file: ServiceFile): ClientRequest {
   const request = resolveStubRequest(written, field, file);
   if (request.publish !== undefined) return messageOf(request, field, file);
   const { run, headers, cookies, json, form, body, status, expect, save = {} } = request;

@@ -64,6 +64,7 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
     processes,
     workers: workers.map(([name]) => name),
     setup,
+    secrets: Object.fromEntries(file.secrets.map((name) => [name, services.variable(name) ?? rejectUnset(name)])),
     actions,
     checks,
     allowedErrors: file.allow_errors,
@@ -76,6 +77,10 @@ export async function loadPlan(file: ServiceFile, directory: string, services: T
   };
   validate(plan, file);
   return plan;
+}
+
+function rejectUnset(name: string): never {
+  return reject('secrets', 'a secret is not set', name, `its value in the environment: ${name}=VALUE quorate test`);
 }
 
 function checksOf(file: ServiceFile, directory: string, services: TestbedServices): Promise<Check[]> {

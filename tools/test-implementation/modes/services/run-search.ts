@@ -89,7 +89,7 @@ function deadlineNote({ programs }: TestContext): string {
 }
 
 /** Returns a function that removes the listeners. */
-function onStop(
+export function onStop(
   { programs, signal, abortOnInterrupt }: TestContext,
   stop: (reason: ServiceResult['stoppedBy']) => void,
 ): () => void {

@@ -12,9 +12,11 @@ export interface SearchInputs extends ProjectState {
   readonly faults: string;
 }
 
-interface Stored {
+type Progress = Pick<SearchCheckpoint, 'planDigest' | 'covered'>;
+
+interface Stored<Checkpoint = Progress> {
   readonly inputs: Omit<SearchInputs, 'code'> & { readonly code: string | undefined };
-  readonly checkpoint: SearchCheckpoint;
+  readonly checkpoint: Checkpoint;
 }
 
 const COMPARED = [
@@ -25,9 +27,9 @@ const COMPARED = [
   ['environment', 'an environment variable'],
 ] as const;
 
-export class SavedSearch {
+export class SavedSearch<Checkpoint extends Progress = SearchCheckpoint> {
   /** The checkpoint of an earlier call with the same inputs. */
-  readonly resume: SearchCheckpoint | undefined;
+  readonly resume: Checkpoint | undefined;
   private readonly slot: CheckpointSlot;
   private readonly inputs: SearchInputs;
   private readonly changed: string | undefined;
@@ -35,16 +37,16 @@ export class SavedSearch {
   private writing = Promise.resolve('');
 
   /** `inputsWithout` must leave the output files of earlier calls out of the fingerprint. */
-  static async open(
+  static async open<Checkpoint extends Progress = SearchCheckpoint>(
     slot: CheckpointSlot,
     mayResume: boolean,
     inputsWithout: (outputs: readonly string[]) => SearchInputs,
-  ): Promise<SavedSearch> {
-    const stored = mayResume ? ((await slot.read()) as Stored | undefined) : undefined;
+  ): Promise<SavedSearch<Checkpoint>> {
+    const stored = mayResume ? ((await slot.read()) as Stored<Checkpoint> | undefined) : undefined;
     return new SavedSearch(slot, inputsWithout(stored?.inputs.outputs ?? []), stored);
   }
 
-  private constructor(slot: CheckpointSlot, inputs: SearchInputs, stored: Stored | undefined) {
+  private constructor(slot: CheckpointSlot, inputs: SearchInputs, stored: Stored<Checkpoint> | undefined) {
     this.slot = slot;
     this.inputs = inputs;
     this.changed = stored && COMPARED.find(([name]) => stored.inputs[name] !== this.resolveInputs()[name])?.[1];
@@ -60,7 +62,7 @@ export class SavedSearch {
   }
 
   /** Returns a note on the latest checkpoint. Without a new one, the previous one remains valid. */
-  save(checkpoint: SearchCheckpoint | undefined): Promise<string> {
+  save(checkpoint: Checkpoint | undefined): Promise<string> {
     if (checkpoint !== undefined) this.writing = this.writing.then(() => this.write(checkpoint));
     return this.writing;
   }
@@ -76,7 +78,7 @@ export class SavedSearch {
     return this.resolved;
   }
 
-  private async write(checkpoint: SearchCheckpoint): Promise<string> {
+  private async write(checkpoint: Checkpoint): Promise<string> {
     const inputs = this.resolveInputs();
     if (inputs.code === undefined) return 'There is no checkpoint: the project has too many files to detect a change.';
     try {

@@ -10,6 +10,7 @@ import { stubSettings } from './stub-schema.ts';
 export const ACTIONS_MAX = 6;
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 const REQUESTS_MAX = 100;
+const SETUP_REQUESTS_MAX = 1_000;
 
 const text = z.string().trim().min(1);
 const name = z.string().regex(/^[A-Za-z][\w-]{0,39}$/);
@@ -60,6 +61,21 @@ const request = z.strictObject({
     .record(z.string().regex(/^[A-Za-z_]\w*$/), z.union([text, saveSource]))
     .optional()
     .describe('Variables from the response, e.g. { id: order.id, csrf: { cookie: csrftoken } }.'),
+});
+const setupRequest = request.extend({
+  wait_seconds: z.number().min(0.001).max(86_400).optional().describe('The time for which workers run afterward.'),
+});
+const origin = z.url({ protocol: /^https?$/ });
+const scan = z.strictObject({
+  recording: z
+    .union([text, z.array(setupRequest).max(SETUP_REQUESTS_MAX)])
+    .optional()
+    .describe('A HAR file, a list of requests or its file, or a command that calls $SERVICE_URL.'),
+  origin: z
+    .union([origin, z.record(name, origin)])
+    .optional()
+    .describe('The address of the service in a HAR file, or of each service.'),
+  accepted: z.array(text).default([]).describe('The ids of findings that do not fail a scan.'),
 });
 const sequence = z.array(request).min(1).max(REQUESTS_MAX);
 const setup = z
@@ -137,9 +153,14 @@ export const serviceFileSchema = z.strictObject({
     .record(z.string(), scalar.nullable())
     .default({})
     .describe('Further variables, e.g. { DB_URL: $DATABASE_URL }; null removes one.'),
+  secrets: z
+    .array(z.string().regex(/^[A-Za-z_]\w*$/))
+    .default([])
+    .describe('Environment variables that requests use.'),
+  scan: scan.optional().describe('The settings of quorate scan.'),
   setup: z
-    .array(request)
-    .max(REQUESTS_MAX)
+    .array(setupRequest)
+    .max(SETUP_REQUESTS_MAX)
     .default([])
     .describe('Requests that run in order, before the actions and without faults.'),
   actions: z
@@ -186,4 +207,4 @@ export const serviceFileSchema = z.strictObject({
 });
 
 export type ServiceFile = z.output<typeof serviceFileSchema>;
-export type FileRequest = z.output<typeof request>;
+export type FileRequest = z.output<typeof setupRequest>;

@@ -54,14 +54,8 @@ export async function runServiceTest(
   const named = requestedFaults({ ...request, faults });
   rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, named, 'faults');
   if (plan.checks.length === 0 && (scenario?.deviations.some(isFault) ?? named.length > 0)) failWithoutChecks();
-  const defaults = FAULT_KINDS.filter(
-    (kind) =>
-      plan.checks.length > 0 &&
-      whyUnsupported(SERVICE_FAULTS, kind) === undefined &&
-      !handlerOf(SERVICE_FAULTS, kind).isOptIn,
-  );
   const shard = request.shard === undefined ? undefined : parseShard(request.shard);
-  const deviations = deviationsOf(faults === undefined ? defaults : named);
+  const deviations = plan.checks.length === 0 ? [] : faultDeviations({ ...request, faults });
   const settings = { faults: deviations, depth, shard, scenario, runs, seconds, schedules, threads };
   const saved = isSearch ? await openSavedSearch(source, settings, request, context) : undefined;
   const testbeds = await programs.testbeds
@@ -123,6 +117,15 @@ function searchField(
   return {
     search: { depth, shard, plan, planned, resumed, ...(format === 'detailed' && { covered: covered.toSorted() }) },
   };
+}
+
+/** The deviations of the requested faults, or of the default ones. */
+export function faultDeviations(request: TestRequest): DeviationKind[] {
+  const isDefault = (kind: FaultKind): boolean =>
+    whyUnsupported(SERVICE_FAULTS, kind) === undefined && !handlerOf(SERVICE_FAULTS, kind).isOptIn;
+  const kinds = request.faults === undefined ? FAULT_KINDS.filter(isDefault) : requestedFaults(request);
+  rejectUnsupportedFaults({ name: 'services', faults: SERVICE_FAULTS }, kinds, 'faults');
+  return deviationsOf(kinds);
 }
 
 function deviationsOf(kinds: readonly FaultKind[]): DeviationKind[] {

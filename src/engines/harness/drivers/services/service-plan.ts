@@ -13,6 +13,10 @@ export interface ServicePlan {
   readonly processes: ReadonlyMap<string, ServiceCommand>;
   readonly workers: readonly string[];
   readonly setup: readonly ClientRequest[];
+  /** Continues the setup before each schedule, and is not part of the snapshot. */
+  readonly prelude?: readonly ClientRequest[];
+  /** The variables that requests take from the environment. */
+  readonly secrets?: Readonly<Record<string, string>>;
   readonly actions: readonly Action[];
   readonly checks: readonly Check[];
   /** The errors that a race may cause without being a violation. */
@@ -38,6 +42,8 @@ export interface Action {
 export type ClientRequest = (HttpAction | PublishAction | { readonly command: ServiceCommand }) & {
   /** Variables for later requests. A string is short for `field`. */
   readonly save: Readonly<Record<string, string | SaveSource>>;
+  /** In a setup, the time for which the workers run after the request. */
+  readonly waitMs?: number | undefined;
 };
 
 /** At most one of `cookie`, `header`, `form` and `stub` replaces the body as the source. */

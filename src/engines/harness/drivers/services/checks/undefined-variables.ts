@@ -4,8 +4,13 @@ import { formatList } from '../../../../../kernel/format.ts';
 import type { ClientRequest, ServicePlan } from '../service-plan.ts';
 
 /** A sentence with the remedy, if the requests have such a reference. */
-export function describeUndefinedVariables({ setup, actions, testbed }: ServicePlan): string | undefined {
-  const builtIn = ['ACTOR', ...Object.keys({ ...testbed.stubs, ...testbed.services }).map(urlVariableOf)];
+export function describeUndefinedVariables({ setup, actions, testbed, secrets = {} }: ServicePlan): string | undefined {
+  const builtIn = [
+    'ACTOR',
+    'SERVICE_URL',
+    ...Object.keys(secrets),
+    ...Object.keys({ ...testbed.stubs, ...testbed.services }).map(urlVariableOf),
+  ];
   const sequences = actions.map((action) => [...setup, ...(action.setup ?? []), ...action.requests]);
   const names = [...new Set(sequences.flatMap((requests) => undefinedIn(requests, builtIn)))];
   if (names.length === 0) return undefined;

@@ -1,5 +1,5 @@
 /** Brings a testbed to the state in which every schedule begins: fresh processes, and the data after `setup`. */
-import { fail } from '../../../../../kernel/failure.ts';
+import { FailureError, fail } from '../../../../../kernel/failure.ts';
 import { itemAt } from '../../../../../kernel/invariant.ts';
 import { parseReplicaName } from '../../../../../kernel/service-names.ts';
 import type { Testbed } from '../../../../../kernel/testbed.ts';
@@ -82,7 +82,10 @@ function haveWorkersStarted({ nowMs, progress }: Scheduler, isLazy: boolean): bo
 /** Runs the `setup` of the test, and then that of each action. */
 export async function runSetup(supervisor: Supervisor): Promise<Session> {
   const { plan, testbed } = supervisor;
-  const initial: Session = { variables: new Map(Object.entries(testbed.urls())), cookies: new Map() };
+  const initial: Session = {
+    variables: new Map(Object.entries({ ...testbed.urls(), ...plan.secrets })),
+    cookies: new Map(),
+  };
   if ([plan, ...plan.actions].some(({ setup }) => setup?.length)) await testbed.alignTimers();
   const shared = await runRequests(supervisor, itemAt(plan.testbed.actors, 0), plan.setup, initial);
   // A login on an inherited session would end that session, or make all actions share it.
@@ -93,7 +96,22 @@ export async function runSetup(supervisor: Supervisor): Promise<Session> {
   return { ...shared, byActor };
 }
 
-/** Workers run only if a request needs them, so jobs that `setup` enqueues are left for the schedules. */
+/** Runs further requests of the setup. Returns undefined if one fails. */
+export function continueSetup(
+  supervisor: Supervisor,
+  requests: readonly ClientRequest[],
+  session: Session,
+): Promise<Session | undefined> {
+  const { testbed, secrets = {} } = supervisor.plan;
+  const variables = new Map([...Object.entries(secrets), ...session.variables]);
+  return runRequests(supervisor, itemAt(testbed.actors, 0), requests, { ...session, variables }).catch(
+    (error: unknown) => {
+      if (error instanceof FailureError) return undefined;
+      throw error;
+    },
+  );
+}
+
 async function runRequests(
   supervisor: Supervisor,
   actor: string,
@@ -103,7 +121,33 @@ async function runRequests(
   if (requests.length === 0) return session;
   const { plan, testbed } = supervisor;
   const scheduler = new Scheduler(supervisor);
-  const { progress, events, responses } = scheduler;
+  const { events, responses } = scheduler;
+  const count = 1 + requests.findIndex(({ waitMs }) => waitMs !== undefined) || requests.length;
+  const client = await runClient(scheduler, actor, requests.slice(0, count), session);
+  const problem = client.problem ?? scheduler.webhooks.rejection();
+  if (client.state === 'done' && problem === undefined && responses.every(({ ok }) => ok)) {
+    await runBackgroundWork(scheduler, itemAt(requests, count - 1).waitMs ?? 0);
+    return runRequests(supervisor, actor, requests.slice(count), client.session);
+  }
+  const last = exchangesOf(events).findLast((each) => each.actor === actor && each.role !== 'round-trip');
+  return fail('program/not_started', {
+    message: `setup failed: ${problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
+    path: plan.setup.includes(itemAt(requests, 0)) ? 'field setup' : `field setup of the action ${actor}`,
+    received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, scheduler.processOf(actor, last?.service))}`,
+    nextStep: testbed.demandsTls()
+      ? `It demands TLS: ${TLS_REMEDY}.`
+      : (describeUndefinedVariables(plan) ?? 'Correct the request, so that it succeeds without any fault.'),
+  });
+}
+
+/** Workers run only if a request needs them, so jobs that `setup` enqueues are left for the schedules. */
+export async function runClient(
+  scheduler: Scheduler,
+  actor: string,
+  requests: readonly ClientRequest[],
+  session: Session,
+): Promise<Client> {
+  const { progress, events } = scheduler;
   const client = new Client(actor, requests, session, scheduler);
   scheduler.clients.set(actor, client);
   while (progress.quietMs < QUIET_MS_MAX && events.length < STEPS_MAX) {
@@ -114,17 +158,21 @@ async function runRequests(
     else if ([...scheduler.clients.values()].every(({ state }) => state === 'done')) break;
     else await scheduler.advance(progress.nextStepMs('working') - progress.quietMs);
   }
-  const problem = client.problem ?? scheduler.webhooks.rejection();
-  if (client.state === 'done' && problem === undefined && responses.every(({ ok }) => ok)) return client.session;
-  const last = exchangesOf(events).findLast((each) => each.actor === actor && each.role !== 'round-trip');
-  return fail('program/not_started', {
-    message: `setup failed: ${problem ?? (last?.role === 'response' ? `the response ${last.name} was an error` : `${last?.name} got no response`)}`,
-    path: requests === plan.setup ? 'field setup' : `field setup of the action ${actor}`,
-    received: `${last?.text.slice(0, LOG_LENGTH_MAX)}\n${logOf(testbed, scheduler.processOf(actor, last?.service))}`,
-    nextStep: testbed.demandsTls()
-      ? `It demands TLS: ${TLS_REMEDY}.`
-      : (describeUndefinedVariables(plan) ?? 'Correct the request, so that it succeeds without any fault.'),
-  });
+  return client;
+}
+
+/** Lets all actors work for `ms`, in jumps of growing length. */
+export async function runBackgroundWork(scheduler: Scheduler, ms: number): Promise<void> {
+  for (let waitedMs = 0; ms > 0 && scheduler.events.length < STEPS_MAX; ) {
+    const [point] = scheduler.runnable();
+    if (point !== undefined) await scheduler.release(point);
+    else if (waitedMs >= ms) return;
+    else {
+      const jumpMs = Math.min(Math.max(FIRST_WAIT_MS, waitedMs), ms - waitedMs);
+      waitedMs += jumpMs;
+      await scheduler.advance(jumpMs);
+    }
+  }
 }
 
 /** Lets the processes run without any action, and returns their round trips. */

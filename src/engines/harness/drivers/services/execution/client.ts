@@ -59,6 +59,8 @@ export class Client {
   state: 'new' | 'sending' | 'waiting' | 'receiving' | 'done' = 'new';
   /** A clause, present if a response lacked a field of `save`. */
   problem: string | undefined;
+  /** The response to the last HTTP attempt. */
+  response: HttpResponse | undefined;
   private readonly requests: readonly ClientRequest[];
   private readonly context: ClientContext;
   private index = 0;
@@ -195,6 +197,7 @@ export class Client {
       this.context.processOf(this.actor, request.service),
       buildRequest(request, this.session),
       (response) => {
+        this.response = response;
         if (response === undefined) return onResult(NO_RESPONSE);
         const { status } = response;
         const isOk = isSuccess(

@@ -6,7 +6,7 @@ import { subtract } from '../checks/state-difference.ts';
 import { storeViews } from '../checks/store-views.ts';
 import { type Exchange, exchangesOf, type ServiceRun, type ServiceSchedule } from '../schedule.ts';
 import type { ServicePlan } from '../service-plan.ts';
-import { awaitStartup, type BootOptions, runIdlePeriod, runSetup } from './boot.ts';
+import { awaitStartup, type BootOptions, continueSetup, runIdlePeriod, runSetup } from './boot.ts';
 import type { Session } from './build-request.ts';
 import { Execution, type RunOptions } from './execution.ts';
 import { Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from './housekeeping.ts';
@@ -18,16 +18,21 @@ export interface ExploredRun extends ServiceRun {
   readonly restartReason: string | undefined;
 }
 
+/** A request of the plan's prelude failed. */
+export class PreludeError extends Error {}
+
 interface Deployment {
   readonly supervisor: Supervisor;
   readonly session: Session;
-  /** Absent while the processes are fresh. */
+  /** The requests before the snapshot. Undefined once the processes have been replaced. */
+  setup: ServicePlan['setup'] | undefined;
+  isUsed?: true;
   last?: { readonly run: ServiceRun; readonly execution: Execution };
 }
 
 export class Explorer {
   readonly testbed: Testbed;
-  private readonly plan: ServicePlan;
+  private plan: ServicePlan;
   private readonly options: BootOptions;
   private deployment: Deployment;
   /** The combinations of a command, a store and a fault from which a process has recovered. */
@@ -76,24 +81,57 @@ export class Explorer {
     housekeeping: Housekeeping,
     options: RunOptions & { readonly needsFresh: boolean },
   ): Promise<ExploredRun> {
-    const { last } = this.deployment;
-    const isTraced = options.isConfirming === true;
-    this.testbed.traceSources(isTraced);
-    const restartReason = last && !options.needsFresh ? await this.reset(last, housekeeping) : undefined;
-    const isFresh = last === undefined || options.needsFresh || restartReason !== undefined;
-    if (isFresh && (last !== undefined || isTraced))
-      this.deployment = await deploy(this.plan, this.testbed, this.options);
-    const execution = new Execution(this.deployment, housekeeping, schedule, options);
+    const { isFresh, restartReason, ...deployment } = await this.prepare(housekeeping, options);
+    const execution = new Execution(deployment, housekeeping, schedule, options);
     const run = await execution.run();
     this.deployment.last = { run, execution };
     return { ...run, isFresh, restartReason };
   }
 
-  /** Returns the reason if the next schedule needs a new deployment. */
-  private async reset(
-    { run, execution }: NonNullable<Deployment['last']>,
+  /** Returns to the state after the setup and prelude of the plan. */
+  async prepare(
     housekeeping: Housekeeping,
-  ): Promise<string | undefined> {
+    { needsFresh, isConfirming = false }: { readonly needsFresh: boolean; readonly isConfirming?: boolean },
+  ): Promise<Pick<Deployment, 'supervisor' | 'session'> & Pick<ExploredRun, 'isFresh' | 'restartReason'>> {
+    const { isUsed } = this.deployment;
+    this.testbed.traceSources(isConfirming);
+    const restartReason = needsFresh ? undefined : ((await this.reset(housekeeping)) ?? (await this.extendSetup()));
+    const isFresh = !isUsed || needsFresh || restartReason !== undefined;
+    if (isFresh && (isUsed || isConfirming)) {
+      this.deployment.setup = undefined;
+      this.deployment = await deploy(this.plan, this.testbed, this.options);
+    }
+    Object.assign(this.deployment, { isUsed: true, last: undefined });
+    const { supervisor } = this.deployment;
+    const session = await continueSetup(supervisor, this.plan.prelude ?? [], this.deployment.session);
+    if (session === undefined) throw new PreludeError();
+    return { supervisor, session, isFresh, restartReason };
+  }
+
+  /** The plan must have the same processes. They keep running if its setup continues the current one. */
+  switchPlan(plan: ServicePlan): void {
+    this.plan = plan;
+    this.deployment.supervisor.plan = plan;
+    this.deployment.isUsed = true;
+  }
+
+  /** Runs the part of the setup that the snapshot lacks. Returns the reason if that needs a new deployment. */
+  private async extendSetup(): Promise<string | undefined> {
+    const { supervisor, setup } = this.deployment;
+    if (!setup?.every((request, index) => request === this.plan.setup[index])) return 'the setup has changed';
+    if (setup.length === this.plan.setup.length) return undefined;
+    const session = await continueSetup(supervisor, this.plan.setup.slice(setup.length), this.deployment.session);
+    if (session === undefined) return 'the setup failed on used processes';
+    this.deployment = await finishDeployment(supervisor, session);
+    return undefined;
+  }
+
+  /** Returns the reason if the next schedule needs a new deployment. */
+  private async reset(housekeeping: Housekeeping): Promise<string | undefined> {
+    const { last, isUsed, setup } = this.deployment;
+    if (!isUsed || setup === undefined) return undefined;
+    if (last === undefined) return this.restore(housekeeping);
+    const { run, execution } = last;
     const isUnfinished = run.violation?.when === 'never' ? !(await execution.drain()) : run.pending !== undefined;
     if (isUnfinished) return 'a schedule left work unfinished';
     return this.restore(
@@ -167,12 +205,12 @@ async function deploy(plan: ServicePlan, testbed: Testbed, options: BootOptions)
   return finishDeployment(await awaitStartup(new Supervisor(plan, testbed), options));
 }
 
-async function finishDeployment(supervisor: Supervisor): Promise<Deployment> {
-  const session = await runSetup(supervisor);
+async function finishDeployment(supervisor: Supervisor, afterSetup?: Session): Promise<Deployment> {
+  const session = afterSetup ?? (await runSetup(supervisor));
   await supervisor.testbed.snapshot();
   const epochMs = supervisor.testbed.wallMs();
   await supervisor.testbed.alignTimers();
-  return { supervisor, session: { ...session, epochMs } };
+  return { supervisor, session: { ...session, epochMs }, setup: supervisor.plan.setup };
 }
 
 async function entriesOf(testbed: Testbed): Promise<string[]> {

@@ -6,7 +6,7 @@ export class Supervisor {
   /** The replicas that do not listen yet. */
   readonly starting = new Set<string>();
   readonly exits = new Map<string, Exit>();
-  readonly plan: ServicePlan;
+  plan: ServicePlan;
   readonly testbed: Testbed;
 
   constructor(plan: ServicePlan, testbed: Testbed) {

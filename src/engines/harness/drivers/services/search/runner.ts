@@ -136,7 +136,7 @@ export class Runner {
     return (violation ?? pending) === undefined;
   }
 
-  private async compareWithSerial(explorer: Explorer, run: ServiceRun): Promise<Violation | undefined> {
+  async compareWithSerial(explorer: Explorer, run: ServiceRun): Promise<Violation | undefined> {
     const { outcome, schedule, pending, unanswered, realTimePrograms } = run;
     if (schedule.deviations.length === 0 || schedule.deviations.some(isFault)) return undefined;
     if (unanswered !== undefined && realTimePrograms.length === 0)
@@ -175,7 +175,7 @@ function isReached({ events }: ServiceRun, deviation: ServiceSchedule['deviation
 }
 
 /** A saved scenario names the exact clock only if it counts its statements differently under jumps. */
-function withPlainestClock(exact: ServiceRun, { schedule }: ServiceRun): ServiceRun {
+export function withPlainestClock(exact: ServiceRun, { schedule }: ServiceRun): ServiceRun {
   const { isExact: _, ...plain } = exact.schedule;
   const isSame = plain.deviations.every(
     ({ occurrence }, index) => occurrence === schedule.deviations[index]?.occurrence,

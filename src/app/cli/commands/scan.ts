@@ -1,0 +1,55 @@
+/** `quorate scan`: finds the races of a service from a recording, using the tool `test_service`. */
+import type { Command } from 'commander';
+import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
+import type { CommandContext } from '../context.ts';
+import { addCommand, DETAILED, type Examples } from '../help.ts';
+import { applyAssignments } from '../input/assignments.ts';
+import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
+import { runCall } from './run-call.ts';
+import { faultsOf } from './test.ts';
+
+const FIELDS = { file: 'file', seconds: 'seconds', schedules: 'schedules', restart: 'restart' } as const;
+
+interface ScanFlags extends FieldFlags<typeof FIELDS> {
+  readonly faults?: string;
+  readonly json?: true;
+}
+
+const DESCRIPTION =
+  'Replays one ordinary sequence of requests against the service of quorate.yaml, which needs no actions or checks. ' +
+  'Each writing request then races with itself and with the requests that conflict with it, and gets faults if it calls a stub. ' +
+  'The scan reports outcomes that no serial order gives, 5xx responses, deadlocks, and duplicated or lost outside effects. ' +
+  'It saves each finding as a test file with its scenario.\n\n' +
+  'Exit codes: 0 no new finding, 1 a new finding, 2 bad input, 3 no verdict (e.g. a request could not be replayed), 70 internal error.';
+
+const EXAMPLES: Examples = [
+  ['quorate scan session.har', 'a session that your browser saved'],
+  ['quorate scan requests.yaml', 'a list of requests, written as in setup'],
+  ['quorate scan -- sh smoke.sh', 'any command that calls $SERVICE_URL'],
+];
+
+export function addScanCommand(program: Command, cli: CommandContext): void {
+  addCommand(program, 'scan', {
+    calls: { tool: 'test_service', argument: 'scan', fields: { ...FIELDS, faults: 'faults' } },
+    summary: 'find the races of a service from recorded requests',
+    description: DESCRIPTION,
+    examples: EXAMPLES,
+  })
+    .argument('[recording...]', 'a HAR file, a list of requests or a command; default scan.recording of the test file')
+    .option('--file <path>', 'the test file; default ./quorate.yaml')
+    .option('--seconds <n>', 'the budget, after which the next scan resumes; default 240')
+    .option('--schedules <n>', 'stop after this many schedules in total')
+    .option('--faults <list>', 'the faults to inject, or none')
+    .option('--restart', 'discard the progress of a stopped scan')
+    .option('--detailed', DETAILED)
+    .option('--json', 'print the result as JSON')
+    .action(async (words: string[], flags: ScanFlags) => {
+      const tool = cli.registry.find('test_service');
+      const input = {
+        ...(applyAssignments({}, fieldAssignments(FIELDS, flags), inputSchemaOf(tool)) as object),
+        ...(flags.faults !== undefined && { faults: faultsOf(flags.faults) }),
+        scan: words.length > 1 ? words : (words[0] ?? true),
+      };
+      cli.setExitCode(await runCall(cli, tool, input, { json: flags.json === true, limitsResultSize: false }));
+    });
+}

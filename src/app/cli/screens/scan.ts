@@ -1,0 +1,48 @@
+/** The default output of a scan: each finding with its conflict, and then the input that was not used. */
+import type { ScanDetails, ScanFinding } from '../../../../tools/test-service/scan/schema.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
+import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
+import { bullets, indented, narrower } from '../render/layout.ts';
+import type { Page } from '../render/page.ts';
+import { resultSections } from '../render/result.ts';
+import { joinSections, type Section } from '../render/screen.ts';
+import { withoutControls, wrapText } from '../render/wrap.ts';
+import { conflictLines } from './service-violation.ts';
+
+const ITEMS_MAX = { finding: 3, list: 10 };
+
+export function renderScan({ summary, verdict, scan, next_steps }: ToolResult, page: Page): string {
+  const { findings, not_replayed: notReplayed, undecided, ignored } = scan as ScanDetails;
+  const inner = narrower(page);
+  const section = (heading: string, lines: readonly string[]): Section[] =>
+    lines.length === 0 ? [] : [{ lines: [page.paint('heading', heading), ...indented(lines)] }];
+  const list = (items: readonly string[]): string[] => bullets(shorten(items, ITEMS_MAX.list), inner);
+  return joinSections([
+    ...resultSections({ summary, verdict }, page),
+    ...findings.flatMap((finding, index) => section(`${index + 1}. ${finding.id}`, findingLines(finding, inner))),
+    ...section('Not replayed', list(notReplayed)),
+    ...section('Undecided', list(undecided)),
+    ...section('Ignored', list(ignored)),
+    ...resultSections({ next_steps }, page),
+  ]);
+}
+
+function findingLines(finding: ScanFinding, page: Page): string[] {
+  const { requests, text, conflict, rows, exception, secrets, scenario_file: scenario } = finding;
+  const wrap = (line: string): string[] => wrapText(withoutControls(line), page.columns);
+  return [
+    ...wrap(shorten(requests, ITEMS_MAX.finding).join('; ')),
+    ...wrap(text),
+    ...bullets([...shorten(rows, ITEMS_MAX.finding), ...(exception ? [withoutControls(exception)] : [])], page),
+    ...(conflict === undefined ? [] : conflictLines(conflict, page)),
+    ...(secrets.length === 0 ? [] : wrap(`The saved test needs the recorded values in ${secrets.join(', ')}.`)),
+    scenario === undefined ? 'The test could not be written.' : `quorate test --scenario ${shellQuote(scenario)}`,
+  ];
+}
+
+function shorten(items: readonly string[], max: number): string[] {
+  return [
+    ...items.slice(0, max).map(withoutControls),
+    ...(items.length > max ? [`${items.length - max} more (--detailed)`] : []),
+  ];
+}

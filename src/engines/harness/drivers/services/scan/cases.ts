@@ -1,0 +1,87 @@
+/**
+ * Derives the test cases of a recording, as ACIDRain (Warszawski and Bailis, 2017) derives candidate races from a log:
+ * two requests conflict if one writes a table or key that the other accesses.
+ */
+import { Counter } from '../counter.ts';
+import { affects } from '../search/conflicts.ts';
+import { credentialsOf, effectsOf, isWriting, routeOf, type Step, shapeOf, variablesOf } from './step.ts';
+
+export interface ScanCase {
+  /** The case starts from the state before this request. */
+  readonly first: Step;
+  /** The request that races with it, which may be the same. Undefined if the case injects faults. */
+  readonly second: Step | undefined;
+  /** The requests between the two that `second` needs. */
+  readonly prelude: readonly Step[];
+}
+
+/**
+ * Each pass walks the recording forward on the same processes, and the likely bugs are in the first. A request races
+ * with the next conflicting request of each route, by the same user and by another.
+ */
+export function planCases(steps: readonly Step[]): ScanCase[] {
+  const requests = steps.filter(({ request }) => 'method' in request && request.stub === undefined);
+  const shapes = new Counter();
+  const cases = requests.filter(isWriting).flatMap((first) => {
+    const kinds = new Counter();
+    const rivals = requests
+      .filter((second) => second.number > first.number && conflicts(first, second))
+      .flatMap((second) => {
+        const prelude = preludeOf(first, second, steps);
+        return prelude !== undefined && kinds.add(kindOf(first, second)) === 1 ? { first, second, prelude } : [];
+      });
+    const hasOutsideEffect = effectsOf(first.work).some(({ isStubCall }) => isStubCall);
+    const own = [first, ...(hasOutsideEffect ? [undefined] : [])].map((second) => ({ first, second, prelude: [] }));
+    return [...own, ...rivals];
+  });
+  const passOf = ({ first, second }: ScanCase): number => {
+    const route = routeOf(first.request);
+    const isRepeated = shapes.add(`${route} ${shapeOf(first)} ${second && kindOf(first, second)}`) > 1;
+    if (second === undefined || routeOf(second.request) === route) return Number(isRepeated);
+    return isWriting(second) && !isRepeated ? 1 : 2;
+  };
+  return cases
+    .map((each) => ({ each, pass: passOf(each) }))
+    .sort((a, b) => a.pass - b.pass)
+    .map(({ each }) => each);
+}
+
+export function describeCase({ first, second }: ScanCase): string {
+  const route = routeOf(first.request);
+  if (second === undefined) return `${route} with a fault`;
+  return second === first ? `${route} twice` : `${route} and ${routeOf(second.request)}`;
+}
+
+function kindOf(first: Step, second: Step): string {
+  return second === first ? 'copy' : `${routeOf(second.request)} ${credentialsOf(first) === credentialsOf(second)}`;
+}
+
+/** A stub keeps no state on which two requests could race. */
+function conflicts(first: Step, second: Step): boolean {
+  const changes = (writer: Step, other: Step): boolean =>
+    effectsOf(writer.work).some((write) => !write.isStubCall && other.work.some((each) => affects(write, each)));
+  return changes(first, second) || changes(second, first);
+}
+
+/** Returns undefined if `second` needs a value from the response to `first`, so that no client could race them. */
+function preludeOf(first: Step, second: Step, steps: readonly Step[]): Step[] | undefined {
+  const known = new Set(
+    steps.flatMap(({ number, request }) => (number < first.number ? Object.keys(request.save) : [])),
+  );
+  const needed = new Set(variablesOf(second.request));
+  const provides = ({ request }: Step): boolean =>
+    Object.keys(request.save).some((name) => needed.has(name) && !known.has(name));
+  const user = credentialsOf(second);
+  const isOtherUser = user !== credentialsOf(first);
+  const prelude: Step[] = [];
+  for (const step of steps.filter(({ number }) => number > first.number && number < second.number).reverse()) {
+    const isPreparation = isOtherUser
+      ? credentialsOf(step) === user
+      : variablesOf(step.request).some((name) => needed.has(name) && !known.has(name));
+    const isSafe = 'method' in step.request && step.request.method === 'GET' && !isWriting(step);
+    if (!provides(step) && (!isPreparation || isSafe)) continue;
+    prelude.unshift(step);
+    for (const name of variablesOf(step.request)) needed.add(name);
+  }
+  return provides(first) ? undefined : prelude;
+}

@@ -1,0 +1,100 @@
+/** Prepares a scan from the environment of a test file and a recording, and runs it. */
+import type { ScanProgress } from '../../../src/engines/harness/drivers/services/scan/scan.ts';
+import type { ServicePlan } from '../../../src/engines/harness/drivers/services/service-plan.ts';
+import { fingerprint } from '../../../src/kernel/canonical-json.ts';
+import { fail } from '../../../src/kernel/failure.ts';
+import { formatList } from '../../../src/kernel/format.ts';
+import { invariant } from '../../../src/kernel/invariant.ts';
+import type { TestFile } from '../../../src/kernel/server-services.ts';
+import type { TestbedServices } from '../../../src/kernel/testbed.ts';
+import { withNotes } from '../../../src/kernel/verdict.ts';
+import { checkDocument } from '../../../src/runtime/registry/check-input.ts';
+import { explainError, isolationNotes } from '../../test-implementation/modes/services/isolation.ts';
+import { loadPlan } from '../../test-implementation/modes/services/load-plan.ts';
+import { rethrowWithField } from '../../test-implementation/modes/services/refused-command.ts';
+import { EXAMPLE } from '../../test-implementation/modes/services/reject-field.ts';
+import { SavedSearch } from '../../test-implementation/modes/services/saved-search.ts';
+import { type ServiceFile, serviceFileSchema } from '../../test-implementation/modes/services/service-file-schema.ts';
+import { faultDeviations } from '../../test-implementation/modes/services/service-test.ts';
+import type { TestContext } from '../../test-implementation/real-test.ts';
+import { testRequestSchema } from '../../test-implementation/schema.ts';
+import type { ServiceRequest } from '../schema.ts';
+import { loadRecording, USAGE } from './load-recording.ts';
+import { Recording } from './recording.ts';
+import type { ScanReport } from './report.ts';
+import { ScanSession } from './scan-session.ts';
+import type { ScanFinding } from './schema.ts';
+
+const SECONDS_DEFAULT = 240;
+const ARGUMENTS = ['file', 'scan', 'seconds', 'schedules', 'faults', 'restart', 'response_format'];
+const TEST_KEYS = ['actions', 'never', 'finally'];
+
+export async function runScan(source: TestFile, request: ServiceRequest, context: TestContext): Promise<ScanReport> {
+  const { programs, checkpoints, outputPaths = [], providedArguments = [] } = context;
+  const { testbeds: services, servers } = programs;
+  invariant(services !== undefined && servers !== undefined, 'a call that can read a test file can open testbeds');
+  const file = checkDocument(serviceFileSchema, source.document, { name: source.name, nextStep: EXAMPLE });
+  const argument = typeof request.scan === 'boolean' ? undefined : request.scan;
+  const faults = faultDeviations(testRequestSchema.parse({ faults: request.faults ?? file.faults }));
+  const plan = await loadEnvironment(file, source.directory, services, faults.length > 0);
+  const recording = await loadRecording(argument, file, plan.testbed, services);
+  if (recording instanceof Recording && recording.entries.length === 0) failWithoutRequests(recording);
+  const slot = checkpoints?.slot(
+    JSON.stringify(['service scan 1', source.directory, source.name.split('/').at(-1), argument]),
+  );
+  const saved =
+    slot &&
+    (await SavedSearch.open<ScanProgress<ScanFinding>>(slot, request.restart !== true, (earlierOutputs) => ({
+      ...services.projectState(source.name, [...earlierOutputs, ...outputPaths]),
+      file: fingerprint(JSON.stringify([source.document, recording])),
+      faults: faults.join(),
+    })));
+  const keys = Object.entries(source.document as object);
+  const document = Object.fromEntries(
+    keys.filter(([key]) => ![...TEST_KEYS, 'scan', 'description', 'seconds'].includes(key)),
+  );
+  const unused = [
+    ...providedArguments.filter((name) => !ARGUMENTS.includes(name)),
+    ...keys.flatMap(([key]) => (TEST_KEYS.includes(key) ? key : [])),
+  ];
+  const { seconds = file.seconds ?? SECONDS_DEFAULT, schedules = Infinity } = request;
+  const settings = { plan, faults, seconds, schedules, saved, accepted: file.scan?.accepted ?? [] };
+  const testbeds = await services.openTestbeds(plan.testbed).catch((error: unknown) => rethrowWithField(error, file));
+  try {
+    const session = new ScanSession(
+      { ...settings, source: { ...source, document }, writeFile: servers.writeFile },
+      testbeds,
+      context,
+    );
+    const notes = unused.length === 0 ? [] : [`${formatList(unused)} had no effect on the scan.`];
+    return withNotes(await session.run(recording), [...notes, ...isolationNotes(testbeds)]);
+  } catch (error) {
+    throw explainError(error, testbeds);
+  } finally {
+    testbeds.close();
+  }
+}
+
+/** The placeholders give the plan two replicas, and a database for the checks on outside calls. */
+async function loadEnvironment(
+  file: ServiceFile,
+  directory: string,
+  services: TestbedServices,
+  hasFaults: boolean,
+): Promise<ServicePlan> {
+  const actions = [{ get: '/', times: 2 }];
+  const never: ServiceFile['never'] =
+    hasFaults && Object.keys(file.stubs).length > 0 ? { placeholder: 'select 1' } : {};
+  const plan = await loadPlan({ ...file, actions, never, finally: {} }, directory, services);
+  return { ...plan, checks: [] };
+}
+
+function failWithoutRequests(recording: Recording): never {
+  return fail('input/invalid', {
+    message: 'the recording has no request that can be replayed',
+    path: 'recording',
+    received: [...recording.describeIgnored(), ...recording.unused].slice(0, 5).join('; ') || 'an empty list',
+    expected: 'a session that changes data of the service',
+    nextStep: USAGE,
+  });
+}
