@@ -1,0 +1,137 @@
+/** The shared stores of a testbed, and those of each of its services. Names are qualified, as in `orders.postgres`. */
+import { invariant } from '../../../kernel/invariant.ts';
+import { parseStoreName, sqlName, storeName, viewName } from '../../../kernel/service-names.ts';
+import type { Observations, Row, Table, Views } from '../../../kernel/testbed.ts';
+import type { Variables } from '../host/launcher.ts';
+import type { Database, ForeignTable, Store, StoreContext } from './store.ts';
+import { type SharedMigration, StoreSet } from './store-set.ts';
+
+/** The shared stores have no service. */
+type Service = string | undefined;
+export type SharedMigrations = Map<Service, SharedMigration>;
+
+export class StoreSets {
+  readonly shared: StoreSet;
+  private readonly services = new Map<string, StoreSet>();
+  private readonly context: StoreContext;
+
+  constructor(context: StoreContext) {
+    const { launcher } = context;
+    this.context = context;
+    this.shared = new StoreSet(context);
+    for (const service of Object.keys(launcher.spec.services ?? {}))
+      this.services.set(service, new StoreSet({ ...context, launcher: launcher.forService(service) }));
+  }
+
+  get all(): Store[] {
+    return this.sets.flatMap(([, set]) => set.all);
+  }
+
+  /** The end of the last migration. */
+  get wallMs(): number {
+    const migrated = this.sets.filter(([, set]) => set.database !== undefined);
+    return Math.max(...(migrated.length > 0 ? migrated : this.sets).map(([, set]) => set.image.wallMs));
+  }
+
+  get databases(): (readonly [Service, Database])[] {
+    return this.sets.flatMap(([service, { database }]) => (database ? [[service, database] as const] : []));
+  }
+
+  of(service: Service): readonly Store[] {
+    return (service === undefined ? this.shared : this.services.get(service))?.all ?? [];
+  }
+
+  named(name: string): Store | undefined {
+    const { service, kind } = parseStoreName(name);
+    return this.of(service).find((store) => store.name === kind);
+  }
+
+  /** `connect` is called once the servers of a set run, and returns the environment of its migration. */
+  async open(migrations: SharedMigrations, connect: (service: Service) => Promise<Variables>): Promise<void> {
+    for (const [service, set] of this.sets) {
+      const migration = migrations.get(service) ?? {};
+      migrations.set(service, migration);
+      await set.open(migration, () => connect(service));
+    }
+  }
+
+  async recreate(): Promise<void> {
+    for (const [, set] of this.sets) await set.recreate();
+  }
+
+  /** A service may create its tables at startup, so they are imported only now. */
+  async snapshot(): Promise<void> {
+    const tables: ForeignTable[] = [];
+    for (const [service, { database }] of this.services)
+      for (const table of (await database?.exportTables?.()) ?? []) tables.push({ ...table, schema: sqlName(service) });
+    this.shared.database?.importTables?.(tables);
+    for (const [, set] of this.sets) await set.snapshot();
+  }
+
+  /** The resets nest, so that all databases precede `restoreTime`. The shared set keeps the obstacle of any. */
+  async restore(
+    hasTransaction: (store: string) => boolean,
+    restoreTime: () => Promise<string | undefined>,
+  ): Promise<boolean> {
+    const restoreAll = this.sets.reduceRight(
+      (inner, [service, set]) =>
+        async () =>
+          (await set.restore(hasTransaction(storeName(service, set.database?.name ?? '')), inner))
+            ? undefined
+            : set.obstacle,
+      restoreTime,
+    );
+    return (await restoreAll()) === undefined;
+  }
+
+  async isLocked(hasTransaction: (store: string) => boolean): Promise<boolean> {
+    for (const [service, database] of this.databases)
+      if (hasTransaction(storeName(service, database.name)) && (await database.isLocked())) return true;
+    return false;
+  }
+
+  async views(names?: readonly string[]): Promise<Views> {
+    const views = { ...(await this.shared.views(names)) };
+    for (const [service, set] of this.services) {
+      const wanted = Object.values(this.context.launcher.forService(service).spec.stores)
+        .flatMap((store) => Object.keys(store.views))
+        .filter((view) => names?.includes(viewName(service, view)) ?? true);
+      for (const [view, rows] of Object.entries(await set.views(wanted))) views[viewName(service, view)] = rows;
+    }
+    return views;
+  }
+
+  tables(names?: readonly string[]): ReturnType<Database['tables']> {
+    return this.readAll((database, prefix) =>
+      database.tables(names?.flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))),
+    );
+  }
+
+  changes(): ReturnType<Database['changes']> {
+    return this.readAll((database) => database.changes());
+  }
+
+  query(sql: string, observations: Observations): Promise<readonly Row[] | string> {
+    invariant(this.shared.database !== undefined, 'a test with SQL checks has a database');
+    return this.shared.database.query(sql, observations);
+  }
+
+  private get sets(): (readonly [Service, StoreSet])[] {
+    return [[undefined, this.shared], ...this.services];
+  }
+
+  /** Prefixes the names of a service's tables with its own. */
+  private async readAll<Result extends Table>(
+    read: (database: Database, prefix: string) => Promise<Readonly<Record<string, Result>>>,
+  ): Promise<Record<string, Result>> {
+    const tables: [string, Result][] = [];
+    for (const [service, database] of this.databases) {
+      const prefix = service === undefined ? '' : `${sqlName(service)}.`;
+      for (const [name, table] of Object.entries(await read(database, prefix))) {
+        const serials = Object.entries(table.serials ?? {}).map(([column, serial]) => [column, prefix + serial]);
+        tables.push([prefix + name, prefix ? { ...table, serials: Object.fromEntries(serials) } : table]);
+      }
+    }
+    return Object.fromEntries(tables);
+  }
+}
